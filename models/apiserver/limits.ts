@@ -122,6 +122,8 @@ export const apiServerLimits = {
         to: 'batch',
         unit: '1',
         set,
+        real: flagRemedy('kube-apiserver', '', { 'audit-log-mode': 'batch' }).real,
+        steps: ['A crash or a full buffer then loses audit events.'],
       };
     },
   },
@@ -130,7 +132,11 @@ export const apiServerLimits = {
     usualNs: 10e6,
     lift: () => {
       const set = [`${SECTION}.encryption=kmsv2`];
-      return { setting: 'the encryption provider', from: 'KMS v1', to: 'KMS v2', unit: '1', set };
+      const steps = [
+        'List it before the old provider, restart kube-apiserver, and rewrite all Secrets.',
+      ];
+      const setting = 'the encryption provider';
+      return { setting, from: 'KMS v1', to: 'KMS v2', unit: '1', set, steps };
     },
   },
 } as const satisfies Record<string, Limit>;

@@ -1,5 +1,5 @@
 /** The limits of kube-controller-manager: workers, and the batching of endpoint updates. */
-import { flagRemedy, type Limit, SYNC_FLAGS } from '../../spec/limits/index.ts';
+import { flagRemedy, flagsOf, type Limit, SYNC_FLAGS } from '../../spec/limits/index.ts';
 
 const OWNER = 'kube-controller-manager';
 
@@ -42,11 +42,16 @@ export const controllerLimits = {
   'disabled-controller': {
     nature: 'stop',
     lift: ({ scenario, names }) => {
-      const { disabledControllers } = scenario.kubernetes!.controllerManager;
-      const listOf = (off: readonly string[]): string =>
-        ['*', ...off.map((name) => `-${name}`)].join();
-      const to = listOf(disabledControllers.filter((name) => !names.includes(name)));
-      return { ...flagRemedy(OWNER, '', { controllers: `"${to}"` }), from: null, to };
+      const kubernetes = scenario.kubernetes!;
+      const off = kubernetes.controllerManager.disabledControllers.filter(
+        (name) => !names.includes(name),
+      );
+      // `*` leaves out the controllers that are off by default, such as kubeadm's bootstrapsigner.
+      const { controllers = '' } = flagsOf(kubernetes, OWNER);
+      const on = controllers.split(',').filter((name) => /^\w/.test(name));
+      const to = ['*', ...on, ...off.map((name) => `-${name}`)].join();
+      const { set } = flagRemedy(OWNER, '', { controllers: `"${to}"` });
+      return { ...flagRemedy(OWNER, '', { controllers: to }), from: null, set };
     },
   },
   'endpoint-batching': {

@@ -2,16 +2,23 @@
 import { flagRemedy, type Limit } from '../../spec/limits/index.ts';
 
 const MIB = 1024 * 1024;
+const QUOTA_SUGGESTED_MAX = 8192 * MIB;
 /** etcd refuses to start with a longer election timeout (embed/config.go `maxElectionMs`). */
 const ELECTION_MS_MAX = 50_000;
 
 export const etcdLimits = {
   'etcd-quota': {
     nature: 'stop',
-    lift: ({ scenario: { etcd } }) => {
+    lift: ({ scenario: { etcd }, isAhead }) => {
       const from = etcd.quotaBackendBytes;
-      const to = Math.max(2 * from, 2048 * MIB);
-      return flagRemedy('etcd', from, { 'quota-backend-bytes': to }, 'bytes');
+      const most = from < QUOTA_SUGGESTED_MAX ? QUOTA_SUGGESTED_MAX : Infinity;
+      const to = Math.min(most, Math.max(2 * from, 2048 * MIB));
+      return {
+        ...flagRemedy('etcd', from, { 'quota-backend-bytes': to }, 'bytes'),
+        // The alarm is stored in the database, so it outlives a restart.
+        ...(!isAhead && { steps: ['Then run `etcdctl alarm disarm`, or writes still fail.'] }),
+        ...(to > QUOTA_SUGGESTED_MAX && { caveat: 'etcd suggests a quota of at most 8 GiB.' }),
+      };
     },
   },
   'etcd-request-size': {
@@ -29,7 +36,8 @@ export const etcdLimits = {
       const from = Math.round(etcd.electionTimeoutNs / 1e6);
       const to = Math.min(ELECTION_MS_MAX, Math.max(1000, 5 * from));
       const flags = { 'election-timeout': to, 'heartbeat-interval': Math.floor(to / 10) };
-      return from === to ? null : flagRemedy('etcd', from, flags);
+      const steps = [`Writes then stop for at least ${to / 1000} s after a crash of the leader.`];
+      return from === to ? null : { ...flagRemedy('etcd', from, flags), steps };
     },
   },
 } as const satisfies Record<string, Limit>;

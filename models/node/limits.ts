@@ -6,9 +6,13 @@ import {
   bytesValue,
   generous,
   type Limit,
+  NFTABLES_SINCE,
+  ON_DEMAND_RELIST_SINCE,
   pathStep,
+  type RealSetting,
   type Remedy,
 } from '../../spec/limits/index.ts';
+import { minorVersion } from '../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 
 /** The limit of a resource named `nodes/GROUP/...`. Its name is that of the group. */
@@ -18,21 +22,35 @@ export function nodeLimit(kind: keyof typeof nodeLimits, resource: string): Wait
 
 type Change = Omit<Remedy, 'set'> & { readonly fields: readonly string[] };
 
+/** The fields of a configuration file whose path differs from that in a scenario. */
+const REAL_NAMES: Readonly<Record<string, string>> = { eventedPLEG: 'featureGates.EventedPLEG' };
+
+/** What an assignment in a node group is in the file of the kubelet or of kube-proxy. */
+function realOf(assignment: string, { kubeProxy }: NodeGroupScenario): RealSetting[] {
+  const [part, field, value] = /^(\w+)\.(\w+)=(.*)/.exec(assignment)?.slice(1) ?? [];
+  const name = field === 'minSyncPeriod' ? `${kubeProxy.mode}.${field}` : REAL_NAMES[field];
+  const component = ({ kubelet: 'kubelet', kubeProxy: 'kube-proxy' } as const)[part];
+  return component ? [{ component, place: 'config', name: name ?? field, value }] : [];
+}
+
 /** Applies a change to the groups in `names`, or to all groups if it names none. */
 function inGroups(
-  change: (group: NodeGroupScenario, factor: number) => Change | null,
+  change: (group: NodeGroupScenario, factor: number, minor: number) => Change | null,
 ): Limit['lift'] {
   return ({ scenario, names, factor }: Binding): Remedy | null => {
-    const all = scenario.kubernetes!.nodeGroups;
+    const { nodeGroups: all, version } = scenario.kubernetes!;
     const named = all.filter(({ name }) => names.includes(name));
     const changes = (named.length > 0 ? named : all).flatMap((group) => {
-      const one = change(group, factor);
-      return one === null ? [] : [{ ...one, path: `kubernetes.nodeGroups${pathStep(group.name)}` }];
+      const one = change(group, factor, minorVersion(version));
+      return one === null ? [] : [{ one, group }];
     });
     if (changes.length === 0) return null;
-    const { setting, from, to, unit } = changes[0];
-    const set = changes.flatMap(({ path, fields }) => fields.map((field) => `${path}.${field}`));
-    return { setting, from, to, unit, set };
+    const { fields, ...first } = changes[0].one;
+    const set = changes.flatMap(({ one, group }) =>
+      one.fields.map((field) => `kubernetes.nodeGroups${pathStep(group.name)}.${field}`),
+    );
+    const real = fields.flatMap((field) => realOf(field, changes[0].group));
+    return { ...first, set, ...(real.length > 0 && { real }) };
   };
 }
 
@@ -135,6 +153,40 @@ function higherCniRate(
     : { ...rate, fields: [...rate.fields, ...parallel.fields] };
 }
 
+function newerKubelet({ scenario }: Binding): Remedy | null {
+  const { version: from } = scenario.kubernetes!;
+  if (minorVersion(from) >= ON_DEMAND_RELIST_SINCE) return null;
+  const to = `1.${ON_DEMAND_RELIST_SINCE}`;
+  const steps = ['Its kubelet relists a pod at once. Upgrade one minor version at a time.'];
+  const set = [`kubernetes.version=${to}`];
+  return { setting: 'the Kubernetes version', from, to, unit: '1', set, steps };
+}
+
+/** kubernetes#122697 returned the gate to alpha. A newer kubelet does not need it. */
+const eventedPleg = inGroups(({ kubelet }) => {
+  if (kubelet.eventedPleg || kubelet.onDemandRelist) return null;
+  return {
+    ...{ setting: 'the feature gate EventedPLEG', from: 'false', to: 'true', unit: '1' },
+    fields: ['kubelet.eventedPLEG=true'],
+    caveat: 'This gate is alpha, and has kept static pods from starting (kubernetes#122697).',
+  };
+});
+
+function fasterProxy({ kubeProxy }: NodeGroupScenario, _: number, minor: number): Change | null {
+  const { minSyncPeriodNs, mode } = kubeProxy;
+  if (minSyncPeriodNs > 1e9) {
+    const from = minSyncPeriodNs / 1e9;
+    return field('minSyncPeriod of kube-proxy', 'kubeProxy.minSyncPeriod', from, 1, 's');
+  }
+  if (mode !== 'iptables') return null;
+  const to = minor >= NFTABLES_SINCE.beta ? 'nftables' : 'ipvs';
+  return {
+    ...{ setting: 'the mode of kube-proxy', from: mode, to, unit: '1' },
+    fields: [`kubeProxy.mode=${to}`],
+    steps: [`Check first that the kernel and the network plugin support ${to}.`],
+  };
+}
+
 export const nodeLimits = {
   'runtime-slots': {
     nature: 'queue',
@@ -212,29 +264,8 @@ export const nodeLimits = {
   'pleg-relist': {
     nature: 'delay',
     usualNs: 2e9,
-    lift: inGroups(({ kubelet }) => {
-      const fields = ['kubelet.eventedPLEG=true'];
-      const setting = 'the feature gate EventedPLEG';
-      return kubelet.eventedPleg ? null : { setting, from: 'false', to: 'true', unit: '1', fields };
-    }),
+    lift: newerKubelet,
+    others: (binding) => [eventedPleg(binding)],
   },
-  'proxy-sync': {
-    nature: 'delay',
-    usualNs: 0,
-    lift: inGroups(({ kubeProxy: { minSyncPeriodNs, mode } }) => {
-      if (minSyncPeriodNs > 1e9) {
-        return field(
-          'minSyncPeriod of kube-proxy',
-          'kubeProxy.minSyncPeriod',
-          minSyncPeriodNs / 1e9,
-          1,
-          's',
-        );
-      }
-      const fields = ['kubeProxy.mode=nftables'];
-      return mode === 'iptables'
-        ? { setting: 'the mode of kube-proxy', from: mode, to: 'nftables', unit: '1', fields }
-        : null;
-    }),
-  },
+  'proxy-sync': { nature: 'delay', usualNs: 0, lift: inGroups(fasterProxy) },
 } as const satisfies Record<string, Limit>;

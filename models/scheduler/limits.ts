@@ -26,6 +26,14 @@ export const schedulerLimits = {
         to: PERCENTAGE_MIN,
         unit: '1',
         set: [`kubernetes.kubeScheduler.config.percentageOfNodesToScore=${PERCENTAGE_MIN}`],
+        real: [
+          {
+            component: 'kube-scheduler',
+            place: 'config',
+            name: 'percentageOfNodesToScore',
+            value: `${PERCENTAGE_MIN}`,
+          },
+        ],
       };
     },
   },

@@ -1,3 +1,5 @@
 /** What can limit a cluster, and the settings that lift a limit. */
+export * from './client-rate.ts';
 export * from './limit.ts';
 export * from './sync-flags.ts';
+export * from './versions.ts';

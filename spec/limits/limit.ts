@@ -2,7 +2,7 @@
  * How a model declares something that can limit a cluster, and the setting that lifts it. Each
  * model lists its limits in its own `limits.ts`, and the diagnosis names only declared limits.
  */
-import type { Scenario } from '../scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../scenario/index.ts';
 
 /** A flag or a field of a configuration file, as the real component takes it. */
 export interface RealSetting {
@@ -28,6 +28,8 @@ export interface Remedy {
   readonly steps?: readonly string[];
   /** A sentence on why the change is a risk. Such a remedy is the last resort. */
   readonly caveat?: string;
+  /** Set if it asks less of the cluster: of the `client` that causes the load, or of all `load`. */
+  readonly lowers?: 'client' | 'load';
 }
 
 /** What the diagnosis knows about a limit that binds. */
@@ -41,6 +43,8 @@ export interface Binding {
   readonly size: number;
   /** The client and the kind of work that use most of the resource, if they are known. */
   readonly consumer?: { readonly client: string; readonly use: string } | null;
+  /** Set if the limit is only near, so that nothing has to recover from it. */
+  readonly isAhead?: boolean;
 }
 
 export interface Limit {
@@ -52,6 +56,8 @@ export interface Limit {
   readonly usualNs?: number;
   /** Null if no setting of this scenario lifts it. */
   lift(binding: Binding): Remedy | null;
+  /** Further remedies, best first. */
+  others?(binding: Binding): readonly (Remedy | null)[];
 }
 
 /** One step of a path. It is quoted if the name has a character that paths give a meaning. */
@@ -90,6 +96,14 @@ export function sectionOf(owner: FlagOwner): string {
   return SECTIONS[owner];
 }
 
+/** The flags of a Kubernetes component, as the scenario file has them. */
+export function flagsOf(
+  { written }: KubernetesScenario,
+  owner: Exclude<FlagOwner, 'etcd'>,
+): Readonly<Record<string, string>> {
+  return Object(Object(written[SECTIONS[owner].split('.')[1]]).extraArgs);
+}
+
 /** Sets a component's flags. The remedy names the first, whose value now is `from`. */
 export function flagRemedy(
   owner: FlagOwner,
@@ -100,7 +114,10 @@ export function flagRemedy(
   const entries = Object.entries(flags);
   const [[flag, to]] = entries;
   const set = entries.map(([name, value]) => `${SECTIONS[owner]}.extraArgs.${name}=${value}`);
-  return { setting: `${owner} --${flag}`, from, to, unit, set };
+  const real = entries.map(
+    ([name, value]): RealSetting => ({ component: owner, place: 'flag', name, value: `${value}` }),
+  );
+  return { setting: `${owner} --${flag}`, from, to, unit, set, real };
 }
 
 /** A number of bytes as a scenario writes it, in the largest unit that divides it. */

@@ -180,7 +180,10 @@ export {
   POD_STARTUP_SLI_METRIC,
   type PodSummary,
 } from './pods.ts';
+export * from './providers/managed.ts';
+export type { Source } from './providers/source.ts';
 export { type BackWithin, backWithin } from './recovery-time.ts';
+export { canFollow, installed } from './remedies/installation.ts';
 export { type ReviewFault, reviewFaults } from './review-faults.ts';
 export {
   latencyByStage,

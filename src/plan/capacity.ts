@@ -25,7 +25,7 @@ import type { ScaleModel } from './demand/scale-model.ts';
 import type { Supply } from './growth.ts';
 import { holds } from './limits.ts';
 import { planTier } from './managed.ts';
-import { checkTier, providerOf } from './provider.ts';
+import { atProvider, checkTier, providerOf } from './provider.ts';
 import type { ManagedProvider } from './providers/index.ts';
 import { storeOn } from './store.ts';
 
@@ -92,13 +92,16 @@ async function estimateOf(
 
 /** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */
 export async function findLimit(
-  question: Question,
+  asked: Question,
   options: CapacityOptions,
   onEstimate: (estimate: EstimatedCapacity | Decline) => void,
 ): Promise<CapacityResult> {
-  const { range, method, uncertainty, scenarioAt } = question;
+  const { range, method, uncertainty } = asked;
+  const provider = providerOf(asked.scenarioAt(range.low), options.provider);
+  const scenarioAt: Question['scenarioAt'] = (value, set) =>
+    atProvider(asked.scenarioAt(value, set), provider.managed);
+  const question = { ...asked, scenarioAt };
   const scenario = scenarioAt(range.low);
-  const provider = providerOf(scenario, options.provider);
   checkTier(options.tier, provider.managed);
   const isOwn = !growsCluster(question) || nodeCount(scenarioAt(range.high)) === 0;
   const supply = {

@@ -1,12 +1,12 @@
 /** The list of limits with which a peak is compared: hosts, etcd's disk and settings. */
 
-import { bytesValue, flagRemedy, sectionOf } from '../../spec/limits/index.ts';
-import { type Headroom, LIMITS, type Remedy } from '../analyze/index.ts';
+import { bytesValue, clientRateRemedy, flagRemedy, sectionOf } from '../../spec/limits/index.ts';
+import { canFollow, type Headroom, installed, LIMITS, type Remedy } from '../analyze/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../scenario/index.ts';
 import { countsBy } from './demand/counts.ts';
 import { type ClusterDemand, qpsOf } from './demand/demand.ts';
 import { diskOf, diskShare } from './disk.ts';
-import { hostOf } from './lookups.ts';
+import { clusterOf, hostOf } from './lookups.ts';
 import { GIB, MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
 
@@ -22,7 +22,7 @@ export interface Limit {
   readonly required: number;
   /** The limit holds if this is at most `value`. */
   readonly withMargin: number;
-  /** The setting that lifts it; absent for hardware and for a provider's limit. */
+  /** The setting that lifts it; absent for hardware, and if the provider or version has none. */
   readonly remedy?: Remedy;
 }
 
@@ -112,7 +112,7 @@ function remedyOf(limit: ConfiguredLimit, scenario: Scenario): Remedy | undefine
   if (setting === '--quota-backend-bytes')
     return flagRemedy('etcd', from, { 'quota-backend-bytes': to }, 'bytes');
   if (setting === '--kube-api-qps')
-    return flagRemedy(component, from, { 'kube-api-qps': to, 'kube-api-burst': 2 * to });
+    return clientRateRemedy(clusterOf(scenario), component, from, to);
   if (setting === 'workers') {
     // The declared remedy is ten times the workers.
     const size = Math.max(from, to / 10);
@@ -147,7 +147,9 @@ export function configuredLimits(
       const withMargin = Math.max(used, required * margin);
       const found = { kind, name, unit, component, setting, value, required, withMargin, needed };
       const remedy = remedyOf({ ...found, demand: used }, scenario);
-      return remedy ? [{ ...found, demand: used, needed: Number(remedy.to), remedy }] : [];
+      if (remedy === undefined) return [];
+      const own = canFollow(remedy, scenario) && { remedy: installed(remedy, scenario) };
+      return [{ ...found, demand: used, needed: Number(remedy.to), ...own }];
     };
     const least = (field: 'cpuQuotaCores' | 'memoryLimitBytes'): number =>
       Math.min(...replicasOf(scenario, component).map((replica) => replica[field] ?? Infinity));

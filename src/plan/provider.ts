@@ -37,3 +37,10 @@ export function providerOf(
     hint: `Use ${(managed ? CLOUD_PROVIDERS : PROVIDERS).join(', ')}.`,
   });
 }
+
+/** The scenario at the provider of the plan, so that a diagnosis advises what its owner can do. */
+export function atProvider(scenario: Scenario, provider: ManagedProvider | undefined): Scenario {
+  if (scenario.kubernetes === null || scenario.kubernetes.provider === provider) return scenario;
+  const { provider: _, ...rest } = scenario.kubernetes;
+  return { ...scenario, kubernetes: { ...rest, ...(provider && { provider }) } };
+}

@@ -69,8 +69,11 @@ function fixOf(
     'path' in cause ? [cause, ...cause.path].map((limit) => ({ cause, limit })) : [],
   );
   for (const remedy of remediesOf(causes)) {
-    const path = paths.find((one) => one.limit.remedy === remedy);
-    if (path === undefined) continue;
+    const path = paths.find(
+      ({ limit }) => limit.remedy === remedy || limit.alternatives?.includes(remedy),
+    );
+    // A plan must carry the load as it is given.
+    if (path === undefined || remedy.lowers !== undefined) continue;
     const { cause, limit } = path;
     if (SETTINGS.includes(limit.kind) && isOpen(remedy)) return remedy;
     // A queue can be slow because of a resource behind it. A delay is its own cause.

@@ -14,7 +14,7 @@ import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/es
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
 import { clusterOf } from './lookups.ts';
 import { GIB } from './margin.ts';
-import { providerOf } from './provider.ts';
+import { atProvider, providerOf } from './provider.ts';
 import type { ManagedProvider } from './providers/index.ts';
 
 export const PROFILES = ['light', 'typical', 'heavy'] as const;
@@ -87,8 +87,8 @@ export function sizeQuestion(written: ReadScenario, options: SizeOptions): SizeQ
   const { hosts = isSingle ? 1 : undefined, headroom } = options;
   const ownsSettings = !options.isProfile && provider.managed === undefined;
   return {
-    read,
-    goal,
+    read: (set) => atProvider(read(set), provider.managed),
+    goal: atProvider(goal, provider.managed),
     headroom,
     ownsSettings,
     ...provider,

@@ -54,7 +54,7 @@ test('a load that shares the seats of a noisy one is named too', () => {
 test('a full database is named with the time without writes and the quota flag', async () => {
   const text = await opening('quota');
   assert.match(text, /no writes for 20\.0 s/);
-  assert.match(text, /Cause: the fault "full".*NOSPACE.*Try: raise etcd --quota-backend-bytes/);
+  assert.match(text, /Cause: the fault "full".*NOSPACE.*Try: set etcd --quota-backend-bytes/);
 });
 
 test('OOM kills are counted, and blamed on the lists of the agent', () => {

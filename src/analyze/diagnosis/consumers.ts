@@ -44,11 +44,21 @@ export function largestUse(
   const [use] = largest(weigh(BASELINE_WEIGHT));
   const share = sumOf(weigh(1).filter(([one]) => one === use)) / sumOf(weigh(1));
   if (use === '') return null;
+  const component = componentOfProcess(name) ?? name;
+  // etcd's lists are those that the API servers pass on.
   const isByClient =
-    BY_CLIENT.includes(use) && (componentOfProcess(name) ?? name) === 'kube-apiserver';
+    component === 'kube-apiserver'
+      ? BY_CLIENT.includes(use)
+      : component === 'etcd' && use === 'lists';
+  const servers =
+    component === 'etcd'
+      ? runs.flatMap(({ demand = [] }) =>
+          demand.filter((one) => one.component === 'kube-apiserver'),
+        )
+      : replicas;
   // The memory of lists has no account by client, but their CPU time has.
   const calls = isByClient
-    ? replicas.flatMap(({ cpu }) => cpu).filter(({ cause }) => cause === use)
+    ? servers.flatMap(({ cpu }) => cpu).filter(({ cause }) => cause === use)
     : [];
   const [client, part] = largest(
     calls.map(({ detail, amount }) => [detail.replace(/ \w+$/, ''), amount]),

@@ -8,7 +8,16 @@ import { machineLimits } from '../../../models/machine/index.ts';
 import { networkLimits } from '../../../models/network/index.ts';
 import { nodeLimits } from '../../../models/node/index.ts';
 import { schedulerLimits } from '../../../models/scheduler/index.ts';
-import type { Binding, Limit, Remedy } from '../../../spec/limits/index.ts';
+import {
+  type Binding,
+  flagOwnerOf,
+  type Limit,
+  nextSize,
+  type Remedy,
+} from '../../../spec/limits/index.ts';
+import { canFollow, installed } from '../remedies/installation.ts';
+import { clientRemedies, pacedLoads } from '../remedies/less-load.ts';
+import { tierRemedies } from '../remedies/managed.ts';
 
 const declared = {
   ...machineLimits,
@@ -30,10 +39,52 @@ export function isLimitKind(kind: string): kind is LimitKind {
   return Object.hasOwn(LIMITS, kind);
 }
 
-/** The remedies for a limit that binds, best first. */
+/** What an owner can do instead of a setting that the version or the provider does not offer. */
+function insteadOf(kind: LimitKind, binding: Binding): Remedy[] {
+  const { scenario, names, factor } = binding;
+  const isQueue = LIMITS[kind].nature === 'queue';
+  const isPaced = isQueue || kind === 'host-memory' || kind === 'memory-limit';
+  // Plain requests reach only the API server, etcd and their hosts.
+  const onlyPods =
+    kind === 'workers' ||
+    kind === 'rate-limit' ||
+    kind in nodeLimits ||
+    flagOwnerOf(names[0]) === 'kube-scheduler';
+  const steps = isPaced ? [2, 2 * nextSize(1, factor)] : [];
+  return [
+    ...steps.flatMap((by) => pacedLoads(scenario, by, onlyPods)),
+    ...tierRemedies(kind, binding),
+  ];
+}
+
+/**
+ * The remedies for a limit that binds, best first. A client that causes most use of CPU or memory
+ * is limited before more is bought. One that holds seats is limited only if more seats do not help.
+ */
 export function remediesFor(
   kind: LimitKind,
   binding: Binding,
 ): { readonly remedy: Remedy | null; readonly alternatives?: readonly Remedy[] } {
-  return { remedy: LIMITS[kind].lift(binding) };
+  const { scenario, consumer, factor } = binding;
+  const { lift, others } = LIMITS[kind];
+  const declared = [lift(binding), ...(others?.(binding) ?? [])].flatMap((one) =>
+    one?.set.length ? one : [],
+  );
+  const settings = declared
+    .filter((one) => canFollow(one, scenario))
+    .map((one) => installed(one, scenario));
+  const ofClient = consumer ? clientRemedies(scenario, consumer.client, Math.max(4, factor)) : [];
+  const all = [
+    ...(consumer?.use ? [...ofClient, ...settings] : [...settings, ...ofClient]),
+    ...(settings.length === 0 && declared.length > 0 ? insteadOf(kind, binding) : []),
+  ];
+  const [remedy = null, ...alternatives] = inOrder(all);
+  return { remedy, ...(alternatives.length > 0 && { alternatives }) };
+}
+
+/** Each change once. Less load for all comes after the other changes, and a risk comes last. */
+export function inOrder(remedies: readonly Remedy[]): Remedy[] {
+  const rank = ({ caveat, lowers }: Remedy): number => (caveat ? 2 : lowers === 'load' ? 1 : 0);
+  const keys = remedies.map(({ setting, set }) => [setting, ...set].join());
+  return remedies.filter((_, i) => keys.indexOf(keys[i]) === i).sort((a, b) => rank(a) - rank(b));
 }

@@ -1,6 +1,6 @@
 /** Lists the remedies of a diagnosis in the order in which to try them. */
 import type { Cause, Remedy } from './cause.ts';
-import { LIMITS } from './limits.ts';
+import { inOrder, LIMITS } from './limits.ts';
 import type { Diagnosis } from './types.ts';
 
 /** The diagnoses of a scenario without and with its remedies. */
@@ -15,7 +15,7 @@ export function isResolved({ verdict, causes }: Diagnosis): boolean {
   return verdict !== 'fail' && verdict !== 'overloaded' && causes.length === 0;
 }
 
-/** Each cause's own remedy, then those of the other limits on its path. */
+/** Each cause's own remedy, then those of the other limits on its path, then alternatives. */
 export function remediesOf(causes: readonly Cause[]): Remedy[] {
   const behind = causes.flatMap((cause) => {
     if (!('path' in cause)) return [];
@@ -27,6 +27,23 @@ export function remediesOf(causes: readonly Cause[]): Remedy[] {
       ({ kind, effect }, i) => effect === 'stop' || (kind !== 'cpu-speed' && (i > at || isDelay)),
     );
   });
-  const all = [...causes, ...behind].flatMap(({ remedy }) => remedy ?? []);
-  return all.filter(({ setting }, i) => all.findIndex((other) => other.setting === setting) === i);
+  const limits = [...causes, ...behind].filter(({ remedy }) => remedy !== null);
+  // Several limits can name one setting, each with another value. The first one's values count.
+  const lists = limits.map((one) => [
+    one.remedy!,
+    ...(('alternatives' in one && one.alternatives) || []),
+  ]);
+  const own = lists.map((list, i) =>
+    list.filter(
+      ({ setting }) =>
+        !lists
+          .slice(0, i)
+          .flat()
+          .some((one) => one.setting === setting),
+    ),
+  );
+  return inOrder([
+    ...own.flatMap((list) => list.slice(0, 1)),
+    ...own.flatMap((list) => list.slice(1)),
+  ]);
 }

@@ -5,7 +5,7 @@ import { UTILIZATION_HIGH } from '../notes/run-notes.ts';
 import { bottlenecksOf, type Headroom } from '../planning/headroom.ts';
 import type { PointSummary } from '../summary.ts';
 import type { Remedy } from './cause.ts';
-import { LIMITS, type LimitKind } from './limits.ts';
+import { type LimitKind, remediesFor } from './limits.ts';
 import { WaitReader } from './wait-reader.ts';
 
 export interface Room extends Headroom {
@@ -52,6 +52,7 @@ export function roomOf(
   if (all.length === 0) return null;
   const { size = Number.NaN, ...fullest } = all.reduce((a, b) => (b.used > a.used ? b : a));
   const kind = fullest.used > UTILIZATION_HIGH ? LIFTED[fullest.kind] : undefined;
-  const remedy = kind && LIMITS[kind].lift({ scenario, names: [fullest.name], factor: 2, size });
-  return remedy ? { ...fullest, remedy } : fullest;
+  const binding = { scenario, names: [fullest.name], factor: 2, size, isAhead: true };
+  const remedy = kind && remediesFor(kind, binding).remedy;
+  return remedy && !remedy.lowers ? { ...fullest, remedy } : fullest;
 }

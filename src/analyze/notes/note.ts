@@ -36,6 +36,8 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 /** The codes of each scope, most important first. */
 const CODES = {
   file: [
+    'not-in-version',
+    'overridden-flag',
     'idle-setting',
     'approximated-load',
     'idle-field',

@@ -4,6 +4,7 @@ import type { RunResult, RunWarning } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import type { PointSummary } from '../summary.ts';
 import type { Finding } from './note.ts';
+import { versionWarnings } from './version-notes.ts';
 
 const WEBHOOK_METRIC = 'apiserver_admission_webhook_admission_duration_seconds';
 /** It has a sample for each request that was dispatched or rejected. */
@@ -91,7 +92,7 @@ function flagWarnings({ etcd, kubernetes }: Scenario): (RunWarning & { subject: 
 
 /** The warnings about fields and flags that need no run. */
 export function settingWarnings(scenario: Scenario): RunWarning[] {
-  return [...fieldWarnings(scenario), ...flagWarnings(scenario)];
+  return [...versionWarnings(scenario), ...fieldWarnings(scenario), ...flagWarnings(scenario)];
 }
 
 /** The flow schemas and webhooks that no request reached. */

@@ -1,4 +1,5 @@
 /** Turns one remedy into text. */
+import { groupsBy } from '../../../engine/core/index.ts';
 import type { Remedy } from '../../analyze/index.ts';
 import { formatBytes, formatSeconds } from '../format.ts';
 
@@ -12,11 +13,35 @@ function valueText(value: number | string, unit: Remedy['unit']): string {
   return `${short(value)}${unit === '1/s' ? '/s' : ''}`;
 }
 
-/** 'raise etcd --quota-backend-bytes from 2 GiB to 4 GiB'. */
-export function changeText({ setting, from, to, unit }: Remedy): string {
+function quoted(text: string): string {
+  return /^[\w./=+%-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** 'etcd --a=1 --b=2'; '' unless the remedy sets only flags. Equal flags are written once. */
+export function flagsText({ real = [] }: Remedy): string {
+  if (real.some(({ place }) => place !== 'flag')) return '';
+  const lines = groupsBy(real, ({ component }) => component).map((flags) => ({
+    component: flags[0].component,
+    text: flags.map(({ name, value }) => `--${name}=${quoted(value)}`).join(' '),
+  }));
+  return groupsBy(lines, ({ text }) => text)
+    .map(([first, ...rest]) => {
+      const others = rest.map(({ component }) => component).join(' and ');
+      return `${first.component} ${first.text}${others && `, and the same for ${others}`}`;
+    })
+    .join(', and ');
+}
+
+/** 'set kube-scheduler --kube-api-qps=50 --kube-api-burst=100 (now 5)' or 'raise X from 1 to 2'. */
+export function changeText(remedy: Remedy): string {
+  const { setting, from, to, unit, real = [] } = remedy;
+  const flags = flagsText(remedy);
+  if (flags !== '') return `set ${flags}${from === null ? '' : ` (now ${valueText(from, unit)})`}`;
   const isNumeric = typeof from === 'number' && typeof to === 'number';
   const verb = !isNumeric ? 'change' : to > from ? 'raise' : 'lower';
-  return `${verb} ${setting}${from === null ? '' : ` from ${valueText(from, unit)}`} to ${valueText(to, unit)}`;
+  const more = real.slice(1).map(({ name, value }) => `, with ${name}: ${value}`);
+  const values = `${from === null ? '' : ` from ${valueText(from, unit)}`} to ${valueText(to, unit)}`;
+  return `${verb} ${setting}${values}${more.join('')}`;
 }
 
 /** The sentences that follow a change: its steps, then its caveat. */
@@ -26,7 +51,5 @@ export function followUpTexts({ steps = [], caveat }: Remedy): string[] {
 
 /** The flags that apply assignments, quoted for a shell. No line break can split one. */
 export function assignmentsText(set: readonly string[]): string {
-  const quoted = (text: string): string =>
-    /^[\w./=+%-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
   return set.map((text) => `--set=${quoted(text)}`).join(' ');
 }

@@ -30,7 +30,7 @@ import {
 } from '../answer.ts';
 import { formatCores, grouped } from '../cluster-lines.ts';
 import { causeText } from '../diagnosis/cause-text.ts';
-import { changeText } from '../diagnosis/remedy-text.ts';
+import { changeText, flagsText, followUpTexts } from '../diagnosis/remedy-text.ts';
 import { counted, formatBytes } from '../format.ts';
 
 /** etcd warns at its start about a larger quota. */
@@ -91,9 +91,7 @@ export function loadText({ cores, bytes }: Pick<HostLoad, 'cores' | 'bytes'>): s
 
 /** A component with its flags as they are written, or the change of any other setting. */
 export function settingText(remedy: Remedy): string {
-  const flags = remedy.set.flatMap((text) => /\.extraArgs\.(.+)/.exec(text)?.[1] ?? []);
-  if (flags.length === 0) return changeText(remedy);
-  return [remedy.setting.split(' ')[0], ...flags.map((flag) => `--${flag}`)].join(' ');
+  return flagsText(remedy) || changeText(remedy);
 }
 
 export function quotaWarnings(limits: HostPlan['limits'] = []): string[] {
@@ -107,8 +105,10 @@ export function quotaWarnings(limits: HostPlan['limits'] = []): string[] {
 export function limitLines(limits: HostPlan['limits'] = []): string[] {
   return limits.map((limit) => {
     const { component, setting, needed, value, demand, remedy } = limit;
-    const change = remedy ? settingText(remedy) : `${component} ${setting}=${needed}`;
-    return `${change} (now ${amountText(value, limit)}, ${Math.round((100 * demand) / value)} % used).`;
+    const lacking = `${component} needs ${needed} (${setting}), but this cluster cannot set it`;
+    const used = `now ${amountText(value, limit)}, ${Math.round((100 * demand) / value)} % used`;
+    const change = `${remedy ? settingText(remedy) : lacking} (${used}).`;
+    return [change, ...(remedy ? followUpTexts(remedy) : [])].join(' ');
   });
 }
 

@@ -44,7 +44,9 @@ export function failsAsWritten({ verdict, exceeded = [] }: SizeAnswer): boolean 
 export function failureLines(answer: SizeAnswer): string[] {
   const settings = (answer.exceeded ?? []).map((limit) => {
     const [value, required] = [limit.value, limit.required].map((one) => amountText(one, limit));
-    return `${limit.component} ${limit.setting} is ${value}, and the cluster needs ${required}.`;
+    const { remedy, component, setting } = limit;
+    const name = remedy?.real?.[0].place === 'config' ? remedy.setting : `${component} ${setting}`;
+    return `${name} is ${value}, and the cluster needs ${required}.`;
   });
   return [...(failsAsWritten(answer) ? settings : []), ...planFailures(answer)];
 }

@@ -1,4 +1,13 @@
 /** What cloud providers publish: the limits of managed control planes, instances and disks. */
-export * from './managed.ts';
+export {
+  BEYOND_TIERS,
+  MANAGED_PROVIDERS,
+  type ManagedCluster,
+  type ManagedProvider,
+  type ManagedUse,
+  type PublishedLimit,
+  type Source,
+  type Tier,
+  tiersOf,
+} from '../../analyze/index.ts';
 export * from './orderable.ts';
-export type { Source } from './source.ts';

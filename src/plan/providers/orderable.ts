@@ -1,8 +1,8 @@
 /** Instances and disks that can be ordered from AWS, Google Cloud and Azure. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
+import type { Source } from '../../analyze/index.ts';
 import { countText } from '../../analyze/index.ts';
 import type { CloudProvider, Instance } from './instances.ts';
-import type { Source } from './source.ts';
 import { VOLUME_TYPES } from './volume-types.ts';
 
 export { CLOUD_PROVIDERS, type CloudProvider, type Instance, instancesOf } from './instances.ts';

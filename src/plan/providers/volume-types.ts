@@ -1,6 +1,7 @@
 /** Each cloud's general-purpose SSD volume, whose IOPS and throughput are ordered with its size. */
+
+import type { Source } from '../../analyze/index.ts';
 import type { CloudProvider } from './instances.ts';
-import type { Source } from './source.ts';
 
 export interface VolumeType {
   readonly name: string;

@@ -326,11 +326,13 @@ class Parts {
     const v = this.#value.kubeScheduler;
     const flags = this.#flags('kube-scheduler', v.extraArgs, 'kubeScheduler');
     const { config } = v;
+    const { qps, burst } = config.clientConnection;
+    const byFlags = { qps: flags.qps(qps), burst: flags.number('kube-api-burst', burst, 1) };
     const scenario: SchedulerScenario = {
       replicas: this.#components('kube-scheduler', v, 'kubeScheduler'),
       leaderElection: leaderElectionOf(flags),
-      qps: flags.qps(config.clientConnection.qps),
-      burst: flags.number('kube-api-burst', config.clientConnection.burst, 1),
+      // With --config, the real scheduler ignores both flags, as its --help says.
+      ...(flags.has('config') ? { qps, burst } : byFlags),
       percentageOfNodesToScore: config.percentageOfNodesToScore,
       parallelism: config.parallelism,
       podInitialBackoffNs: Math.round(config.podInitialBackoffSeconds * S),

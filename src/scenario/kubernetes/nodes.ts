@@ -1,5 +1,6 @@
 /** Converts parsed node groups to model input. */
 
+import { ON_DEMAND_RELIST_SINCE } from '../../../spec/limits/index.ts';
 import { minorVersion } from '../../../spec/objects/index.ts';
 import type {
   KubeletScenario,
@@ -87,7 +88,7 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
     evictionHardMemoryBytes: EVICTION_MEMORY_BYTES,
     configMapStrategy: value.configMapAndSecretChangeDetectionStrategy,
     observedGeneration: minor >= 34,
-    onDemandRelist: minor >= 36,
+    onDemandRelist: minor >= ON_DEMAND_RELIST_SINCE,
     shiftsReadiness: minor >= 32,
     reportsSandbox: minor >= 36,
   };

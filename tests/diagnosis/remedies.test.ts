@@ -1,0 +1,126 @@
+/** Checks the remedies of all limits against versions, providers and installations. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
+import { type LimitKind, type Remedy, settingWarnings } from '../../src/analyze/index.ts';
+import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
+import { readScenario } from '../../src/study/library.ts';
+import { TEXT } from '../plan/constructed.ts';
+import { allRemedies } from './all-remedies.ts';
+
+const test = suite('diagnosis: remedies of all limits');
+const read = (...set: string[]) => readScenario(TEXT, {}, set);
+const codes = (...set: string[]) => settingWarnings(read(...set)).map(({ code }) => code);
+
+/** The remedies of a limit, each of which must give a valid scenario. */
+function advised(kind: LimitKind, name: string, set: string[], client = ''): Remedy[] {
+  const consumer = client === '' ? null : { client, use: 'lists' };
+  const binding = { scenario: read(...set), names: [name], factor: 4, size: 5, consumer };
+  const { remedy, alternatives = [] } = remediesFor(kind, binding);
+  const all = remedy === null ? [] : [remedy, ...alternatives];
+  for (const one of all) read(...set, ...one.set);
+  return all;
+}
+
+for (const version of ['1.28', '1.37']) {
+  test(`every remedy for ${version} gives a valid scenario, with nothing that it lacks`, () => {
+    const all = allRemedies(`kubernetes.version=${version}`);
+    assert.ok(all.length > 40, `${all.length}`);
+    for (const { remedy, base } of all) {
+      const refused = codes(...base, ...remedy.set).filter((code) => /version|overr/.test(code));
+      assert.deepEqual(refused, [], remedy.setting);
+      const isReal = /\.(extraArgs|config|kubelet|kubeProxy)\./.test(remedy.set[0]);
+      if (isReal) assert.notEqual(remedy.real, undefined, remedy.setting);
+      if (isReal) assert.match(followUpTexts(remedy).join(' '), /Restart/);
+    }
+  });
+}
+
+for (const provider of ['eks', 'gke', 'aks']) {
+  test(`no remedy on ${provider} names a flag, a host or a disk of the control plane`, () => {
+    const all = allRemedies(`kubernetes.provider=${provider}`).filter((one) => !one.isPlanned);
+    const texts = all.map(({ remedy }) => changeText(remedy)).join('\n');
+    assert.doesNotMatch(texts, /--|etcd|control-plane|kube-scheduler|kube-apiserver/);
+    assert.match(texts, /lower the pod rate of "churn"/);
+    assert.equal(/kubeAPIQPS/.test(texts), provider === 'eks');
+  });
+}
+
+test('AKS Free, with its 150 seats, is told to take Standard', () => {
+  const free = [
+    'kubernetes.provider=aks',
+    'kubernetes.controlPlane.replicas=1',
+    'kubernetes.kubeAPIServer.extraArgs={max-requests-inflight: 100, max-mutating-requests-inflight: 50}',
+  ];
+  const texts = advised('priority-level', 'global-default', free).map(changeText);
+  assert.deepEqual(texts, ['change the AKS tier to Standard']);
+});
+
+test('pacing divides the rate in the file, which grow multiplies later', () => {
+  const set = [
+    'kubernetes.provider=gke',
+    'kubernetes.grow=10',
+    'kubernetes.load=[{name: a, churn: {pods: 4/s}}, {name: b, requests: {verb: get, resource: pods, rate: 9/s}}]',
+  ];
+  const [pods] = advised('rate-limit', 'kube-controller-manager/job', set);
+  assert.deepEqual(pods.set, ['kubernetes.load.a.churn.pods=2/s']);
+  const [both] = advised('cpu', 'kube-apiserver/0', set);
+  assert.deepEqual(both.set, [...pods.set, 'kubernetes.load.b.requests.rate=4.5/s']);
+});
+
+test('an agent that relists all pods is limited before memory is raised', () => {
+  const agent = 'kubernetes.agents=[{name: logs, lists: [pods], relist: 30s}]';
+  const all = advised('host-memory', 'kube-apiserver/0', [agent], 'agent/logs');
+  assert.deepEqual(
+    all.map(({ set }) => set.join(' ').replaceAll('kubernetes.agents.0.', '')),
+    [
+      'ownNodeOnly=true',
+      'pageSize=500 consistency=consistent',
+      'relist=120s',
+      'kubernetes.controlPlane.memory=64GiB',
+    ],
+  );
+});
+
+test('a lease outlasts a stall that is longer than four deadlines', () => {
+  const stall = ['horizon=2m', 'faults=[{name: stall, at: 20s, stallDisk: etcd/all, for: 50s}]'];
+  const [lease] = advised('leader-lease', 'kube-scheduler/0', stall);
+  const { scheduler, controllerManager } = read(...lease.set).kubernetes!;
+  for (const { leaderElection } of [scheduler, controllerManager])
+    assert.ok(leaderElection.renewDeadlineNs > 50e9);
+});
+
+test('kube-proxy is told to use nftables only where that needs no alpha gate', () => {
+  const mode = (version: string) =>
+    advised('proxy-sync', 'worker', [`kubernetes.version=${version}`])[0].to;
+  assert.deepEqual([mode('1.30'), mode('1.31')], ['ipvs', 'nftables']);
+});
+
+test('enabling a controller keeps those that are off by default', () => {
+  const flag = 'kubernetes.kubeControllerManager.extraArgs.controllers="*,tokencleaner,-job"';
+  const [remedy] = advised('disabled-controller', 'job-controller', [flag]);
+  assert.equal(changeText(remedy), "set kube-controller-manager --controllers='*,tokencleaner'");
+});
+
+test('the steps follow the installation: k3s, and etcd with a configuration file', () => {
+  const steps = (set: string) =>
+    followUpTexts(advised('etcd-request-size', '', [set])[0]).join(' ');
+  assert.match(steps('kubernetes.controlPlane.distribution=k3s'), /etcd-arg\. Restart k3s/);
+  assert.match(steps('etcd.extraArgs.config-file=/etc/etcd.yaml'), /configuration file of etcd/);
+});
+
+test('a scheduler with --config ignores --kube-api-qps, with a warning', () => {
+  const flags = (more: string) => `kubernetes.kubeScheduler.extraArgs={kube-api-qps: 200${more}}`;
+  assert.equal(read(flags('')).kubernetes!.scheduler.qps, 200);
+  assert.equal(read(flags(', config: a.yaml')).kubernetes!.scheduler.qps, 50);
+  assert.ok(codes(flags(', config: a.yaml')).includes('overridden-flag'));
+  assert.deepEqual(codes(flags('')), []);
+});
+
+test('a gate that the version does not know gets a warning', () => {
+  const gate = 'kubernetes.kubeAPIServer.extraArgs.feature-gates=SizeBasedListCostEstimate=false';
+  assert.deepEqual(codes(gate, 'kubernetes.version=1.33'), ['not-in-version']);
+  assert.deepEqual(codes(gate, 'kubernetes.version=1.34'), []);
+});
+
+test.run();
