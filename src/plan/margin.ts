@@ -1,5 +1,5 @@
 /**
- * The margin between simulated and real use (docs/guide/capacity.md). Where a component's use was
+ * The margin between simulated and real use (docs/models/planner.md). Where a component's use was
  * measured on the real cluster, only the error of the models remains. Elsewhere the scenario may
  * also lack objects and traffic, so the margin is the wider one that covers published clusters.
  */

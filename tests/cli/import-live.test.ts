@@ -126,7 +126,7 @@ test('files beside the cluster are not saved, and both imports say so', async ()
 test('the help and the guide give the same role', async () => {
   const indented = roleYaml().replace(/^/gm, '  ');
   assert.ok((await call(['import', '--help'])).out.includes(indented));
-  assert.ok(readFileSync(join(ROOT, 'docs/guide/own-cluster.md'), 'utf8').includes(indented));
+  assert.ok(readFileSync(join(ROOT, 'docs/reference/import.md'), 'utf8').includes(indented));
 });
 
 test.run();
