@@ -30,7 +30,6 @@ const API = 'api-server/README.md';
 const CONTROL_PLANE = 'control-plane/README.md';
 const NODE = 'node/README.md';
 
-/** The README's headline names the kinds of figures in this list. */
 const COMPARISONS: readonly Comparison[] = [
   ['etcd memory, not fitted', 'etcd/memory.md', 'compared', [4], /^\| holdout /],
   ['API server memory, not fitted', 'api-server/memory.md', 'compared', [7], /^\| holdout /],
@@ -144,14 +143,6 @@ function fleetTable(root: string): string[] {
   return markdownTable(['figure', 'clusters', 'first run: median (range)', 'now', 'margin'], rows);
 }
 
-function fleetHeadline(root: string): string[] {
-  const [cpu, memory] = ['cpu', 'memory'].map((name) => fleetRatios(root, 'first-run', name));
-  return [
-    '- **Without an import.** In first runs of published clusters, the median simulated memory was',
-    `  ${spread(memory)} times the real value, and CPU ${spread(cpu)}.`,
-  ];
-}
-
 function operatorTable(root: string): string[] {
   const short = (value: number): number => Number(value.toPrecision(3));
   const rows = firstRun(root).map(({ figure, predicted, real, ratio }) => [
@@ -163,46 +154,54 @@ function operatorTable(root: string): string[] {
   return markdownTable(['figure', 'predicted', 'real, each repeat', 'ratio to the median'], rows);
 }
 
-function operatorHeadline(root: string): string[] {
-  const compared = firstRun(root);
-  const [memory, ready, applies, lists] = [
-    'API server MiB',
-    'seconds to ready',
-    'applies per second at the limit',
-    'lists per second at the limit',
-  ].map((name) => compared.find(({ figure }) => figure === name)?.ratio.toFixed(2));
-  return [
-    `- **Operators.** In a blind forecast at 3x, memory was ${memory} times the real value, and the time to`,
-    `  ready after a crash ${ready}. The limit was ${applies} times the real one for applies, and ${lists} for LISTs.`,
-  ];
-}
-
-function forecastHeadline(forecasts: readonly Row[]): string[] {
-  const range = (figure: RegExp): string => {
-    const ratios = forecasts
-      .filter((row) => figure.test(row.figure))
-      .map((row) => Number(row['first run']));
-    return `${min(ratios).toFixed(2)} to ${max(ratios).toFixed(2)}`;
-  };
-  return [
-    '- **Forecasts.** In blind forecasts of two real clusters at 3x and 4x, API server memory was',
-    `  ${range(/apiserver memory/)} times the real value, its CPU ${range(/apiserver CPU/)}, and the other components ${range(/^(?!kube-apiserver)/)}.`,
-  ];
-}
-
-function headline(load: readonly Row[], components: readonly Ratios[]): string[] {
-  const [throughput, p50, p99] = ['throughput_ops', 'p50_ms', 'p99_ms'].map((name) =>
-    etcdRatios(load, name),
+/** The README's table. Each row keeps the worst miss of its evidence. */
+function headline(
+  root: string,
+  load: readonly Row[],
+  forecasts: readonly Row[],
+  components: readonly Ratios[],
+): string[] {
+  const range = (ratios: number[]): string =>
+    `${min(ratios).toFixed(2)} to ${max(ratios).toFixed(2)}`;
+  const forecast = (figure: RegExp): string =>
+    range(forecasts.filter((row) => figure.test(row.figure)).map((row) => +row['first run']));
+  const [cpu, memory] = ['cpu', 'memory'].map((name) => fleetRatios(root, 'first-run', name));
+  const [applies, lists] = ['applies', 'lists'].map((name) =>
+    firstRun(root)
+      .find(({ figure }) => figure === `${name} per second at the limit`)
+      ?.ratio.toFixed(2),
   );
+  const [p99, saturated] = etcdRatios(load, 'p99_ms');
   const all = components.flatMap(([, ratios]) => ratios);
-  return [
-    `- **etcd.** The median error is ${medianError(throughput[0])} for throughput, ${medianError(p50[0])} for p50 and ${medianError(p99[0])} for p99. All three`,
-    `  exclude a saturated CPU, where the model gives ${medianRatio(throughput[1])}, ${medianRatio(p50[1])} and ${medianRatio(p99[1])} times the real values.`,
-    `- **Components.** ${all.filter(isClose).length} of ${all.length} simulated figures are ` +
-      '0.66 to 1.5 times those of real components. They',
-    '  are CPU times, memory sizes, latencies, durations, throughputs and request counts. Some of these',
-    '  measurements were also used for fitting.',
+  const link = (text: string, part: string): string => `[${text}](docs/accuracy.md#${part})`;
+  const rows = [
+    [
+      'Which hosts, without an import?',
+      `memory ${spread(memory)}, CPU ${spread(cpu)}`,
+      link('published clusters', 'published-clusters'),
+    ],
+    [
+      'Use after growth, with an import?',
+      `API server ${forecast(/^kube-apiserver/)}, others ${forecast(/^(?!kube-apiserver)/)}`,
+      link('blind forecasts', 'forecasts-of-real-clusters'),
+    ],
+    [
+      'Highest request rate?',
+      `applies ${applies}, LISTs ${lists}`,
+      link('a blind forecast with operators', 'a-cluster-with-operators'),
+    ],
+    [
+      'p99 latency of etcd?',
+      `median error ${medianError(p99)}; ${medianRatio(saturated)} with a saturated CPU`,
+      link('real etcd', 'etcd'),
+    ],
+    [
+      'Costs and times of components?',
+      `${Math.round((100 * all.filter(isClose).length) / all.length)} % within 0.66 to 1.5`,
+      link('real components, partly fitted', 'kubernetes-components-and-memory'),
+    ],
   ];
+  return markdownTable(['question', 'error to expect (simulated / real)', 'evidence'], rows);
 }
 
 /** The generated pages of the project at `root`, by path. */
@@ -231,12 +230,7 @@ export function accuracyPages(root: string): Map<string, string> {
       components: ratioTable(components),
     }),
     filled('README.md', {
-      accuracy: [
-        ...fleetHeadline(root),
-        ...forecastHeadline(forecasts),
-        ...operatorHeadline(root),
-        ...headline(load, components),
-      ],
+      accuracy: headline(root, load, forecasts, components),
     }),
   ]);
 }
