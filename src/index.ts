@@ -13,7 +13,13 @@ export {
 export * from './compat/index.ts';
 export { UserError } from './host/user-error.ts';
 export { csvFiles } from './output/index.ts';
-export { createRun, type OwnComponent, planRuns, startRun } from './run/index.ts';
+export {
+  createRun,
+  type OwnComponent,
+  planRuns,
+  type SchedulerPlugin,
+  startRun,
+} from './run/index.ts';
 export { parseScenario } from './scenario/index.ts';
 export {
   adviseScenario,

@@ -1,4 +1,7 @@
-/** Exports that the library guide does not document. They are released, so they must stay. */
+/**
+ * Exports that the library guide does not document. They are released, so they must stay.
+ * scripts/build.mjs marks each one as deprecated in the type declarations.
+ */
 
 export {
   HORIZON_NS_MAX,
@@ -516,7 +519,6 @@ export {
   type RunWarning,
   resultsByPoint,
   runToEnd,
-  type SchedulerPlugin,
   type StartedComponent,
   type StoredRun,
   type TimelineReport,
