@@ -62,6 +62,8 @@ export interface Field<T = unknown> {
   readonly values?: readonly string[];
   readonly min?: string;
   readonly max?: string;
+  /** The unit of a plain number, for a field whose name states it. */
+  readonly impliedUnit?: string;
   /** The keyword that parses as Infinity. */
   readonly infinite?: 'unlimited' | 'forever';
   /** Named values that are accepted in place of a number. */

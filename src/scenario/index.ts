@@ -210,7 +210,7 @@ export {
   totalNodesWithJoining,
   WITH_REPLICAS,
 } from './kubernetes/counts.ts';
-export { isKubernetesFlag, UNLIMITED_QPS } from './kubernetes/flags.ts';
+export { flagNamesOf, isKubernetesFlag, UNLIMITED_QPS } from './kubernetes/flags.ts';
 export { GROW_PATH, growthMax, growthTo } from './kubernetes/grow.ts';
 export { scaledLoad } from './kubernetes/grow-load.ts';
 export { PODS_IN_ALL_MAX } from './kubernetes/limits.ts';

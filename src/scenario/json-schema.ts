@@ -125,7 +125,8 @@ function fieldSchema(field: Field, definitions: Definitions): JsonSchema {
 function numberSchema(field: Field): JsonSchema {
   const { pattern, bare } = patterns[field.type];
   const forms: JsonSchema[] = [{ type: 'string', pattern }];
-  if (bare) forms.push({ type: field.type === 'integer' ? 'integer' : 'number' });
+  if (bare || field.impliedUnit !== undefined)
+    forms.push({ type: field.type === 'integer' ? 'integer' : 'number' });
   if (field.infinite !== undefined) forms.push({ const: field.infinite });
   if (field.presets !== undefined) forms.push({ enum: Object.keys(field.presets) });
   const schema = forms.length === 1 ? forms[0] : { anyOf: forms };

@@ -20,6 +20,9 @@ import { nearestName } from './nearest.ts';
 import type { ProblemDetails, ProblemList, Span } from './problem.ts';
 import type { parseDiskProfile } from './profile.ts';
 
+/** The booleans of YAML 1.2. */
+const BOOLEAN = /^(true|True|TRUE|false|False|FALSE)$/;
+
 export interface ReadOptions {
   readonly problems: ProblemList;
   readonly profiles: Profiles;
@@ -246,7 +249,7 @@ export class Reader {
   }
 
   #boolean(field: Field, node: ScalarNode, path: string): boolean | undefined {
-    if (node.text === 'true' || node.text === 'false') return node.text === 'true';
+    if (BOOLEAN.test(node.text)) return node.text.toLowerCase() === 'true';
     this.problem('WT1006', path, node.span, 'neither true nor false', {
       expected: typeWords(field),
       found: describeNode(node),
@@ -274,7 +277,11 @@ export class Reader {
     }
     // Kubernetes writes cores in thousandths: 2000m.
     const isCores = kind === 'number' && /cores$/i.test(path);
-    const parsed = parseUnit(kind, isCores ? node.text.replace(/^(\d+)m$/, '$1e-3') : node.text);
+    const text = isCores ? node.text.replace(/^(\d+)m$/, '$1e-3') : node.text;
+    let parsed = parseUnit(kind, text);
+    if ('error' in parsed && parsed.error === 'missing-unit' && field.impliedUnit !== undefined) {
+      parsed = parseUnit(kind, `${text}${field.impliedUnit}`);
+    }
     if ('error' in parsed) {
       this.#unitProblem(field, kind, node, path, parsed.error, parsed.unit);
       return undefined;
@@ -451,7 +458,7 @@ export class Reader {
 
 /** Expands a shorthand scalar or list to a mapping. Null if the group has no such shorthand. */
 export function wrapShorthand(group: Group, node: Node): MapNode | null {
-  const isWord = node.kind === 'scalar' && node.text !== 'true' && node.text !== 'false';
+  const isWord = node.kind === 'scalar' && !BOOLEAN.test(node.text);
   const scalarKey = isWord ? (group.wordShorthand ?? group.shorthand) : group.shorthand;
   const key = node.kind === 'list' ? group.listShorthand : scalarKey;
   if (key === undefined || node.kind === 'map' || (node.kind === 'scalar' && node.isNull))

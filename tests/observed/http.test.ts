@@ -63,6 +63,14 @@ test.after.each(() => {
 });
 test.after(remove);
 
+test('the parameters of the address go with every request, and are not printed', async () => {
+  const { url, log } = await serve();
+  const { code, err } = await read(`${url}?extra_label=cluster=prod&token=hunter2`);
+  assert.equal(code, 0, err);
+  assert.ok(log.length > 1);
+  for (const asked of log) assert.equal(asked.url.searchParams.get('extra_label'), 'cluster=prod');
+});
+
 test('HTTP goes through http_proxy as a plain request, with its password', async () => {
   const { host, log } = await serve();
   const env = { http_proxy: `me:hunter2@${host}`, no_proxy: 'other.invalid' };

@@ -6,7 +6,7 @@ import type { Io } from '../io.ts';
 import { Progress } from '../progress.ts';
 import type { Client } from './client.ts';
 import { type Item, type List, listAll, type Page } from './list.ts';
-import { RESOURCES, type Resource } from './resources.ts';
+import { POLICY_BINDINGS, RESOURCES, type Resource } from './resources.ts';
 import type { Capture, CapturedPage, Listed } from './saved.ts';
 
 /** kubectl's own page size. Kinds whose objects can reach 1 MB get smaller pages. */
@@ -47,7 +47,8 @@ async function listResource(client: Client, resource: Resource, onPage: () => vo
     list = await listAll(client, { name, path, pageItems, keep });
     if (list.failure?.reason !== 'NotFound') break;
   }
-  return list;
+  const isAbsent = list.failure?.reason === 'NotFound' && POLICY_BINDINGS.includes(plural);
+  return isAbsent ? { pages: [], count: 0 } : list;
 }
 
 /** A function of its own, so that its closure does not hold the whole page. */

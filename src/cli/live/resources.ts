@@ -1,5 +1,11 @@
 /** What a capture reads, and from that the least RBAC role for it. */
 
+/** Only a binding puts a policy into effect. Older servers do not have these resources. */
+export const POLICY_BINDINGS: readonly string[] = [
+  'validatingadmissionpolicybindings',
+  'mutatingadmissionpolicybindings',
+];
+
 /** Resources by API group. Of several versions, the first one that the server has is used. */
 const BUILT_IN: readonly (readonly [group: string, versions: string, names: string])[] = [
   ['', 'v1', 'nodes namespaces pods services configmaps secrets'],
@@ -19,6 +25,7 @@ const BUILT_IN: readonly (readonly [group: string, versions: string, names: stri
     'v1',
     'mutatingwebhookconfigurations validatingwebhookconfigurations',
   ],
+  ['admissionregistration.k8s.io', 'v1 v1beta1 v1alpha1', POLICY_BINDINGS.join(' ')],
   ['apiextensions.k8s.io', 'v1', 'customresourcedefinitions'],
 ];
 

@@ -11,6 +11,8 @@ interface ServerAddress {
   readonly url: URL;
   readonly user: string;
   readonly password: string;
+  /** The URL's own parameters, which can select a cluster or hold a token. */
+  readonly query: URLSearchParams;
 }
 
 /** The address is not printed, because it may contain a password. */
@@ -40,8 +42,9 @@ export function serverOf(address: string): ServerAddress {
   try {
     const url = new URL(address);
     const [user, password] = [url.username, url.password].map(decodeURIComponent);
+    const query = new URLSearchParams(url.search);
     Object.assign(url, { username: '', password: '', search: '', hash: '' });
-    return { url, user, password };
+    return { url, user, password, query };
   } catch {
     throw invalidAddress('is not a valid URL');
   }
@@ -50,6 +53,16 @@ export function serverOf(address: string): ServerAddress {
 /** Returns the URL without credentials, for display. */
 export function shownAddress(address: string): string {
   return serverOf(address).url.href.replace(/\/$/, '');
+}
+
+/** Parameters that select series, and so are no secret (VictoriaMetrics). */
+export const SELECTING = /^extra_(label|filters(\[\])?)$/;
+
+/** The URL for a suggested command: without credentials, but for the same series. */
+export function repeatedAddress(address: string): string {
+  const selecting = [...serverOf(address).query].filter(([name]) => SELECTING.test(name));
+  const query = selecting.length === 0 ? '' : `?${new URLSearchParams(selecting)}`;
+  return `${shownAddress(address)}${query}`;
 }
 
 /** Rejects a token that is not printable ASCII, because fetch's own error would print it. */

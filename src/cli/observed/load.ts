@@ -5,7 +5,7 @@ import { type Labels, type Observation, observe, type TextInput } from '../../im
 import type { Io } from '../io.ts';
 import { savedCaptures } from '../live/saved.ts';
 import { printNotes } from '../notes.ts';
-import { isAddress, shownAddress } from './address.ts';
+import { isAddress, repeatedAddress, shownAddress } from './address.ts';
 import { metricsFilesBelow, metricsInput } from './capture-files.ts';
 import type { RangeOptions } from './prometheus.ts';
 
@@ -100,7 +100,7 @@ export function sourceWords(sources: readonly string[], options: SourceOptions):
     ...label.map((one) => ['--label', one] as const),
   ];
   return [
-    ...sources.map((source) => (isAddress(source) ? shownAddress(source) : source)),
+    ...sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source)),
     ...given.flatMap(([name, value]) => (value === undefined ? [] : [name, `${value}`])),
   ];
 }

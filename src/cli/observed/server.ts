@@ -6,7 +6,7 @@ import { UserError } from '../../host/index.ts';
 import { withoutUserInfo } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
 import type { Io } from '../io.ts';
-import { credentialsOf, serverOf } from './address.ts';
+import { credentialsOf, SELECTING, serverOf } from './address.ts';
 import { HttpClient, type HttpFailure, type HttpResponse } from './http.ts';
 
 export interface ServerOptions {
@@ -36,6 +36,10 @@ const NO_POST = [403, 405, 501];
 /** Servers report their limits as 400, 422 or 500, and have no error type for them. */
 const OVER_LIMIT = /too (many|much|large|big)|exceed|\blimit|larger than|more than/i;
 const REASON_CHARS_MAX = 300;
+/** Parameters that the client sets itself, and those of a link to the web UI. */
+const OF_A_QUERY = /^(query|start|end|step|time|match\[\]|g\d+\..*)$/;
+/** A shorter value of a parameter, such as `true`, is no token. */
+const TOKEN_CHARS_MIN = 6;
 
 function answerOf<Data>(text: string): ApiAnswer<Data> | null {
   try {
@@ -54,6 +58,8 @@ export class Server {
   /** The server's URL for messages, without credentials. */
   readonly shown: string;
   readonly #base: URL;
+  /** The parameters of the address, which go with every request. */
+  readonly #query: URLSearchParams;
   readonly #headers: Record<string, string> = {};
   readonly #secrets: readonly string[];
   readonly #http = new HttpClient();
@@ -62,13 +68,20 @@ export class Server {
 
   constructor(address: string, { tokenFile, tenant }: ServerOptions, io: Io) {
     this.#io = io;
-    const { url } = serverOf(address);
+    const { url, query } = serverOf(address);
     // Reduce an API or web UI URL to the server's base URL.
     url.pathname = `${url.pathname.replace(/\/(api\/v1(\/.*)?|graph|query|targets)?$/, '')}/`;
     this.#base = url;
     this.shown = url.href.replace(/\/$/, '');
     const { authorization, secrets } = credentialsOf(address, tokenFile);
-    this.#secrets = secrets;
+    const own = [...query].filter(([name]) => !OF_A_QUERY.test(name));
+    this.#query = new URLSearchParams(own);
+    if (own.length < [...query].length) {
+      io.err(`warning: the query and time range in the address of ${this.shown} are ignored\n`);
+    }
+    const values = own.flatMap(([name, value]) => (SELECTING.test(name) ? [] : value));
+    const tokens = values.filter(({ length }) => length >= TOKEN_CHARS_MIN);
+    this.#secrets = [...secrets, ...tokens, ...tokens.map(encodeURIComponent)];
     if (authorization !== '') this.#headers.Authorization = authorization;
     if (tenant !== undefined) {
       this.#headers['X-Scope-OrgID'] = tenant;
@@ -105,13 +118,15 @@ export class Server {
 
   async #send(path: string, form: URLSearchParams): Promise<HttpResponse | HttpFailure> {
     const url = new URL(`api/v1/${path}`, this.#base);
+    url.search = `${this.#query}`;
     const headers = this.#headers;
     if (this.#canPost && form.has('query')) {
       const response = await this.#http.send({ url, form, headers });
       if ('failure' in response || !NO_POST.includes(response.status)) return response;
       this.#canPost = false;
     }
-    return this.#http.send({ url: new URL(`?${form}`, url), headers });
+    url.search = `${new URLSearchParams([...this.#query, ...form])}`;
+    return this.#http.send({ url, headers });
   }
 
   /** A server's text as one short line, without credentials and control characters. */

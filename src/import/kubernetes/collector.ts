@@ -5,6 +5,7 @@ import { NOWHERE, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
 import { Configuration } from './configuration.ts';
 import { CrdCollector } from './crds.ts';
+import { DeclaredClusters } from './declared/declared-clusters.ts';
 import type { DumpSink, ParseFailure } from './documents.ts';
 import { ETCD_MEMBERS } from './etcd-settings.ts';
 import { HOST_KINDS, HostFiles, hostObjectOfMap } from './host-files.ts';
@@ -17,6 +18,7 @@ import { itemsOf, withKindOfShape } from './list-items.ts';
 import { NodeCollector } from './nodes.ts';
 import { partlyRead, unmodelled } from './omissions.ts';
 import { type OtherObject, otherOf } from './other-objects.ts';
+import { otherToolOfObject } from './other-tools.ts';
 import { parseManifest } from './parse-manifest.ts';
 import { PriorityClasses } from './priority-classes.ts';
 import { ProviderEvidence } from './provider.ts';
@@ -79,6 +81,7 @@ export class Collector implements DumpSink {
   readonly #hostFiles = new HostFiles(this.configuration);
   readonly nodes = new NodeCollector(this.tally);
   readonly provider = new ProviderEvidence(this.configuration);
+  readonly declared = new DeclaredClusters(this.tally, this.configuration);
   readonly priorities = new PriorityClasses();
   readonly limitRanges = new LimitRanges();
   readonly workloads = new WorkloadCollector(this.tally, this.priorities, this.limitRanges);
@@ -123,6 +126,7 @@ export class Collector implements DumpSink {
 
   /** Processes the deferred inputs. Call after the last object. */
   finish(): void {
+    for (const held of this.declared.finish(this.nodes.names.size > 0)) this.#named(...held);
     this.#hostFiles.finish(this.tally);
     for (const add of this.#waiting) add();
     this.#waiting.length = 0;
@@ -136,6 +140,11 @@ export class Collector implements DumpSink {
     if (!isMap(value)) {
       this.tally.read('(no object)', 0);
       this.tally.discard('(no object)', 'it is not a mapping', place, '');
+      return;
+    }
+    const tool = otherToolOfObject(value);
+    if (tool !== undefined) {
+      this.skipped({ place, message: `skipped: ${tool.message}`, hint: tool.hint });
       return;
     }
     const kind = kindOf(value);
@@ -172,7 +181,8 @@ export class Collector implements DumpSink {
       return;
     }
     if (this.#isTwice(kind, namespace, name, value, place)) return;
-    this.#named(kind, { value, name, namespace, place, bytes });
+    const object = { value, name, namespace, place, bytes };
+    if (!this.declared.add(kind, object)) this.#named(kind, object);
   }
 
   /** The objects that a value stands for, if it is a list or has no Kubernetes kind. Else null. */

@@ -5,6 +5,7 @@
  */
 
 import { minorVersion } from '../../../spec/objects/index.ts';
+import type { ManagedProvider } from '../../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../../spec/units/index.ts';
 import { COMPONENTS, UNLIMITED_QPS } from '../../scenario/index.ts';
 import { ETCD_URLS, harmlessFlag, isKnownFlag, isSetting } from './allow-list.ts';
@@ -16,10 +17,20 @@ import {
   kubeletFieldsOf,
   kubeProxyFieldsOf,
 } from './command-flags.ts';
-import { commandOf, environmentOf } from './container-command.ts';
+import { commandOf, environmentOf, managedEtcdOf } from './container-command.ts';
 import { flagsOfEnv, membersOfInitialCluster } from './etcd-settings.ts';
 import { goFieldsOf } from './go-runtime.ts';
-import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';
+import {
+  at,
+  compact,
+  type Json,
+  type JsonMap,
+  listOf,
+  mapOf,
+  numberOf,
+  textOf,
+  textsOf,
+} from './json.ts';
 import { unmodelled, unread } from './omissions.ts';
 import { textList } from './resource-rules.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
@@ -73,6 +84,8 @@ export class Configuration {
   version = '';
   etcdVersion = '';
   externalEtcd = 0;
+  /** The control-plane hosts of a provisioning tool. */
+  declaredHosts = 0;
   /** From `etcdctl member list`; null without one. */
   etcdMembers: { readonly voters: number; readonly learners: number } | null = null;
   /** Largest member count in any --initial-cluster. Each lists only members that existed then. */
@@ -87,6 +100,8 @@ export class Configuration {
   readonly goRuntime: Record<string, Json> = {};
   distribution: 'k3s' | 'rke2' | undefined;
   supervisor: 'systemd' | undefined;
+  /** The managed control plane that a provisioning tool asks for. */
+  provider: ManagedProvider | undefined;
   #kubeletFile: JsonMap = {};
   #hasProxyFile = false;
   kubelet: JsonMap = {};
@@ -111,6 +126,9 @@ export class Configuration {
     for (const container of listOf(at(pod, 'spec', 'containers'))) {
       const words = commandOf(container);
       const program = words[0]?.split('/').at(-1) ?? '';
+      const managed = managedEtcdOf(container);
+      if (managed === 'events') this.otherEtcd(managed, environmentOf(container), note);
+      found ||= managed === 'events';
       const key = PROGRAMS.find((name) => name === program);
       if (key === undefined) continue;
       found = true;
@@ -121,7 +139,8 @@ export class Configuration {
         note(`${key}'s variables from envFrom are not read`, '', unread('envFrom', key));
       }
       this.#merge(key, flagsOf(flagEntries(words.slice(1))), note);
-      this.seeImage(key, textOf(at(container, 'image')));
+      // The image of etcd-manager has a version of its own.
+      if (managed === undefined) this.seeImage(key, textOf(at(container, 'image')));
     }
     return found;
   }
@@ -170,6 +189,34 @@ export class Configuration {
     const key = PROGRAMS.find((name) => name === program);
     if (key !== undefined) this.#manifests.set(key, (this.#manifests.get(key) ?? 0) + 1);
     if (key === 'kube-apiserver') this.supervisor = 'systemd';
+  }
+
+  /** Takes the number of control-plane hosts that a provisioning tool creates. */
+  declareHosts(count: number): void {
+    const key = 'kube-apiserver';
+    if (count > 0) this.#manifests.set(key, Math.max(count, this.#manifests.get(key) ?? 0));
+    this.declaredHosts = Math.max(this.declaredHosts, count);
+  }
+
+  /** Takes an etcd cluster of kOps other than `main`. */
+  otherEtcd(name: string, env: readonly Json[], note: Note): void {
+    this.storedApart = [...new Set([...this.storedApart, name === 'events' ? '/events' : name])];
+    if (name !== 'events' || !Object.keys(flagsOfEnv(env, note)).some(isSetting)) return;
+    const omission = unread('the settings for events', 'etcd');
+    note('the etcd for events gets the settings of the main etcd', '', omission);
+  }
+
+  /** kubeadm and kOps choose the same etcd version for a Kubernetes version. */
+  useUsualEtcd(): void {
+    if (this.version !== '') this.etcdVersion ||= etcdOfKubeadm(minorVersion(this.version));
+  }
+
+  /** Sets the scheduler's rate limit, as a configuration file does. */
+  schedulerConnection(connection: JsonMap, note: Note): void {
+    this.hasSchedulerFile = true;
+    const given = compact({ qps: qpsOf(connection, note), burst: positive(connection.burst) });
+    const clientConnection = { ...mapOf(this.scheduler.clientConnection), ...given };
+    this.scheduler = compact({ ...this.scheduler, clientConnection });
   }
 
   externalEndpoints(urls: readonly string[]): void {
@@ -252,22 +299,12 @@ export class Configuration {
     // Set by kubeadm (app/phases/etcd/local.go `getEtcdCommand`). Before 3.6, etcd's default is ten
     // times higher.
     this.flags.set('etcd', { 'snapshot-count': '10000', ...this.flags.get('etcd') });
-    if (/^v?1\.\d+/.test(version)) this.etcdVersion ||= etcdOfKubeadm(minorVersion(this.version));
+    if (/^v?1\.\d+/.test(version)) this.useUsualEtcd();
   }
 
-  /**
-   * Defaults follow pkg/kubelet/apis/config/v1beta1/defaults.go SetDefaults_KubeletConfiguration.
-   */
   kubeletConfiguration(value: JsonMap): void {
     this.#kubeletFile = value;
-    const kept: Record<string, Json | undefined> = {};
-    for (const name of KUBELET_FIELDS) kept[name] = value[name];
-    for (const name of KUBELET_COUNTS) kept[name] = value[name] || undefined;
-    for (const name of KUBELET_DURATIONS) kept[name] = durationOf(value[name]);
-    kept.nodeStatusReportFrequency ??= kept.nodeStatusUpdateFrequency;
-    if (numberOf(value.maxParallelImagePulls, 0) > 1) kept.serializeImagePulls ??= false;
-    if (at(value, 'featureGates', 'EventedPLEG') === true) kept.eventedPLEG = true;
-    this.kubelet = compact(kept);
+    this.kubelet = kubeletOf(value);
   }
 
   kubeProxyConfiguration(value: JsonMap, note: Note): void {
@@ -286,18 +323,15 @@ export class Configuration {
   }
 
   schedulerConfiguration(value: JsonMap, note: Note): void {
-    this.hasSchedulerFile = true;
     if (listOf(value.extenders).length > 0) {
       note(NO_FIELD, 'extenders', unmodelled('scheduler extenders', 'kube-scheduler'));
     }
     const flags = { ...electionFlagsOf(value.leaderElection), ...this.flags.get('kube-scheduler') };
     this.flags.set('kube-scheduler', flags);
-    const connection = at(value, 'clientConnection');
+    this.scheduler = {};
+    this.schedulerConnection(mapOf(value.clientConnection), note);
     this.scheduler = compact({
-      clientConnection: compact({
-        qps: qpsOf(connection, note),
-        burst: positive(at(connection, 'burst')),
-      }),
+      ...this.scheduler,
       percentageOfNodesToScore: value.percentageOfNodesToScore,
       parallelism: value.parallelism,
       podInitialBackoffSeconds: value.podInitialBackoffSeconds,
@@ -319,6 +353,18 @@ export class Configuration {
     this.#webhookNames.add(free);
     return free;
   }
+}
+
+/** The fields of a KubeletConfiguration. Defaults: pkg/kubelet/apis/config/v1beta1/defaults.go. */
+export function kubeletOf(value: JsonMap): JsonMap {
+  const kept: Record<string, Json | undefined> = {};
+  for (const name of KUBELET_FIELDS) kept[name] = value[name];
+  for (const name of KUBELET_COUNTS) kept[name] = value[name] || undefined;
+  for (const name of KUBELET_DURATIONS) kept[name] = durationOf(value[name]);
+  kept.nodeStatusReportFrequency ??= kept.nodeStatusUpdateFrequency;
+  if (numberOf(value.maxParallelImagePulls, 0) > 1) kept.serializeImagePulls ??= false;
+  if (at(value, 'featureGates', 'EventedPLEG') === true) kept.eventedPLEG = true;
+  return compact(kept);
 }
 
 /** Known flags outside the allow list name files, addresses and identities, and get no message. */

@@ -9,8 +9,18 @@ const wordsOf = (container: Json): string[] => [
   ...textList(at(container, 'args')),
 ];
 
+/** Which etcd a container of kOps's etcd-manager runs; undefined for any other container. */
+export function managedEtcdOf(container: Json): 'main' | 'events' | undefined {
+  const line = wordsOf(container).join(' ');
+  if (!/(^|[\s/])etcd-manager\s/.test(line)) return undefined;
+  const name = /--cluster-name[= ]([\w-]+)/.exec(line)?.[1] ?? 'etcd';
+  return name === 'etcd' ? 'main' : name === 'etcd-events' ? 'events' : undefined;
+}
+
 /** Returns a container's command without shell or log wrapper (as in cluster/gce/manifests). */
 export function commandOf(container: Json): readonly string[] {
+  // etcd-manager passes its ETCD_* variables on to etcd, but none of its flags.
+  if (managedEtcdOf(container) === 'main') return ['etcd'];
   const words = wordsOf(container);
   const script = /(^|\/)(ba)?sh$/.test(words[0] ?? '') && words[1] === '-c' ? words[2] : undefined;
   const started = /(?:^|\s)((?:\S*\/)?(?:etcd|kube-[a-z-]+) +--[^|;&>\n]*)/.exec(

@@ -6,6 +6,7 @@
 import type { Place } from '../diagnostics.ts';
 import { hostObjectOfText } from './host-files.ts';
 import type { Json } from './json.ts';
+import { otherToolOfText } from './other-tools.ts';
 import { RENDER_HINT } from './parse-errors.ts';
 import { preambleOf } from './preamble.ts';
 import { JsonObjects } from './read-json.ts';
@@ -132,6 +133,11 @@ function begin(
   sink: DumpSink,
 ): { reader: ObjectReader; text: string } | null {
   const start = { file: input.name, index: 0, line: 1 };
+  const tool = otherToolOfText(head.slice(0, SETTINGS_CHARS_MAX));
+  if (tool !== undefined) {
+    sink.skipped({ place: start, message: `skipped: ${tool.message}`, hint: tool.hint });
+    return null;
+  }
   const settings = head.length < SETTINGS_CHARS_MAX ? hostObjectOfText(head, input.name) : null;
   if (settings !== null) {
     sink.object(settings, start);

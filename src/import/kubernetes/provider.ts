@@ -54,6 +54,7 @@ export class ProviderEvidence {
 
   /** The provider with the most nodes; none if two have as many. */
   finish(): ManagedProvider | undefined {
+    if (this.#configuration.provider !== undefined) return this.#configuration.provider;
     const [first, second] = MANAGED_PROVIDERS.toSorted((a, b) => this.#nodes[b] - this.#nodes[a]);
     return this.hasOwnControlPlane || this.#nodes[first] === this.#nodes[second]
       ? undefined

@@ -158,8 +158,13 @@ export function publicList(list: object): string {
   // The cast is safe for the result of JSON.parse.
   const { kind, apiVersion, items } = list as JsonMap;
   const common = { apiVersion, kind: textOf(kind).replace(/List$/, '') };
-  const kept = listOf(items).map((item) => publicObject({ ...common, ...mapOf(item) }));
-  return JSON.stringify({ apiVersion: 'v1', kind: 'List', items: kept }, (_, value: Json) =>
-    typeof value === 'string' ? withoutUserInfo(value) : value,
-  );
+  const texts = listOf(items).map((item) => {
+    const kept = publicObject({ ...common, ...mapOf(item) });
+    // A FlowSchema has no addresses, and an OIDC user such as oidc:a@example.com looks like one.
+    const hasAddresses = kept.kind !== 'FlowSchema';
+    return JSON.stringify(kept, (_, value: Json) =>
+      typeof value === 'string' && hasAddresses ? withoutUserInfo(value) : value,
+    );
+  });
+  return `{"apiVersion":"v1","kind":"List","items":[${texts.join()}]}`;
 }

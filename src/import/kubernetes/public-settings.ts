@@ -10,7 +10,7 @@ import {
 import { CONFIG_MAPS } from './collector.ts';
 import { extraArgsOf, flagEntries } from './command-flags.ts';
 import { PROGRAMS } from './configuration.ts';
-import { commandOf, environmentOf } from './container-command.ts';
+import { commandOf, environmentOf, managedEtcdOf } from './container-command.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import { parseManifest } from './parse-manifest.ts';
 
@@ -52,10 +52,13 @@ function publicVariables(env: Json | undefined): Json[] {
 export function publicProgram(container: Json, clean: Json): JsonMap {
   const [path = '', ...words] = commandOf(container);
   const program = path.slice(path.lastIndexOf('/') + 1);
-  if (!PROGRAMS.some((name) => name === program)) return {};
+  const managed = managedEtcdOf(container);
+  if (managed === undefined && !PROGRAMS.some((name) => name === program)) return {};
   const flags = publicFlags(flagEntries(words)).map(([name, value]) => `--${name}=${value}`);
   const env = [...listOf(at(clean, 'env')), ...publicVariables(environmentOf(container))];
-  return { command: [program, ...flags], env };
+  if (managed === undefined) return { command: [program, ...flags], env };
+  const name = managed === 'main' ? 'etcd' : 'etcd-events';
+  return { command: ['etcd-manager', `--cluster-name=${name}`], env };
 }
 
 /** Keeps numbers, booleans, durations and the few other values that the import reads. */

@@ -5,6 +5,7 @@ import { NOWHERE } from '../diagnostics.ts';
 import { nearestVersion } from '../versions.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';
+import { withMachines } from './declared/machines.ts';
 import { flowSchemasOf, priorityLevelsOf } from './flow-control.ts';
 import {
   at,
@@ -51,17 +52,18 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
       claims: listOf(root.fields.claims).map((claim) => storage.withClass(mapOf(claim))),
     }),
   }));
-  const nodes = collector.nodes.finish(
+  const dumped = collector.nodes.finish(
     new Set([...collector.workloads.asked, ...storage.asked]),
     configuration.kubelet,
     configuration.kubeProxy,
   );
+  const nodes = withMachines(dumped, collector.declared.machines, configuration, tally);
   const byKey = new Map(roots.map((root) => [root.key, root]));
   const stored = storage.finish(collector.others, collector.nodes.nameOfHost, tally);
   const index = new WorkloadIndex(roots);
   const others = withLabelsAsSelectors(stored, index, tally);
   noteIdleSelectors(index, others, tally);
-  noteIdleSettings(collector, collector.nodes.names.size);
+  noteIdleSettings(collector, nodes.groups.length);
   noteMissingSchedulers(roots, collector);
   noteUnreadFiles(configuration, tally);
   const sets = [
@@ -100,7 +102,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     metadata: compact({ name: options.name, description: options.description }),
     horizon: '5m',
     slos: ['healthy'],
-    etcd: etcdOf(collector, nodes.controlPlane.length),
+    etcd: etcdOf(collector, Math.max(nodes.controlPlane.length, configuration.declaredHosts)),
     kubernetes,
   };
   return repaired(value, tally);

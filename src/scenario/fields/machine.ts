@@ -151,6 +151,7 @@ const deviceFields = {
     ),
   }),
   iops: field.rate({
+    impliedUnit: '/s',
     description: 'Operations per second that the volume allows.',
     defaultNote: 'from the volume type, else unlimited',
     infinite: 'unlimited',
@@ -170,6 +171,7 @@ const deviceFields = {
     ),
   }),
   iopsPeak: field.rate({
+    impliedUnit: '/s',
     description: 'Operations per second during a burst.',
     defaultNote: 'from the volume type, else unlimited',
     infinite: 'unlimited',

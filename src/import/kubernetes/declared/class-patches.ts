@@ -1,0 +1,95 @@
+/** Applies the inline patches of a Cluster API ClusterClass to one of its templates. */
+import { at, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
+import { parseManifest } from '../parse-manifest.ts';
+import { textList } from '../resource-rules.ts';
+import { type Declared, unreadPart } from './settings.ts';
+
+/** The part of a topology that a template is for. */
+export interface PatchTarget {
+  /** The key in `matchResources`: controlPlane, machineDeploymentClass or machinePoolClass. */
+  readonly part: string;
+  readonly className: string;
+  readonly variables: JsonMap;
+}
+
+/** The paths under which a patch can change a value that the import reads. */
+const READ_PATH =
+  /extraArgs|extraEnvs|etcd|files|instanceType|vmSize|numCPUs|memory|(Configuration|ConfigSpec|apiServer|controllerManager|scheduler|nodeRegistration|spec)$/i;
+const PATH_STEPS_MAX = 32;
+
+/** Evaluates the Go templates that only insert variables or test one; undefined for others. */
+function rendered(template: string, variables: JsonMap): string | undefined {
+  const lookUp = (path: string): Json | undefined => at(variables, ...path.split('.'));
+  const text = template
+    .replace(/\{\{-? *if \.([\w.]+) *-?\}\}([^{]*)\{\{-? *end *-?\}\}/g, (_, path, then) =>
+      lookUp(path) ? then : '',
+    )
+    .replace(/\{\{-? *(eq|ne) \.([\w.]+) "([^"]*)" *-?\}\}/g, (_, test, path, other) =>
+      String((textOf(lookUp(path)) === other) === (test === 'eq')),
+    )
+    .replace(/\{\{-? *\.([\w.]+) *(\| *quote *)?-?\}\}/g, (all, path: string, quote) => {
+      const value = lookUp(path);
+      if (value === undefined && path.startsWith('builtin')) return all;
+      return quote ? JSON.stringify(textOf(value)) : textOf(value);
+    });
+  return text.includes('{{') ? undefined : text;
+}
+
+function patchValue(patch: JsonMap, variables: JsonMap): Json | undefined {
+  const { variable, template } = mapOf(patch.valueFrom);
+  if (variable !== undefined) return at(variables, ...textOf(variable).split('.'));
+  if (template === undefined) return patch.value;
+  const text = rendered(textOf(template), variables);
+  return text === undefined ? undefined : parseManifest(text).value;
+}
+
+/** One operation of a JSON patch. A missing parent is created. */
+function patched(into: Json | undefined, steps: string[], op: string, value?: Json): Json {
+  const [step, ...rest] = steps;
+  if (Array.isArray(into) || (into === undefined && step === '-')) {
+    const items = [...listOf(into)];
+    const index = step === '-' ? items.length : Number(step);
+    if (rest.length > 0) {
+      return items.map((item, i) => (i === index ? patched(item, rest, op, value) : item));
+    }
+    items.splice(index, op === 'add' ? 0 : 1, ...(value === undefined ? [] : [value]));
+    return items;
+  }
+  const inner = rest.length > 0 ? patched(at(into, step), rest, op, value) : value;
+  return { ...mapOf(into), [step]: inner };
+}
+
+function selects(selector: Json | undefined, template: JsonMap, target: PatchTarget): boolean {
+  const match = at(selector, 'matchResources', target.part);
+  const isNamed = (name: string): boolean =>
+    name === target.className ||
+    (name.endsWith('*') && target.className.startsWith(name.slice(0, -1))) ||
+    (name.startsWith('*') && target.className.endsWith(name.slice(1)));
+  if (at(selector, 'kind') !== template.kind) return false;
+  return isMap(match) ? textList(match.names).some(isNamed) : match === true;
+}
+
+export function withPatches(template: JsonMap, owner: Declared, target: PatchTarget): JsonMap {
+  let result = template;
+  for (const patch of listOf(at(owner.value, 'spec', 'patches')).map(mapOf)) {
+    const skip = (): void => {
+      const what = `the patch ${textOf(patch.name)}`;
+      owner.note('a patch needs a template function or an extension', what, unreadPart(what));
+    };
+    if (patch.external !== undefined) skip();
+    const enabled = rendered(textOf(patch.enabledIf, 'true'), target.variables)?.trim();
+    if (enabled !== undefined && enabled !== 'true') continue;
+    const operations = listOf(patch.definitions)
+      .filter((definition) => selects(at(definition, 'selector'), template, target))
+      .flatMap((definition) => listOf(at(definition, 'jsonPatches')).map(mapOf))
+      .filter(({ path }) => READ_PATH.test(textOf(path)));
+    for (const operation of operations) {
+      const op = textOf(operation.op);
+      const steps = textOf(operation.path).split('/').slice(1, PATH_STEPS_MAX);
+      const value = op === 'remove' ? undefined : patchValue(operation, target.variables);
+      if (enabled === undefined || (value === undefined && op !== 'remove')) skip();
+      else result = mapOf(patched(result, steps, op, value));
+    }
+  }
+  return result;
+}

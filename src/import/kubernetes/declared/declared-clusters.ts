@@ -1,0 +1,113 @@
+/** Collects the objects of Cluster API, kOps and eksctl, and reads one cluster of them. */
+import { compareText } from '../../../../engine/core/index.ts';
+import { listed } from '../../listed.ts';
+import type { Configuration } from '../configuration.ts';
+import { at, type JsonMap, textOf } from '../json.ts';
+import { groupOf } from '../kinds.ts';
+import { STORED_BYTES } from '../stored-size.ts';
+import type { Tally } from '../tally.ts';
+import type { NamedObject } from '../workloads.ts';
+import { ClusterApi, isControlPlane } from './cluster-api.ts';
+import { readEksctl } from './eksctl.ts';
+import { readKops } from './kops.ts';
+import type { MachineGroup } from './machines.ts';
+import { type Declared, unreadPart } from './settings.ts';
+
+type Tool = 'Cluster API' | 'kOps' | 'eksctl';
+
+interface Held extends Declared {
+  readonly tool: Tool;
+  readonly object: NamedObject;
+}
+
+function toolOf(value: JsonMap): Tool | null {
+  const group = groupOf(value);
+  if (/(^|\.)cluster\.x-k8s\.io$/.test(group)) return 'Cluster API';
+  if (group === 'eksctl.io' && value.kind === 'ClusterConfig') return 'eksctl';
+  const isKops = /^kops(\.k8s\.io)?$/.test(group);
+  return isKops && /^(Cluster|InstanceGroup)$/.test(textOf(value.kind)) ? 'kOps' : null;
+}
+
+/** The name of the cluster that an object belongs to; '' if the object does not show it. */
+function clusterOf(object: Held, all: readonly Held[]): string {
+  const { kind, name, value } = object;
+  if (kind === 'Cluster' || kind === 'ClusterConfig') return name;
+  const label = (key: string) => at(value, 'metadata', 'labels', key);
+  if (object.tool === 'kOps') return textOf(label('kops.k8s.io/cluster'));
+  if (/^Machine(Deployment|Pool)$/.test(kind)) return textOf(at(value, 'spec', 'clusterName'));
+  if (!isControlPlane(object)) return '';
+  const owner = all.find((one) => at(one.value, 'spec', 'controlPlaneRef', 'name') === name);
+  return owner?.name ?? textOf(label('cluster.x-k8s.io/cluster-name'));
+}
+
+function isFromServer({ value }: Held): boolean {
+  return (at(value, 'metadata', 'uid') ?? at(value, 'metadata', 'resourceVersion')) !== undefined;
+}
+
+export class DeclaredClusters {
+  machines: readonly MachineGroup[] = [];
+  readonly #held: Held[] = [];
+  readonly #tally: Tally;
+  readonly #configuration: Configuration;
+
+  constructor(tally: Tally, configuration: Configuration) {
+    this.#tally = tally;
+    this.#configuration = configuration;
+  }
+
+  /** Returns whether the object is of such a tool. A capture has only its name and size. */
+  add(kind: string, object: NamedObject): boolean {
+    const { value, name, place } = object;
+    const tool = value[STORED_BYTES] === undefined ? toolOf(value) : null;
+    if (tool === null) return false;
+    const note = this.#tally.noteAt(place, `${kind} ${name}`);
+    this.#held.push({ tool, kind, name, value, note, object });
+    return true;
+  }
+
+  /**
+   * Reads the cluster, and returns the objects that are ordinary custom resources. Beside Nodes,
+   * those from a server are the contents of a management cluster, and describe other clusters.
+   */
+  finish(hasNodes: boolean): (readonly [kind: string, object: NamedObject])[] {
+    const held = this.#held.splice(0).sort((a, b) => compareText(a.name, b.name));
+    const own = held.filter((one) => !(hasNodes && isFromServer(one)));
+    const isDescribed = own.length > 0 && this.#read(own);
+    const stored = new Set(held);
+    if (isDescribed) for (const one of own) stored.delete(one);
+    return [...stored].map(({ kind, object }) => [kind, object]);
+  }
+
+  /** Returns false if the objects describe no cluster. */
+  #read(all: readonly Held[]): boolean {
+    const clusters = new Map(all.map((one) => [one, clusterOf(one, all)]));
+    const [name = '', ...others] = [...new Set(clusters.values())]
+      .filter(Boolean)
+      .sort(compareText);
+    const { tool } = all.find((one) => clusters.get(one) === name)!;
+    const own = all.filter((one) => one.tool === tool && [name, ''].includes(clusters.get(one)!));
+    let used: ReadonlySet<Declared> = new Set(own);
+    if (tool === 'eksctl') this.machines = readEksctl(own[0], this.#configuration);
+    else if (tool === 'kOps') this.machines = readKops(own, this.#configuration);
+    else {
+      const cluster = new ClusterApi(own, this.#configuration);
+      this.machines = cluster.read();
+      used = cluster.used;
+    }
+    if (used.size === 0) return false;
+    const hosts = this.machines.filter((group) => group.isControlPlane);
+    this.#configuration.declareHosts(hosts.reduce((sum, { count }) => sum + count, 0));
+    for (const one of all) {
+      if (used.has(one)) this.#tally.used(one.kind);
+      else this.#tally.skipped(one.kind, 'it sets nothing of the imported cluster');
+      const isCluster = isControlPlane(one) && clusters.get(one) === '';
+      if (isCluster && !used.has(one)) others.push(one.name);
+    }
+    if (others.length > 0) {
+      const { note, name: first } = own.find((one) => used.has(one))!;
+      const reason = `the input has several clusters, and only ${name || first} is imported`;
+      note(reason, `not ${listed(others)}`, unreadPart(`the other clusters (${listed(others)})`));
+    }
+    return true;
+  }
+}
