@@ -4,7 +4,7 @@ import { UserError } from '../host/index.ts';
 import { RunFailure } from '../run/failure.ts';
 import { VERSION } from '../run/version.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
-import type { Io, Streams } from './io.ts';
+import type { Io } from './io.ts';
 
 /** Redacts the password in a URL, because users share reports. */
 function withoutPassword(word: string): string {
@@ -15,7 +15,7 @@ function withoutPassword(word: string): string {
 const USER_INFO = /^(?:--[\w-]+=)?(?:[a-z][\w+.-]*:\/\/([^\\]+@)|([^:/\\=]*:[^\\]+@)(?!sha256:))/i;
 
 /** Any message can quote an argument, such as an address that was taken for a file name. */
-export function hidingPasswords(io: Streams, argv: readonly string[]): Streams {
+export function hidingPasswords<T extends Io>(io: T, argv: readonly string[]): T {
   const secrets = argv.flatMap((word) => USER_INFO.exec(word)?.slice(1).find(Boolean) ?? []);
   if (secrets.length === 0) return io;
   const err = (text: string) =>

@@ -139,3 +139,8 @@ export function requestKinds(summary: Summary): MetricSummary[] {
   }
   return [...kinds.values()];
 }
+
+/** The latency of one kind of etcd request at a point. */
+export function requestOf(point: PointSummary, kind: MetricSummary): MetricSummary | undefined {
+  return metricsNamed(point, REQUEST_METRIC).find(({ labelText }) => labelText === kind.labelText);
+}

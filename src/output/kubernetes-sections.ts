@@ -11,7 +11,7 @@ import {
   type PodSummary,
   type PointSummary,
 } from '../analyze/index.ts';
-import { type Block, lines, right, type Section, type Span, span, table } from './answer.ts';
+import { type Cell, lines, right, type Section, section, span, table } from './answer.ts';
 import { figureSpan, figureValue, metricsNamed } from './figures.ts';
 import {
   formatBytes,
@@ -50,7 +50,7 @@ export function kubernetesSections(point: PointSummary): Section[] {
 
 /** Builds the pod counts section. Counts of zero are shown too. */
 function podsSection(point: PointSummary, pods: PodSummary): Section {
-  const bad = (count: number): Span => span(formatCount(count), count > 0 ? 'bad' : 'dim');
+  const bad = (count: number): Cell => span(formatCount(count), count > 0 ? 'bad' : 'dim');
   const heads = [
     'created',
     'started',
@@ -60,18 +60,14 @@ function podsSection(point: PointSummary, pods: PodSummary): Section {
     'rejected',
     'failed',
   ];
-  const blocks: Block[] = [
-    table(heads.map(right), [
-      [
-        span(formatCount(pods.created), 'strong'),
-        span(formatCount(pods.started)),
-        bad(pods.unscheduled),
-        span(formatCount(pods.starting), pods.starting > 0 ? 'warn' : 'dim'),
-        span(formatCount(pods.deletedEarly), 'dim'),
-        bad(pods.rejected),
-        bad(pods.failed),
-      ],
-    ]),
+  const counts = [
+    span(formatCount(pods.created), 'strong'),
+    formatCount(pods.started),
+    bad(pods.unscheduled),
+    span(formatCount(pods.starting), pods.starting > 0 ? 'warn' : 'dim'),
+    span(formatCount(pods.deletedEarly), 'dim'),
+    bad(pods.rejected),
+    bad(pods.failed),
   ];
   const texts: string[] = [];
   for (const { reason, pods: count } of pods.reasons) {
@@ -103,9 +99,8 @@ function podsSection(point: PointSummary, pods: PodSummary): Section {
         `${formatCount(pods.bindingsPerSecondMax)} at the peak.`,
     );
   }
-  if (texts.length > 0) blocks.push(lines(...texts));
   const each = point.runs.length > 1 ? 'Pods (mean per run)' : 'Pods';
-  return { title: each, blocks };
+  return section(each, table(heads.map(right), [counts]), lines(...texts));
 }
 
 function counted(count: number, noun: string): string {
@@ -121,16 +116,16 @@ const STARTUP_KINDS: Readonly<Record<string, string>> = {
 /** Tabulates pod start-up latency by stage, from creation until a watcher sees the pod ready. */
 function startupSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
-  const rows: Span[][] = [];
+  const rows: Cell[][] = [];
   const stages = point.stages.find((operation) => operation.op === POD_STARTUP)?.rows ?? [];
   for (const stage of podStages) {
     const row = stages.find((candidate) => candidate.stage === stage);
     if (row === undefined) continue;
     rows.push([
-      span(stage),
-      span(formatSeconds(row.mean)),
-      ...[row.p50, row.p99].map((value) => span(formatValue(value, 's'))),
-      span(formatSeconds(row.max)),
+      stage,
+      formatSeconds(row.mean),
+      ...[row.p50, row.p99].map((value) => formatValue(value, 's')),
+      formatSeconds(row.max),
       span(formatShare(row.share), row.share >= 0.3 ? 'strong' : 'plain'),
     ]);
   }
@@ -141,10 +136,9 @@ function startupSection(point: PointSummary): Section[] {
     rows.push([
       span(STARTUP_KINDS[kind] ?? kind, 'strong'),
       ...(['mean', 'p50', 'p99', 'max'] as const).map((f) => figureSpan(metric, f, runs)),
-      span(''),
+      '',
     ]);
   }
-  if (rows.length === 0) return [];
   const heads = ['mean', 'p50', 'p99', 'max', 'share of total'];
   return [{ title: 'Pod start-up', blocks: [table(['stage', ...heads.map(right)], rows)] }];
 }
@@ -158,7 +152,7 @@ function callsSection(point: PointSummary): Section[] {
     figureValue(metric, 'p99', runs) ?? metric.pooled.max ?? 0;
   const worst = [...kinds].sort((a, b) => weight(b) - weight(a)).slice(0, CALL_ROWS);
   const rows = worst.map((metric) => [
-    span(callName(metric)),
+    callName(metric),
     span(metric.labels.scope, 'dim'),
     ...(['rate', 'mean', 'p50', 'p99', 'max'] as const).map((f) => figureSpan(metric, f, runs)),
     span(mostly(point, metric), 'dim'),
@@ -244,7 +238,7 @@ function limitersSection(point: PointSummary): Section[] {
   if (slow.length === 0) return [];
   const rows = slow.map((metric) => [
     span(metric.labels.component, 'strong'),
-    span(metric.labels.verb),
+    metric.labels.verb,
     figureSpan(metric, 'rate', runs),
     span(formatValue(metric.pooled.mean, 's'), 'warn'),
     figureSpan(metric, 'p99', runs),
@@ -254,7 +248,7 @@ function limitersSection(point: PointSummary): Section[] {
   const columns = ['component', 'verb', ...heads.map(right)];
   const text =
     "These calls wait for the client's own QPS limit, so server metrics do not show the delay.";
-  const blocks = [table(columns, rows), lines(span(text))];
+  const blocks = [table(columns, rows), lines(text)];
   return [{ title: 'Client-side throttling', blocks }];
 }
 
@@ -277,13 +271,12 @@ function hostsSection(point: PointSummary): Section[] {
     if (!metric.labels.memory.startsWith(CONTROL_PLANE)) continue;
     of(metric.labels.memory).memory += metric.estimates.max?.mean ?? 0;
   }
-  if (hosts.size === 0) return [];
   const names = [...hosts.keys()].sort(compareText).slice(0, HOST_ROWS);
-  const share = (value: number): Span =>
+  const share = (value: number): Cell =>
     span(value === 0 ? NONE : formatShare(value), value > 0.9 ? 'bad' : 'plain');
   const rows = names.map((name) => {
     const host = hosts.get(name) ?? { cpu: 0, disk: 0, memory: 0 };
-    return [span(name), share(host.cpu), share(host.disk), span(formatBytes(host.memory))];
+    return [name, share(host.cpu), share(host.disk), formatBytes(host.memory)];
   });
   const columns = ['host', ...['CPU busy', 'disk busy', 'peak memory'].map(right)];
   return [{ title: 'Control plane', blocks: [table(columns, rows)] }];
@@ -319,7 +312,7 @@ export function isKubernetesComponent({ name, pooled }: MetricSummary): boolean 
 /** Headers of the pod columns in an experiment's table of points. */
 export const POD_HEADS = ['pods started', 'not started', 'start-up p50', 'p99', 'bindings'];
 
-export function podSpans(point: PointSummary): Span[] {
+export function podSpans(point: PointSummary): Cell[] {
   const { pods } = point;
   if (pods === undefined) return POD_HEADS.map(() => span(NONE, 'dim'));
   const { unscheduled, starting, deletedEarly, rejected, failed, notCreated } = pods;
@@ -328,13 +321,13 @@ export function podSpans(point: PointSummary): Span[] {
   const startup = metricsNamed(point, POD_STARTUP_METRIC).find(
     (m) => m.labels.kind === 'stateless',
   );
-  const figure = (name: 'p50' | 'p99'): Span =>
+  const figure = (name: 'p50' | 'p99'): Cell =>
     startup === undefined ? span(NONE, 'dim') : figureSpan(startup, name, point.runs.length);
   return [
-    span(formatCount(pods.started)),
+    formatCount(pods.started),
     span(formatCount(missing), missing > 0 ? 'bad' : 'dim'),
     figure('p50'),
     figure('p99'),
-    span(formatValue(pods.bindingsPerSecond, '1/s')),
+    formatValue(pods.bindingsPerSecond, '1/s'),
   ];
 }

@@ -97,7 +97,9 @@ function hostDownTexts({ fewer }: ReviewFindings): string[] {
 function hostDownCause({ fewer }: ReviewFindings): Paragraphs[] {
   const { factor = 1, diagnosis } = fewer?.steps.find(({ holds }) => !holds) ?? {};
   if (diagnosis === undefined) return [];
-  const cause = causeText(diagnosis);
+  // The only fault is the host that the review takes down.
+  const causes = diagnosis.causes.filter(({ kind }) => kind !== 'fault');
+  const cause = causeText({ ...diagnosis, causes });
   return [
     paragraphs('Cause', [cause && `with one host down at ${loadName(factor)}, ${cause}`]),
     paragraphs('Try', [remedyText(diagnosis)]),

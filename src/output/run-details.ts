@@ -1,22 +1,27 @@
 /** The details of a run: one point in detail, or an experiment as a table of points. */
 
-import { isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
+import { groupBy, isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
 import {
   logfmt,
   type MetricSummary,
   overloadedSince,
   type PointSummary,
-  REQUEST_METRIC,
   REQUESTS_METRIC,
   type Summary,
-  type ThresholdResult,
   VALIDATED_CONDITIONS,
 } from '../analyze/index.ts';
-import { type Column, right, type Section, type Span, span, table, textPlot } from './answer.ts';
+import { type Cell, type Column, right, type Section, span, table, textPlot } from './answer.ts';
 import { causesSection } from './causes.ts';
 import { healthSection } from './diagnosis/check-rows.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
-import { availabilityOf, figureValue, p99Spread, requestKinds, requestSpan } from './figures.ts';
+import {
+  availabilityOf,
+  figureValue,
+  p99Spread,
+  requestKinds,
+  requestOf,
+  requestSpan,
+} from './figures.ts';
 import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './format.ts';
 import { kubernetesSections, POD_HEADS, podSpans } from './kubernetes-sections.ts';
 import { plot } from './plot.ts';
@@ -110,29 +115,27 @@ function pointsSection(summary: Summary): Section[] {
   return [{ title: 'Points', blocks: [table(columns, rows)] }];
 }
 
-function spansOfRequest(point: PointSummary, kind: MetricSummary): Span[] {
+function spansOfRequest(point: PointSummary, kind: MetricSummary): Cell[] {
   const runs = point.runs.length;
-  const metric = point.metrics.find(
-    (m) => m.name === REQUEST_METRIC && m.labelText === kind.labelText,
-  );
+  const metric = requestOf(point, kind);
   if (metric === undefined)
     return ['rate', 'succeeded', 'p50', 'p99', ''].map(() => span(NONE, 'dim'));
   const availability = availabilityOf(point, REQUESTS_METRIC, metric.labels);
   const p99 = requestSpan(point, metric, 'p99');
   return [
     requestSpan(point, metric, 'rate'),
-    span(availability === null ? NONE : formatPercent(availability)),
+    availability === null ? NONE : formatPercent(availability),
     requestSpan(point, metric, 'p50'),
     p99,
     span(p99.text === NONE ? '' : p99Spread(metric, runs), 'dim'),
   ];
 }
 
-function lastSpans(point: PointSummary): Span[] {
+function lastSpans(point: PointSummary): Cell[] {
   const [first] = point.bottlenecks.ranking;
   return [
-    span(first?.name ?? NONE),
-    span(first === undefined ? NONE : formatShare(first.utilization.mean)),
+    first?.name ?? NONE,
+    first === undefined ? NONE : formatShare(first.utilization.mean),
     pointVerdict(point),
   ];
 }
@@ -144,9 +147,7 @@ function curveSection(summary: Summary): Section[] {
   const [kind] = requestKinds(summary);
   if (kind === undefined) return [];
   const values = summary.points.map((point) => {
-    const metric = point.metrics.find(
-      (m) => m.name === REQUEST_METRIC && m.labelText === kind.labelText,
-    );
+    const metric = requestOf(point, kind);
     const steady =
       metric !== undefined && overloadedSince(point.overload, metric.labelText) === Infinity;
     return steady ? figureValue(metric, 'p99', point.runs.length) : null;
@@ -158,22 +159,15 @@ function curveSection(summary: Summary): Section[] {
     axis,
     format: formatSeconds,
   });
-  if (drawn.length === 0) return [];
   return [{ title: 'Curve', blocks: [textPlot(drawn)] }];
 }
 
 /** Tabulates, for each threshold, how many sweep points pass and the first that does not. */
 function experimentThresholds(summary: Summary): Section[] {
-  const groups = new Map<string, { threshold: ThresholdResult; point: PointSummary }[]>();
-  for (const point of summary.points) {
-    for (const threshold of point.thresholds) {
-      const key = [threshold.metric, threshold.expect, threshold.window].join(' ');
-      const group = groups.get(key) ?? [];
-      groups.set(key, group);
-      group.push({ threshold, point });
-    }
-  }
-  if (groups.size === 0) return [];
+  const groups = groupBy(
+    summary.points.flatMap((point) => point.thresholds.map((threshold) => ({ threshold, point }))),
+    ({ threshold }) => [threshold.metric, threshold.expect, threshold.window].join(' '),
+  );
   const rows = [...groups.values()].map((group) => {
     const passed = group.filter(({ threshold }) => threshold.verdict === 'pass').length;
     const broken = group.find(({ threshold }) => threshold.verdict !== 'pass');
@@ -181,9 +175,9 @@ function experimentThresholds(summary: Summary): Section[] {
     return [
       span(`${passed} of ${group.length}`, passed === group.length ? 'good' : 'bad'),
       span(threshold.expect, 'strong'),
-      span(threshold.window),
+      threshold.window,
       span(metricLabel(threshold.metric), 'dim'),
-      span(broken === undefined ? '' : logfmt(broken.point.axes)),
+      broken === undefined ? '' : logfmt(broken.point.axes),
     ];
   });
   const columns = ['passes at', 'expected', 'window', 'metric', 'first miss'];

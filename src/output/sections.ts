@@ -20,10 +20,12 @@ import {
 } from '../analyze/index.ts';
 import {
   type Block,
+  type Cell,
   lines,
   right,
   type Section,
   type Span,
+  section,
   span,
   type Tone,
   table,
@@ -55,7 +57,7 @@ const RANKING_ROWS = 5;
 const STAGE_SHARE_MIN = 0.01;
 const EXCESS_SHARE_MIN = 0.05;
 
-const VERDICTS: Readonly<Record<Verdict, { readonly text: string; readonly tone: Tone }>> = {
+const VERDICTS: Readonly<Record<Verdict, Span>> = {
   pass: { text: '✓ pass', tone: 'good' },
   fail: { text: '✗ fail', tone: 'bad' },
   inconclusive: { text: '? inconclusive', tone: 'warn' },
@@ -63,29 +65,23 @@ const VERDICTS: Readonly<Record<Verdict, { readonly text: string; readonly tone:
   overloaded: { text: '! overloaded', tone: 'bad' },
 };
 
-export function verdictSpan(verdict: Verdict): Span {
-  const { text, tone } = VERDICTS[verdict];
-  return span(text, tone);
-}
-
 /** The worst verdict of a point. Overload is shown even if no threshold judges a latency. */
 export function pointVerdict({ thresholds, overload }: PointSummary): Span {
   const verdict = worstFirst(thresholds)[0]?.verdict;
-  if (overload.overloaded && verdict !== 'fail') return verdictSpan('overloaded');
-  return verdict === undefined ? span(NONE, 'dim') : verdictSpan(verdict);
+  if (overload.overloaded && verdict !== 'fail') return VERDICTS.overloaded;
+  return verdict === undefined ? span(NONE, 'dim') : VERDICTS[verdict];
 }
 
 /** Column header for intervals computed from the samples of a single replication. */
 const ONE_RUN = '95 % CI (one run)';
 
 export function thresholdsSection(thresholds: readonly ThresholdResult[]): Section[] {
-  if (thresholds.length === 0) return [];
   const rows = worstFirst(thresholds).map((t) => [
-    verdictSpan(t.verdict),
+    VERDICTS[t.verdict],
     span(t.expect, 'strong'),
     span(thresholdValue(t), t.value === null ? 'dim' : 'plain'),
     span(thresholdInterval(t), 'dim'),
-    span(t.window),
+    t.window,
     span(metricLabel(t.metric), 'dim'),
   ]);
   const interval = thresholds.some((t) => t.ofOneRun !== undefined) ? ONE_RUN : '95 % CI';
@@ -93,18 +89,13 @@ export function thresholdsSection(thresholds: readonly ThresholdResult[]): Secti
   const notes = thresholds
     .filter((t) => t.note !== '')
     .map((t) => span(`${t.expect} (${t.window}): ${t.note}.`, 'dim'));
-  return [
-    {
-      title: 'Thresholds',
-      blocks: [table(columns, rows), ...(notes.length > 0 ? [lines(...notes)] : [])],
-    },
-  ];
+  return [section('Thresholds', table(columns, rows), lines(...notes))];
 }
 
 /** Tabulates client-side request statistics, with one row per workload and operation. */
 export function requestsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
-  const rows: Span[][] = [];
+  const rows: Cell[][] = [];
   for (const metric of metricsNamed(point, REQUEST_METRIC)) {
     if ((metric.pooled.count ?? 0) === 0) continue;
     const availability = availabilityOf(point, REQUESTS_METRIC, metric.labels);
@@ -112,14 +103,13 @@ export function requestsSection(point: PointSummary): Section[] {
     rows.push([
       span(requestName(metric), 'strong'),
       requestSpan(point, metric, 'rate'),
-      span(availability === null ? NONE : formatPercent(availability)),
+      availability === null ? NONE : formatPercent(availability),
       ...(['p50', 'p90', 'p99'] as const).map((figure) => requestSpan(point, metric, figure)),
       span(overloaded ? '' : p99Spread(metric, runs), 'dim'),
       requestSpan(point, metric, 'p999'),
       requestSpan(point, metric, 'max'),
     ]);
   }
-  if (rows.length === 0) return [];
   const active = (point.partTimeRates ?? []).map(
     ({ workload, rate }) =>
       `${workload} ran for part of the time: ${formatValue(rate, '1/s')} while active.`,
@@ -128,24 +118,22 @@ export function requestsSection(point: PointSummary): Section[] {
   const alone = metricsNamed(point, REQUEST_METRIC).some((m) => m.p99OfOneRun !== undefined);
   const interval = alone ? ONE_RUN : '95 % CI';
   const heads = ['rate', 'succeeded', 'p50', 'p90', 'p99', interval, 'p99.9', 'max'];
-  const blocks: Block[] = [table(['request', ...heads.map(right)], rows)];
-  if (notes.length > 0) blocks.push(lines(...notes));
-  return [{ title: 'Requests', blocks }];
+  return [section('Requests', table(['request', ...heads.map(right)], rows), lines(...notes))];
 }
 
 /** Describes mean failures per run by outcome: 'put (writers) failed: 4 timeout, 2 dropped'. */
 function failuresOf(point: PointSummary): string[] {
-  const groups = new Map<string, string[]>();
-  for (const metric of metricsNamed(point, REQUESTS_METRIC)) {
-    const count = metric.estimates.count?.mean ?? 0;
-    if (isSuccess(metric.labels) || count === 0) continue;
-    const name = requestName(metric);
-    const group = groups.get(name) ?? [];
-    groups.set(name, group);
-    group.push(`${formatCount(count)} ${metric.labels.outcome ?? 'failed'}`);
-  }
+  const countOf = ({ estimates }: MetricSummary): number => estimates.count?.mean ?? 0;
+  const failed = metricsNamed(point, REQUESTS_METRIC).filter(
+    (one) => !isSuccess(one.labels) && countOf(one) > 0,
+  );
   const each = point.runs.length > 1 ? ' (mean per run)' : '';
-  return [...groups].map(([name, counts]) => `${name} failed: ${counts.join(', ')}${each}.`);
+  return [...groupBy(failed, requestName)].map(([name, group]) => {
+    const counts = group.map(
+      (one) => `${formatCount(countOf(one))} ${one.labels.outcome ?? 'failed'}`,
+    );
+    return `${name} failed: ${counts.join(', ')}${each}.`;
+  });
 }
 
 /** Names a request kind by operation and workload, such as 'put (writers)'. */
@@ -159,31 +147,25 @@ const SHOWN_ELSEWHERE = [REQUEST_METRIC, STAGE_METRIC, SLOW_STAGE_METRIC];
 /** Tabulates the components' internal histograms, showing the worst series of each metric. */
 export function componentsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
-  const groups = new Map<string, MetricSummary[]>();
-  for (const metric of point.metrics) {
+  const shown = point.metrics.filter((metric) => {
     const hidden =
       SHOWN_ELSEWHERE.includes(metric.name) ||
       metric.name.startsWith('wavetank_resource_') ||
       (point.pods !== undefined && !isKubernetesComponent(metric));
-    if (metric.kind !== 'tally' || hidden || (metric.pooled.count ?? 0) === 0) continue;
-    const group = groups.get(metric.name);
-    if (group === undefined) groups.set(metric.name, [metric]);
-    else group.push(metric);
-  }
-  const rows = [...groups.values()].map((group) => {
+    return metric.kind === 'tally' && !hidden && (metric.pooled.count ?? 0) > 0;
+  });
+  const rows = [...groupBy(shown, ({ name }) => name).values()].map((group) => {
     const metric = worstOf(group, runs);
     const of = group.length > 1 ? ` (worst of ${group.length})` : '';
     return [
-      span(metric.name),
+      metric.name,
       span(`${metric.labelText}${of}`, 'dim'),
-      span(formatCount(metric.pooled.count ?? 0)),
+      formatCount(metric.pooled.count ?? 0),
       ...(['p50', 'p90', 'p99', 'p999', 'max'] as const).map((f) => figureSpan(metric, f, runs)),
     ];
   });
-  if (rows.length === 0) return [];
   const heads = ['count', 'p50', 'p90', 'p99', 'p99.9', 'max'];
-  const columns = ['metric', 'labels', ...heads.map(right)];
-  return [{ title: 'Components', blocks: [table(columns, rows)] }];
+  return [section('Components', table(['metric', 'labels', ...heads.map(right)], rows))];
 }
 
 function worstOf(group: readonly MetricSummary[], runs: number): MetricSummary {
@@ -204,12 +186,12 @@ export function stagesSection(point: PointSummary): Section[] {
     );
     if (shown.length === 0) continue;
     const rows = shown.map((row) => [
-      span(row.stage),
-      span(formatSeconds(row.mean)),
+      row.stage,
+      formatSeconds(row.mean),
       span(formatValue(row.p50, 's'), row.p50 === null ? 'dim' : 'plain'),
       span(formatValue(row.p99, 's'), row.p99 === null ? 'dim' : 'plain'),
       span(formatShare(row.share), row.share >= 0.3 ? 'strong' : 'plain'),
-      span(formatValue(row.slowMean, 's')),
+      formatValue(row.slowMean, 's'),
       span(
         row.excessShare === null ? NONE : formatShare(row.excessShare),
         (row.excessShare ?? 0) >= 0.3 ? 'strong' : 'plain',
@@ -219,10 +201,10 @@ export function stagesSection(point: PointSummary): Section[] {
     blocks.push(table([operation.op, ...heads.map(right)], rows));
     if (operation.slowBecauseOf.length > 0) {
       const reasons = operation.slowBecauseOf.join(', then ');
-      blocks.push(lines(span(`Tail latency of ${operation.op} comes from: ${reasons}.`)));
+      blocks.push(lines(`Tail latency of ${operation.op} comes from: ${reasons}.`));
     }
   }
-  return blocks.length === 0 ? [] : [{ title: 'Latency by stage', blocks }];
+  return [section('Latency by stage', ...blocks)];
 }
 
 export function utilizationSection(point: PointSummary): Section[] {
@@ -233,54 +215,46 @@ export function utilizationSection(point: PointSummary): Section[] {
     const waits = rank.queueMean >= QUEUE_MEAN_MIN;
     const tone: Tone = mean > UTILIZATION_HIGH ? (waits ? 'bad' : 'warn') : 'plain';
     return [
-      span(rank.name),
+      rank.name,
       span(formatShare(mean), tone),
       span(relativeSpread(mean, low, high), 'dim'),
-      span(formatShare(rank.waitShare)),
-      span(formatSeconds(rank.waitMeanSeconds)),
-      span(formatSeconds(rank.waitMaxSeconds)),
-      span(formatCount(rank.queueMax)),
+      formatShare(rank.waitShare),
+      formatSeconds(rank.waitMeanSeconds),
+      formatSeconds(rank.waitMaxSeconds),
+      formatCount(rank.queueMax),
     ];
   });
   const heads = ['busy', '95 % CI', 'share of waiting', 'mean wait', 'longest', 'longest queue'];
   const next = nextBusiest === '' ? '' : `, next ${nextBusiest}`;
   const most = mostWaiting === '' ? 'No significant queueing.' : `Most queueing: ${mostWaiting}.`;
-  return [
-    {
-      title: 'Utilization',
-      blocks: [
-        table(['resource', ...heads.map(right)], rows),
-        lines(span(`Busiest: ${busiest}${next}. ${most}`)),
-      ],
-    },
-  ];
+  const busy = lines(`Busiest: ${busiest}${next}. ${most}`);
+  return [section('Utilization', table(['resource', ...heads.map(right)], rows), busy)];
 }
 
 /** A row for each fault, over its occurrences in all replications. */
 export function faultsSection(point: PointSummary): Section[] {
   const groups = groupBy(point.outages, ({ fault }) => fault);
   const changes = point.leaderChanges;
-  const elections = lines(span(`Leader changes after warm-up: ${formatCount(changes)}.`));
-  if (groups.size === 0) {
-    return changes > 0 ? [{ title: 'Leadership', blocks: [elections] }] : [];
-  }
+  const elections = lines(
+    changes > 0 ? `Leader changes after warm-up: ${formatCount(changes)}.` : '',
+  );
   const runs = point.runs.length;
   const rows = [...groups].map(([fault, outages]) => {
-    const after = (time: (o: PointOutage) => number): Span =>
+    const after = (time: (o: PointOutage) => number): Cell =>
       meanSeconds(outages.map((o) => time(o) - o.atNs));
-    const each = (count: (o: PointOutage) => number): Span => {
+    const each = (count: (o: PointOutage) => number): Cell => {
       let total = 0;
       for (const outage of outages) total += count(outage);
       return span(formatCount(total / runs), total === 0 ? 'dim' : 'plain');
     };
     return [
       span(fault, 'strong'),
-      span(formatSeconds(Math.min(...outages.map((o) => o.atNs)) / NS_PER_S)),
+      formatSeconds(Math.min(...outages.map((o) => o.atNs)) / NS_PER_S),
       after((o) => o.detectedNs),
       after((o) => o.firstErrorNs),
       after((o) => o.firstSuccessNs),
       after((o) => o.backWithinNs ?? Number.NaN),
-      span(formatSeconds(Math.max(...outages.map((o) => o.longestGapNs || 0)) / NS_PER_S)),
+      formatSeconds(Math.max(...outages.map((o) => o.longestGapNs || 0)) / NS_PER_S),
       each((o) => Object.values(o.failed).reduce((a, b) => a + b, 0)),
       each((o) => o.ambiguous),
       each((o) => o.elections),
@@ -302,14 +276,14 @@ export function faultsSection(point: PointSummary): Section[] {
     'lost',
   ];
   const faults = table(['fault', ...heads.map(right)], rows);
-  return [{ title: 'Faults', blocks: changes > 0 ? [faults, elections] : [faults] }];
+  return [section(groups.size === 0 ? 'Leadership' : 'Faults', faults, elections)];
 }
 
 /** Formats the mean of durations in ns, skipping events that never happened (NaN). */
-function meanSeconds(values: readonly number[]): Span {
+function meanSeconds(values: readonly number[]): Cell {
   const known = values.filter((value) => Number.isFinite(value));
   if (known.length === 0) return span(NONE, 'dim');
   let total = 0;
   for (const value of known) total += value;
-  return span(formatSeconds(total / known.length / NS_PER_S));
+  return formatSeconds(total / known.length / NS_PER_S);
 }

@@ -1,6 +1,6 @@
 /** Shows what became of the offered work. */
 import { logfmt, lostShare, lostWorkText, type PointSummary, workName } from '../analyze/index.ts';
-import { lines, right, type Section, span, table } from './answer.ts';
+import { lines, right, type Section, section, span, table } from './answer.ts';
 import { formatCount } from './format.ts';
 
 const COLUMNS = [
@@ -25,13 +25,9 @@ export function workSection(points: readonly PointSummary[]): Section[] {
   const { work = [] } = points.length === 1 ? points[0] : {};
   const rows = work.map((one) => [
     span(workName(one), 'strong'),
-    ...COLUMNS.map(([count]) => span(formatCount(one[count]))),
+    ...COLUMNS.map(([count]) => formatCount(one[count])),
   ]);
   const columns = ['per run', ...COLUMNS.map(([, head]) => right(head))];
   const lost = lostWorkTexts(points).map((text) => span(text, 'warn'));
-  const blocks = [
-    ...(rows.length > 0 ? [table(columns, rows)] : []),
-    ...(lost.length > 0 ? [lines(...lost)] : []),
-  ];
-  return blocks.length === 0 ? [] : [{ title: 'Offered work', blocks }];
+  return [section('Offered work', table(columns, rows), lines(...lost))];
 }

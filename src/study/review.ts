@@ -212,7 +212,7 @@ async function withoutOne(
     if (factor === 1) headroom = headroomOf(summary, loaded);
     const holds = verdict !== 'bad';
     const crossed = summary.thresholds.filter((t) => ['fail', 'overloaded'].includes(t.verdict));
-    steps.push({ factor, holds, crossed, ...(holds ? {} : { diagnosis: summary.diagnosis }) });
+    steps.push({ factor, holds, crossed, diagnosis: holds ? undefined : summary.diagnosis });
     if (!holds) break;
   }
   return { set, what: fewer.what, steps, headroom };

@@ -233,7 +233,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['accuracy --data my-etcd --out my-etcd/compared', 'your own measurements'],
       ]),
     )
-    .action(async (options) => {
-      await finish(accuracyCommand(options, io));
-    });
+    .action((options) => finish(accuracyCommand(options, io)));
 }

@@ -159,7 +159,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['capacity my.yaml --vary PATH=1..9 --vary-also PATH=a,b,c', 'two parameters'],
       ]),
     )
-    .action(async (file: string, options) => {
-      await finish(capacityCommand(file, placesOf(options, CAPACITY_FOLDER), io));
-    });
+    .action((file: string, options) =>
+      finish(capacityCommand(file, placesOf(options, CAPACITY_FOLDER), io)),
+    );
 }

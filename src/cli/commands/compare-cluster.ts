@@ -110,7 +110,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['compare-cluster cluster.yaml before.txt after.txt --elapsed 10m', 'two scrapes'],
       ]),
     )
-    .action(async (scenario: string, observed: string[], options) => {
-      await finish(compareClusterCommand(scenario, observed, options, io));
-    });
+    .action((scenario: string, observed: string[], options) =>
+      finish(compareClusterCommand(scenario, observed, options, io)),
+    );
 }

@@ -46,18 +46,15 @@ import {
 import type { Outcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { allOf, readSetting, resultsOf, simulatePoints } from '../workbench/result-set.ts';
-import { Interrupted, studyIn } from '../workbench/study.ts';
+import { Interrupted, type StudyOptions, studyIn } from '../workbench/study.ts';
 
-export interface CompareCommandOptions extends ExtraOutputs {
+export interface CompareCommandOptions extends StudyOptions, ExtraOutputs {
   readonly metric: readonly string[];
   readonly set: readonly string[];
   readonly gate: readonly string[];
   readonly seeds?: number;
   readonly seed?: string;
   readonly antithetic?: boolean;
-  readonly out: string;
-  readonly jobs?: number;
-  readonly executor?: string;
   readonly all: boolean;
   /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
@@ -241,7 +238,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['compare results/a results/b', 'existing results'],
       ]),
     )
-    .action(async (names: string[], options) => {
-      await finish(compareCommand(names, placesOf(options, COMPARE_FOLDER), io));
-    });
+    .action((names: string[], options) =>
+      finish(compareCommand(names, placesOf(options, COMPARE_FOLDER), io)),
+    );
 }

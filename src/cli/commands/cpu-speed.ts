@@ -51,7 +51,5 @@ export function define(command: Command, _: Io, finish: Finish): void {
         'on the machine type of your control plane.',
     )
     .addHelpText('after', examples([['cpu-speed', 'prints a line such as cpuSpeed: 1.4']]))
-    .action(async () => {
-      await finish(cpuSpeedCommand());
-    });
+    .action(() => finish(cpuSpeedCommand()));
 }

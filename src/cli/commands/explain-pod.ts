@@ -219,7 +219,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
       'after',
       examples([['explain-pod results/kubectl-apply web-0', 'placement and start-up stages']]),
     )
-    .action(async (folder: string, pod: string, options) => {
-      await finish(explainPodCommand(folder, pod, options, io));
-    });
+    .action((folder: string, pod: string, options) =>
+      finish(explainPodCommand(folder, pod, options, io)),
+    );
 }

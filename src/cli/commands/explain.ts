@@ -59,7 +59,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['explain etcd.disk.fsync', 'one field'],
       ]),
     )
-    .action(async (path: string) => {
-      await finish(explainCommand(path, io));
-    });
+    .action((path: string) => finish(explainCommand(path, io)));
 }

@@ -68,7 +68,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['export results/my --out parquet=tables', 'for DuckDB, pandas, Spark'],
       ]),
     )
-    .action(async (folder: string, options) => {
-      await finish(exportCommand(folder, options, io));
-    });
+    .action((folder: string, options) => finish(exportCommand(folder, options, io)));
 }

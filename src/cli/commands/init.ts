@@ -31,7 +31,5 @@ export function define(command: Command, _: Io, finish: Finish): void {
         ['init plan.yaml --template capacity', 'a cluster for capacity planning'],
       ]),
     )
-    .action(async (file: string, { template }) => {
-      await finish(initCommand(file, template));
-    });
+    .action((file: string, { template }) => finish(initCommand(file, template)));
 }

@@ -94,7 +94,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['list profiles', 'the built-in disk profiles'],
       ]),
     )
-    .action(async (what: string) => {
-      await finish(listCommand(what, io));
-    });
+    .action((what: string) => finish(listCommand(what, io)));
 }

@@ -141,7 +141,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .addOption(detailsOption());
   withPlaces(command, 'results/<name>-sweep')
     .addHelpText('after', examples([['merge results/my-sweep-*-of-4', 'join four shards']]))
-    .action(async (folders: string[], options) => {
-      await finish(mergeCommand(folders, placesOf(options), io));
-    });
+    .action((folders: string[], options) => finish(mergeCommand(folders, placesOf(options), io)));
 }

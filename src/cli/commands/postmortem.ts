@@ -365,7 +365,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['postmortem --from-prometheus range.json --fault disk network', 'try only these faults'],
       ]),
     )
-    .action(async (scenario: string | undefined, options) => {
-      await finish(postmortemCommand(scenario, options, io));
-    });
+    .action((scenario: string | undefined, options) =>
+      finish(postmortemCommand(scenario, options, io)),
+    );
 }

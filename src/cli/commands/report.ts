@@ -50,7 +50,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['report results/my --plot', 'plot in the terminal'],
       ]),
     )
-    .action(async (folder: string, options) => {
-      await finish(reportCommand(folder, options, io));
-    });
+    .action((folder: string, options) => finish(reportCommand(folder, options, io)));
 }

@@ -20,16 +20,13 @@ import {
 import { warnOfOtherLeaders } from '../other-leaders.ts';
 import type { Outcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { loadOne, studyIn } from '../workbench/study.ts';
+import { loadOne, type StudyOptions, studyIn } from '../workbench/study.ts';
 
-export interface ReviewCommandOptions {
+export interface ReviewCommandOptions extends StudyOptions {
   readonly set: readonly string[];
   readonly seed?: string;
   /** Time until a lasting failure is repaired, in ns. */
   readonly recoveryTimeNs: number;
-  readonly out: string;
-  readonly jobs?: number;
-  readonly executor?: string;
 }
 
 /** Keeps only the last `path=value` setting of each path. */
@@ -97,7 +94,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['review my.yaml --recovery-time 2h -o markdown', 'slow repairs, as Markdown'],
       ]),
     )
-    .action(async (file: string, options) => {
-      await finish(reviewCommand(file, options, io));
-    });
+    .action((file: string, options) => finish(reviewCommand(file, options, io)));
 }

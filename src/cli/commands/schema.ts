@@ -10,7 +10,5 @@ export function define(command: Command, _: Io, finish: Finish): void {
   command
     .description('Prints the JSON Schema of scenario files, for editors and other tools.')
     .addHelpText('after', examples([['schema > wavetank.schema.json', 'for your editor']]))
-    .action(async () => {
-      await finish({ raw: jsonText(jsonSchema()) });
-    });
+    .action(() => finish({ raw: jsonText(jsonSchema()) }));
 }

@@ -206,7 +206,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['sweep my.yaml -s etcd.members=1,3,5 --shard 2/3', 'shard 2 of 3'],
       ]),
     )
-    .action(async (file: string, options) => {
-      await finish(sweepCommand(file, placesOf(options), io));
-    });
+    .action((file: string, options) => finish(sweepCommand(file, placesOf(options), io)));
 }

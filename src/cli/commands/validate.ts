@@ -109,7 +109,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .argument('<file...>', 'scenarios or experiments')
     .addOption(setOption())
     .addHelpText('after', examples([['validate scenario.yaml', 'list all errors']]))
-    .action(async (files: string[], options) => {
-      await finish(validateCommand(files, options, io));
-    });
+    .action((files: string[], options) => finish(validateCommand(files, options, io)));
 }

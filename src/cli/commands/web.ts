@@ -95,7 +95,5 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
         ['web --out page.html', 'a file to share'],
       ]),
     )
-    .action(async (file: string | undefined, options) => {
-      await finish(webCommand(file, options, io));
-    });
+    .action((file: string | undefined, options) => finish(webCommand(file, options, io)));
 }

@@ -47,7 +47,5 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['sweep my.yaml -s PATH=a,b,c --executor redis://10.0.0.1:6379', 'on your machine'],
       ]),
     )
-    .action(async (options) => {
-      await finish(workerCommand(options, io));
-    });
+    .action((options) => finish(workerCommand(options, io)));
 }

@@ -102,7 +102,6 @@ export function checkTable(rows: readonly CheckRow[]): Block[] {
 /** Every health signal, including those that stayed healthy. */
 export function healthSection(point: PointSummary): Section[] {
   const rows = diagnosisOf(point).health.map((signal) => healthRow(signal, point.runs.length));
-  if (rows.length === 0) return [];
   const columns = ['', 'signal', 'worst value', 'when'];
   return [{ title: 'Health', blocks: [table(columns, rows.map(checkCells))] }];
 }

@@ -9,7 +9,7 @@ import {
 } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Block, hiddenRows, right, type Span, span, table } from '../answer.ts';
-import { figureSpan, metricsNamed, requestKinds, requestSpan, thresholdValue } from '../figures.ts';
+import { figureSpan, requestKinds, requestOf, requestSpan, thresholdValue } from '../figures.ts';
 import { formatCount, NONE } from '../format.ts';
 import { pointVerdict } from '../sections.ts';
 import { checkCells, markOf, thresholdRow } from './check-rows.ts';
@@ -54,8 +54,7 @@ function defaultColumns(summary: Summary): DefaultColumn[] {
   return (['rate', 'p50', 'p99'] as const).map((figure) => ({
     head: `${kinds[0].labels.op} ${figure}`,
     cell: (point) => {
-      const all = metricsNamed(point, REQUEST_METRIC);
-      const metric = all.find(({ labelText }) => labelText === kinds[0].labelText);
+      const metric = requestOf(point, kinds[0]);
       return metric === undefined ? none : requestSpan(point, metric, figure);
     },
     shows: (threshold) => kinds.length === 1 && isPlain(threshold, REQUEST_METRIC, figure),

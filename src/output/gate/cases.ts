@@ -35,6 +35,8 @@ function changeFound(change: CheckedChange): string {
 
 export interface Case {
   readonly suite: string;
+  /** The point of a sweep. */
+  readonly axes?: string;
   readonly name: string;
   readonly verdict: string;
   readonly message: string;
@@ -71,6 +73,7 @@ export function casesOf(report: CheckReport): Case[] {
     })),
     ...gateChecks(report).map((check) => ({
       verdict: check.verdict,
+      axes: check.axes,
       explanation: explanationOf(check),
       ...(check.change === undefined
         ? {

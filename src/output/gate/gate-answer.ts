@@ -90,11 +90,11 @@ function gateDetails(report: CheckReport): Details {
   const cases = casesOf(report);
   const bad = cases.filter(({ verdict }) => verdict !== 'pass').length;
   const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
-  const rows = cases.map(({ verdict, suite, name, message }) => [
+  const rows = cases.map(({ verdict, axes = '', name, message }) => [
     span(verdict, verdictTone(verdict)),
-    ...[suite, name, message],
+    ...[axes, name, message],
   ]);
-  const checks = table(['verdict', 'of', 'expected', 'found'], rows);
+  const checks = table(['verdict', 'point', 'expected', 'found'], rows);
   return { title: `wavetank: ${report.name}: ${head}`, sections: [section('Checks', checks)] };
 }
 

@@ -1,0 +1,98 @@
+/** Tests that the screen, the files and the other formats of a command give the same answer. */
+import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import { type OutputFormat, Printer } from '../../src/cli/reply.ts';
+import { paragraphs, span } from '../../src/output/answer.ts';
+import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+
+const test = suite('cli: one answer');
+
+const FAR = join(ROOT, 'tests/testdata/advice/far-members.yaml');
+const GAP = join(ROOT, 'tests/testdata/advice/gap.yaml');
+const NETWORK = /Cause: [^.]*(\.\d[^.]*)* for the network between etcd members/;
+
+let folder: ReturnType<typeof temporaryFolder>;
+test.before(() => {
+  folder = temporaryFolder();
+});
+test.after(() => folder.remove());
+
+const at = (name: string): string => join(folder.path, name);
+const read = (name: string): string => readFileSync(at(name), 'utf8');
+const flat = (text: string): string => text.replace(/\s+/g, ' ');
+
+test('capacity names one cause on the screen, in JSON and in CSV, at the value that fails', async () => {
+  const vary = ['--vary', 'network.peerRtt=5ms..100ms', '--uncertainty', '0'];
+  const argv = ['capacity', FAR, ...vary, '--out', at('capacity')];
+  const { out } = await call(argv);
+  const [{ row, diagnosis }] = JSON.parse((await call([...argv, '-o', 'json'])).out).answers;
+  assert.match(flat(out), NETWORK);
+  assert.equal(diagnosis.causes[0].kind, 'peer-latency');
+  assert.equal(row.bottleneck, 'network (peer-latency)');
+  assert.match(read('capacity/capacity.csv'), /,0,network \(peer-latency\),/);
+  assert.notEqual(row.good, row.bad);
+  assert.equal(/(\S+) +1 threshold fails/.exec(out)?.[1], row.bad);
+});
+
+test('review names the network, and not the member that it took down', async () => {
+  const { out } = await call(['review', FAR, '--out', at('review')]);
+  assert.match(out, /^No single points of failure, but 2 of 3 members cannot handle the current/);
+  assert.match(flat(out), NETWORK);
+  assert.doesNotMatch(out, /the fault "lost"/);
+});
+
+test("gate repeats an import's gap on the screen, in JUnit and in the step summary", async () => {
+  const gap = /Import gap: Only one API server of three was measured/;
+  assert.match((await call(['run', GAP, '--out', at('gap')])).out, gap);
+  const before = process.env.GITHUB_STEP_SUMMARY;
+  process.env.GITHUB_STEP_SUMMARY = at('step.md');
+  try {
+    const { code, out } = await call(['gate', at('gap'), '--junit', at('gate.xml')]);
+    assert.equal(code, 0);
+    for (const text of [out, read('gate.xml'), read('step.md')]) assert.match(text, gap);
+  } finally {
+    if (before === undefined) delete process.env.GITHUB_STEP_SUMMARY;
+    else process.env.GITHUB_STEP_SUMMARY = before;
+  }
+});
+
+test('the Markdown of size has real tables and whole sentences', async () => {
+  const argv = ['size', '--nodes', '1000', '--estimate', '-o', 'markdown', '--out', at('size')];
+  const { out } = await call(argv);
+  assert.match(
+    out,
+    /^\| component \| cores \| memory \|\n\| --- .*\n\| kube-apiserver \| [\d.]+ /m,
+  );
+  assert.match(out, /API servers get [\d.]+x the memory and [\d.]+ more cores\.$/m);
+  assert.doesNotMatch(out, /^(- +)?(and|the) /m);
+});
+
+function printedAfterEarly(output: OutputFormat, first: string): { out: string; err: string } {
+  const printed = { out: '', err: '' };
+  const io = testIo({
+    out: (text) => {
+      printed.out += text;
+    },
+    err: (text) => {
+      printed.err += text;
+    },
+    signal: new AbortController().signal,
+  });
+  const printer = new Printer(io, { output });
+  printer.early({ verdict: span(first) });
+  const answer = { verdict: span('Fail.'), diagnosis: [paragraphs('Cause', ['the disk.'])] };
+  printer.print({ answers: [answer], json: () => '{}\n' });
+  return printed;
+}
+
+test('an early verdict appears once in a terminal, and on standard error in other formats', () => {
+  const whole = 'Fail.\n  Cause: the disk.\n';
+  assert.deepEqual(printedAfterEarly('text', 'Fail.'), { out: whole, err: '' });
+  assert.equal(printedAfterEarly('text', 'Pass.').out, `Pass.\n\n${whole}`);
+  assert.deepEqual(printedAfterEarly('json', 'Fail.'), { out: '{}\n', err: 'Fail.\n' });
+  assert.match(printedAfterEarly('markdown', 'Fail.').out, /^\*\*Fail\.\*\*\n/);
+});
+
+test.run();
