@@ -67,7 +67,10 @@ test('an RTT search does not report an always-busy disk as the bottleneck', asyn
   const argv = ['-s', slow, '--uncertainty', '0', '--tolerance', '50', '--seeds-max', '2'];
   const printed = await capacity(file, 'network.peerRtt=log(0.5ms,30ms)', ...argv);
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.out, /Bottleneck: No resource fills up with this value/);
+  assert.match(
+    printed.out,
+    /Bottleneck: the network between etcd members\.\n +No resource fills up with this value/,
+  );
 });
 
 test('exits with 99 if no value passes', async () => {
@@ -101,7 +104,11 @@ thresholds: [{ metric: wavetank_pod_startup_duration_seconds, expect: mean < 5s 
   const printed = await capacity(cluster, pods, ...argv);
   assert.equal(printed.code, 0, printed.err);
   assert.match(printed.out, /At \S+\/s, [\d.]+( k)? pods are not created or not scheduled/);
-  assert.match(printed.out, /Bottleneck: Client rate limit \(--kube-api-qps\) of kube-/);
+  assert.match(
+    printed.out,
+    /Cause: .* etcd reached its quota[\s\S]*Bottleneck: etcd backend quota/,
+  );
+  assert.match(printed.out, /Next: +Client rate limit \(--kube-api-qps\) of kube-/);
 });
 
 test('the predicted search and the plain bisection find the same limit', async () => {
