@@ -9,6 +9,7 @@ import { diskOf, diskShare } from './disk.ts';
 import { clusterOf, hostOf } from './lookups.ts';
 import { GIB, MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
+import { atProvider } from './provider.ts';
 
 export interface Limit {
   readonly kind: Headroom['kind'] | 'published';
@@ -22,7 +23,7 @@ export interface Limit {
   readonly required: number;
   /** The limit holds if this is at most `value`. */
   readonly withMargin: number;
-  /** The setting that lifts it; absent for hardware, and if the provider or version has none. */
+  /** The setting that lifts it; absent for hardware, a provider's limit or a missing flag. */
   readonly remedy?: Remedy;
 }
 
@@ -148,7 +149,9 @@ export function configuredLimits(
       const found = { kind, name, unit, component, setting, value, required, withMargin, needed };
       const remedy = remedyOf({ ...found, demand: used }, scenario);
       if (remedy === undefined) return [];
-      const own = canFollow(remedy, scenario) && { remedy: installed(remedy, scenario) };
+      // A plan for a provider warns that upstream defaults would not do, so it needs the flags too.
+      const exists = canFollow(remedy, atProvider(scenario, undefined));
+      const own = exists && { remedy: installed(remedy, scenario) };
       return [{ ...found, demand: used, needed: Number(remedy.to), ...own }];
     };
     const least = (field: 'cpuQuotaCores' | 'memoryLimitBytes'): number =>
