@@ -31,6 +31,17 @@ export function quoteCommand(argv: readonly string[]): string {
   return ['npx wavetank', ...quoted].join(' ');
 }
 
+/** The command-line words for these values. A list repeats its flag; false or undefined omits it. */
+export function flagsOf(
+  values: Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>,
+): string[] {
+  return Object.entries(values).flatMap(([name, value]) => {
+    const flag = name.length === 1 ? `-${name}` : `--${name}`;
+    if (value === undefined || value === false) return [];
+    return value === true ? [flag] : [value].flat().flatMap((one) => [flag, `${one}`]);
+  });
+}
+
 function reportUserError(error: UserError, io: Io): ExitCode {
   const { red, bold } = io.errColors;
   io.err(`${red(bold(error.code))} ${error.message}\n`);

@@ -2,17 +2,13 @@
 
 import type { Summary } from '../analyze/index.ts';
 import {
-  type Advice,
+  type Answer,
   type AvailabilityReport,
   adviceAnswer,
   answerNotes,
   availabilityAnswer,
-  type CapacityFindings,
-  type CheckReport,
   type Colors,
   type Column,
-  type ComparisonFindings,
-  type ComparisonOptions,
   capacityAnswer,
   comparisonAnswer,
   detailsText,
@@ -23,7 +19,6 @@ import {
   noteSections,
   paintOf,
   paragraphs,
-  type ReviewFindings,
   type RunAnswerOptions,
   reviewAnswer,
   runAnswer,
@@ -68,16 +63,8 @@ export function sweepBrief(
   return runBrief(summary, { ...options, columns: figureColumns(summary, figures) });
 }
 
-export function buildReport(summary: Summary, options: ReportOptions = {}): Report {
-  return reportOf(runAnswer(summary, options));
-}
-
 export function renderText(summary: Summary, options: TextOptions = {}): string {
   return detailsText(runAnswer(summary, options), options.colors ?? noColors);
-}
-
-export function renderMarkdown(summary: Summary, options: ReportOptions = {}): string {
-  return markdownText(runAnswer(summary, options));
 }
 
 export function notesText(summary: Summary, colors: Colors): string {
@@ -89,37 +76,24 @@ export function renderAvailability(report: AvailabilityReport, colors: Colors): 
   return detailsText(availabilityAnswer(report), colors);
 }
 
-export function gateBrief(report: CheckReport, obstacle: string): BriefOf {
-  return briefOf(gateAnswer(report, obstacle));
+/** Turns a function that builds an answer into one that returns a released view of it. */
+function viewed<Input extends unknown[], View>(
+  answerOf: (...input: Input) => Answer,
+  viewOf: (answer: Answer) => View,
+): (...input: Input) => View {
+  return (...input) => viewOf(answerOf(...input));
 }
 
-export function adviceBrief(advice: Advice): BriefOf {
-  return briefOf(adviceAnswer(advice));
-}
-
-export function adviceReport(advice: Advice): Report {
-  return reportOf(adviceAnswer(advice));
-}
-
-export function reviewBrief(findings: ReviewFindings): BriefOf {
-  return briefOf(reviewAnswer(findings));
-}
-
-export function reviewReport(findings: ReviewFindings): Report {
-  return reportOf(reviewAnswer(findings));
-}
-
-export function comparisonBrief(found: ComparisonFindings, options: ComparisonOptions): BriefOf {
-  return briefOf(comparisonAnswer(found, options));
-}
-
-export function comparisonReport(found: ComparisonFindings, options: ComparisonOptions): Report {
-  return reportOf(comparisonAnswer(found, options));
-}
-
-export function capacityReport(findings: CapacityFindings): Report {
-  return reportOf(capacityAnswer(findings));
-}
+export const gateBrief = viewed(gateAnswer, briefOf);
+export const adviceBrief = viewed(adviceAnswer, briefOf);
+export const reviewBrief = viewed(reviewAnswer, briefOf);
+export const comparisonBrief = viewed(comparisonAnswer, briefOf);
+export const buildReport = viewed(runAnswer, reportOf);
+export const adviceReport = viewed(adviceAnswer, reportOf);
+export const reviewReport = viewed(reviewAnswer, reportOf);
+export const comparisonReport = viewed(comparisonAnswer, reportOf);
+export const capacityReport = viewed(capacityAnswer, reportOf);
+export const renderMarkdown = viewed(runAnswer, markdownText);
 
 export function sizeReport(findings: SizeFindings, files?: string): Report {
   return reportOf(sizesAnswer([findings], files));

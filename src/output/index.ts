@@ -1,23 +1,6 @@
 /** Renders results: console text, Markdown, JSON, CSV, the HTML report, and exports. */
 export { type Advice, adviceAnswer } from './advice.ts';
-export {
-  type Answer,
-  type Block,
-  type Cell,
-  type Column,
-  fitted,
-  lines,
-  type Paragraphs,
-  paragraphs,
-  right,
-  type Section,
-  type Span,
-  section,
-  span,
-  type Tone,
-  table,
-  verbatim,
-} from './answer.ts';
+export * from './answer.ts';
 export { availabilityAnswer, availabilityCsv } from './availability.ts';
 export {
   bencherJson,

@@ -147,6 +147,8 @@ const SHOWN_ELSEWHERE = [REQUEST_METRIC, STAGE_METRIC, SLOW_STAGE_METRIC];
 /** Tabulates the components' internal histograms, showing the worst series of each metric. */
 export function componentsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
+  const weight = (metric: MetricSummary): number =>
+    figureValue(metric, 'p99', runs) ?? metric.pooled.mean ?? 0;
   const shown = point.metrics.filter((metric) => {
     const hidden =
       SHOWN_ELSEWHERE.includes(metric.name) ||
@@ -155,7 +157,7 @@ export function componentsSection(point: PointSummary): Section[] {
     return metric.kind === 'tally' && !hidden && (metric.pooled.count ?? 0) > 0;
   });
   const rows = [...groupBy(shown, ({ name }) => name).values()].map((group) => {
-    const metric = worstOf(group, runs);
+    const metric = group.reduce((a, b) => (weight(b) > weight(a) ? b : a));
     const of = group.length > 1 ? ` (worst of ${group.length})` : '';
     return [
       metric.name,
@@ -166,14 +168,6 @@ export function componentsSection(point: PointSummary): Section[] {
   });
   const heads = ['count', 'p50', 'p90', 'p99', 'p99.9', 'max'];
   return [section('Components', table(['metric', 'labels', ...heads.map(right)], rows))];
-}
-
-function worstOf(group: readonly MetricSummary[], runs: number): MetricSummary {
-  const weight = (metric: MetricSummary): number =>
-    figureValue(metric, 'p99', runs) ?? metric.pooled.mean ?? 0;
-  let worst = group[0];
-  for (const metric of group) if (weight(metric) > weight(worst)) worst = metric;
-  return worst;
 }
 
 export function stagesSection(point: PointSummary): Section[] {

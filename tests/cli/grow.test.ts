@@ -36,7 +36,7 @@ test('size plans for the high forecast, with equal results for --grow and --node
   assert.match(out, /^1 host of 2 vCPUs and 16 GiB for 8 nodes and 16 pods/);
   assert.match(out, /1\.\d+ GiB to 4\.\d+ GiB[\s\S]*unexplained 9\d %/);
   const byNodes = await wavetank('size', '--nodes', '8', '--details');
-  assert.equal(byNodes.out.split('Repeat with')[0], out.split('Repeat with')[0]);
+  assert.equal(byNodes.out.split('Files and command')[0], out.split('Files and command')[0]);
 });
 
 test('size simulates the recommended disk instead of the imported one', async () => {

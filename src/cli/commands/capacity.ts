@@ -22,7 +22,7 @@ import { knownConstants, MODEL_REVISION, VERSION } from '../../run/index.ts';
 import { valueText } from '../../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import type { ResultSet, Study } from '../../study/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
@@ -39,7 +39,6 @@ import type { Outcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
-  flagsOf,
   PLAN_EXITS,
   type PlanFlags,
   planFlags,

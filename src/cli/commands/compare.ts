@@ -23,7 +23,7 @@ import {
   type Study,
   WarmUps,
 } from '../../study/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -73,12 +73,9 @@ function checkSelectors(texts: readonly string[]): void {
 }
 
 function repeatOf(names: readonly string[], options: CompareCommandOptions): string {
-  const argv = ['compare', ...names, ...options.set.flatMap((text) => ['-s', text])];
-  if (options.seeds !== undefined) argv.push('--seeds', `${options.seeds}`);
-  if (options.seed !== undefined) argv.push('--seed', options.seed);
-  if (options.antithetic) argv.push('--antithetic');
-  if (options.uncertainty > 0) argv.push('--uncertainty', `${options.uncertainty}`);
-  return quoteCommand([...argv, ...options.gate.flatMap((gate) => ['--gate', gate])]);
+  const { set, seeds, seed, antithetic, uncertainty, gate } = options;
+  const flags = { s: set, seeds, seed, antithetic, uncertainty: uncertainty || undefined, gate };
+  return quoteCommand(['compare', ...names, ...flagsOf(flags)]);
 }
 
 /** Warns if the results come from different model revisions, which can itself cause differences. */

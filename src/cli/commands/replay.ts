@@ -21,7 +21,7 @@ import {
   type Scenario,
   userOf,
 } from '../../scenario/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf } from '../inputs.ts';
 import type { CommandIo, Io } from '../io.ts';
@@ -239,21 +239,14 @@ function countsText({ counts, pods, loads }: Trace): string {
 }
 
 function repeatCommand(trace: string, options: ReplayCommandOptions): string {
-  const argv = ['replay', trace];
-  if (options.nodes !== undefined) argv.push('--nodes', options.nodes);
-  if (options.scenario !== undefined) argv.push('--scenario', options.scenario);
-  const { window } = options;
-  if (window !== undefined) {
-    const to = Number.isFinite(window[1]) ? `${window[1] / NS_PER_S}s` : '';
-    argv.push('--window', `${window[0] / NS_PER_S}s..${to}`);
-  }
-  if (options.timeScale !== 1) argv.push('--time-scale', `${options.timeScale}`);
-  if (options.scale !== 1) argv.push('--scale', `${options.scale}`);
-  if (options.arrivalsOnly) argv.push('--arrivals-only');
-  for (const assignment of options.set) argv.push('-s', assignment);
-  if (options.seed !== undefined) argv.push('--seed', options.seed);
-  if (options.replications !== undefined) argv.push('--replications', `${options.replications}`);
-  return quoteCommand(argv);
+  const { nodes, scenario, window, timeScale, scale, set, seed, replications } = options;
+  const ends = window?.map((ns) => (Number.isFinite(ns) ? `${ns / NS_PER_S}s` : ''));
+  const flags = flagsOf({
+    ...{ nodes, scenario, window: ends?.join('..') },
+    ...{ 'time-scale': timeScale !== 1 && timeScale, scale: scale !== 1 && scale },
+    ...{ 'arrivals-only': options.arrivalsOnly, s: set, seed, replications },
+  });
+  return quoteCommand(['replay', trace, ...flags]);
 }
 
 /** Parses a range such as '1h..2h' into ns. Either end may be omitted. */

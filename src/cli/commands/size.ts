@@ -26,7 +26,7 @@ import {
 } from '../../plan/index.ts';
 import { initTemplate } from '../../scenario/index.ts';
 import type { ReadScenario } from '../../study/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
@@ -42,7 +42,6 @@ import type { Outcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
-  flagsOf,
   PLAN_EXITS,
   type PlanFlags,
   planFlags,
@@ -63,12 +62,7 @@ function repeatOf(file: string | undefined, options: SizeCommandOptions): string
   const { nodes, profile, hosts } = options;
   const pods = options.pods && `${options.pods.count}${options.pods.isPerNode ? '/node' : ''}`;
   const own = flagsOf({ nodes: nodes?.join(), pods, profile, hosts });
-  return quoteCommand([
-    'size',
-    ...(file === undefined ? [] : [file]),
-    ...own,
-    ...planFlags(options),
-  ]);
+  return quoteCommand(['size', ...(file ? [file] : []), ...own, ...planFlags(options)]);
 }
 
 /** One reader for each cluster size. */

@@ -2,6 +2,7 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { filesBelow, isDirectory, readTextChunks } from '../../host/index.ts';
 import { type Labels, type Observation, observe, type TextInput } from '../../import/index.ts';
+import { flagsOf } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { savedCaptures } from '../live/saved.ts';
 import { printNotes } from '../notes.ts';
@@ -89,19 +90,11 @@ export function sourceWords(sources: readonly string[], options: SourceOptions):
   const { last, from, to, step, elapsed, tokenFile, label } = options;
   const live = sources.some(isAddress);
   const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
-  const given: readonly (readonly [string, string | number | undefined])[] = [
-    ['--last', live && from === undefined ? seconds(last) : undefined],
-    ['--from', from],
-    ['--to', to],
-    ['--step', seconds(step)],
-    ['--elapsed', seconds(elapsed)],
-    ['--token-file', tokenFile],
-    ['--tenant', options.tenant],
-    ...label.map((one) => ['--label', one] as const),
-  ];
+  const range = { last: live && from === undefined && seconds(last), from, to };
+  const times = { ...range, step: seconds(step), elapsed: seconds(elapsed) };
   return [
     ...sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source)),
-    ...given.flatMap(([name, value]) => (value === undefined ? [] : [name, `${value}`])),
+    ...flagsOf({ ...times, 'token-file': tokenFile, tenant: options.tenant, label }),
   ];
 }
 

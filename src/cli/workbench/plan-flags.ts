@@ -9,6 +9,7 @@ import {
 } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import type { Study } from '../../study/index.ts';
+import { flagsOf } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import {
@@ -79,23 +80,10 @@ export function planOptions(flags: PlanFlags, study: Study): PlanOptions {
   return { ...flags, study, headroom: flags.headroom / 100 };
 }
 
-/** The command-line words for these values. A flag that is false or undefined is left out. */
-export function flagsOf(
-  values: Readonly<Record<string, string | number | boolean | undefined>>,
-): string[] {
-  return Object.entries(values).flatMap(([name, value]) => {
-    if (value === undefined || value === false) return [];
-    return value === true ? [`--${name}`] : [`--${name}`, `${value}`];
-  });
-}
-
 export function planFlags(flags: PlanFlags): string[] {
   const { provider, headroom, estimate, failover, seeds, seed, seedsMax, set } = flags;
   const chosen = { provider, headroom, estimate, failover: failover !== 'auto' && failover };
-  return [
-    ...flagsOf({ ...chosen, seeds, seed, 'seeds-max': seedsMax }),
-    ...set.flatMap((text) => ['-s', text]),
-  ];
+  return flagsOf({ ...chosen, seeds, seed, 'seeds-max': seedsMax, s: set });
 }
 
 /** Prints an estimate, or the reason for none, to standard error, so that the answer is first. */

@@ -1,7 +1,7 @@
 /** Describes a sweep (file, axes, seeds) well enough to reload it and print its command. */
 import { latinHypercube, sobol } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, loadScenario, type Source } from '../load.ts';
 
@@ -56,13 +56,8 @@ export function sweepCommandLine(
   plan: SweepPlan,
   more: readonly string[] = [],
 ): string {
-  const argv = ['sweep', file];
-  for (const axis of plan.set) argv.push('-s', axis);
-  if (plan.seeds !== undefined) argv.push('--seeds', `${plan.seeds}`);
-  if (plan.seed !== undefined) argv.push('--seed', plan.seed);
-  if (plan.antithetic) argv.push('--antithetic');
-  const { sample } = plan;
-  if (sample !== undefined) argv.push('--sample', `${sample.kind}:${sample.points}`);
-  if (plan.quick) argv.push('--quick');
-  return quoteCommand([...argv, ...more]);
+  const { set, seeds, seed, antithetic, quick } = plan;
+  const sample = plan.sample && `${plan.sample.kind}:${plan.sample.points}`;
+  const flags = flagsOf({ s: set, seeds, seed, antithetic, sample, quick });
+  return quoteCommand(['sweep', file, ...flags, ...more]);
 }

@@ -94,9 +94,9 @@ export function checkCells(row: CheckRow): Span[] {
   ];
 }
 
-/** A table without headings; none if there are no rows. */
+/** A table without headings. */
 export function checkTable(rows: readonly CheckRow[]): Block[] {
-  return rows.length === 0 ? [] : [table(['', '', '', ''], rows.map(checkCells))];
+  return [table(['', '', '', ''], rows.map(checkCells))];
 }
 
 /** Every health signal, including those that stayed healthy. */

@@ -52,25 +52,17 @@ function explanationOf(check: GateCheck): string {
 
 /** The cases that do not pass come first. */
 export function casesOf(report: CheckReport): Case[] {
-  const { name, incomplete = [], uncompared } = report;
+  const { name, incomplete = [], uncompared = [] } = report;
+  const obstacles = (
+    expected: string,
+    verdict: string,
+    messages: string | readonly string[],
+  ): Case[] =>
+    [messages].flat().map((message) => ({ suite: name, name: expected, verdict, message }));
   const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
   return [
-    ...(uncompared === undefined
-      ? []
-      : [
-          {
-            suite: name,
-            name: 'the results are compared with a baseline',
-            verdict: 'inconclusive',
-            message: uncompared,
-          },
-        ]),
-    ...incomplete.map((message) => ({
-      suite: name,
-      name: 'the results are complete',
-      verdict: 'incomplete',
-      message,
-    })),
+    ...obstacles('the results are compared with a baseline', 'inconclusive', uncompared),
+    ...obstacles('the results are complete', 'incomplete', incomplete),
     ...gateChecks(report).map((check) => ({
       verdict: check.verdict,
       axes: check.axes,

@@ -62,6 +62,7 @@ function documentOf(view: View, sections: readonly PageSection[], incomplete = '
     incomplete ? el('p', {}, el('strong', {}, `Incomplete: ${incomplete}`)) : leadMarkup(view),
     facts.map((fact) => el('p', { class: 'soft' }, fact)),
   );
+  const links = sections.map(({ id, title }) => el('li', {}, el('a', { href: `#${id}` }, title)));
   return htmlFile(
     { title, policy: POLICY, style: PAGE_STYLE },
     el('a', { class: 'skip', href: '#content' }, 'Skip to the content'),
@@ -69,7 +70,7 @@ function documentOf(view: View, sections: readonly PageSection[], incomplete = '
       'div',
       { class: 'page' },
       head,
-      contents(sections),
+      el('nav', { 'aria-label': 'Contents' }, el('ul', {}, links)),
       el('main', { id: 'content' }, ...sections.map(({ markup }) => markup)),
     ),
   );
@@ -89,11 +90,6 @@ function isUniform({ summary, findings }: PageInput): boolean {
 /** Describes the runs of a search, whose points differ in run length and number of seeds. */
 function unequalFacts({ summary: { version, seed, points }, results }: PageInput): string {
   return `wavetank ${version} · seed ${seed} · ${points.length} points · ${results.length} runs in total`;
-}
-
-function contents(sections: readonly PageSection[]): Markup {
-  const links = sections.map(({ id, title }) => el('li', {}, el('a', { href: `#${id}` }, title)));
-  return el('nav', { 'aria-label': 'Contents' }, el('ul', {}, links));
 }
 
 function pageSection(title: string, ...children: readonly Child[]): PageSection {

@@ -1,6 +1,6 @@
 /** Charts use against the node count, for `size`, `capacity` and the sizing view. */
 import type { StoreForecast } from '../../analyze/index.ts';
-import { type Section, textPlot } from '../answer.ts';
+import { type Section, section, textPlot } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
 import { type GrowthAnswer, type GrowthLines, growthLines, markText } from '../growth-lines.ts';
 import { growthPlot } from '../growth-plot.ts';
@@ -63,8 +63,5 @@ export function growthPictures(
 
 /** The charts of use as text. */
 export function growthSections(answers: readonly GrowthAnswer[]): Section[] {
-  return usePictures(answers).map(({ title, plot }) => ({
-    title,
-    blocks: [textPlot(plot)],
-  }));
+  return usePictures(answers).map(({ title, plot }) => section(title, textPlot(plot)));
 }

@@ -1,5 +1,5 @@
 /** The details of `wavetank capacity`, for `--details`, Markdown and the HTML report. */
-import type { ConstantEntry } from '../../../engine/core/index.ts';
+import { type ConstantEntry, groupBy } from '../../../engine/core/index.ts';
 import {
   type Headroom,
   isNodeCount,
@@ -205,23 +205,16 @@ function limitSection(answer: CapacityAnswer, findings: CapacityFindings): Secti
 function marginsOf(margins: readonly ThresholdResult[]): Block {
   const rows = margins.map(({ metric, expect, value, limit, unit }) => {
     const margin = value === null || limit === 0 ? null : Math.abs(limit - value) / limit;
-    return [
-      `${sloTitle(metric)} ${expect}`,
-      formatValue(value, unit),
-      formatValue(margin, 'ratio'),
-    ];
+    const name = `${sloTitle(metric)} ${expect}`;
+    return [name, formatValue(value, unit), formatValue(margin, 'ratio')];
   });
   return table(['threshold', right('value'), right('margin')], rows);
 }
 
 /** Tabulates the most utilized resources of each kind, so that every kind appears. */
 export function headroomTable(headroom: readonly Headroom[]): Block {
-  const seen = new Map<string, number>();
-  const shown = headroom.filter(({ kind }) => {
-    const count = (seen.get(kind) ?? 0) + 1;
-    seen.set(kind, count);
-    return count <= EACH_KIND;
-  });
+  const kinds = groupBy(headroom, ({ kind }) => kind);
+  const shown = headroom.filter((one) => kinds.get(one.kind)?.slice(0, EACH_KIND).includes(one));
   const rows = shown.map(({ kind, name, used, atMost }) => [
     kind,
     name,
