@@ -31,7 +31,7 @@ export function quoteCommand(argv: readonly string[]): string {
   return ['npx wavetank', ...quoted].join(' ');
 }
 
-/** The command-line words for these values. A list repeats its flag; false or undefined omits it. */
+/** The command-line words for values. A list repeats its flag; false or undefined omits it. */
 export function flagsOf(
   values: Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>,
 ): string[] {
