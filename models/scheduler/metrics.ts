@@ -2,7 +2,7 @@
  * Publishes kube-scheduler's metrics with its buckets
  * (kubernetes/pkg/scheduler/metrics/metrics.go).
  */
-import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';
+import type { Counter, Level, Tally, WaitProfile } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ComponentProcess } from '../client-go/index.ts';
 import { type CycleWork, cyclePoints } from './framework/cycle-work.ts';
@@ -24,6 +24,10 @@ function exponentialBuckets(start: number, factor: number, count: number): numbe
 
 export class SchedulerMetrics {
   readonly algorithm: Tally;
+  /** The time of the plugins that scan all pods, for the diagnosis, and their places. */
+  readonly #plugins: WaitProfile;
+  readonly #spread: number;
+  readonly #podAffinity: number;
   readonly preemptionVictims: Tally;
   readonly preemptionAttempts: Counter;
   readonly #attempts: Readonly<Record<AttemptResult, Counter>>;
@@ -56,6 +60,9 @@ export class SchedulerMetrics {
     this.#attempts = byResult(counter);
     this.#durations = byResult(tally);
     const labels = { component };
+    this.#plugins = metrics.waits.profile('scheduler plugins', labels);
+    this.#spread = metrics.waits.place('plugin', 'PodTopologySpread');
+    this.#podAffinity = metrics.waits.place('plugin', 'InterPodAffinity');
     this.algorithm = metrics.tally('scheduler_scheduling_algorithm_duration_seconds', labels, {
       buckets,
     });
@@ -75,7 +82,7 @@ export class SchedulerMetrics {
 
   /** Splits a cycle's duration among the extension points in proportion to their work. */
   cyclePoints(
-    { parallelNs, parallelOf, serialNs, serialOf }: CycleWork,
+    { parallelNs, parallelOf, serialNs, serialOf, spreadNs, podAffinityNs }: CycleWork,
     workers: number,
     tookNs: number,
   ): void {
@@ -84,6 +91,8 @@ export class SchedulerMetrics {
       const pointNs = serialOf[i] + parallelOf[i] / workers;
       if (pointNs > 0) this.point(point, pointNs * scale);
     }
+    this.#plugins.recordAt(this.#spread, (spreadNs / workers) * scale);
+    this.#plugins.recordAt(this.#podAffinity, (podAffinityNs / workers) * scale);
   }
 
   point(name: ExtensionPoint, durationNs: number): void {

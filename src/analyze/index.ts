@@ -64,18 +64,30 @@ export {
 export type {
   BindingLimit,
   Cause,
+  ClockCause,
   Consumer,
   FaultCause,
   LimitCause,
   Remedy,
 } from './diagnosis/cause.ts';
+export { causesOf, isSameCause, uniqueCauses } from './diagnosis/causes.ts';
 export { causesOfChange } from './diagnosis/change-causes.ts';
 export { type ChangeDiagnosis, diagnoseChange } from './diagnosis/change-diagnosis.ts';
+export {
+  harms,
+  hasMisses,
+  type Measure,
+  type Move,
+  type Shrinkage,
+  shrinkages,
+} from './diagnosis/effects.ts';
+export { faultCauses } from './diagnosis/event-causes.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
 export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
 export { isResolved, type RemedyTrial, remediesOf } from './diagnosis/remedies.ts';
 export { busyWorkers } from './diagnosis/room.ts';
-export type { Diagnosis } from './diagnosis/types.ts';
+export { clockCauses, withoutSuspects } from './diagnosis/suspects.ts';
+export type { Diagnosis, DroppedRemedy, Suspect, Trial, TriedRemedy } from './diagnosis/types.ts';
 export {
   type Comparison,
   type ErrorRow,
@@ -245,10 +257,12 @@ export {
 } from './verdicts/step-changes.ts';
 export {
   type ExitStatus,
+  estimateOf,
   evaluateThreshold,
   exitStatusOf,
   type FigureValues,
   figureValues,
+  isBeyondLimit,
   type ThresholdResult,
   type Verdict,
 } from './verdicts/thresholds.ts';
@@ -260,7 +274,9 @@ export {
   countText,
   LOST_SHARE_MAX,
   lostShare,
+  lostWork,
   lostWorkText,
+  offeredWork,
   type WorkSummary,
   workName,
 } from './verdicts/work.ts';

@@ -26,6 +26,8 @@ export interface ExecuteOptions {
   readonly onResult?: (result: RunResult) => void;
   /** Reports a crashed run and continues. By default, a crash stops all runs and is thrown. */
   readonly keepGoing?: boolean;
+  /** Stops all runs soon after one has had more events. */
+  readonly eventsMax?: number;
 }
 
 export interface Executed {
@@ -96,6 +98,7 @@ class Collector implements RunListener {
   readonly #options: ExecuteOptions;
   readonly #tracker: Tracker;
   readonly #onFailure: (failure: RunFailure) => void;
+  readonly #stop: AbortController;
   readonly note: (text: string) => void;
   finished = 0;
 
@@ -104,7 +107,9 @@ class Collector implements RunListener {
     tracker: Tracker,
     onFailure: (failure: RunFailure) => void,
     note: (text: string) => void,
+    stop: AbortController,
   ) {
+    this.#stop = stop;
     this.#options = options;
     this.#tracker = tracker;
     this.#onFailure = onFailure;
@@ -113,6 +118,7 @@ class Collector implements RunListener {
 
   progress(index: number, position: RunProgress): void {
     this.#tracker.update(index, position);
+    if (position.eventCount > (this.#options.eventsMax ?? Infinity)) this.#stop.abort();
   }
 
   workers(texts: readonly string[]): void {
@@ -173,7 +179,7 @@ export async function execute(
     const which = `point ${data.point}, replication ${data.replication}`;
     note(`the run of ${which} crashed, the other runs continue: ${data.message}`);
   };
-  const collector = new Collector(options, tracker, onFailure, note);
+  const collector = new Collector(options, tracker, onFailure, note, stop);
   try {
     await executor.run(plans, collector, stop.signal);
   } finally {

@@ -1,7 +1,7 @@
 /** Exports results as an HTML page, charts, tables and the formats of other tools. */
 
 import { assert } from '../../engine/core/index.ts';
-import { sortRuns, summarize } from '../analyze/index.ts';
+import { type Summary, sortRuns, summarize } from '../analyze/index.ts';
 import { type OutputFile, UserError } from '../host/index.ts';
 import {
   type Answer,
@@ -29,6 +29,7 @@ import {
 } from './export-kinds.ts';
 import type { Io } from './io.ts';
 import { withChecksum, writeStudyFile } from './replaceable.ts';
+import { withDiagnosis } from './reruns.ts';
 import { writeStudyFiles } from './study-files.ts';
 import { readResults } from './workbench/result-set.ts';
 
@@ -75,10 +76,15 @@ export async function exportResults(
   io: Io,
   exports: readonly Export[],
   which: ExportedRun = FIRST_RUN,
+  tried?: Summary,
 ): Promise<string[]> {
   if (exports.length === 0) return [];
   const set = readResults(folder, io);
-  return writeAll(contentOf(set, reportInput(set), which), folder, exports);
+  const input = reportInput(set);
+  // Reruns are not stored, so the command that made them passes on what they showed.
+  const point = tried?.points.find(({ diagnosis }) => diagnosis?.trial !== undefined);
+  const summary = point === undefined ? input.summary : withDiagnosis(input.summary, point);
+  return writeAll(contentOf(set, { ...input, summary }, which), folder, exports);
 }
 
 /** What the exports contain. Each part is built only if an export needs it. */
@@ -173,8 +179,13 @@ export function plots(input: PageInput): string {
 }
 
 /** Writes the extra exports of a run or a sweep. Returns the plots, if they were requested. */
-export async function exportRuns(folder: string, also: ExtraOutputs, io: Io): Promise<string> {
-  for (const place of await exportResults(folder, io, also.exports ?? []))
+export async function exportRuns(
+  folder: string,
+  also: ExtraOutputs,
+  io: Io,
+  tried?: Summary,
+): Promise<string> {
+  for (const place of await exportResults(folder, io, also.exports ?? [], FIRST_RUN, tried))
     io.err(`also: ${place}\n`);
   return also.plot ? plots(reportInput(readResults(folder, io))) : '';
 }

@@ -22,6 +22,7 @@ import {
   parseScenario,
   printable,
   renderProblem,
+  type Scenario,
   type SweepOptions,
 } from '../scenario/index.ts';
 import { findScenario } from './bundled.ts';
@@ -59,6 +60,8 @@ export interface Loaded extends Source {
   readonly profiles: readonly DiskProfile[];
   /** Whether replications run in antithetic pairs. */
   readonly antithetic?: boolean;
+  /** The scenario of a point with further assignments; null if that is invalid. */
+  variant?(point: number, set: readonly string[]): Scenario | null;
 }
 
 interface Reading {
@@ -178,18 +181,26 @@ export function noteLongRead(file: string, io: Io): void {
 function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   noteLongRead(file, io);
   const { scenario, experiment, problems, text, files } = parseFile(file, options);
+  const variant: Loaded['variant'] = (point, more) => {
+    const set = [...options.set, ...more];
+    const changed = parseFile(file, { ...options, set, source: { text, files } });
+    return changed.experiment
+      ? expandExperiment(changed.experiment)[point].scenario
+      : changed.scenario;
+  };
+  const read = { experiment, text, files, variant };
   if (experiment !== null) {
     const points = expandExperiment(experiment).map(({ axes, scenario }) => ({
       scenario,
       axes,
     }));
     const { name, description } = experiment;
-    return { name, description, points, experiment, text, files, profiles: profilesOf(files) };
+    return { name, description, points, ...read, profiles: profilesOf(files) };
   }
   if (scenario !== null) {
     const { name, description } = scenario;
     const profiles = profilesOf(files);
-    return { name, description, points: [{ scenario }], experiment, text, files, profiles };
+    return { name, description, points: [{ scenario }], ...read, profiles };
   }
   printProblems(problems, io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);

@@ -260,3 +260,12 @@ export function addGrowFlag(program: Command): void {
       });
   }
 }
+
+export interface TryOptions {
+  /** True lifts the budget of the reruns, and false turns them off. */
+  readonly try?: boolean;
+}
+
+export function tryOption(): Option {
+  return new Option('--try', 'try the causes and remedies of a miss, however long the reruns take');
+}

@@ -1,7 +1,7 @@
 /** Executes runs sequentially in this process, in slices, so that Ctrl-C and progress work. */
 import { killable } from '../host/index.ts';
 import type { Run, RunPlan, RunResult } from '../run/index.ts';
-import { podsPerCopy, totalNodes } from '../scenario/index.ts';
+import { initialObjects } from '../scenario/index.ts';
 import {
   advanceSlice,
   failureOf,
@@ -14,16 +14,9 @@ import { HeapGuard } from './heap-guard.ts';
 
 /** Building a cluster with more objects than this can take over a second. */
 const SLOW_BUILD_OBJECTS = 150_000;
-/** A node has a kubelet, clients and watches, so it counts as several objects. */
-const OBJECTS_PER_NODE = 10;
 
-export function buildsSlowly({ scenario: { kubernetes } }: RunPlan): boolean {
-  if (!kubernetes) return false;
-  const nodes = totalNodes(kubernetes.nodeGroups);
-  let objects = nodes * OBJECTS_PER_NODE;
-  for (const set of kubernetes.objects)
-    objects += set.copies * Math.max(1, podsPerCopy(set, nodes));
-  return objects > SLOW_BUILD_OBJECTS;
+export function buildsSlowly({ scenario }: RunPlan): boolean {
+  return initialObjects(scenario) > SLOW_BUILD_OBJECTS;
 }
 
 export class InProcessExecutor implements SweepExecutor {

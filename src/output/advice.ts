@@ -4,9 +4,11 @@ import type { ConstantEntry } from '../../engine/core/index.ts';
 import {
   bestOf,
   type DecidingConstant,
+  type Diagnosis,
   type Effect,
   type Goal,
   type GoalAdvice,
+  isResolved,
   type RemedyTrial,
 } from '../analyze/index.ts';
 import {
@@ -25,7 +27,7 @@ import {
   table,
   verbatim,
 } from './answer.ts';
-import { remedyAnswer } from './diagnosis/remedy-trial.ts';
+import { remedyName, trialParagraphs } from './diagnosis/trial-text.ts';
 import { counted, formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
 
 export interface Advice {
@@ -168,9 +170,24 @@ function goalSection(of: GoalAdvice, advice: Advice): Section {
   );
 }
 
-/** The remedy of the diagnosis leads, if one was tried. */
-export function adviceAnswer(advice: Advice): Answer {
-  const { name, seeds, samples, goals, impossible, remedy, command } = advice;
+/** What the reruns of the first replication showed. `command` runs that replication. */
+export function remedyAnswer(diagnosis: Diagnosis, command: string): Answer {
+  const tried = diagnosis.trial?.remedy;
+  const blocks = trialParagraphs(diagnosis, { command, runs: 1 });
+  if (!tried)
+    return {
+      verdict: span('No remedy of the diagnosis helps (one run).', 'warn'),
+      diagnosis: blocks,
+    };
+  const resolved = isResolved(tried.after);
+  const outcome = resolved ? 'With this change, nothing misses' : 'This is not enough';
+  const verdict = `Try first: ${remedyName(tried)}. ${outcome} (one run).`;
+  return { verdict: span(verdict, resolved ? 'good' : 'warn'), diagnosis: blocks };
+}
+
+/** `lead` is the answer of the reruns, if there were any. */
+export function adviceAnswer(advice: Advice, lead?: Answer): Answer {
+  const { name, seeds, samples, goals, impossible, command } = advice;
   const moved = goals.filter(({ effects }) => effects.some(({ verdict }) => verdict !== 'none'));
   const still = goals.filter((goal) => !moved.includes(goal)).map(({ goal }) => goalText(goal));
   const title = `${name}: recommended changes`;
@@ -185,11 +202,11 @@ export function adviceAnswer(advice: Advice): Answer {
     paragraphs('Unaffected', firstOf(still, 1)),
   ]);
   return {
-    ...(remedy ? remedyAnswer(remedy) : { verdict: span(title) }),
+    ...(lead ?? { verdict: span(title) }),
     blocks: [ranking],
     footer: `${counted(seeds, 'seed')} per change.`,
     more: 'Every change, with confidence intervals and commands',
-    screenLines: remedy ? 30 : 24,
+    screenLines: lead ? 30 : 24,
     details: () => ({
       title,
       facts: [`${counted(seeds, 'seed')} per change${constants}`],

@@ -1,5 +1,5 @@
 /** Renders results: console text, Markdown, JSON, CSV, the HTML report, and exports. */
-export { type Advice, adviceAnswer } from './advice.ts';
+export { type Advice, adviceAnswer, remedyAnswer } from './advice.ts';
 export * from './answer.ts';
 export { availabilityAnswer, availabilityCsv } from './availability.ts';
 export {
@@ -23,10 +23,10 @@ export {
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
 export { markOf, verdictTone } from './diagnosis/check-rows.ts';
-export { headline } from './diagnosis/headline.ts';
+export { headline, leadingPoint } from './diagnosis/headline.ts';
 export { answerNotes, validAnswer } from './diagnosis/note-text.ts';
-export { remedyAnswer, remedyName } from './diagnosis/remedy-trial.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
+export { remedyName } from './diagnosis/trial-text.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';

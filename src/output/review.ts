@@ -23,8 +23,9 @@ import {
   table,
   verbatim,
 } from './answer.ts';
-import { causeText, remedyText } from './diagnosis/cause-text.ts';
+import { causeText } from './diagnosis/cause-text.ts';
 import { markOf } from './diagnosis/check-rows.ts';
+import { untriedParagraphs } from './diagnosis/trial-text.ts';
 import { counted, formatBytes, formatSeconds, formatShare, formatValue } from './format.ts';
 import { headroomTable } from './plan/capacity-details.ts';
 
@@ -102,7 +103,7 @@ function hostDownCause({ fewer }: ReviewFindings): Paragraphs[] {
   const cause = causeText({ ...diagnosis, causes });
   return [
     paragraphs('Cause', [cause && `with one host down at ${loadName(factor)}, ${cause}`]),
-    paragraphs('Try', [remedyText(diagnosis)]),
+    ...untriedParagraphs(diagnosis.causes),
   ];
 }
 

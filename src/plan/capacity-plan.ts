@@ -159,8 +159,8 @@ export async function confirmedPlan(
   const attempts = await confirm(first, attempt, ({ plan, verdict, overruling }) => {
     const next = descending ? rounded(range, plan * STEP, Math.ceil) : rounded(range, plan / STEP);
     return next > 0 && inRange(next) !== inRange(plan) && (verdict === 'bad' || overruling)
-      ? next
-      : null;
+      ? [next]
+      : [];
   });
   const last = attempts[attempts.length - 1];
   const value = last.verdict === 'bad' || last.overruling ? null : last.plan;

@@ -6,9 +6,21 @@
  * overrule an estimate, it must exceed the limit by more than the noise of one short run. Otherwise
  * a plan at the edge of a host size would depend on the seed, and the two commands would disagree.
  */
-import type { CapacityVerdict, Diagnosis, Failover } from '../analyze/index.ts';
+import {
+  type CapacityVerdict,
+  type Diagnosis,
+  type Failover,
+  shrinkages,
+} from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
-import { type Judged, judgeTrial, type ReadScenario, type SearchOptions } from '../trial/index.ts';
+import {
+  improve,
+  type Judged,
+  judgeTrial,
+  type Progress,
+  type ReadScenario,
+  type SearchOptions,
+} from '../trial/index.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { withCompaction } from './disk.ts';
 import { type FailoverMode, simulateFailovers, simulatesFailover } from './failover.ts';
@@ -47,19 +59,34 @@ export const CONFIRMED_PODS_MAX = 500_000;
 /** The runs of one cluster size stay inconclusive after this many events. */
 export const CLUSTER_EVENTS_MAX = 5e6;
 
-/** Returns all attempts. The last one has the verdict. `revise` returns null to give up. */
+/** Two steady runs that fail can be compared. Any other outcome is a step to another question. */
+function progressOf(best: Partial<SteadyOutcome>, next: Partial<SteadyOutcome>): Progress {
+  if (next.verdict === 'good') return 'resolved';
+  const [before, after] = [best, next].map(({ judged, diagnosis }) =>
+    diagnosis !== undefined && diagnosis === judged?.summary.diagnosis ? judged.summary : undefined,
+  );
+  if (before === undefined || after === undefined) return 'better';
+  return shrinkages(before, after).length > 0 ? 'better' : 'none';
+}
+
+/** Returns all attempts. The last one has the verdict. `revise` lists the plans to try next. */
 export async function confirm<Plan, Result extends Outcome = Outcome>(
   first: Plan,
   attempt: (plan: Plan) => Promise<Result>,
-  revise: (failed: Attempt<Plan>) => Plan | null,
+  revise: (failed: Attempt<Plan>) => readonly Plan[],
 ): Promise<Attempt<Plan, Result>[]> {
-  const attempts: Attempt<Plan, Result>[] = [];
-  for (let plan: Plan | null = first; plan !== null && attempts.length < ATTEMPTS_MAX; ) {
-    const done: Attempt<Plan, Result> = { ...(await attempt(plan)), plan };
-    attempts.push(done);
-    plan = done.verdict === 'good' ? null : revise(done);
-  }
-  return attempts;
+  let left = ATTEMPTS_MAX;
+  const tried = async (plan: Plan): Promise<Attempt<Plan, Result>> => {
+    left--;
+    return { ...(await attempt(plan)), plan };
+  };
+  const start = await tried(first);
+  const { attempts } = await improve<Attempt<Plan, Result>, Plan>(start, {
+    changesOf: (state) => (state.verdict === 'good' ? [] : revise(state)),
+    attempt: async (_, plan) => (left === 0 ? 'stop' : tried(plan)),
+    progressOf,
+  });
+  return [start, ...attempts];
 }
 
 export interface Subject {

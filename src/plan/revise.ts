@@ -53,12 +53,12 @@ export function controlPlaneHosts(scenario: Scenario): Set<string> {
   return new Set(COMPONENTS.flatMap((one) => replicasOf(scenario, one)).map(({ host }) => host));
 }
 
-/** The first remedy of the diagnosis that a plan can apply. */
-function fixOf(
+/** The remedies of the diagnosis that a plan can apply, best first. */
+function fixesOf(
   { causes, room }: Diagnosis,
   raised: readonly string[],
   scenario: Scenario,
-): Remedy | Resource | undefined {
+): (Remedy | Resource)[] {
   const isOpen = ({ setting }: Remedy): boolean =>
     raised.filter((one) => one === setting).length < RAISES_MAX;
   const isOnHosts = ({ name }: BindingLimit): boolean =>
@@ -68,19 +68,20 @@ function fixOf(
   const paths = causes.flatMap((cause) =>
     'path' in cause ? [cause, ...cause.path].map((limit) => ({ cause, limit })) : [],
   );
-  for (const remedy of remediesOf(causes)) {
-    const path = paths.find(
-      ({ limit }) => limit.remedy === remedy || limit.alternatives?.includes(remedy),
+  const fixes = remediesOf(causes).flatMap((remedy): (Remedy | Resource)[] => {
+    const path = paths.find(({ limit }) =>
+      [limit.remedy, ...(limit.alternatives ?? [])].includes(remedy),
     );
     // A plan must carry the load as it is given.
-    if (path === undefined || remedy.lowers !== undefined) continue;
+    if (path === undefined || remedy.lowers !== undefined) return [];
     const { cause, limit } = path;
-    if (SETTINGS.includes(limit.kind) && isOpen(remedy)) return remedy;
+    if (SETTINGS.includes(limit.kind)) return isOpen(remedy) ? [remedy] : [];
     // A queue can be slow because of a resource behind it. A delay is its own cause.
     const isCause = limit === cause || LIMITS[cause.kind].nature !== 'delay';
-    if (limit.kind in RESOURCES && isCause && isOnHosts(limit)) return RESOURCES[limit.kind];
-  }
-  return room?.remedy && isOpen(room.remedy) ? room.remedy : undefined;
+    const resource = RESOURCES[limit.kind];
+    return resource !== undefined && isCause && isOnHosts(limit) ? [resource] : [];
+  });
+  return [...new Set(fixes), ...(room?.remedy && isOpen(room.remedy) ? [room.remedy] : [])];
 }
 
 /** Each setting once, from its first value to its highest. */
@@ -93,29 +94,28 @@ function merged(remedies: readonly Remedy[]): Remedy[] {
   return [...all.values()];
 }
 
-/** `scenario` has the user's settings. Returns null if nothing is left to try. */
+/** `scenario` has the user's settings. Returns the plans to try next, best first. */
 export function revised(
   { plan, overruling, diagnosis }: Attempt<Candidate>,
   scenario: Scenario,
   choices: HostChoices,
-): Candidate | null {
+): Candidate[] {
   const { size, settings = [], raised } = plan;
   const replanned = (least: Least, demand = plan.demand): Candidate => {
     const next = planHosts(demand, scenario, choices, { rates: plan.disk, ...least });
     return { ...next, demand, raised, settings: merged([...settings, ...(next.settings ?? [])]) };
   };
-  if (overruling !== undefined) return replanned(size, overruling);
-  const fix = diagnosis && fixOf(diagnosis, raised, scenario);
-  if (fix === undefined) return null;
-  if (typeof fix !== 'string')
-    return { ...plan, settings: merged([...settings, fix]), raised: [...raised, fix.setting] };
-  if (fix === 'iops' || fix === 'bytesPerSecond') {
-    const more = DISK_STEP * (namedRates(plan)?.[fix] ?? 0);
-    const next = replanned({ ...size, rates: plan.disk && { ...plan.disk, [fix]: more } });
-    return next.fits ? next : null;
-  }
-  const disks = diskProfiles(choices);
-  const more = fix === 'disk' ? disks[disks.indexOf(size.disk) + 1] : size[fix] * HOST_STEP;
-  const next = more === undefined ? null : replanned({ ...size, [fix]: more });
-  return next?.fits ? next : null;
+  if (overruling !== undefined) return [replanned(size, overruling)];
+  const fitting = (next: Candidate): Candidate[] => (next.fits ? [next] : []);
+  return (diagnosis ? fixesOf(diagnosis, raised, scenario) : []).flatMap((fix) => {
+    if (typeof fix !== 'string')
+      return { ...plan, settings: merged([...settings, fix]), raised: [...raised, fix.setting] };
+    if (fix === 'iops' || fix === 'bytesPerSecond') {
+      const more = DISK_STEP * (namedRates(plan)?.[fix] ?? 0);
+      return fitting(replanned({ ...size, rates: plan.disk && { ...plan.disk, [fix]: more } }));
+    }
+    const disks = diskProfiles(choices);
+    const more = fix === 'disk' ? disks[disks.indexOf(size.disk) + 1] : size[fix] * HOST_STEP;
+    return more === undefined ? [] : fitting(replanned({ ...size, [fix]: more }));
+  });
 }

@@ -170,8 +170,9 @@ async function simulatedSize(
   const revise = (failed: Attempt<Candidate>) => revised(failed, basis.scenario, basis);
   // What failed on large hosts would fail again on smaller ones.
   const failed = probes.find(({ verdict }) => verdict === 'bad');
-  const start =
-    failed && revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis });
+  const [start] = failed
+    ? revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis })
+    : [];
   const isSetting = start && start.size === first.size;
   const attempt = (plan: Candidate) => attemptOn(plan, basis, options);
   const attempts = await confirm(isSetting ? start : first, attempt, revise);

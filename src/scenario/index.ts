@@ -204,6 +204,7 @@ export { jsonSchema } from './json-schema.ts';
 export { isManifestTrue, MANIFEST_BOOLEAN } from './kubernetes/booleans.ts';
 export { extraBytesAt } from './kubernetes/calibration.ts';
 export {
+  initialObjects,
   podCount,
   podsPerCopy,
   totalNodes,

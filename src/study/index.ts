@@ -1,6 +1,14 @@
 /** Studies that need many runs: comparison, review, advice and availability. */
 
-export { localStudy, type ReadScenario, type Study } from '../trial/index.ts';
+export {
+  budgetOf,
+  explain,
+  localStudy,
+  type ReadScenario,
+  type Rerun,
+  type RerunPlan,
+  type Study,
+} from '../trial/index.ts';
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
 export { checkResults, gateStatus } from './baseline.ts';
@@ -8,7 +16,7 @@ export { type FittedCluster, fitCluster } from './cluster-fit.ts';
 export { type Compared, compareSets } from './compare.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';
-export { tryRemedies } from './remedy.ts';
+export { explainFirstRun, remedyTrialOf } from './remedy.ts';
 export type { ResultSet } from './result-set.ts';
 export { type ReadWith, type Reviewed, review } from './review.ts';
 export {

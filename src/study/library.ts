@@ -25,7 +25,7 @@ import { adviseOn, candidatesOf } from './advise.ts';
 import { type Compared, compareSets } from './compare.ts';
 import { STUDY_DEFAULTS } from './defaults.ts';
 import { readGates } from './gates.ts';
-import { tryRemedies } from './remedy.ts';
+import { explainFirstRun, remedyTrialOf } from './remedy.ts';
 import type { ResultSet } from './result-set.ts';
 import { type Reviewed, review } from './review.ts';
 
@@ -159,6 +159,7 @@ export async function adviseScenario(
   const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
   const scenario = readScenario(text, seeded);
   const read = (set: readonly string[]): ParseResult => parse(text, seeded, set);
-  const { possible } = candidatesOf(scenario, read, await tryRemedies(scenario, read, study));
+  const remedy = remedyTrialOf(await explainFirstRun(scenario, read, study));
+  const { possible } = candidatesOf(scenario, read, remedy);
   return adviseOn(scenario, possible, uncertainty, study);
 }

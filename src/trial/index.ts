@@ -1,10 +1,13 @@
 /** Simulates and judges one scenario for a study, under the model constants or samples of them. */
+
+export { blame } from './blame.ts';
 export {
   constantSamples,
   decidingConstant,
   runUnderConstants,
   withConstants,
 } from './constants.ts';
+export { type Explainable, explain } from './explain.ts';
 export {
   impliedSlos,
   lacksLimits,
@@ -12,6 +15,8 @@ export {
   startupCautions,
   withDecidableStartup,
 } from './implied-slos.ts';
+export { improve, type Progress } from './improve.ts';
+export { budgetOf, outcomeOf, type Rerun, type RerunPlan } from './reruns.ts';
 export { localStudy, type ReadScenario, type Study } from './study.ts';
 export {
   checkThresholds,

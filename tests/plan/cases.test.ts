@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import { profilesByName } from '../../src/import/index.ts';
 import { estimateSize } from '../../src/plan/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
-import { localStudy, readScenario, type Study, tryRemedies } from '../../src/study/index.ts';
+import { explainFirstRun, localStudy, readScenario, type Study } from '../../src/study/index.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 
 const test = suite('plan: cases');
@@ -96,7 +96,8 @@ test('advise tries the same flag first', async () => {
       ...{ file: 'job-churn', profiles: profilesByName },
       overrides: [...smaller, ...set],
     });
-  const trial = await tryRemedies(scenario([]).scenario!, scenario, localStudy());
+  const trial = (await explainFirstRun(scenario([]).scenario!, scenario, localStudy())).trial
+    ?.remedy;
   assert.match(trial!.remedies[0].setting, /--concurrent-job-syncs$/);
 });
 

@@ -127,7 +127,7 @@ test("the search ends when a cloud's only volume type is too slow", async () => 
 test('a run that waits for IOPS gets a volume with twice as many, on the same latency', () => {
   const [demand, offers] = [cluster(20), { ...choices, cloud: 'aws' as const }];
   const plan = { ...planHosts(demand, scenario, offers), demand, raised: [] };
-  const next = revised(
+  const [next] = revised(
     { ...fails(limit('disk-iops', `${HOST}/disk/disk`)), plan },
     scenario,
     offers,

@@ -320,6 +320,7 @@ export class RequestPath implements RequestDriver {
     request.begin(source, kind, this.#sim.nowNs, parent.deadlineNs);
     request.account = parent.account;
     request.parent = parent;
+    this.#waits.enter(parent, this.#waits.etcd);
     request.phase = 'storing';
     return request;
   }

@@ -90,6 +90,9 @@ export class CycleWork {
    * for every node, or scans all pods, which never fit in the CPU caches.
    */
   steadyNs = 0;
+  /** The parts of `parallelNs` in which these two plugins scan other pods. */
+  spreadNs = 0;
+  podAffinityNs = 0;
   /** Serial and parallel work per extension point. */
   readonly serialOf = new Float64Array(cyclePoints.length);
   readonly parallelOf = new Float64Array(cyclePoints.length);
@@ -110,6 +113,8 @@ export class CycleWork {
     this.serialNs = this.#beforeNs;
     this.parallelNs = 0;
     this.steadyNs = 0;
+    this.spreadNs = 0;
+    this.podAffinityNs = 0;
     this.serialOf.fill(0);
     this.parallelOf.fill(0);
   }
@@ -136,6 +141,7 @@ export class CycleWork {
       this.#visitForSpread(table, shape, spreadFilter.constraints, spreadFilter.constraints);
     }
     const antiNodes = table.nodesWithAntiAffinity;
+    const beforeNs = this.parallelNs;
     if (antiNodes > 0) {
       this.#pass(antiNodes);
       this.parallelNs += antiNodes * costs.affinityNodeNs;
@@ -148,6 +154,7 @@ export class CycleWork {
       this.#steady(podAffinity.requiredTerms * this.#termNs(table, shape));
       this.#merge(podAffinity.ownMatched);
     }
+    this.podAffinityNs += this.parallelNs - beforeNs;
   }
 
   filter(decision: Decision, shape: PodShape, visits: VolumeVisits | null, byPods: boolean): void {
@@ -195,11 +202,13 @@ export class CycleWork {
     const own = podAffinity.preferredTerms;
     const nodes = own > 0 ? table.order.length : table.nodesWithAffinity;
     if (nodes === 0) return;
+    const beforeNs = this.parallelNs;
     this.#pass(nodes);
     this.parallelNs += nodes * costs.affinityNodeNs;
     this.#steady(own * this.#termNs(table, shape) + table.totalAffinityPods * costs.termSkipNs);
     // Workers sum the scores of each node: interpodaffinity/scoring.go.
     this.#merge(podAffinity.scoreMatched, Math.min(nodes, podAffinity.scoreMatched));
+    this.podAffinityNs += this.parallelNs - beforeNs;
   }
 
   score({ podClass, spreadScore }: PodShape, feasible: number, byPods: boolean): void {
@@ -249,9 +258,11 @@ export class CycleWork {
   /** Charges for visiting all nodes per constraint, and all pods for `counted` constraints. */
   #visitForSpread(table: NodeTable, shape: PodShape, constraints: number, counted: number): void {
     const own = shape.group.space.pods;
+    const beforeNs = this.parallelNs;
     this.#pass(table.order.length);
     this.parallelNs += constraints * table.order.length * this.#costs.spreadNodeNs;
     this.#steady(counted * this.#lookNs(own, table.totalPods, this.#costs.podSkipNs));
+    this.spreadNs += this.parallelNs - beforeNs;
   }
 
   /** Returns the cost of checking all pods against one affinity term. */

@@ -1,6 +1,6 @@
 /** Why work missed, and the setting that lifts it. */
 import type { Remedy } from '../../../spec/limits/index.ts';
-import type { FaultAction } from '../../../spec/scenario/index.ts';
+import type { ClockScenario, FaultAction } from '../../../spec/scenario/index.ts';
 import type { LimitKind } from './limits.ts';
 
 export type { Remedy } from '../../../spec/limits/index.ts';
@@ -23,6 +23,8 @@ export interface BindingLimit {
   readonly effect: 'wait' | 'refusal' | 'stop';
   /** The mean wait of the work that missed; 0 for other effects. */
   readonly seconds: number;
+  /** Set if one call makes about this many etcd requests in turn, each of which waits so long. */
+  readonly turns?: number;
   /** Refusals or stops per run; 0 for waits. */
   readonly count: number;
   /** When the first stop happened; null for other effects. */
@@ -82,4 +84,14 @@ export interface ApplicationCause {
   readonly remedy: null;
 }
 
-export type Cause = LimitCause | FaultCause | UseCause | ApplicationCause;
+/** A host's clock is wrong. Only a rerun with a correct clock can show that this matters. */
+export interface ClockCause {
+  readonly kind: 'clock';
+  /** The host. */
+  readonly name: string;
+  readonly clock: ClockScenario;
+  readonly remedy: Remedy;
+  readonly alternatives?: readonly Remedy[];
+}
+
+export type Cause = LimitCause | FaultCause | ClockCause | UseCause | ApplicationCause;

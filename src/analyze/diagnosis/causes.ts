@@ -1,5 +1,5 @@
 /**
- * Finds the causes of one point.
+ * Proposes the causes of one point. They are suspects until reruns decide (src/trial/explain.ts).
  *
  * It starts from what missed: an outage, then the thresholds, then other ill health and lost work.
  * For each, it looks for an event that stopped the work, and for the limit where the work waited.
@@ -14,8 +14,7 @@ import {
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { PointSummary } from '../summary.ts';
-import { judge } from '../verdicts/expectation.ts';
-import type { ThresholdResult } from '../verdicts/thresholds.ts';
+import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { lostShare } from '../verdicts/work.ts';
 import type { Cause, UseCause } from './cause.ts';
@@ -23,14 +22,14 @@ import { largestUse } from './consumers.ts';
 import { faultCauses, isFinal, stopCause } from './event-causes.ts';
 import type { Evidence } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
-import { LIMITS } from './limits.ts';
 import { healthEvidence, lostWorkEvidence, selectorOf, thresholdEvidence } from './misses.ts';
 import { causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import { WaitReader } from './wait-reader.ts';
 import { WaitTracer } from './wait-tracer.ts';
 
-const CAUSES_MAX = 4;
-/** Later misses rarely have another cause, and each takes time to trace. */
+const FAULTS_MAX = 3;
+const OTHERS_MAX = 3;
+/** Misses of each kind. Later ones rarely have another cause, and each takes time to trace. */
 const MISSES_MAX = 4;
 
 interface Miss {
@@ -41,13 +40,10 @@ interface Miss {
 }
 
 /** A threshold that is undecided counts if its estimate is beyond the limit. */
-function isMissed({ verdict, value, sparse, operator, limit, reason }: ThresholdResult): boolean {
+function isMissed(threshold: ThresholdResult): boolean {
+  const { verdict, reason } = threshold;
   if (verdict !== 'inconclusive') return verdict === 'fail' || verdict === 'overloaded';
-  const estimate = value ?? sparse?.estimate ?? null;
-  return (
-    reason === 'lost-work' ||
-    (estimate !== null && judge(estimate, estimate, operator, limit) === 'fail')
-  );
+  return reason === 'lost-work' || isBeyondLimit(threshold);
 }
 
 function useCause(threshold: ThresholdResult, runs: readonly RunResult[]): UseCause[] {
@@ -66,27 +62,34 @@ function useCause(threshold: ThresholdResult, runs: readonly RunResult[]): UseCa
   return [{ kind: 'use', name, resource, consumer: { client, use }, share, remedy: null }];
 }
 
-/** After an event, only an unusual wait is named, and only a queue has a remedy. */
-function afterEvent(causes: readonly Cause[]): Cause[] {
-  return causes.slice(0, 1).flatMap((cause): Cause[] => {
-    if (!('path' in cause) || !isAbnormal(cause) || cause.kind === 'cpu-speed') return [];
-    if (LIMITS[cause.kind].nature === 'queue') return [cause];
-    return [
-      { ...cause, remedy: null, path: cause.path.map((limit) => ({ ...limit, remedy: null })) },
-    ];
-  });
-}
-
 function causesOfMiss(miss: Miss, runs: readonly RunResult[], scenario: Scenario): Cause[] {
   const tracer = new WaitTracer(new WaitReader(runs, miss.window), scenario);
   const stop = stopCause(tracer);
   const evidence = miss.evidence(tracer);
-  const sinceNs = (stop !== null && isFinal(stop) ? stop.atNs : miss.sinceNs) ?? null;
+  const isStopped = stop !== null && isFinal(stop);
+  const sinceNs = (isStopped ? stop.atNs : miss.sinceNs) ?? null;
   const whenNs = sinceNs === null ? (evidence?.whenNs ?? []) : [sinceNs];
-  const faults = faultCauses(runs, scenario, whenNs, tracer.reader.window.toNs);
-  if (stop !== null) return [...faults, stop];
-  const waits = evidence === null ? [] : causesOfEvidence(tracer, evidence);
-  return faults.length === 0 ? waits : [...faults, ...afterEvent(waits)];
+  const untilNs = whenNs.length === 0 ? tracer.reader.window.toNs - 1 : Math.max(...whenNs);
+  const faults = faultCauses(runs, scenario, untilNs);
+  const waits = isStopped || evidence === null ? [] : causesOfEvidence(tracer, evidence);
+  const isEarlier = Math.min(...whenNs) < faults[0]?.atNs;
+  return [...(isEarlier ? [] : faults.slice(-FAULTS_MAX)), ...(stop ? [stop] : []), ...waits];
+}
+
+/** Whether two causes are the same limit or event. */
+export function isSameCause(a: Cause, b: Cause): boolean {
+  if (a.kind !== b.kind) return false;
+  if (a.name === b.name || a.kind === 'fault') return a.name === b.name;
+  // Instances that one setting lifts are one limit.
+  return !a.remedy || !b.remedy || a.remedy.setting === b.remedy.setting;
+}
+
+export function uniqueCauses(causes: readonly Cause[]): Cause[] {
+  return causes.filter((cause, i) => causes.findIndex((one) => isSameCause(one, cause)) === i);
+}
+
+function isUnusual(cause: Cause): boolean {
+  return !('path' in cause) || isAbnormal(cause);
 }
 
 /** `health` is worst first. */
@@ -120,24 +123,22 @@ export function causesOf(
   const ofWork = work
     .filter((one) => lostShare(one) > LOST_SHARE_MAX)
     .map((one): Miss => ({ evidence: (tracer) => lostWorkEvidence(tracer, one) }));
-  const first = (misses: readonly Miss[]): Cause[] => {
-    for (const miss of misses.slice(0, MISSES_MAX)) {
-      const found = causesOfMiss(miss, runs, scenario);
-      if (found.length > 0) return found;
-    }
-    return [];
-  };
+  const traced = (misses: readonly Miss[]): Cause[][] =>
+    misses.slice(0, MISSES_MAX).map((miss) => causesOfMiss(miss, runs, scenario));
   const uses = missed.flatMap((threshold) => useCause(threshold, runs)).slice(0, 1);
-  const leading = [...first(ofHealth('outage')), ...first(ofThresholds), ...uses];
-  const all = leading.length > 0 ? leading : first([...ofHealth('degraded'), ...ofWork]);
-  const isNew = (cause: Cause, i: number): boolean =>
-    all.findIndex(
-      ({ kind, name }) => kind === cause.kind && (kind !== 'fault' || name === cause.name),
-    ) === i;
-  const unique = all.filter(isNew);
+  const [first = [], ...later] = [
+    ...traced(ofHealth('outage')),
+    ...traced(ofThresholds),
+    uses,
+    ...traced([...ofHealth('degraded'), ...ofWork]),
+  ].filter(({ length }) => length > 0);
+  const all = [...first, ...later.flat()];
+  const faults = uniqueCauses(all.filter(({ kind }) => kind === 'fault')).slice(0, FAULTS_MAX);
+  // Work always waits somewhere. A usual delay is a suspect only if nothing else is.
+  const others = all.filter(
+    (cause, i) =>
+      cause.kind !== 'fault' && (isUnusual(cause) || (i < first.length && faults.length === 0)),
+  );
   // Faults come first, because the rest can follow from them.
-  return [
-    ...unique.filter(({ kind }) => kind === 'fault'),
-    ...unique.filter(({ kind }) => kind !== 'fault'),
-  ].slice(0, CAUSES_MAX);
+  return [...faults, ...uniqueCauses(others).slice(0, OTHERS_MAX)];
 }

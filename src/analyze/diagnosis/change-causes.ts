@@ -4,6 +4,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { REQUEST_METRIC } from '../outcome.ts';
 import type { Cause } from './cause.ts';
+import { refusedPods } from './evidence.ts';
 import { metricEvidence, selectorOf } from './misses.ts';
 import { causesOfEvidence } from './wait-causes.ts';
 import { totalNs, type Wait, WaitReader } from './wait-reader.ts';
@@ -37,5 +38,9 @@ export function causesOfChange(
       1 - perRun(earlier.waits, wait.kind, before) / perRun(now.waits, wait.kind, after);
     return share > 0 ? [{ ...wait, ns: wait.ns * share }] : [];
   });
+  const [wasRefused, refusal] = tracers.map(refusedPods);
+  if (refusal !== null && wasRefused?.kind !== refusal.kind) {
+    return causesOfEvidence(tracers[1], { ...now, work: { kind: 'pods', load: '' }, refusal });
+  }
   return causesOfEvidence(tracers[1], { ...now, waits, limitNs: 0 });
 }

@@ -9,17 +9,6 @@ import { stopEvidence } from './misses.ts';
 import { causeOfPath, causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
-const FAULTS_MAX = 3;
-/** Faults that go on until they are reverted. The others are over once they have acted. */
-const LASTING: readonly FaultAction['kind'][] = [
-  'kill',
-  'pause',
-  'partition',
-  'flap',
-  'stallDisk',
-  'fullDisk',
-  'removeMember',
-];
 /** Stops after which nothing else needs explaining. The others follow from waits or faults. */
 const FINAL: readonly LimitKind[] = [
   'etcd-quota',
@@ -57,44 +46,19 @@ function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenar
   };
 }
 
-/** The faults that began last before a moment, and earlier ones that still keep something down. */
-function faultsBefore(events: readonly EventRow[], atNs: number): EventRow[] {
-  const lasting = new Map<string, EventRow>();
-  let latest: EventRow[] = [];
-  for (const row of events) {
-    if (row.timeNs > atNs) break;
-    if (row.kind === 'fault over') lasting.delete(row.subject);
-    else {
-      latest = row.timeNs === latest[0]?.timeNs ? [...latest, row] : [row];
-      if (LASTING.some((kind) => kind === row.detail)) lasting.set(row.subject, row);
-    }
-  }
-  return [...lasting.values(), ...latest];
-}
-
-/**
- * The faults to blame for misses at `whenNs`. None is, if work missed before the first fault. If
- * the times are not known, all faults before `untilNs` are.
- */
+/** Each fault that began before `untilNs`, once, in the order of their first start. */
 export function faultCauses(
   runs: readonly RunResult[],
   scenario: Scenario,
-  whenNs: readonly number[],
-  untilNs: number,
+  untilNs = Infinity,
 ): FaultCause[] {
-  const isFault = ({ kind }: EventRow): boolean => kind === 'fault' || kind === 'fault over';
+  const isFault = ({ kind }: EventRow): boolean => kind === 'fault';
   const events = runs.find(({ metrics }) => metrics.events.some(isFault))?.metrics.events ?? [];
-  const faults = events.filter(isFault);
-  if (whenNs.length > 0 && faultsBefore(faults, Math.min(...whenNs)).length === 0) return [];
-  const rows =
-    whenNs.length > 0
-      ? whenNs.flatMap((atNs) => faultsBefore(faults, atNs))
-      : faults.filter(({ kind, timeNs }) => kind === 'fault' && timeNs < untilNs);
   const byName = new Map<string, EventRow>();
-  for (const row of rows.sort((a, b) => a.timeNs - b.timeNs)) {
-    if (!byName.has(row.subject)) byName.set(row.subject, row);
+  for (const row of events.filter(isFault)) {
+    if (row.timeNs <= untilNs && !byName.has(row.subject)) byName.set(row.subject, row);
   }
-  return [...byName.values()].slice(-FAULTS_MAX).map((row) => faultCause(row, events, scenario));
+  return [...byName.values()].map((row) => faultCause(row, events, scenario));
 }
 
 function stopLimit(
@@ -124,10 +88,7 @@ export function isFinal({ kind }: LimitCause): boolean {
   return FINAL.includes(kind);
 }
 
-/**
- * The first final stop, or else the first stop that no fault explains. A restart does not explain a
- * failed probe, because probes should allow for a start.
- */
+/** The first final stop, or else the first stop. */
 export function stopCause(tracer: WaitTracer): LimitCause | null {
   const { runs, window } = tracer.reader;
   const stops = runs
@@ -135,13 +96,7 @@ export function stopCause(tracer: WaitTracer): LimitCause | null {
     // A refused pull affects only its pod, so the pods' own waits name it.
     .filter(({ kind, atNs }) => kind !== 'pull-rate-limit' && atNs < window.toNs)
     .sort((a, b) => a.atNs - b.atNs);
-  const first =
-    stops.find(({ kind }) => FINAL.some((final) => final === kind)) ??
-    stops.find(({ kind, atNs }) =>
-      faultCauses(runs, tracer.scenario, [atNs], atNs).every(
-        ({ action }) => kind === 'probe' && action === 'restart',
-      ),
-    );
+  const first = stops.find(({ kind }) => FINAL.some((final) => final === kind)) ?? stops[0];
   if (first === undefined || !isLimitKind(first.kind)) return null;
   const limit = stopLimit(
     tracer,

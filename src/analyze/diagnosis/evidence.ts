@@ -152,6 +152,14 @@ export function podEvidence(
   };
 }
 
+/** What refuses the controllers' creations of pods. Those pods have no stages to wait in. */
+export function refusedPods({ reader }: WaitTracer): Refusal | null {
+  const clients = POD_QUEUES.map(clientOfQueue);
+  const isCreation: LabelFilter = ({ client, verb, resource }) =>
+    clients.includes(client) && verb === 'create' && resource === 'pods';
+  return reader.select('calls', isCreation, Infinity).refusals[0] ?? null;
+}
+
 /** A deletion waits for controllers, and then for the kubelet to stop the pod and report it. */
 export function deletionEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
   const controllers = controllerEvidence(tracer, work, DELETION_QUEUES);

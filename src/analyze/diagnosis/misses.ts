@@ -11,6 +11,7 @@ import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
 import type { PodStage } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
+import { selectorWith } from '../verdicts/matched-series.ts';
 import type { ThresholdResult } from '../verdicts/thresholds.ts';
 import { lostWork, type WorkSummary, workOf } from '../verdicts/work.ts';
 import type { MissedWork } from './cause.ts';
@@ -20,6 +21,7 @@ import {
   endpointEvidence,
   evidenceOf,
   podEvidence,
+  refusedPods,
   requestEvidence,
 } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
@@ -61,12 +63,7 @@ function selecting(selector: Selector, seriesOf: (labels: Labels) => Labels): La
   return (labels) => {
     const series = seriesOf(labels);
     const known = selector.matchers.filter(({ label }) => label in series);
-    const text = known.map(
-      ({ label, operator, value }) => `${label}${operator}${JSON.stringify(value)}`,
-    );
-    return (
-      text.length === 0 || parseSelector(`m{${text.join()}}`).matches({ name: 'm', labels: series })
-    );
+    return selectorWith('m', known).matches({ name: 'm', labels: series });
   };
 }
 
@@ -235,12 +232,10 @@ export function metricEvidence(
     stages,
   };
   const lost = failures ? workOf(tracer.reader.runs, { window: tracer.reader.window }) : [];
-  return podEvidence(
-    tracer,
-    PODS,
-    query,
-    lost.find(({ kind }) => kind === 'pods')?.neverAttempted ?? 0,
-  );
+  const missing = lost.find(({ kind }) => kind === 'pods')?.neverAttempted ?? 0;
+  const found = podEvidence(tracer, PODS, query, missing);
+  // Too few pods started, so those that were refused matter more than the waits of the others.
+  return isRate ? { ...found, refusal: found.refusal ?? refusedPods(tracer) } : found;
 }
 
 export function selectorOf({ metric }: Pick<ThresholdResult, 'metric'>): Selector {

@@ -2,8 +2,9 @@
  * The diagnosis of one point: what broke, why, and what to change. It is plain data, computed once
  * with the summary. Every command and format renders it, and none derives its own.
  */
-import type { Verdict } from '../verdicts/thresholds.ts';
-import type { Cause } from './cause.ts';
+import type { ThresholdResult, Verdict } from '../verdicts/thresholds.ts';
+import type { Cause, Remedy } from './cause.ts';
+import type { Move } from './effects.ts';
 import type { HealthSignal } from './health-signal.ts';
 import type { Room } from './room.ts';
 
@@ -14,9 +15,49 @@ export interface Diagnosis {
   readonly health: readonly HealthSignal[];
   /**
    * Why a threshold missed or health suffered, most important first. It is empty if nothing missed.
-   * Several causes mean that the evidence is mixed, or that events coincide.
+   * Without `trial`, these are the suspects that the waits and events propose.
    */
   readonly causes: readonly Cause[];
   /** The fullest bounded resource; null if something missed. */
   readonly room: Room | null;
+  /** What reruns showed. It is absent if there were none. */
+  readonly trial?: Trial;
+}
+
+/** A fault, or the clock of a host. */
+export interface Suspect {
+  readonly kind: 'fault' | 'clock';
+  readonly name: string;
+}
+
+/** Changes that were applied together, and the rerun with them. */
+export interface TriedRemedy {
+  readonly remedies: readonly Remedy[];
+  /** The most important miss that shrank; null if a threshold passes only narrowly. */
+  readonly effect: Move | null;
+  readonly thresholds: readonly ThresholdResult[];
+  readonly after: Diagnosis;
+}
+
+export interface DroppedRemedy {
+  readonly remedy: Remedy;
+  /** What it made worse; null if it had no effect. */
+  readonly harm: Move | null;
+}
+
+export interface Trial {
+  /** The replication that was run again, and the number of reruns. */
+  readonly replication: number;
+  readonly reruns: number;
+  /** Whether the budget of events left something untried. */
+  readonly isOverBudget: boolean;
+  /** No miss shrank without these. */
+  readonly harmless: readonly Suspect[];
+  /** No rerun decided on these alone. They stay in `causes` if the events point to them. */
+  readonly undecided: readonly Suspect[];
+  /** Null if no remedy helped. */
+  readonly remedy: TriedRemedy | null;
+  readonly dropped: readonly DroppedRemedy[];
+  /** The next remedy, for which no rerun was left. */
+  readonly untried: Remedy | null;
 }

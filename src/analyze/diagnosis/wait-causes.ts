@@ -47,14 +47,16 @@ function grouped(waits: readonly Wait[]): Group[] {
 }
 
 /** Whether a limit is a problem in itself: a queue, or a delay that is longer than usual. */
-export function isAbnormal({ kind, seconds, effect }: BindingLimit): boolean {
+export function isAbnormal({ kind, seconds, turns = 1, effect }: BindingLimit): boolean {
   const { nature, usualNs = 0 } = LIMITS[kind];
-  return effect !== 'wait' || nature !== 'delay' || seconds * NS_PER_S > usualNs;
+  return effect !== 'wait' || nature !== 'delay' || turns * seconds * NS_PER_S > usualNs;
 }
 
 function consumerOf(tracer: WaitTracer, wait: Wait): Consumer | null {
   const client = tracer.holderOf(wait);
   if (client !== '') return { client, use: '' };
+  const plugin = wait.kind === 'scheduling-cycle' ? tracer.slowPlugin() : '';
+  if (plugin !== '') return { client: '', use: plugin };
   const found = wait.kind.startsWith('cpu')
     ? largestUse(tracer.reader.runs, wait.name, 'cpu')
     : null;
@@ -70,6 +72,7 @@ function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: numb
     instances: names.length,
     effect: 'wait',
     seconds: meanNs / NS_PER_S,
+    ...(group.turns !== undefined && { turns: group.turns }),
     count: 0,
     atNs: null,
     consumer,

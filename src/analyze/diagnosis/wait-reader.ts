@@ -24,6 +24,8 @@ export interface Wait {
   readonly ns: number;
   /** Mean time of the work that waited there. */
   readonly meanNs: number;
+  /** Set if one call waited there many times in a row. `meanNs` is the time of one turn. */
+  readonly turns?: number;
 }
 
 export interface Refusal {

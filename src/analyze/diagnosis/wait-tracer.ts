@@ -74,6 +74,12 @@ export class WaitTracer {
     return this.reader.select('seats', (labels) => labels.name === name).waits[0]?.name ?? '';
   }
 
+  /** The plugin that takes most of the scheduler's cycles; '' if none does. */
+  slowPlugin(): string {
+    const [first] = this.reader.select('scheduler plugins', () => true).waits;
+    return first?.ns > this.#schedulingCycles().ns / 2 ? first.name : '';
+  }
+
   /** The loads with requests that wait about as long for the same seats. */
   loadsWaitingFor(wait: Wait): string[] {
     if (this.holderOf(wait) === '') return [];
@@ -96,7 +102,7 @@ export class WaitTracer {
     }
     if (wait.kind === 'workers') return merged(this.#sync({ ...wait, kind: 'sync' }));
     if (wait.kind === 'image-pulls') return this.#nodes.downloads();
-    if (wait.kind !== 'scheduling-cycle') return [];
+    if (wait.kind !== 'scheduling-cycle' || this.slowPlugin() !== '') return [];
     const { ns, count } = this.#schedulingCycles();
     const cycle = { ...wait, meanNs: ns / count };
     return [this.#processes.explain([wait.name], cycle, 1) ?? { ...cycle, kind: 'cpu-speed' }];
@@ -180,8 +186,12 @@ export class WaitTracer {
 
   #etcd(wait: Wait): Wait[] {
     const slow = this.#etcdRequests(wait.name, wait.meanNs / 2);
-    // A call can make many requests, as a list does for its pages.
-    return dividing(wait, this.trace(slow.count > 0 ? slow : this.#etcdRequests(wait.name, 0)));
+    if (slow.count > 0) return dividing(wait, this.trace(slow));
+    // A call can make many requests: a list for its pages, a deletecollection for its objects.
+    const all = this.#etcdRequests(wait.name, 0);
+    const turns = Math.round((wait.meanNs * all.count) / totalNs(all.waits));
+    const parts = dividing(wait, this.trace(all));
+    return turns > PASSES_MAX ? parts.map((part) => ({ ...part, turns })) : parts;
   }
 
   /** Divides a wait as a client's calls; null if they are too fast to explain it. */
@@ -195,8 +205,14 @@ export class WaitTracer {
     const isOwn: LabelFilter = ({ name }) => name === wait.name;
     const syncs = this.reader.select('keys', isOwn).waits.find(({ kind }) => kind === 'sync');
     const calls = this.reader.select('calls', callsOf(clientOfQueue(wait.name)));
-    if (syncs === undefined || totalNs(calls.waits) >= syncs.ns / 2)
-      return dividing(wait, this.trace(calls));
+    if (syncs === undefined || totalNs(calls.waits) >= syncs.ns / 2) {
+      // One long call can take most of a sync, and the mean of all calls would hide it.
+      const long = this.reader.select('calls', callsOf(clientOfQueue(wait.name)), wait.meanNs / 2);
+      return dividing(
+        wait,
+        this.trace(totalNs(long.waits) > totalNs(calls.waits) / 2 ? long : calls),
+      );
+    }
     const name = this.reader.labels('keys', isOwn)?.component ?? '';
     return this.#divide({ ...wait, kind: 'process', name, meanNs: syncs.meanNs }, 1);
   }

@@ -6,15 +6,17 @@ import {
   type Labels,
   type MetricsResult,
   mergeHistograms,
+  parseSelector,
   quantileOf,
+  type Selector,
   sumOf,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
-import type { WindowScenario } from '../../scenario/index.ts';
+import type { ThresholdScenario, WindowScenario } from '../../scenario/index.ts';
 import { labelText } from '../labels.ts';
 import { counterSum, histogramFigures, levelRow, scaleOf, tallyData } from '../metric-row.ts';
 import { hasOutcomeLabel, isAvailable, REQUEST_METRIC } from '../outcome.ts';
-import { type Expectation, exportedLimit, isWorseFigure } from './expectation.ts';
+import { type Expectation, exportedLimit, isWorseFigure, readExpectation } from './expectation.ts';
 import { selectSegments, type WindowSelection } from './window.ts';
 import { lostWork, sumWork, workOf } from './work.ts';
 
@@ -84,6 +86,42 @@ export function match(
   const levels = metrics.levels.filter(belongs);
   if (levels.length === 0) return { kind: 'none', window };
   return { kind: 'level', rows: levels.map((level) => levelRow(level, window)), window };
+}
+
+/** A selector of a metric with these matchers. */
+export function selectorWith(name: string, matchers: Selector['matchers']): Selector {
+  const parts = matchers.map(
+    ({ label, operator, value }) => label + operator + JSON.stringify(value),
+  );
+  return parseSelector(parts.length === 0 ? name : `${name}{${parts.join()}}`);
+}
+
+const OUTCOME_LABELS = ['code', 'outcome', 'result', 'reason'];
+
+/**
+ * The series of an outcome, such as `code="401"`, is created by its first event. So it counts as
+ * zero if the same counter has other outcomes. Any other label that matches nothing may be a typo.
+ */
+export function matchOutcomes(
+  runs: readonly { readonly metrics: MetricsResult }[],
+  { name, matchers }: Selector,
+  belongs: SeriesFilter,
+  { window, expect }: ThresholdScenario,
+): Matched[] {
+  const matched = runs.map((run) => match(run.metrics, belongs, window));
+  const others = matchers.filter(({ label }) => !OUTCOME_LABELS.includes(label));
+  const isCount = ['count', 'rate', 'sum'].includes(readExpectation(expect).statistic);
+  if (!isCount || others.length === matchers.length || matched.some(({ kind }) => kind !== 'none'))
+    return matched;
+  const wider = selectorWith(name, others);
+  const outcomes = matchers.filter((one) => !others.includes(one));
+  const isCounted = runs.some(({ metrics }) =>
+    metrics.counters.some(
+      (counter) => wider.matches(counter) && outcomes.every(({ label }) => label in counter.labels),
+    ),
+  );
+  const zero = { kind: 'counter', total: 0, good: 0, hasOutcome: true } as const;
+  return isCounted ? matched.map((one) => ({ ...zero, window: one.window })) : matched;
 }
 
 /** Whether the match has no events or samples. A gauge always has a value. */

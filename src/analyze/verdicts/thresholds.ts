@@ -40,7 +40,14 @@ import {
   type Operator,
   readExpectation,
 } from './expectation.ts';
-import { isEmpty, type Matched, match, type SeriesFilter, valuesIn } from './matched-series.ts';
+import {
+  isEmpty,
+  type Matched,
+  match,
+  matchOutcomes,
+  type SeriesFilter,
+  valuesIn,
+} from './matched-series.ts';
 import { type JudgedSeries, labelsOf, seriesByLabels, worstSeries } from './per-label.ts';
 import { isMeasured, selectSegments, WHOLE_RUN } from './window.ts';
 import { judgeCompletion, withLostWork, withoutSamples } from './work-verdict.ts';
@@ -106,7 +113,7 @@ export function evaluateThreshold(
   const selector = parseSelector(threshold.metric);
   const independent = independentOf(runs);
   const judgeSeries = (belongs: SeriesFilter, labels: string): JudgedSeries => {
-    const matched = runs.map((run) => match(run.metrics, belongs, threshold.window));
+    const matched = matchOutcomes(runs, selector, belongs, threshold);
     const judged = evaluateMatched(threshold, selector, matched, overload, independent, moreRuns);
     const alone = runs.length === 1 && judged.value !== null;
     const own = alone ? intervalOfOneRun(runs[0].metrics, belongs, threshold) : null;
@@ -440,6 +447,17 @@ function isThin(
     const scaled = duration ? limit : limit * scaleOf(m.unit);
     return judge(m.data.min, m.data.max, operator, scaled) === 'pass';
   });
+}
+
+/** The value, or the estimate of a percentile that has too few samples for one. */
+export function estimateOf({ value, sparse }: ThresholdResult): number | null {
+  return value ?? sparse?.estimate ?? null;
+}
+
+/** Whether the measured value itself misses the limit, whatever its interval and the lost work. */
+export function isBeyondLimit(threshold: ThresholdResult): boolean {
+  const value = estimateOf(threshold);
+  return value !== null && judge(value, value, threshold.operator, threshold.limit) === 'fail';
 }
 
 export type ExitStatus = 0 | 98 | 99;

@@ -5,7 +5,7 @@ import { adviceAnswer, adviceJson, remedyAnswer } from '../../output/index.ts';
 import { knownConstants } from '../../run/index.ts';
 import type { ParseResult } from '../../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { adviseOn, candidatesOf, tryRemedies } from '../../study/index.ts';
+import { adviseOn, candidatesOf, explainFirstRun, remedyTrialOf } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import type { CommandIo } from '../io.ts';
 import { parseFile } from '../load.ts';
@@ -55,16 +55,20 @@ function adviseCommand(
     warnOfOtherLeaders(scenario, io);
     const parse = (set: readonly string[]): ParseResult =>
       parseFile(file, { ...load, set: [...load.set, ...set] });
-    const remedy = await tryRemedies(scenario, parse, study);
+    const diagnosis = await explainFirstRun(scenario, parse, study);
+    const settings = options.set.flatMap((text) => ['-s', text]);
+    const seed = options.seed === undefined ? [] : ['--seed', options.seed];
+    const firstRun = quoteCommand(['run', file, ...settings, ...seed, '--replications', '1']);
+    const lead = diagnosis.trial && remedyAnswer(diagnosis, firstRun);
     // The ranking takes many more runs, so the remedy is printed as soon as it is known.
-    if (remedy !== null) io.early(remedyAnswer(remedy));
+    if (lead !== undefined) io.early(lead);
+    const remedy = remedyTrialOf(diagnosis);
     const { possible, impossible } = candidatesOf(scenario, parse, remedy);
     const goals = await adviseOn(scenario, possible, options.uncertainty, study);
     const repeats = possible.map(({ change }) => [
       change.name,
       repeatOf(file, change.set, options),
     ]);
-    const settings = options.set.flatMap((text) => ['-s', text]);
     const argv = ['advise', file, ...settings, '--seeds', `${options.seeds}`];
     const advice = {
       name: scenario.name,
@@ -79,7 +83,7 @@ function adviseCommand(
     };
     const json = adviceJson(advice);
     writeStudyFiles(options.out, [{ name: 'advice.json', text: json }]);
-    return { answers: [adviceAnswer(advice)], json: () => json };
+    return { answers: [adviceAnswer(advice, lead)], json: () => json };
   });
 }
 
@@ -88,7 +92,7 @@ const SAMPLES_MAX = 1000;
 export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
-      'If the scenario misses, first tries the remedy that its diagnosis names. Then ' +
+      'If the scenario misses, first tries its causes and remedies, as `run --try` does. Then ' +
         'tries common changes one at a time and ranks them by their effect, with confidence ' +
         'intervals. The changes are: a faster or slower disk, two more or fewer etcd members, ' +
         'other timeouts, a separate etcd for events, one more API server, and higher QPS ' +

@@ -135,7 +135,8 @@ function summaryOf(set: ResultSet, thresholds?: readonly ThresholdScenario[]): S
     scenario: thresholds === undefined ? scenario : { ...scenario, thresholds },
   }));
   const runs = set.points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
-  return summarize(runs, points, { version: set.version, modelRevision: set.modelRevision });
+  const { version, modelRevision, command } = set;
+  return summarize(runs, points, { version, modelRevision, command });
 }
 
 function readTolerances(earlier: Tolerances, text: string): Tolerances {

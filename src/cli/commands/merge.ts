@@ -122,7 +122,9 @@ async function mergeCommand(
     if (missing.length > 0) tellHoles(missing, distinct, first);
     const command = sweepCommandLine(first.file, first.plan);
     const given = { loaded, folder, store, command, interrupted: false };
-    const reply = finishSweep({ ...given, files: options.files, wallMs: progress.elapsedMs() }, io);
+    const wallMs = progress.elapsedMs();
+    const { summary, replyTo } = finishSweep({ ...given, files: options.files, wallMs }, io);
+    const reply = replyTo(summary);
     return await withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
   } finally {
     progress.stop();

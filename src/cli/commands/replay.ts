@@ -181,7 +181,11 @@ function withTrace(loaded: Loaded, trace: Trace): Loaded {
     ...point,
     scenario: scenarioWith(point.scenario, trace),
   }));
-  return { ...loaded, points };
+  const variant: Loaded['variant'] = (point, set) => {
+    const changed = loaded.variant?.(point, set);
+    return changed ? scenarioWith(changed, trace) : null;
+  };
+  return { ...loaded, points, variant };
 }
 
 /** Adds the trace to the scenario. It starts after the warm-up, so all of it is measured. */

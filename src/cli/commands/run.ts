@@ -32,12 +32,15 @@ import {
   placesOf,
   seedText,
   setOption,
+  type TryOptions,
+  tryOption,
   withExecutor,
   withPlaces,
   withUntil,
 } from '../options.ts';
 import { leaderLines } from '../other-leaders.ts';
 import type { Outcome, OutputFormat, Reply } from '../reply.ts';
+import { withTrial } from '../reruns.ts';
 import { conclusionOf, defaultFolder, outputFiles, printedConfig } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilArguments, untilDecided } from '../workbench/stopping-rule.ts';
@@ -47,7 +50,7 @@ const LONG_RUN_MS = 10_000;
 
 const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];
 
-export interface RunCommandOptions extends UntilOptions, ExtraOutputs {
+export interface RunCommandOptions extends UntilOptions, TryOptions, ExtraOutputs {
   readonly set: readonly string[];
   readonly seed?: string;
   readonly replications?: number;
@@ -183,7 +186,12 @@ async function simulate(
   const leaders = isWhole
     ? await leaderLines(points[0].scenario, results, options, signal, io)
     : [];
-  const reply = runReply(input, loaded, { folder, files: files.map(({ name }) => name), leaders });
+  const runsOf = (point: number) => results.filter((run) => run.point === point);
+  const tried = failure
+    ? summary
+    : await withTrial({ loaded, summary, runsOf }, options, signal, io);
+  const written = { folder, files: files.map(({ name }) => name), leaders };
+  const reply = runReply({ ...input, summary: tried }, loaded, written);
   if (failure !== null) return { ...reply, results, failure };
   if (executed.interrupted) {
     const cut = results.filter((result) => result.interrupted).length;
@@ -194,7 +202,7 @@ async function simulate(
   if (options.verify)
     io.err('wavetank: verified: every run was repeated and the digests are equal\n');
   const exported = await withExtras(reply, options, ({ exportRuns }) =>
-    exportRuns(folder, options, io),
+    exportRuns(folder, options, io, tried),
   );
   return { ...exported, results };
 }
@@ -289,6 +297,8 @@ export function withRunOptions(command: Command): Command {
         .default('text'),
     )
     .addOption(detailsOption())
+    .addOption(tryOption())
+    .option('--no-try', 'do not run again to try causes and remedies')
     .option('--verify', 'run everything twice and report the first event that differs', false)
     .option('--print-config', 'print the scenario with all defaults and exit', false)
     .addOption(

@@ -8,7 +8,7 @@ import { type Executed, execute } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import {
   antitheticOption,
@@ -21,11 +21,14 @@ import {
   placesOf,
   SEEDS_MAX,
   seedText,
+  type TryOptions,
+  tryOption,
   withExecutor,
   withPlaces,
   withUntil,
 } from '../options.ts';
 import type { Outcome } from '../reply.ts';
+import { withTrial } from '../reruns.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
@@ -39,7 +42,7 @@ import {
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';
 
-export interface SweepCommandOptions extends SweepPlan, UntilOptions, ExtraOutputs {
+export interface SweepCommandOptions extends SweepPlan, UntilOptions, TryOptions, ExtraOutputs {
   readonly out?: string;
   readonly files?: readonly string[];
   readonly jobs?: number;
@@ -72,7 +75,10 @@ function tellReused(reused: number, runs: number, io: Io): void {
   if (reused > 0) io.err(`wavetank: reused ${reused} of ${runs} runs\n`);
 }
 
-async function simulate({ file, loaded, folder, options, signal }: Job, io: Io): Promise<Outcome> {
+async function simulate(
+  { file, loaded, folder, options, signal }: Job,
+  io: CommandIo,
+): Promise<Outcome> {
   const store = new DirectoryStore(folder);
   const plans = plansOf(loaded);
   const shared = { ...options, label: loaded.name, store, keepGoing: true };
@@ -95,10 +101,17 @@ async function simulate({ file, loaded, folder, options, signal }: Job, io: Io):
   const given = { loaded: { ...loaded, points }, folder, store, command, interrupted };
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
-  const reply = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
+  const written = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
+  const summary = await withTrial(
+    { ...written, loaded },
+    { try: options.try ?? false },
+    signal,
+    io,
+  );
+  const reply = written.replyTo(summary);
   if (ran.failure !== null) return { ...reply, failure: ran.failure };
   if (interrupted) return { ...reply, code: tellInterrupted(ran, plans.length, io) };
-  return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
+  return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io, summary));
 }
 
 async function simulateShard(job: Job, shard: Shard, io: Io): Promise<Outcome> {
@@ -124,7 +137,11 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<Outcome> {
   return { answers: [{ verdict, footer: 'When all shards are done: wavetank merge DIR...' }] };
 }
 
-async function sweepCommand(file: string, options: SweepCommandOptions, io: Io): Promise<Outcome> {
+async function sweepCommand(
+  file: string,
+  options: SweepCommandOptions,
+  io: CommandIo,
+): Promise<Outcome> {
   checkFileNames(options.files ?? []);
   const loaded = loadSweep(file, options, io);
   if (loaded === null) return EXIT.invalidScenario;
@@ -163,7 +180,7 @@ function shardOf(text: string): Shard {
   throw new InvalidArgumentError('Expected the shard and the shard count, such as 1/4.');
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'Simulates every combination of the given values, or a sample, and reports which ' +
@@ -185,6 +202,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
       fileNames,
     )
     .addOption(detailsOption())
+    .addOption(tryOption())
     .option('--quick', "run the experiment's short version", false)
     .addOption(
       new Option('--shard <i/n>', 'run only shard i of n; `wavetank merge` joins the shards')

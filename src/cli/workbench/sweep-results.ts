@@ -39,6 +39,7 @@ import { replaceResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import type { Reply } from '../reply.ts';
+import type { Simulated } from '../reruns.ts';
 import { type StreamedFile, withManifest } from '../results.ts';
 import type { DirectoryStore } from './run-store.ts';
 
@@ -149,8 +150,12 @@ function* tableChunks(
   }
 }
 
-/** Writes a sweep's files, and returns its answer. */
-export function finishSweep(given: FinishedSweep, io: Io): Reply {
+export interface WrittenSweep extends Omit<Simulated, 'loaded'> {
+  replyTo(summary: Summary): Reply;
+}
+
+/** Writes a sweep's files. */
+export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
   const { loaded, folder } = given;
   const points = new StoredPoints(loaded, given.store);
   const figures = figuresOf(loaded.points.map((point) => point.scenario));
@@ -194,8 +199,14 @@ export function finishSweep(given: FinishedSweep, io: Io): Reply {
     texts: digests.map(({ texts }) => texts[i]),
   }));
   const names = [...files.map(({ name }) => name), 'manifest.json'];
-  const answer = sweepAnswer(summary, columns, rows, { folder, files: names });
-  return { code: summary.exitStatus, answers: [answer] };
+  return {
+    summary,
+    runsOf: (point) => points.runs(point),
+    replyTo: (tried) => ({
+      code: tried.exitStatus,
+      answers: [sweepAnswer(tried, columns, rows, { folder, files: names })],
+    }),
+  };
 }
 
 function wholeSummary(

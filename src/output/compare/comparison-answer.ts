@@ -24,8 +24,9 @@ import {
   span,
   table,
 } from '../answer.ts';
-import { causeText, remedyText } from '../diagnosis/cause-text.ts';
+import { causeText } from '../diagnosis/cause-text.ts';
 import type { Headline } from '../diagnosis/headline.ts';
+import { untriedParagraphs } from '../diagnosis/trial-text.ts';
 import { counted, formatShare, formatValue } from '../format.ts';
 import { harmCause, harmText } from '../gate/change-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
@@ -216,7 +217,7 @@ function explanationOf(found: ComparisonFindings, [first]: readonly Effect[], it
   const isByStage = causes.length === 0 || (first.metric === REQUEST_METRIC && stages.length > 0);
   return [
     paragraphs('Cause', isByStage ? stages : [causeText({ causes })]),
-    paragraphs('Try', [remedyText({ causes })]),
+    ...untriedParagraphs(causes),
   ];
 }
 

@@ -8,16 +8,10 @@ import {
   remediesOf,
   workName,
 } from '../../analyze/index.ts';
-import { formatSeconds, formatShare } from '../format.ts';
-import { faultText } from './fault-text.ts';
+import { formatCount, formatSeconds, formatShare } from '../format.ts';
+import { clockText, faultText } from './fault-text.ts';
 import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
-import { assignmentsText, changeText } from './remedy-text.ts';
-
-const REMEDIES_MAX = 2;
-/** Longer assignments would fill the screen. The JSON output has them, and `advise` tries them. */
-const ASSIGNMENTS_LENGTH_MAX = 88;
-/** Three lines, so that the remedy is within the first six of an answer. */
-const CAUSE_LENGTH_MAX = 255;
+import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
 
 function capitalized(text: string): string {
   // Names of programs keep their spelling.
@@ -30,7 +24,11 @@ function effectText(limit: BindingLimit, isPlural: boolean): string {
   if (limit.effect === 'refusal')
     return `${isPlural ? 'are' : 'is'} refused by ${limitText(limit, true)}`;
   const time = limit.kind === 'disabled-controller' ? '' : ` ${formatSeconds(limit.seconds)}`;
-  return `${isPlural ? 'wait' : 'waits'}${time} for ${limitText(limit, false)}`;
+  const turns =
+    limit.turns === undefined
+      ? ''
+      : `, for each of about ${formatCount(Number(limit.turns.toPrecision(1)))} etcd requests in turn`;
+  return `${isPlural ? 'wait' : 'waits'}${time} for ${limitText(limit, false)}${turns}`;
 }
 
 /** What the occupants of `queue` wait for. */
@@ -39,6 +37,8 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
     queue.consumer?.use === '' ? `${clientName(queue.consumer.client)} holds the seats` : '';
   if (next === undefined) {
     const { consumer } = queue;
+    if (queue.kind === 'scheduling-cycle' && consumer !== null)
+      return `most of each cycle goes to the plugin ${consumer.use}, which scans all pods`;
     return holder || (consumer?.client ? `most CPU time goes to ${consumerText(consumer)}` : '');
   }
   if (holder !== '') return `${holder} while it ${effectText(next, false)}`;
@@ -62,6 +62,8 @@ function sentencesOf(cause: Cause): string[] {
   switch (cause.kind) {
     case 'fault':
       return [faultText(cause)];
+    case 'clock':
+      return [clockText(cause)];
     case 'application':
       return [`pods spend ${formatSeconds(cause.seconds)} in their own init containers and probes`];
     case 'use': {
@@ -84,35 +86,37 @@ function mixed(causes: readonly Cause[]): LimitCause[] {
   return alike.length > 1 && alike.every(({ share }) => share < 1) ? alike : [];
 }
 
-/** The text after "Cause:"; '' if there is no cause. */
-export function causeText({ causes }: Pick<Diagnosis, 'causes'>): string {
-  const shared = mixed(causes);
-  const sentences = causes.flatMap((cause) => {
+/** The sentences after "Cause:", with one text for each cause. */
+export function causeTexts({ causes, trial }: Pick<Diagnosis, 'causes' | 'trial'>): string[] {
+  const shared = trial?.remedy ? [] : mixed(causes);
+  const all = causes.flatMap((cause): string[][] => {
     const part = shared.find((one) => one === cause);
-    if (part === undefined) return sentencesOf(cause);
+    if (part === undefined) return [sentencesOf(cause)];
     if (part !== shared[0]) return [];
     const parts = shared.map((one) => `${limitText(one, false)} (${formatShare(one.share)})`);
+    const who = workName(part.work!);
     return [
-      `the evidence is mixed: ${workName(part.work!)} spend their time waiting for ${parts.join(' and for ')}`,
+      [`the evidence is mixed: ${who} spend their time waiting for ${parts.join(' and for ')}`],
     ];
   });
-  const texts = sentences.map((text, i) => `${i === 0 ? text : capitalized(text)}.`);
-  const fit = texts.findLastIndex(
-    (_, i) => texts.slice(0, i + 1).join(' ').length <= CAUSE_LENGTH_MAX,
+  return all.map((sentences, i) =>
+    sentences.map((text, j) => `${i + j === 0 ? text : capitalized(text)}.`).join(' '),
   );
-  return texts.slice(0, Math.max(1, fit + 1)).join(' ');
+}
+
+/** The text after "Cause:"; '' if there is no cause. */
+export function causeText(diagnosis: Pick<Diagnosis, 'causes' | 'trial'>): string {
+  return causeTexts(diagnosis).join(' ');
 }
 
 /** The text after "Try:"; '' if no setting helps. */
 export function remedyText({ causes }: Pick<Diagnosis, 'causes'>): string {
-  return tryText(remediesOf(causes).slice(0, REMEDIES_MAX));
+  const [first] = remediesOf(causes);
+  return first === undefined ? '' : tryText(first);
 }
 
-/** Offers remedies as alternatives, with the flags of the first. */
-export function tryText(remedies: readonly Remedy[]): string {
-  if (remedies.length === 0) return '';
-  const flags = assignmentsText(remedies[0].set);
-  const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';
-  const [first, ...rest] = remedies.map(changeText);
-  return `${[`${first}${how}`, ...rest].join(', or ')}.`;
+/** A change with the flags that simulate it, its steps and its caveat. */
+export function tryText(remedy: Remedy): string {
+  const change = `${changeText(remedy)} (${assignmentsText(remedy.set)}).`;
+  return [change, ...followUpTexts(remedy)].join(' ');
 }

@@ -1,6 +1,7 @@
 /** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
 import {
   type Headroom,
+  isBeyondLimit,
   type PointSummary,
   QUEUE_MEAN_MIN,
   UTILIZATION_HIGH,
@@ -9,7 +10,7 @@ import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
 import { formatShare } from '../format.ts';
-import { causeText, remedyText, tryText } from './cause-text.ts';
+import { tryText } from './cause-text.ts';
 import {
   diagnosisOf,
   illHealth,
@@ -19,6 +20,7 @@ import {
   lostClause,
   placeOf,
 } from './headline.ts';
+import { trialParagraphs } from './trial-text.ts';
 
 /** A disk under group commit is always busy, so it limits only if work queues for it. */
 function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSummary): boolean {
@@ -34,7 +36,8 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
   if (room === null || !isWell) return [];
   const text = `${resourceText(room)}${place}.`;
   if (isBottleneck(room, point)) {
-    const remedy = room.remedy === undefined ? '' : tryText([room.remedy]);
+    const remedy =
+      room.remedy === undefined ? '' : `${tryText(room.remedy)} \`wavetank advise\` tries it.`;
     return [paragraphs('Bottleneck', [text], 'warn'), paragraphs('Try', [remedy])];
   }
   if ((verdict ?? 'pass') !== 'pass') return [];
@@ -48,7 +51,7 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);
   if (miss === undefined || isAllWork(miss, point)) return '';
-  if (miss.reason === 'lost-work') return miss.note;
+  if (miss.reason === 'lost-work') return isBeyondLimit(miss) ? '' : miss.note;
   const [ill] = illHealth(point);
   if (ill !== undefined && (ill.state === 'outage' || isHealthThreshold(miss))) return '';
   // The note of a threshold with `each` names the worst series.
@@ -57,15 +60,14 @@ function detailOf(point: PointSummary): string {
 }
 
 /** Explains one point, or the point of a sweep that its first line names. */
-export function explanation(points: readonly PointSummary[]): Paragraphs[] {
+export function explanation(points: readonly PointSummary[], command: string): Paragraphs[] {
   if (points.length === 0) return [];
   const point = leadingPoint(points);
   const diagnosis = diagnosisOf(point);
   const reason = detailOf(point);
   return [
-    paragraphs('Cause', [causeText(diagnosis)]),
-    paragraphs('Try', [remedyText(diagnosis)]),
+    ...trialParagraphs(diagnosis, { command, runs: point.runs.length }),
     paragraphs('Detail', [reason && `${reason}.`]),
     ...roomParagraphs(point, placeOf(point, points)),
-  ].filter(({ texts }) => texts[0] !== '');
+  ].filter(({ texts }) => texts.length > 0);
 }

@@ -1,6 +1,6 @@
-/** Says what a fault did. */
+/** Says what a fault did, or what is wrong with a clock. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { FaultCause } from '../../analyze/index.ts';
+import type { ClockCause, FaultCause } from '../../analyze/index.ts';
 import { formatSeconds } from '../format.ts';
 
 /** `*` stands for the target. */
@@ -56,4 +56,16 @@ export function faultText({ name, action, target, nodes, atNs }: FaultCause): st
   const object =
     nodes === null ? named : `${nodes.killed} of ${nodes.of} nodes${target && ` (${target})`}`;
   return `the fault "${name}" ${DEEDS[action].replace('*', () => object)} at ${formatSeconds(atNs / NS_PER_S)}`;
+}
+
+export function clockText({ name, clock }: ClockCause): string {
+  const time = (ns: number): string => formatSeconds(Math.abs(ns) / NS_PER_S);
+  const { offsetNs, driftPpm, amplitudeNs, stepNs } = clock;
+  const errors = [
+    offsetNs !== 0 && `is ${time(offsetNs)} ${offsetNs > 0 ? 'ahead' : 'behind'}`,
+    driftPpm !== 0 && `drifts by ${driftPpm} ppm`,
+    amplitudeNs !== 0 && `varies by ${time(amplitudeNs)}`,
+    stepNs !== 0 && `steps by ${time(stepNs)}`,
+  ];
+  return `the clock of ${name} ${errors.filter(Boolean).join(' and ')}`;
 }

@@ -2,14 +2,19 @@
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import {
   type Diagnosis,
+  estimateOf,
   exitStatusOf,
   type HealthSignal,
+  isBeyondLimit,
   LOST_SHARE_MAX,
   logfmt,
   lostShare,
+  lostWork,
   lostWorkText,
+  offeredWork,
   type PointSummary,
   type ThresholdResult,
+  type WorkSummary,
   worstFirst,
 } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
@@ -72,12 +77,36 @@ export function placeOf(point: PointSummary, points: readonly PointSummary[]): s
   return points.length > 1 ? ` at ${logfmt(point.axes)}` : '';
 }
 
-/** The threshold that the first line names. Lost work tells more than the latency of the rest. */
+/** Losing this share of one kind of work is as bad as a value of twice its limit. */
+const LOST_SHARE_DOUBLE = 0.1;
+
+/** How far a threshold is beyond its limit, as a factor. */
+function severityOf(threshold: ThresholdResult, point: PointSummary): number {
+  const { unit, operator, limit, unfinished = 0 } = threshold;
+  if (isAllWork(threshold, point)) {
+    const work = worstWork(point);
+    return 1 + lostWork(work) / offeredWork(work) / LOST_SHARE_DOUBLE;
+  }
+  const value = estimateOf(threshold) ?? 0;
+  if (!isBeyondLimit(threshold)) return 1 + Math.min(unfinished, LOST_SHARE_MAX);
+  if (unit === 'ratio') return 1 + Math.abs(value - limit) / LOST_SHARE_DOUBLE;
+  // A count that must be zero has no scale.
+  if (limit === 0) return 2;
+  return operator.startsWith('<') ? value / limit : Math.min(1 / LOST_SHARE_DOUBLE, limit / value);
+}
+
+/** The kind of work of which the largest share was lost. Work that is not yet due counts as done. */
+function worstWork({ work = [] }: Pick<PointSummary, 'work'>): WorkSummary {
+  const share = (one: WorkSummary): number => lostWork(one) / offeredWork(one);
+  return work.reduce((a, b) => (share(b) > share(a) ? b : a));
+}
+
+/** The threshold that the first line names: of the worst verdict, the furthest from its limit. */
 export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
   const missed = missedThresholds(point);
   const worst = missed.filter(({ verdict }) => verdict === missed[0].verdict);
   const others = worst.filter((one) => !isHealthThreshold(one));
-  return others.find((one) => isAllWork(one, point)) ?? others[0] ?? worst[0];
+  return others.sort((a, b) => severityOf(b, point) - severityOf(a, point))[0] ?? worst[0];
 }
 
 /** Whether the threshold judges the work that `point.work` accounts for, and some is lost. */
@@ -90,12 +119,11 @@ export function isAllWork(
 
 /** What a threshold that does not pass found, without a capital or a full stop. */
 export function missClause(threshold: ThresholdResult, point: Pick<PointSummary, 'work'>): string {
-  const [work] = point.work ?? [];
-  if (isAllWork(threshold, point)) return lostWorkText(work);
+  if (isAllWork(threshold, point)) return lostWorkText(worstWork(point));
   const label = thresholdSubject(threshold);
   const limit = thresholdLimit(threshold);
   const { reason, unfinished, verdict } = threshold;
-  if (reason === 'lost-work' && unfinished !== undefined) {
+  if (reason === 'lost-work' && unfinished !== undefined && !isBeyondLimit(threshold)) {
     const verb = verdict === 'fail' ? 'misses' : 'may miss';
     return `${label} ${verb} ${limit}, as ${formatShare(unfinished)} of the work was not done`;
   }

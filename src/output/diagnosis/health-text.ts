@@ -41,6 +41,13 @@ export function healthName({ kind, subject }: HealthSignal): string {
   return subject === '' ? NAMES[kind] : `${NAMES[kind]} (${subject})`;
 }
 
+/** What a signal is about, as in 'an outage of etcd'. */
+export function healthSubject({ kind, subject }: Pick<HealthSignal, 'kind' | 'subject'>): string {
+  if (kind === 'requests') return subject === '' ? 'the API' : `"${subject}"`;
+  if (kind === 'endpoints') return NAMES.endpoints;
+  return kind === 'redundancy' ? kind : subject || kind;
+}
+
 /** The worst value in a table: '0 of 32'. */
 export function healthValue(signal: HealthSignal): string {
   const { kind, state, worst, durationNs } = signal;

@@ -14,7 +14,7 @@ export function opening(
 ): Required<Pick<Answer, 'verdict' | 'diagnosis'>> {
   const { points, interrupted } = summary;
   const verdict = headline(points, { interrupted, unused: unusedClause(summary), ...options });
-  return { verdict, diagnosis: interrupted ? [] : explanation(points) };
+  return { verdict, diagnosis: interrupted ? [] : explanation(points, summary.command) };
 }
 
 /** The first rows, and a count of the others that are judged. */

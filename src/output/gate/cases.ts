@@ -44,10 +44,16 @@ export interface Case {
   readonly explanation?: string;
 }
 
-function explanationOf(check: GateCheck): string {
+function explanationOf(check: GateCheck, report: CheckReport): string {
   if (check.verdict !== 'fail') return '';
-  const { cause, remedy } = causeOf(check);
-  return [cause && `Cause: ${cause}`, remedy && `Try: ${remedy}`].filter(Boolean).join('\n');
+  const { cause, remedy, untried } = causeOf(check, report);
+  return [
+    cause && `Cause: ${cause}`,
+    remedy && `Try: ${remedy}`,
+    untried && `Not tried: ${untried}`,
+  ]
+    .filter(Boolean)
+    .join('\n');
 }
 
 /** The cases that do not pass come first. */
@@ -66,7 +72,7 @@ export function casesOf(report: CheckReport): Case[] {
     ...gateChecks(report).map((check) => ({
       verdict: check.verdict,
       axes: check.axes,
-      explanation: explanationOf(check),
+      explanation: explanationOf(check, report),
       ...(check.change === undefined
         ? {
             suite: suite(check.axes, ''),

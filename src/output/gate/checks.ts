@@ -7,6 +7,7 @@ import { causeText, remedyText } from '../diagnosis/cause-text.ts';
 import { type CheckRow, thresholdRow } from '../diagnosis/check-rows.ts';
 import { diagnosisOf, illHealth, isAllWork, missClause } from '../diagnosis/headline.ts';
 import { healthClause } from '../diagnosis/health-text.ts';
+import { untriedText } from '../diagnosis/trial-text.ts';
 import { changeText, harmCause } from './change-text.ts';
 
 interface CheckFindings {
@@ -103,7 +104,10 @@ export function gateChecks(report: CheckReport): GateCheck[] {
 }
 
 /** The cause of a check that does not pass, and what to change; '' where it is not known. */
-export function causeOf({ change, point }: GateCheck): { cause: string; remedy: string } {
+export function causeOf(
+  { change, point }: GateCheck,
+  { summary }: CheckReport,
+): { cause: string; remedy: string; untried?: string } {
   const facts = change?.facts;
   if (facts?.kind === 'cpu' || facts?.kind === 'memory') {
     return { cause: harmCause(facts), remedy: `${ACCEPT} ${facts.kind}=LIMIT.` };
@@ -116,5 +120,6 @@ export function causeOf({ change, point }: GateCheck): { cause: string; remedy: 
   const own = diagnosisOf(point);
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];
   const diagnosis = causes.length > 0 ? { ...own, causes } : own;
-  return { cause: causeText(diagnosis), remedy: remedyText(diagnosis) };
+  const untried = untriedText(diagnosis.causes, summary?.command);
+  return { cause: causeText(diagnosis), remedy: remedyText(diagnosis), untried };
 }

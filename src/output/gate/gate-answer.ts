@@ -55,16 +55,21 @@ function headlineOf(report: CheckReport, checks: readonly GateCheck[], obstacle:
   return { text: `Inconclusive (exit 98): ${found}${doubt}.`, tone: 'warn' };
 }
 
-function explanationOf(first: GateCheck | undefined, obstacle: string): Paragraphs[] {
+function explanationOf(
+  first: GateCheck | undefined,
+  obstacle: string,
+  report: CheckReport,
+): Paragraphs[] {
   if (first === undefined || first.verdict === 'pass') return [];
   const isFailed = first.verdict === 'fail';
   if (!isFailed && obstacle !== '') return [];
-  const { cause, remedy } = causeOf(first);
+  const { cause, remedy, untried = '' } = causeOf(first, report);
   // The note of an inconclusive check says how to decide it.
   const open = first.verdict === 'inconclusive' && first.note === '' ? MORE_RUNS : '';
   return [
     paragraphs('Cause', [first.verdict === 'no-data' ? '' : cause]),
     paragraphs('Try', [isFailed || first.verdict === 'overloaded' ? remedy : open]),
+    paragraphs('Not tried', [isFailed ? untried : ''], 'dim'),
     paragraphs('Detail', [first.note && `${first.note}.`]),
   ];
 }
@@ -108,7 +113,7 @@ export function gateAnswer(report: CheckReport, obstacle = obstacleOf(report)): 
   const notes = summary ? answerNotes(summary).filter(({ isProminent }) => isProminent) : [];
   return {
     verdict: headlineOf(report, checks, obstacle),
-    diagnosis: explanationOf(checks[0], obstacle),
+    diagnosis: explanationOf(checks[0], obstacle, report),
     blocks: [checksTable(checks, bad), paragraphs('Warning', warnings, 'warn')],
     notes: notes.map((note) => ({ ...note, heading: undefined })),
     footer: `${bad > 0 ? passed : ''}Results: ${name}.`,

@@ -79,6 +79,6 @@ export function tryLines({ verdict, managed, plan, diagnosis, isEstimate }: Size
   if (isEstimate && verdict === 'undecided') return [];
   if (plan?.fits === false) return ['split the cluster.'];
   const remedy = firstRemedy(diagnosis);
-  if (remedy !== undefined) return [tryText([remedy])];
+  if (remedy !== undefined) return [tryText(remedy)];
   return verdict === 'undecided' ? ['raise `horizon` or --seeds-max.'] : [];
 }

@@ -5,6 +5,7 @@ import type {
   KubernetesScenario,
   NodeGroupScenario,
   ObjectSetScenario,
+  Scenario,
 } from '../../../spec/scenario/index.ts';
 
 export const WITH_REPLICAS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet'];
@@ -46,4 +47,17 @@ export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
     );
   };
   return objects.reduce((sum, set) => sum + set.copies * podsPerCopy(set, nodesOf(set)), 0);
+}
+
+/** A node has a kubelet, clients and watches, so it counts as several objects. */
+const OBJECTS_PER_NODE = 10;
+
+/** A measure of the work that building a cluster takes. */
+export function initialObjects({ kubernetes }: Pick<Scenario, 'kubernetes'>): number {
+  if (!kubernetes) return 0;
+  const nodes = totalNodes(kubernetes.nodeGroups);
+  return kubernetes.objects.reduce(
+    (sum, set) => sum + set.copies * Math.max(1, podsPerCopy(set, nodes)),
+    nodes * OBJECTS_PER_NODE,
+  );
 }

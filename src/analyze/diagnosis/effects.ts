@@ -1,0 +1,190 @@
+/**
+ * Compares what missed in a run with the same in a rerun of a changed scenario.
+ *
+ * Any change shifts the timing of all later events, so values move although the change has no
+ * effect on them. A miss that is large and halves has clearly shrunk. A smaller move is unclear. It
+ * counts only if it is well beyond the move in a control run, which shifts nothing but the timing.
+ */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { LOST_SHARE_MAX, WORK_METRIC } from '../../../engine/metrics/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
+import { UTILIZATION_HIGH } from '../notes/run-notes.ts';
+import type { PointSummary } from '../summary.ts';
+import { isUpper } from '../verdicts/expectation.ts';
+import { judgeGrowth } from '../verdicts/regression.ts';
+import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
+import { lostShare, workName } from '../verdicts/work.ts';
+import type { MissedWork } from './cause.ts';
+import type { HealthSignal } from './health-signal.ts';
+import type { Room } from './room.ts';
+
+/** What was measured. `outage` and `ill` are times, and `lost` is a share of the work. */
+export type Measure =
+  | ({ readonly kind: 'threshold' } & Pick<ThresholdResult, 'metric' | 'statistic' | 'window'>)
+  | { readonly kind: 'outage' | 'ill'; readonly signal: Pick<HealthSignal, 'kind' | 'subject'> }
+  | { readonly kind: 'lost'; readonly work: MissedWork }
+  | { readonly kind: 'room'; readonly room: Pick<Room, 'kind' | 'name'> };
+
+/** One measure in two runs. A value is null if the run has none, as under overload. */
+export interface Move {
+  readonly measure: Measure;
+  readonly unit: ThresholdResult['unit'];
+  readonly before: number | null;
+  readonly after: number | null;
+}
+
+interface Reading {
+  readonly measure: Measure;
+  readonly unit: ThresholdResult['unit'];
+  readonly value: number | null;
+  /** Grows as the value gets worse. It is Infinity for a miss without a value. */
+  readonly harm: number;
+  readonly isMissed: boolean;
+  /** Thresholds only: the verdict, which also counts the work that was not done. */
+  readonly fails?: boolean;
+  /** A miss that is too large to be chance. */
+  readonly isLarge: boolean;
+  /** A smaller move of `harm` never counts. */
+  readonly least: number;
+}
+
+/** The least relative move that counts: of a miss that remains, and of one that is gone. */
+const MOVE_MIN = 0.2;
+const GONE_MOVE_MIN = 0.05;
+/** A move counts if it is this many times that in the control run. */
+const CONTROL_TIMES = 2;
+const ILL_SECONDS_MIN = 0.1;
+const ILL_SECONDS_LARGE = 3;
+const LOST_SHARE_LARGE = 0.05;
+/** A value is far from its limit if their difference is this share of the larger one. */
+const FAR_SHARE = 0.25;
+
+function thresholdReading(threshold: ThresholdResult): Reading {
+  const { metric, statistic, window, unit, operator, limit, verdict } = threshold;
+  const value = estimateOf(threshold);
+  const measure = { kind: 'threshold', metric, statistic, window } as const;
+  if (value === null) {
+    const isMissed = verdict === 'fail' || verdict === 'overloaded';
+    const harm = isMissed ? Infinity : Number.NaN;
+    return { measure, unit, value, harm, isMissed, isLarge: isMissed, least: 0 };
+  }
+  const isShare = statistic === 'availability' && !isUpper(operator);
+  const harmOf = (of: number): number =>
+    isShare ? 1 - of : isUpper(operator) ? of : operator[0] === '>' ? -of : Math.abs(of - limit);
+  const [harm, allowed] = [harmOf(value), harmOf(limit)];
+  const isMissed = isBeyondLimit(threshold);
+  const isFar = isShare
+    ? harm > allowed + LOST_SHARE_LARGE
+    : harm - allowed >= FAR_SHARE * Math.max(Math.abs(harm), Math.abs(allowed));
+  return { measure, unit, value, harm, isMissed, isLarge: isMissed && isFar, least: 0 };
+}
+
+function timeReading(kind: 'outage' | 'ill', signal: HealthSignal): Reading {
+  const value = ((kind === 'ill' ? signal : signal.outage)?.durationNs ?? 0) / NS_PER_S;
+  const measure = { kind, signal: { kind: signal.kind, subject: signal.subject } };
+  const isLarge = value >= ILL_SECONDS_LARGE;
+  const amounts = { value, harm: value, least: ILL_SECONDS_MIN };
+  return { measure, unit: 's', ...amounts, isMissed: value > 0, isLarge };
+}
+
+/** Everything that can miss, by an identity that holds across runs. The order is for display. */
+function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<string, Reading> {
+  const all = new Map<string, Reading>();
+  const { health = [], room = null } = diagnosis ?? {};
+  const addTimes = (kind: 'outage' | 'ill'): void => {
+    for (const signal of health) {
+      // A run names only its worst workloads, so they share one identity.
+      const id = `${kind} ${signal.kind} ${signal.kind === 'pods' ? '' : signal.subject}`;
+      const reading = timeReading(kind, signal);
+      if (reading.harm > (all.get(id)?.harm ?? 0)) all.set(id, reading);
+    }
+  };
+  addTimes('outage');
+  thresholds.forEach((one, i) => {
+    // The signals and the kinds of work tell more than a threshold on all of them.
+    if (isHealthThreshold(one) || one.metric === WORK_METRIC) return;
+    all.set(`threshold ${i}`, { ...thresholdReading(one), fails: one.verdict === 'fail' });
+  });
+  for (const one of work) {
+    const value = lostShare(one);
+    all.set(`lost ${workName(one)}`, {
+      ...{ measure: { kind: 'lost', work: { kind: one.kind, load: one.load } }, unit: 'ratio' },
+      ...{ value, harm: value, least: LOST_SHARE_MAX },
+      ...{ isMissed: value > LOST_SHARE_MAX, isLarge: value >= LOST_SHARE_LARGE },
+    });
+  }
+  addTimes('ill');
+  if (room?.remedy !== undefined) {
+    const { kind, name, used } = room;
+    const isMissed = used > UTILIZATION_HIGH;
+    all.set(`room ${kind} ${name}`, {
+      ...{ measure: { kind: 'room', room: { kind, name } }, unit: 'ratio' },
+      ...{ value: used, harm: used, least: 0, isMissed, isLarge: isMissed },
+    });
+  }
+  return all;
+}
+
+/** Ill health and lost work are absent from a run that has none. */
+function readingIn(readings: ReadonlyMap<string, Reading>, id: string, like: Reading): Reading {
+  const value = like.measure.kind === 'room' ? null : 0;
+  return readings.get(id) ?? { ...like, value, harm: 0, isMissed: false, isLarge: false };
+}
+
+function exceeds(worse: Reading, better: Reading, relative: number, least: number): boolean {
+  if (Number.isNaN(worse.harm + better.harm) || better.harm === Infinity) return false;
+  if (worse.harm === Infinity) return true;
+  const absolute = Math.max(least, relative * Math.abs(worse.harm));
+  return judgeGrowth([[better.harm, worse.harm]], { relative: 0, absolute }) === 'fail';
+}
+
+function moveOf(before: Reading, after: Reading): Move {
+  return { measure: before.measure, unit: before.unit, before: before.value, after: after.value };
+}
+
+export interface Shrinkage {
+  readonly move: Move;
+  readonly isGone: boolean;
+  /** Whether a shift of timing cannot explain it. */
+  readonly isClear: boolean;
+}
+
+/** The misses of `before` that are smaller in `after`. `control` is a run and its control run. */
+export function shrinkages(
+  before: PointSummary,
+  after: PointSummary,
+  control?: readonly [PointSummary, PointSummary],
+): Shrinkage[] {
+  const now = readingsOf(after);
+  const controls = control?.map(readingsOf);
+  return [...readingsOf(before)].flatMap(([id, was]) => {
+    const is = readingIn(now, id, was);
+    const isGone = !is.isMissed;
+    if (!was.isMissed || !exceeds(was, is, isGone ? GONE_MOVE_MIN : MOVE_MIN, was.least)) return [];
+    const [a, b] = controls?.map((one) => readingIn(one, id, was).harm) ?? [];
+    const isClear =
+      (was.isLarge && (isGone || exceeds(was, is, 0.5, 0))) ||
+      (controls !== undefined && exceeds(was, is, 0, CONTROL_TIMES * (Math.abs(a - b) || 0)));
+    return { move: moveOf(was, is), isGone, isClear };
+  });
+}
+
+/** The large misses of `after` that are new, or that have doubled. */
+export function harms(before: PointSummary, after: PointSummary): Move[] {
+  const earlier = readingsOf(before);
+  return [...readingsOf(after)].flatMap(([id, is]) => {
+    const was = readingIn(earlier, id, is);
+    // A latency omits the work that never ends, so it can rise when that work is done at last.
+    const isHarm =
+      is.measure.kind === 'threshold'
+        ? is.fails && !was.fails && !was.isMissed
+        : is.isLarge && is.measure.kind !== 'room' && exceeds(is, was, 0.5, is.least);
+    return isHarm ? moveOf(was, is) : [];
+  });
+}
+
+/** Whether a threshold or health missed, work was lost, or a setting is nearly used up. */
+export function hasMisses(point: PointSummary): boolean {
+  const isFailed = point.thresholds.some(({ verdict }) => verdict === 'fail');
+  return isFailed || [...readingsOf(point).values()].some(({ isMissed }) => isMissed);
+}

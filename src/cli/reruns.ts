@@ -1,0 +1,68 @@
+/** Tries the causes and remedies of a summary's worst point, for the commands that simulate. */
+import type { PointSummary, Summary } from '../analyze/index.ts';
+import { leadingPoint, runAnswer } from '../output/index.ts';
+import { RunFailure, type RunResult } from '../run/index.ts';
+import { isHealthThreshold } from '../scenario/index.ts';
+import { budgetOf, explain, type Rerun, type RerunPlan } from '../study/index.ts';
+import { execute } from './execute.ts';
+import type { CommandIo, Io } from './io.ts';
+import type { Loaded } from './load.ts';
+import type { TryOptions } from './options.ts';
+
+async function simulate(
+  { scenario, of: { seed, replication }, label, eventsMax }: RerunPlan,
+  signal: AbortSignal,
+  io: Io,
+): Promise<RunResult | null> {
+  const plan = { point: 0, replication, seed, queue: 'two-tier', verify: false, scenario } as const;
+  try {
+    const { results, interrupted } = await execute([plan], { label, eventsMax }, signal, io);
+    return interrupted || results[0].eventCount > eventsMax ? null : results[0];
+  } catch (error) {
+    if (!(error instanceof RunFailure)) throw error;
+    io.err(`wavetank: ${label}, crashed, so the rest is not tried: ${error.data.message}\n`);
+    return null;
+  }
+}
+
+/** Ill health is intended if an experiment passes, or if a threshold on health does. */
+function isIntended({ thresholds }: PointSummary, { experiment }: Loaded): boolean {
+  const passes = thresholds.every(({ verdict }) => verdict === 'pass');
+  return passes && (experiment !== null || thresholds.some(isHealthThreshold));
+}
+
+export interface Simulated {
+  readonly loaded: Loaded;
+  readonly summary: Summary;
+  runsOf(point: number): readonly RunResult[];
+}
+
+/** The summary with a diagnosis that was tried. The verdict is printed before the first rerun. */
+export async function withTrial(
+  { loaded, summary, runsOf }: Simulated,
+  options: TryOptions,
+  signal: AbortSignal,
+  io: CommandIo,
+): Promise<Summary> {
+  if (options.try === false || summary.interrupted || summary.points.length === 0) return summary;
+  const point = leadingPoint(summary.points);
+  if (!options.try && isIntended(point, loaded)) return summary;
+  const { scenario } = loaded.points[point.point];
+  const read = (set: readonly string[]) => loaded.variant?.(point.point, set) ?? null;
+  const runs = runsOf(point.point);
+  let isAnnounced = false;
+  const rerun: Rerun = (plan) => {
+    if (!isAnnounced) io.early({ verdict: runAnswer(summary).verdict });
+    isAnnounced = true;
+    return simulate(plan, signal, io);
+  };
+  const budget = options.try ? Infinity : budgetOf(scenario, runs);
+  const diagnosis = await explain({ scenario, point, runs, read }, rerun, budget);
+  return withDiagnosis(summary, { ...point, diagnosis });
+}
+
+/** Replaces the diagnosis of one point. */
+export function withDiagnosis(summary: Summary, { point, diagnosis }: PointSummary): Summary {
+  const points = summary.points.map((one) => (one.point === point ? { ...one, diagnosis } : one));
+  return { ...summary, points };
+}

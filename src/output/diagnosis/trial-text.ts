@@ -1,0 +1,134 @@
+/** The cause and the remedy of a diagnosis, with what reruns showed of them. */
+import {
+  type Cause,
+  type Diagnosis,
+  type DroppedRemedy,
+  type Measure,
+  type Move,
+  type Remedy,
+  type Suspect,
+  type Trial,
+  type TriedRemedy,
+  workName,
+} from '../../analyze/index.ts';
+import { type Paragraphs, paragraphs } from '../answer.ts';
+import { thresholdValue } from '../figures.ts';
+import { formatValue } from '../format.ts';
+import { causeTexts, remedyText } from './cause-text.ts';
+import { healthSubject } from './health-text.ts';
+import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
+import { thresholdLabel, thresholdSubject } from './threshold-label.ts';
+
+const NAMED_MAX = 3;
+
+export interface TrialContext {
+  /** The command that repeats the run; '' if there is none. */
+  readonly command: string;
+  /** The number of replications. */
+  readonly runs: number;
+}
+
+function measureText(measure: Measure): string {
+  switch (measure.kind) {
+    case 'threshold':
+      return thresholdSubject(measure);
+    case 'lost':
+      return `${workName(measure.work)} not done`;
+    case 'room':
+      return `use of ${measure.room.name}`;
+    default:
+      return `${measure.kind === 'ill' ? 'ill health' : 'outage'} of ${healthSubject(measure.signal)}`;
+  }
+}
+
+/** 'p99 of API latency 9.6 s → 41 ms'. */
+export function moveText({ measure, unit, before, after }: Move): string {
+  const [from, to] = [before, after].map((value) =>
+    value === null ? 'no value' : formatValue(value, unit),
+  );
+  return `${measureText(measure)} ${from} → ${to}`;
+}
+
+function suspectsText(suspects: readonly Suspect[]): string {
+  const names = suspects.map(({ kind, name }) =>
+    kind === 'fault' ? `the fault "${name}"` : `the clock error of ${name}`,
+  );
+  const more = names.length - NAMED_MAX;
+  return [...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more`] : [])].join(' and ');
+}
+
+function outcomeText({ thresholds, after }: TriedRemedy): string {
+  const failed = thresholds.filter(({ verdict }) => verdict === 'fail');
+  const open = thresholds.filter(({ verdict }) => verdict !== 'pass').length;
+  if (failed.length > 1) return `but ${failed.length} thresholds still fail`;
+  if (failed.length === 1)
+    return `but a threshold still fails: ${thresholdLabel(failed[0])}, ${thresholdValue(failed[0])}`;
+  const isIll = after.health.some(({ state }) => state !== 'healthy');
+  if (thresholds.length === 0)
+    return isIll ? 'but some ill health remains' : 'and the cluster stays healthy';
+  const passed = open === 0 ? 'all thresholds pass' : `no threshold fails (${open} inconclusive)`;
+  return `and ${passed}${isIll ? '; some ill health remains' : ''}`;
+}
+
+function triedText(tried: TriedRemedy, { replication }: Trial, runs: number): string {
+  const where = runs > 1 ? ` in run ${replication + 1} of ${runs}` : '';
+  const effect = tried.effect === null ? 'little changes' : moveText(tried.effect);
+  return `with ${tried.remedies.length > 1 ? 'them' : 'it'}${where}, ${effect}, ${outcomeText(tried)}.`;
+}
+
+function droppedText({ remedy, harm }: DroppedRemedy): string {
+  return `${remedy.setting} (${harm === null ? 'no effect' : `harmful: ${moveText(harm)}`}).`;
+}
+
+export function remedyName({ remedies }: { readonly remedies: readonly Remedy[] }): string {
+  return remedies.map(changeText).join(', and ');
+}
+
+/** Names the command that tries what was not tried. */
+function howToTry(command: string): string {
+  return command === '' ? '`wavetank run` tries it.' : `${command} --try`;
+}
+
+/** How to test these causes; '' if no rerun could. */
+export function untriedText(causes: readonly Cause[], command = ''): string {
+  const isTriable = causes.some(({ kind, remedy }) => kind === 'fault' || remedy !== null);
+  return isTriable ? howToTry(command) : '';
+}
+
+function triedParagraphs(trial: Trial, { command, runs }: TrialContext): Paragraphs[] {
+  const { remedy, dropped, untried, undecided, isOverBudget } = trial;
+  const open = paragraphs('Not tried', [
+    untried === null ? '' : `${changeText(untried)}.`,
+    undecided.length === 0 ? '' : `No rerun decided on ${suspectsText(undecided)} alone.`,
+    isOverBudget ? `The budget is used up. To go on: ${howToTry(command)}` : '',
+  ]);
+  // What did not help matters only if nothing did.
+  if (remedy === null) return [paragraphs('No help', dropped.map(droppedText)), open];
+  const flags = assignmentsText(remedy.remedies.flatMap(({ set }) => set));
+  return [
+    paragraphs('Try', [
+      `${remedyName(remedy)}.`,
+      ...new Set(remedy.remedies.flatMap(followUpTexts)),
+    ]),
+    paragraphs('Tried', [triedText(remedy, trial, runs), `${command} ${flags}`.trim()]),
+    open,
+  ];
+}
+
+/** The first remedy that the causes suggest, which no rerun has tested. */
+export function untriedParagraphs(causes: readonly Cause[], command = ''): Paragraphs[] {
+  return [
+    paragraphs('Try', [remedyText({ causes })]),
+    paragraphs('Not tried', [untriedText(causes, command)], 'dim'),
+  ];
+}
+
+export function trialParagraphs(diagnosis: Diagnosis, context: TrialContext): Paragraphs[] {
+  const { trial, causes } = diagnosis;
+  const { harmless = [] } = trial ?? {};
+  const same = harmless.length === 0 ? '' : `No miss shrinks without ${suspectsText(harmless)}.`;
+  return [
+    paragraphs('Cause', [...causeTexts(diagnosis), same]),
+    ...(trial ? triedParagraphs(trial, context) : untriedParagraphs(causes, context.command)),
+  ];
+}

@@ -1,0 +1,177 @@
+/** Tries the remedies of a diagnosis, each exactly as it is printed. */
+import {
+  type Cause,
+  type DroppedRemedy,
+  harms,
+  hasMisses,
+  isSameCause,
+  type Remedy,
+  remediesOf,
+  shrinkages,
+  type Trial,
+  uniqueCauses,
+} from '../analyze/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { improve, type Progress } from './improve.ts';
+import type { Outcome, Reruns } from './reruns.ts';
+
+/** The search gives up on a line of changes after this many that did not help. */
+const UNPROVEN_MAX = 2;
+
+interface Step {
+  readonly remedy: Remedy;
+  /** The cause that proposed it; absent if a setting was only nearly used up. */
+  readonly cause?: Cause;
+}
+
+interface State {
+  readonly steps: readonly Step[];
+  readonly outcome: Outcome;
+  readonly causes: readonly Cause[];
+  readonly from?: State;
+}
+
+export interface RemedySearch {
+  /** The scenario with further `path=value` assignments; null if that is invalid. */
+  read(set: readonly string[]): Scenario | null;
+  /** The causes that an outcome suggests. */
+  causesOf(outcome: Outcome): readonly Cause[];
+  /** If a fault that seemed harmless matters in this outcome, the outcome without that fault. */
+  unmask(outcome: Outcome): Promise<Outcome | null>;
+}
+
+export interface TriedRemedies extends Pick<Trial, 'remedy' | 'dropped' | 'untried'> {
+  readonly cured: readonly Required<Step>[];
+  /** The causes of what still misses. */
+  readonly remaining: readonly Cause[];
+}
+
+function candidatesOf({ causes, outcome }: State): Step[] {
+  const room = outcome.point.diagnosis?.room?.remedy;
+  const steps = remediesOf(causes).map((remedy) => ({
+    remedy,
+    cause: causes.find((cause) => remediesOf([cause]).includes(remedy)),
+  }));
+  return room === undefined ? steps : [...steps, { remedy: room }];
+}
+
+/** A setting that changes again is reported once, from its first value. */
+function withStep(steps: readonly Step[], step: Step): Step[] {
+  const earlier = steps.find(({ remedy }) => remedy.setting === step.remedy.setting);
+  if (earlier === undefined) return [...steps, step];
+  const pathOf = (assignment: string): string => assignment.slice(0, assignment.indexOf('='));
+  const paths = step.remedy.set.map(pathOf);
+  const set = [
+    ...earlier.remedy.set.filter((one) => !paths.includes(pathOf(one))),
+    ...step.remedy.set,
+  ];
+  const remedy = { ...step.remedy, from: earlier.remedy.from, set };
+  return steps.map((one) => (one === earlier ? { ...earlier, remedy } : one));
+}
+
+class RemedyTrials {
+  readonly start: State;
+  readonly #reruns: Reruns;
+  readonly #search: RemedySearch;
+  /** The states that did not help, with what was wrong. */
+  readonly failed = new Map<State, DroppedRemedy>();
+
+  constructor(reruns: Reruns, search: RemedySearch) {
+    this.#reruns = reruns;
+    this.#search = search;
+    this.start = { steps: [], outcome: reruns.original, causes: search.causesOf(reruns.original) };
+  }
+
+  changesOf(state: State): Step[] {
+    let unproven = 0;
+    for (let one: State | undefined = state; one && this.failed.has(one); one = one.from)
+      unproven++;
+    if (unproven >= UNPROVEN_MAX) return [];
+    // A remedy that did not help alone gets another chance only on top of a second one.
+    const failed =
+      unproven > 0 ? [] : [...this.failed.values()].map(({ remedy }) => remedy.set.join());
+    return candidatesOf(state).filter(({ remedy }) => !failed.includes(remedy.set.join()));
+  }
+
+  attempt(from: State, step: Step): Promise<State | 'skip' | 'stop'> {
+    return this.#simulate(withStep(from.steps, step), from);
+  }
+
+  async progressOf(best: State, next: State): Promise<Progress> {
+    const [before, after] = [best.outcome, next.outcome];
+    if (!hasMisses(after.point)) return 'resolved';
+    const shrunk = (await this.#reruns.shrunk(before, after)) ?? [];
+    const isMixed = shrunk.length > 0 && harms(before.point, after.point).length > 0;
+    const { point } = (isMixed && (await this.#search.unmask(after))) || after;
+    const [harm = null] = harms(before.point, point);
+    if (shrunk.length > 0 && harm === null) return 'better';
+    this.failed.set(next, { remedy: next.steps[next.steps.length - 1].remedy, harm });
+    return shrunk.length > 0 ? 'mixed' : 'none';
+  }
+
+  /** Tries the last change alone, if the earlier ones may have been detours. */
+  async pruned(best: State): Promise<State> {
+    const { from, steps, outcome } = best;
+    if (from === undefined || steps.length < 2) return best;
+    const earlier = shrinkages(this.start.outcome.point, from.outcome.point);
+    if (earlier.some(({ isGone, isClear }) => isGone && isClear)) return best;
+    const alone = await this.#simulate(steps.slice(-1), this.start);
+    if (typeof alone === 'string') return best;
+    const isAsGood = hasMisses(outcome.point)
+      ? shrinkages(alone.outcome.point, outcome.point).length === 0
+      : !hasMisses(alone.outcome.point);
+    return isAsGood && harms(outcome.point, alone.outcome.point).length === 0 ? alone : best;
+  }
+
+  async #simulate(steps: readonly Step[], from: State): Promise<State | 'skip' | 'stop'> {
+    const scenario = this.#search.read(steps.flatMap(({ remedy }) => remedy.set));
+    if (scenario === null) return 'skip';
+    const outcome = await this.#reruns.run(scenario, 'with a remedy');
+    if (outcome === null) return 'stop';
+    if (outcome === from.outcome) return 'skip';
+    return { steps, outcome, causes: this.#search.causesOf(outcome), from };
+  }
+}
+
+/**
+ * The causes of what misses in `best`. A limit is replaced by the next one if lifting it changed
+ * nothing but the place where the work waits.
+ */
+function remainingCauses(best: State, failed: ReadonlyMap<State, DroppedRemedy>): Cause[] {
+  const idle = [...failed].flatMap(([state, { harm }]) =>
+    state.from === best && harm === null && state.causes.length > 0 ? state : [],
+  );
+  const causes = best.causes.flatMap((cause) => {
+    const isSame = (other: Cause): boolean => isSameCause(cause, other);
+    const lifted = idle.find(({ steps }) => steps.at(-1)?.remedy === cause.remedy);
+    return lifted === undefined || lifted.causes.some(isSame) ? cause : lifted.causes;
+  });
+  return uniqueCauses(causes);
+}
+
+export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise<TriedRemedies> {
+  const trials = new RemedyTrials(reruns, search);
+  const found = await improve<State, Step>(trials.start, trials);
+  const best = await trials.pruned(found.best);
+  const { point } = best.outcome;
+  if (best !== trials.start && hasMisses(point)) await search.unmask(best.outcome);
+  const remedies = best.steps.map(({ remedy }) => remedy);
+  const moves = shrinkages(reruns.original.point, point);
+  const effect = (moves.find(({ isClear }) => isClear) ?? moves[0])?.move ?? null;
+  const tried = { remedies, effect, thresholds: point.thresholds, after: point.diagnosis! };
+  const isKept = ({ setting }: Remedy): boolean => remedies.some((one) => one.setting === setting);
+  // A limit whose remedy did nothing alone matters less than the one that it hid.
+  const isIdle = ({ remedy }: Step): number =>
+    Number([...trials.failed.values()].some((one) => one.remedy === remedy));
+  const steps = [...best.steps].sort((a, b) => isIdle(a) - isIdle(b));
+  const [stoppedOn, next] = found.stoppedAt ?? [];
+  return {
+    remedy: remedies.length === 0 ? null : tried,
+    dropped: [...trials.failed].flatMap(([{ from }, dropped]) =>
+      from && !trials.failed.has(from) && !isKept(dropped.remedy) ? dropped : [],
+    ),
+    untried: stoppedOn === best && next !== undefined ? next.remedy : null,
+    cured: steps.flatMap(({ cause, remedy }) => (cause ? { cause, remedy } : [])),
+    remaining: remainingCauses(best, trials.failed),
+  };
+}

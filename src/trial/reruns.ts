@@ -1,0 +1,118 @@
+/** Runs one replication again with changes, within a budget, and judges what each change did. */
+import { type PointSummary, type Shrinkage, shrinkages, summarize } from '../analyze/index.ts';
+import { contentKey, MODEL_REVISION, type RunResult, VERSION } from '../run/index.ts';
+import { initialObjects, type Scenario } from '../scenario/index.ts';
+
+export const RERUNS_MAX = 6;
+/** Reruns of a small scenario may have this many events, as its time is mostly start-up. */
+const BUDGET_EVENTS_MIN = 1.5e6;
+/** Otherwise they may cost this many times the runs themselves, up to a few minutes. */
+const BUDGET_TIMES = 2;
+const BUDGET_EVENTS_MAX = 20e6;
+/** Creating one initial object takes about as long as this many events. */
+const EVENTS_PER_OBJECT = 10;
+/** The control run lengthens every round trip by this much. */
+const CONTROL_SHIFT_NS = 1000;
+
+export interface RerunPlan {
+  readonly scenario: Scenario;
+  /** The original run, whose seed the rerun uses. */
+  readonly of: RunResult;
+  readonly label: string;
+  readonly eventsMax: number;
+}
+
+/** Returns null if the run was stopped, because it exceeded `eventsMax` or was interrupted. */
+export type Rerun = (plan: RerunPlan) => Promise<RunResult | null>;
+
+/** One replication of a scenario. */
+export interface Outcome {
+  readonly scenario: Scenario;
+  readonly run: RunResult;
+  readonly point: PointSummary;
+}
+
+export function outcomeOf(scenario: Scenario, run: RunResult): Outcome {
+  const about = { version: VERSION, modelRevision: MODEL_REVISION };
+  return {
+    scenario,
+    run,
+    point: summarize([{ ...run, point: 0 }], [{ scenario }], about).points[0],
+  };
+}
+
+function setupEvents(scenario: Scenario): number {
+  return EVENTS_PER_OBJECT * initialObjects(scenario);
+}
+
+/** The default budget for the reruns that explain these runs. */
+export function budgetOf(scenario: Scenario, runs: readonly RunResult[]): number {
+  const events = runs.reduce((sum, run) => sum + run.eventCount + setupEvents(scenario), 0);
+  return Math.min(BUDGET_EVENTS_MAX, Math.max(BUDGET_EVENTS_MIN, BUDGET_TIMES * events));
+}
+
+function withShiftedTiming(scenario: Scenario): Scenario {
+  const { network } = scenario;
+  const [peerRtt, clientRtt] = [network.peerRtt, network.clientRtt].map(
+    (of) => ({ kind: 'shifted', by: CONTROL_SHIFT_NS, of }) as const,
+  );
+  return { ...scenario, network: { ...network, peerRtt, clientRtt } };
+}
+
+export class Reruns {
+  readonly original: Outcome;
+  count = 0;
+  isOverBudget = false;
+  readonly #rerun: Rerun;
+  readonly #known = new Map<string, Outcome>();
+  #eventsLeft: number;
+
+  constructor(original: Outcome, rerun: Rerun, budgetEvents: number) {
+    this.original = original;
+    this.#rerun = rerun;
+    this.#eventsLeft = budgetEvents;
+    this.#known.set(this.#keyOf(original.scenario), original);
+  }
+
+  /** Returns null if no rerun is left. The same scenario is simulated only once. */
+  async run(scenario: Scenario, label: string): Promise<Outcome | null> {
+    const key = this.#keyOf(scenario);
+    const known = this.#known.get(key);
+    if (known !== undefined || this.count === RERUNS_MAX) return known ?? null;
+    const of = this.original.run;
+    const eventsMax = this.#eventsLeft - setupEvents(scenario);
+    // A rerun that the budget would probably cut off is not started.
+    const isAffordable = eventsMax >= of.eventCount / 2;
+    const run = isAffordable
+      ? await this.#rerun({ scenario, of, eventsMax, label: `rerun ${this.count + 1}, ${label}` })
+      : null;
+    if (run === null) {
+      [this.isOverBudget, this.#eventsLeft] = [true, 0];
+      return null;
+    }
+    this.count++;
+    this.#eventsLeft = eventsMax - run.eventCount;
+    const outcome = outcomeOf(scenario, run);
+    this.#known.set(key, outcome);
+    return outcome;
+  }
+
+  /** The misses that shrank by more than chance; null if no rerun is left to tell. */
+  async shrunk(before: Outcome, after: Outcome): Promise<Shrinkage[] | null> {
+    const found = shrinkages(before.point, after.point);
+    if (found.length === 0 || found.some(isClear)) return found.filter(isClear);
+    const control = await this.run(withShiftedTiming(this.original.scenario), 'control');
+    if (control === null) return null;
+    return shrinkages(before.point, after.point, [this.original.point, control.point]).filter(
+      isClear,
+    );
+  }
+
+  #keyOf(scenario: Scenario): string {
+    return contentKey(scenario, this.original.run.seed);
+  }
+}
+
+function isClear(shrinkage: Shrinkage): boolean {
+  return shrinkage.isClear;
+}
