@@ -15,6 +15,7 @@ import { agrees, renderFidelityCsv, renderFidelityTable, runFidelityBench } from
 import { runImportBench } from './import.ts';
 import { renderModulesCsv, renderModulesTable, runModulesBench } from './modules.ts';
 import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
+import { runRerunsBench } from './reruns.ts';
 import { runScaleModelBench } from './scale-model.ts';
 import { renderScalingCsv, renderScalingTable, runScalingBench } from './scaling.ts';
 
@@ -32,6 +33,7 @@ export const BENCHES: Readonly<
   >
 > = {
   answers: runAnswersBench,
+  reruns: runRerunsBench,
   'scale-model': runScaleModelBench,
   etcd: (options) => {
     const rows = runEtcdBench(options);

@@ -59,7 +59,7 @@ const program = new Command('npm run bench --')
   .addArgument(
     new Argument(
       '[bench...]',
-      'time to an answer, error of the estimate, ' +
+      'time to an answer, cost of the reruns, error of the estimate, ' +
         'the etcd model, a cluster, accuracy of its cohorts, auto against exact fidelity, growth ' +
         'with cluster size, import, another simulator, the event core, CPU time by module',
     ).choices(Object.keys(BENCHES)),

@@ -1,7 +1,7 @@
 /** Adapts the SLOs that apply to a scenario without thresholds, so that a run can decide them. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { isStationary, WHOLE_RUN } from '../analyze/index.ts';
-import { HEALTHY, isHealthThreshold, type Scenario } from '../scenario/index.ts';
+import { ALL_STEPS_DONE, HEALTHY, isHealthThreshold, type Scenario } from '../scenario/index.ts';
 
 const POD_STARTUP = 'wavetank_schedulable_pod_startup_duration_seconds';
 /** The pod starts per run from which a few runs decide a p99, or a median. */
@@ -10,7 +10,7 @@ const MEDIAN_PODS_MIN = 20;
 
 /** Whether no threshold limits the cluster's performance. Health alone would allow a slow one. */
 export function lacksLimits({ thresholds }: Scenario): boolean {
-  return thresholds.every(isHealthThreshold);
+  return thresholds.every((one) => isHealthThreshold(one) || one.metric === ALL_STEPS_DONE.metric);
 }
 
 /** The settings that add the Kubernetes SLOs to a cluster without limits; empty for any other. */

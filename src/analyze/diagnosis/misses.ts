@@ -4,11 +4,12 @@ import {
   type Labels,
   parseSelector,
   type Selector,
+  STEP_METRIC,
   WORK_DEADLINE_NS,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
-import type { PodStage } from '../../../spec/objects/index.ts';
+import { type PodStage, stepName } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
 import { selectorWith } from '../verdicts/matched-series.ts';
@@ -106,6 +107,7 @@ function loadEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
 export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidence {
   const work = { kind: lost.kind, load: lost.load };
   if (lost.kind === 'deletions') return deletionEvidence(tracer, work);
+  if (lost.kind === 'steps') return stepEvidence(tracer, lost.load);
   if (lost.kind === 'load balancers')
     return cloudEvidence(tracer, work, 'createLoadBalancer', WORK_DEADLINE_NS);
   if (!['pods', 'rollouts', 'jobs'].includes(lost.kind)) return loadEvidence(tracer, work);
@@ -120,6 +122,13 @@ export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidenc
   return found.waits.length > 0
     ? found
     : podEvidence(tracer, work, { ...query, everyStage: true }, 0);
+}
+
+/** A step waits for the deletion or for the start of its pods. `name` is '' for any step. */
+function stepEvidence(tracer: WaitTracer, name: string): Evidence {
+  const load = tracer.scenario.kubernetes?.load.find((one) => stepName(one) === name);
+  if (load?.kind === 'delete') return deletionEvidence(tracer, { kind: 'deletions', load: '' });
+  return metricEvidence(tracer, parseSelector(POD_STARTUP_METRIC), 0, true)!;
 }
 
 function cloudEvidence(
@@ -208,6 +217,11 @@ export function metricEvidence(
       slowNs,
     );
   }
+  if (name === STEP_METRIC)
+    return stepEvidence(
+      tracer,
+      selector.matchers.find(({ label }) => label === 'load')?.value ?? '',
+    );
   if (name.startsWith('wavetank_namespace_deletion'))
     return deletionEvidence(tracer, { kind: 'deletions', load: '' });
   if (name.startsWith('workqueue_')) {

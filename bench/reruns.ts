@@ -1,0 +1,56 @@
+/** CPU time of `run` on the templates, with and without the reruns that test a diagnosis. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'csv-stringify/sync';
+import { median } from 'simple-statistics';
+import { markdownTable } from '../src/output/index.ts';
+import { initTemplate, type TemplateName } from '../src/scenario/index.ts';
+import { canMeasure, inTemporaryDirectory, measureCommand, WAVETANK } from './command.ts';
+
+const STALL =
+  'faults=[{name: stall, at: 8s, stallDisk: etcd/all, for: 8s}, {name: tidy, at: 6s, compact: 100}]';
+const CASES: readonly (readonly [TemplateName, change: string, set?: string])[] = [
+  ['etcd', 'none'],
+  ['etcd', 'fsync of 60 ms', 'etcd.disk.fsync=60ms'],
+  ['capacity', 'none'],
+  ['capacity', 'fsync of 400 ms', 'etcd.disk.fsync=400ms'],
+  ['capacity', 'a stall and a harmless fault', STALL],
+  ['ci', 'none'],
+  [
+    'ci',
+    '2 QPS',
+    'kubernetes.kubeControllerManager.extraArgs={kube-api-qps: 2, kube-api-burst: 2}',
+  ],
+];
+
+export function runRerunsBench({ quick }: { readonly quick: boolean }): {
+  table: string;
+  csv: string;
+} {
+  const rows = (canMeasure() ? CASES.slice(0, quick ? 1 : undefined) : []).map(
+    ([name, change, set]) =>
+      inTemporaryDirectory((directory) => {
+        writeFileSync(join(directory, 'scenario.yaml'), initTemplate(name));
+        const argv = [
+          process.execPath,
+          WAVETANK,
+          'run',
+          'scenario.yaml',
+          ...(set ? ['-s', set] : []),
+        ];
+        const code = set ? 99 : 0;
+        const pairs = Array.from({ length: quick ? 1 : 3 }, () =>
+          [[...argv, '--no-try'], argv].map(
+            (one) => measureCommand(directory, one, code).cpuSeconds,
+          ),
+        );
+        const [off, on] = [0, 1].map((i) => median(pairs.map((pair) => pair[i])));
+        return [name, change, code, off.toFixed(1), on.toFixed(1), (on / off).toFixed(2)];
+      }),
+  );
+  const columns = ['template', 'change', 'exit code', 'without', 'with', 'ratio'];
+  return {
+    table: `${markdownTable(columns, rows).join('\n')}\n`,
+    csv: stringify([columns, ...rows]),
+  };
+}
