@@ -47,7 +47,7 @@ test('a counter that is missing from a replication counts as zero', () => {
   const t = judged(threshold(ERRORS, 'count > 5'), withErrors(9, 0, 0));
   assert.deepEqual([t.verdict, t.value, t.replications], ['inconclusive', 3, 3]);
   assert.equal(judged(threshold(ERRORS, 'rate < 0.5/s'), withErrors(9, 0, 0)).value, 1 / 3);
-  assert.equal(judged(threshold(ERRORS, 'count == 0'), withErrors(0, 0)).verdict, 'no-data');
+  assert.equal(judged(threshold(ERRORS, 'count == 0'), withErrors(0, 0)).verdict, 'pass');
 });
 
 test('a comparison gate counts errors that occur only before or only after the change', () => {

@@ -20,7 +20,8 @@ function simulate(command: string, text: string, ...more: string[]) {
 function assertOneScreen(out: string): void {
   const lines = out.trimEnd().split('\n');
   assert.ok(lines.length <= 17, out);
-  for (const line of lines) assert.ok([...line].length <= 100, line);
+  // A command is never wrapped, so that it can be copied.
+  for (const line of lines) assert.ok([...line.replace(/npx wavetank .*/, '')].length <= 100, line);
 }
 
 test('run prints the verdict and the failed threshold first', async () => {

@@ -13,7 +13,7 @@ async function blamed(suspects: string, matters: (without: string) => boolean | 
   });
   return [
     found.guilty.join(''),
-    found.harmless.sort().join(''),
+    [...found.harmless].sort().join(''),
     found.undecided.join(''),
     runs.length,
   ];
