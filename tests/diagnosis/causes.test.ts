@@ -51,10 +51,11 @@ test('a load that shares the seats of a noisy one is named too', () => {
   assert.match(causeText(diagnosis), /^requests of "(noisy" and "quiet|quiet" and "noisy)" wait/);
 });
 
-test('a full database is named with the time without writes and the quota flag', async () => {
+test('a full database is named with the time without writes, and a useless quota is dropped', async () => {
   const text = await opening('quota');
   assert.match(text, /no writes for 20\.0 s/);
-  assert.match(text, /Cause: the fault "full".*NOSPACE.*Try: set etcd --quota-backend-bytes/);
+  // The fault fills any quota.
+  assert.match(text, /NOSPACE.*Cause: the fault "full".*No help: etcd --quota-backend-bytes/);
 });
 
 test('OOM kills are counted, and blamed on the lists of the agent', () => {

@@ -35,7 +35,7 @@ test('a harmless clock step is cleared, and the printed command gives the printe
     text,
     /with it, pods not done \d+\.\d % → 0 %, and no threshold fails \(1 inconclusive\)/,
   );
-  const pasted = await run('herring-clock', ...out.match(/--set=\S+/g)!);
+  const pasted = await run('herring-clock', ...out.match(/--set=\S+/g)!, '--details');
   assert.equal(pasted.code, 98);
   assert.match(pasted.text, /✓ offered work done 100 %/);
 });
@@ -143,14 +143,7 @@ test('stored results name the command that tries them', async () => {
 });
 
 test('a sweep tries its worst point only with --try', async () => {
-  const argv = [
-    'sweep',
-    fileOf('far-members'),
-    '--vary',
-    'network.peerRtt=1ms,80ms',
-    '--seeds',
-    '1',
-  ];
+  const argv = ['sweep', fileOf('far-members'), '-s', 'network.peerRtt=1ms,80ms', '--seeds', '1'];
   const out = ['--out', join(folder, 'sweep')];
   assert.match(flat((await call([...argv, ...out])).out), /Not tried: npx wavetank sweep .* --try/);
   const slow = ['-s', 'etcd.disk.fsync=60ms', '--try'];

@@ -17,11 +17,12 @@ import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { lostShare } from '../verdicts/work.ts';
-import type { Cause, UseCause } from './cause.ts';
+import type { BindingLimit, Cause, FaultCause, UseCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { faultCauses, isFinal, stopCause } from './event-causes.ts';
 import type { Evidence } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
+import type { LimitKind } from './limits.ts';
 import { healthEvidence, lostWorkEvidence, selectorOf, thresholdEvidence } from './misses.ts';
 import { causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import { WaitReader } from './wait-reader.ts';
@@ -31,6 +32,15 @@ const FAULTS_MAX = 3;
 const OTHERS_MAX = 3;
 /** Misses of each kind. Later ones rarely have another cause, and each takes time to trace. */
 const MISSES_MAX = 4;
+
+/** A fault adds its delay to any hardware, so better hardware is no remedy for it. */
+const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
+  stallDisk: ['fsync'],
+  slowDisk: ['fsync'],
+  delay: ['peer-latency', 'client-latency'],
+  loss: ['packet-loss'],
+  webhook: ['webhook'],
+};
 
 interface Miss {
   readonly window?: Segment;
@@ -88,6 +98,13 @@ export function uniqueCauses(causes: readonly Cause[]): Cause[] {
   return causes.filter((cause, i) => causes.findIndex((one) => isSameCause(one, cause)) === i);
 }
 
+function withoutImposed(cause: Cause, faults: readonly Cause[]): Cause {
+  const imposed = faults.flatMap((one) => (one.kind === 'fault' && IMPOSED[one.action]) || []);
+  const without = <Limit extends BindingLimit>(limit: Limit): Limit =>
+    imposed.includes(limit.kind) ? { ...limit, remedy: null, alternatives: undefined } : limit;
+  return 'path' in cause ? { ...without(cause), path: cause.path.map(without) } : cause;
+}
+
 function isUnusual(cause: Cause): boolean {
   return !('path' in cause) || isAbnormal(cause);
 }
@@ -139,6 +156,7 @@ export function causesOf(
     (cause, i) =>
       cause.kind !== 'fault' && (isUnusual(cause) || (i < first.length && faults.length === 0)),
   );
+  const limits = uniqueCauses(others).slice(0, OTHERS_MAX);
   // Faults come first, because the rest can follow from them.
-  return [...faults, ...uniqueCauses(others).slice(0, OTHERS_MAX)];
+  return [...faults, ...limits.map((cause) => withoutImposed(cause, faults))];
 }

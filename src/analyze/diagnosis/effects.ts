@@ -13,7 +13,7 @@ import type { PointSummary } from '../summary.ts';
 import { isUpper } from '../verdicts/expectation.ts';
 import { judgeGrowth } from '../verdicts/regression.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
-import { lostShare, workName } from '../verdicts/work.ts';
+import { lostShare, lostWork, workName } from '../verdicts/work.ts';
 import type { MissedWork } from './cause.ts';
 import type { HealthSignal } from './health-signal.ts';
 import type { Room } from './room.ts';
@@ -107,9 +107,12 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
   });
   for (const one of work) {
     const value = lostShare(one);
+    // Work that only moves to a later queue becomes pending again, which is no gain.
+    const open = lostWork(one) + one.pending;
+    const harm = open / (open + one.succeeded) || 0;
     all.set(`lost ${workName(one)}`, {
       ...{ measure: { kind: 'lost', work: { kind: one.kind, load: one.load } }, unit: 'ratio' },
-      ...{ value, harm: value, least: LOST_SHARE_MAX },
+      ...{ value, harm, least: LOST_SHARE_MAX },
       ...{ isMissed: value > LOST_SHARE_MAX, isLarge: value >= LOST_SHARE_LARGE },
     });
   }
@@ -178,7 +181,9 @@ export function harms(before: PointSummary, after: PointSummary): Move[] {
     const isHarm =
       is.measure.kind === 'threshold'
         ? is.fails && !was.fails && !was.isMissed
-        : is.isLarge && is.measure.kind !== 'room' && exceeds(is, was, 0.5, is.least);
+        : is.isLarge &&
+          is.measure.kind !== 'room' &&
+          (!was.isMissed || exceeds(is, was, 0.5, is.least));
     return isHarm ? moveOf(was, is) : [];
   });
 }

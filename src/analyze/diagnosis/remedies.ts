@@ -1,16 +1,7 @@
 /** Lists the remedies of a diagnosis in the order in which to try them. */
-import type { Cause, FaultCause, Remedy } from './cause.ts';
-import { inOrder, LIMITS, type LimitKind } from './limits.ts';
+import type { Cause, Remedy } from './cause.ts';
+import { inOrder, LIMITS } from './limits.ts';
 import type { Diagnosis } from './types.ts';
-
-/** A fault adds its delay to any hardware, so better hardware is no remedy for it. */
-const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
-  stallDisk: ['fsync'],
-  slowDisk: ['fsync'],
-  delay: ['peer-latency', 'client-latency'],
-  loss: ['packet-loss'],
-  webhook: ['webhook'],
-};
 
 /** The diagnoses of a scenario without and with its remedies. */
 export interface RemedyTrial {
@@ -36,10 +27,7 @@ export function remediesOf(causes: readonly Cause[]): Remedy[] {
       ({ kind, effect }, i) => effect === 'stop' || (kind !== 'cpu-speed' && (i > at || isDelay)),
     );
   });
-  const imposed = causes.flatMap((one) => (one.kind === 'fault' && IMPOSED[one.action]) || []);
-  const limits = [...causes, ...behind].filter(
-    ({ kind, remedy }) => remedy !== null && !imposed.some((one) => one === kind),
-  );
+  const limits = [...causes, ...behind].filter(({ remedy }) => remedy !== null);
   // Several limits can name one setting, each with another value. The first one's values count.
   const lists = limits.map((one) => [
     one.remedy!,
