@@ -1,14 +1,15 @@
 /** `wavetank size`: the smallest hosts, or the smallest tier, that hold a cluster. */
 
-import { nodeCount, type Remedy, type StoreForecast } from '../analyze/index.ts';
+import { type Diagnosis, nodeCount, type Remedy, type StoreForecast } from '../analyze/index.ts';
 import { podCount, type Scenario } from '../scenario/index.ts';
-import { type Judged, measureOnce, type ReadScenario } from '../trial/index.ts';
+import { type Judged, measureOnce, outcomeOf, type ReadScenario } from '../trial/index.ts';
 import {
   type Attempt,
   CLUSTER_EVENTS_MAX,
   CONFIRMED_PODS_MAX,
   confirm,
   NOISE,
+  type Outcome,
   type SteadyOutcome,
   simulatePlan,
 } from './confirm.ts';
@@ -22,6 +23,7 @@ import { type Least, planHosts } from './hosts.ts';
 import type { Limit } from './limits.ts';
 import { clusterOf } from './lookups.ts';
 import { type ManagedPlan, planTier } from './managed.ts';
+import { atProvider } from './provider.ts';
 import { type Candidate, revised } from './revise.ts';
 import {
   largeHosts,
@@ -161,17 +163,26 @@ export function estimatedSize(basis: Basis, model: ScaleModel): UnconfirmedSize 
   };
 }
 
+/** A provider tunes the flags that it hides, so its plan raises them as an owner of hosts would. */
+function selfManaged({ scenario, run }: Judged): Diagnosis | undefined {
+  return outcomeOf(atProvider(scenario, undefined), run).point.diagnosis;
+}
+
 async function simulatedSize(
   first: Candidate,
   probes: readonly Judged[],
   basis: Basis,
   options: SizeOptions,
 ): Promise<SimulatedSize> {
-  const revise = (failed: Attempt<Candidate>) => revised(failed, basis.scenario, basis);
+  const revise = (failed: Attempt<Candidate, Outcome & Partial<SteadyOutcome>>): Candidate[] => {
+    const { judged, diagnosis } = failed;
+    const own = basis.managed && diagnosis && judged ? selfManaged(judged) : diagnosis;
+    return revised({ ...failed, diagnosis: own }, basis.scenario, basis);
+  };
   // What failed on large hosts would fail again on smaller ones.
   const failed = probes.find(({ verdict }) => verdict === 'bad');
   const [start] = failed
-    ? revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis })
+    ? revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis, judged: failed })
     : [];
   const isSetting = start && start.size === first.size;
   const attempt = (plan: Candidate) => attemptOn(plan, basis, options);
