@@ -11,6 +11,7 @@ import {
 import { profilesByName } from '../import/index.ts';
 import { knownConstants, type PlanOptions, planRuns, type RunPlan } from '../run/index.ts';
 import {
+  canonicalScenario,
   type DiskProfile,
   type Experiment,
   expandExperiment,
@@ -21,6 +22,7 @@ import {
   parseDiskProfile,
   parseScenario,
   printable,
+  printConfig,
   renderProblem,
   type Scenario,
   type SweepOptions,
@@ -111,6 +113,27 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Sou
   return { ...parsed, problems: pointToImport(parsed.problems, text, name), text, files };
 }
 
+/**
+ * Parses what `printConfig` wrote. The name is replaced, because a point's name includes its axis
+ * values and is not valid in a file. The name does not affect a run.
+ */
+export function parsePrinted(
+  text: string,
+  file: string,
+  files: Source['files'],
+  set: readonly string[] = [],
+): ParseResult {
+  return parseScenario(text, {
+    file,
+    reader: (path) =>
+      files[path] === undefined ? { error: `the manifest lacks ${path}` } : { text: files[path] },
+    profiles: profilesByName,
+    constants: knownConstants(),
+    overrides: ['metadata.name=point', ...set],
+    printed: true,
+  });
+}
+
 /** For a Kubernetes manifest or kubeadm file, replaces all errors with a hint to import it. */
 function pointToImport(
   problems: readonly Problem[],
@@ -184,9 +207,15 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   const variant: Loaded['variant'] = (point, more) => {
     const set = [...options.set, ...more];
     const changed = parseFile(file, { ...options, set, source: { text, files } });
-    return changed.experiment
-      ? expandExperiment(changed.experiment)[point].scenario
-      : changed.scenario;
+    if (experiment === null || changed.experiment === null) return changed.scenario;
+    const [before, after] = [experiment, changed.experiment].map(
+      (one) => expandExperiment(one)[point].scenario,
+    );
+    // An axis overrides an assignment to its field, so that is applied to the point itself.
+    return canonicalScenario(before) === canonicalScenario(after)
+      ? parsePrinted(printConfig(before, { constants: knownConstants() }), file, files, more)
+          .scenario
+      : after;
   };
   const read = { experiment, text, files, variant };
   if (experiment !== null) {

@@ -5,6 +5,7 @@
  * shrinks when it is lifted, or if work still waits for it without any fault.
  */
 import {
+  type BindingLimit,
   type Cause,
   causesOf,
   clockCauses,
@@ -13,7 +14,6 @@ import {
   hasMisses,
   isSameCause,
   type PointSummary,
-  type Remedy,
   type Suspect,
   shrinkages,
   uniqueCauses,
@@ -22,7 +22,7 @@ import {
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { type Blame, blame } from './blame.ts';
-import { type RemedySearch, tryRemedies } from './remedies.ts';
+import { type RemedySearch, type TriedRemedies, tryRemedies } from './remedies.ts';
 import { type Outcome, outcomeOf, type Rerun, Reruns } from './reruns.ts';
 
 export interface Explainable extends Pick<RemedySearch, 'read'> {
@@ -135,16 +135,16 @@ class Suspects {
   }
 }
 
-/** The cause with only this remedy. */
-function withRemedy(cause: Cause, remedy: Remedy | null): Cause {
-  if (cause.kind === 'clock') return { ...cause, remedy: remedy ?? cause.remedy, alternatives: [] };
+/** The cause with the remedy that helped, and without those that did not. */
+function withRemedies(cause: Cause, { cured, dropped }: TriedRemedies): Cause {
+  const helped = cured.find((step) => isSameCause(step.cause, cause))?.remedy;
+  if (cause.kind === 'clock') return { ...cause, remedy: helped ?? cause.remedy, alternatives: [] };
   if (!('path' in cause)) return cause;
-  const bare = <Limit extends object>(limit: Limit): Limit => ({
-    ...limit,
-    remedy: null,
-    alternatives: undefined,
-  });
-  return { ...bare(cause), remedy, path: cause.path.map(bare) };
+  const sifted = <Limit extends BindingLimit>(limit: Limit): Limit => {
+    const isDropped = dropped.some(({ remedy }) => remedy.setting === limit.remedy?.setting);
+    return { ...limit, remedy: isDropped ? null : limit.remedy, alternatives: undefined };
+  };
+  return { ...sifted(cause), ...(helped && { remedy: helped }), path: cause.path.map(sifted) };
 }
 
 /** The first replication that misses as the point does. */
@@ -173,18 +173,19 @@ export async function explain(
   const reruns = new Reruns(original, rerun, budgetEvents);
   const suspects = new Suspects(reruns);
   await suspects.decide();
-  const { cured, remaining, ...remedies } = await tryRemedies(reruns, {
+  const tried = await tryRemedies(reruns, {
     read: subject.read,
     causesOf: (outcome) => suspects.causesOf(outcome),
     unmask: (outcome) => suspects.unmask(outcome),
   });
   if (reruns.count === 0) return diagnosis;
+  const { cured, remaining, ...remedies } = tried;
   const { independent, verdicts } = suspects;
   // A limit that binds only after a fault follows from it, unless its remedy helped.
   const others = independent ?? remaining;
   const limits = [...cured.map(({ cause }) => cause), ...others].filter((one) => !isEvent(one));
   const causes = uniqueCauses([...suspects.blamed(), ...limits]).map((cause) =>
-    withRemedy(cause, cured.find((step) => isSameCause(step.cause, cause))?.remedy ?? null),
+    withRemedies(cause, tried),
   );
   const { harmless, undecided } = verdicts;
   const { count, isOverBudget } = reruns;

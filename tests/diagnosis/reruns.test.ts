@@ -146,8 +146,7 @@ test('a sweep tries its worst point only with --try', async () => {
   const argv = ['sweep', fileOf('far-members'), '-s', 'network.peerRtt=1ms,80ms', '--seeds', '1'];
   const out = ['--out', join(folder, 'sweep')];
   assert.match(flat((await call([...argv, ...out])).out), /Not tried: npx wavetank sweep .* --try/);
-  const slow = ['-s', 'etcd.disk.fsync=60ms', '--try'];
-  assert.match(flat((await call([...argv, ...out, ...slow])).out), /Tried: with it/);
+  assert.match(flat((await call([...argv, ...out, '--try'])).out), /Tried: with it/);
 });
 
 test('JSON has the causes of the screen, and the verdict goes to standard error first', async () => {

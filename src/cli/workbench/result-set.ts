@@ -4,9 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Axes } from '../../analyze/index.ts';
 import { DATA_BYTES_MAX, isDirectory, readTextFile, UserError } from '../../host/index.ts';
-import { profilesByName } from '../../import/index.ts';
 import {
-  knownConstants,
   MODEL_REVISION,
   type PlanOptions,
   planRuns,
@@ -14,12 +12,12 @@ import {
   resultsByPoint,
   VERSION,
 } from '../../run/index.ts';
-import { parseScenario, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
 import type { ResultSet } from '../../study/index.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
 import type { Io } from '../io.ts';
-import { type Loaded, loadScenario, noteLongRead } from '../load.ts';
+import { type Loaded, loadScenario, noteLongRead, parsePrinted } from '../load.ts';
 import { DirectoryStore } from './run-store.ts';
 import { isShard } from './shards.ts';
 
@@ -70,23 +68,10 @@ function readManifest(folder: string): Manifest {
   );
 }
 
-/**
- * Parses the manifest's scenarios. Their names are replaced, because a point's name includes its
- * axis values and is not valid in a file. The name does not affect a run.
- */
 function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
   return manifest.scenario.split(/^---\n/m).map((text) => {
-    const { scenario, problems } = parseScenario(text, {
-      file: join(folder, 'manifest.json'),
-      reader: (path) => {
-        const known = manifest.profiles[path];
-        return known === undefined ? { error: `the manifest lacks ${path}` } : { text: known };
-      },
-      profiles: profilesByName,
-      constants: knownConstants(),
-      overrides: ['metadata.name=point'],
-      printed: true,
-    });
+    const file = join(folder, 'manifest.json');
+    const { scenario, problems } = parsePrinted(text, file, manifest.profiles);
     if (scenario !== null) return { ...scenario, name: manifest.name };
     throw new UserError({
       code: 'WT8034',

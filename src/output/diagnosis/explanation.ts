@@ -66,7 +66,7 @@ export function explanation(points: readonly PointSummary[], command: string): P
   const diagnosis = diagnosisOf(point);
   const reason = detailOf(point);
   return [
-    ...trialParagraphs(diagnosis, { command, runs: point.runs.length }),
+    ...trialParagraphs(diagnosis, { command, runs: point.runs.length, isSweep: points.length > 1 }),
     paragraphs('Detail', [reason && `${reason}.`]),
     ...roomParagraphs(point, placeOf(point, points)),
   ].filter(({ texts }) => texts.length > 0);

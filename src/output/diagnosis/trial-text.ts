@@ -26,6 +26,8 @@ export interface TrialContext {
   readonly command: string;
   /** The number of replications. */
   readonly runs: number;
+  /** The command runs several points, so it would not repeat the rerun of one. */
+  readonly isSweep?: boolean;
 }
 
 function measureText(measure: Measure): string {
@@ -95,7 +97,7 @@ export function untriedText(causes: readonly Cause[], command = ''): string {
   return isTriable ? howToTry(command) : '';
 }
 
-function triedParagraphs(trial: Trial, { command, runs }: TrialContext): Paragraphs[] {
+function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext): Paragraphs[] {
   const { remedy, dropped, untried, undecided, isOverBudget } = trial;
   const open = paragraphs('Not tried', [
     untried === null ? '' : `${changeText(untried)}.`,
@@ -110,7 +112,10 @@ function triedParagraphs(trial: Trial, { command, runs }: TrialContext): Paragra
       `${remedyName(remedy)}.`,
       ...new Set(remedy.remedies.flatMap(followUpTexts)),
     ]),
-    paragraphs('Tried', [triedText(remedy, trial, runs), `${command} ${flags}`.trim()]),
+    paragraphs('Tried', [
+      triedText(remedy, trial, runs),
+      isSweep ? flags : `${command} ${flags}`.trim(),
+    ]),
     open,
   ];
 }
