@@ -60,7 +60,7 @@ export {
   type TraceOptions,
   withHashedSubjects,
 } from './replay/index.ts';
-export { calibrationText } from './report.ts';
+export { calibrationText, FORMAT_NAMES, summaryLine } from './report.ts';
 export type * from './types.ts';
 export { formatNs } from './units.ts';
 export { publicUrl, withoutUserInfo } from './user-info.ts';

@@ -3,7 +3,7 @@ import { printable } from '../scenario/index.ts';
 import type { Calibration, Finding, Problem, QuantileRow } from './types.ts';
 import { formatCount, formatNs } from './units.ts';
 
-const FORMAT_NAMES = {
+export const FORMAT_NAMES = {
   'fio-json': 'fio JSON',
   'fio-text': 'fio text output',
   'fio-log': 'fio latency log',
@@ -25,7 +25,7 @@ export function quantileText(row: QuantileRow): string {
   return formatNs(row.estimateNs);
 }
 
-/** Renders the full output of `wavetank calibrate`, including problems. */
+/** Renders a calibration with its problems, for the library and for input that is refused. */
 export function calibrationText(calibration: Calibration): string {
   const { summary, commit, verdict, findings, problems } = calibration;
   const lines: string[] = [];
@@ -46,7 +46,7 @@ export function calibrationText(calibration: Calibration): string {
   return printable(`${lines.join('\n').trimEnd()}\n`);
 }
 
-function summaryLine(name: string, summary: NonNullable<Calibration['summary']>): string {
+export function summaryLine(name: string, summary: NonNullable<Calibration['summary']>): string {
   const mean = summary.meanNs === null ? '–' : formatNs(summary.meanNs);
   const quantiles = summary.quantiles
     .filter((row) => row.lowNs !== null)

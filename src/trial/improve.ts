@@ -2,9 +2,9 @@
  * The loop that `run`, `advise` and the planner share: apply a change, simulate, and go on.
  *
  * A change that helps is kept, and the search continues from its outcome. A change that helps but
- * does new harm may have uncovered a second limit, so the next change builds on it at once. A change
- * without effect may hide behind a second limit, so the search returns to it after the others.
- * Either is kept only together with a later change that helps.
+ * does new harm may have uncovered a second limit, so the next change builds on it at once. A
+ * change without effect may hide behind a second limit, so the search returns to it after the
+ * others. Either is kept only together with a later change that helps.
  */
 
 /** `mixed`: something is better, and something else is worse. */

@@ -100,7 +100,9 @@ class RemedyTrials {
   async progressOf(best: State, next: State): Promise<Progress> {
     const [before, after] = [best.outcome, next.outcome];
     if (!hasMisses(after.point)) return 'resolved';
-    const shrunk = (await this.#reruns.shrunk(before, after)) ?? [];
+    // If no control run is left, the move counts, because the answer prints its size.
+    const shrunk =
+      (await this.#reruns.shrunk(before, after)) ?? shrinkages(before.point, after.point);
     const isMixed = shrunk.length > 0 && harms(before.point, after.point).length > 0;
     const { point } = (isMixed && (await this.#search.unmask(after))) || after;
     const [harm = null] = harms(before.point, point);

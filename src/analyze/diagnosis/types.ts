@@ -49,7 +49,7 @@ export interface Trial {
   /** The replication that was run again, and the number of reruns. */
   readonly replication: number;
   readonly reruns: number;
-  /** Whether the budget of events left something untried. */
+  /** Whether the budget of events, or an interrupt, left something untried. */
   readonly isOverBudget: boolean;
   /** No miss shrank without these. */
   readonly harmless: readonly Suspect[];

@@ -11,6 +11,7 @@ import {
   type TimeUnit,
 } from '../../import/index.ts';
 import { jsonText } from '../../output/index.ts';
+import { calibrationAnswer } from '../calibration-answer.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { SourceOptions } from '../observed/load.ts';
@@ -78,25 +79,21 @@ async function calibrateCommand(
   const calibration = calibrate(inputs, libraryOptions(options));
   const { profile } = calibration;
   const json = (): string => jsonText(calibration);
-  const report = calibrationText(calibration);
   if (profile === null) {
-    io.err(report);
+    io.err(calibrationText(calibration));
     return { code: EXIT.invalidScenario, json };
   }
   const yaml = profileYaml(profile, calibration);
-  if (options.out === '-') {
-    io.err(report);
-    return { raw: yaml };
-  }
+  if (options.out === '-')
+    return { raw: yaml, answers: [calibrationAnswer(calibration)], isAside: true };
   const path = options.out ?? `${profile.name.replace(/[^A-Za-z0-9._-]+/g, '-')}.yaml`;
   refuseOtherFiles(path, 'DiskProfile');
   writeWithBackup(path, yaml, io);
   if (options.output === 'json') return { json };
   const relative = /^[./]/.test(path) ? path : `./${path}`;
   const named = /^[\w./-]+$/.test(relative) ? relative : JSON.stringify(relative);
-  return {
-    raw: `${report}\nWrote ${path}. To use it in a scenario: disk: { fsync: { profile: ${named} } }\n`,
-  };
+  const footer = `Wrote ${path}. To use it in a scenario: disk: { fsync: { profile: ${named} } }`;
+  return { answers: [calibrationAnswer(calibration, footer)] };
 }
 
 const TIME_UNITS = ['ns', 'us', 'ms', 's'];

@@ -95,7 +95,7 @@ function severityOf(threshold: ThresholdResult, point: PointSummary): number {
   return operator.startsWith('<') ? value / limit : Math.min(1 / LOST_SHARE_DOUBLE, limit / value);
 }
 
-/** The kind of work of which the largest share was lost. Work that is not yet due counts as done. */
+/** The kind of work of which the largest share was lost. Work that is not due counts as done. */
 function worstWork({ work = [] }: Pick<PointSummary, 'work'>): WorkSummary {
   const share = (one: WorkSummary): number => lostWork(one) / offeredWork(one);
   return work.reduce((a, b) => (share(b) > share(a) ? b : a));

@@ -102,7 +102,7 @@ function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext)
   const open = paragraphs('Not tried', [
     untried === null ? '' : `${changeText(untried)}.`,
     undecided.length === 0 ? '' : `No rerun decided on ${suspectsText(undecided)} alone.`,
-    isOverBudget ? `The budget is used up. To go on: ${howToTry(command)}` : '',
+    isOverBudget ? `The reruns stopped early. To go on: ${howToTry(command)}` : '',
   ]);
   // What did not help matters only if nothing did.
   if (remedy === null) return [paragraphs('No help', dropped.map(droppedText)), open];
