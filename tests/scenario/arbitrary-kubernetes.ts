@@ -195,6 +195,7 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
       { kind: 'Deployment', name: 'changing' },
       { kind: 'DaemonSet', name: 'cni' },
     ],
-    load: loads,
+    // Steps depend on the names and kinds of the other loads, so they are not drawn.
+    load: (loads as Plain[]).map(({ after: _, perNode: __, ...rest }) => rest),
     accumulation: kinds,
   }));

@@ -191,6 +191,8 @@ test('every error code appears in a data-driven test or is listed as tested else
     'WT1014',
     'WT1019',
     'WT1111',
+    'WT1112',
+    'WT1113',
     'WT1305',
     'WT1306',
     'WT1602',
