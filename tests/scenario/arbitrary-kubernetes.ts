@@ -196,6 +196,6 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
       { kind: 'DaemonSet', name: 'cni' },
     ],
     // Steps depend on the names and kinds of the other loads, so they are not drawn.
-    load: (loads as Plain[]).map(({ after: _, perNode: __, ...rest }) => rest),
+    load: (loads as Record<string, unknown>[]).map(({ after: _, perNode: __, ...rest }) => rest),
     accumulation: kinds,
   }));
