@@ -22,9 +22,18 @@ export const operatorFaults: FaultHandlers<'cordon' | 'uncordon' | 'drain'> = {
 
   drain: (action, world) => {
     const nodes = nodeNamesOf(action.target, world, action.part);
-    const commands = new Commands(world, nodes, drainOf(action), action.parallel);
+    const step = kubernetesOf(world).steps.ofDrain(action);
+    step?.begin();
+    const ends = new Map(nodes.map((node) => [node, step?.part(`${node} is not drained`)]));
+    if (nodes.length === 0) step?.part('')('');
+    const ended = (node: string, error: string): void => {
+      ends.get(node)?.(error);
+      ends.delete(node);
+    };
+    const commands = new Commands(world, nodes, drainOf(action), action.parallel, ended);
     commands.start();
     return () => {
+      for (const [node, end] of ends) end?.(`the fault ended before ${node} was drained`);
       const begun = commands.stop();
       new Commands(world, begun, ['uncordon'], begun.length).start();
     };
@@ -42,12 +51,16 @@ function drainOf(action: Extract<FaultAction, { kind: 'drain' }>): string[] {
   return command;
 }
 
+/** Called when the command for a node exits. `error` is '' for a success. */
+type Ended = (node: string, error: string) => void;
+
 /** Runs one kubectl command per node, at most `parallel` at a time. */
 class Commands {
   readonly #world: FaultWorld;
   readonly #nodes: readonly string[];
   readonly #command: readonly string[];
   readonly #parallel: number;
+  readonly #ended: Ended | undefined;
   #begun = 0;
   #isStopped = false;
 
@@ -56,7 +69,9 @@ class Commands {
     nodes: readonly string[],
     command: readonly string[],
     parallel: number,
+    ended?: Ended,
   ) {
+    this.#ended = ended;
     this.#world = world;
     this.#nodes = nodes;
     this.#command = command;
@@ -82,7 +97,8 @@ class Commands {
     const name = `kubectl/${verb}-${node}-${sim.nowNs}`;
     const client = library.client(kubectlClient(name, loadHost, apiAddresses));
     client.stop();
-    const command = kubectl(sim, client, [verb, node, ...flags], ({ failures }) => {
+    const command = kubectl(sim, client, [verb, node, ...flags], ({ failures, error }) => {
+      this.#ended?.(node, error);
       this.#world.event(verb, node, failures === 0 ? '' : `${failures} requests were refused`);
       this.#next();
     });

@@ -1,5 +1,6 @@
 /**
- * Measures how long each load with an end takes, and starts the loads that come `after` it.
+ * Measures how long each drain fault and each load with an end takes, and starts the loads that
+ * come `after` another.
  *
  * A step sees the writes in etcd, so it neither polls nor adds requests, unlike the waits of
  * ClusterLoader2 and kube-burner. The copies of a load in a grown cluster are one step.
@@ -7,7 +8,7 @@
 import { STEP_METRIC, STEP_WORK, WORK_DEADLINE_NS } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { isStep, stepName } from '../../spec/objects/index.ts';
-import type { LoadScenario } from '../../spec/scenario/index.ts';
+import type { FaultAction, FaultScenario, LoadScenario } from '../../spec/scenario/index.ts';
 
 /** What a step needs of a load. */
 export interface Startable {
@@ -66,13 +67,20 @@ export class Step {
   }
 }
 
+type Order = Pick<LoadScenario, 'after' | 'mustFinish'>;
+
 export class Steps {
   readonly #ctx: ModelContext;
   readonly #steps = new Map<string, Step>();
   readonly #awaited: ReadonlySet<string>;
+  readonly #drains = new Map<FaultAction, Step>();
   #waiting: Startable[] = [];
 
-  constructor(ctx: ModelContext, loads: readonly LoadScenario[]) {
+  constructor(
+    ctx: ModelContext,
+    loads: readonly LoadScenario[],
+    drains: ReadonlyMap<string, FaultScenario> = new Map(),
+  ) {
     this.#ctx = ctx;
     this.#awaited = new Set(loads.flatMap(({ after = [] }) => after));
     for (const load of loads) {
@@ -80,8 +88,18 @@ export class Steps {
       if (this.#steps.has(name)) continue;
       const step = new Step(ctx, name, () => this.#release());
       this.#steps.set(name, step);
-      if (isStep(load) || load.mustFinish) this.#account(step, load);
+      if (isStep(load) || load.mustFinish) this.#account(step, load, isStep(load));
     }
+    for (const [name, { action }] of drains) {
+      const step = new Step(ctx, name, () => {});
+      this.#drains.set(action, step);
+      this.#account(step, { mustFinish: true }, true);
+    }
+  }
+
+  /** Undefined for a drain that repeats or is random. */
+  ofDrain(action: FaultAction): Step | undefined {
+    return this.#drains.get(action);
   }
 
   of(load: LoadScenario): Step {
@@ -94,7 +112,7 @@ export class Steps {
     else this.#waiting.push(load);
   }
 
-  #blocker({ after = [] }: LoadScenario): string | undefined {
+  #blocker({ after = [] }: Order): string | undefined {
     return after.find((name) => this.#steps.get(name)?.isFinished === false);
   }
 
@@ -122,15 +140,14 @@ export class Steps {
   }
 
   /** A step that ends in the warm-up is reported with the first measured segment. */
-  #account(step: Step, load: LoadScenario): void {
+  #account(step: Step, load: Order, isTimed: boolean): void {
     const { metrics, sim } = this.#ctx;
     const labels = { load: step.name };
     const help =
-      'Time from the start of a create, scale, rollout, delete or single kubectl command until ' +
-      'its pods are ready or gone, its Jobs are complete, or the command has succeeded.';
-    const durations = isStep(load)
-      ? metrics.tally(STEP_METRIC, labels, { help, series: false })
-      : null;
+      'Time from the start of a create, scale, rollout, delete, drain fault or single kubectl ' +
+      'command until its pods are ready or gone, its Jobs are complete, or the command has ' +
+      'succeeded.';
+    const durations = isTimed ? metrics.tally(STEP_METRIC, labels, { help, series: false }) : null;
     const account = metrics.work({
       labels: { kind: STEP_WORK, ...labels },
       deadlineNs: WORK_DEADLINE_NS,

@@ -1,4 +1,4 @@
-/** Which loads are steps, and when a load runs. */
+/** Which loads and faults are steps, and when a load runs. */
 
 interface TimedLoad {
   readonly after?: readonly string[];
@@ -15,6 +15,33 @@ export function isStep(load: { readonly kind: string; readonly everyNs?: number 
 /** The name that `after` and the `load` label use. The copies in a grown cluster share it. */
 export function stepName(load: { readonly name: string; readonly measuredAs?: string }): string {
   return load.measuredAs ?? load.name;
+}
+
+interface TimedFault {
+  readonly name: string;
+  readonly atNs: number;
+  readonly everyNs: number;
+  readonly action: { readonly kind: string };
+}
+
+interface Timetable<F> {
+  readonly faults: readonly F[];
+  readonly horizonNs: number;
+  readonly kubernetes: { readonly load: readonly Parameters<typeof stepName>[0][] } | null;
+}
+
+/**
+ * The drain faults that happen once within the run, by step name. That is the fault's name, or
+ * `fault/NAME` if a load has the same name.
+ */
+export function drainSteps<F extends TimedFault>(scenario: Timetable<F>): Map<string, F> {
+  const taken = new Set(scenario.kubernetes?.load.map(stepName));
+  return new Map(
+    scenario.faults
+      .filter(({ action, everyNs }) => action.kind === 'drain' && everyNs === 0)
+      .filter(({ atNs }) => atNs < scenario.horizonNs)
+      .map((fault) => [taken.has(fault.name) ? `fault/${fault.name}` : fault.name, fault]),
+  );
 }
 
 /** Whether the load is certain to run from `fromNs` to `toNs`. */

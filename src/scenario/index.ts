@@ -173,7 +173,7 @@ function readScenario(
   };
 }
 
-export { resourceNames, stepName } from '../../spec/objects/index.ts';
+export { drainSteps, resourceNames, stepName } from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
   COMPONENT_FIELDS,

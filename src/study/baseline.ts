@@ -39,6 +39,7 @@ import {
 } from '../output/index.ts';
 import {
   ALL_WORK_DONE,
+  drainSteps,
   isHealthThreshold,
   type Scenario,
   sloTitle,
@@ -139,8 +140,9 @@ function figureChanges({ point, other, pairs }: Paired, maxChange: number): Chan
   });
 }
 
-/** Whether the scenario makes the load a step that counts, by `after` or by a threshold. */
+/** Whether the scenario makes the step count: by `after`, by a threshold or as a drain fault. */
 function isJudged({ scenario }: ResultPoint, { load }: StepChange): boolean {
+  if (drainSteps(scenario).has(load)) return true;
   return scenario.kubernetes?.load.some((one) => one.mustFinish && stepName(one) === load) ?? false;
 }
 

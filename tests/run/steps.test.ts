@@ -4,6 +4,7 @@ import pc from 'picocolors';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
 import { figureValues, stepSelector, summarize } from '../../src/analyze/index.ts';
+import { missClause } from '../../src/output/diagnosis/headline.ts';
 import {
   bencherJson,
   comparisonAnswer,
@@ -32,6 +33,7 @@ function ran(load: readonly Value[], kubernetes: Value = {}, rest: Value = {}) {
   return {
     objects,
     figure,
+    summary,
     exit: summary.exitStatus,
     notes: summary.points[0].thresholds.map(({ note }) => note).join('\n'),
     seconds: (name: string): number => figure(stepSelector(name), 'max') ?? Number.NaN,
@@ -176,6 +178,50 @@ test('a drain lasts until its pods are gone, and one that a budget blocks does n
   assert.match(ran(load, { objects: [web, budget] }).notes, /step "drain" did not finish/);
 });
 
+const DRAIN = { at: '1s', drain: 'node/worker-0' };
+const BLOCKED = [WEB, { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '100%' }];
+
+test('a drain fault is a step that lasts until all its nodes are drained', () => {
+  const objects = [{ ...WEB, template: { stopsAfter: '4s' } }];
+  const thresholds = [{ metric: stepSelector('drain'), expect: 'max < 3s' }];
+  const one = ran([], { objects }, { faults: [DRAIN] });
+  assert.equal(one.exit, 0);
+  within(one.seconds('drain'), 4, 8);
+  assert.equal(ran([], { objects }, { faults: [DRAIN], thresholds }).exit, 99);
+  const faults = [{ ...DRAIN, drain: 'nodes/worker' }];
+  const all = ran(
+    [{ ...FILL, name: 'drain', create: { kind: 'ConfigMap' } }],
+    { objects },
+    { faults, horizon: '60s' },
+  );
+  assert.ok(all.seconds('fault/drain') > 2 * 4);
+  within(all.seconds('drain'), 0, 1);
+});
+
+test('a drain fault fails if it is blocked, is refused or ends too early', () => {
+  const bare = [{ kind: 'Pod', name: 'bare', copies: 8 }];
+  for (const [objects, fault, reason] of [
+    [BLOCKED, {}, /step "drain" did not finish by the horizon: worker-0 is not drained/],
+    [BLOCKED, { for: '8s' }, /step "drain" failed: the fault ended before worker-0 was drained/],
+    [bare, { force: false }, /step "drain" failed: .* needs --ignore-daemonsets or --force/],
+  ] as const) {
+    const run = ran([], { objects }, { faults: [{ ...DRAIN, ...fault }] });
+    assert.equal(run.exit, 99);
+    assert.match(run.notes, reason);
+  }
+});
+
+test('the first line names the step that is stuck, not those that wait for it', () => {
+  const [point] = ran([
+    { ...ROLL, name: 'a' },
+    { ...FILL, create: TOO_LARGE },
+  ]).summary.points;
+  assert.match(
+    missClause(point.thresholds[0], point),
+    /^step "fill" did not finish by the horizon/,
+  );
+});
+
 test('rejects a cycle, an unknown name, an endless load and an unknown condition', () => {
   assert.deepEqual(problemsOf([{ ...FILL, after: 'roll' }, ROLL]), [
     'WT1112 the loads wait for each other: fill after roll after fill',
@@ -241,6 +287,19 @@ test('gate fails a slower step, only reports a slower load, and exports duration
   const loose = checkResults(rollout('2'), { baseline: fast });
   assert.equal(gateStatus(loose), 0);
   assert.match(loose.skipped?.[0] ?? '', /^The load "roll" takes /);
+});
+
+test('compare, gate and the benchmark files use the duration of a drain fault', async () => {
+  const [fast, slow] = ['2s', '8s'].map((stopsAfter) => {
+    const objects = [{ ...WEB, template: { stopsAfter } }];
+    return resultsOf(clusterOf({ objects }, { horizon: '20s', replications: 3, faults: [DRAIN] }));
+  });
+  const compared = await compareSets(fast, slow, { gates: [], uncertainty: 0 }, {} as Study);
+  const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
+  assert.match(screenText(answer, pc.createColors(false)), /^\w+: step "drain" takes /);
+  const report = checkResults(slow, { baseline: fast });
+  assert.equal(gateStatus(report), 99);
+  assert.ok(`${stepSelector('drain')} mean` in JSON.parse(bencherJson(report)));
 });
 
 test.run();

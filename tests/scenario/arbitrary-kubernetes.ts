@@ -174,6 +174,28 @@ function withWebhookNames(value: WithWebhooks): object {
   return { ...value, kubeAPIServer: { ...kubeAPIServer, webhooks } };
 }
 
+interface Load {
+  readonly name: string;
+  readonly after?: Plain;
+  readonly perNode?: number;
+  readonly create?: object;
+  readonly stop?: Plain;
+}
+
+/**
+ * Points each drawn `after` at all earlier loads, and gives those a `stop`, so that they end.
+ * `perNode` stays only on a `create`, where it replaces `copies`.
+ */
+function withValidSteps(loads: readonly Load[]): Load[] {
+  const lastWaiting = loads.map(({ after }) => after !== undefined).lastIndexOf(true);
+  return loads.map(({ after, perNode, ...load }, i) => ({
+    ...load,
+    ...(after !== undefined && i > 0 && { after: loads.slice(0, i).map(({ name }) => name) }),
+    ...(i < lastWaiting && { stop: '1h' }),
+    ...(perNode !== undefined && load.create && { perNode, create: { ...load.create, copies: 1 } }),
+  }));
+}
+
 /** A random `kubernetes` section. Loads can refer to `pool0`, `set0` and `changing` by name. */
 export const kubernetesValue: fc.Arbitrary<Plain> = fc
   .tuple(
@@ -195,7 +217,6 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
       { kind: 'Deployment', name: 'changing' },
       { kind: 'DaemonSet', name: 'cni' },
     ],
-    // Steps depend on the names and kinds of the other loads, so they are not drawn.
-    load: (loads as Record<string, unknown>[]).map(({ after: _, perNode: __, ...rest }) => rest),
+    load: withValidSteps(loads as Load[]),
     accumulation: kinds,
   }));

@@ -9,7 +9,7 @@ import {
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
-import { type PodStage, stepName } from '../../../spec/objects/index.ts';
+import { drainSteps, type PodStage, stepName } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
 import { selectorWith } from '../verdicts/matched-series.ts';
@@ -127,7 +127,8 @@ export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidenc
 /** A step waits for the deletion or for the start of its pods. `name` is '' for any step. */
 function stepEvidence(tracer: WaitTracer, name: string): Evidence {
   const load = tracer.scenario.kubernetes?.load.find((one) => stepName(one) === name);
-  if (load?.kind === 'delete') return deletionEvidence(tracer, { kind: 'deletions', load: '' });
+  if (load?.kind === 'delete' || drainSteps(tracer.scenario).has(name))
+    return deletionEvidence(tracer, { kind: 'deletions', load: '' });
   return metricEvidence(tracer, parseSelector(POD_STARTUP_METRIC), 0, true)!;
 }
 

@@ -1,5 +1,5 @@
 /** The first line of every answer: the verdict, what missed, and any outage. */
-import { WORK_METRIC } from '../../../engine/metrics/index.ts';
+import { STEP_WORK, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import {
   type Diagnosis,
   estimateOf,
@@ -17,7 +17,7 @@ import {
   type WorkSummary,
   worstFirst,
 } from '../../analyze/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/index.ts';
 import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';
@@ -120,6 +120,9 @@ export function isAllWork(
 /** What a threshold that does not pass found, without a capital or a full stop. */
 export function missClause(threshold: ThresholdResult, point: Pick<PointSummary, 'work'>): string {
   if (isAllWork(threshold, point)) return lostWorkText(worstWork(point));
+  const step = point.work?.find((one) => one.kind === STEP_WORK && lostWork(one) > 0);
+  const isOfSteps = threshold.metric === ALL_STEPS_DONE.metric && threshold.reason === 'lost-work';
+  if (isOfSteps && step !== undefined) return lostWorkText(step);
   const label = thresholdSubject(threshold);
   const limit = thresholdLimit(threshold);
   const { reason, unfinished, verdict } = threshold;

@@ -40,6 +40,7 @@ import {
 import {
   type ApiCall,
   type ApiResult,
+  drainSteps,
   type KubeObject,
   type Lease,
   minorVersion,
@@ -117,12 +118,12 @@ export function buildKubernetes(
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
-  const steps = new Steps(ctx, kubernetes.load);
+  const steps = new Steps(ctx, kubernetes.load, drainSteps(scenario));
   const loads = base.createLoads(agents, steps);
   const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
   const finalizers = podFinalizers(kubernetes, base.library, base.apiAddresses);
   const added = createOwn(ctx, scenario, base, own);
-  const parts = base.faultParts(scenario, { nodes, components, cloud: cloud.cloud });
+  const parts = base.faultParts(scenario, { nodes, components, cloud: cloud.cloud, steps });
   const faults = new FaultDriver(parts, base.faults);
   watchControlPlane(ctx.metrics, [etcd, base.eventsEtcd ?? []].flat(), servers, components);
   return {
@@ -498,7 +499,7 @@ class Base {
 
   faultParts(
     scenario: Scenario,
-    parts: Pick<KubernetesWorld, 'nodes' | 'components' | 'cloud'>,
+    parts: Pick<KubernetesWorld, 'nodes' | 'components' | 'cloud' | 'steps'>,
   ): WorldParts {
     const { etcd, eventsEtcd, network, credentials, outages } = this;
     const { kubernetes, servers, library, apiAddresses } = this;

@@ -1,6 +1,6 @@
 /** Checks the order of loads that `after` gives, and requires that their steps finish. */
 import { parseSelector, STEP_METRIC } from '../../../engine/metrics/index.ts';
-import { isStep, parseKubectl, stepName } from '../../../spec/objects/index.ts';
+import { drainSteps, isStep, parseKubectl, stepName } from '../../../spec/objects/index.ts';
 import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { parseMetric } from '../expression.ts';
@@ -46,7 +46,7 @@ function cycleIn(loads: ReadonlyMap<string, LoadScenario>): string[] | null {
 
 /**
  * Marks the loads that must finish, and adds the threshold that judges them: those that `after`
- * connects, `kubectl wait`, and those whose duration has a threshold.
+ * connects, `kubectl wait`, and those whose duration has a threshold. It also judges drain faults.
  */
 export function withRequiredSteps(scenario: Scenario): Scenario {
   const { kubernetes, thresholds, warmupNs, horizonNs } = scenario;
@@ -63,7 +63,7 @@ export function withRequiredSteps(scenario: Scenario): Scenario {
       one.matches({ name: STEP_METRIC, labels: { load: stepName(load) } }),
     );
   };
-  if (!kubernetes.load.some(isRequired)) return scenario;
+  if (!kubernetes.load.some(isRequired) && drainSteps(scenario).size === 0) return scenario;
   const load = kubernetes.load.map((one) => (isRequired(one) ? { ...one, mustFinish: true } : one));
   const window = { text: 'all', fromNs: warmupNs, toNs: horizonNs };
   const isGiven = thresholds.some(
