@@ -11,6 +11,7 @@ import {
   isBeingDeleted,
   type LabelSelector,
   type Labels,
+  matches,
   type Node,
   type OwnerReference,
   type Pod,
@@ -20,6 +21,7 @@ import {
   UidMap,
 } from '../../../spec/objects/index.ts';
 import { ImageTable } from './images.ts';
+import { BySelector } from './label-indexes.ts';
 import { NodeTable } from './node-table.ts';
 import { type PodEntry, type PodRequest, requestOf } from './pod-entry.ts';
 import { PodGroups } from './pod-groups.ts';
@@ -34,7 +36,8 @@ export class ClusterCache {
   readonly #pods = new UidMap<PodEntry>();
   readonly #requests = new WeakMap<PodSpec, PodRequest>();
   readonly #namespaces = new Map<string, Labels>();
-  readonly #services = new Map<string, Map<string, Service>>();
+  readonly #services = new Map<string, Service>();
+  readonly #servicePaths = new BySelector<string>();
   namespaceVersion = 1;
   /** Incremented when a Service is added or removed, or its selector changes. */
   serviceVersion = 1;
@@ -145,25 +148,26 @@ export class ClusterCache {
 
   setService(service: Service): void {
     const { namespace, path } = service.meta;
-    let services = this.#services.get(namespace);
-    if (services === undefined) {
-      services = new Map();
-      this.#services.set(namespace, services);
-    }
-    const before = services.get(path);
-    services.set(path, service);
-    if (before === undefined || before.spec.selector !== service.spec.selector) {
-      this.serviceVersion++;
-    }
+    const { selector } = service.spec;
+    const before = this.#services.get(path);
+    this.#services.set(path, service);
+    if (before !== undefined && before.spec.selector === selector) return;
+    this.serviceVersion++;
+    this.#servicePaths.delete(path);
+    if (selector?.requirements.length) this.#servicePaths.add(path, namespace, selector);
   }
 
-  removeService(service: Service): void {
-    this.#services.get(service.meta.namespace)?.delete(service.meta.path);
+  removeService({ meta }: Service): void {
+    this.#services.delete(meta.path);
+    this.#servicePaths.delete(meta.path);
     this.serviceVersion++;
   }
 
-  services(namespace: string): Iterable<Service> {
-    return this.#services.get(namespace)?.values() ?? [];
+  /** Returns the selectors of the Services that select this pod. */
+  serviceSelectors({ meta: { namespace, labels } }: Pod): LabelSelector[] {
+    return [...this.#servicePaths.candidates(namespace, labels)]
+      .flatMap((path) => this.#services.get(path)?.spec.selector ?? [])
+      .filter((selector) => matches(selector, labels));
   }
 
   /** Flags changes to claims and affinity for `UpdateSnapshot`. The pod must be in the cache. */

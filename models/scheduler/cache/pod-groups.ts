@@ -2,15 +2,19 @@
  * Groups pods that selectors and affinity terms cannot distinguish (same namespace, labels and
  * terminating state), and pods with identical affinity terms of their own.
  *
- * Selectors are matched once per group instead of once per pod.
+ * Selectors are matched once per group instead of once per pod. Pods with unique labels are a group
+ * each, so counters with the same selectors also share one selection of groups.
  */
 import {
   type Affinity,
   isBeingDeleted,
+  type LabelSelector,
   type Labels,
   type Pod,
+  type PodAffinityTerm,
 } from '../../../spec/objects/index.ts';
-import { PodSource, type TopologyCounter } from './topology.ts';
+import { ByLabel, BySelector } from './label-indexes.ts';
+import { type PodSink, PodSource, type TopologyCounter } from './topology.ts';
 
 /** The number of bound or assumed pods in one namespace. */
 export interface NamespacePods {
@@ -59,6 +63,10 @@ export interface PodMatcher {
   weightOf(group: PodGroup): number;
   /** The only namespace that can match; null for any. */
   readonly namespace: string | null;
+  /** A group with a weight matches at least one of these. */
+  readonly selectors: readonly LabelSelector[];
+  /** Matchers with the same key give the same weights. */
+  readonly key: string;
 }
 
 interface PlacedPod {
@@ -67,18 +75,60 @@ interface PlacedPod {
   group: PodGroup | null;
 }
 
-interface Watch {
-  readonly counter: TopologyCounter;
+/** The pods that a matcher selects, summed by weight over their groups. */
+class Selection implements PodSink {
   readonly matcher: PodMatcher;
+  readonly counters = new Set<TopologyCounter>();
+  readonly #groups: PodGroup[] = [];
+  readonly #byWeight = new Map<number, PodSource>();
+
+  constructor(matcher: PodMatcher) {
+    this.matcher = matcher;
+  }
+
+  offer(group: PodGroup): void {
+    const weight = this.matcher.weightOf(group);
+    if (weight === 0) return;
+    this.#groups.push(group);
+    group.subscribe(this, weight);
+  }
+
+  feed(counter: TopologyCounter): void {
+    this.counters.add(counter);
+    for (const [weight, source] of this.#byWeight) counter.subscribe(source, weight);
+  }
+
+  add(row: number, pods: number, weight: number): void {
+    let source = this.#byWeight.get(weight);
+    if (source === undefined) {
+      source = new PodSource();
+      this.#byWeight.set(weight, source);
+      for (const counter of this.counters) counter.subscribe(source, weight);
+    }
+    source.add(row, pods);
+  }
+
+  dispose(): void {
+    for (const group of this.#groups) group.unsubscribe(this);
+  }
+}
+
+interface NamespaceGroups {
+  readonly space: NamespacePods;
+  readonly groups: ByLabel<PodGroup>;
 }
 
 export class PodGroups {
   readonly #byLabels = new WeakMap<Labels, PodGroup[]>();
   readonly #byContent = new Map<string, PodGroup>();
-  readonly #byNamespace = new Map<string, PodGroup[]>();
-  readonly #namespaceOf = new Map<TopologyCounter, string | null>();
-  /** Subscribed counters by namespace. The key null holds those for all namespaces. */
-  readonly #watches = new Map<string | null, Watch[]>();
+  readonly #byNamespace = new Map<string, NamespaceGroups>();
+  /** By the matcher's key. A selection lasts as long as it has a counter. */
+  readonly #selections = new Map<string, Selection>();
+  readonly #selectionOf = new Map<TopologyCounter, Selection>();
+  readonly #selecting = new BySelector<Selection>();
+  /** Number of selections over all namespaces. */
+  #wideSelections = 0;
+  readonly #affinityBySelector = new BySelector<AffinityGroup>();
   readonly #affinityByIdentity = new WeakMap<Affinity, AffinityGroup[]>();
   readonly #affinityByContent = new Map<string, AffinityGroup>();
   readonly affinityGroups: AffinityGroup[] = [];
@@ -89,8 +139,7 @@ export class PodGroups {
   add(placed: PlacedPod): void {
     const { namespace } = placed.pod.meta;
     if (this.#ungrouped.get(namespace)?.push(placed) !== undefined) return;
-    const isWatched = this.#watches.has(null) || this.#watches.has(namespace);
-    if (isWatched || this.#byNamespace.has(namespace)) this.#countPod(placed, 1);
+    if (this.#wideSelections > 0 || this.#byNamespace.has(namespace)) this.#countPod(placed, 1);
     else this.#ungrouped.set(namespace, [placed]);
   }
 
@@ -153,60 +202,86 @@ export class PodGroups {
       group = new AffinityGroup(namespace, affinity);
       this.#affinityByContent.set(key, group);
       this.affinityGroups.push(group);
+      for (const term of termsOf(affinity)) {
+        const scope = isOwnNamespace(term) ? namespace : null;
+        if (term.labelSelector !== null) {
+          this.#affinityBySelector.add(group, scope, term.labelSelector);
+        }
+      }
     }
     known.push(group);
     return group;
   }
 
-  /** Subscribes a counter to all current and future pod groups that match. */
+  /** Returns the affinity groups with a term that can match these pods, and possibly others. */
+  affinityGroupsFor({ namespace, labels }: PodGroup): Iterable<AffinityGroup> {
+    return this.#affinityBySelector.candidates(namespace, labels);
+  }
+
+  /** Subscribes a counter to all current and future pods that match. */
   watch(counter: TopologyCounter, matcher: PodMatcher): void {
-    const namespaces = matcher.namespace === null ? this.#ungrouped.keys() : [matcher.namespace];
-    for (const namespace of namespaces) this.#groupPodsIn(namespace);
-    let watches = this.#watches.get(matcher.namespace);
-    if (watches === undefined) {
-      watches = [];
-      this.#watches.set(matcher.namespace, watches);
-    }
-    watches.push({ counter, matcher });
-    this.#namespaceOf.set(counter, matcher.namespace);
-    if (matcher.namespace !== null) {
-      this.#offer(counter, matcher, this.#byNamespace.get(matcher.namespace) ?? []);
-      return;
-    }
-    for (const groups of this.#byNamespace.values()) this.#offer(counter, matcher, groups);
+    const selection = this.#selections.get(matcher.key) ?? this.#select(matcher);
+    this.#selectionOf.set(counter, selection);
+    selection.feed(counter);
   }
 
   unwatch(counter: TopologyCounter): void {
     counter.dispose();
-    const namespace = this.#namespaceOf.get(counter);
-    if (namespace === undefined) return;
-    this.#namespaceOf.delete(counter);
-    const left = (this.#watches.get(namespace) ?? []).filter((w) => w.counter !== counter);
-    if (left.length === 0) this.#watches.delete(namespace);
-    else this.#watches.set(namespace, left);
+    const selection = this.#selectionOf.get(counter);
+    if (selection === undefined) return;
+    this.#selectionOf.delete(counter);
+    selection.counters.delete(counter);
+    if (selection.counters.size > 0) return;
+    selection.dispose();
+    this.#selections.delete(selection.matcher.key);
+    this.#selecting.delete(selection);
+    if (selection.matcher.namespace === null) this.#wideSelections--;
   }
 
-  #offer(counter: TopologyCounter, matcher: PodMatcher, groups: readonly PodGroup[]): void {
-    for (const group of groups) {
-      const weight = matcher.weightOf(group);
-      if (weight !== 0) counter.subscribe(group, weight);
+  #select(matcher: PodMatcher): Selection {
+    const { namespace, selectors } = matcher;
+    for (const name of namespace === null ? this.#ungrouped.keys() : [namespace]) {
+      this.#groupPodsIn(name);
     }
+    const selection = new Selection(matcher);
+    const spaces = namespace === null ? this.#byNamespace.values() : [this.#namespace(namespace)];
+    for (const { groups } of spaces) {
+      const candidates = new Set(selectors.flatMap((selector) => groups.candidates(selector)));
+      for (const group of candidates) selection.offer(group);
+    }
+    this.#selections.set(matcher.key, selection);
+    for (const selector of selectors) this.#selecting.add(selection, namespace, selector);
+    if (namespace === null) this.#wideSelections++;
+    return selection;
+  }
+
+  #namespace(name: string): NamespaceGroups {
+    let known = this.#byNamespace.get(name);
+    if (known === undefined) {
+      known = { space: { pods: 0 }, groups: new ByLabel() };
+      this.#byNamespace.set(name, known);
+    }
+    return known;
   }
 
   #create(namespace: string, labels: Labels, terminating: boolean): PodGroup {
-    const groups = this.#byNamespace.get(namespace);
-    const space = groups === undefined ? { pods: 0 } : groups[0].space;
+    const { space, groups } = this.#namespace(namespace);
     const group = new PodGroup(++this.#count, namespace, space, labels, terminating);
-    if (groups === undefined) this.#byNamespace.set(namespace, [group]);
-    else groups.push(group);
-    for (const key of [namespace, null]) {
-      for (const { counter, matcher } of this.#watches.get(key) ?? []) {
-        const weight = matcher.weightOf(group);
-        if (weight !== 0) counter.subscribe(group, weight);
-      }
-    }
+    groups.add(group);
+    for (const selection of this.#selecting.candidates(namespace, labels)) selection.offer(group);
     return group;
   }
+}
+
+export function termsOf(affinity: Affinity | null): PodAffinityTerm[] {
+  if (affinity === null) return [];
+  const preferred = [...affinity.podPreferred, ...affinity.antiPreferred];
+  return [...affinity.podRequired, ...affinity.antiRequired, ...preferred.map(({ term }) => term)];
+}
+
+/** Whether a term selects only pods in the namespace of the pod that has it. */
+export function isOwnNamespace(term: PodAffinityTerm): boolean {
+  return term.namespaces.length === 0 && term.namespaceSelector === null;
 }
 
 export function hasPodTerms(affinity: Affinity): boolean {

@@ -39,37 +39,38 @@ export class TopologyColumn {
   }
 }
 
+/** Receives every change in the number of a source's pods on a node. */
+export interface PodSink {
+  add(row: number, pods: number, weight: number): void;
+}
+
 interface Subscription {
-  readonly counter: TopologyCounter;
-  /** The amount that each pod adds to the counter. */
+  readonly sink: PodSink;
+  /** The amount that each pod adds to the sink. */
   readonly weight: number;
 }
 
-/** A set of equivalent pods. Tracks their nodes and updates the subscribed counters. */
+/** A set of equivalent pods. Tracks their nodes and updates the subscribers. */
 export class PodSource {
   /** Pod count by node row. */
   readonly rows = new Map<number, number>();
-  total = 0;
   #subscriptions: Subscription[] = [];
-
-  get isWatched(): boolean {
-    return this.#subscriptions.length > 0;
-  }
 
   add(row: number, delta: number): void {
     const count = (this.rows.get(row) ?? 0) + delta;
     if (count === 0) this.rows.delete(row);
     else this.rows.set(row, count);
-    this.total += delta;
-    for (const { counter, weight } of this.#subscriptions) counter.add(row, delta, weight);
+    for (const { sink, weight } of this.#subscriptions) sink.add(row, delta, weight);
   }
 
-  subscribe(counter: TopologyCounter, weight: number): void {
-    this.#subscriptions.push({ counter, weight });
+  /** Passes the current and future pods to the sink. */
+  subscribe(sink: PodSink, weight: number): void {
+    this.#subscriptions.push({ sink, weight });
+    for (const [row, count] of this.rows) sink.add(row, count, weight);
   }
 
-  unsubscribe(counter: TopologyCounter): void {
-    this.#subscriptions = this.#subscriptions.filter((s) => s.counter !== counter);
+  unsubscribe(sink: PodSink): void {
+    this.#subscriptions = this.#subscriptions.filter((s) => s.sink !== sink);
   }
 }
 
@@ -79,7 +80,7 @@ export interface RowSet {
 }
 
 /** Weighted pod count per topology domain, over the nodes that have the label. */
-export class TopologyCounter {
+export class TopologyCounter implements PodSink {
   readonly column: TopologyColumn;
   readonly #rows: RowSet;
   /** Per node row: 1 if its pods are counted. Null counts all nodes. */
@@ -104,7 +105,6 @@ export class TopologyCounter {
     this.#sources.push(source);
     this.#weights.push(weight);
     source.subscribe(this, weight);
-    for (const [row, count] of source.rows) this.add(row, count, weight);
   }
 
   /** Recomputes all counts after nodes have changed. */

@@ -2,12 +2,7 @@
  * Defines shapes: pods with the same class, namespace, labels and owner. A shape caches the state
  * of plugins that examine other pods. The least recently used states are dropped.
  */
-import {
-  controllerOf,
-  matches,
-  type Pod,
-  type SelectorRequirement,
-} from '../../../spec/objects/index.ts';
+import { controllerOf, type Pod, type SelectorRequirement } from '../../../spec/objects/index.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { PodGroup } from '../cache/pod-groups.ts';
 import { PodAffinityState } from '../plugins/inter-pod-affinity.ts';
@@ -133,10 +128,7 @@ export class PodShapes {
   /** Combines the selectors of a pod's Services and controller (spread.go `DefaultSelector`). */
   #defaultSelector(pod: Pod): { requirements: SelectorRequirement[]; complete: boolean } {
     const byKey = new Map<string, SelectorRequirement>();
-    for (const { spec } of this.#cache.services(pod.meta.namespace)) {
-      const { selector } = spec;
-      if (selector === null || selector.requirements.length === 0) continue;
-      if (!matches(selector, pod.meta.labels)) continue;
+    for (const selector of this.#cache.serviceSelectors(pod)) {
       for (const requirement of selector.requirements) byKey.set(requirement.key, requirement);
     }
     const requirements = [...byKey.values()];

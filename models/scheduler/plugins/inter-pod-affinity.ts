@@ -14,7 +14,13 @@ import {
   type PodAffinityTerm,
 } from '../../../spec/objects/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
-import type { AffinityGroup, PodGroup, PodGroups, PodMatcher } from '../cache/pod-groups.ts';
+import {
+  type AffinityGroup,
+  isOwnNamespace,
+  type PodGroup,
+  type PodGroups,
+  termsOf,
+} from '../cache/pod-groups.ts';
 import { type TopologyColumn, TopologyCounter } from '../cache/topology.ts';
 import {
   F_POD_AFFINITY,
@@ -49,28 +55,11 @@ export function termMatchesPod(
   namespaceLabels: Labels,
 ): boolean {
   if (term.labelSelector === null) return false;
-  const ownOnly = term.namespaces.length === 0 && term.namespaceSelector === null;
-  const inNamespace = ownOnly
+  const inNamespace = isOwnNamespace(term)
     ? namespace === owner
     : term.namespaces.includes(namespace) ||
       (term.namespaceSelector !== null && matches(term.namespaceSelector, namespaceLabels));
   return inNamespace && matches(term.labelSelector, labels);
-}
-
-type WeighPods = (group: PodGroup) => number;
-
-class TermMatcher implements PodMatcher {
-  readonly namespace: string | null;
-  readonly #weigh: WeighPods;
-
-  constructor(namespace: string | null, weigh: WeighPods) {
-    this.namespace = namespace;
-    this.#weigh = weigh;
-  }
-
-  weightOf(group: PodGroup): number {
-    return this.#weigh(group);
-  }
 }
 
 /** InterPodAffinity state for one pod shape. Updated when affinity groups or namespaces change. */
@@ -99,9 +88,7 @@ export class PodAffinityState {
     this.#context = context;
     this.#group = group;
     this.#affinity = affinity;
-    this.isOwnNamespaceOnly = termsOf(affinity).every(
-      (term) => term.namespaces.length === 0 && term.namespaceSelector === null,
-    );
+    this.isOwnNamespaceOnly = termsOf(affinity).every(isOwnNamespace);
   }
 
   /** True where some node may fail the filter. */
@@ -113,7 +100,9 @@ export class PodAffinityState {
       this.#build();
       this.#placementSeen = table.placementVersion;
     }
-    if (this.#groupsSeen !== groups.affinityGroups.length) this.#addGroups();
+    if (this.#groupsSeen !== groups.affinityGroups.length) {
+      this.#addGroups(groups.affinityGroups.slice(this.#groupsSeen));
+    }
     if (this.#placementSeen !== table.placementVersion) {
       this.#placementSeen = table.placementVersion;
       for (const counter of this.#counters()) counter.recount();
@@ -216,39 +205,28 @@ export class PodAffinityState {
   }
 
   #build(): void {
-    const { table } = this.#context;
+    const { groups, table } = this.#context;
     const required = this.#affinity?.podRequired ?? NONE;
     const anti = this.#affinity?.antiRequired ?? NONE;
     for (const key of keysOf(required)) {
-      const counter = this.#watchPods(key, (g) =>
-        required.every((term) => this.#matchesGroup(term, g)) ? 1 : 0,
-      );
+      const counter = this.#watchPods(key, required.map(once), true);
       this.#required.push({ column: table.column(key), counter });
     }
     this.#matchesItself = required.every((term) => this.#matchesGroup(term, this.#group));
     for (const key of keysOf(anti)) {
       const terms = anti.filter((term) => term.topologyKey === key);
-      const weigh: WeighPods = (g) => terms.filter((t) => this.#matchesGroup(t, g)).length;
-      this.#anti.push(this.#watchPods(key, weigh));
+      this.#anti.push(this.#watchPods(key, terms.map(once), false));
     }
     for (const key of keysOf(ownPreferences(this.#affinity).map(({ term }) => term))) {
       const terms = ownPreferences(this.#affinity).filter(({ term }) => term.topologyKey === key);
-      const weigh: WeighPods = (g) => {
-        let sum = 0;
-        for (const { term, weight } of terms) if (this.#matchesGroup(term, g)) sum += weight;
-        return sum;
-      };
-      this.#scoreByKey.set(key, this.#watchPods(key, weigh));
+      this.#scoreByKey.set(key, this.#watchPods(key, terms, false));
     }
-    this.#score = [...this.#scoreByKey.values()];
-    this.#groupsSeen = 0;
+    this.#addGroups(groups.affinityGroupsFor(this.#group));
   }
 
-  /** Subscribes to the affinity groups that were added since the last call. */
-  #addGroups(): void {
-    const { affinityGroups } = this.#context.groups;
-    for (let i = this.#groupsSeen; i < affinityGroups.length; i++) {
-      const source = affinityGroups[i];
+  /** Subscribes to the affinity groups whose terms match, and marks all groups as seen. */
+  #addGroups(sources: Iterable<AffinityGroup>): void {
+    for (const source of sources) {
       const { affinity } = source;
       for (const term of affinity.antiRequired) {
         this.#subscribe(this.#existingByKey, term, 1, source);
@@ -260,7 +238,7 @@ export class PodAffinityState {
         this.#subscribe(this.#scoreByKey, term, weight, source);
       }
     }
-    this.#groupsSeen = affinityGroups.length;
+    this.#groupsSeen = this.#context.groups.affinityGroups.length;
     this.#existingAnti = [...this.#existingByKey.values()];
     this.#score = [...this.#scoreByKey.values()];
   }
@@ -282,11 +260,22 @@ export class PodAffinityState {
     counter.subscribe(source, weight);
   }
 
-  #watchPods(key: string, weigh: WeighPods): TopologyCounter {
-    const { groups, table } = this.#context;
+  /** Counts a pod once if it matches all terms (`needsAll`), or else by those that it matches. */
+  #watchPods(key: string, terms: readonly WeightedTerm[], needsAll: boolean): TopologyCounter {
+    const { groups, table, namespaceVersion } = this.#context;
     const counter = new TopologyCounter(table.column(key), table, null);
-    const namespace = this.isOwnNamespaceOnly ? this.#group.namespace : null;
-    groups.watch(counter, new TermMatcher(namespace, weigh));
+    const { namespace } = this.#group;
+    const version = this.isOwnNamespaceOnly ? null : namespaceVersion;
+    groups.watch(counter, {
+      namespace: this.isOwnNamespaceOnly ? namespace : null,
+      selectors: terms.flatMap(({ term }) => term.labelSelector ?? []),
+      key: JSON.stringify([namespace, version, needsAll, terms]),
+      weightOf: (group) => {
+        const matching = terms.filter(({ term }) => this.#matchesGroup(term, group));
+        if (needsAll) return matching.length === terms.length ? 1 : 0;
+        return sumOf(matching, ({ weight }) => weight);
+      },
+    });
     return counter;
   }
 
@@ -316,10 +305,8 @@ function ownPreferences(affinity: Affinity | null): WeightedTerm[] {
   ];
 }
 
-function termsOf(affinity: Affinity | null): PodAffinityTerm[] {
-  if (affinity === null) return [];
-  const preferred = [...affinity.podPreferred, ...affinity.antiPreferred];
-  return [...affinity.podRequired, ...affinity.antiRequired, ...preferred.map(({ term }) => term)];
+function once(term: PodAffinityTerm): WeightedTerm {
+  return { term, weight: 1 };
 }
 
 function keysOf(terms: readonly PodAffinityTerm[]): string[] {

@@ -51,17 +51,18 @@ export function systemDefaults(selector: LabelSelector): TopologySpreadConstrain
 /** Pods of a namespace that a selector matches; terminating ones do not count. */
 export class SpreadMatcher implements PodMatcher {
   readonly namespace: string;
-  readonly selector: LabelSelector;
+  readonly selectors: readonly LabelSelector[];
+  readonly key: string;
 
   constructor(namespace: string, selector: LabelSelector) {
     this.namespace = namespace;
-    this.selector = selector;
+    // An empty selector matches no pods (common.go `countPodsMatchSelector`).
+    this.selectors = selector.requirements.length === 0 ? [] : [selector];
+    this.key = JSON.stringify([namespace, selector]);
   }
 
-  weightOf(group: PodGroup): number {
-    // An empty selector matches no pods (common.go `countPodsMatchSelector`).
-    if (this.selector.requirements.length === 0) return 0;
-    return !group.terminating && matches(this.selector, group.labels) ? 1 : 0;
+  weightOf({ terminating, labels }: PodGroup): number {
+    return !terminating && this.selectors.some((selector) => matches(selector, labels)) ? 1 : 0;
   }
 }
 
