@@ -9,9 +9,16 @@
  * puts several consecutive pods on the emptiest node (perf-tests#1311).
  */
 import { assert, mixUniform } from '../../engine/core/index.ts';
-import { LABEL_ZONE, type Node, type PodSpec, selectsNode } from '../../spec/objects/index.ts';
+import {
+  LABEL_ZONE,
+  type Node,
+  nodeRulesOf,
+  type PodSpec,
+  selectsNode,
+} from '../../spec/objects/index.ts';
 import { toleratesNode } from './node-rules.ts';
 import {
+  Domains,
   dependsOnOtherWorkloads,
   hasSelfConstraints,
   type PodMeta,
@@ -55,6 +62,9 @@ export class Placement {
   readonly #alike = new Map<PodSpec, Alike>();
   /** Keyed by spec and namespace, because affinity and spread apply within a namespace. */
   readonly #ruled = new Map<PodSpec, Map<string, Alike>>();
+  /** The nodes that pods may use, by `nodeRulesOf`. */
+  readonly #allowed = new Map<string, Uint8Array>();
+  readonly #domains: Domains;
   readonly #churn: number | null;
   #draws = 0;
   #nextZone = 0;
@@ -73,6 +83,7 @@ export class Placement {
       ({ status }) => new Map(Object.entries(status.volumeLimits ?? {})),
     );
     this.#nodes = nodes;
+    this.#domains = new Domains(nodes);
     this.#churn = churn;
     const zones = new Map<string, number[]>();
     for (const [at, { meta }] of nodes.entries()) {
@@ -195,7 +206,7 @@ export class Placement {
       this.#alike.set(spec, alike);
       return alike;
     }
-    const alike = this.#newAlike(spec, new SelfConstraints(spec, this.#nodes));
+    const alike = this.#newAlike(spec, new SelfConstraints(spec, this.#domains));
     if (dependsOnOtherWorkloads(spec, pod)) alike.isOpen.fill(0);
     const ruled = this.#ruled.get(spec) ?? new Map<string, Alike>();
     this.#ruled.set(spec, ruled.set(pod.namespace, alike));
@@ -203,9 +214,13 @@ export class Placement {
   }
 
   #newAlike(spec: PodSpec, rules: SelfConstraints | null): Alike {
-    const may = Uint8Array.from(this.#nodes, (node) =>
-      selectsNode(spec, node.meta) && toleratesNode(spec, node) ? 1 : 0,
-    );
+    const key = nodeRulesOf(spec);
+    const may =
+      this.#allowed.get(key) ??
+      Uint8Array.from(this.#nodes, (node) =>
+        selectsNode(spec, node.meta) && toleratesNode(spec, node) ? 1 : 0,
+      );
+    this.#allowed.set(key, may);
     const isOpen = Uint8Array.from(this.#zones, ({ nodes }) =>
       nodes.some((at) => may[at] === 1) ? 1 : 0,
     );

@@ -10,6 +10,7 @@ import {
   matches,
   NO_AFFINITY,
   type Node,
+  nodeRulesOf,
   type ObjectMeta,
   type PodAffinityTerm,
   type PodSpec,
@@ -30,14 +31,14 @@ export class SelfConstraints {
   readonly isLasting: boolean;
   readonly #rules: readonly Rule[];
 
-  constructor(spec: PodSpec, nodes: readonly Node[]) {
+  constructor(spec: PodSpec, domains: Domains) {
     const { antiRequired, podRequired } = spec.affinity ?? NO_AFFINITY;
     const spread = hardSpread(spec);
     this.isLasting = spread.length === 0;
     this.#rules = [
       ...antiRequired.map((term) => new CardinalityLimit(term.topologyKey)),
       ...podRequired.map((term) => new Together(term.topologyKey)),
-      ...spread.map((constraint) => new Spread(constraint, domainsOf(constraint, spec, nodes))),
+      ...spread.map((constraint) => new Spread(constraint, domains.of(constraint, spec))),
     ];
   }
 
@@ -72,22 +73,35 @@ function hardSpread({ topologySpread }: PodSpec): readonly TopologySpreadConstra
   return topologySpread.filter((c) => c.whenUnsatisfiable === 'DoNotSchedule');
 }
 
-/** Returns the topology domains of the eligible nodes (podtopologyspread/filtering.go). */
-function domainsOf(
-  { topologyKey, nodeAffinityPolicy, nodeTaintsPolicy }: TopologySpreadConstraint,
-  spec: PodSpec,
-  nodes: readonly Node[],
-): Set<string> {
-  const keys = hardSpread(spec).map((constraint) => constraint.topologyKey);
-  const domains = new Set<string>();
-  for (const node of nodes) {
-    const { labels } = node.meta;
-    if (domains.has(labels[topologyKey]) || keys.some((key) => labels[key] === undefined)) continue;
-    if (nodeAffinityPolicy === 'Honor' && !selectsNode(spec, node.meta)) continue;
-    if (nodeTaintsPolicy === 'Honor' && !toleratesNode(spec, node)) continue;
-    domains.add(labels[topologyKey]);
+/** Finds the topology domains of the eligible nodes (podtopologyspread/filtering.go). */
+export class Domains {
+  readonly #nodes: readonly Node[];
+  readonly #known = new Map<string, ReadonlySet<string>>();
+
+  constructor(nodes: readonly Node[]) {
+    this.#nodes = nodes;
   }
-  return domains;
+
+  of(
+    { topologyKey, nodeAffinityPolicy, nodeTaintsPolicy }: TopologySpreadConstraint,
+    spec: PodSpec,
+  ): ReadonlySet<string> {
+    const keys = hardSpread(spec).map((constraint) => constraint.topologyKey);
+    const policies = [nodeAffinityPolicy, nodeTaintsPolicy];
+    const question = JSON.stringify([topologyKey, keys, policies, nodeRulesOf(spec)]);
+    const known = this.#known.get(question);
+    if (known !== undefined) return known;
+    const domains = new Set<string>();
+    for (const node of this.#nodes) {
+      const { labels } = node.meta;
+      if (keys.some((key) => labels[key] === undefined)) continue;
+      if (nodeAffinityPolicy === 'Honor' && !selectsNode(spec, node.meta)) continue;
+      if (nodeTaintsPolicy === 'Honor' && !toleratesNode(spec, node)) continue;
+      domains.add(labels[topologyKey]);
+    }
+    this.#known.set(question, domains);
+    return domains;
+  }
 }
 
 class CardinalityLimit implements Rule {
@@ -129,6 +143,8 @@ class Together implements Rule {
 class Spread implements Rule {
   readonly #key: string;
   readonly #maxSkew: number;
+  readonly #domains: ReadonlySet<string>;
+  /** Only the domains that have pods. */
   readonly #pods = new Map<string, number>();
   readonly #lacksDomains: boolean;
   /** Minimum pod count over all domains. `#withFewest` counts the domains at that minimum. */
@@ -137,25 +153,26 @@ class Spread implements Rule {
 
   constructor(
     { topologyKey, maxSkew, minDomains }: TopologySpreadConstraint,
-    domains: Set<string>,
+    domains: ReadonlySet<string>,
   ) {
     this.#key = topologyKey;
     this.#maxSkew = maxSkew;
-    for (const domain of domains) this.#pods.set(domain, 0);
+    this.#domains = domains;
     this.#lacksDomains = domains.size < minDomains;
     this.#withFewest = domains.size;
   }
 
   allows(node: Labels): boolean {
-    const pods = this.#pods.get(node[this.#key]);
-    if (pods === undefined) return false;
+    const domain = node[this.#key];
+    if (!this.#domains.has(domain)) return false;
+    const pods = this.#pods.get(domain) ?? 0;
     return pods + 1 - (this.#lacksDomains ? 0 : this.#fewest) <= this.#maxSkew;
   }
 
   add(node: Labels): void {
     const domain = node[this.#key];
-    const pods = this.#pods.get(domain);
-    if (pods === undefined) return;
+    if (!this.#domains.has(domain)) return;
+    const pods = this.#pods.get(domain) ?? 0;
     this.#pods.set(domain, pods + 1);
     if (pods > this.#fewest || --this.#withFewest > 0) return;
     this.#fewest++;

@@ -29,3 +29,8 @@ export function selectsNode(
   for (const term of required) if (termMatches(term, labels, name)) return true;
   return false;
 }
+
+/** The fields of a spec that decide which nodes it selects and tolerates, as a key for caches. */
+export function nodeRulesOf({ nodeSelector, affinity, tolerations }: PodSpec): string {
+  return JSON.stringify([nodeSelector, affinity?.nodeRequired ?? null, tolerations]);
+}

@@ -1,6 +1,6 @@
 /**
- * Pairs label selectors with labels from either side, without trying every pair. Both indexes return
- * candidates, which the caller must still match.
+ * Pairs label selectors with labels from either side, without trying every pair. Both indexes
+ * return candidates, which the caller must still match.
  */
 import {
   type LabelSelector,

@@ -12,6 +12,9 @@ import { NodeOrder } from './node-order.ts';
 import type { PodEntry, PodRequest } from './pod-entry.ts';
 import { TopologyColumn } from './topology.ts';
 
+/** Maximum number of cached masks. Each uses one byte per node. */
+const MASKS_MAX = 512;
+
 /** A resource beside CPU, memory and storage: 'nvidia.com/gpu', 'hugepages-2Mi'. */
 export interface ExtendedColumn {
   readonly name: string;
@@ -62,6 +65,7 @@ export class NodeTable {
   readonly extended: ExtendedColumn[] = [];
   readonly #extendedIndex = new Map<string, number>();
   readonly #columns = new Map<string, TopologyColumn>();
+  readonly #masks = new Map<string, Uint8Array>();
   #clock = 0;
 
   rowFor(name: string): number {
@@ -128,6 +132,24 @@ export class NodeTable {
     return column;
   }
 
+  /**
+   * By row: 1 where the node passes a test of its labels and taints. Tests with the same key share
+   * the result until `version` changes.
+   */
+  maskOf(key: string, passes: (node: Node, row: number) => boolean): Uint8Array {
+    let mask = this.#masks.get(key);
+    if (mask === undefined) {
+      mask = new Uint8Array(this.capacity);
+      for (const row of this.order.rows) {
+        const node = this.nodes[row];
+        if (node !== null && passes(node, row)) mask[row] = 1;
+      }
+      if (this.#masks.size >= MASKS_MAX) this.#masks.clear();
+      this.#masks.set(key, mask);
+    }
+    return mask;
+  }
+
   extendedIndex(name: string): number {
     let index = this.#extendedIndex.get(name);
     if (index === undefined) {
@@ -182,6 +204,7 @@ export class NodeTable {
   #structureChanged(row: number): void {
     this.staticGeneration[row] = ++this.#clock;
     this.version++;
+    if (this.#masks.size > 0) this.#masks.clear();
     if (this.pods[row].length > 0) this.placementVersion++;
   }
 

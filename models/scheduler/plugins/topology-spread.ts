@@ -14,6 +14,7 @@ import {
   type LabelSelector,
   matches,
   type Node,
+  nodeRulesOf,
   type PodSpec,
   selectsNode,
   type TopologySpreadConstraint,
@@ -318,13 +319,12 @@ function eligibleRows(
   spec: TopologySpreadConstraint,
   required: readonly TopologyColumn[],
 ): Uint8Array {
-  const eligible = new Uint8Array(table.capacity);
-  for (const row of table.order.rows) {
-    const node = table.nodes[row];
-    if (node === null || required.some((column) => column.valueOf[row] < 0)) continue;
-    if (isIncluded(pod, spec, node)) eligible[row] = 1;
-  }
-  return eligible;
+  const keys = required.map(({ key }) => key);
+  return table.maskOf(
+    JSON.stringify([keys, spec.nodeAffinityPolicy, spec.nodeTaintsPolicy, nodeRulesOf(pod)]),
+    (node, row) =>
+      required.every((column) => column.valueOf[row] >= 0) && isIncluded(pod, spec, node),
+  );
 }
 
 /** Whether the constraint's node inclusion policies admit every node. */
