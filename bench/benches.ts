@@ -18,6 +18,7 @@ import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
 import { runRerunsBench } from './reruns.ts';
 import { runScaleModelBench } from './scale-model.ts';
 import { renderScalingCsv, renderScalingTable, runScalingBench } from './scaling.ts';
+import { runShapesBench } from './shapes.ts';
 
 export interface BenchResult {
   readonly table: string;
@@ -61,6 +62,7 @@ export const BENCHES: Readonly<
     const rows = runScalingBench(options);
     return { table: renderScalingTable(rows), csv: renderScalingCsv(rows) };
   },
+  shapes: runShapesBench,
   import: runImportBench,
   peer: (options) => {
     const rows = runPeerBench(options);

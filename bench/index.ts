@@ -61,7 +61,8 @@ const program = new Command('npm run bench --')
       '[bench...]',
       'time to an answer, cost of the reruns, error of the estimate, ' +
         'the etcd model, a cluster, accuracy of its cohorts, auto against exact fidelity, growth ' +
-        'with cluster size, import, another simulator, the event core, CPU time by module',
+        'with cluster size, growth by shape, import, another simulator, the event core, CPU time ' +
+        'by module',
     ).choices(Object.keys(BENCHES)),
   )
   .option('--quick', 'fewer and smaller cases', false)
