@@ -292,12 +292,11 @@ export class RequestPath implements RequestDriver {
   done(request: Request, code: number, reason: string, result: StoreResult | null): void {
     const { parent } = request;
     if (parent !== null) {
-      parent.etcdNs += request.etcdNs;
+      // Workers overlap, so their times must not add up to more than has passed.
+      parent.etcdNs += Math.min(request.etcdNs, this.#sim.nowNs - parent.stepNs);
       parent.stepNs = this.#sim.nowNs;
       this.#pool.give(request);
-      // Missing objects are skipped; a server error ends the request (store.go `DeleteCollection`).
-      if (code >= 500) this.#respond(parent, code, reason, null);
-      else this.#links().registry.childDone(parent);
+      this.#links().registry.childDone(parent, code, reason);
       return;
     }
     this.#respond(request, code, reason, result);

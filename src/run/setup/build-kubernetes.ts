@@ -62,7 +62,11 @@ import { asObject, Invariants } from '../checks/invariants.ts';
 import type { RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
-import { overfullWarning, unplacedWarning } from '../warnings/start-warnings.ts';
+import {
+  overfullWarning,
+  startingJobsWarning,
+  unplacedWarning,
+} from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
@@ -154,6 +158,7 @@ export function buildKubernetes(
         ...base.uptimeWarnings,
         ...unplacedWarning(unplaced.length - initial.leftPending),
         ...overfullWarning(overfull),
+        ...startingJobsWarning(kubernetes.objects),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs),
         ...base.invariants.finish(base.library.transport.openRequests),
@@ -530,7 +535,12 @@ class Base {
     this.servers.start();
     this.uptimeWarnings = addUptime(this.kubernetes, scenario, this.#store, this.servers);
     this.diskLoad = addCompactions(this.kubernetes, scenario, this.#store);
-    startReadyzPoller(this.library, this.apiAddresses, this.#thresholds);
+    startReadyzPoller(
+      this.library,
+      this.apiAddresses,
+      this.#thresholds,
+      this.kubernetes.readyzPoller,
+    );
   }
 }
 
