@@ -68,6 +68,17 @@ export const machineConstants: readonly ConstantEntry[] = [
     source: 'as etcd.coldIdleMaxNs, which is measured',
   },
   {
+    name: 'machine.certificateAgeNs',
+    value: 30 * 86_400 * S,
+    unit: 'ns',
+    low: 300 * S,
+    high: 364 * 86_400 * S,
+    mark: 'estimate',
+    source:
+      'time since notBefore of the certificates that exist when the run begins; kubeadm backdates' +
+      ' them by 5 min (kubernetes#118922), and they last a year',
+  },
+  {
     name: 'machine.cfsPeriodNs',
     value: 100_000_000,
     unit: 'ns',

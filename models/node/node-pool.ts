@@ -390,6 +390,7 @@ export class NodePool {
         this.#events.record(member, pod, reason, container, type),
       forgetEvents: ({ member, pod }) => this.#events.forget(member, pod),
       hasNetwork: (member) => this.joiner.hasNetwork(member),
+      clockErrorNs: (member) => this.tokens.clockErrorNs(member),
       evictionVerdict: (member, pod) => this.evictions.verdict(member, pod),
       memoryChanged: (member) => this.evictions.changed(member, 'memory'),
       pulledImage: (member, image) => this.#pulledImage(member, image),

@@ -20,7 +20,7 @@ import {
   OutageTracker,
   type WorldParts,
 } from '../../../models/faults/index.ts';
-import { Credentials, Host } from '../../../models/machine/index.ts';
+import { CREDENTIAL_LIFE_NS, Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import { Nodes } from '../../../models/node/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
@@ -76,6 +76,7 @@ import {
   type OwnComponent,
   type StartedComponent,
 } from './custom-components.ts';
+import { hasDatedCredentials } from './dated-credentials.ts';
 import { firstCompactionNs } from './interval-compaction.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
@@ -85,9 +86,8 @@ import { addCompactions, addUptime } from './uptime.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
 const PROGRESS_NOTIFY_NS = 5e9;
-/** The controller manager backdates certificates by 5 min; --cluster-signing-duration is 1 year. */
+/** The controller manager backdates certificates by 5 min. */
 const BACKDATED_NS = 300e9;
-const YEAR_NS = 365 * 86_400e9;
 
 export interface KubernetesCluster extends Cluster {
   readonly etcd: EtcdCluster;
@@ -327,8 +327,9 @@ class Base {
     this.hosts = new Map(
       scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h, calibration)]),
     );
-    this.credentials = new Credentials(ctx, this.hosts);
     this.faults = faultsOfRun(scenario, ctx.sim);
+    const isDated = hasDatedCredentials({ ...scenario, faults: this.faults });
+    this.credentials = new Credentials(ctx, this.hosts, isDated);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
     this.network = new Network(ctx, scenario.network, networkHosts(scenario, this.interfaces.all));
     const { credentials } = this;
@@ -456,13 +457,13 @@ class Base {
    * (pkg/controller/certificates/signer). This matters only with clock skew.
    */
   sign(node: string, components: readonly FaultComponent[]): void {
-    if (!this.credentials.isSkewed) return;
+    if (!this.credentials.isDated) return;
     const isSigner = ({ name, isLeader }: FaultComponent) =>
       isLeader && name.startsWith('kube-controller-manager/');
     const signer = components.find(isSigner);
     if (signer === undefined) return;
     const notBeforeNs = signer.process.host.clock.wallNs() - BACKDATED_NS;
-    const notAfterNs = notBeforeNs + YEAR_NS;
+    const notAfterNs = notBeforeNs + CREDENTIAL_LIFE_NS;
     this.credentials.limit(`kubelet/${node}/client`, { notBeforeNs, notAfterNs });
   }
 
@@ -523,7 +524,7 @@ class Base {
   }
 
   start(scenario: Scenario): void {
-    if (this.credentials.isSkewed) this.library.tokens.watchClocks();
+    this.library.tokens.start();
     this.invariants.start();
     const lists = [...this.#preloaded.values()].map(({ items }) => items);
     this.#work.start(([] as KubeObject[]).concat(...lists));

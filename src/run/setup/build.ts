@@ -15,6 +15,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
+import { hasDatedCredentials } from './dated-credentials.ts';
 import { addIntervalCompaction } from './interval-compaction.ts';
 import { keyRanges, watchedRanges } from './key-ranges.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
@@ -30,7 +31,7 @@ export interface EtcdRunCluster extends Cluster {
 export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunCluster {
   const hosts = new Map(scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h)]));
   const network = new Network(ctx, scenario.network, networkHosts(scenario));
-  const credentials = new Credentials(ctx, hosts);
+  const credentials = new Credentials(ctx, hosts, hasDatedCredentials(scenario));
   const etcd = new EtcdCluster(ctx, scenario, hosts, network, { credentials });
   const outages = new OutageTracker(ctx.sim, (): number =>
     Math.min(...clients.map((c) => c.waitingSinceNs())),
