@@ -71,12 +71,12 @@ export const machineConstants: readonly ConstantEntry[] = [
     name: 'machine.certificateAgeNs',
     value: 30 * 86_400 * S,
     unit: 'ns',
-    low: 300 * S,
-    high: 364 * 86_400 * S,
+    low: 30 * 86_400 * S,
+    high: 30 * 86_400 * S,
     mark: 'estimate',
     source:
-      'time since notBefore of the certificates that exist when the run begins; kubeadm backdates' +
-      ' them by 5 min (kubernetes#118922), and they last a year',
+      'assumed time since notBefore of the certificates that exist when the run begins; a real' +
+      ' one is from 5 min (kubernetes#118922) to a year',
   },
   {
     name: 'machine.cfsPeriodNs',

@@ -1,9 +1,9 @@
 /**
  * Checks the validity of certificates and tokens against each verifier's wall clock.
  *
- * Credentials have dates only in a scenario with a clock error, or after an expiry fault. Other runs
- * store and check nothing. A verifier uses the wall clock of its host. A node gets its own clock
- * with the first fault that names it; until then its time is correct.
+ * Credentials have dates only in a scenario with a clock error, or after an expiry fault. Other
+ * runs store and check nothing. A verifier uses the wall clock of its host. A node gets its own
+ * clock with the first fault that names it; until then its time is correct.
  *
  * Not modelled: revocation, CA expiry, caches of verified credentials.
  */

@@ -68,6 +68,7 @@ import {
   unplacedWarning,
 } from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
+import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
 import {
@@ -76,7 +77,6 @@ import {
   type OwnComponent,
   type StartedComponent,
 } from './custom-components.ts';
-import { hasDatedCredentials } from './dated-credentials.ts';
 import { firstCompactionNs } from './interval-compaction.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
