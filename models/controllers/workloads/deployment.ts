@@ -139,8 +139,8 @@ export class DeploymentController implements Controller {
 
   /** Requeues at the progress deadline, as no pod event may come (`requeueStuckDeployment`). */
   #requeueStuck({ meta, spec, status }: Deployment): void {
-    const nowNs = this.#env.clock.wallNs();
-    const leftNs = (status.progressedNs ?? nowNs) + spec.progressDeadlineNs - nowNs;
+    if (status.progressedNs === undefined || status.isPastDeadline) return;
+    const leftNs = status.progressedNs + spec.progressDeadlineNs - this.#env.clock.wallNs();
     if (leftNs >= 0 && leftNs < Infinity) this.#queue.addAfter(meta.path, leftNs + 1e9);
   }
 
