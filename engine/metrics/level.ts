@@ -102,7 +102,8 @@ export class Level {
   /** @internal */
   segmentEnd(nowNs: number): void {
     this.#settle(nowNs);
-    this.#perSegment.push({ ...this.#segment, last: this.value });
+    const { integral, min, max } = this.#segment;
+    this.#perSegment.push({ integral, min, max, last: this.value });
   }
 
   /** @internal */

@@ -137,7 +137,7 @@ export class ApiServer implements ApiEndpoint {
     const { readyWaitsForCaches } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
     const own = { storage: this.storage, tasks: this.#timers, version };
-    this.#informers = new LoopbackInformers(ctx, { ...own, timeoutNs: scenario.requestTimeoutNs });
+    this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new Connections(sim, name, scenario.goawayChance);
     this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario));
     this.metricsServer = new MetricsServer(constants, this.storage);
@@ -433,8 +433,8 @@ export class ApiServer implements ApiEndpoint {
       }),
       registry: new Registry(
         {
-          ...links,
           eventTtlNs: scenario.eventTtlNs,
+          ...links,
           collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
         },
         {

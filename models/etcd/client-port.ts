@@ -114,7 +114,7 @@ export class ClientPort {
         onDown: () => this.#onDown(index),
         onUp: () => this.#onUp(index),
       };
-      const sending = { ...options, ackTimeoutNs: timeoutNs };
+      const sending = { ackTimeoutNs: timeoutNs, ...options };
       return {
         to: network.connect(`${name}->${member.name}`, own, there, sending),
         from: network.connect(`${member.name}->${name}`, there, own, options),

@@ -100,8 +100,8 @@ export class EtcdCluster {
     const keys = new KeySpace();
     const window = 2 * (etcd.snapshotCount + etcd.snapshotCatchUpEntries) + PROPOSALS_IN_FLIGHT;
     const shared: EtcdShared = {
-      ...ctx,
       scenario: etcd,
+      ...ctx,
       features: etcdFeatures(etcd.version),
       hosts,
       network,

@@ -25,7 +25,7 @@ import { EMPTY_ENTRY, type MessagePool, type Raft } from './raft/index.ts';
 import { ReadIndexLoop } from './read-index.ts';
 import { ReadyLoop } from './ready-loop.ts';
 import { Outcome, type OutcomeCode } from './requests.ts';
-import type { EtcdShared } from './shared.ts';
+import { type EtcdShared, type OwnShared, ownCopy } from './shared.ts';
 import { Backend } from './storage/backend.ts';
 import { DataDirectory } from './storage/data-directory.ts';
 import { DiskSpace } from './storage/disk-space.ts';
@@ -33,8 +33,6 @@ import { LogCompaction } from './storage/log-compaction.ts';
 import { Maintenance } from './storage/maintenance.ts';
 import type { EtcdFeatures } from './versions.ts';
 import { WatchableStore } from './watch/watchable-store.ts';
-
-type OwnShared = Omit<EtcdShared, 'features'> & { features: EtcdFeatures };
 
 export class EtcdMember {
   /** Index in the cluster's list; raft's id is one more. */
@@ -87,7 +85,7 @@ export class EtcdMember {
     learners: readonly number[],
     o: EtcdMemberScenario,
   ) {
-    const shared: OwnShared = { ...cluster };
+    const shared = ownCopy(cluster);
     this.#shared = shared;
     this.#links = links;
     this.index = index;

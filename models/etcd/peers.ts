@@ -185,8 +185,8 @@ export class Peers {
     const a = this.#members[from].name;
     const b = this.#members[to].name;
     return network.connect(`${a}->${b}/${streamNames[stream]}`, network.host(a), network.host(b), {
-      ...timeoutsOf(stream, this.#members[to].features),
       dialTimeoutNs: 1e9 + scenario.electionTimeoutNs,
+      ...timeoutsOf(stream, this.#members[to].features),
       onUp: () => {
         for (const end of [from, to])
           this.#members[end].process.executeBeside(this.#tls.handshakeNs);

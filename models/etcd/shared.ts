@@ -38,6 +38,32 @@ export interface EtcdShared extends ModelContext {
   readonly onApplied: (proposedNs: number) => void;
 }
 
+export type OwnShared = Omit<EtcdShared, 'features'> & { features: EtcdFeatures };
+
+/** Copies field by field. With a spread, a later run would make V8 optimize the model again. */
+export function ownCopy(shared: EtcdShared): OwnShared {
+  return {
+    sim: shared.sim,
+    metrics: shared.metrics,
+    constants: shared.constants,
+    scenario: shared.scenario,
+    features: shared.features,
+    hosts: shared.hosts,
+    network: shared.network,
+    credentials: shared.credentials,
+    keys: shared.keys,
+    contents: shared.contents,
+    leases: shared.leases,
+    histories: shared.histories,
+    chunks: shared.chunks,
+    proposals: shared.proposals,
+    requests: shared.requests,
+    requestTimeoutNs: shared.requestTimeoutNs,
+    progressNotifyNs: shared.progressNotifyNs,
+    onApplied: shared.onApplied,
+  };
+}
+
 /**
  * Whether a mutual TLS handshake succeeds. Certificates are not checked again on an open connection
  * (crypto/tls, `--client-cert-auth`, `--peer-client-cert-auth`).

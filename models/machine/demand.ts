@@ -82,7 +82,8 @@ export class ProcessDemand {
   readonly #cpu = new Accounts();
   readonly #memory = new Accounts();
   readonly #rateLimits = new Accounts();
-  readonly #byEvent = new Map<number, Account>();
+  /** By event type. */
+  readonly #byEvent: (Account | null)[] = [];
   readonly wakeUps = this.cpu('wake-ups');
   readonly #unexplained = this.memory('unexplained');
   readonly #mapped = this.memory('mapped database');
@@ -107,14 +108,16 @@ export class ProcessDemand {
 
   /** Records a CPU job. `totalNs` is `workNs` plus the cost of waking the process. */
   charge(workNs: number, totalNs: number, doneType: number, account?: Account): void {
-    const to = account ?? this.#byEvent.get(doneType) ?? this.#accountOfEvent(doneType);
+    const to = account ?? this.#byEvent[doneType] ?? this.#accountOfEvent(doneType);
     to.add(workNs, to.counted === 'jobs' ? 1 : 0);
     if (totalNs - workNs >= 1) this.wakeUps.add(totalNs - workNs, 1);
   }
 
   #accountOfEvent(type: number): Account {
     const account = this.cpu(causeOfEvent(this.#sim.typeName(type)));
-    this.#byEvent.set(type, account);
+    // Filling the gap keeps V8 from storing the array as a dictionary.
+    while (this.#byEvent.length < type) this.#byEvent.push(null);
+    this.#byEvent[type] = account;
     return account;
   }
 

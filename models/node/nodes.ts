@@ -75,10 +75,10 @@ export class Nodes {
       const services = this.#services.get(zone) ?? new ServiceWatches(ctx, zone, options);
       this.#services.set(zone, services);
       const pool = new NodePool(ctx, name, {
+        firstMember,
         ...options,
         ...layout,
         measuredAs: apart.admits([`${name}/runtime`, `${name}/pull`]) ? name : `nodes/${OTHERS}`,
-        firstMember,
         downloads,
         metrics,
         images: images.get(layout.group.images) ?? new PresentImages([]),

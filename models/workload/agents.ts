@@ -12,6 +12,7 @@
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiCall,
+  changed,
   type FieldSelector,
   type KubeObject,
   LABEL_AGENT,
@@ -264,7 +265,7 @@ export class Agent {
   ): Watching {
     const { consistency, pageSize = 0, retryNs } = this.#scenario;
     const consistentPages = consistency === 'consistent' ? pageSize : undefined;
-    const all = { ...options, consistentPages, retryNs };
+    const all = changed(options, { consistentPages, retryNs });
     return {
       member,
       reflector: this.#library.reflector(this.#clientOf(member), resource, all, sink),
@@ -424,7 +425,7 @@ export class Agent {
   #listPages(member: number, call: ApiCall): void {
     this.#clientOf(member).call(call, ({ code, continueAt, resourceVersion }) => {
       if (code !== 200 || continueAt === 0 || !this.#isActive) return;
-      this.#listPages(member, { ...call, consistency: 'exact', continueAt, resourceVersion });
+      this.#listPages(member, changed(call, { consistency: 'exact', continueAt, resourceVersion }));
     });
   }
 }

@@ -25,6 +25,7 @@ import {
   shiftedLoad,
   subjectOf,
   type Uids,
+  withLabel,
   withSpec,
 } from '../../spec/objects/index.ts';
 import type {
@@ -350,7 +351,7 @@ export class Load {
     const index = this.#next++;
     const name = `${load.name}-${index}`;
     const namespace = `${load.name}-${index % load.namespaces}`;
-    const labels = { ...load.template.labels, [LABEL_COPY]: name };
+    const labels = withLabel(load.template.labels, LABEL_COPY, name);
     const meta = metaOf(this.#world.uids, sim.nowNs, { name, namespace, labels });
     const { replicas } = load;
     const simulated = load.simulated ?? load;

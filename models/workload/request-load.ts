@@ -10,6 +10,7 @@ import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiCall,
   type ApiResult,
+  changed,
   isServedFromMemory,
   type KubeObject,
   LABEL_AGENT,
@@ -179,10 +180,10 @@ export class RequestLoad {
     if (isServedFromMemory(this.#load)) {
       return { verb, resource, subresource, ...(isSized && { documentBytes: bytes }) };
     }
-    if (dryRun) return { ...this.#dryRun(), encoding };
+    if (dryRun) return changed(this.#dryRun(), { encoding });
     if (verb === 'list' && clients > 0)
-      return { ...this.#plainCall(), encoding, isClosedLoop: true };
-    return encoding === 'protobuf' ? this.#plainCall() : { ...this.#plainCall(), encoding };
+      return changed(this.#plainCall(), { encoding, isClosedLoop: true });
+    return encoding === 'protobuf' ? this.#plainCall() : changed(this.#plainCall(), { encoding });
   }
 
   /** A dry run needs its object, so the load first creates one for real if there is none. */
@@ -203,7 +204,7 @@ export class RequestLoad {
         const part = { ...(selects < 1 && { selects }), ...(only !== undefined && { only }) };
         const what = scopeAround(this.#target(), this.#load.scope);
         const call = { verb, resource, ...what, consistency, limit, wantItems: false, ...part };
-        return verb === 'list' ? call : { ...call, selectsPath: this.#deletable() };
+        return verb === 'list' ? call : changed(call, { selectsPath: this.#deletable() });
       }
       case 'get':
         return { verb, resource, subresource, path: this.#target(), consistency };

@@ -15,6 +15,7 @@ import { assert, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   type ApiResult,
+  changed,
   isBundle,
   type KubeObject,
   type ObjectCache,
@@ -408,7 +409,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     const { options } = this.#parts;
     const isNarrowed =
       options.omitsFinished && this.#library.bundlesFor(this.resource, options).length > 0;
-    return isNarrowed ? { ...options, labelSelector: UNFINISHED } : options;
+    return isNarrowed ? changed(options, { labelSelector: UNFINISHED }) : options;
   }
 
   get #bundles(): readonly KubeObject[] | undefined {

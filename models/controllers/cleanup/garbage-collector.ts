@@ -170,10 +170,9 @@ export class GarbageCollector implements Controller {
       for (const dependent of node.dependents!.values()) {
         if (!dependent.deletingDependents) continue;
         // Break a possible cycle of owners that wait for each other.
-        const unblocked = yield* this.#patchOwners(latest, (o) => ({
-          ...o,
-          blockOwnerDeletion: false,
-        }));
+        const unblocked = yield* this.#patchOwners(latest, (o) =>
+          changed(o, { blockOwnerDeletion: false }),
+        );
         if (unblocked !== '') return unblocked;
         break;
       }
@@ -228,7 +227,7 @@ export class GarbageCollector implements Controller {
       const finalizers = current.meta.finalizers.filter((f) => f !== finalizer);
       return withMeta(current, { finalizers });
     });
-    const error = yield* perform(this.#client, { ...call, uid: object.meta.uid });
+    const error = yield* perform(this.#client, changed(call, { uid: object.meta.uid }));
     return error === 'NotFound' ? '' : error;
   }
 
@@ -244,7 +243,7 @@ export class GarbageCollector implements Controller {
       }
       return withMeta(current, { owners });
     });
-    return yield* perform(this.#client, { ...call, uid: object.meta.uid });
+    return yield* perform(this.#client, changed(call, { uid: object.meta.uid }));
   }
 }
 

@@ -9,6 +9,7 @@
  */
 import { log } from '../../../engine/core/index.ts';
 import {
+  changed,
   LABEL_HOSTNAME,
   LABEL_ZONE,
   type LabelSelector,
@@ -44,8 +45,8 @@ export function systemDefaults(selector: LabelSelector): TopologySpreadConstrain
     nodeTaintsPolicy: 'Ignore',
   } as const;
   return [
-    { ...base, topologyKey: LABEL_HOSTNAME, maxSkew: 3 },
-    { ...base, topologyKey: LABEL_ZONE, maxSkew: 5 },
+    changed(base, { topologyKey: LABEL_HOSTNAME, maxSkew: 3 }),
+    changed(base, { topologyKey: LABEL_ZONE, maxSkew: 5 }),
   ];
 }
 
