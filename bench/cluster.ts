@@ -162,8 +162,9 @@ export function runClusterBench(options: ClusterBenchOptions): ClusterBenchRow[]
 
 export function measure(file: string, entry: Entry): ClusterBenchRow {
   const { bench, nodes, pods, heapMb = HEAP_MB } = entry;
-  const args = [`--max-old-space-size=${heapMb}`, file, JSON.stringify(entry)];
-  const text = execFileSync(process.execPath, args, { encoding: 'utf8' });
+  const args = [`--max-old-space-size=${heapMb}`, file];
+  const input = JSON.stringify(entry);
+  const text = execFileSync(process.execPath, args, { input, encoding: 'utf8' });
   return { bench, nodes, pods, sample: JSON.parse(text) as ClusterSample };
 }
 

@@ -1,4 +1,4 @@
-/** Measures one cluster in its own process. It takes the case as JSON and prints a sample. */
+/** Measures one cluster in its own process. It reads the case from stdin and prints a sample. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { countOf } from '../../engine/metrics/index.ts';
@@ -53,7 +53,7 @@ const WARMUP_SLICE_EVENTS = 1000;
 const CREATED = 1;
 const BOUND = 5;
 
-const asked = JSON.parse(process.argv[2]) as ClusterCase;
+const asked = JSON.parse(readFileSync(0, 'utf8')) as ClusterCase;
 console.log(JSON.stringify(sample()));
 
 function sample(): ClusterSample {
