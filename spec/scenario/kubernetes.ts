@@ -174,6 +174,11 @@ export interface WebhookScenario {
   readonly timeoutNs: number;
   readonly failurePolicy: 'Fail' | 'Ignore';
   readonly reinvocation: boolean;
+  /** Absent: all namespaces. These two lists do not apply to cluster-scoped objects. */
+  readonly namespaces?: readonly string[];
+  readonly exceptNamespaces?: readonly string[];
+  /** Whether writes to subresources, such as `status`, call it too. */
+  readonly subresources?: true;
 }
 
 /** An APF priority level that overrides or adds to the bootstrap configuration. */

@@ -259,12 +259,40 @@ test('warns about webhook selectors and about pods whose scheduler is missing', 
   assert.equal(
     importText(list(items)).notes.map(({ message }) => message),
     [
-      'webhook selectors and conditions are ignored: the webhook is always called: some',
+      'label selectors and conditions are not evaluated: the webhook may be called less: some',
       'new pods stay Pending because their scheduler is missing: batch',
     ],
   );
   const scheduler = { kind: 'KubeSchedulerConfiguration', profiles: [{ schedulerName: 'batch' }] };
   assert.equal(importText(list([items[1], scheduler])).notes, []);
+});
+
+test("imports a webhook's namespaces, subresources and declared latency", () => {
+  const rules = (resource: string) => [
+    { apiGroups: [''], operations: ['*'], resources: [resource] },
+  ];
+  const byName = (operator: string) => ({
+    matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator, values: ['a'] }],
+  });
+  const webhooks = [
+    { name: 'only', rules: rules('pods/*'), namespaceSelector: byName('In') },
+    { name: 'except', rules: rules('pods'), namespaceSelector: byName('NotIn') },
+    { name: 'labelled', rules: rules('pods'), objectSelector: { matchLabels: { x: 'y' } } },
+  ];
+  const metadata = { name: 'all', annotations: { 'wavetank/latency': '2ms' } };
+  const imported = importText(
+    list([{ kind: 'ValidatingWebhookConfiguration', metadata, webhooks }]),
+  );
+  const found = scenarioOf(imported).apiServer.webhooks;
+  assert.equal(
+    found.map((one) => [one.namespaces, one.exceptNamespaces, one.subresources]),
+    [
+      [['a'], undefined, true],
+      [undefined, ['a'], undefined],
+      [undefined, ['kube-system', 'kube-node-lease'], undefined],
+    ],
+  );
+  assert.equal(found[0].latency, { kind: 'constant', value: 2e6 });
 });
 
 test('a Job with a parallelism of 0 makes no pods', () => {

@@ -8,15 +8,16 @@
  * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
  * etcd, but not for objects from the watch cache.
  *
- * Not modelled: match conditions, object and namespace selectors, side effects, the mutations
- * themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost); conversions that
- * fill and update a watch cache; counting the conversion of writes in the SLI.
+ * Not modelled: match conditions, selectors other than on a namespace's name, side effects, the
+ * mutations themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost);
+ * conversions that fill and update a watch cache; counting the conversion of writes in the SLI.
  */
 import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
 import { type Counter, NO_PLACE, type Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
+import { namespaceOf } from '../flow-control/bootstrap.ts';
 import type { Request } from '../request/request.ts';
 import type { RequestKind } from '../request/request-kinds.ts';
 
@@ -80,10 +81,12 @@ export class Webhook {
     this.#latency = createSampler(latency ?? this.options.latency, this.#stream);
   }
 
-  matches(kind: RequestKind): boolean {
-    const { resources, verbs } = this.options;
-    // Rules name resources, not their subresources.
-    if (kind.subresource !== '') return false;
+  /** `namespace` is '' for a cluster-scoped object, which a namespace selector never skips. */
+  matches(kind: RequestKind, namespace: string): boolean {
+    const { resources, verbs, subresources, namespaces, exceptNamespaces } = this.options;
+    if (kind.subresource !== '' && !subresources) return false;
+    if (exceptNamespaces?.includes(namespace)) return false;
+    if (namespace !== '' && namespaces?.includes(namespace) === false) return false;
     // `*` also matches node leases (plugin/webhook/predicates/rules/rules.go).
     if (!resources.some((r) => r === '*' || r === kind.info.name)) return false;
     const operation = operationOf(kind.verb);
@@ -135,6 +138,9 @@ interface Matching {
 
 const NONE: Matching = { mutating: [], validating: [], again: [], converting: [] };
 
+/** No namespace can have this name. */
+const OTHER_NAMESPACES = '/';
+
 export interface Admission {
   ns: number;
   /** '' = admitted; else the name of the webhook that failed. */
@@ -148,13 +154,16 @@ export interface Admission {
 export class WebhookTable {
   readonly all: readonly Webhook[];
   readonly #conversions: number;
-  readonly #byKind = new Map<RequestKind, Matching>();
+  /** By namespace. The namespaces that no webhook names share one entry. */
+  readonly #known = new Map<string, Map<RequestKind, Matching>>();
   readonly #admission: Admission = { ns: 0, failed: '', place: NO_PLACE, slowestNs: 0 };
 
   constructor(ctx: ModelContext, instance: string, scenarios: readonly WebhookScenario[]) {
     const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
     this.all = sorted.map((scenario) => new Webhook(ctx, instance, scenario));
     this.#conversions = this.all.filter((w) => w.options.kind === 'conversion').length;
+    const named = scenarios.flatMap((one) => [one.namespaces ?? [], one.exceptNamespaces ?? []]);
+    for (const name of ['', OTHER_NAMESPACES, ...named.flat()]) this.#known.set(name, new Map());
   }
 
   /** The webhook that converts custom resources between their versions; null = none. */
@@ -171,13 +180,13 @@ export class WebhookTable {
   /** Number of webhook calls that the request makes. */
   callsOf(request: Request): number {
     if (this.all.length === 0) return 0;
-    const { mutating, validating, again, converting } = this.#matching(request.kind);
+    const { mutating, validating, again, converting } = this.#matching(request);
     return mutating.length + validating.length + again.length + converting.length;
   }
 
   /** Draws the webhooks' total latency and outcome. The next call reuses the returned object. */
-  admit(kind: RequestKind, nowNs: number): Admission {
-    const { mutating, validating, again, converting } = this.#matching(kind);
+  admit(request: Request, nowNs: number): Admission {
+    const { mutating, validating, again, converting } = this.#matching(request);
     const admission = this.#admission;
     admission.ns = 0;
     admission.failed = '';
@@ -214,11 +223,13 @@ export class WebhookTable {
     return took < 0 ? -took - 1 : took;
   }
 
-  #matching(kind: RequestKind): Matching {
+  #matching({ kind, call }: Request): Matching {
     if (this.all.length === 0) return NONE;
-    let found = this.#byKind.get(kind);
+    const namespace = kind.info.namespaced ? namespaceOf(call) : '';
+    const byKind = this.#known.get(namespace) ?? this.#known.get(OTHER_NAMESPACES);
+    let found = byKind?.get(kind);
     if (found === undefined) {
-      const matching = this.all.filter((webhook) => webhook.matches(kind));
+      const matching = this.all.filter((webhook) => webhook.matches(kind, namespace));
       const mutating = matching.filter((w) => w.options.kind === 'mutating');
       const conversion = operationOf(kind.verb) === 'delete' ? null : this.conversionOf(kind);
       found = {
@@ -227,7 +238,7 @@ export class WebhookTable {
         again: mutating.filter((w, i) => w.options.reinvocation && i < mutating.length - 1),
         converting: conversion === null ? [] : [conversion],
       };
-      this.#byKind.set(kind, found);
+      byKind?.set(kind, found);
     }
     return found;
   }

@@ -501,7 +501,7 @@ export class RequestPath implements RequestDriver {
     const { webhooks, registry } = this.#links();
     request.reviewed ??= registry.cachedFor(request);
     const nowNs = this.#sim.nowNs;
-    const { ns, failed, place } = webhooks.admit(request.kind, nowNs);
+    const { ns, failed, place } = webhooks.admit(request, nowNs);
     this.#waits.enter(request, place);
     if (failed !== '') refuse(request, place);
     const leftNs = Math.max(0, request.deadlineNs - nowNs);

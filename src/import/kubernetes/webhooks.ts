@@ -1,10 +1,15 @@
 /** Imports webhook configurations: which webhook is called for which operations and resources. */
-import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
+import { LABEL_NAME } from '../../../spec/objects/index.ts';
+import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
 import type { Note } from './tally.ts';
 
 /** Modelled admission operations. CONNECT, which opens a stream to a pod, is not modelled. */
 const OPERATIONS = ['create', 'update', 'delete'];
+/** The annotation of a configuration that declares the latency of its webhooks. */
+export const LATENCY_ANNOTATION = 'wavetank/latency';
+/** They hold the Leases of the control plane and the nodes, which carry no labels of a team. */
+const SYSTEM_NAMESPACES = ['kube-system', 'kube-node-lease'];
 
 /** Converts each webhook to one scenario entry per set of operations, all with the same name. */
 export function webhooksOf(
@@ -14,11 +19,16 @@ export function webhooksOf(
 ): readonly JsonMap[] {
   return listOf(value.webhooks).flatMap((webhook) => {
     const name = textOf(at(webhook, 'name'));
-    const calls = callsOf(listOf(at(webhook, 'rules')));
+    const rules = listOf(at(webhook, 'rules'));
+    const calls = callsOf(rules);
+    const whole = rules.flatMap((rule) => resourcesOf(rule, ''));
     if (calls.length === 0) {
       note('a webhook that matches nothing simulated is skipped', name);
     } else if (isSelective(webhook)) {
-      note('webhook selectors and conditions are ignored: the webhook is always called', name);
+      note(
+        'label selectors and conditions are not evaluated: the webhook may be called less',
+        name,
+      );
     }
     const timeout = numberOf(at(webhook, 'timeoutSeconds'), 10);
     return calls.map((call) =>
@@ -26,6 +36,9 @@ export function webhooksOf(
         name,
         kind,
         ...call,
+        subresources: call.resources.every((one) => whole.includes(one)) || undefined,
+        ...namespacesOf(webhook),
+        latency: at(value, 'metadata', 'annotations', LATENCY_ANNOTATION),
         timeout: `${Math.min(30, Math.max(1, timeout))}s`,
         failurePolicy: at(webhook, 'failurePolicy'),
         reinvocation: at(webhook, 'reinvocationPolicy') === 'IfNeeded' ? true : undefined,
@@ -34,18 +47,52 @@ export function webhooksOf(
   });
 }
 
+interface Term {
+  readonly key: string;
+  readonly operator: string;
+  readonly values: readonly string[];
+}
+
+function termsOf(selector: Json | undefined): Term[] {
+  const labels = Object.entries(textsOf(at(selector, 'matchLabels')));
+  return [
+    ...labels.map(([key, value]) => ({ key, operator: 'In', values: [value] })),
+    ...listOf(at(selector, 'matchExpressions')).map((term) => ({
+      key: textOf(at(term, 'key')),
+      operator: textOf(at(term, 'operator')),
+      values: textList(at(term, 'values')),
+    })),
+  ];
+}
+
+/** The terms that need labels of namespaces or objects, which a scenario does not have. */
+function labelTermsOf(webhook: Json): Term[] {
+  const ofNamespaces = termsOf(at(webhook, 'namespaceSelector'));
+  const ofObjects = termsOf(at(webhook, 'objectSelector'));
+  return [...ofNamespaces.filter(({ key }) => key !== LABEL_NAME), ...ofObjects];
+}
+
+const isOptIn = ({ operator }: Term): boolean => operator === 'In' || operator === 'Exists';
+const hasConditions = (webhook: Json): boolean => listOf(at(webhook, 'matchConditions')).length > 0;
+
 /** Whether a webhook matches only some objects. NotIn and DoesNotExist count as matching all. */
 function isSelective(webhook: Json): boolean {
-  const picks = (selector: Json | undefined) =>
-    Object.keys(mapOf(at(selector, 'matchLabels'))).length > 0 ||
-    listOf(at(selector, 'matchExpressions')).some((one) =>
-      ['In', 'Exists'].includes(textOf(at(one, 'operator'))),
-    );
-  return (
-    picks(at(webhook, 'namespaceSelector')) ||
-    picks(at(webhook, 'objectSelector')) ||
-    listOf(at(webhook, 'matchConditions')).length > 0
-  );
+  return labelTermsOf(webhook).some(isOptIn) || hasConditions(webhook);
+}
+
+/** Whether a real cluster may skip the webhook for calls that the scenario sends to it. */
+export function maySkipMore(webhook: Json): boolean {
+  return labelTermsOf(webhook).length > 0 || hasConditions(webhook);
+}
+
+function namespacesOf(webhook: Json): JsonMap {
+  const named = (wanted: string): string[] =>
+    termsOf(at(webhook, 'namespaceSelector'))
+      .filter(({ key, operator }) => key === LABEL_NAME && operator === wanted)
+      .flatMap(({ values }) => values);
+  const unlabelled = labelTermsOf(webhook).some(isOptIn) ? SYSTEM_NAMESPACES : [];
+  const exceptNamespaces = [...new Set([...named('NotIn'), ...unlabelled])];
+  return { namespaces: named('In'), exceptNamespaces };
 }
 
 interface Calls {
@@ -78,10 +125,13 @@ function callsOf(rules: readonly Json[]): readonly Calls[] {
   return [...byVerbs].map(([verbs, resources]) => ({ resources, verbs: verbs.split(' ') }));
 }
 
-/** Returns a rule's resources. `pods` and `pods/*` match pods; `pods/status` does not. */
-function resourcesOf(rule: Json): readonly string[] {
+/**
+ * Returns a rule's resources. `pods` and `pods/*` match pods; `pods/status` does not. With `plain`
+ * set to '', only those count whose subresources match too.
+ */
+function resourcesOf(rule: Json, plain = '*'): readonly string[] {
   return textList(at(rule, 'resources')).flatMap((text) => {
-    const [name, subresource = '*'] = text.split('/');
+    const [name, subresource = plain] = text.split('/');
     return subresource === '*' ? simulatedResources(rule, name) : [];
   });
 }

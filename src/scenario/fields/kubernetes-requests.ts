@@ -40,7 +40,7 @@ export const requestFields = {
     example: 'pods',
   }),
   subresource: field.choice(['status'], {
-    description: 'get, update, patch, apply: the subresource. Webhooks do not see its writes.',
+    description: 'get, update, patch, apply: the subresource. See `subresources` of a webhook.',
     example: 'status',
   }),
   changes: field.ratio({

@@ -61,7 +61,10 @@ const process = {
   }),
 };
 
-export const webhookFields = {
+export const texts = (description: string, example: string) =>
+  field.list(field.string({ description, example }), { description, example: `[${example}]` });
+
+const webhookFields = {
   name: field.string({ description: 'Name of the webhook.', required: true, example: 'policy' }),
   kind: field.choice(['mutating', 'validating', 'conversion'], {
     description:
@@ -85,6 +88,13 @@ export const webhookFields = {
       example: '[create]',
     },
   ),
+  subresources: field.boolean({
+    description: 'Writes to subresources, such as status and binding, trigger it too.',
+    default: 'false',
+    flag: 'resources: ["*/*"]',
+  }),
+  namespaces: texts('Only these namespaces trigger it, and cluster-scoped objects.', 'shop'),
+  exceptNamespaces: texts('Namespaces that do not trigger it.', 'kube-system'),
   latency: field.distribution('duration', {
     description: 'Latency of one call, including connection setup.',
     default: '{ lognormal: { p50: 5ms, p99: 50ms } }',
@@ -114,9 +124,6 @@ export const webhookGroup: Group<typeof webhookFields> = {
   description: 'An admission or conversion webhook that runs outside the control plane.',
   fields: webhookFields,
 };
-
-const texts = (description: string, example: string) =>
-  field.list(field.string({ description, example }), { description, example: `[${example}]` });
 
 const priorityLevelFields = {
   name: field.string({ description: 'Name.', required: true, example: 'batch' }),

@@ -474,7 +474,7 @@ function concurrentSyncs(flags: FlagReader): Record<string, number> {
 }
 
 function webhookOf(value: WebhookValue): WebhookScenario {
-  const { resources, verbs } = value;
+  const { resources, verbs, namespaces, exceptNamespaces } = value;
   return {
     name: value.name,
     kind: value.kind,
@@ -484,6 +484,9 @@ function webhookOf(value: WebhookValue): WebhookScenario {
     timeoutNs: value.timeout,
     failurePolicy: value.failurePolicy,
     reinvocation: value.reinvocation,
+    ...(namespaces.length > 0 && { namespaces }),
+    ...(exceptNamespaces.length > 0 && { exceptNamespaces }),
+    ...(value.subresources && { subresources: true }),
   };
 }
 

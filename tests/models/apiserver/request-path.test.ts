@@ -314,6 +314,24 @@ function create(t: TestServers, name: string): Answer {
   return t.send({ verb: 'create', resource: 'configmaps', object });
 }
 
+test('a webhook is called only in the namespaces that it selects', () => {
+  const takenMs = (fields: Partial<WebhookScenario>) => {
+    const t = new TestServers({ scenario: { webhooks: [webhook('a', 10, fields)] } });
+    const answer = create(t, 'x');
+    t.until(S);
+    return answer.atNs / MS;
+  };
+  const [here, elsewhere] = [['default'], ['other']];
+  assert.deepEqual(
+    [here, elsewhere].map((namespaces) => takenMs({ namespaces })),
+    [11, 1],
+  );
+  assert.deepEqual(
+    [here, elsewhere].map((exceptNamespaces) => takenMs({ exceptNamespaces })),
+    [1, 11],
+  );
+});
+
 test('mutating webhooks run serially with reinvocation, validating ones in parallel', () => {
   const webhooks = [
     webhook('a', 10, { reinvocation: true }),
