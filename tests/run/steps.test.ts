@@ -178,6 +178,20 @@ test('a drain lasts until its pods are gone, and one that a budget blocks does n
   assert.match(ran(load, { objects: [web, budget] }).notes, /step "drain" did not finish/);
 });
 
+test('a drain that waits for a budget and then finishes has not failed', () => {
+  const objects = [
+    { ...WEB, replicas: 12 },
+    { kind: 'PodDisruptionBudget', name: 'web', maxUnavailable: 1 },
+  ];
+  const run = ran(
+    [{ name: 'drain', kubectl: 'drain worker-0' }],
+    { objects },
+    { slos: ['healthy'] },
+  );
+  assert.ok(run.seconds('drain') > 5);
+  assert.equal(run.exit, 0);
+});
+
 const DRAIN = { at: '1s', drain: 'node/worker-0' };
 const BLOCKED = [WEB, { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '100%' }];
 

@@ -366,7 +366,11 @@ class Kubectl {
         if (found.object?.meta.uid !== polled[i].meta.uid) going.delete(polled[i]);
         if (!isSuccess(found) && found.code !== 404) failed.push(polled[i]);
       }
-      if (going.size + refused.length === 0) return failed.length === 0;
+      if (going.size + refused.length === 0) {
+        // An eviction that a budget refused at first has now succeeded.
+        if (failed.length === 0 && this.#outcome.failed === '429') this.#outcome.failed = '';
+        return failed.length === 0;
+      }
       yield Math.max(
         0,
         Math.min(going.size > 0 ? roundNs + POLL_NS : retryNs, untilNs) - sim.nowNs,
