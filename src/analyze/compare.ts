@@ -221,6 +221,8 @@ export interface GateOptions {
   readonly moreRuns?: string;
   /** The indifference zone (regression.ts). By default, the whole interval must meet the limit. */
   readonly zone?: number;
+  /** A growth of this amount is allowed, even if a relative limit is smaller. */
+  readonly slack?: number;
 }
 
 /** Evaluates a gate. Each side uses its own window times, because a fault may have moved. */
@@ -228,11 +230,12 @@ export function evaluateGate(
   gate: Gate,
   pairs: readonly RunPair[],
   windows: Windows = {},
-  { moreRuns = MORE_SEEDS, zone = 1 }: GateOptions = {},
+  { moreRuns = MORE_SEEDS, zone = 1, slack = -Infinity }: GateOptions = {},
 ): GateResult {
   const { before, after, unit } = sidesOf(gate, pairs, windows);
   const values = valuePairs(before, after);
-  const limitOf = (value: number): number => (gate.relative ? gate.limit * value : gate.limit);
+  const limitOf = (value: number): number =>
+    Math.max(slack, gate.relative ? gate.limit * value : gate.limit);
   const verdict = judgeChange(values, gate.operator, limitOf, zone);
   const result = {
     gate,

@@ -246,6 +246,7 @@ export {
 } from './summary.ts';
 export { type TimerRule, timerRules } from './timers.ts';
 export { isUpper, judge } from './verdicts/expectation.ts';
+export { type HeadroomChange, headroomChanges, pendingPods } from './verdicts/headroom-changes.ts';
 export { type HealthChange, hasHealth, healthChanges } from './verdicts/health-changes.ts';
 export { BASELINE_ZONE, type Tolerance } from './verdicts/regression.ts';
 export {

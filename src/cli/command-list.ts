@@ -103,7 +103,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> 
     {
       name: 'gate',
       earlierName: 'check',
-      summary: 'Check stored results against thresholds or a baseline, for CI',
+      summary: 'Judge a change of manifests, a scenario or results, for CI',
       load: () => import('./commands/gate.ts'),
     },
     {

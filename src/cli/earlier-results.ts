@@ -3,6 +3,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type OutputFile, UserError, writeFilesAtomically } from '../host/index.ts';
 import { tables } from '../output/index.ts';
+import type { RunResult } from '../run/index.ts';
 import { checkExports } from './check-exports.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { ExtraOutputs } from './export-kinds.ts';
@@ -17,6 +18,7 @@ import {
   readManifestListing,
 } from './listed-files.ts';
 import { isOutputOfKind, reasonToKeep } from './replaceable.ts';
+import { DirectoryStore } from './workbench/run-store.ts';
 
 const MANIFEST = 'manifest.json';
 const REPORT = 'report.html';
@@ -102,4 +104,26 @@ export function replaceResults(folder: string, files: readonly OutputFile[]): vo
     .map(({ name }) => name);
   const stale = reasonToKeep(join(folder, REPORT), 'report') === null;
   writeFilesAtomically(folder, files, stale ? [...outdated, REPORT] : outdated);
+}
+
+/**
+ * Writes the output files and the stored runs for compare, gate and report, or nothing on error.
+ */
+export function writeResults(
+  folder: string,
+  files: readonly OutputFile[],
+  results: readonly RunResult[],
+): void {
+  const store = new DirectoryStore(folder);
+  const keys = results.map(({ key }) => key);
+  const before = store.keys();
+  const listed = new Set(listedRuns(folder));
+  try {
+    for (const result of results) store.save(result);
+    replaceResults(folder, files);
+  } catch (error) {
+    store.remove(keys.filter((key) => !before.includes(key)));
+    throw error;
+  }
+  store.remove(before.filter((key) => listed.has(key) && !keys.includes(key)));
 }

@@ -23,12 +23,13 @@ export function hidingPasswords<T extends Io>(io: T, argv: readonly string[]): T
   return { ...io, err };
 }
 
+export function quoteWord(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}
+
 /** The command line as it can be pasted into a POSIX shell. */
 export function quoteCommand(argv: readonly string[]): string {
-  const quoted = argv
-    .map(withoutPassword)
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
-  return ['npx wavetank', ...quoted].join(' ');
+  return ['npx wavetank', ...argv.map(withoutPassword).map(quoteWord)].join(' ');
 }
 
 /** The command-line words for values. A list repeats its flag; false or undefined omits it. */

@@ -22,18 +22,20 @@ function lineTooLong(path: string): UserError {
   return new UserError({ code: 'WT8003', message, path, hint: 'Is this the right file?' });
 }
 
+const MANIFEST_NAME = /\.(ya?ml|jsonl?|service|env)(\.gz)?$/i;
+
+/** Of .conf files, only systemd drop-ins count, because the others are kubeconfigs. */
+export function isManifestName(path: string): boolean {
+  return MANIFEST_NAME.test(path) || (path.endsWith('.conf') && path.includes('.service.d'));
+}
+
 /** The paths, each once, with each directory replaced by the manifests and metrics below it. */
 export function manifestFiles(paths: readonly string[]): string[] {
   const all = paths.flatMap((path) => {
     if (!isDirectory(path)) return [path];
-    // Read only systemd drop-ins, because other .conf files are kubeconfigs.
-    const dropIns = filesBelow(path, /\.conf$/).filter((file) => file.includes('.service.d'));
+    const dropIns = filesBelow(path, /\.conf$/).filter(isManifestName);
     const files = [
-      ...new Set([
-        ...filesBelow(path, /\.(ya?ml|jsonl?|service|env)(\.gz)?$/i),
-        ...dropIns,
-        ...metricsFilesBelow(path),
-      ]),
+      ...new Set([...filesBelow(path, MANIFEST_NAME), ...dropIns, ...metricsFilesBelow(path)]),
     ];
     if (files.length > 0) return files;
     throw new UserError({

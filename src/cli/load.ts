@@ -72,7 +72,7 @@ interface Reading {
 }
 
 /** Returns a caching file reader that resolves paths relative to the scenario file. */
-function readerBeside(file: string, known: Source['files'] = {}): Reading {
+export function readerBeside(file: string, known: Source['files'] = {}): Reading {
   const folder = file === '-' ? '.' : dirname(file);
   const files: Record<string, string> = { ...known };
   const reader: FileReader = (path) => {

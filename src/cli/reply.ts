@@ -18,6 +18,8 @@ export interface Reply {
   readonly csv?: () => string;
   /** What --plot adds. */
   readonly plot?: string;
+  /** Raw text that follows everything else. */
+  readonly trailer?: string;
   /** The reply goes to standard error, because data has standard output or the input is bad. */
   readonly isAside?: boolean;
   /** An error that came after the answer was known. It is reported after the answer. */
@@ -71,6 +73,7 @@ export class Printer {
     if (raw !== '') out(raw);
     if (text !== '') (isAside ? err : out)(this.#unseen(text));
     if (plot) out(`\n${plot}`);
+    if (reply.trailer) out(reply.trailer);
   }
 
   /** Drops the start that `early` has printed. An answer that starts otherwise is printed whole. */

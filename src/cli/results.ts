@@ -19,6 +19,12 @@ import type { Executed } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Loaded } from './load.ts';
 
+/** The CSV files of --minimal. */
+export const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];
+
+/** What a manifest records of a loaded scenario. */
+type Written = Pick<Loaded, 'points' | 'files'>;
+
 /** Returns results/<name>, replacing characters that are unsafe in file names. */
 export function defaultFolder(name: string): string {
   const safe = name.replace(/[^A-Za-z0-9._-]+/g, '-').replace(/^[.-]+|-+$/g, '');
@@ -26,7 +32,7 @@ export function defaultFolder(name: string): string {
 }
 
 /** Every scenario with all defaults filled in, as YAML documents. */
-export function printedConfig(loaded: Loaded): string {
+export function printedConfig(loaded: Written): string {
   const constants = knownConstants();
   return loaded.points.map(({ scenario }) => printConfig(scenario, { constants })).join('---\n');
 }
@@ -34,8 +40,8 @@ export function printedConfig(loaded: Loaded): string {
 /** Returns a run's output files: the selected CSV files, the sequence diagram and manifest.json. */
 export function outputFiles(
   input: OutputInput,
-  loaded: Loaded,
-  executed: Executed,
+  loaded: Written,
+  executed: Pick<Executed, 'wallMs' | 'executor'>,
   names?: readonly string[],
   withDiagram = true,
 ): OutputFile[] {
@@ -66,7 +72,7 @@ export function chosenFiles(files: readonly CsvFile[], names?: readonly string[]
 export function withManifest(
   files: readonly StreamedFile[],
   summary: Summary,
-  loaded: Loaded,
+  loaded: Written,
   volatile: Readonly<Record<string, unknown>>,
 ): OutputFile[] {
   const entries: FileEntry[] = [];

@@ -117,22 +117,26 @@ function tooLarge(path: string, sizeBytes: number, options: ReadOptions): UserEr
 
 /** Reads a text file; '-' is standard input. Rejects directories, binary and oversized files. */
 export function readTextFile(path: string, options: ReadOptions): string {
-  let bytes: Buffer;
   let file = -1;
   try {
     file = path === '-' ? 0 : openSync(path, 'r');
     const stat = fstatSync(file);
     if (stat.isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' });
     if (stat.size > options.bytesMax) throw tooLarge(path, stat.size, options);
-    bytes = stat.isFile() ? readFileSync(file) : joined(piecesOf(file), path, options);
-    if (isGzip(bytes)) bytes = joined(decompressed(path, [bytes]), path, options);
+    const bytes = stat.isFile() ? readFileSync(file) : joined(piecesOf(file), path, options);
+    return textOfBytes(path, bytes, options);
   } catch (error) {
     if (error instanceof UserError) throw error;
     throw readError(path, options.what, error);
   } finally {
     if (file > 0) closeSync(file);
   }
-  return decode(path, bytes, options.what);
+}
+
+/** Decodes the contents of a file, which may be gzipped. `path` is for messages. */
+export function textOfBytes(path: string, bytes: Buffer, options: ReadOptions): string {
+  const plain = isGzip(bytes) ? joined(decompressed(path, [bytes]), path, options) : bytes;
+  return decode(path, plain, options.what);
 }
 
 /** Reads a file in chunks. Each chunk overwrites the previous one's buffer. */

@@ -11,6 +11,7 @@ export {
   SCENARIO_BYTES_MAX,
   sizeOfFile,
   standardOutputError,
+  textOfBytes,
   writeFileAtomically,
   writeFilesAtomically,
   writePart,

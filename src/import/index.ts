@@ -4,6 +4,7 @@
  */
 
 export { calibrate } from './calibrate.ts';
+export * from './changes/index.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
 export { growthLines } from './growth/trend.ts';
 export { harmlessFlag } from './kubernetes/allow-list.ts';

@@ -5,14 +5,18 @@
 
 import {
   type Cause,
+  type HeadroomChange,
   type HealthChange,
   isUpper,
   type Summary,
   type ThresholdResult,
   type UseChange,
 } from '../analyze/index.ts';
+import type { Answer } from './answer.ts';
 import { type Case, casesOf, inWindow } from './gate/cases.ts';
 import { gateAnswer } from './gate/gate-answer.ts';
+import { proposalAnswer } from './gate/proposal-answer.ts';
+import type { ProposalReport } from './gate/proposal-report.ts';
 import { markdownText } from './render/markdown.ts';
 
 export interface Checked {
@@ -31,6 +35,7 @@ interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'wi
 
 interface WorkFacts {
   readonly kind: 'work';
+  readonly measure?: 'lost' | 'completed';
   readonly name: string;
   readonly limit: string;
 }
@@ -45,7 +50,7 @@ export interface CheckedChange {
   readonly unit: ThresholdResult['unit'];
   readonly note: string;
   /** What was compared. */
-  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange;
+  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange | HeadroomChange;
 }
 
 export interface CheckReport {
@@ -62,6 +67,13 @@ export interface CheckReport {
   readonly skipped?: readonly string[];
   /** The summary of the results, for their diagnosis and notes. */
   readonly summary?: Summary;
+  /** Present if the gate built the scenarios itself, from manifests. */
+  readonly proposal?: ProposalReport;
+}
+
+export function checkAnswer(report: CheckReport): Answer {
+  const { proposal } = report;
+  return proposal === undefined ? gateAnswer(report) : proposalAnswer(report, proposal);
 }
 
 /** Escapes XML's five special characters, and replaces those invalid in XML 1.0 with U+FFFD. */
@@ -84,7 +96,7 @@ export function junitXml(report: CheckReport): string {
     of.filter((c) => c.verdict !== 'fail' && c.verdict !== 'pass').length;
   const counts = (of: readonly Case[]) =>
     `tests="${of.length}" failures="${failed(of)}" errors="${undecided(of)}"`;
-  const { verdict, notes = [] } = gateAnswer(report);
+  const { verdict, notes = [] } = checkAnswer(report);
   const properties = [{ label: 'answer', text: verdict.text }, ...notes]
     .map(({ label, text }) => `<property name="${label.toLowerCase()}" value="${xml(text)}"/>`)
     .join('');
@@ -113,7 +125,10 @@ export function junitXml(report: CheckReport): string {
 
 /** Renders the report as Markdown for a pull request, or to append to GITHUB_STEP_SUMMARY. */
 export function checkMarkdown(report: CheckReport): string {
-  return `${markdownText(gateAnswer(report), 3)}\n`;
+  const answer = checkAnswer(report);
+  // A reviewer reads about the change. The list of all checks would bury it.
+  const details = report.proposal ? () => ({ title: 'wavetank', sections: [] }) : answer.details;
+  return `${markdownText({ ...answer, details }, 3)}\n`;
 }
 
 function benchmarkName({ axes, threshold }: Checked): string {

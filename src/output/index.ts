@@ -7,6 +7,7 @@ export {
   type Checked,
   type CheckedChange,
   type CheckReport,
+  checkAnswer,
   checkMarkdown,
   githubBenchmark,
   junitXml,
@@ -31,9 +32,11 @@ export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';
 export { counted, type FormatUnit, formatSeconds, formatShare, formatValue } from './format.ts';
+export { githubAnnotations } from './gate/annotations.ts';
 export { inWindow, thresholdName } from './gate/cases.ts';
-export { harmText } from './gate/change-text.ts';
+export { harmText, headroomText } from './gate/change-text.ts';
 export { gateAnswer, obstacleOf } from './gate/gate-answer.ts';
+export type * from './gate/proposal-report.ts';
 export { causeBars } from './html/cause-bars.ts';
 export { answerPage, resultsPage } from './html/document.ts';
 export { type FrontierRow, frontierPicture } from './html/frontier.ts';

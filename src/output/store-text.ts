@@ -7,7 +7,7 @@ import { formatBytes, formatSeconds } from './format.ts';
 const DAY_SECONDS = 86_400;
 const KINDS_SHOWN = 3;
 
-function spanText(seconds: number): string {
+export function spanText(seconds: number): string {
   const days = seconds / DAY_SECONDS;
   if (days < 2) return formatSeconds(seconds).replace(/\.0+ /, ' ');
   return days < 730 ? `${Number(days.toPrecision(3))} days` : `${Math.round(days / 365)} years`;

@@ -21,6 +21,7 @@ export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-q
 export { confirm, type PlanOptions } from './confirm.ts';
 export { type Decline, isDecline } from './demand/declines.ts';
 export { ESTIMATE_ERROR } from './demand/error.ts';
+export { LARGE_HOST } from './demand/estimate.ts';
 export type { NoEstimate } from './duration.ts';
 export { FLEET_COVERAGE } from './fleet-margin.ts';
 export type { GrowthCurve } from './growth.ts';

@@ -16,7 +16,7 @@ import {
 } from 'yaml';
 import type { WrittenValue } from '../../spec/scenario/index.ts';
 import { nearestName } from './nearest.ts';
-import type { ProblemList, Source, Span } from './problem.ts';
+import { type Problem, ProblemList, type Source, type Span } from './problem.ts';
 import { CONTROL, plainYaml } from './saved-text.ts';
 
 export interface ScalarNode {
@@ -66,6 +66,17 @@ export function plainOf(node: Node): WrittenValue {
   if (node.isNull) return null;
   if (text === 'true' || text === 'false') return text === 'true';
   return String(Number(text)) === text ? Number(text) : text;
+}
+
+/** Parses a file without checking its fields. The value is null if the YAML is invalid. */
+export function readPlain(source: Source): {
+  readonly value: WrittenValue;
+  readonly problems: readonly Problem[];
+} {
+  const problems = new ProblemList();
+  const root = parseTree(source, problems);
+  const value = root === null || problems.any ? null : plainOf(root);
+  return { value, problems: problems.finish() };
 }
 
 /**

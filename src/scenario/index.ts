@@ -196,6 +196,7 @@ export {
   withDecimalPoint,
 } from './csv-table.ts';
 export type { FileReader, Profiles } from './distribution.ts';
+export { readPlain } from './document.ts';
 export { etcdFlagType, isEtcdFlag } from './etcd-flags.ts';
 export { type Experiment, type ExperimentPoint, expandExperiment } from './experiment.ts';
 export { type Explanation, explain } from './explain.ts';
@@ -206,6 +207,7 @@ export { extraBytesAt } from './kubernetes/calibration.ts';
 export {
   initialObjects,
   podCount,
+  podsOfSet,
   podsPerCopy,
   totalNodes,
   totalNodesWithJoining,
@@ -214,6 +216,7 @@ export {
 export { flagNamesOf, isKubernetesFlag, UNLIMITED_QPS } from './kubernetes/flags.ts';
 export { GROW_PATH, growthMax, growthTo } from './kubernetes/grow.ts';
 export { scaledLoad } from './kubernetes/grow-load.ts';
+export { grownCounts, workerGroups } from './kubernetes/grow-nodes.ts';
 export { PODS_IN_ALL_MAX } from './kubernetes/limits.ts';
 export { userOf } from './kubernetes/load.ts';
 export { containerFields, podFields, sleepSecondsOf } from './kubernetes/pod-spec.ts';

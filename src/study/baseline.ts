@@ -62,6 +62,14 @@ export interface GateOptions {
   /** Allowed regression of a threshold's statistic, in percent. */
   readonly maxChange?: number;
   readonly tolerances?: Tolerances;
+  /** Latencies whose mean is compared without a threshold. Each may also grow by its slack. */
+  readonly latencies?: readonly { readonly metric: string; readonly slackSeconds: number }[];
+  /** Steps that may take longer by other amounts than the default, by their names. */
+  readonly stepSlackSeconds?: ReadonlyMap<string, number>;
+}
+
+interface Figure extends Pick<ThresholdScenario, 'metric' | 'expect' | 'window'> {
+  readonly slackSeconds?: number;
 }
 
 /** One point, and its runs paired with those of the baseline. */
@@ -100,24 +108,33 @@ function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | 
 }
 
 /** Compares the statistic of each threshold. */
-function figureChanges({ point, other, pairs }: Paired, maxChange: number): Change[] {
-  return point.scenario.thresholds.flatMap(({ metric, expect, window }): Change[] => {
+function figureChanges(
+  { point, other, pairs }: Paired,
+  maxChange: number,
+  latencies: GateOptions['latencies'] = [],
+): Change[] {
+  const { thresholds, warmupNs, horizonNs } = point.scenario;
+  const whole = { text: WHOLE_RUN, fromNs: warmupNs, toNs: horizonNs };
+  const means = latencies.map((latency) => ({ ...latency, expect: 'mean <', window: whole }));
+  return [...thresholds, ...means].flatMap((figure: Figure): Change[] => {
+    const { metric, expect, window, slackSeconds: slack } = figure;
     // Health, work and steps have their own comparisons.
     const isStep = metric.startsWith(STEP_METRIC) && pairs.length > 0;
     if (isHealthThreshold({ metric }) || isStep) return [];
     const [, statistic, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
     if (operator === undefined || (metric.startsWith(ALL_WORK_DONE.metric) && pairs.length > 0))
       return [];
-    const limit = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
-    const gate = parseGate(`${metric} ${statistic} ${limit}`);
+    const relative = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
+    const gate = parseGate(`${metric} ${statistic} ${relative}`);
     if (gate === null) return [];
+    const limit = slack === undefined ? relative : `${relative} or +${formatValue(slack, 's')}`;
     const text = `${sloTitle(metric)} ${statistic} ${limit}${inWindow(window.text)}`;
     const earlier = other === undefined ? undefined : windowIn(other.scenario, window);
     const { verdict, before, after, unit, note } = evaluateGate(
       gate,
       earlier === undefined ? [] : pairs,
       { before: earlier, after: window },
-      { moreRuns: `${MORE_RUNS}, also for the baseline`, zone: BASELINE_ZONE },
+      { moreRuns: `${MORE_RUNS}, also for the baseline`, zone: BASELINE_ZONE, slack },
     );
     let why = note;
     if (pairs.length === 0) why = NO_PAIRS;
@@ -147,13 +164,18 @@ function isJudged({ scenario }: ResultPoint, { load }: StepChange): boolean {
 }
 
 /** Compares the duration of each step. One that no longer finishes is among the lost work. */
-function durationChanges({ point, pairs }: Paired, maxChange: number): Change[] {
-  const limit = `<= +${maxChange}% or +${STEP_SLACK_SECONDS} s`;
+function durationChanges(
+  { point, pairs }: Paired,
+  maxChange: number,
+  slacks: GateOptions['stepSlackSeconds'],
+): Change[] {
+  const slackOf = (load: string): number => slacks?.get(load) ?? STEP_SLACK_SECONDS;
   const [earlier, runs] = [pairs.map(({ before }) => before), pairs.map(({ after }) => after)];
-  return stepChanges(pairs, maxChange)
+  return stepChanges(pairs, maxChange, slackOf)
     .filter((change) => isJudged(point, change) && change.after !== null && change.before !== null)
     .map(({ load, verdict, before, after }): Change => {
       const metric = stepSelector(load);
+      const limit = `<= +${maxChange}% or +${slackOf(load)} s`;
       const causes =
         verdict === 'fail' ? causesOfChange(earlier, runs, point.scenario, metric) : [];
       const figure = { metric, statistic: 'mean', window: WHOLE_RUN, limit, causes };
@@ -200,16 +222,16 @@ function harmChange(facts: UseChange | HealthChange): Change {
 function changesOf(paired: Paired, options: GateOptions): Change[] {
   const { maxChange = STUDY_DEFAULTS.maxChange, tolerances = DEFAULT_TOLERANCES } = options;
   const { pairs } = paired;
-  const figures = figureChanges(paired, maxChange);
+  const figures = figureChanges(paired, maxChange, options.latencies);
   if (pairs.length === 0) {
     const unknown = { verdict: 'no-data', before: null, after: null, unit: '1' } as const;
     return [...figures, { ...unknown, text: 'the use of CPU and memory', note: NO_PAIRS }];
   }
   return [
     ...figures,
-    ...durationChanges(paired, maxChange),
-    ...workChanges(pairs, maxChange).map(({ name, limit, ...change }): Change => {
-      return { ...change, text: `${name} ${limit}`, facts: { kind: 'work', name, limit } };
+    ...durationChanges(paired, maxChange, options.stepSlackSeconds),
+    ...workChanges(pairs, maxChange).map(({ name, limit, measure, ...change }): Change => {
+      return { ...change, text: `${name} ${limit}`, facts: { kind: 'work', name, limit, measure } };
     }),
     ...[...healthChanges(pairs, tolerances), ...useChanges(pairs, tolerances)].map(harmChange),
   ];

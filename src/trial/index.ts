@@ -1,6 +1,6 @@
 /** Simulates and judges one scenario for a study, under the model constants or samples of them. */
 
-export { blame } from './blame.ts';
+export { type Blame, blame } from './blame.ts';
 export {
   constantSamples,
   decidingConstant,

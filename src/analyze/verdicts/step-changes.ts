@@ -45,13 +45,17 @@ function significantChange(paired: PairedComparison | null, limit: Tolerance): n
 }
 
 /** Judges each step that both sides have. It may take `percentMax` or the slack longer. */
-export function stepChanges(pairs: readonly RunPair[], percentMax: number): StepChange[] {
+export function stepChanges(
+  pairs: readonly RunPair[],
+  percentMax: number,
+  slackSecondsOf: (load: string) => number = () => STEP_SLACK_SECONDS,
+): StepChange[] {
   const sides = [pairs.map(({ before }) => before), pairs.map(({ after }) => after)];
   const earlier = stepsOf(sides[0]);
-  const tolerance = { relative: percentMax / 100, absolute: STEP_SLACK_SECONDS };
   return stepsOf(sides[1])
     .filter((load) => earlier.includes(load))
     .map((load) => {
+      const tolerance = { relative: percentMax / 100, absolute: slackSecondsOf(load) };
       const [a, b] = sides.map((runs) => figureValues(stepSelector(load), 'mean', runs).values);
       const [before, after] = [a, b].map((values) => estimate(values)?.mean ?? null);
       const [lostBefore, lostAfter] = [a, b].map((all) => all.filter((one) => one === null).length);

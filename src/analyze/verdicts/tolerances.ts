@@ -1,4 +1,4 @@
-/** How much health, redundancy, CPU and memory may worsen from a baseline. */
+/** How much health, redundancy, headroom, CPU and memory may worsen from a baseline. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseUnit } from '../../scenario/index.ts';
 import type { Tolerance } from './regression.ts';
@@ -12,6 +12,8 @@ export interface Tolerances {
   readonly health: Tolerance;
   /** Failures tolerated. */
   readonly redundancy: Tolerance;
+  /** The share of the nodes or of a quota that is used, once little is left. */
+  readonly headroom: Tolerance;
 }
 
 export const DEFAULT_TOLERANCES: Tolerances = {
@@ -19,6 +21,7 @@ export const DEFAULT_TOLERANCES: Tolerances = {
   memory: { relative: 0.2, absolute: 128 * 1024 * 1024 },
   health: { relative: 0.2, absolute: 1 },
   redundancy: { relative: 0, absolute: 0 },
+  headroom: { relative: 0.05, absolute: 0 },
 };
 
 const PLAIN = /^(\d+(?:\.\d+)?)(%|m|)$/;
@@ -31,6 +34,7 @@ function limitOf(name: keyof Tolerances, text: string): Partial<Tolerance> | nul
   if (text === 'any') return { absolute: Infinity };
   const [, number, suffix] = PLAIN.exec(text) ?? [];
   if (suffix === '%') return { relative: Number(number) / 100 };
+  if (name === 'headroom') return null;
   if (name === 'cpu' && suffix === 'm') return { absolute: Number(number) / 1000 };
   if (name === 'cpu' || name === 'redundancy') {
     return suffix === '' ? { absolute: Number(number) } : null;

@@ -1,143 +1,55 @@
-/** `wavetank gate`: re-evaluates thresholds on saved results and compares them with a baseline. */
+/** `wavetank gate`: judges manifests, a scenario or stored results against a baseline. */
 
-import { appendFileSync, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from 'commander';
-import { isAntitheticSeed } from '../../../engine/core/index.ts';
-import {
-  DEFAULT_TOLERANCES,
-  type Summary,
-  summarize,
-  type Tolerances,
-  withTolerances,
-} from '../../analyze/index.ts';
+import { type Command, Option } from 'commander';
+import { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
-import {
-  bencherJson,
-  type CheckReport,
-  checkMarkdown,
-  gateAnswer,
-  githubBenchmark,
-  junitXml,
-} from '../../output/index.ts';
-import { MODEL_REVISION } from '../../run/index.ts';
-import type { ThresholdScenario } from '../../scenario/index.ts';
+import { lacksLoad } from '../../import/index.ts';
+import { type CheckReport, checkAnswer } from '../../output/index.ts';
+import { PROFILES } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { checkResults, gateStatus, type ResultSet } from '../../study/index.ts';
+import { gateStatus, judgeProposal } from '../../study/index.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
+import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
+import { type ClusterFlags, plainScenario, proposalOf } from '../gate/proposal.ts';
+import {
+  checkReportFiles,
+  type ReportFlags,
+  workflowCommands,
+  writeReports,
+} from '../gate/reports.ts';
+import { readSide, readSideAt, type Side } from '../gate/sides.ts';
+import { Simulation, type SimulationFlags } from '../gate/simulation.ts';
 import type { Io } from '../io.ts';
-import { loadScenario } from '../load.ts';
 import {
   collect,
   detailsOption,
   examples,
   type Finish,
+  integerBetween,
   percentOf,
+  SEEDS_MAX,
+  seedText,
+  setOption,
   withExecutor,
 } from '../options.ts';
-import { checkReplaceable, type OutputKind, writeStudyFile } from '../replaceable.ts';
 import type { Outcome } from '../reply.ts';
-import { readResults, simulatePoints } from '../workbench/result-set.ts';
+import { Interrupted, InvalidScenario } from '../workbench/study.ts';
 
-export interface GateCommandOptions {
-  readonly thresholds?: string;
-  readonly baseline?: string;
-  /** Allowed regression of a threshold's statistic from the baseline, in percent. */
-  readonly maxChange: number;
-  readonly tolerance?: readonly string[];
+export interface GateCommandOptions
+  extends WrittenFlags,
+    ClusterFlags,
+    SimulationFlags,
+    ReportFlags {
+  readonly baseline: readonly string[];
+  readonly baseRef?: string;
+  readonly tolerance: readonly string[];
   readonly allowMissingBaseline?: boolean;
-  readonly rerun: boolean;
-  readonly junit?: string;
-  readonly benchmark?: string;
-  readonly bencher?: string;
-  readonly markdown?: string;
-  /** Path of the GitHub Actions job summary, from GITHUB_STEP_SUMMARY. */
-  readonly stepSummary?: string;
-  readonly jobs?: number;
-  readonly executor?: string;
 }
 
-/** The baseline as this model simulates it, or the reason why it cannot be compared. */
-async function baselineFor(
-  set: ResultSet,
-  options: GateCommandOptions,
-  io: Io,
-): Promise<ResultSet | string | 105> {
-  const folder = options.baseline ?? '';
-  if (options.allowMissingBaseline && !existsSync(join(folder, 'manifest.json'))) {
-    return `the baseline '${folder}' has no results`;
-  }
-  const baseline = readResults(folder, io);
-  if (baseline.modelRevision === set.modelRevision && baseline.version === set.version) {
-    return baseline;
-  }
-  if (!options.rerun || set.modelRevision !== MODEL_REVISION) {
-    io.err(
-      `wavetank: the baseline is from version ${baseline.version}, model revision ` +
-        `${baseline.modelRevision}; the results are from ${set.version}, ${set.modelRevision}. ` +
-        'A difference may come from the model, not from your change.\n  hint: --rerun ' +
-        'simulates the baseline again with this version\n',
-    );
-    return 'the baseline is not comparable';
-  }
-  const scenarios = baseline.points.map((point) => point.scenario);
-  const antithetic = baseline.points.some(({ runs }) =>
-    runs.some(({ seed }) => isAntitheticSeed(seed)),
-  );
-  const interrupts = io.interrupts(() => undefined);
-  try {
-    const runs = await simulatePoints(
-      scenarios,
-      { ...options, antithetic, label: `${folder} again` },
-      interrupts.signal,
-      io,
-    );
-    if (runs === null) return EXIT.interrupted;
-    const points = baseline.points.map((point, i) => ({ ...point, runs: runs[i] }));
-    return { ...baseline, points };
-  } finally {
-    interrupts.dispose();
-  }
-}
-
-type ReportFile = readonly [path: string, kind: OutputKind, text: (of: CheckReport) => string];
-
-function reportFiles({ junit, benchmark, bencher, markdown }: GateCommandOptions): ReportFile[] {
-  const files: ReportFile[] = [];
-  if (junit !== undefined) files.push([junit, 'junit', junitXml]);
-  if (bencher !== undefined) files.push([bencher, 'bencher', bencherJson]);
-  if (markdown !== undefined) files.push([markdown, 'markdown', checkMarkdown]);
-  if (benchmark !== undefined) {
-    const bigger = benchmark.replace(/(\.json)?$/, '-bigger.json');
-    files.push([benchmark, 'benchmark', (report) => githubBenchmark(report, true)]);
-    files.push([bigger, 'benchmark', (report) => githubBenchmark(report, false)]);
-  }
-  return files;
-}
-
-function writeReports(report: CheckReport, options: GateCommandOptions): void {
-  for (const [path, kind, text] of reportFiles(options)) writeStudyFile(path, kind, text(report));
-  const { stepSummary } = options;
-  if (stepSummary === undefined || stepSummary === '') return;
-  try {
-    appendFileSync(stepSummary, checkMarkdown(report));
-  } catch (error) {
-    const message = `cannot write '${stepSummary}': ${error}`;
-    const hint = 'The path comes from GITHUB_STEP_SUMMARY.';
-    throw new UserError({ code: 'WT8011', message, path: stepSummary, hint });
-  }
-}
-
-/** Summarizes the results for their diagnosis, under the thresholds that the gate judges. */
-function summaryOf(set: ResultSet, thresholds?: readonly ThresholdScenario[]): Summary {
-  const points = set.points.map(({ axes, scenario }) => ({
-    axes,
-    scenario: thresholds === undefined ? scenario : { ...scenario, thresholds },
-  }));
-  const runs = set.points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
-  const { version, modelRevision, command } = set;
-  return summarize(runs, points, { version, modelRevision, command });
-}
+const NODES_MAX = 100_000;
 
 function readTolerances(earlier: Tolerances, text: string): Tolerances {
   const tolerances = withTolerances(earlier, text);
@@ -150,38 +62,157 @@ function readTolerances(earlier: Tolerances, text: string): Tolerances {
   });
 }
 
-async function gateCommand(folder: string, options: GateCommandOptions, io: Io): Promise<Outcome> {
-  const tolerances = (options.tolerance ?? []).reduce(readTolerances, DEFAULT_TOLERANCES);
-  const set = readResults(folder, io);
-  for (const [path, kind] of reportFiles(options)) checkReplaceable(path, kind);
-  let thresholds: readonly ThresholdScenario[] | undefined;
-  if (options.thresholds !== undefined) {
-    const loaded = loadScenario(options.thresholds, { set: [] }, io);
-    if (loaded === null) return EXIT.invalidScenario;
-    thresholds = loaded.points[0].scenario.thresholds;
+/** The baseline; with --allow-missing-baseline, a text if it is missing. */
+function baselineOf(
+  paths: readonly string[],
+  head: Side,
+  options: GateCommandOptions,
+  io: Io,
+): Side | string | undefined {
+  const { baseline, baseRef, allowMissingBaseline } = options;
+  if (baseRef === undefined && baseline.length === 0) return undefined;
+  // Only manifests add up. Of other baselines, the last one counts.
+  const names = head.kind === 'manifests' ? baseline : baseline.slice(-1);
+  const base = baseRef === undefined ? readSide(names, io) : readSideAt(baseRef, paths);
+  if (!allowMissingBaseline || base.kind === 'scenario') return base;
+  if (base.kind === 'manifests' && head.kind !== 'results') {
+    return base.files.length > 0 ? base : `the baseline '${base.name}' has no manifests`;
   }
-  const baseline = options.baseline === undefined ? undefined : await baselineFor(set, options, io);
-  if (baseline === EXIT.interrupted) return EXIT.interrupted;
-  const { maxChange } = options;
-  const report = {
-    ...checkResults(set, { thresholds, baseline, maxChange, tolerances }),
-    name: folder,
-    ...(set.points.length > 0 && { summary: summaryOf(set, thresholds) }),
+  const hasResults = base.kind === 'results' && existsSync(join(base.name, 'manifest.json'));
+  return hasResults ? base : `the baseline '${base.name}' has no results`;
+}
+
+/** Whether the gate must build the scenarios itself, and add the standard load. */
+function isProposal(
+  head: Side,
+  base: Side | string | undefined,
+  options: GateCommandOptions,
+  io: Io,
+): boolean {
+  const hasCluster = options.over.length > 0 || (options.nodes ?? options.profile) !== undefined;
+  if (head.kind === 'manifests' && (hasCluster || base !== undefined)) return true;
+  if (typeof base === 'object') {
+    const isIdle = (side: Side): boolean =>
+      side.kind === 'scenario' && lacksLoad(plainScenario(side, io));
+    return hasCluster || base.kind === 'manifests' || (isIdle(head) && isIdle(base));
+  }
+  if (head.kind !== 'manifests' && (!hasCluster || base !== undefined)) return false;
+  throw new UserError({
+    code: 'WT8091',
+    message: `there is nothing to compare ${head.name} with`,
+    path: head.name,
+    hint: 'Add --base-ref origin/main, or --baseline PATH. For new manifests, add --over or --nodes.',
+  });
+}
+
+function repeatOf(paths: readonly string[], options: GateCommandOptions): string {
+  const { baseline, baseRef, over, nodes, profile, thresholds, seeds, seed, set } = options;
+  const flags = { baseline, 'base-ref': baseRef, over, nodes, profile, thresholds, seeds, seed };
+  return quoteCommand(['gate', ...paths, ...flagsOf({ ...flags, s: set })]);
+}
+
+async function judged(
+  paths: readonly string[],
+  options: GateCommandOptions,
+  simulation: Simulation,
+  io: Io,
+): Promise<CheckReport> {
+  if ([...paths, ...options.baseline, ...options.over].filter((name) => name === '-').length > 1) {
+    const [message, hint] = ['standard input can be read only once', 'Write one side to a file.'];
+    throw new UserError({ code: 'WT8091', message, path: '-', hint });
+  }
+  const head = readSide(paths, io);
+  const base = baselineOf(paths, head, options, io);
+  checkReportFiles(options);
+  if (!isProposal(head, base, options, io))
+    return judgeAsWritten(head, base, options, simulation, io);
+  if (typeof base === 'string') {
+    return {
+      name: head.name,
+      thresholds: [],
+      changes: [],
+      uncompared: `${base}, so nothing was compared`,
+    };
+  }
+  const { proposal, sources } = proposalOf(head, base, options, io);
+  simulation.sources = sources;
+  const { report, standard } = await judgeProposal(proposal, simulation, options);
+  if (standard)
+    await simulation.write([standard.after], [standard.before], repeatOf(paths, options));
+  return { ...report, name: head.name };
+}
+
+async function gateCommand(
+  paths: readonly string[],
+  given: GateCommandOptions,
+  io: Io,
+): Promise<Outcome> {
+  const options = {
+    ...given,
+    tolerances: given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES),
   };
-  writeReports(report, options);
-  return { code: gateStatus(report), answers: [gateAnswer(report)] };
+  const interrupts = io.interrupts(() => undefined);
+  const simulation = new Simulation(options, interrupts.signal, io);
+  try {
+    const report = await judged(paths, options, simulation, io);
+    writeReports(report, options);
+    return {
+      code: gateStatus(report),
+      answers: [checkAnswer(report)],
+      ...workflowCommands(report, options),
+    };
+  } catch (error) {
+    if (error instanceof InvalidScenario) return EXIT.invalidScenario;
+    if (error instanceof Interrupted) return EXIT.interrupted;
+    throw error;
+  } finally {
+    await simulation.close();
+    interrupts.dispose();
+  }
+}
+
+function withSides(command: Command): Command {
+  const baseRef = new Option('--base-ref <ref>', 'read the baseline from this git commit');
+  const profile = new Option(
+    '--profile <name>',
+    'add production pods and traffic (default with --nodes: typical)',
+  );
+  return command
+    .argument(
+      '<path...>',
+      "manifests (directories, files or '-'), a scenario, or a result directory",
+    )
+    .option(
+      '--baseline <path>',
+      'the side to compare with; repeat it for more manifests',
+      collect,
+      [],
+    )
+    .addOption(baseRef.conflicts('baseline'))
+    .option('--allow-missing-baseline', 'a missing baseline is inconclusive, not an error')
+    .option(
+      '--over <scenario>',
+      'lay the manifests over your cluster, loads or thresholds (repeatable)',
+      collect,
+      [],
+    )
+    .option(
+      '--nodes <n>',
+      'judge the manifests at this number of nodes',
+      integerBetween(1, NODES_MAX),
+    )
+    .addOption(profile.choices(PROFILES))
+    .addOption(setOption());
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {
-  command
+  withSides(command)
     .description(
-      'Checks a result directory against its thresholds and, optionally, against a baseline. ' +
-        'Does not simulate again. Writes JUnit, Markdown and benchmark reports for CI.',
+      'Judges a change against a baseline. Imports manifests, simulates both sides with the same ' +
+        'load, and names the object that does harm. Checks stored results without simulating. ' +
+        'Writes JUnit, Markdown and benchmark reports for CI.',
     )
-    .argument('<results>', 'result directory of a run or a sweep')
     .option('--thresholds <file>', 'use the thresholds of this scenario')
-    .option('--baseline <dir>', 'earlier results; fail if latency, health, CPU or memory is worse')
-    .option('--allow-missing-baseline', 'a missing baseline is inconclusive, not an error')
     .option(
       '--max-change <percent>',
       'allowed regression from the baseline',
@@ -190,13 +221,20 @@ export function define(command: Command, io: Io, finish: Finish): void {
     )
     .option(
       '--tolerance <list>',
-      'allowed harm, such as cpu=50%,memory=1GiB,health=10s,redundancy=any; without it, 20 % ' +
-        'or 100m, 128MiB and 1s, and no redundancy',
+      'allowed harm, such as cpu=50%,memory=1GiB,health=10s,redundancy=any,headroom=any; ' +
+        'without it, 20 % or 100m, 128MiB and 1s, and no redundancy',
       collect,
       [],
     )
+    .option(
+      '--seeds <n>',
+      'paired runs (default: until the result is clear)',
+      integerBetween(1, SEEDS_MAX),
+    )
+    .option('--seed <text>', "override the scenario's random seed", seedText)
     .option('--rerun', 'simulate the baseline again if it is from another version', false)
     .addOption(detailsOption())
+    .option('--out <dir>', 'keep what was simulated, with the baseline in <dir>/baseline')
     .option('--junit <file>', 'verdicts as JUnit XML')
     .option('--markdown <file>', 'write the verdicts as Markdown')
     .option('--benchmark <file>', 'figures for github-action-benchmark')
@@ -205,12 +243,16 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .addHelpText(
       'after',
       examples([
-        ['gate results/my-cluster', 'print the verdicts, set the exit code'],
-        ['gate results/new --baseline results/old --junit gate.xml', 'for CI'],
+        ['gate cluster/ --base-ref origin/main', 'judge the manifests of a pull request'],
+        ['gate - --baseline base.yaml --nodes 500', 'the output of helm template, at 500 nodes'],
+        ['gate cluster/ --base-ref main --over prod.yaml', 'on your imported cluster'],
+        ['gate results/new --baseline results/old --junit gate.xml', 'stored results'],
       ]),
     )
-    .action(async (folder: string, options) => {
-      const stepSummary = process.env.GITHUB_STEP_SUMMARY;
-      await finish(gateCommand(folder, { ...options, stepSummary }, io));
+    .action(async (paths: string[], options) => {
+      const { GITHUB_STEP_SUMMARY: stepSummary, GITHUB_ACTIONS } = process.env;
+      await finish(
+        gateCommand(paths, { ...options, stepSummary, isOnGithub: GITHUB_ACTIONS === 'true' }, io),
+      );
     });
 }

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { clusterSize, sortRuns, summarize } from '../../analyze/index.ts';
-import { type OutputFile, UserError } from '../../host/index.ts';
+import { UserError } from '../../host/index.ts';
 import {
   clusterText,
   type OutputInput,
@@ -14,7 +14,7 @@ import {
 } from '../../output/index.ts';
 import { MODEL_REVISION, type QueueName, type RunResult, VERSION } from '../../run/index.ts';
 import { asksForAvailability, runAvailability } from '../availability.ts';
-import { claimResults, listedRuns, replaceResults } from '../earlier-results.ts';
+import { claimResults, writeResults } from '../earlier-results.ts';
 import { quoteCommand } from '../errors.ts';
 import { execute } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -41,14 +41,18 @@ import {
 import { leaderLines } from '../other-leaders.ts';
 import type { Outcome, OutputFormat, Reply } from '../reply.ts';
 import { withTrial } from '../reruns.ts';
-import { conclusionOf, defaultFolder, outputFiles, printedConfig } from '../results.ts';
+import {
+  conclusionOf,
+  defaultFolder,
+  MINIMAL_FILES,
+  outputFiles,
+  printedConfig,
+} from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilArguments, untilDecided } from '../workbench/stopping-rule.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
 const LONG_RUN_MS = 10_000;
-
-const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];
 
 export interface RunCommandOptions extends UntilOptions, TryOptions, ExtraOutputs {
   readonly set: readonly string[];
@@ -108,28 +112,6 @@ function repeatCommand(file: string, options: RunCommandOptions): string {
   argv.push(...untilArguments(options));
   if (options.quick) argv.push('--quick');
   return quoteCommand(argv);
-}
-
-/**
- * Writes the output files and the stored runs for compare, gate and report, or nothing on error.
- */
-function writeResults(
-  folder: string,
-  files: readonly OutputFile[],
-  results: readonly RunResult[],
-): void {
-  const store = new DirectoryStore(folder);
-  const keys = results.map(({ key }) => key);
-  const before = store.keys();
-  const listed = new Set(listedRuns(folder));
-  try {
-    for (const result of results) store.save(result);
-    replaceResults(folder, files);
-  } catch (error) {
-    store.remove(keys.filter((key) => !before.includes(key)));
-    throw error;
-  }
-  store.remove(before.filter((key) => listed.has(key) && !keys.includes(key)));
 }
 
 /** With --until, raises the number of replications until the interval is narrow enough. */

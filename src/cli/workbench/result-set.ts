@@ -12,7 +12,7 @@ import {
   resultsByPoint,
   VERSION,
 } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { FileReader, Scenario } from '../../scenario/index.ts';
 import type { ResultSet } from '../../study/index.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
@@ -80,6 +80,16 @@ function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
       hint: `It was written by version ${manifest.version}; run it again: ${manifest.command}`,
     });
   });
+}
+
+/** The scenario of stored results, and a reader of the files that it references. */
+export function storedScenario(folder: string): { name: string; text: string; reader: FileReader } {
+  const { scenario, profiles } = readManifest(folder);
+  const reader: FileReader = (path) =>
+    profiles[path] === undefined
+      ? { error: `the manifest lacks ${path}` }
+      : { text: profiles[path] };
+  return { name: folder, text: scenario, reader };
 }
 
 /** Describes missing runs, by comparing the manifest's planned scenarios with the stored runs. */

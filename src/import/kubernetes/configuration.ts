@@ -371,9 +371,14 @@ export function kubeletOf(value: JsonMap): JsonMap {
 function noteDropped(key: ComponentKey, name: string, note: Note): void {
   if (isSetting(name)) {
     const reason = 'a flag with an invalid value is skipped';
-    note(reason, `${key} --${name}`, unread(`--${name}`, key));
+    note(reason, `${key} --${name}`, unread(`--${name}`, key), true);
   } else if (!isKnownFlag(name)) {
-    note('an unknown flag is skipped', FLAG_LIKE.test(name) ? `${key} --${name}` : key);
+    note(
+      'an unknown flag is skipped',
+      FLAG_LIKE.test(name) ? `${key} --${name}` : key,
+      undefined,
+      true,
+    );
   }
 }
 

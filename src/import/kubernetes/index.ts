@@ -41,6 +41,14 @@ export function importCluster(
 ): ClusterImport {
   const collector = new Collector();
   for (const input of inputs) readObjects(input, collector, options.partial);
+  return importCollected(collector, options);
+}
+
+/** Builds the scenario from the objects that the collector has received. */
+export function importCollected(
+  collector: Collector,
+  options: ClusterImportOptions,
+): ClusterImport {
   const broke = collector.broke && !options.partial;
   const { yaml = null, value = null } = scenarioOf(collector, options) ?? {};
   const growth = collector.creationTimes.finish();

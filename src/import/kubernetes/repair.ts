@@ -51,6 +51,7 @@ export function repaired(value: JsonMap, tally: Tally): ValidScenario | null {
       paths.add(part);
       const name = part.startsWith('kubernetes.objects') ? nameOf(objects[indexOf(part)]) : part;
       tally.noteAt(NOWHERE, name)('left out of the scenario', message, omissionOf(part, name));
+      tally.rejections.push({ kind: '', what: name, reason: message });
     }
     if (paths.size === 0) {
       for (const { message } of problems) tally.note('error', NOWHERE, '', message);

@@ -15,8 +15,21 @@ export interface KindCount {
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
 }
 
-/** Reports a part of an object that could not be imported. */
-export type Note = (reason: string, detail: string, omission?: Omission) => void;
+/** Reports a part of an object that could not be imported. `isInvalid`: a cluster may reject it. */
+export type Note = (
+  reason: string,
+  detail: string,
+  omission?: Omission,
+  isInvalid?: boolean,
+) => void;
+
+/** An object or a setting that is invalid, or that a scenario cannot hold. */
+export interface Rejection {
+  /** The kind of an object; '' for a part of the scenario. */
+  readonly kind: string;
+  readonly what: string;
+  readonly reason: string;
+}
 
 interface Counting {
   read: number;
@@ -31,6 +44,7 @@ export class Tally extends Diagnostics {
   /** By kind: objects that are invalid, and valid ones that the scenario does not store. */
   readonly lost = new Map<string, { refused: number; unstored: number }>();
   readonly omissions: Omission[] = [];
+  readonly rejections: Rejection[] = [];
   /** The comments of the scenario's assumed values, by path. */
   readonly assumptions = new Map<string, string>();
   readonly #kinds = new Map<string, Counting>();
@@ -60,6 +74,8 @@ export class Tally extends Diagnostics {
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
     this.discard(kind, reason, place, name, detail);
     this.#lose(kind, 'refused');
+    const why = [reason, detail].filter(Boolean).join(': ');
+    this.rejections.push({ kind, what: `${kind} ${name}`.trim(), reason: why });
   }
 
   /** Like `refuse`, for a repeat or for a document that is no object of a cluster. */
@@ -71,7 +87,8 @@ export class Tally extends Diagnostics {
 
   /** Returns the function that warns about the parts of one object. */
   noteAt(place: Place, object: string, hint = ''): Note {
-    return (reason, detail, omission) => {
+    return (reason, detail, omission, isInvalid) => {
+      if (isInvalid) this.rejections.push({ kind: '', what: detail, reason });
       this.note('warning', place, object, reason, detail, hint);
       if (omission !== undefined) this.omissions.push(omission);
     };

@@ -1,10 +1,11 @@
 /** Turns a change from the baseline into text. */
-import type { HealthChange, Tolerance, UseChange } from '../../analyze/index.ts';
+import type { HeadroomChange, HealthChange, Tolerance, UseChange } from '../../analyze/index.ts';
 import type { CheckedChange } from '../ci.ts';
 import { formatCores } from '../cluster-lines.ts';
 import { healthClause, healthName } from '../diagnosis/health-text.ts';
 import { figureLabel, thresholdSubject } from '../diagnosis/threshold-label.ts';
-import { formatBytes, formatSeconds, formatShare, formatValue } from '../format.ts';
+import { counted, formatBytes, formatSeconds, formatShare, formatValue } from '../format.ts';
+import { fullClause, spanText } from '../store-text.ts';
 
 export interface ChangeText {
   /** The name in a table. */
@@ -68,8 +69,45 @@ export function harmText(change: UseChange | HealthChange): ChangeText {
   return change.kind === 'health' ? healthText(change) : useText(change);
 }
 
+const REQUESTED = { cpu: 'CPU', memory: 'memory', pods: 'pod slots' } as const;
+
+export function headroomText(change: HeadroomChange): ChangeText {
+  if (change.of === 'etcd') {
+    const [before, after] = [change.before, change.after].map((seconds) =>
+      seconds === null ? 'never' : spanText(seconds),
+    );
+    const limit = `>= ${spanText(change.limit)}`;
+    return {
+      name: 'time until etcd is full',
+      before,
+      after,
+      limit,
+      clause: fullClause(change.store),
+    };
+  }
+  if (change.of === 'pending') {
+    const [before, after] = [change.before, change.after].map((pods) => `${Math.round(pods)}`);
+    const why = change.reason && ` (${change.reason})`;
+    const clause = `${counted(Math.round(change.after), 'pod')} can run on no node${why}, against ${before} before`;
+    return { name: 'pods that fit on no node', before, after, limit: 'no more', clause };
+  }
+  const [before, after] = [change.before, change.after].map(formatShare);
+  const whole = change.quota === '' ? 'the nodes' : `the ResourceQuota ${change.quota}`;
+  const what = `${REQUESTED[change.of]} of ${whole}`;
+  const left = change.after > 1 ? 'it leaves no room' : 'it leaves little room';
+  const clause = `${left}: pods request ${after} of the ${what}${change.before > 0 ? `, up from ${before}` : ''}`;
+  return {
+    name: `requested ${what}`,
+    before,
+    after,
+    limit: `<= ${formatShare(change.limit)}`,
+    clause,
+  };
+}
+
 export function changeText(change: CheckedChange): ChangeText {
   const { facts, unit, text, verdict, note } = change;
+  if (facts?.kind === 'headroom') return headroomText(facts);
   if (facts?.kind === 'health' || facts?.kind === 'cpu' || facts?.kind === 'memory') {
     return harmText(facts);
   }

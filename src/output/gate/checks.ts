@@ -29,7 +29,8 @@ export type GateCheck = CheckFindings &
 
 /** Users notice an outage or lost work before a missed limit, and that before a mere change. */
 export const WEIGHTS = {
-  outage: 6,
+  outage: 7,
+  headroom: 6,
   work: 5,
   threshold: 4,
   spare: 3,
@@ -37,7 +38,7 @@ export const WEIGHTS = {
   change: 1,
 } as const;
 /** Of the checks that pass, the changes of a threshold's value and of resources say most. */
-const PASS_WEIGHTS = { figure: 3, memory: 2, cpu: 2, health: 1, work: -1 } as const;
+const PASS_WEIGHTS = { figure: 3, memory: 2, cpu: 2, health: 1, headroom: 1, work: -1 } as const;
 const ACCEPT = 'If this is intended, accept it with --tolerance';
 
 function pointAt({ summary }: CheckReport, axes: string): PointSummary | undefined {
@@ -72,6 +73,7 @@ function thresholdCheck({ axes, threshold }: Checked, report: CheckReport): Gate
 function changeWeight({ verdict, facts, before, after }: CheckedChange): GateCheck['weight'] {
   if (verdict === 'pass') return [PASS_WEIGHTS[facts?.kind ?? 'figure'], 0];
   if (facts?.kind === 'work') return [WEIGHTS.work, 0];
+  if (facts?.kind === 'headroom') return [WEIGHTS.headroom, facts.of === 'pending' ? 0 : 1];
   if (facts?.kind === 'health') {
     const { measure } = facts;
     return [WEIGHTS[measure === 'outage' || measure === 'spare' ? measure : 'health'], 0];
@@ -116,6 +118,7 @@ export function causeOf(
     const remedy = `${ACCEPT} redundancy=${facts.before - facts.after}.`;
     return { cause: harmCause(facts), remedy };
   }
+  if (facts?.kind === 'headroom') return { cause: '', remedy: `${ACCEPT} headroom=any.` };
   if (point === undefined) return { cause: '', remedy: '' };
   const own = diagnosisOf(point);
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];

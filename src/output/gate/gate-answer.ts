@@ -91,7 +91,7 @@ function checksTable(checks: readonly GateCheck[], bad: number): Fitted {
   });
 }
 
-function gateDetails(report: CheckReport): Details {
+export function gateDetails(report: CheckReport): Details {
   const cases = casesOf(report);
   const bad = cases.filter(({ verdict }) => verdict !== 'pass').length;
   const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;

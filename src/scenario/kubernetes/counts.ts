@@ -28,25 +28,26 @@ export function podsPerCopy(set: ObjectSetScenario, daemonSetNodes: number): num
   return WITH_REPLICAS.includes(kind) ? replicas : 0;
 }
 
-/** Counts the initial pods. A DaemonSet has one per node that it selects and tolerates. */
-export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
-  const nodesOf = ({ kind, template }: ObjectSetScenario): number => {
-    if (kind !== 'DaemonSet' || template === null) return 0;
-    const { nodeSelector, tolerations } = template.spec;
-    return totalNodes(
-      nodeGroups.filter(({ name, labels, zones, taints }) => {
-        const all = nodeLabels(labels, name, zones[0]);
-        return (
-          Object.entries(nodeSelector).every(([key, value]) => all[key] === value) &&
-          taints.every(
-            (taint) =>
-              taint.effect === 'PreferNoSchedule' || tolerations.some((t) => tolerates(t, taint)),
-          )
-        );
-      }),
+/** The pods of a set. A DaemonSet has one on each of these nodes that it selects and tolerates. */
+export function podsOfSet(set: ObjectSetScenario, groups: readonly NodeGroupScenario[]): number {
+  if (set.kind !== 'DaemonSet' || set.template === null) return set.copies * podsPerCopy(set, 0);
+  const { nodeSelector, tolerations } = set.template.spec;
+  const selected = groups.filter(({ name, labels, zones, taints }) => {
+    const all = nodeLabels(labels, name, zones[0]);
+    return (
+      Object.entries(nodeSelector).every(([key, value]) => all[key] === value) &&
+      taints.every(
+        (taint) =>
+          taint.effect === 'PreferNoSchedule' || tolerations.some((t) => tolerates(t, taint)),
+      )
     );
-  };
-  return objects.reduce((sum, set) => sum + set.copies * podsPerCopy(set, nodesOf(set)), 0);
+  });
+  return set.copies * totalNodes(selected);
+}
+
+/** Counts the initial pods. */
+export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
+  return objects.reduce((sum, set) => sum + podsOfSet(set, nodeGroups), 0);
 }
 
 /** A node has a kubelet, clients and watches, so it counts as several objects. */

@@ -1,0 +1,73 @@
+/** Writes the reports of a gate for CI systems. */
+import { createHash } from 'node:crypto';
+import { appendFileSync } from 'node:fs';
+import { UserError } from '../../host/index.ts';
+import {
+  bencherJson,
+  type CheckReport,
+  checkMarkdown,
+  githubAnnotations,
+  githubBenchmark,
+  junitXml,
+} from '../../output/index.ts';
+import { checkReplaceable, type OutputKind, writeStudyFile } from '../replaceable.ts';
+import type { Reply } from '../reply.ts';
+
+export interface ReportFlags {
+  readonly junit?: string;
+  readonly benchmark?: string;
+  readonly bencher?: string;
+  readonly markdown?: string;
+  /** Path of the GitHub Actions job summary, from GITHUB_STEP_SUMMARY. */
+  readonly stepSummary?: string;
+  /** From GITHUB_ACTIONS. */
+  readonly isOnGithub?: boolean;
+}
+
+type ReportFile = readonly [path: string, kind: OutputKind, text: (of: CheckReport) => string];
+
+function reportFiles({ junit, benchmark, bencher, markdown }: ReportFlags): ReportFile[] {
+  const files: ReportFile[] = [];
+  if (junit !== undefined) files.push([junit, 'junit', junitXml]);
+  if (bencher !== undefined) files.push([bencher, 'bencher', bencherJson]);
+  if (markdown !== undefined) files.push([markdown, 'markdown', checkMarkdown]);
+  if (benchmark !== undefined) {
+    const bigger = benchmark.replace(/(\.json)?$/, '-bigger.json');
+    files.push([benchmark, 'benchmark', (report) => githubBenchmark(report, true)]);
+    files.push([bigger, 'benchmark', (report) => githubBenchmark(report, false)]);
+  }
+  return files;
+}
+
+export function checkReportFiles(flags: ReportFlags): void {
+  for (const [path, kind] of reportFiles(flags)) checkReplaceable(path, kind);
+}
+
+export function writeReports(report: CheckReport, flags: ReportFlags): void {
+  for (const [path, kind, text] of reportFiles(flags)) writeStudyFile(path, kind, text(report));
+  const { stepSummary } = flags;
+  if (stepSummary === undefined || stepSummary === '') return;
+  try {
+    appendFileSync(stepSummary, checkMarkdown(report));
+  } catch (error) {
+    const message = `cannot write '${stepSummary}': ${error}`;
+    const hint = 'The path comes from GITHUB_STEP_SUMMARY.';
+    throw new UserError({ code: 'WT8011', message, path: stepSummary, hint });
+  }
+}
+
+/**
+ * The annotations, and the commands that keep the runner from reading a name in the answer as a
+ * command. Their token is a hash of all names, so no name can contain it.
+ */
+export function workflowCommands(
+  report: CheckReport,
+  { isOnGithub }: ReportFlags,
+): Pick<Reply, 'raw' | 'trailer'> {
+  if (!isOnGithub || report.proposal === undefined) return {};
+  const token = createHash('sha256').update(JSON.stringify(report.proposal)).digest('hex');
+  return {
+    raw: `${githubAnnotations(report)}::stop-commands::${token}\n`,
+    trailer: `::${token}::\n`,
+  };
+}

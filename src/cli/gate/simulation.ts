@@ -1,0 +1,156 @@
+/** Simulates for a gate. Runs stay in memory, and those that --out asks for are written. */
+import { join } from 'node:path';
+import { summarize } from '../../analyze/index.ts';
+import { createExecutor, type RunStore } from '../../executor/index.ts';
+import { type JsonMap, profilesByName } from '../../import/index.ts';
+import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../run/index.ts';
+import {
+  type FileReader,
+  initialObjects,
+  type Problem,
+  parseScenario,
+  type Scenario,
+} from '../../scenario/index.ts';
+import type { ChangeStudy, ResultSet } from '../../study/index.ts';
+import { claimResults, writeResults } from '../earlier-results.ts';
+import type { Io } from '../io.ts';
+import { type Loaded, printProblems } from '../load.ts';
+import { MINIMAL_FILES, outputFiles } from '../results.ts';
+import { simulatePoints } from '../workbench/result-set.ts';
+import { Interrupted, InvalidScenario } from '../workbench/study.ts';
+import type { ScenarioSide } from './sides.ts';
+
+export interface SimulationFlags {
+  readonly set: readonly string[];
+  readonly seed?: string;
+  readonly jobs?: number;
+  readonly executor?: string;
+  readonly out?: string;
+}
+
+const OF_THE_RUN = /^(horizon|warmup|thresholds|slos|faults|randomFaults|kubernetes\.load)\b/;
+const MERGED = 'the manifests and the scenario below them';
+
+/** A gate asks for few runs at a time. In so small a cluster, a thread's warm-up outlasts them. */
+const isSmall = (scenario: Scenario): boolean =>
+  scenario.horizonNs <= 120e9 && scenario.kubernetes !== null && initialObjects(scenario) < 5000;
+
+export class Simulation implements ChangeStudy {
+  /** The files that the scenarios reference. */
+  readonly files: Record<string, string> = {};
+  sources: readonly ScenarioSide[] = [];
+  readonly #flags: SimulationFlags;
+  readonly #io: Io;
+  readonly #signal: AbortSignal;
+  readonly #startMs: number;
+  readonly #runs = new Map<string, RunResult>();
+  readonly #read = new Map<string, Scenario>();
+  #unlock: (() => void) | undefined;
+  #executor: ReturnType<typeof createExecutor> | undefined;
+
+  constructor(flags: SimulationFlags, signal: AbortSignal, io: Io) {
+    this.#flags = flags;
+    this.#signal = signal;
+    this.#io = io;
+    this.#startMs = io.nowMs();
+  }
+
+  parse(
+    text: string,
+    file: string,
+    sources = this.sources,
+    overrides = this.#flags.set,
+  ): ReturnType<typeof parseScenario> {
+    const reader: FileReader = (path) => {
+      const found = sources.map((source) => source.reader(path));
+      const read = found.find((one) => 'text' in one) ??
+        found[0] ?? { error: `there is no ${path}` };
+      if ('text' in read) this.files[path] = read.text;
+      return read;
+    };
+    const { seed } = this.#flags;
+    const known = { profiles: profilesByName, constants: knownConstants() };
+    return parseScenario(text, { file, reader, overrides, seed, ...known, printed: true });
+  }
+
+  read(value: JsonMap, isOwnRun = true): Scenario {
+    const text = JSON.stringify(value, null, 1);
+    const known = this.#read.get(text);
+    if (known !== undefined) return known;
+    const set = this.#flags.set.filter((one) => isOwnRun || !OF_THE_RUN.test(one));
+    const { scenario, problems } = this.parse(text, MERGED, this.sources, set);
+    if (scenario === null) {
+      printProblems(
+        problems.map((problem) => this.#inItsFile(problem)),
+        this.#io,
+      );
+      throw new InvalidScenario();
+    }
+    this.#read.set(text, scenario);
+    return scenario;
+  }
+
+  /** The same problem with its position in the user's file, if one of them has it. */
+  #inItsFile(problem: Problem): Problem {
+    if (problem.file !== MERGED) return problem;
+    const own = this.sources.flatMap(({ name, text }) => this.parse(text, name).problems);
+    const same = own.find(
+      ({ code, message }) => code === problem.code && message === problem.message,
+    );
+    return same ?? { ...problem, line: 0 };
+  }
+
+  async simulate(
+    scenarios: readonly Scenario[],
+    label: string,
+    antithetic = false,
+  ): Promise<RunResult[][]> {
+    const { jobs, executor, out } = this.#flags;
+    if (out !== undefined)
+      this.#unlock ??= await claimResults(out, 'run', { files: MINIMAL_FILES });
+    const isShort = executor === undefined && scenarios.every((one) => isSmall(one));
+    this.#executor ??= createExecutor({ jobs: jobs ?? (isShort ? 1 : undefined), executor });
+    const store: RunStore = {
+      load: (key) => this.#runs.get(key) ?? null,
+      save: (run) => void this.#runs.set(run.key, run),
+    };
+    const options = { shared: await this.#executor, store, label, antithetic };
+    const runs = await simulatePoints(scenarios, options, this.#signal, this.#io);
+    if (runs === null) throw new Interrupted();
+    return runs;
+  }
+
+  /** Writes the proposed side to --out, and the baseline below it. */
+  async write(points: ResultSet['points'], baseline: ResultSet['points'], command: string) {
+    const { out } = this.#flags;
+    if (out === undefined) return;
+    const executor = (await this.#executor)?.name ?? '';
+    const executed = { executor, wallMs: this.#io.nowMs() - this.#startMs };
+    for (const [folder, own] of [
+      [out, points],
+      [join(out, 'baseline'), baseline],
+    ] as const) {
+      if (own.length === 0) continue;
+      const results = own.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
+      const summary = summarize(results, own, {
+        version: VERSION,
+        modelRevision: MODEL_REVISION,
+        command,
+      });
+      const loaded: Pick<Loaded, 'points' | 'files'> = { points: own, files: this.files };
+      const files = outputFiles(
+        { summary, results, points: own },
+        loaded,
+        executed,
+        MINIMAL_FILES,
+        false,
+      );
+      writeResults(folder, files, results);
+    }
+  }
+
+  async close(): Promise<void> {
+    await (await this.#executor)?.close?.();
+    this.#unlock?.();
+  }
+}

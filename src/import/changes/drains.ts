@@ -1,0 +1,57 @@
+/** Drains a node that runs a pod of each changed PodDisruptionBudget. */
+import { at, type JsonMap, keyOf, textOf, textsOf } from '../kubernetes/json.ts';
+import { textList } from '../kubernetes/resource-rules.ts';
+import { workersOf } from './cluster.ts';
+import { itemsAt, setKey } from './layers.ts';
+
+export interface Drain {
+  /** The keys of the budget and of a workload that it protects. */
+  readonly budget: string;
+  readonly workload: string;
+  readonly node: string;
+}
+
+const EVICTED = ['Deployment', 'StatefulSet', 'ReplicaSet'];
+
+function protects(budget: JsonMap, set: JsonMap): boolean {
+  const labels = textsOf(at(set, 'template', 'labels'));
+  return (
+    EVICTED.includes(textOf(set.kind, 'Deployment')) &&
+    textOf(set.namespace, 'default') === textOf(budget.namespace, 'default') &&
+    Object.entries(textsOf(budget.selector)).every(([key, value]) => labels[key] === value)
+  );
+}
+
+/** A workload in `rolling` is left out, because its rollout would share the budget. */
+export function drainsOf(before: JsonMap, after: JsonMap, rolling: readonly string[]): Drain[] {
+  const known = new Set(itemsAt(before, 'objects').map(keyOf));
+  const sets = itemsAt(after, 'objects');
+  const [group] = workersOf(after);
+  const first = textList(group?.names)[0] ?? `${textOf(group?.name, 'node')}-0`;
+  return sets
+    .filter((set) => set.kind === 'PodDisruptionBudget' && !known.has(keyOf(set)))
+    .flatMap((budget) => {
+      const set = sets.find((one) => protects(budget, one) && !rolling.includes(setKey(one)));
+      if (set === undefined) return [];
+      return {
+        budget: setKey(budget),
+        workload: setKey(set),
+        node: textList(set.nodes)[0] || first,
+      };
+    });
+}
+
+/** The objects with a pod of each workload on its node, and the faults that drain those. */
+export function draining(objects: readonly JsonMap[], drains: readonly Drain[], start: string) {
+  const placed = objects.map((set) => {
+    const drain = drains.find(({ workload }) => workload === setKey(set));
+    return drain && set.nodes === undefined ? { ...set, nodes: [drain.node] } : set;
+  });
+  const nodes = new Set(drains.map(({ node }) => node));
+  const faults = [...nodes].map((node) => ({
+    name: `drain-${node}`,
+    at: start,
+    drain: `node/${node}`,
+  }));
+  return { objects: placed, faults };
+}

@@ -1,0 +1,9 @@
+/** Turns two versions of a repository's manifests into the scenarios that judge the change. */
+export type { Json, JsonMap } from '../kubernetes/json.ts';
+export type { Client } from './clients.ts';
+export { type ClusterChoice, hasNodes } from './cluster.ts';
+export { type Exercise, exercisesOf, lacksLoad, STANDARD_STEPS } from './exercises.ts';
+export { layered } from './layers.ts';
+export { type ManifestFile, type Manifests, readManifests } from './manifests.ts';
+export { manifestProposal, scenarioProposal } from './proposal.ts';
+export type { Change, Proposal, Remark } from './types.ts';

@@ -1,0 +1,89 @@
+/** Applies changed workloads to a running cluster, as the merge of the change would. */
+import { at, compact, type JsonMap, keyOf, mapOf, textOf } from '../kubernetes/json.ts';
+import { signatureOf } from './effects.ts';
+import { itemsAt, setKey } from './layers.ts';
+
+const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
+/** Kinds whose pods are never updated, so a new version is created. */
+const CREATED = ['ReplicaSet', 'Job', 'CronJob', 'Pod'];
+/** The workloads that one changed ResourceQuota restarts. */
+const PER_QUOTA_MAX = 3;
+
+const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
+const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
+
+function setsOf(scenario: JsonMap): Map<string, JsonMap> {
+  return new Map(itemsAt(scenario, 'objects').map((set) => [setKey(set), set]));
+}
+
+/** A CronJob may not be due during the run, so one of its Jobs is created. */
+function createdFrom({ nodes: _, pending: __, ...set }: JsonMap): JsonMap {
+  if (kindOf(set) !== 'CronJob') return set;
+  const { name, namespace, template, replicas, completions, parallelism, copies } = set;
+  const job = { name: `${textOf(name)}-manual`, namespace, template, copies };
+  return compact({ kind: 'Job', ...job, replicas, completions, parallelism });
+}
+
+interface RolledOut {
+  readonly key: string;
+  /** The name of the load that applies it. */
+  readonly load: string;
+  /** The key of the changed ResourceQuota that covers it. */
+  readonly quota?: string;
+}
+
+export class Rollouts {
+  readonly workloads: readonly RolledOut[];
+  readonly #before: ReadonlyMap<string, JsonMap>;
+  readonly #start: string;
+
+  constructor(before: JsonMap, after: JsonMap, restarted: readonly string[], start: string) {
+    this.#before = setsOf(before);
+    this.#start = start;
+    const sets = itemsAt(after, 'objects');
+    const isChanged = (set: JsonMap): boolean =>
+      restarted.includes(setKey(set)) ||
+      signatureOf(set) !== signatureOf(this.#before.get(setKey(set)) ?? {});
+    const quotas = sets.filter((set) => kindOf(set) === 'ResourceQuota' && isChanged(set));
+    const limited = new Map(
+      quotas.flatMap((quota) =>
+        sets
+          .filter((set) => ROLLING.includes(kindOf(set)) && namespaceOf(set) === namespaceOf(quota))
+          .slice(0, PER_QUOTA_MAX)
+          .map((set) => [set, setKey(quota)]),
+      ),
+    );
+    const changed = sets.filter(
+      (set) => [...ROLLING, ...CREATED].includes(kindOf(set)) && isChanged(set),
+    );
+    this.workloads = [...new Set([...changed, ...limited.keys()])].map((set) => ({
+      key: setKey(set),
+      load: `${kindOf(set).toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
+      quota: limited.get(set),
+    }));
+  }
+
+  /** The initial objects, and the loads that turn the baseline's workloads into these. */
+  toward(scenario: JsonMap): { objects: JsonMap[]; load: JsonMap[] } {
+    const loads = new Map(this.workloads.map(({ key, load }) => [key, load]));
+    const load: JsonMap[] = [];
+    const objects = itemsAt(scenario, 'objects').flatMap((set): JsonMap[] => {
+      const [name, old] = [loads.get(setKey(set)), this.#before.get(setKey(set))];
+      if (name === undefined) return [set];
+      const start = this.#start;
+      if (old === undefined || CREATED.includes(kindOf(set))) {
+        load.push({ name, start, create: createdFrom(set) });
+        return kindOf(set) === 'CronJob' ? [set] : [];
+      }
+      const target = `${namespaceOf(set)}/${textOf(set.name)}`;
+      load.push({ name, start, rollout: compact({ target, template: set.template }) });
+      if (keyOf(set.replicas) !== keyOf(old.replicas)) {
+        load.push({ name: `${name}-scale`, start, scale: { target, replicas: set.replicas ?? 1 } });
+      }
+      // The selector of a workload cannot change, so its pods have the new labels from the start.
+      const template = compact({ ...mapOf(old.template), labels: at(set, 'template', 'labels') });
+      return [compact({ ...set, template, replicas: old.replicas, nodes: old.nodes })];
+    });
+    return { objects, load };
+  }
+}

@@ -1,0 +1,44 @@
+/** A proposed change to a cluster, as plain data. */
+import type { JsonMap } from '../kubernetes/json.ts';
+import type { Client } from './clients.ts';
+
+/** One object that is added, changed or removed. */
+export interface Change {
+  readonly key: string;
+  /** Such as 'Deployment shop/web'; '' for a whole file. */
+  readonly object: string;
+  readonly file: string;
+  /** 0 if it is not known, or if the object is removed. */
+  readonly line: number;
+  /** The names of its webhooks, or else its own name. */
+  readonly names: readonly string[];
+  readonly action: 'added' | 'changed' | 'removed';
+}
+
+export interface Remark {
+  /** Absent if the remark is not about one object. */
+  readonly change?: Change;
+  readonly text: string;
+}
+
+export interface Proposal {
+  /** The changes that alter the scenario. */
+  readonly changes: readonly Change[];
+  /** What changed and is not modelled. */
+  readonly unjudged: readonly Remark[];
+  /** What changed and could not be imported. The change cannot pass with any of these. */
+  readonly unread: readonly Remark[];
+  readonly assumptions: readonly string[];
+  /** The API clients that the change adds or alters. */
+  readonly clients: readonly Client[];
+  /** Where the nodes come from. The size of 'assumed' nodes is not known. */
+  readonly nodes: 'manifests' | 'scenario' | 'scaled' | 'assumed';
+  /** Keys of the workloads whose pods restart for a reason that the scenario does not hold. */
+  readonly restarted: readonly string[];
+  /** Changed webhooks that a real cluster may call less often than the scenario does. */
+  readonly selectiveWebhooks: readonly string[];
+  /** The scenario with only these changes. The clients in `bounded` do all that RBAC allows. */
+  scenarioWith(applied: readonly Change[], bounded?: readonly Client[]): JsonMap;
+  /** What one change does to the scenario, as short phrases. */
+  effectsOf(change: Change): readonly string[];
+}

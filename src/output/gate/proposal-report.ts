@@ -1,0 +1,54 @@
+/** What `gate` found about a change of manifests, besides its checks. */
+
+export interface Located {
+  /** '' if no file is concerned. */
+  readonly file: string;
+  /** 0 if it is not known. */
+  readonly line: number;
+  /** Such as 'Deployment shop/web'; '' for a whole file. */
+  readonly object: string;
+}
+
+export interface JudgedChange extends Located {
+  readonly action: 'added' | 'changed' | 'removed';
+  /** What it does to the scenario. */
+  readonly effects: readonly string[];
+  /** How the runs tested it. */
+  readonly exercised: string;
+  /** For the harm of the first failing check. A suspect could not be told apart from others. */
+  readonly role: 'guilty' | 'suspect' | 'harmless';
+}
+
+export interface LocatedRemark extends Located {
+  readonly text: string;
+}
+
+export interface BoundClient extends Located {
+  /** What it may list and watch, as a noun phrase. */
+  readonly reads: string;
+  /** The annotation that declares what it does. */
+  readonly declaration: string;
+}
+
+/** Why a harm that was found is no proof. */
+export type Doubt =
+  | { readonly kind: 'bound'; readonly clients: readonly BoundClient[] }
+  | { readonly kind: 'nodes' | 'selector' | 'baseline' };
+
+export interface ProposalReport {
+  readonly changes: readonly JudgedChange[];
+  readonly unjudged: readonly LocatedRemark[];
+  /** What changed and could not be imported. */
+  readonly unread: readonly LocatedRemark[];
+  readonly assumptions: readonly string[];
+  readonly cautions: readonly string[];
+  readonly doubt?: Doubt;
+  /** The API clients that get 429 only after the change. */
+  readonly rejected: readonly string[];
+  readonly nodes: number;
+  readonly hasAssumedNodes: boolean;
+  /** The paired runs of the standard load; 0 if nothing was simulated. */
+  readonly seeds: number;
+  /** The combinations of changes that were run again to find the harmful ones. */
+  readonly reruns: number;
+}

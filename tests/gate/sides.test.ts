@@ -1,0 +1,195 @@
+/** What `gate` does with each kind of side, and with bad input. */
+import * as assert from 'node:assert/strict';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import { call, temporaryFolder } from '../cli/support.ts';
+import { BASE, collector, type Files, inStore, kubeadm, web, write, yaml } from './repository.ts';
+
+const test = suite('gate: sides');
+const { path: folder, remove } = temporaryFolder();
+test.after(remove);
+const at = (name: string) => join(folder, name);
+const base = write(at('base'));
+let count = 0;
+
+async function gate(...words: string[]) {
+  const { code, out, err } = await call(['gate', ...words, '--seeds', '1']);
+  return { code, text: (out + err).replace(/\s+/g, ' ') };
+}
+const changed = (files: Files, ...words: string[]) =>
+  gate(write(at(`change-${count++}`), files), '--baseline', base, ...words);
+
+function file(name: string, text: string): string {
+  writeFileSync(at(name), text);
+  return at(name);
+}
+const scenario = (fields: object) =>
+  yaml({ apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 's' }, ...fields });
+const SLOW = kubeadm({ manager: { 'kube-api-qps': '2', 'kube-api-burst': '2' } });
+
+test('simulates nothing for comments, formatting and moved objects', async () => {
+  const { code, text } = await changed({ 'web.yaml': null, 'apps/shop.yml': `# Moved.\n${web()}` });
+  assert.equal(code, 0);
+  assert.match(text, /^Pass: nothing that wavetank models has changed\. Nothing was simulated/);
+});
+
+test('lists what changed and is not modelled, without showing values', async () => {
+  const secret = (password: string) => inStore('v1', 'Secret', { stringData: { password } });
+  const earlier = write(at('secret'), { 's.yaml': secret('hunter2') });
+  const now = write(at('secret-2'), { 's.yaml': secret('hunter3'), 'values.yaml': 'a: 1\n' });
+  const { code, text } = await gate(now, '--baseline', earlier);
+  assert.equal(code, 0);
+  assert.match(text, /Not judged: 2.*Secret store\/web\): no modelled field changed/);
+  assert.match(text, /values.yaml: not a Kubernetes object/);
+  assert.doesNotMatch(text, /hunter/);
+});
+
+const NEVER_PASSING: [name: string, files: Files, code: number, expected: RegExp][] = [
+  ['invalid YAML', { 'web.yaml': 'kind: Pod\nspec: [' }, 104, /web.yaml: line 2.*invalid YAML/],
+  [
+    'a template',
+    { 'new.yaml': '{{ if .Values.on }}\nkind: Pod\n' },
+    104,
+    /new.yaml.*helm template/,
+  ],
+  [
+    'replicas that are no number',
+    { 'web.yaml': web({ replicas: 'many' }) },
+    98,
+    /web.yaml.*replicas is not a number/,
+  ],
+  [
+    'a mistyped flag',
+    { 'kubeadm.yaml': kubeadm({ manager: { 'kube-api-qsp': '9' } }) },
+    98,
+    /--kube-api-qsp.*unknown flag/,
+  ],
+  ['an object that is defined twice', { 'x.yaml': web({ replicas: 1 }) }, 98, /defined twice/],
+  [
+    'an invalid declaration',
+    { 'c.yaml': collector({ 'wavetank/client': '{ list: [pods] }' }) },
+    104,
+    /did you mean lists/,
+  ],
+  [
+    'a chart',
+    { 'app/Chart.yaml': 'name: app\n' },
+    2,
+    /Helm chart.*helm template --include-crds \S+app\/ \|/,
+  ],
+  [
+    'an overlay',
+    { 'kustomization.yaml': 'images: []\n' },
+    2,
+    /Kustomize overlay.*kubectl kustomize/,
+  ],
+  [
+    'a side without objects',
+    { 'web.yaml': '', 'nodes.yaml': '# None.\n', 'kubeadm.yaml': null },
+    2,
+    /has no Kubernetes objects/,
+  ],
+];
+
+for (const [name, files, code, expected] of NEVER_PASSING) {
+  test(`exits ${code} for ${name}`, async () => {
+    const found = await changed(files);
+    assert.equal(found.code, code, found.text);
+    assert.match(found.text, expected);
+  });
+}
+
+test('ignores a chart that the change does not touch', async () => {
+  const chart = { 'app/Chart.yaml': 'name: app\n', 'app/templates/a.yaml': 'a: {{ .b }} {{' };
+  const [earlier, now] = ['chart', 'chart-2'].map((name) => write(at(name), chart));
+  assert.equal((await gate(now, '--baseline', earlier)).code, 0);
+});
+
+test('needs a baseline, and a missing one never passes', async () => {
+  assert.match((await gate(base)).text, /WT8091 there is nothing to compare.*--base-ref/);
+  assert.equal((await gate(base, '--baseline', at('none'))).code, 2);
+  assert.equal((await gate(base, '--baseline', at('none'), '--allow-missing-baseline')).code, 98);
+});
+
+test("lays manifests over an import, and adds the user's own load and thresholds", async () => {
+  assert.equal((await call(['import', base, '--out', at('cluster.yaml')])).code, 0);
+  const load = [{ name: 'mine', requests: { verb: 'get', resource: 'pods', rate: '5/s' } }];
+  const metric = 'wavetank_load_request_duration_seconds{load="mine"}';
+  const thresholds = [{ metric, expect: 'mean < 1s' }];
+  const own = file('own.yaml', scenario({ horizon: '30s', thresholds, kubernetes: { load } }));
+  const sides = [8, 12].map((replicas) => file(`web-${replicas}.yaml`, web({ replicas })));
+  const over = [
+    '--over',
+    at('cluster.yaml'),
+    '--over',
+    own,
+    '-s',
+    'thresholds[0].expect=mean < 2s',
+  ];
+  const { code, text } = await gate(
+    sides[1],
+    '--baseline',
+    sides[0],
+    ...over,
+    '--out',
+    at('out'),
+    '--details',
+  );
+  assert.equal(code, 0, text);
+  assert.match(text, /1 change did no harm on 9 nodes.*replicas 8 → 12/);
+  assert.match(text, /load="mine"\} mean < 1s/);
+  const stored = (name: string) => JSON.parse(readFileSync(at(`${name}/manifest.json`), 'utf8'));
+  assert.match(stored('out').scenario, /replicas: 12/);
+  assert.doesNotMatch(stored('out/baseline').scenario, /replicas: 12/);
+  assert.equal((await gate(at('out'), '--baseline', at('out/baseline'))).code, 0);
+});
+
+test("reports a mistake in the user's scenario at its line", async () => {
+  const own = file('typo.yaml', scenario({ horizn: '30s' }));
+  const { code, text } = await changed({ 'web.yaml': web({ replicas: 9 }) }, '--over', own);
+  assert.equal(code, 104);
+  assert.match(text, /horizn.* at \S+typo.yaml:5:1/);
+});
+
+test('gives two imports without load the standard load', async () => {
+  const slow = write(at('slow'), { 'kubeadm.yaml': SLOW });
+  for (const side of [base, slow]) await call(['import', side, '--out', `${side}.yaml`]);
+  const short = ['-s', 'horizon=40s'];
+  const { code, text } = await gate(`${slow}.yaml`, '--baseline', `${base}.yaml`, ...short);
+  assert.equal(code, 99, text);
+  assert.match(text, /--kube-api-qps 40 → 2/);
+  assert.equal((await gate(slow, '--baseline', `${base}.yaml`, ...short)).code, 99);
+});
+
+test('simulates two scenarios with their own load', async () => {
+  const etcd = (fsync: string) =>
+    scenario({
+      horizon: '2s',
+      etcd: { disk: { fsync } },
+      workload: [{ name: 'w', op: 'put', rate: '200/s' }],
+      thresholds: [{ metric: 'wavetank_client_request_duration_seconds', expect: 'mean < 1s' }],
+    });
+  const [fast, slow] = ['1ms', '4ms'].map((fsync) => file(`${fsync}.yaml`, etcd(fsync)));
+  assert.equal((await gate(slow, '--baseline', fast)).code, 99);
+  assert.equal((await gate(fast, '--baseline', slow, '--out', at('plain'))).code, 0);
+  assert.ok(existsSync(at('plain/baseline/manifest.json')));
+});
+
+test('is inconclusive if pods do not fit on nodes whose size is assumed', async () => {
+  const big = file('big.yaml', web({ replicas: 2 }, {}, '12'));
+  const { code, text } = await gate(big, '--nodes', '4', '--profile', 'light');
+  assert.equal(code, 98, text);
+  assert.match(text, /The size of the nodes is assumed/);
+});
+
+test('is inconclusive if the baseline cannot finish the standard load either', async () => {
+  const stuck = { ...BASE, 'kubeadm.yaml': SLOW };
+  const earlier = write(at('stuck'), {}, stuck);
+  const now = write(at('stuck-2'), { 's.yaml': inStore('v1', 'ConfigMap', {}) }, stuck);
+  const { code, text } = await gate(now, '--baseline', earlier);
+  assert.equal(code, 98, text);
+  assert.match(text, /The baseline misses this too/);
+});
+
+test.run();
