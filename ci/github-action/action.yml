@@ -1,32 +1,52 @@
-# Composite GitHub Action: simulates a scenario, judges its thresholds, and compares with the results
-# of the base branch where there are some.
+# Composite GitHub Action: judges the manifests of a pull request against its base branch.
 #
 #   - uses: OWNER/wavetank/ci/github-action@main
-#     with: { scenario: clusters/production.yaml, baseline: baseline }
+#     with: { manifests: cluster/ }
 name: wavetank
-description: Performance of a Kubernetes control plane, simulated and judged
+description: Simulates what a change does to a Kubernetes control plane
 inputs:
+  manifests:
+    description: Directories or files of manifests, one on each line
+    default: ""
+  render:
+    description: Command that prints manifests, such as helm template. It also runs on the base
+    default: ""
+  base-ref:
+    description: Git commit to compare with; the base branch of the pull request by default
+    default: ""
+  over:
+    description: Scenario files below the manifests, one on each line, such as an imported cluster
+    default: ""
+  nodes:
+    description: Number of nodes at which the manifests are judged
+    default: ""
+  profile:
+    description: Production pods and traffic to add (light, typical or heavy)
+    default: ""
   scenario:
-    description: Scenario or experiment to simulate
-    required: true
+    description: Scenario or experiment to simulate, in place of manifests
+    default: ""
   out:
     description: Directory of the results
     default: wavetank-results
   baseline:
-    description: Directory of results to compare with; the verdict is inconclusive if it has none
+    description: Results or manifests to compare with, in place of base-ref
     default: ""
   max-change:
-    description: Percent that a figure of a threshold may get worse
+    description: Percent by which a latency or the value of a threshold may get worse
     default: "5"
+  tolerance:
+    description: Other harm that is allowed, such as cpu=50%,memory=1GiB
+    default: ""
   minimal:
-    description: Leave out the large CSV files (true or false)
+    description: Leave out the large CSV files of a scenario (true or false)
     default: "false"
   wavetank:
-    description: Command that runs wavetank; that of this repository where empty
+    description: Command that runs wavetank; by default, that of this repository
     default: ""
 outputs:
   verdict:
-    description: "Exit code of the check: 0 good, 98 undecided, 99 failed"
+    description: "Exit code of the gate: 0 passed, 98 inconclusive, 99 failed"
     value: ${{ steps.check.outputs.verdict }}
 runs:
   using: composite
@@ -35,9 +55,16 @@ runs:
       shell: bash
       env:
         WAVETANK: ${{ inputs.wavetank }}
+        MANIFESTS: ${{ inputs.manifests }}
+        RENDER: ${{ inputs.render }}
+        BASE_REF: ${{ inputs.base-ref }}
+        OVER: ${{ inputs.over }}
+        NODES: ${{ inputs.nodes }}
+        PROFILE: ${{ inputs.profile }}
         SCENARIO: ${{ inputs.scenario }}
         OUT: ${{ inputs.out }}
         BASELINE: ${{ inputs.baseline }}
         MAX_CHANGE: ${{ inputs.max-change }}
+        TOLERANCE: ${{ inputs.tolerance }}
         MINIMAL: ${{ inputs.minimal }}
       run: bash "$GITHUB_ACTION_PATH/../check.sh"

@@ -3,7 +3,11 @@
 #   include: { project: GROUP/wavetank, file: ci/gitlab/wavetank.gitlab-ci.yml }
 #   wavetank:
 #     extends: .wavetank
-#     variables: { WAVETANK_PROJECT: GROUP/wavetank, SCENARIO: clusters/production.yaml }
+#     variables: { WAVETANK_PROJECT: GROUP/wavetank, MANIFESTS: cluster/ }
+#     rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
+#
+# An inconclusive gate (exit 98) fails the job. To merge with a warning instead, extend
+# .wavetank-allow-inconclusive. docs/guide/ci.md lists the other variables.
 .wavetank:
   image: node:20
   variables:
@@ -12,13 +16,15 @@
     MAX_CHANGE: "5"
     MINIMAL: "false"
   script:
-    - git clone --depth 1 "https://gitlab-ci-token:$CI_JOB_TOKEN@$CI_SERVER_HOST/$WAVETANK_PROJECT.git" .wavetank
+    - git clone --depth 1 "${CI_SERVER_URL%%://*}://gitlab-ci-token:$CI_JOB_TOKEN@${CI_SERVER_URL#*://}/$WAVETANK_PROJECT.git" .wavetank
     - bash .wavetank/ci/check.sh
-  # Inconclusive: too few runs or samples, or no baseline. Lost work fails with 99.
-  allow_failure:
-    exit_codes: 98
   artifacts:
     when: always
-    paths: [wavetank-results]
+    paths: [$OUT]
     reports:
-      junit: wavetank-results/junit.xml
+      junit: $OUT/junit.xml
+
+.wavetank-allow-inconclusive:
+  extends: .wavetank
+  allow_failure:
+    exit_codes: 98

@@ -1,0 +1,193 @@
+/** Runs the steps of the GitHub Action and the GitLab template in temporary git repositories. */
+import * as assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { suite } from 'uvu';
+import { parse } from 'yaml';
+import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { type Files, inStore, web, workload, write, yaml } from './repository.ts';
+
+const test = suite('gate: CI templates');
+const { path: folder, remove } = temporaryFolder();
+test.after(remove);
+const at = (name: string) => join(folder, name);
+const read = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+const WAVETANK = `${process.execPath} ${join(ROOT, 'bin/wavetank.mjs')}`;
+const ENV = { PATH: process.env.PATH, HOME: folder };
+const HOSTILE = 'a,b: 100%\n::error::<img src=x>.yaml';
+
+function git(directory: string, ...words: string[]): string {
+  const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.test'];
+  return execFileSync('git', [...identity, ...words], {
+    cwd: directory,
+    env: ENV,
+    stdio: 'pipe',
+  }).toString();
+}
+
+function branch(name: string, files: Files): void {
+  git(at('origin'), 'checkout', '-qB', name, ...(name === 'main' ? [] : ['main']));
+  write(at('origin/cluster'), files);
+  git(at('origin'), 'add', '-A');
+  git(at('origin'), 'commit', '-qm', name);
+}
+
+let clones = 0;
+function clone(name: string, ...flags: string[]): string {
+  const path = at(`clone-${clones++}`);
+  git(folder, 'clone', '-q', '--branch', name, ...flags, pathToFileURL(at('origin')).href, path);
+  return path;
+}
+
+/** Runs the Action's steps as the runner does, for a pull request into main. */
+function action(cwd: string, given: Record<string, string>) {
+  const directory = join(ROOT, 'ci/github-action');
+  const { inputs, runs } = parse(read(join(directory, 'action.yml')));
+  const [{ run, env }] = runs.steps;
+  const values = Object.entries<string>(env).map(([name, text]) => {
+    const input = /inputs\.([\w-]+)/.exec(text)?.[1] ?? '';
+    return [name, { wavetank: WAVETANK, ...given }[input] ?? inputs[input].default];
+  });
+  const files = { GITHUB_OUTPUT: at('output'), GITHUB_STEP_SUMMARY: at('summary.md') };
+  for (const path of Object.values(files)) rmSync(path, { force: true });
+  const runner = { GITHUB_ACTIONS: 'true', GITHUB_BASE_REF: 'main', GITHUB_ACTION_PATH: directory };
+  const all = { ...ENV, ...runner, ...files, ...Object.fromEntries(values) };
+  const done = spawnSync('bash', ['-eo', 'pipefail', '-c', run], {
+    cwd,
+    env: all,
+    encoding: 'utf8',
+  });
+  return { ...done, output: read(at('output')), summary: read(at('summary.md')) };
+}
+
+test.before(() => {
+  write(at('origin/cluster'));
+  git(at('origin'), 'init', '-q');
+  branch('main', {});
+  branch('comment', { 'web.yaml': `# A comment.\n${web()}` });
+  branch('broken', { 'web.yaml': 'kind: Pod\nspec: [' });
+  branch('event', { 'event.yaml': inStore('v1', 'Event', {}) });
+  branch('harmful', {
+    'a,b: 100%.yaml': `# An agent.\n---\n${yaml(workload('DaemonSet', 'big', {}, {}, '3900m'))}`,
+  });
+});
+
+test('fails a harmful change in a shallow clone, with an annotation and a short summary', () => {
+  const checkout = clone('harmful', '--depth=1');
+  const { status, stdout, stderr, output, summary } = action(checkout, { manifests: 'cluster' });
+  assert.equal(status, 99, stdout + stderr);
+  assert.equal(output, 'verdict=99\n');
+  assert.match(
+    stdout,
+    /^::error file=cluster\/a%2Cb%3A 100%25\.yaml,line=3,title=wavetank DaemonSet store\/big::Fail/m,
+  );
+  assert.match(
+    summary,
+    /^### wavetank\n\n\*\*Fail \(exit 99\): cluster\/a,b: 100%\.yaml \(DaemonSet/,
+  );
+  assert.ok(summary.split('\n').length < 30, summary);
+  assert.match(read(join(checkout, 'wavetank-results/junit.xml')), /<failure/);
+  assert.equal(git(checkout, 'status', '--porcelain'), '?? wavetank-results/\n');
+});
+
+test('passes a comment in a full clone, which stays full', () => {
+  const checkout = clone('comment', '--single-branch');
+  const { status, stderr, summary } = action(checkout, { manifests: 'cluster' });
+  assert.equal(status, 0, stderr);
+  assert.match(summary, /nothing that wavetank models has changed/);
+  assert.equal(git(checkout, 'rev-parse', '--is-shallow-repository'), 'false\n');
+});
+
+test('renders both sides without a second checkout', () => {
+  const render = 'for f in cluster/*.yaml; do echo ---; cat "$f"; done';
+  const same = action(clone('comment', '--depth=1'), { render });
+  assert.equal(same.status, 0, same.stderr);
+  const added = action(clone('event', '--depth=1'), { render });
+  assert.match(added.summary, /Not judged: 1/, added.stderr);
+  const failed = action(clone('comment'), { render: 'false | cat' });
+  assert.deepEqual([failed.status, failed.output], [2, 'verdict=2\n']);
+});
+
+test('keeps the names of files and objects text', () => {
+  const checkout = clone('comment');
+  write(
+    join(checkout, 'cluster'),
+    { [HOSTILE]: inStore('v1', 'Event', { metadata: { name: 'x\n::warning::*y*' } }) },
+    {},
+  );
+  const { status, stdout, summary } = action(checkout, { manifests: 'cluster' });
+  assert.equal(status, 0, stdout);
+  const [before, token, after] = stdout.split(/^::stop-commands::(\w+)\n/m);
+  assert.match(before, /^::notice file=cluster\/a%2Cb%3A 100%25[^:\n]*::Not judged: [^\n]*\n$/);
+  assert.ok(after.endsWith(`\n::${token}::\n`));
+  assert.doesNotMatch(summary, /<img|[^\\]\*y/);
+});
+
+for (const [name, from, inputs, code, message] of [
+  [
+    'a missing ref',
+    'comment',
+    { 'base-ref': 'origin/gone' },
+    2,
+    /cannot fetch the base 'origin\/gone'/,
+  ],
+  ['a broken manifest', 'broken', {}, 104, /cluster\/web.yaml: line 2/],
+  ['a path that does not exist', 'comment', { manifests: 'clustre' }, 2, /'clustre'/],
+] as const) {
+  test(`gives an error for ${name}`, () => {
+    const done = action(clone(from, '--depth=1'), { manifests: 'cluster', ...inputs });
+    assert.deepEqual([done.status, done.output], [code, `verdict=${code}\n`]);
+    assert.match(done.stderr, message);
+  });
+}
+
+test('--base-ref says how to fetch a missing ref, and refuses a side that is empty there', async () => {
+  const checkout = clone('comment', '--depth=1');
+  const missing = await call(['gate', join(checkout, 'cluster'), '--base-ref', 'origin/main']);
+  assert.equal(missing.code, 2);
+  assert.match(
+    missing.err,
+    /shallow clone.*\n.*git fetch --depth=1 origin main:refs\/remotes\/origin\/main/,
+  );
+  const fresh = await call(['gate', write(join(checkout, 'new')), '--base-ref', 'HEAD']);
+  assert.equal(fresh.code, 2);
+  assert.match(fresh.err, /new at HEAD has no Kubernetes objects/);
+  const outside = await call(['gate', write(at('no-git')), '--base-ref', 'HEAD']);
+  assert.match(outside.err, /is not in a git repository/);
+});
+
+test("the GitLab job uses the server's URL and $OUT, and exit 98 is the user's choice", () => {
+  const template = parse(read(join(ROOT, 'ci/gitlab/wavetank.gitlab-ci.yml')));
+  const { script, artifacts, allow_failure, variables } = template['.wavetank'];
+  const server = {
+    CI_SERVER_URL: 'http://git.test:8080/lab',
+    CI_JOB_TOKEN: 't',
+    WAVETANK_PROJECT: 'g/w',
+  };
+  const words = execFileSync('sh', ['-c', `echo ${script[0]}`], { env: server }).toString();
+  assert.match(words, / http:\/\/gitlab-ci-token:t@git.test:8080\/lab\/g\/w.git /);
+  assert.deepEqual([artifacts.paths, artifacts.reports.junit], [['$OUT'], '$OUT/junit.xml']);
+  assert.equal(allow_failure, undefined);
+  assert.equal(template['.wavetank-allow-inconclusive'].allow_failure.exit_codes, 98);
+  const checkout = clone('comment', '--depth=1');
+  writeFileSync(join(checkout, 'cluster/notes.yaml'), 'a: 1\n');
+  const CI_MERGE_REQUEST_DIFF_BASE_SHA = git(at('origin'), 'rev-parse', 'main').trim();
+  const job = {
+    ...variables,
+    OUT: 'elsewhere',
+    MANIFESTS: 'cluster',
+    CI_MERGE_REQUEST_DIFF_BASE_SHA,
+  };
+  const check = script[1].replace('.wavetank', ROOT);
+  const done = spawnSync('sh', ['-c', check], {
+    cwd: checkout,
+    env: { ...ENV, ...job, WAVETANK },
+    encoding: 'utf8',
+  });
+  assert.equal(done.status, 0, done.stderr);
+  assert.match(read(join(checkout, 'elsewhere/summary.md')), /notes.yaml: not a Kubernetes object/);
+});
+
+test.run();
