@@ -83,6 +83,7 @@ export class RequestPath implements RequestDriver {
   readonly #waits: RequestWaits;
   /** Time in the priority and fairness filter. The other filters only use CPU, charged together. */
   readonly #fairness: Tally;
+  readonly #trips: number;
   #life = 0;
 
   /** `links` is a function because the path and its stages refer to each other. */
@@ -90,6 +91,7 @@ export class RequestPath implements RequestDriver {
     const { sim } = ctx;
     this.#sim = sim;
     this.#links = links;
+    this.#trips = Math.round(ctx.constants.get('apiserver.requestTrips'));
     this.#pool = new RequestPool(this);
     const type = (name: string, handle: (request: Request) => void) =>
       sim.eventType(`${instance}/${name}`, (slot, life) => {
@@ -164,7 +166,8 @@ export class RequestPath implements RequestDriver {
       if (this.#asked(request)) this.#admit(request, authnNs);
       return request;
     }
-    links.process.execute(authnNs, this.#authnType, request.slot, this.#life, request.account);
+    const { slot, account } = request;
+    links.process.execute(authnNs, this.#authnType, slot, this.#life, account, this.#trips);
     return request;
   }
 

@@ -14,6 +14,11 @@ const SERVING = '--bind-address=127.0.0.1 --tls-cert-file=cert --tls-private-key
 /** Both features need watch progress requests, which etcd has from 3.4.31 on. */
 const GATES = 'WatchList=false,SizeBasedListCostEstimate=false';
 
+function componentFlags(qps: number, burst: number): string {
+  return `${SERVING} --authorization-always-allow-paths=/metrics --kube-api-qps=${qps}
+    --kube-api-burst=${burst} --leader-elect-renew-deadline=50s --leader-elect-lease-duration=60s`;
+}
+
 export async function until(what: string, isDone: () => Promise<boolean> | boolean): Promise<void> {
   for (let attempt = 0; attempt < 1200; attempt++) {
     if (await isDone()) return;
@@ -28,6 +33,8 @@ interface Options {
   readonly etcdDirectory?: string;
   /** The API server's, for a version that does not know the default ones. */
   readonly featureGates?: string;
+  /** Further flags of every API server process. */
+  readonly apiServerFlags?: string;
 }
 
 export class ControlPlane {
@@ -76,7 +83,8 @@ export class ControlPlane {
       --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
       --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
       --authorization-mode=Node,RBAC --http2-max-streams-per-connection=1000
-      --feature-gates=${this.#options.featureGates ?? GATES} ${flags}`,
+      --feature-gates=${this.#options.featureGates ?? GATES} ${flags}
+      ${this.#options.apiServerFlags ?? ''}`,
       this.#options.apiServerCommand,
     );
     await until('API server', async () => (await this.#get(port, '/readyz')).code === 200);
@@ -89,19 +97,24 @@ export class ControlPlane {
 
   /** Starts the controller manager, with `flags`, and the scheduler. */
   startComponents(qps: number, burst: number, flags = ''): void {
-    const port = this.#port;
-    const common = `${SERVING} --authorization-always-allow-paths=/metrics --kube-api-qps=${qps}
-      --kube-api-burst=${burst} --leader-elect-renew-deadline=50s --leader-elect-lease-duration=60s`;
+    this.startControllers(qps, burst, flags);
+    this.startScheduler(qps, burst);
+  }
+
+  startControllers(qps: number, burst: number, flags = ''): void {
     this.#spawn(
       'kube-controller-manager',
-      `${common} --secure-port=${port + 1} --root-ca-file=cert
+      `${componentFlags(qps, burst)} --secure-port=${this.#port + 1} --root-ca-file=cert
       --kubeconfig=${this.kubeconfig('system:kube-controller-manager')} --flex-volume-plugin-dir=flex
       --service-account-private-key-file=key --use-service-account-credentials ${flags}`,
     );
+  }
+
+  startScheduler(qps: number, burst: number, flags = ''): void {
     this.#spawn(
       'kube-scheduler',
-      `${common} --secure-port=${port + 2}
-      --kubeconfig=${this.kubeconfig('system:kube-scheduler')}`,
+      `${componentFlags(qps, burst)} --secure-port=${this.#port + 2}
+      --kubeconfig=${this.kubeconfig('system:kube-scheduler')} ${flags}`,
     );
   }
 
