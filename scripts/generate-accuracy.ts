@@ -148,13 +148,27 @@ function fleetTable(root: string): string[] {
 
 function operatorTable(root: string): string[] {
   const short = (value: number): number => Number(value.toPrecision(3));
+  const cell = (figure: string, ratio: number): string =>
+    isClose(ratio) || figure.endsWith('planned') ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
+  const again = readTable(join(root, 'validation/operators'), 'second-run');
   const rows = firstRun(root).map(({ figure, predicted, real, ratio }) => [
     figure,
     predicted,
     real.map(short).join(', '),
-    isClose(ratio) || figure.endsWith('planned') ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`,
+    cell(figure, ratio),
+    again
+      .filter((row) => row.figure === figure)
+      .map((row) => `${row.predicted}, ratio ${cell(figure, +row.predicted / median([...real]))}`)
+      .join(),
   ]);
-  return markdownTable(['figure', 'predicted', 'real, each repeat', 'ratio to the median'], rows);
+  const heads = [
+    'figure',
+    'predicted',
+    'real, each repeat',
+    'ratio to the median',
+    'predicted again',
+  ];
+  return markdownTable(heads, rows);
 }
 
 /** The README's table. Each row keeps the worst miss of its evidence. */

@@ -17,7 +17,9 @@ test('all pods that fit are bound, and the last ones after about the real time',
     const simulated = simulateBurst(burst, (+real.speed_before + +real.speed_after) / 2);
     assert.equal(simulated.bound, +real.bound, burst);
     for (const name of ['p90_s', 'max_s']) assert.ok(isClose(simulated[name] / +real[name]), burst);
-    const cells = FIGURES.map((name) => `${simulated[name].toFixed(1)} / ${(+real[name]).toFixed(1)}`);
+    const cells = FIGURES.map(
+      (name) => `${simulated[name].toFixed(1)} / ${(+real[name]).toFixed(1)}`,
+    );
     return `| ${burst} | ${cells.join(' | ')} |`;
   });
   const heads = '| burst | mean, s | p50, s | p90, s | max, s |';

@@ -19,7 +19,9 @@ test('small requests wait for lists only if those occupy every processor', () =>
     const simulated = simulateSaturation({ processors, quotaCores, listers, cpuSpeed });
     const own = rows.slice(rows.indexOf(first));
     const realMs = (name: string) => Number(own.find(({ request }) => request === name)?.mean_ms);
-    const cells = REQUESTS.map((name) => `${simulated[name].toFixed(1)} / ${realMs(name).toFixed(1)}`);
+    const cells = REQUESTS.map(
+      (name) => `${simulated[name].toFixed(1)} / ${realMs(name).toFixed(1)}`,
+    );
     const line = `| ${processors} | ${quotaCores || 'none'} | ${listers} | ${cells.join(' | ')} |`;
     if (listers >= processors) assert.ok(isClose(simulated.create / realMs('create')), line);
     else assert.ok(simulated.create < 10 && realMs('create') < 10, line);

@@ -99,7 +99,8 @@ class Bindings {
 
 async function measure(plane: ControlPlane, row: PerfRow): Promise<void> {
   const processes = ['scheduler', 'apiserver', 'etcd', 'controller-manager'] as const;
-  const controllers = '--controllers=resourceclaim-controller,garbagecollector --leader-elect=false';
+  const controllers =
+    '--controllers=resourceclaim-controller,garbagecollector --leader-elect=false';
   if (row.devices) plane.startControllers(QPS, QPS, controllers);
   plane.startScheduler(QPS, QPS, '--leader-elect=false');
   const bindings = new Bindings(plane.client('admin'), row);
