@@ -154,7 +154,7 @@ function endBeside(cores: number, othersNs: readonly number[]): number {
   const p = cpu.process('kube-apiserver', { inOrder: true });
   for (const ns of othersNs) cpu.execute(p, ns, done.type, 0, 0);
   at(w, 5e6, () => cpu.execute(p, 100, done.type, 1, 0, 3));
-  w.runTo(2e9);
+  w.runTo(300e6);
   return Number.parseInt(done.log.find((line) => line.endsWith(':1')) ?? '', 10) - 100;
 }
 
