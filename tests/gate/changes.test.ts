@@ -31,6 +31,11 @@ const kubelet = (fields: object) =>
   yaml({ apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration', ...fields });
 const agent = (cpu: string) =>
   yaml(workload('DaemonSet', 'agent', {}, { priorityClassName: 'system-node-critical' }, cpu));
+const claim = { metadata: { name: 'data' }, spec: { resources: { requests: { storage: '1Gi' } } } };
+const volumes = [{ name: 'key', secret: { secretName: 'external' } }];
+const database = yaml(
+  workload('StatefulSet', 'db', { replicas: 2, volumeClaimTemplates: [claim] }, { volumes }),
+);
 const slowManager = kubeadm({ manager: { 'kube-api-qps': '3', 'kube-api-burst': '3' } });
 const leaseCondition = { matchConditions: [{ name: 'no-leases', expression: 'true' }] };
 
@@ -42,6 +47,18 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
     /web:1 → \S+web:2. Exercised by a rollout of/,
   ],
   ['five times the replicas', { 'web.yaml': web({ replicas: 40 }) }, 0, /replicas 8 → 40/],
+  [
+    'a scale-up whose pods queue for a while',
+    { 'web.yaml': web({ replicas: 400 }, {}, '10m') },
+    0,
+    /replicas 8 → 400/,
+  ],
+  [
+    'a StatefulSet with volumes and a Secret from elsewhere',
+    { 'db.yaml': database },
+    0,
+    /db\): added. Exercised by a rollout of/,
+  ],
   ['a removed workload', { 'web.yaml': null }, 0, /web\): removed/],
   [
     'a small DaemonSet',

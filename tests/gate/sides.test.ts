@@ -162,6 +162,14 @@ test('gives two imports without load the standard load', async () => {
   assert.equal((await gate(slow, '--baseline', `${base}.yaml`, ...short)).code, 99);
 });
 
+test('takes the cluster of stored results as the baseline of manifests', async () => {
+  const agent = file('agent.yaml', collector());
+  const { code, text } = await gate(agent, '--baseline', at('out/baseline'));
+  assert.equal(code, 0, text);
+  assert.match(text, /3 changes did no harm on 9 nodes/);
+  assert.match((await gate(at('out'), '--baseline', base, '--nodes', '5')).text, /need manifests/);
+});
+
 test('simulates two scenarios with their own load', async () => {
   const etcd = (fsync: string) =>
     scenario({

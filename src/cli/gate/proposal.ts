@@ -119,6 +119,15 @@ export function proposalOf(
     const sources = [...stored, ...below];
     return { proposal: manifestProposal(before, after, choiceOn(sources)), sources };
   }
+  if ((flags.nodes ?? flags.profile) !== undefined) {
+    const hint =
+      'To change a scenario, use -s kubernetes.grow=FACTOR or -s kubernetes.production=NAME.';
+    throw sideError(
+      `--nodes and --profile need manifests, and ${head.name} has none`,
+      head.name,
+      hint,
+    );
+  }
   const proposed = asScenario(head);
   const baseline =
     stored.length > 0

@@ -28,13 +28,31 @@ export interface ClusterChoice {
 }
 
 const DEFAULT_NODES = 10;
+const DEFAULT_CLASS = 'standard';
 /** A typical cluster outgrows the default rate limit and quota at a few hundred nodes. */
 const TUNED_FROM_NODES = 300;
-const TUNED = {
-  etcd: { extraArgs: { 'quota-backend-bytes': `${8 * 2 ** 30}` } },
-  kubeControllerManager: { extraArgs: { 'kube-api-qps': '100', 'kube-api-burst': '200' } },
+/** Each applies only if nobody has stated anything at its path. */
+const TUNED: readonly { path: readonly string[]; layer: JsonMap; text: string }[] = [
+  {
+    path: ['kubernetes', 'kubeControllerManager'],
+    layer: {
+      kubernetes: {
+        kubeControllerManager: { extraArgs: { 'kube-api-qps': '100', 'kube-api-burst': '200' } },
+      },
+    },
+    text: '--kube-api-qps=100 for the controller manager',
+  },
+  {
+    path: ['etcd', 'extraArgs'],
+    layer: { etcd: { extraArgs: { 'quota-backend-bytes': `${8 * 2 ** 30}` } } },
+    text: 'an etcd quota of 8 GiB',
+  },
+];
+const THREE_HOSTS: JsonMap = {
+  etcd: { members: 3 },
+  kubernetes: { controlPlane: { replicas: 3 } },
 };
-const FRAME = {
+const FRAME: JsonMap = {
   apiVersion: 'wavetank/v1alpha1',
   kind: 'Scenario',
   metadata: { name: 'change' },
@@ -88,6 +106,22 @@ function withoutNodeRules(set: JsonMap): JsonMap {
   };
 }
 
+/**
+ * The StorageClasses that the manifests need and nothing defines. Once any class is known, another
+ * name is a mistake, and only the default class is assumed.
+ */
+function missingClasses({ fields }: Layer, scenario: JsonMap): string[] {
+  const known = itemsAt(scenario, 'objects').flatMap(({ kind, name }) =>
+    kind === 'StorageClass' ? textOf(name) : [],
+  );
+  const asked = itemsAt(fields, 'objects')
+    .flatMap((set) => (set.kind === 'PersistentVolumeClaim' ? [set] : listOf(set.claims)))
+    .map((claim) => textOf(at(claim, 'storageClass'), DEFAULT_CLASS));
+  const isAssumed = (name: string): boolean =>
+    known.length === 0 || (name === DEFAULT_CLASS && !known.includes(name));
+  return [...new Set(asked)].filter(isAssumed);
+}
+
 export class Cluster {
   readonly nodes: Proposal['nodes'];
   readonly #choice: ClusterChoice;
@@ -111,28 +145,21 @@ export class Cluster {
     this.#choice = choice;
     this.#base = base;
     this.#profile = profile ?? (this.#isAssumed ? 'typical' : undefined);
-    const isOpen = (...path: string[]): boolean =>
-      (nodes ?? 0) >= TUNED_FROM_NODES &&
-      [scenario, base.fields, head.fields].every((one) => at(one, ...path) === undefined);
-    const etcd = isOpen('etcd', 'extraArgs') ? TUNED.etcd : {};
-    const isManagerOpen = isOpen('kubernetes', 'kubeControllerManager');
-    this.#tuned = [
-      ...(isManagerOpen ? ['--kube-api-qps=100 for the controller manager'] : []),
-      ...(etcd === TUNED.etcd ? ['an etcd quota of 8 GiB'] : []),
-    ];
+    const isLarge = (nodes ?? 0) >= TUNED_FROM_NODES;
+    const stated = [scenario, base.fields, head.fields];
+    const tuned = TUNED.filter(
+      ({ path }) => isLarge && stated.every((one) => at(one, ...path) === undefined),
+    );
+    this.#tuned = tuned.map(({ text }) => text);
     const worker = { name: 'worker', count: nodes ?? DEFAULT_NODES };
-    const isOfHosts =
+    const lacksHosts =
       this.nodes !== 'scenario' && at(declared, 'kubernetes', 'controlPlane') === undefined;
-    const defaults = {
-      etcd: { ...(isOfHosts && { members: 3 }), ...etcd },
-      kubernetes: compact({
-        controlPlane: isOfHosts ? { replicas: 3 } : undefined,
-        kubeControllerManager: isManagerOpen ? TUNED.kubeControllerManager : undefined,
-        nodeGroups: this.nodes === 'assumed' ? [worker] : undefined,
-        production: this.#profile,
-      }),
-    };
-    this.#lower = layered(layered(FRAME, defaults), scenario);
+    const kubernetes = compact({
+      nodeGroups: this.nodes === 'assumed' ? [worker] : undefined,
+      production: this.#profile,
+    });
+    const defaults = [lacksHosts ? THREE_HOSTS : {}, ...tuned.map(({ layer }) => layer)];
+    this.#lower = [...defaults, { kubernetes }, scenario].reduce(layered, FRAME);
   }
 
   get #isAssumed(): boolean {
@@ -145,6 +172,12 @@ export class Cluster {
   }
 
   with(layer: Layer): JsonMap {
+    const scenario = this.#withNodes(layer);
+    const objects = missingClasses(layer, scenario).map((name) => ({ kind: 'StorageClass', name }));
+    return layered(scenario, { kubernetes: { objects } });
+  }
+
+  #withNodes(layer: Layer): JsonMap {
     let scenario = laidOver(this.#lower, layer, this.#base);
     if (this.#factor !== 1) scenario = withMoreWorkers(scenario, this.#factor);
     if (this.#isAssumed && at(this.#choice.scenario, 'kubernetes', 'controlPlane') === undefined) {
@@ -162,7 +195,8 @@ export class Cluster {
   }
 
   assumptions(head: Layer): string[] {
-    const scenario = this.with(head);
+    const scenario = this.#withNodes(head);
+    const classes = missingClasses(head, scenario);
     const groups = itemsAt(scenario, 'nodeGroups');
     const labels = this.#unplaceable(head, scenario).flatMap((set) => unknownLabels(set, groups));
     const settings = ['control-plane hosts that are large enough', ...this.#tuned];
@@ -175,6 +209,7 @@ export class Cluster {
       labels.length > 0
         ? `Every node meets the rules on the labels ${listed([...new Set(labels)])}.`
         : '',
+      classes.length > 0 ? `A CSI driver serves the StorageClass ${listed(classes)}.` : '',
     ].filter(Boolean);
   }
 

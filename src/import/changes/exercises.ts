@@ -35,6 +35,7 @@ const WARMUP_SECONDS = 2;
 /** The steps take about 20 s at the default rate limits. */
 const STANDARD_SECONDS = 45;
 const ROLLOUT_SECONDS = 45;
+const ROLLOUT_SECONDS_MAX = 600;
 /** A tight budget lets one pod go at a time, and waits until its replacement is ready. */
 const DRAIN_SECONDS = 180;
 const OUTAGE_SECONDS = 20;
@@ -140,12 +141,15 @@ export function exercisesOf(proposal: Proposal): Exercise[] {
     workloads.map(({ key }) => key),
   );
   const rules = changedRules(before, after);
+  const least = drains.length > 0 ? DRAIN_SECONDS : ROLLOUT_SECONDS;
+  // Work that still queues at the end counts as lost, so the run outlasts the queues.
+  const busy = Math.ceil(ROLLOUT_SECONDS / 2 + 1.3 * rollouts.busySeconds);
+  const seconds = Math.max(least, Math.min(busy, ROLLOUT_SECONDS_MAX));
   const calls = rules.flatMap(({ loads }) => loads);
   const apply = (scenario: JsonMap): JsonMap => {
     const applied = rollouts.toward(scenario);
     const { objects, faults } = draining(applied.objects, drains, start);
     const more = { faults, kubernetes: { load: [...applied.load, ...calls] } };
-    const seconds = drains.length > 0 ? DRAIN_SECONDS : ROLLOUT_SECONDS;
     return shortRun(withKubernetes(scenario, { objects }), seconds, more);
   };
   // A webhook that fails open delays each call by its timeout, which a Lease may not survive.

@@ -1,5 +1,6 @@
 /** Applies changed workloads to a running cluster, as the merge of the change would. */
-import { at, compact, type JsonMap, keyOf, mapOf, textOf } from '../kubernetes/json.ts';
+import { at, compact, type JsonMap, keyOf, mapOf, numberOf, textOf } from '../kubernetes/json.ts';
+import { nodesOf } from './cluster.ts';
 import { signatureOf } from './effects.ts';
 import { itemsAt, setKey } from './layers.ts';
 
@@ -8,6 +9,10 @@ const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
 const CREATED = ['ReplicaSet', 'Job', 'CronJob', 'Pod'];
 /** The workloads that one changed ResourceQuota restarts. */
 const PER_QUOTA_MAX = 3;
+
+/** The default rate limits. */
+const CONTROLLER_QPS = 20;
+const SCHEDULER_QPS = 50;
 
 const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
 const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
@@ -34,6 +39,8 @@ interface RolledOut {
 
 export class Rollouts {
   readonly workloads: readonly RolledOut[];
+  /** How long the controllers and the scheduler may take for the new pods. */
+  readonly busySeconds: number;
   readonly #before: ReadonlyMap<string, JsonMap>;
   readonly #start: string;
 
@@ -56,11 +63,21 @@ export class Rollouts {
     const changed = sets.filter(
       (set) => [...ROLLING, ...CREATED].includes(kindOf(set)) && isChanged(set),
     );
-    this.workloads = [...new Set([...changed, ...limited.keys()])].map((set) => ({
+    const all = [...new Set([...changed, ...limited.keys()])];
+    const pods = all.reduce((sum, set) => sum + this.#podsOf(set, after), 0);
+    const flag = at(after, 'kubernetes', 'kubeControllerManager', 'extraArgs', 'kube-api-qps');
+    this.busySeconds = pods / Math.min(SCHEDULER_QPS, numberOf(flag, 0) || CONTROLLER_QPS);
+    this.workloads = all.map((set) => ({
       key: setKey(set),
       load: `${kindOf(set).toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
       quota: limited.get(set),
     }));
+  }
+
+  /** A DaemonSet that exists replaces one pod at a time, which fills no queue. */
+  #podsOf(set: JsonMap, scenario: JsonMap): number {
+    if (kindOf(set) !== 'DaemonSet') return numberOf(set.copies, 1) * numberOf(set.replicas, 1);
+    return this.#before.has(setKey(set)) ? 0 : nodesOf(scenario);
   }
 
   /** The initial objects, and the loads that turn the baseline's workloads into these. */

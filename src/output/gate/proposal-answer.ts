@@ -132,7 +132,13 @@ function diagnosisOf(
   if (first === undefined) return [];
   const { doubt, rejected } = proposal;
   if (first.verdict !== 'fail') {
-    return doubt ? doubtParts(doubt) : [paragraphs('Try', ['More paired runs, with --seeds.'])];
+    return doubt
+      ? doubtParts(doubt)
+      : [
+          paragraphs('Try', [
+            first.verdict === 'no-data' ? `${first.note}.` : 'More paired runs, with --seeds.',
+          ]),
+        ];
   }
   const effects = accused(proposal).flatMap((change) => change.effects);
   const isOneKind = bad.every(({ change }) => change?.facts?.kind === first.change?.facts?.kind);

@@ -73,8 +73,10 @@ const HARM_IN_OUTAGE = ['etcd', 'nodes', 'leaders', 'processes'];
 function isJudged({ kind }: Exercise, { facts }: CheckedChange): boolean {
   if (kind === 'standard') return true;
   if (facts?.kind === 'health') {
-    const { kind: signal } = facts.signal;
-    return kind === 'outage' ? HARM_IN_OUTAGE.includes(signal) : signal !== 'redundancy';
+    const { kind: signal, reason, recovered } = facts.signal;
+    if (kind === 'outage') return HARM_IN_OUTAGE.includes(signal);
+    // Any large rollout makes other new pods queue for a while.
+    return signal !== 'redundancy' && !(reason === 'notStarted' && recovered);
   }
   if (kind === 'outage') return false;
   // A rollout withdraws pods and may outlast the run, so fewer completed ones mean nothing.

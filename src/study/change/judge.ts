@@ -143,10 +143,11 @@ class Judge {
       return left === null ? null : left === 0;
     });
     if (needed.guilty.length > 0) return needed;
-    return blame(needed.undecided, async (alone) => {
+    const enough = await blame(needed.undecided, async (alone) => {
       const left = await remaining(alone);
       return left === null ? null : left > 0;
     });
+    return enough.guilty.length > 0 ? enough : needed;
   }
 }
 
