@@ -48,10 +48,10 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
   ],
   ['five times the replicas', { 'web.yaml': web({ replicas: 40 }) }, 0, /replicas 8 → 40/],
   [
-    'a scale-up whose pods queue for a while',
-    { 'web.yaml': web({ replicas: 400 }, {}, '10m') },
+    'a Deployment whose pods queue for a while',
+    { 'many.yaml': yaml(workload('Deployment', 'many', { replicas: 400 }, {}, '10m')) },
     0,
-    /replicas 8 → 400/,
+    /many\): added. Exercised by a rollout of/,
   ],
   [
     'a StatefulSet with volumes and a Secret from elsewhere',

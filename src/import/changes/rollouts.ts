@@ -13,6 +13,8 @@ const PER_QUOTA_MAX = 3;
 /** The default rate limits. */
 const CONTROLLER_QPS = 20;
 const SCHEDULER_QPS = 50;
+/** A create, a delete, and a share of the status updates. */
+const CALLS_PER_REPLACEMENT = 3;
 
 const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
 const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
@@ -74,10 +76,13 @@ export class Rollouts {
     }));
   }
 
-  /** A DaemonSet that exists replaces one pod at a time, which fills no queue. */
+  /** In new pods. A DaemonSet that exists replaces one at a time, which fills no queue. */
   #podsOf(set: JsonMap, scenario: JsonMap): number {
-    if (kindOf(set) !== 'DaemonSet') return numberOf(set.copies, 1) * numberOf(set.replicas, 1);
-    return this.#before.has(setKey(set)) ? 0 : nodesOf(scenario);
+    const isNew = !this.#before.has(setKey(set));
+    if (kindOf(set) === 'DaemonSet') return isNew ? nodesOf(scenario) : 0;
+    return (
+      numberOf(set.copies, 1) * numberOf(set.replicas, 1) * (isNew ? 1 : CALLS_PER_REPLACEMENT)
+    );
   }
 
   /** The initial objects, and the loads that turn the baseline's workloads into these. */
