@@ -35,7 +35,7 @@ interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'wi
 
 interface WorkFacts {
   readonly kind: 'work';
-  readonly measure?: 'lost' | 'completed';
+  readonly lostKind?: string;
   readonly name: string;
   readonly limit: string;
 }

@@ -230,8 +230,12 @@ function changesOf(paired: Paired, options: GateOptions): Change[] {
   return [
     ...figures,
     ...durationChanges(paired, maxChange, options.stepSlackSeconds),
-    ...workChanges(pairs, maxChange).map(({ name, limit, measure, ...change }): Change => {
-      return { ...change, text: `${name} ${limit}`, facts: { kind: 'work', name, limit, measure } };
+    ...workChanges(pairs, maxChange).map(({ name, limit, lostKind, ...change }): Change => {
+      return {
+        ...change,
+        text: `${name} ${limit}`,
+        facts: { kind: 'work', name, limit, lostKind },
+      };
     }),
     ...[...healthChanges(pairs, tolerances), ...useChanges(pairs, tolerances)].map(harmChange),
   ];

@@ -177,6 +177,15 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
     /web.yaml.*can run on no node/,
   ],
   [
+    'a rollout that a full ResourceQuota blocks',
+    {
+      'quota.yaml': quota('8'),
+      'web.yaml': web({ strategy: { rollingUpdate: { maxUnavailable: 0 } } }),
+    },
+    99,
+    /rollouts failed or overdue, when it is/,
+  ],
+  [
     'too few pods per node',
     { 'kubelet.yaml': kubelet({ maxPods: 4 }) },
     99,

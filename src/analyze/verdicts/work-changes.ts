@@ -20,7 +20,8 @@ const EDGE_UNITS = 5;
 
 export interface WorkChange {
   readonly name: string;
-  readonly measure: 'lost' | 'completed';
+  /** The kind of work, if its lost share is compared. Absent for the completed share. */
+  readonly lostKind?: string;
   /** The allowed change, such as '>= -5%'. */
   readonly limit: string;
   readonly verdict: Verdict;
@@ -76,7 +77,7 @@ export function workChanges(pairs: readonly RunPair[], percentMax: number): Work
     const unknown = isKnown ? '' : '; the baseline is from a version that did not count this';
     const lost: WorkChange = {
       name: `${workName(now)} failed or overdue`,
-      measure: 'lost',
+      lostKind: now.kind,
       limit: `<= +${LOST_SHARE_MAX * 100} point`,
       verdict: !isWorse ? 'pass' : isKnown && isCertain ? 'fail' : 'inconclusive',
       before,
@@ -97,7 +98,7 @@ export function newLosses(pairs: readonly RunPair[]): GateResult[] {
   const limit = { operator: '>=', limit: -LOST_SHARE_MAX, relative: false } as const;
   return workChanges(pairs, 100)
     .filter(({ verdict }) => verdict === 'fail')
-    .map(({ name, limit: allowed, measure: _, ...change }) => {
+    .map(({ name, limit: allowed, lostKind: _, ...change }) => {
       const gate = {
         text: `${name} ${allowed}`,
         metric: WORK_METRIC,
@@ -116,7 +117,7 @@ function completedChange(
 ): WorkChange {
   const [before, after] = [completedShare(earlier), completedShare(now)];
   const [name, limit] = [`${workName(now)} completed`, `>= -${percentMax}%`];
-  const change = { name, measure: 'completed', limit, before, after, unit: 'ratio' } as const;
+  const change = { name, limit, before, after, unit: 'ratio' } as const;
   const fewer = (before - after) * offeredWork(now);
   if (after >= before * (1 - percentMax / 100) || fewer * pairs.length <= EDGE_UNITS) {
     return { ...change, verdict: 'pass', note: '' };

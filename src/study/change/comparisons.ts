@@ -70,17 +70,19 @@ const STEP_SLACKS = new Map(STANDARD_STEPS.map((name) => [name, 5]));
 /** While a webhook that fails closed is down, the calls that it covers fail by design. */
 const HARM_IN_OUTAGE = ['etcd', 'nodes', 'leaders', 'processes'];
 
+/**
+ * A large rollout makes all new pods queue for a while, so late pods are no harm there. One that
+ * is stuck shows as a rollout without progress, or as pods that fit on no node.
+ */
 function isJudged({ kind }: Exercise, { facts }: CheckedChange): boolean {
   if (kind === 'standard') return true;
   if (facts?.kind === 'health') {
-    const { kind: signal, reason, recovered } = facts.signal;
+    const { kind: signal, reason } = facts.signal;
     if (kind === 'outage') return HARM_IN_OUTAGE.includes(signal);
-    // Any large rollout makes other new pods queue for a while.
-    return signal !== 'redundancy' && !(reason === 'notStarted' && recovered);
+    return signal !== 'redundancy' && reason !== 'notStarted';
   }
   if (kind === 'outage') return false;
-  // A rollout withdraws pods and may outlast the run, so fewer completed ones mean nothing.
-  if (facts?.kind === 'work') return facts.measure === 'lost';
+  if (facts?.kind === 'work') return facts.lostKind !== undefined && facts.lostKind !== 'pods';
   return facts?.kind === 'headroom' && facts.of === 'pending';
 }
 

@@ -17,7 +17,7 @@ import {
   type ProposalReport,
 } from '../../output/index.ts';
 import { printable } from '../../scenario/index.ts';
-import type { Comparison, Side } from './comparisons.ts';
+import { type Comparison, fails, type Side } from './comparisons.ts';
 
 type Rule = Exercise['rules'][number];
 
@@ -186,9 +186,11 @@ export function proposalReport(
   const rules = all.flatMap(({ trial: { exercise } }) =>
     exercise.kind === 'rollout' ? exercise.rules : [],
   );
-  const rejected = all.flatMap(({ before, after }) =>
-    throttled(after).filter((name) => !throttled(before).includes(name)),
-  );
+  const rejected = all
+    .filter(fails)
+    .flatMap(({ before, after }) =>
+      throttled(after).filter((name) => !throttled(before).includes(name)),
+    );
   return {
     changes,
     unjudged: [...untested(changes, all), ...proposal.unjudged.map(located)],
