@@ -432,11 +432,7 @@ export class ApiServer implements ApiEndpoint {
         onWaitTooLong: (slot) => path.waitedTooLong(slot),
       }),
       registry: new Registry(
-        {
-          eventTtlNs: scenario.eventTtlNs,
-          ...links,
-          collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
-        },
+        { eventTtlNs: scenario.eventTtlNs, ...links },
         {
           onDone: (request, code, reason, result) => path.done(request, code, reason, result),
           child: (parent, object) => path.child(parent, object),

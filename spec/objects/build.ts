@@ -145,7 +145,6 @@ export const PENDING: PodStatus = {
   restarts: 0,
   reason: '',
   hasClaims: false,
-  clockErrorNs: 0,
 };
 
 export const NO_RESOURCES: ResourceList = {

@@ -69,7 +69,6 @@ export class EtcdClient implements PortClients {
   readonly port: ClientPort;
   readonly #ctx: ModelContext;
   readonly #cpu: ReplicaCpu;
-  readonly #trips: number;
   readonly #costs: StorageCosts;
   readonly #transformer: Transformer | null;
   readonly #members: readonly number[];
@@ -94,7 +93,6 @@ export class EtcdClient implements PortClients {
     this.cluster = cluster;
     this.requests = cluster.shared.requests;
     this.#cpu = o.cpu;
-    this.#trips = Math.round(ctx.constants.get('apiserver.etcdCallTrips'));
     this.#costs = costs;
     this.#transformer = o.transformer;
     this.#members = o.members.map((name) => cluster.indexOf(name));
@@ -340,21 +338,14 @@ export class EtcdClient implements PortClients {
     } else if (value !== null && this.#objectsIn(slot) > 0) {
       workNs += this.#costs.decode(value.bytes, json) + this.#decryptNs(1, value.bytes);
     }
-    this.#execute(workNs, this.#receivedType, slot, generation, this.#trips);
+    this.#execute(workNs, this.#receivedType, slot, generation);
   }
 
   /** Charges `workNs` per copy of the call. Reads are sequential; extra writes run in parallel. */
-  #execute(workNs: number, doneType: number, slot: number, generation: number, trips = 1): void {
+  #execute(workNs: number, doneType: number, slot: number, generation: number): void {
     const copies = this.requests.copies[slot];
     const isRead = this.requests.op[slot] === Op.range;
-    this.#cpu.execute(
-      isRead ? workNs * copies : workNs,
-      doneType,
-      slot,
-      generation,
-      undefined,
-      trips,
-    );
+    this.#cpu.execute(isRead ? workNs * copies : workNs, doneType, slot, generation);
     if (!isRead && copies > 1) this.#cpu.execute((copies - 1) * workNs, this.#besideType, 0, 0);
   }
 

@@ -26,15 +26,7 @@ export interface ReplicaCpu {
   /** Whether a new job would start at once. */
   readonly hasFreeCore: boolean;
   readonly demand?: ProcessDemand;
-  /** `trips` counts the times that the work waits in Go's run queue, if all threads are busy. */
-  execute(
-    workNs: number,
-    doneType: number,
-    a: number,
-    b: number,
-    account?: Account,
-    trips?: number,
-  ): void;
+  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void;
   /** The cost of the next `workNs` includes no garbage collection, because a list has its own. */
   excludeGarbage(workNs: number): void;
   /** Collects a list's garbage in the background. `doneType` must ignore the event. */

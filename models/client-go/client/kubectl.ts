@@ -214,7 +214,8 @@ class Kubectl {
         const hasEnded: WaitCondition = (object) => {
           if (object !== null && isRolloutComplete(object)) return true;
           if (object === null) error = 'was deleted';
-          else if (isPastDeadline(object)) error = 'exceeded its progress deadline';
+          else if (isPastDeadline(object, this.#sim.nowNs))
+            error = 'exceeded its progress deadline';
           return error !== '';
         };
         const untilNs = this.#sim.nowNs + this.#args.timeoutNs;
@@ -545,10 +546,11 @@ class Kubectl {
   }
 }
 
-function isPastDeadline(object: KubeObject): boolean {
+function isPastDeadline(object: KubeObject, nowNs: number): boolean {
   if (object.resource !== 'deployments') return false;
-  const { meta, status } = object as Deployment;
-  return status.observedGeneration >= meta.generation && status.isPastDeadline === true;
+  const { meta, spec, status } = object as Deployment;
+  const idleNs = nowNs - (status.progressedNs ?? nowNs);
+  return status.observedGeneration >= meta.generation && idleNs > spec.progressDeadlineNs;
 }
 
 /** Changes the pod template's hash, as the annotation of `kubectl rollout restart` does. */

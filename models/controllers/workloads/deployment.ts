@@ -4,8 +4,9 @@
  * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}. The
  * arithmetic is in rolling-update.ts and the rollout steps are in rollout.ts.
  *
- * Not modelled: rollback annotations, adoption, and conditions other than ProgressDeadlineExceeded,
- * apart from the cost of their writes (a new ReplicaSet gets its own status write).
+ * Not modelled: rollback annotations, adoption, and conditions apart from the cost of their writes
+ * (a new ReplicaSet gets its own status write; ProgressDeadlineExceeded is not written, but derived
+ * from `progressedNs`).
  */
 
 import {
@@ -129,7 +130,10 @@ export class DeploymentController implements Controller {
     if (revised !== '') return revised;
     const down = yield* rollout.removeOldReplicas();
     if (down.error !== '' || down.changed) return down.error;
-    if (this.#oldPodsRun(rollout)) return '';
+    if (this.#oldPodsRun(rollout)) {
+      this.#requeueStuck(rollout.deployment);
+      return '';
+    }
     const found = yield* rollout.findNewSet(true);
     if (found !== '') return found;
     const up = yield* rollout.growNewSet();
@@ -139,8 +143,8 @@ export class DeploymentController implements Controller {
 
   /** Requeues at the progress deadline, as no pod event may come (`requeueStuckDeployment`). */
   #requeueStuck({ meta, spec, status }: Deployment): void {
-    if (status.progressedNs === undefined || status.isPastDeadline) return;
-    const leftNs = status.progressedNs + spec.progressDeadlineNs - this.#env.clock.wallNs();
+    const { nowNs } = this.#env.sim;
+    const leftNs = (status.progressedNs ?? nowNs) + spec.progressDeadlineNs - nowNs;
     if (leftNs >= 0 && leftNs < Infinity) this.#queue.addAfter(meta.path, leftNs + 1e9);
   }
 
@@ -183,12 +187,8 @@ export class DeploymentController implements Controller {
       old.updatedReplicas === status.updatedReplicas &&
       old.readyReplicas === status.readyReplicas &&
       terminatingOf(old) === terminatingOf(status) &&
-      old.availableReplicas === status.availableReplicas &&
-      (old.isPastDeadline ?? false) === status.isPastDeadline;
-    if (same && !rollout.reportsProgress) {
-      this.#requeueStuck(deployment);
-      return '';
-    }
+      old.availableReplicas === status.availableReplicas;
+    if (same && !rollout.reportsProgress) return '';
     return yield* perform(this.#client, statusCall(withStatus(deployment, status), deployment));
   }
 }

@@ -66,8 +66,7 @@ export function resume(
   if (!hasServed) return;
   // The node controller may have marked the pod not ready while the kubelet was down.
   if (!pod.status.ready) {
-    const clockErrorNs = links.clockErrorNs(member);
-    worker.status = changedStatus(pod.status, { ready: true, readySinceNs: nowNs, clockErrorNs });
+    worker.status = changedStatus(pod.status, { ready: true, readySinceNs: nowNs });
     links.status.disagrees(worker);
   }
   metrics.serves(worker, true);

@@ -46,7 +46,6 @@ const CODES = {
     'unused-webhook',
     'unplaced',
     'overfull',
-    'starting-jobs',
     'leader-placement',
     'clock-offset',
     'flags-without-effect',

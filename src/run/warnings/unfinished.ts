@@ -75,7 +75,9 @@ export function unfinishedWarnings(
       'stuck-rollout',
       'These rollouts exceeded their progressDeadlineSeconds',
       stored(etcd, 'deployments')
-        .filter(({ status }) => status.isPastDeadline)
+        .filter(
+          ({ spec, status }) => nowNs - (status.progressedNs ?? nowNs) > spec.progressDeadlineNs,
+        )
         .map(({ meta }) => meta.path),
       '`wavetank explain-pod` prints what blocks their new pods.',
     ),
