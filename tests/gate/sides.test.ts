@@ -106,6 +106,12 @@ test('ignores a chart that the change does not touch', async () => {
   assert.equal((await gate(now, '--baseline', earlier)).code, 0);
 });
 
+test('gives no verdict after Ctrl-C', async () => {
+  const head = write(at('stopped'), { 'web.yaml': web({ replicas: 9 }) });
+  const { code, out } = await call(['gate', head, '--baseline', base], { interruptAtStart: true });
+  assert.deepEqual([code, out], [105, '']);
+});
+
 test('needs a baseline, and a missing one never passes', async () => {
   assert.match((await gate(base)).text, /WT8091 there is nothing to compare.*--base-ref/);
   assert.equal((await gate(base, '--baseline', at('none'))).code, 2);

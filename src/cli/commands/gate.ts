@@ -151,8 +151,7 @@ async function gateCommand(
     ...given,
     tolerances: given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES),
   };
-  const interrupts = io.interrupts(() => undefined);
-  const simulation = new Simulation(options, interrupts.signal, io);
+  const simulation = new Simulation(options, io);
   try {
     const report = await judged(paths, options, simulation, io);
     writeReports(report, options);
@@ -167,7 +166,6 @@ async function gateCommand(
     throw error;
   } finally {
     await simulation.close();
-    interrupts.dispose();
   }
 }
 

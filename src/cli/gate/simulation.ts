@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { summarize } from '../../analyze/index.ts';
 import { createExecutor, type RunStore } from '../../executor/index.ts';
+import type { Interrupts } from '../../host/index.ts';
 import { type JsonMap, profilesByName } from '../../import/index.ts';
 import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../run/index.ts';
 import {
@@ -41,16 +42,16 @@ export class Simulation implements ChangeStudy {
   sources: readonly ScenarioSide[] = [];
   readonly #flags: SimulationFlags;
   readonly #io: Io;
-  readonly #signal: AbortSignal;
   readonly #startMs: number;
   readonly #runs = new Map<string, RunResult>();
   readonly #read = new Map<string, Scenario>();
+  /** Ctrl-C is caught only from the first run on, so that it can end a wait for standard input. */
+  #interrupts: Interrupts | undefined;
   #unlock: (() => void) | undefined;
   #executor: ReturnType<typeof createExecutor> | undefined;
 
-  constructor(flags: SimulationFlags, signal: AbortSignal, io: Io) {
+  constructor(flags: SimulationFlags, io: Io) {
     this.#flags = flags;
-    this.#signal = signal;
     this.#io = io;
     this.#startMs = io.nowMs();
   }
@@ -115,7 +116,8 @@ export class Simulation implements ChangeStudy {
       save: (run) => void this.#runs.set(run.key, run),
     };
     const options = { shared: await this.#executor, store, label, antithetic };
-    const runs = await simulatePoints(scenarios, options, this.#signal, this.#io);
+    this.#interrupts ??= this.#io.interrupts(() => undefined);
+    const runs = await simulatePoints(scenarios, options, this.#interrupts.signal, this.#io);
     if (runs === null) throw new Interrupted();
     return runs;
   }
@@ -151,6 +153,7 @@ export class Simulation implements ChangeStudy {
 
   async close(): Promise<void> {
     await (await this.#executor)?.close?.();
+    this.#interrupts?.dispose();
     this.#unlock?.();
   }
 }
