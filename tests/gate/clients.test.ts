@@ -3,13 +3,13 @@ import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { call, temporaryFolder } from '../cli/support.ts';
-import { collector, write } from './repository.ts';
+import { collector, workload, write, yaml } from './repository.ts';
 
 const test = suite('gate: API clients');
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 
-async function gate(name: string, text: string, nodes: number) {
+async function gate(name: string, text: string, nodes: number, ...more: string[]) {
   const chart = write(join(folder, name), { 'chart.yaml': text }, {});
   const { code, out, err } = await call([
     'gate',
@@ -18,6 +18,7 @@ async function gate(name: string, text: string, nodes: number) {
     `${nodes}`,
     '--profile',
     'light',
+    ...more,
   ]);
   return { code, out, text: (out + err).replace(/\s+/g, ' ') };
 }
@@ -44,6 +45,14 @@ test('it fails if it declares that it lists all pods', async () => {
   );
   assert.equal(code, 99, text);
   assert.match(text, /^Fail \(exit 99\): \S+ \(DaemonSet store\/collector\)/);
+});
+
+test('a rollout that makes the pods of other workloads queue is no harm', async () => {
+  const many = yaml(workload('Deployment', 'many', { replicas: 900 }, {}, '10m'));
+  const churn = 'kubernetes.production.podLifetime=4m';
+  const limit = 'kubernetes.kubeControllerManager.extraArgs.kube-api-qps=200';
+  const { code, text } = await gate('queue', many, 30, '-s', churn, '-s', limit, '--seeds', '1');
+  assert.equal(code, 0, text);
 });
 
 test.run();

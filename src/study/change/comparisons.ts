@@ -77,9 +77,10 @@ const HARM_IN_OUTAGE = ['etcd', 'nodes', 'leaders', 'processes'];
 function isJudged({ kind }: Exercise, { facts }: CheckedChange): boolean {
   if (kind === 'standard') return true;
   if (facts?.kind === 'health') {
-    const { kind: signal, reason } = facts.signal;
+    const { kind: signal, reason, state } = facts.signal;
     if (kind === 'outage') return HARM_IN_OUTAGE.includes(signal);
-    return signal !== 'redundancy' && reason !== 'notStarted';
+    if (signal === 'pods') return state === 'outage' || reason === 'stopped';
+    return signal !== 'redundancy';
   }
   if (kind === 'outage') return false;
   if (facts?.kind === 'work') return facts.lostKind !== undefined && facts.lostKind !== 'pods';
