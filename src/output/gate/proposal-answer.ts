@@ -78,18 +78,21 @@ function passedVerdict(proposal: ProposalReport): Span {
   return span(`Pass: nothing that wavetank models has changed.${rest}`, rest ? 'warn' : 'good');
 }
 
-function verdictOf(report: CheckReport, proposal: ProposalReport, first?: GateCheck): Span {
+function verdictOf(report: CheckReport, proposal: ProposalReport, bad: readonly GateCheck[]): Span {
   const { doubt, unread } = proposal;
+  const [first] = bad;
   const who = namesText(accused(proposal));
   if (first?.verdict === 'fail')
     return span(`Fail (exit 99): ${who}: ${harmClause(first)}.`, 'bad');
   const open = (text: string): Span => span(`Inconclusive (exit 98): ${text}.`, 'warn');
   if (unread.length > 0) return open([unread[0].file, unread[0].text].filter(Boolean).join(': '));
   if (report.uncompared) return open(report.uncompared);
-  if (first === undefined || first.verdict === 'pass') return passedVerdict(proposal);
+  if (first === undefined) return passedVerdict(proposal);
   if (doubt?.kind === 'bound') {
     const [{ reads }] = doubt.clients;
-    const harm = `on ${nodesText(proposal)}, ${first.clause}`;
+    // What the client costs says more than which calls of the standard load were late.
+    const { clause } = bad.find(({ change }) => change?.facts?.kind === 'cpu') ?? first;
+    const harm = `on ${nodesText(proposal)}, ${clause}`;
     return open(`${namesText(doubt.clients)} may list and watch ${reads}. If it does, ${harm}`);
   }
   if (doubt !== undefined) return open([who, harmClause(first)].filter(Boolean).join(': '));
@@ -219,7 +222,7 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
   const runs = counted(proposal.seeds, 'paired run');
   const isSimulated = proposal.seeds > 0;
   return {
-    verdict: verdictOf(report, proposal, first),
+    verdict: verdictOf(report, proposal, bad),
     diagnosis: diagnosisOf(report, proposal, bad),
     blocks: [
       failedChecks(bad),

@@ -166,7 +166,11 @@ export async function judgeProposal(
   const guilt = new Map<Proposal['changes'][number], 'guilty' | 'suspect'>();
   const harmful = found.some(isProof) ? found.filter(isProof) : found.filter(([, doubt]) => doubt);
   for (const [harm, doubt] of harmful) {
-    if (doubt?.kind === 'bound') continue;
+    if (doubt?.kind === 'bound') {
+      const named = doubt.clients.map(({ object }) => object);
+      for (const one of proposal.changes) if (named.includes(one.object)) guilt.set(one, 'suspect');
+      continue;
+    }
     const { guilty, undecided } = await judge.blame(harm, proposal.changes, (applied) => ({
       applied,
     }));
