@@ -113,7 +113,7 @@ test('gives no verdict after Ctrl-C', async () => {
 });
 
 test('needs a baseline, and a missing one never passes', async () => {
-  assert.match((await gate(base)).text, /WT8091 there is nothing to compare.*--base-ref/);
+  assert.match((await gate(base)).text, /WT8033 .*no baseline to compare it with.*--base-ref/);
   assert.equal((await gate(base, '--baseline', at('none'))).code, 2);
   assert.equal((await gate(base, '--baseline', at('none'), '--allow-missing-baseline')).code, 98);
 });

@@ -98,8 +98,8 @@ function isProposal(
   }
   if (head.kind !== 'manifests' && (!hasCluster || base !== undefined)) return false;
   throw new UserError({
-    code: 'WT8091',
-    message: `there is nothing to compare ${head.name} with`,
+    code: 'WT8033',
+    message: `'${head.name}' contains no results, and there is no baseline to compare it with`,
     path: head.name,
     hint: 'Add --base-ref origin/main, or --baseline PATH. For new manifests, add --over or --nodes.',
   });
