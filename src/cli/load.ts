@@ -113,6 +113,12 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Sou
   return { ...parsed, problems: pointToImport(parsed.problems, text, name), text, files };
 }
 
+/** Reads the files that a manifest stores beside its scenario. */
+export function storedReader(files: Source['files']): FileReader {
+  return (path) =>
+    files[path] === undefined ? { error: `the manifest lacks ${path}` } : { text: files[path] };
+}
+
 /**
  * Parses what `printConfig` wrote. The name is replaced, because a point's name includes its axis
  * values and is not valid in a file. The name does not affect a run.
@@ -125,8 +131,7 @@ export function parsePrinted(
 ): ParseResult {
   return parseScenario(text, {
     file,
-    reader: (path) =>
-      files[path] === undefined ? { error: `the manifest lacks ${path}` } : { text: files[path] },
+    reader: storedReader(files),
     profiles: profilesByName,
     constants: knownConstants(),
     overrides: ['metadata.name=point', ...set],

@@ -29,6 +29,7 @@ import {
   examples,
   type Finish,
   integerBetween,
+  NODES_MAX,
   percentOf,
   SEEDS_MAX,
   seedText,
@@ -48,8 +49,6 @@ export interface GateCommandOptions
   readonly tolerance: readonly string[];
   readonly allowMissingBaseline?: boolean;
 }
-
-const NODES_MAX = 100_000;
 
 function readTolerances(earlier: Tolerances, text: string): Tolerances {
   const tolerances = withTolerances(earlier, text);

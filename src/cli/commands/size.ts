@@ -34,6 +34,7 @@ import {
   examples,
   type Finish,
   integerBetween,
+  NODES_MAX,
   placesOf,
   withExecutor,
   withPlaces,
@@ -121,7 +122,6 @@ function sizeCommand(
 }
 
 const SIZE_FOLDER = 'results/size';
-const NODES_MAX = 100_000;
 const PODS_MAX = 1_500_000;
 /** The size at which a profile's pods per node are counted. */
 const SAMPLE_NODES = 100;

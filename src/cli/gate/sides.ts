@@ -83,8 +83,11 @@ function fileSide(name: string, text: string, reader: FileReader): Side {
 }
 
 function readPath(name: string, { packageRoot }: Io): Side {
-  const bundled = [...exampleFiles(packageRoot).keys(), ...experimentNames(packageRoot)];
-  const isKnown = name === '-' || existsSync(name) || bundled.includes(name);
+  const isKnown =
+    name === '-' ||
+    existsSync(name) ||
+    exampleFiles(packageRoot).has(name) ||
+    experimentNames(packageRoot).includes(name);
   // The reader of results reports a path that does not exist.
   if (!isKnown && !isManifestName(name)) return { kind: 'results', name };
   if (!isDirectory(name) || existsSync(join(name, 'experiment.yaml'))) {

@@ -17,7 +17,7 @@ import type { ResultSet } from '../../study/index.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
 import type { Io } from '../io.ts';
-import { type Loaded, loadScenario, noteLongRead, parsePrinted } from '../load.ts';
+import { type Loaded, loadScenario, noteLongRead, parsePrinted, storedReader } from '../load.ts';
 import { DirectoryStore } from './run-store.ts';
 import { isShard } from './shards.ts';
 
@@ -85,11 +85,7 @@ function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
 /** The scenario of stored results, and a reader of the files that it references. */
 export function storedScenario(folder: string): { name: string; text: string; reader: FileReader } {
   const { scenario, profiles } = readManifest(folder);
-  const reader: FileReader = (path) =>
-    profiles[path] === undefined
-      ? { error: `the manifest lacks ${path}` }
-      : { text: profiles[path] };
-  return { name: folder, text: scenario, reader };
+  return { name: folder, text: scenario, reader: storedReader(profiles) };
 }
 
 /** Describes missing runs, by comparing the manifest's planned scenarios with the stored runs. */

@@ -16,7 +16,7 @@ import {
 } from '../kubernetes/json.ts';
 import { parseManifest } from '../kubernetes/parse-manifest.ts';
 import { simulatedResources, textList } from '../kubernetes/resource-rules.ts';
-import type { Manifest } from './manifests.ts';
+import { type Manifest, ROLLING } from './manifests.ts';
 
 export interface Client {
   /** The workload, such as 'DaemonSet logging/agent'. */
@@ -33,7 +33,6 @@ export interface Client {
 }
 
 const ANNOTATION = 'wavetank/client';
-const CLIENT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 const RESOURCES = resourceInfos.map(({ name }) => name);
 const CUSTOM = 'customresources';
 
@@ -175,6 +174,6 @@ function clientOf(workload: Manifest, rbac: readonly Manifest[]): Client[] {
 export function clientsOf(objects: readonly Manifest[]): Client[] {
   const rbac = objects.filter(({ kind }) => /^(Cluster)?Role(Binding)?$/.test(kind));
   return objects
-    .filter(({ kind, isRepeat }) => CLIENT_KINDS.includes(kind) && !isRepeat)
+    .filter(({ kind, isRepeat }) => ROLLING.includes(kind) && !isRepeat)
     .flatMap((workload) => clientOf(workload, rbac));
 }

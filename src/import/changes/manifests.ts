@@ -1,8 +1,8 @@
 /** Reads the objects of one side of a change, and finds those that differ between two sides. */
 import { hashText } from '../../../engine/core/index.ts';
-import { resourceInfos } from '../../../spec/objects/index.ts';
 import { printable } from '../../scenario/index.ts';
 import { type Diagnostic, Diagnostics, type Place } from '../diagnostics.ts';
+import { NAMESPACED } from '../kubernetes/collector.ts';
 import { type ParseFailure, readObjects } from '../kubernetes/documents.ts';
 import { at, type Json, keyOf, listOf, textOf } from '../kubernetes/json.ts';
 import { groupOf, isBuiltInGroup, kindOf } from '../kubernetes/kinds.ts';
@@ -42,7 +42,8 @@ export interface Difference extends Change {
   readonly after?: Manifest;
 }
 
-const NAMESPACED = resourceInfos.filter(({ namespaced }) => namespaced).map(({ kind }) => kind);
+/** The workloads that run for good, and whose pods are replaced when their template changes. */
+export const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
 /** Helm starts each document with the path of its template, which is the file to edit. */
 function sourceOf(place: Place, lines: () => readonly string[]): Place {
@@ -67,7 +68,7 @@ export function readManifests(
       const [kind, group] = [kindOf(value), groupOf(value)];
       const name = textOf(at(value, 'metadata', 'name'));
       const given = textOf(at(value, 'metadata', 'namespace'));
-      const namespace = given || (NAMESPACED.includes(kind) ? 'default' : '');
+      const namespace = given || (NAMESPACED.has(kind) ? 'default' : '');
       // Built-in kinds have moved between groups.
       const named = `${isBuiltInGroup(group) ? '' : group} ${pathKey(kind, namespace, name)}`;
       const identity = kind === '' ? path : named;

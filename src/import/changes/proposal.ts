@@ -8,7 +8,7 @@ import { Cluster, type ClusterChoice } from './cluster.ts';
 import { effectsBetween, signatureOf } from './effects.ts';
 import { type Layer, layerOf } from './layer.ts';
 import { layered } from './layers.ts';
-import { type Difference, differences, type Manifests, undone } from './manifests.ts';
+import { type Difference, differences, type Manifests, ROLLING, undone } from './manifests.ts';
 import type { Change, Proposal, Remark } from './types.ts';
 
 const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
@@ -23,7 +23,6 @@ const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
 };
 /** An object that only grows or shrinks counts as changed from this many bytes. */
 const RESIZED_BYTES = 10_000;
-const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
 /** A valid object of these kinds can be beyond the models. */
 const OFTEN_UNSUPPORTED = ['HorizontalPodAutoscaler', 'PodDisruptionBudget'];
 
@@ -95,7 +94,8 @@ function modelledOf(versions: Versions, signature: (of: readonly Difference[]) =
     return restarts(one) || (isResized && used.includes((after ?? before)?.kind ?? ''));
   };
   const open = all.filter((one) => !isCertain(one));
-  const found = effective(open, (reverted) => signature(reverted) !== signature([]));
+  const proposed = signature([]);
+  const found = effective(open, (reverted) => signature(reverted) !== proposed);
   return all.filter((one) => isCertain(one) || found.includes(one));
 }
 

@@ -3,8 +3,8 @@ import { at, compact, type JsonMap, keyOf, mapOf, numberOf, textOf } from '../ku
 import { nodesOf } from './cluster.ts';
 import { signatureOf } from './effects.ts';
 import { itemsAt, setKey } from './layers.ts';
+import { ROLLING } from './manifests.ts';
 
-const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
 /** Kinds whose pods are never updated, so a new version is created. */
 const CREATED = ['ReplicaSet', 'Job', 'CronJob', 'Pod'];
 /** The workloads that one changed ResourceQuota restarts. */

@@ -65,7 +65,7 @@ const CONFIGURATIONS = [
   'MutatingWebhookConfiguration',
   'ValidatingWebhookConfiguration',
 ];
-const NAMESPACED: ReadonlySet<string> = new Set(
+export const NAMESPACED: ReadonlySet<string> = new Set(
   resourceInfos.filter(({ namespaced }) => namespaced).map(({ kind }) => kind),
 );
 /** kubeadm's configuration ConfigMaps, each with the data key that holds the configuration. */

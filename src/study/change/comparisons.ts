@@ -40,8 +40,6 @@ export interface Trial {
 }
 
 export interface Side extends ResultPoint {
-  /** The scenario as data. */
-  readonly value: JsonMap;
   readonly point: PointSummary;
 }
 
@@ -144,7 +142,7 @@ export class Comparisons {
     return scenarios.map((scenario, i) => {
       const runs = all[i].map((run) => ({ ...run, point: 0 }));
       const [point] = summarize(runs, [{ scenario, axes }], ABOUT).points;
-      return { axes, scenario, runs, point, value: values[i] };
+      return { axes, scenario, runs, point };
     });
   }
 }
