@@ -46,10 +46,13 @@ const COMPARISONS: readonly Comparison[] = [
   ['list duration', API, 'lists', [6]],
   ['throughput under priority and fairness', API, 'waits', [2]],
   ['latency under priority and fairness', API, 'waits', [3]],
+  ['small requests beside heavy lists', 'api-server/saturation.md', 'saturation', [3, 4, 5]],
   ['scheduler CPU per pod', CONTROL_PLANE, 'scheduling', [4]],
   ['scheduler CPU, costly constraints', CONTROL_PLANE, 'heavy', [6]],
   ['scheduler CPU, existing pods with affinity', CONTROL_PLANE, 'bystanders', [5]],
-  ['scheduler_perf throughput', CONTROL_PLANE, 'benchmark', [2]],
+  ['scheduler_perf cases, not fitted', CONTROL_PLANE, 'cases', [2]],
+  ['scheduler_perf, CPU speed unknown', CONTROL_PLANE, 'benchmark', [2]],
+  ['time to binding in bursts, not fitted', CONTROL_PLANE, 'bursts', [1, 2, 3, 4]],
   ['API requests per operation', CONTROL_PLANE, 'requests', [2]],
   ['duration of operations', CONTROL_PLANE, 'durations', [4]],
   ['component CPU per operation', CONTROL_PLANE, 'cpu', [1, 2, 3, 4]],
@@ -145,13 +148,27 @@ function fleetTable(root: string): string[] {
 
 function operatorTable(root: string): string[] {
   const short = (value: number): number => Number(value.toPrecision(3));
+  const cell = (figure: string, ratio: number): string =>
+    isClose(ratio) || figure.endsWith('planned') ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
+  const again = readTable(join(root, 'validation/operators'), 'second-run');
   const rows = firstRun(root).map(({ figure, predicted, real, ratio }) => [
     figure,
     predicted,
     real.map(short).join(', '),
-    isClose(ratio) || figure.endsWith('planned') ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`,
+    cell(figure, ratio),
+    again
+      .filter((row) => row.figure === figure)
+      .map((row) => `${row.predicted}, ratio ${cell(figure, +row.predicted / median([...real]))}`)
+      .join(),
   ]);
-  return markdownTable(['figure', 'predicted', 'real, each repeat', 'ratio to the median'], rows);
+  const heads = [
+    'figure',
+    'predicted',
+    'real, each repeat',
+    'ratio to the median',
+    'predicted again',
+  ];
+  return markdownTable(heads, rows);
 }
 
 /** The README's table. Each row keeps the worst miss of its evidence. */

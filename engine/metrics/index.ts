@@ -73,6 +73,8 @@ export {
 } from './waits.ts';
 export {
   LOST_SHARE_MAX,
+  READYZ_HANG_METRIC,
+  READYZ_METRIC,
   STEP_METRIC,
   STEP_WORK,
   WORK_DEADLINE_NS,

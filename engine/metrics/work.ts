@@ -11,6 +11,9 @@ export const WORK_METRIC = 'wavetank_offered_work';
 /** The duration of a load that ends by itself, and the kind of its account. */
 export const STEP_METRIC = 'wavetank_step_duration_seconds';
 export const STEP_WORK = 'steps';
+/** External polls of /readyz, and the waits of those that outlast the deadline. */
+export const READYZ_METRIC = 'wavetank_readyz_polls_total';
+export const READYZ_HANG_METRIC = 'wavetank_readyz_hang_seconds';
 /** The default deadline: the SIG Scalability limit for pod start-up. */
 export const WORK_DEADLINE_NS = 5e9;
 /** Default limit on the share of each kind of work that may fail or be overdue. */

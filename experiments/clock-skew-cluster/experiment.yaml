@@ -253,8 +253,8 @@ quick:
 
 verdict:
   good: >-
-    Clock offsets and steps affect only certificates and tokens. New nodes fail if API servers are
-    more than 5 min behind the signer, and agents fail if they are more than a minute behind the
-    issuer. Node health and elections do not use wall clocks. Even unrealistic drift is harmless
-    unless a leader cannot renew.
+    Clock offsets and steps can invalidate credentials. New nodes fail if API servers are more than
+    5 min behind the signer, and agents fail if they are more than a minute behind the issuer. Node
+    health and elections do not use wall clocks. Even unrealistic drift is harmless unless a leader
+    cannot renew.
   bad: The impact of clock errors differs from the expected result.

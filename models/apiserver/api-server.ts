@@ -432,7 +432,11 @@ export class ApiServer implements ApiEndpoint {
         onWaitTooLong: (slot) => path.waitedTooLong(slot),
       }),
       registry: new Registry(
-        { eventTtlNs: scenario.eventTtlNs, ...links },
+        {
+          eventTtlNs: scenario.eventTtlNs,
+          ...links,
+          collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
+        },
         {
           onDone: (request, code, reason, result) => path.done(request, code, reason, result),
           child: (parent, object) => path.child(parent, object),

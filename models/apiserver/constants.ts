@@ -272,6 +272,22 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     'measured',
     `${OPERATORS}: share of garbage collection in the CPU time of applies, at GOGC=100`,
   ),
+  ratio(
+    'requestTrips',
+    3,
+    1,
+    5,
+    'estimate',
+    "waits in Go's run queue per request: the network poll, the handler's start, the response",
+  ),
+  ratio(
+    'etcdCallTrips',
+    3,
+    1,
+    5,
+    'estimate',
+    "waits in Go's run queue per etcd call: gRPC's writer, its Gosched, the network poll",
+  ),
   entry('gcMarkByteNs', 0.8, 0.6, 1.5, 'measured', `${OPERATORS}: marking, per byte of live heap`),
   entry(
     'allocateByteNs',

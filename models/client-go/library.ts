@@ -178,19 +178,31 @@ export class ClientLibrary {
    * Creates clients for `members` identical processes: one client per API server, each with its
    * share of the members. Each dials a different server, because real processes would be spread
    * over the reachable ones.
+   *
+   * With `areNew`, the pods start during the run. If tokens have dates, there is then one client
+   * for each pair of the server that it dials and the server that issues its token.
    */
-  cohort(o: ClientOptions, members: number): CohortPart[] {
-    const count = Math.max(1, Math.min(members, this.transport.connections.ports.length));
+  cohort(o: ClientOptions, members: number, areNew = false): CohortPart[] {
+    const servers = Math.max(1, Math.min(members, this.transport.connections.ports.length));
+    const issuers = areNew && this.tokens.isDated ? servers : 1;
+    const count = Math.max(1, Math.min(members, servers * issuers));
     return Array.from({ length: count }, (_, i) => {
       const dialer = this.#dialer(o);
-      dialer.turn = i / count;
+      dialer.turn = (i % servers) / servers;
       dialer.processes = Math.ceil((members - i) / count);
-      const client = this.#client(i === 0 ? o : { ...o, name: `${o.name}/${i}` }, null, dialer);
-      return { client, members: dialer.processes };
+      const shift = Math.floor(i / servers) / issuers;
+      const issuer = issuers > 1 ? (this.draw(keyOf(o.name), i % servers) + shift) % 1 : undefined;
+      const options = i === 0 ? o : { ...o, name: `${o.name}/${i}` };
+      return { client: this.#client(options, null, dialer, issuer), members: dialer.processes };
     });
   }
 
-  #client(o: ClientOptions, process: ComponentProcess | null, dialer: Dialer): ApiClient {
+  #client(
+    o: ClientOptions,
+    process: ComponentProcess | null,
+    dialer: Dialer,
+    issuer?: number,
+  ): ApiClient {
     const component = o.name.split('/')[0];
     const { tokenNs, slackNs } = bucketOf(o);
     const kind: ClientKind = {
@@ -205,7 +217,7 @@ export class ClientLibrary {
     };
     const state = new ClientState(kind, 0, o.user, dialer);
     const client = new Client(this.transport, state);
-    this.tokens.add(state);
+    this.tokens.add(state, issuer);
     process?.onStop(() => client.stop());
     process?.onStart(() => client.restart());
     return client;

@@ -1,7 +1,7 @@
 /**
  * Injects clock faults. A step moves only a host's wall clock; a rate error affects both of its
- * clocks. On a node, the fault affects the wall clock used to check certificates and renew tokens
- * (models/machine/credentials.ts); the kubelet's own timers use true time.
+ * clocks. On a node, the fault affects the wall clock that checks certificates, renews tokens and
+ * dates pod statuses; the kubelet's own timers use true time.
  */
 import type { ClockAction } from '../../spec/scenario/index.ts';
 import type { Clock } from '../machine/index.ts';
@@ -43,7 +43,6 @@ export const clockFaults: FaultHandlers<ClockAction['kind']> = {
 function clocksOf(target: string, world: FaultWorld, part = 1): Clock[] {
   const targets = resolveTargets(target, world, part);
   const { kubernetes, credentials } = world;
-  kubernetes?.library.tokens.watchClocks();
   const nodes = targets.flatMap((one) => ('node' in one ? [one.node] : []));
   const ofNodes = nodes.map((node) => {
     const clock = credentials.nodeClock(node);

@@ -68,6 +68,17 @@ export const machineConstants: readonly ConstantEntry[] = [
     source: 'as etcd.coldIdleMaxNs, which is measured',
   },
   {
+    name: 'machine.certificateAgeNs',
+    value: 30 * 86_400 * S,
+    unit: 'ns',
+    low: 30 * 86_400 * S,
+    high: 30 * 86_400 * S,
+    mark: 'estimate',
+    source:
+      'assumed time since notBefore of the certificates that exist when the run begins; a real' +
+      ' one is from 5 min (kubernetes#118922) to a year',
+  },
+  {
     name: 'machine.cfsPeriodNs',
     value: 100_000_000,
     unit: 'ns',
@@ -79,14 +90,14 @@ export const machineConstants: readonly ConstantEntry[] = [
   },
   {
     name: 'machine.goPreemptNs',
-    value: 10_000_000,
+    value: 20_000_000,
     unit: 'ns',
     low: 1_000_000,
     high: 100_000_000,
     mark: 'code',
     source:
-      'Go src/runtime/proc.go: forcePreemptNS = 10 ms; sysmon (retake) preempts a goroutine after that time, and' +
-      ' goschedImpl puts it at the tail of the global run queue',
+      'Go src/runtime/proc.go: sysmon wakes every 10 ms. Its first `retake` notes a new goroutine, and' +
+      ' the second preempts it (forcePreemptNS = 10 ms) to the tail of the global run queue',
   },
   {
     name: 'machine.ioBytesPerOperation',

@@ -126,12 +126,24 @@ export class Cpu {
     return id;
   }
 
-  /** Runs `workNs` of CPU time at speed 1 (rounded to ns), then dispatches (doneType, a, b). */
-  execute(process: ProcessId, workNs: number, doneType: number, a: number, b: number): void {
+  /**
+   * Runs `workNs` of CPU time at speed 1 (rounded to ns), then dispatches (doneType, a, b). A job
+   * that stands for a chain of goroutines makes several `trips` through the run queue.
+   */
+  execute(
+    process: ProcessId,
+    workNs: number,
+    doneType: number,
+    a: number,
+    b: number,
+    trips = 1,
+  ): void {
     const ns = Math.round(workNs / this.speeds[process]);
     assert(ns >= 0, 'work must be >= 0 ns');
     this.meter.arrive(process, ns);
-    this.place(this.arrive(process, ns, doneType, a, b));
+    const job = this.arrive(process, ns, doneType, a, b);
+    job.trips = trips;
+    this.place(job);
   }
 
   /**
@@ -267,6 +279,7 @@ export class Cpu {
     job.process = process;
     job.leftNs = ns;
     job.waitedNs = 0;
+    job.trips = 1;
     // If a job of this process just ended, continue on its thread and time slice.
     const goesOn = this.endedNs === this.sim.nowNs && this.endedOwner === process;
     job.turnNs = goesOn ? this.ofTurn(process, this.endedTurnsFromNs) : 0;

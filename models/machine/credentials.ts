@@ -1,9 +1,9 @@
 /**
  * Checks the validity of certificates and tokens against each verifier's wall clock.
  *
- * A credential without a set limit is valid forever, so a run without expiry or clock errors stores
- * and checks nothing. A verifier uses the wall clock of its host. A node gets its own clock with
- * the first fault that names it; until then its time is correct.
+ * Credentials have dates only in a scenario with a clock error, or after an expiry fault. Other
+ * runs store and check nothing. A verifier uses the wall clock of its host. A node gets its own
+ * clock with the first fault that names it; until then its time is correct.
  *
  * Not modelled: revocation, CA expiry, caches of verified credentials.
  */
@@ -31,45 +31,49 @@ const IDEAL: ClockScenario = {
   ntpPollNs: 64e9,
   ntpMaxSlewPpm: 500,
 };
-/** Token issuing ignores clock errors smaller than this. */
-const RIGHT_NS = 1e9;
+/** kubeadm's certificates, --cluster-signing-duration and extended pod tokens all last a year. */
+export const CREDENTIAL_LIFE_NS = 365 * 86_400e9;
 
 export class Credentials {
   readonly #ctx: ModelContext;
   readonly #hosts: ReadonlyMap<string, Host>;
   readonly #validities = new Map<string, Validity>();
   readonly #nodeClocks = new Map<string, Clock>();
+  /** The validity of certificates from before the run; null if they have no dates. */
+  readonly #initial: Validity | null = null;
 
-  constructor(ctx: ModelContext, hosts: ReadonlyMap<string, Host>) {
+  constructor(ctx: ModelContext, hosts: ReadonlyMap<string, Host>, isDated = false) {
     this.#ctx = ctx;
     this.#hosts = hosts;
+    if (!isDated) return;
+    const notBeforeNs = -ctx.constants.get('machine.certificateAgeNs');
+    this.#initial = { notBeforeNs, notAfterNs: notBeforeNs + CREDENTIAL_LIFE_NS };
   }
 
   /** Whether any credential has a limited validity period. */
   get isUsed(): boolean {
-    return this.#validities.size > 0;
+    return this.isDated || this.#validities.size > 0;
   }
 
-  /** Whether any host's wall clock is off by one second or more. */
-  get isSkewed(): boolean {
-    const { nowNs } = this.#ctx.sim;
-    for (const { clock } of this.#hosts.values()) {
-      if (Math.abs(clock.wallNs() - nowNs) >= RIGHT_NS) return true;
-    }
-    return false;
+  /** Whether credentials get an issue date. */
+  get isDated(): boolean {
+    return this.#initial !== null;
   }
 
-  /** Sets the validity period of a certificate or token. With null, it never expires. */
+  /** Sets the validity period of a certificate or token. Null restores the initial one. */
   limit(key: string, validity: Validity | null): void {
     if (validity === null) this.#validities.delete(key);
     else this.#validities.set(key, validity);
   }
 
-  /** Whether the credential is valid at the verifier's `wallNs`, with `leewayNs` at both ends. */
-  isGood(key: string, wallNs: number, leewayNs = 0): boolean {
-    const validity = this.#validities.get(key);
-    if (validity === undefined) return true;
-    return wallNs + leewayNs >= validity.notBeforeNs && wallNs - leewayNs <= validity.notAfterNs;
+  /** Whether the certificate is valid at the verifier's `wallNs`. */
+  isGood(key: string, wallNs: number): boolean {
+    return covers(this.#validities.get(key) ?? this.#initial, wallNs, 0);
+  }
+
+  /** Whether the token is valid, with `leewayNs` at both ends. A token without dates always is. */
+  isTokenGood(key: string, wallNs: number, leewayNs: number): boolean {
+    return covers(this.#validities.get(key) ?? null, wallNs, leewayNs);
   }
 
   /** Returns the wall time of a host, or of a node given as `node/NAME`. Others get true time. */
@@ -88,4 +92,9 @@ export class Credentials {
     }
     return clock;
   }
+}
+
+function covers(validity: Validity | null, wallNs: number, leewayNs: number): boolean {
+  if (validity === null) return true;
+  return wallNs + leewayNs >= validity.notBeforeNs && wallNs - leewayNs <= validity.notAfterNs;
 }

@@ -14,6 +14,11 @@
  * continues on the same thread and slice, like a goroutine that does not block or one that it wakes
  * (runnext).
  *
+ * A request is a chain of goroutines, and several of them start at the back of the run queue: after
+ * a network poll, after `runtime.Gosched`, or when a later one takes their runnext slot. Each such
+ * trip waits for a time slice of every long job. The trips are made only beside long jobs, because
+ * among short ones they change the order of service and not the mean wait.
+ *
  * A CFS quota throttles; it does not cap the rate. In each period a process runs at full speed
  * until quota x period is spent, then stops until the period ends (Linux
  * Documentation/scheduler/sched-bwc.rst). The first period starts with the first job after an idle
@@ -64,6 +69,8 @@ interface Share {
   /** Job slots that wait for a thread, from `head` on. */
   readonly queue: number[];
   head: number;
+  /** Jobs with more work than one time slice. */
+  longJobs: number;
   /** When the last job ended, and how much of its time slice it had used. */
   endedNs: number;
   endedTurnNs: number;
@@ -134,6 +141,7 @@ export class FluidSharing {
       heap: [],
       queue: [],
       head: 0,
+      longJobs: 0,
       endedNs: -1,
       endedTurnNs: 0,
     });
@@ -174,9 +182,14 @@ export class FluidSharing {
     pool.a[slot] = job.a;
     pool.b[slot] = job.b;
     pool.rest[slot] = job.leftNs;
+    pool.tripsLeft[slot] = 0;
+    if (job.leftNs > share.turnNs) share.longJobs++;
     const hadNs = share.endedNs === this.sim.nowNs ? share.endedTurnNs : job.turnNs;
     if (!waits && share.heap.length < share.threads) this.run(share, slot, share.turnNs - hadNs);
-    else share.queue.push(slot);
+    else {
+      pool.tripsLeft[slot] = job.trips - 1;
+      share.queue.push(slot);
+    }
     if (!share.held) this.jobCount++;
   }
 
@@ -213,7 +226,14 @@ export class FluidSharing {
   }
 
   private runNext(share: Share): void {
-    this.run(share, share.queue[share.head++], share.turnNs);
+    const { queue } = share;
+    const { tripsLeft } = this.pool;
+    while (share.longJobs > 0 && tripsLeft[queue[share.head]] > 0) {
+      tripsLeft[queue[share.head]]--;
+      queue.push(queue[share.head++]);
+    }
+    tripsLeft[queue[share.head]] = 0;
+    this.run(share, queue[share.head++], share.turnNs);
     if (share.head < QUEUE_HEAD_MAX && share.head < share.queue.length) return;
     share.queue.splice(0, share.head);
     share.head = 0;
@@ -253,6 +273,7 @@ export class FluidSharing {
     if (!share.held) this.jobCount -= jobsOf(share);
     share.heap.length = 0;
     share.queue.length = 0;
+    share.longJobs = 0;
     share.head = 0;
   }
 
@@ -335,6 +356,7 @@ export class FluidSharing {
   private handBack(share: Share, leftNs: number): void {
     const slot = this.pool.pop(share.heap);
     this.jobCount--;
+    if (this.pool.work[slot] > share.turnNs) share.longJobs--;
     this.pool.give(slot);
     const turnLeftNs = this.pool.turnEnd[slot] - share.virtualNs;
     const heldNs = this.heldTotalNs(share) - this.pool.heldAtEntryNs[slot];

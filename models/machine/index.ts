@@ -7,7 +7,7 @@ export { machineConstants, restartConstants } from './constants.ts';
 export { ContainerProbes, type Probed, type ProbeKind } from './container-probes.ts';
 export { Cpu } from './cpu.ts';
 export type { CpuOptions, ProcessId, ProcessOptions } from './cpu-options.ts';
-export { Credentials, type Validity } from './credentials.ts';
+export { CREDENTIAL_LIFE_NS, Credentials, type Validity } from './credentials.ts';
 export type { Account, CauseDemand, ProcessDemand, ReplicaDemand } from './demand.ts';
 export { Disk } from './disk.ts';
 export { Host, type HostState } from './host.ts';

@@ -16,6 +16,8 @@ export class JobPool {
   heldAtEntryNs = new Float64Array(64);
   /** Remaining work when the job was added. */
   work = new Float64Array(64);
+  /** Further trips through the run queue before the job runs. */
+  tripsLeft = new Int32Array(64);
   doneType = new Int32Array(64);
   a = new Int32Array(64);
   b = new Int32Array(64);
@@ -77,6 +79,7 @@ export class JobPool {
     this.enteredNs = grown(this.enteredNs);
     this.heldAtEntryNs = grown(this.heldAtEntryNs);
     this.work = grown(this.work);
+    this.tripsLeft = grown(this.tripsLeft);
     this.doneType = grown(this.doneType);
     this.a = grown(this.a);
     this.b = grown(this.b);

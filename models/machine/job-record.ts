@@ -9,6 +9,8 @@ export interface JobRecord {
   waitedNs: number;
   /** The used part of the current time slice; less than a full slice. */
   turnNs: number;
+  /** Trips through the run queue before it runs, if it has to wait there at all. */
+  trips: number;
   /** Order of arrival. */
   order: number;
   doneType: number;
@@ -17,5 +19,15 @@ export interface JobRecord {
 }
 
 export function emptyRecord(): JobRecord {
-  return { process: 0, leftNs: 0, waitedNs: 0, turnNs: 0, order: 0, doneType: 0, a: 0, b: 0 };
+  return {
+    process: 0,
+    leftNs: 0,
+    waitedNs: 0,
+    turnNs: 0,
+    trips: 1,
+    order: 0,
+    doneType: 0,
+    a: 0,
+    b: 0,
+  };
 }

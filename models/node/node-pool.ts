@@ -371,30 +371,36 @@ export class NodePool {
         reported: (worker, status) => this.#reported(worker, status),
         gone: (worker) => this.pods.onGone(worker.member, worker.pod.meta.uid),
       }),
-      volumes: new PodVolumes(ctx, stream('volumes'), {
-        name,
-        strategy: group.kubelet.configMapStrategy,
-        syncFrequencyNs: group.kubelet.syncFrequencyNs,
-        ops: this.#ops,
-        send: this.#send,
-        workerOf: (slot) => this.pods.workerOf(slot),
-        watch: (member, resource, namespace, value, members, sink) => {
-          const options = objectWatch(version, namespace, value, members);
-          return this.#o.library.reflector(this.#kubelets.client(member), resource, options, sink);
-        },
-        inUseChanged: (member) => this.status.changed(member),
-        mountFailed: (worker, volume) => this.pods.starter.mountFailed(worker, volume),
-        mounted: (worker) => this.pods.starter.sandbox(worker),
-      }),
+      volumes: this.#podVolumes(stream('volumes')),
       record: ({ member, pod }, reason, container, type) =>
         this.#events.record(member, pod, reason, container, type),
       forgetEvents: ({ member, pod }) => this.#events.forget(member, pod),
       hasNetwork: (member) => this.joiner.hasNetwork(member),
+      clockErrorNs: (member) => this.tokens.clockErrorNs(member),
       evictionVerdict: (member, pod) => this.evictions.verdict(member, pod),
       memoryChanged: (member) => this.evictions.changed(member, 'memory'),
       pulledImage: (member, image) => this.#pulledImage(member, image),
       draw: () => this.#draw(),
     };
+  }
+
+  #podVolumes(stream: Stream): PodVolumes {
+    const { group, version } = this.#o;
+    return new PodVolumes(this.#ctx, stream, {
+      name: this.name,
+      strategy: group.kubelet.configMapStrategy,
+      syncFrequencyNs: group.kubelet.syncFrequencyNs,
+      ops: this.#ops,
+      send: this.#send,
+      workerOf: (slot) => this.pods.workerOf(slot),
+      watch: (member, resource, namespace, value, members, sink) => {
+        const options = objectWatch(version, namespace, value, members);
+        return this.#o.library.reflector(this.#kubelets.client(member), resource, options, sink);
+      },
+      inUseChanged: (member) => this.status.changed(member),
+      mountFailed: (worker, volume) => this.pods.starter.mountFailed(worker, volume),
+      mounted: (worker) => this.pods.starter.sandbox(worker),
+    });
   }
 
   #joinLinks() {

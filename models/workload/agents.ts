@@ -105,7 +105,8 @@ export class Agent {
       timeoutNs,
       servers: to,
     });
-    this.#parts = library.cohort(options(Infinity, servers.apiAddresses), this.#members);
+    const client = options(Infinity, servers.apiAddresses);
+    this.#parts = library.cohort(client, this.#members, scenario.start !== undefined);
     const scraped = scenario.scrapeNs === 0 ? [] : servers.all;
     this.#scrapers = scraped.map((name) => library.client(options(SCRAPE_TIMEOUT_NS, [name])));
     this.#listType = ctx.sim.eventType(`agent/${scenario.name}/list`, (member) => {
@@ -121,7 +122,6 @@ export class Agent {
     };
     const { clock } = servers;
     const startNs = scenario.start?.atNs;
-    const client = options(Infinity, servers.apiAddresses);
     this.#process = process
       ? new AgentProcess(library, process, { client, count, clock, startNs, ...hooks })
       : null;
@@ -158,6 +158,7 @@ export class Agent {
   #install(preloaded: boolean): void {
     if (this.#members === 0 && this.#process !== null) return;
     const { relistNs, scrapeNs } = this.#scenario;
+    if (!preloaded) this.#issueTokens();
     if (this.#process === null) this.#activate(preloaded);
     else this.#process.start(preloaded);
     this.#writer?.start();
@@ -173,6 +174,16 @@ export class Agent {
       const phaseNs = (firstNs + Math.floor((member * relistNs) / this.#members)) % relistNs;
       const delayNs = preloaded ? phaseNs : this.#startsInNs(member) + relistNs;
       this.#ctx.sim.schedule(delayNs, this.#listType, member);
+    }
+  }
+
+  /** Members share their clients, so the token of the latest pod stands for all. */
+  #issueTokens(): void {
+    const { tokens } = this.#library;
+    const { name, start } = this.#scenario;
+    const starts = start?.overNs ? this.#members : 1;
+    for (let member = 0; tokens.isDated && member < starts; member++) {
+      this.#atStartOf(member, () => tokens.podStarted(`agent/${name}`));
     }
   }
 

@@ -156,6 +156,7 @@ export class Timeline implements ClusterObserver {
   readonly #startup: Tally;
   readonly #startupOther: Tally;
   readonly #sli: Tally;
+  readonly #binding: Tally;
   readonly #schedulable: Tally;
   readonly #stage: readonly Tally[];
   readonly #observed: Counter;
@@ -193,6 +194,18 @@ export class Timeline implements ClusterObserver {
         buckets: START_BUCKETS,
       },
     );
+    this.#binding = metrics.tally(
+      'wavetank_pod_binding_duration_seconds',
+      {},
+      {
+        unit: 'ns',
+        help: 'Time from pod creation to binding. A pod that is unbound at the end counts its wait.',
+        buckets: START_BUCKETS,
+      },
+    );
+    metrics.onOpenWork((nowNs) => {
+      if (nowNs >= ctx.sim.horizonNs) this.#recordUnbound(nowNs);
+    });
     // This metric name and the `op` label put the stages into stages.csv and the summary.
     this.#stage = podStages.map((stage) =>
       metrics.tally(
@@ -314,6 +327,22 @@ export class Timeline implements ClusterObserver {
     if (stage !== 'popped' && !first) return;
     this.#times[at] = atNs;
     if (stage === 'observed') this.#finish(row);
+    if (stage === 'bound') this.#recordBinding(row, atNs);
+  }
+
+  #recordBinding(at: number, nowNs: number): void {
+    const tookNs = nowNs - this.#times[at * STAGES + stageIndex.created];
+    // The creation time of an initially Pending pod is unknown.
+    if (!Number.isNaN(tookNs)) this.#binding.record(Math.max(0, tookNs));
+  }
+
+  /** Without these, a scheduler that binds only a few pods would look fast. */
+  #recordUnbound(nowNs: number): void {
+    for (const at of this.#rows.values()) {
+      const { isBound, deletedNs, failed } = this.#table[at]!;
+      if (isBound || failed || deletedNs !== null) continue;
+      if (Number.isNaN(this.#times[at * STAGES + stageIndex.bound])) this.#recordBinding(at, nowNs);
+    }
   }
 
   podExcused(uid: number, durationNs: number): void {

@@ -145,6 +145,7 @@ export const PENDING: PodStatus = {
   restarts: 0,
   reason: '',
   hasClaims: false,
+  clockErrorNs: 0,
 };
 
 export const NO_RESOURCES: ResourceList = {

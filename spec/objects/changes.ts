@@ -35,6 +35,7 @@ export function changedStatus(status: PodStatus, change: Partial<PodStatus>): Po
     restarts: change.restarts ?? status.restarts,
     reason: change.reason ?? status.reason,
     hasClaims: change.hasClaims ?? status.hasClaims,
+    clockErrorNs: change.clockErrorNs ?? status.clockErrorNs,
   };
 }
 

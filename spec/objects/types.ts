@@ -253,6 +253,11 @@ export interface PodStatus {
   readonly reason: string;
   /** `resourceClaimStatuses`: all of the pod's ResourceClaims have been created. */
   readonly hasClaims: boolean;
+  /**
+   * How far the node's clock was ahead at the last change of phase or readiness; default 0. The
+   * times above are true times. A controller reads them with this error.
+   */
+  readonly clockErrorNs?: number;
 }
 
 export interface Pod extends KubeObject {

@@ -47,8 +47,10 @@ export interface Deployment extends KubeObject {
     readonly availableReplicas: number;
     /** Number of terminating pods. Default 0. */
     readonly terminatingReplicas?: number;
-    /** When the rollout last made progress (condition Progressing); absent outside a rollout. */
+    /** The controller's wall time at the last progress of a rollout; absent outside a rollout. */
     readonly progressedNs?: number;
+    /** The condition Progressing has the reason ProgressDeadlineExceeded. Default false. */
+    readonly isPastDeadline?: boolean;
   };
 }
 

@@ -64,6 +64,8 @@ export interface KubernetesScenario {
   readonly nodeGroups: readonly NodeGroupScenario[];
   /** Number of identical nodes that one heartbeat request represents; default 1. */
   readonly heartbeatCohort?: number;
+  /** Absent if the poller has the settings of ClusterLoader2. */
+  readonly readyzPoller?: { readonly periodNs: number; readonly timeoutNs: number };
   /** Objects that exist at the start. Their pods are placed within their constraints. */
   readonly objects: readonly ObjectSetScenario[];
   /** 'even': round-robin. 'afterChurn': as if a random half of the placed pods had been deleted. */
@@ -134,6 +136,8 @@ export interface ApiServerScenario {
   /** Time over which watches are drained at shutdown; 0 disables draining. */
   readonly shutdownWatchGraceNs: number;
   readonly goawayChance: number;
+  /** Objects that one deletecollection request deletes at a time; default 1. */
+  readonly deleteCollectionWorkers?: number;
   /** Time after startup during which /livez ignores unfinished initialization. */
   readonly livezGraceNs: number;
   /** Maximum time that startup waits for the watch caches. */

@@ -82,6 +82,9 @@ function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */
 export function thresholdValue(threshold: ThresholdResult): string {
   const measured = measuredValue(threshold);
+  const { hungSeconds } = threshold;
+  if (hungSeconds !== undefined)
+    return `${measured}, with a hang of ${formatValue(hungSeconds, 's')}`;
   if (threshold.unfinished === undefined) return measured;
   const lost = `${formatShare(threshold.unfinished)} not done`;
   return measured === NONE ? lost : `${measured}, ${lost}`;

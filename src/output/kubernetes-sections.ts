@@ -301,6 +301,7 @@ const COMPONENTS: readonly string[] = [
   'wavetank_load_request_duration_seconds',
   'wavetank_namespace_deletion_seconds',
   'wavetank_network_policy_programming_duration_seconds',
+  'wavetank_pod_binding_duration_seconds',
   'workqueue_queue_duration_seconds',
 ];
 

@@ -119,6 +119,8 @@ export interface CapacityAnswer {
   readonly thenGrownBy?: number;
   /** True if larger values are better, so the search is for the smallest passing value. */
   readonly descending: boolean;
+  /** True if the varied field is a clock error. `recommended` is then the limit, with no margin. */
+  readonly isClockError?: boolean;
   /** Number of values that stayed inconclusive because of noise. */
   readonly undecided: number;
   /** Number of samples of the constants at which no value passes. */

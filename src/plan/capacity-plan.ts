@@ -80,7 +80,7 @@ export function peakIn(run: Judged, supply: Supply): Peak {
  * an estimate, the use is interpolated between the easiest run and the run at the limit.
  */
 export function plannedValue(
-  { range }: Question,
+  { range, isClockError }: Question,
   supply: Supply,
   { capacity: { good, bad, descending }, judged }: Searched,
   estimate?: CapacityEstimate,
@@ -88,6 +88,8 @@ export function plannedValue(
   const at = judged.get(good ?? Number.NaN);
   if (good === null || at === undefined) return { kind: 'none' };
   const plan = { kind: 'untried', limit: good, descending, supply } as const;
+  // The margin covers errors in costs. The tolerances of clocks are constants of the real code.
+  if (isClockError) return { ...plan, value: good };
   const round = (value: number): number =>
     rounded(range, value, descending ? Math.ceil : Math.floor);
   if (estimate !== undefined && !descending) {
@@ -119,7 +121,7 @@ export async function confirmedPlan(
   options: PlanOptions,
 ): Promise<Planned> {
   const { range, scenarioAt } = question;
-  if (start.kind !== 'untried') return start;
+  if (start.kind !== 'untried' || question.isClockError) return start;
   const { value: first, descending, estimate, supply } = start;
   const { scenario: today, managed } = supply;
   if (first === null || today.kubernetes === null || (hasFaults(today) && !managed)) return start;

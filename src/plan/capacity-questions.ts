@@ -1,6 +1,7 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
 import { isNodeCount, nodeCount, workloadSettings } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
+import { clockErrors } from '../run/index.ts';
 import {
   GROW_PATH,
   growthMax,
@@ -29,6 +30,8 @@ export interface Question {
   readonly uncertainty: number;
   readonly method: 'predict' | 'bisect';
   readonly scaleWorkload: boolean;
+  /** True if the field changes only a clock. Its limit does not depend on any cost. */
+  readonly isClockError?: boolean;
 }
 
 export interface CapacityQuery {
@@ -58,6 +61,9 @@ function varied(text: string): { path: string; range: Range } {
   const [, path, scale, a, b, from, to] = match;
   const range = readRange(scale === 'log' ? 'log' : 'lin', a ?? from, b ?? to);
   if (typeof range === 'string') throw bad(range);
+  // A search starts at the easy end, which for a clock that is behind is the one nearest to 0.
+  const { low, high } = range;
+  if (high <= 0) return { path, range: { ...range, low: 0 - high, high: -low, isNegated: true } };
   return { path, range: path === GROW_PATH ? { ...range, whole: false } : range };
 }
 
@@ -110,6 +116,10 @@ function scaledFrom(base: Scenario, path: string): Scenario {
   });
 }
 
+function differInClocks(a: Scenario, b: Scenario): boolean {
+  return JSON.stringify(clockErrors(a)) !== JSON.stringify(clockErrors(b));
+}
+
 /** Reads the scenario at both ends of each range, so that mistakes show before anything runs. */
 export function capacityQuestions(query: CapacityQuery, written: ReadScenario): Question[] {
   const read = forPlanning(written);
@@ -128,7 +138,8 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
       return read([...set, ...workloadSettings(base, nodeCount(scenario) / nodeCount(base))]);
     };
     checkThresholds(scenarioAt(range.low));
-    scenarioAt(range.high);
-    return { path, range, also, scenarioAt, tolerance, uncertainty, method, scaleWorkload };
+    const isClockError = differInClocks(scenarioAt(range.low), scenarioAt(range.high));
+    const search = { tolerance, uncertainty, method };
+    return { path, range, also, scenarioAt, ...search, scaleWorkload, isClockError };
   });
 }

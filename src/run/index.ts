@@ -36,6 +36,7 @@ export {
 } from './result-codec.ts';
 export { resultsByPoint, runToEnd } from './run-to-end.ts';
 export { buildCluster, type EtcdRunCluster } from './setup/build.ts';
+export { clockErrors } from './setup/clock-errors.ts';
 export type { Cluster, ClusterBuilder, ClusterEnd } from './setup/cluster.ts';
 export type {
   ClusterAccess,

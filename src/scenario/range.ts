@@ -13,6 +13,8 @@ export interface Range {
   /** The unit suffix if both ends share it. Otherwise '', and the ends are in base units. */
   readonly suffix: string;
   readonly kind: UnitKind | null;
+  /** True if the numbers are magnitudes, and stand for negative values. */
+  readonly isNegated?: boolean;
 }
 
 const PARTS = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d{1,3})?)\s*(.*)$/;
@@ -64,7 +66,8 @@ export function numberAt(range: Range, fraction: number): number {
 }
 
 /** Formats a value of the range in scenario syntax. */
-export function valueText(range: Range, value: number): string {
+export function valueText(range: Range, number: number): string {
+  const value = range.isNegated ? 0 - number : number;
   if (range.kind === null) return `${value}${range.suffix}`;
   // Round durations to whole nanoseconds and sizes to whole bytes.
   const fine = range.kind === 'duration' || range.kind === 'bytes' ? Math.round(value) : value;

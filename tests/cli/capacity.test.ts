@@ -43,6 +43,36 @@ test('finds the slowest fsync that meets a p50 limit, with an interval and headr
   assert.equal(csv().length, 2);
 });
 
+const SKEW = `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: skew }
+horizon: 8s
+warmup: 2s
+replications: 1
+etcd: { members: 1 }
+kubernetes:
+  controlPlane: { replicas: 2 }
+  nodeGroups: [{ name: node, count: 1 }]
+  agents: [{ name: task, kind: deployment, count: 4, start: 4s, lists: [pods], watches: false }]
+faults: [{ name: skew, at: 2s, clockStep: control-plane/1, by: 1s }]
+thresholds: [{ metric: 'apiserver_request_total{code="401"}', expect: count <= 0 }]
+`;
+
+// With two API servers, either one is a minute ahead of the other at the limit.
+for (const [range, sign] of [
+  ['0s..100s', 1],
+  ['-100s..0s', -1],
+] as const) {
+  test(`finds the leeway of tokens in ${range}, and adds no margin to it`, async () => {
+    const argv = ['--uncertainty', '0', '--tolerance', '20'];
+    const printed = await capacity(write('skew.yaml', SKEW), `faults.skew.by=${range}`, ...argv);
+    assert.equal(printed.code, 0, printed.err);
+    const [, good] = /^Tolerates a clock error of up to \S+=(\S+)s\./.exec(printed.out) ?? [];
+    assert.ok(sign * Number(good) >= 50 && sign * Number(good) <= 60.1, printed.out);
+    assert.match(printed.out, /401.* fails +synchronized clocks/);
+  });
+}
+
 test('--vary-also gives one result per value and a chart of the limits', async () => {
   // With 30 ms between the members no disk is fast enough.
   const argv = ['--vary-also', 'network.peerRtt=0.1ms,6ms,30ms', '--uncertainty', '0'];

@@ -97,6 +97,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
   JOB_TERMINATING_SINCE:
     'kube-controller-manager: the status of a Job counts terminating pods (JobPodReplacementPolicy)',
+  EXACT_CHECK_SINCE: 'kube-controller-manager: a ReplicaSet checks availability when it is due',
   AWAITS_PODS_SINCE:
     'kube-controller-manager: a Job is finished when none of its pods is terminating',
   TRACKS_ENDPOINTS_SINCE:

@@ -30,6 +30,7 @@ const VOLUMES = `horizon=8s; .provision=100ms; .attach=100ms; ${OBJECTS}=[{kind:
 const UNFIT = `kubernetes.version="1.31"; horizon=8s; ${TEMPLATE}.cpu=3; ${LOAD}[1]={name: brief, churn: {pods: 1/s, replicas: 1, lifetime: 1s, template: {stopsAfter: 0s}}}`;
 const SCALE_UP = `${TEMPLATE}.cpu=5`;
 /** Three of four nodes can be removed, and each has a pod. */
+const POLLED = 'slos=[sig-scalability]; horizon=12s';
 const DRAINS = `${NODES}.count=4; ${OBJECTS}[0].replicas=4; ${LOAD}=[]; horizon=20s`;
 const TWO_IMAGES = `${PULLS}; ${NODES}.count=1; ${LOAD}=[${['a', 'b', 'c'].map((name) => `{name: ${name}, create: {template: {imagePresent: false, image: ${name}}}}`)}]`;
 const ONE_NODE = `${NODES}.count=1; horizon=6s`;
@@ -89,6 +90,8 @@ export const CLUSTER_SCENES: Table = {
 export const CLUSTER_CASES: Table = {
   ...under('kubernetes', {
     heartbeatCohort: '2; horizon=12s',
+    'readyzPoller.period': `1s; ${POLLED}`,
+    'readyzPoller.timeout': `1s; ${POLLED}; ${fault('pause: kube-apiserver/0, for: 1h')}`,
     initialPlacement: `; ${NODES}.count=4; ${OBJECTS}[0].replicas=8`,
     'controlPlane.supervisor': `; horizon=15s; ${fault('oomKill: kube-scheduler/0')}`,
     'controlPlane.memory': `1GiB; ${fault('noisyNeighbour: control-plane/0, memory: 900MB')}`,

@@ -4,7 +4,12 @@ import { median } from 'simple-statistics';
 import { suite } from 'uvu';
 import { findPackageRoot } from '../../src/cli/io.ts';
 import { measuredFigures } from '../../validation/operators/measured.ts';
-import { crashFigures, steadyFigures, stormFigures } from '../../validation/operators/simulate.ts';
+import {
+  crashFigures,
+  steadyFigures,
+  stormFigures,
+  writeP99,
+} from '../../validation/operators/simulate.ts';
 
 const test = suite('clusters with operators');
 const TOLERANCES: Record<string, [number, number]> = {
@@ -29,6 +34,17 @@ for (const cluster of ['gitops', 'platform']) {
 test('100 clients that list from etcd reach the memory limit of 4 GiB, as in reality', async () => {
   const figures = await stormFigures('platform');
   assert.ok(figures['MiB in a storm with flow control'] >= 4095);
+});
+
+test('the LIST limit is between 0.66 and 2 times the real one', async () => {
+  const real = median(
+    measuredFigures(findPackageRoot(), 'platform')['lists per second at the limit'],
+  );
+  const [below, above] = [
+    await writeP99('platform', 0.66 * real),
+    await writeP99('platform', 2 * real),
+  ];
+  assert.ok(below < 1 && above > 1, `write p99 of ${below} s and ${above} s`);
 });
 
 test.run();

@@ -1,7 +1,8 @@
 /** Tests how the sig-scalability profile measures API availability. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { figureValues } from '../../src/analyze/index.ts';
+import { figureValues, summarize } from '../../src/analyze/index.ts';
+import { thresholdValue } from '../../src/output/figures.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: availability SLO');
@@ -35,6 +36,43 @@ test('a cluster is unavailable while etcd is down', () => {
 test('a /readyz poll has no timeout, and blocks the next poll', () => {
   const faults = [{ at: '22s', for: '20s', pause: 'kube-apiserver/0' }];
   assert.equal(polls(faults).asked, 36);
+});
+
+function shown(kubernetes: Value, horizon: string, faults: readonly Value[], members = 1) {
+  const thresholds = [{ metric: 'wavetank_readyz_polls_total', expect: 'availability >= 90%' }];
+  const scenario = clusterOf(kubernetes, { horizon, thresholds, faults, etcd: { members } });
+  const about = { version: '', modelRevision: 0 };
+  const [judged] = summarize([simulate(scenario).result], [{ scenario }], about).points[0]
+    .thresholds;
+  return { text: thresholdValue(judged), share: Number(judged.value) };
+}
+
+test('a poll that hangs is shown beside the availability, also if it never returns', () => {
+  const pause = { at: '22s', pause: 'kube-apiserver/0' };
+  assert.equal(shown({}, '60s', []).text, '100 %');
+  assert.match(shown({}, '60s', [{ ...pause, for: '20s' }]).text, /%, with a hang of 17/);
+  assert.match(shown({}, '60s', [{ ...pause, for: '1h' }]).text, /^100 %, with a hang of 35/);
+});
+
+// During the pause, a poll fails every 3 s. The other 40 s have one poll per second.
+test('a poll fails at its timeout, and the next one follows after the period', () => {
+  const readyzPoller = { period: '1s', timeout: '2s' };
+  const faults = [{ at: '22s', for: '20s', pause: 'kube-apiserver/0' }];
+  const { text, share } = shown({ readyzPoller }, '60s', faults);
+  assert.ok(Math.abs(share - 40 / (40 + 20 / 3)) < 0.03, text);
+});
+
+// OpenAether-infra#42 reports 16 failures in 575 polls, but not the timeout of its poller.
+test('a poller with a timeout sees a rolling restart behind a slow load balancer', () => {
+  const kubernetes = {
+    controlPlane: { replicas: 3, cores: 4, memory: '8GiB' },
+    kubeAPIServer: { healthInterval: '15s', healthThreshold: 5 },
+    readyzPoller: { period: '1s', timeout: '2s' },
+  };
+  const faults = [20, 200, 380].map((at, i) => ({ at: `${at}s`, restart: `control-plane/${i}` }));
+  const { text, share } = shown(kubernetes, '585s', faults, 3);
+  assert.ok(share <= 0.986, text);
+  assert.doesNotMatch(text, /hang/);
 });
 
 test('/readyz is not polled without an availability threshold', () => {

@@ -67,4 +67,11 @@ test('warns about a Job that has all completions but waits for a pod on a failed
   assert.deepEqual(warned('stuck-job', { load }), []);
 });
 
+test('notes that Jobs in objects only start with the run', () => {
+  const job = { kind: 'Job', copies: 3, replicas: 4, completions: 8 };
+  const about = (objects: readonly object[]) => warned('starting-jobs', { objects }, {});
+  assert.match(about([job]).join(), /not running yet at time 0, and start 12 pods at once/);
+  assert.deepEqual(about([{ kind: 'CronJob' }, { kind: 'Deployment' }]), []);
+});
+
 test.run();

@@ -1,7 +1,13 @@
 /** Simulates the measurements of measure/run.ts, from a cluster's import at a third of the size. */
 import { readFileSync } from 'node:fs';
+import { median } from 'simple-statistics';
 import { parse, stringify } from 'yaml';
-import { componentUse, type PointSummary, summarize } from '../../src/analyze/index.ts';
+import {
+  componentUse,
+  figureValues,
+  type PointSummary,
+  summarize,
+} from '../../src/analyze/index.ts';
 import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../src/run/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { localStudy } from '../../src/study/index.ts';
@@ -47,6 +53,7 @@ export function grownText(cluster: string, { load, objects, fault, apiServer }: 
 
 interface Simulated {
   readonly point: PointSummary;
+  readonly runs: readonly RunResult[];
   readonly cores: number;
   readonly peakMib: number;
   /** Seconds from the crash or the start of the storm to the first event of a kind. */
@@ -70,6 +77,7 @@ async function simulate(cluster: string, seconds: number, more: Additions): Prom
   const { events } = runs[0].metrics;
   return {
     point,
+    runs,
     cores: use?.cores ?? Number.NaN,
     peakMib: (use?.residentBytesMax ?? Number.NaN) / MIB,
     secondsTo: (kind) =>
@@ -90,6 +98,14 @@ export async function steadyFigures(cluster: string): Promise<Record<string, num
     'etcd proposals per second': rate('etcd_server_proposals_applied_total'),
     'watch events per second': rate('apiserver_watch_events_total'),
   };
+}
+
+/** The p99 of the cluster's own writes beside this many extra lists per second, in seconds. */
+export async function writeP99(cluster: string, listsPerSecond: number): Promise<number> {
+  const load = extra({ verb: 'list', consistency: 'any', rate: `${listsPerSecond}/s` });
+  const { runs } = await simulate(cluster, 200, { load });
+  const writes = 'apiserver_request_duration_seconds{verb=~"POST|PUT|PATCH|APPLY"}';
+  return median(figureValues(writes, 'p99', runs).values.map(Number));
 }
 
 export async function crashFigures(cluster: string): Promise<Record<string, number>> {

@@ -79,12 +79,19 @@ export class ServerProcess implements ReplicaCpu {
     this.#onOom = listener;
   }
 
-  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void {
+  execute(
+    workNs: number,
+    doneType: number,
+    a: number,
+    b: number,
+    account?: Account,
+    trips = 1,
+  ): void {
     const { cpu } = this.host;
     this.timers.charge();
     const totalNs = this.#coldStart.workNs(workNs, cpu.isHeld(this.#cpu));
     this.demand.charge(workNs, totalNs, doneType, account);
-    cpu.execute(this.#cpu, totalNs + this.collector.adjust(workNs, totalNs), doneType, a, b);
+    cpu.execute(this.#cpu, totalNs + this.collector.adjust(workNs, totalNs), doneType, a, b, trips);
   }
 
   excludeGarbage(workNs: number): void {

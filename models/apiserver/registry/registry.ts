@@ -4,7 +4,7 @@
  * for binding and eviction, pkg/registry/core/serviceaccount for tokens).
  *
  * A delete starts with a linearizable read (`Store.Delete`). An update starts from the cached
- * version. A collection is deleted one object at a time (--delete-collection-workers 1).
+ * version. Each of --delete-collection-workers deletes one object of a collection at a time.
  *
  * A dry run reads the object from etcd instead of writing it (registry/generic/registry/dryrun.go).
  *
@@ -45,6 +45,7 @@ export interface RegistryLinks extends RemovalLinks {
   readonly defaulting: Defaulting;
   readonly observer: ClusterObserver;
   readonly eventTtlNs: number;
+  readonly collectionWorkers: number;
 }
 
 export class Registry {
@@ -160,8 +161,15 @@ export class Registry {
     return newVersion(current, after, kind.subresource);
   }
 
-  /** The next object of a collection has been deleted. */
-  childDone(parent: Request): void {
+  /**
+   * Called when the delete of one object of a collection has ended. Missing objects are skipped. A
+   * server error ends the request once the other workers have stopped (`Store.DeleteCollection`).
+   */
+  childDone(parent: Request, code: number, reason: string): void {
+    if (code >= 500 && parent.code === 0) {
+      parent.code = code;
+      parent.reason = reason;
+    }
     this.#nextOfCollection(parent);
   }
 
@@ -258,18 +266,21 @@ export class Registry {
     const items = (result.items ?? []).filter((item) => !isBundle(item));
     request.rest = selectsPath ? items.filter(({ meta }) => selectsPath(meta.path)) : items;
     request.next = 0;
-    this.#nextOfCollection(request);
+    const workers = Math.max(1, Math.min(this.#links.collectionWorkers, request.rest.length));
+    request.workers = workers;
+    for (let i = 0; i < workers; i++) this.#nextOfCollection(request);
   }
 
   #nextOfCollection(parent: Request): void {
     const rest = parent.rest!;
-    if (parent.next >= rest.length || this.#links.sim.nowNs > parent.deadlineNs) {
-      const timedOut = parent.next < rest.length;
-      this.#owner.onDone(parent, timedOut ? 504 : 200, timedOut ? 'Timeout' : '', parent.answer);
+    const isLeft = parent.next < rest.length;
+    if (isLeft && parent.code === 0 && this.#links.sim.nowNs <= parent.deadlineNs) {
+      this.start(this.#owner.child(parent, rest[parent.next++]));
       return;
     }
-    const child = this.#owner.child(parent, rest[parent.next++]);
-    this.start(child);
+    if (--parent.workers > 0) return;
+    if (parent.code !== 0) this.#owner.onDone(parent, parent.code, parent.reason, null);
+    else this.#owner.onDone(parent, isLeft ? 504 : 200, isLeft ? 'Timeout' : '', parent.answer);
   }
 
   /** Switches an apply between create and update. Returns true if it started another attempt. */

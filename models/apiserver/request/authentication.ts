@@ -66,8 +66,9 @@ export class Authentication {
   /** Whether the client's credential is invalid by this host's clock. */
   refuses({ user, credential = '' }: ServerRequest): boolean {
     if (credential === '' || this.#credentials === null) return false;
-    const leewayNs = user.authentication === 'serviceAccountToken' ? TOKEN_LEEWAY_NS : 0;
-    return !this.#credentials.isGood(credential, this.#clock.wallNs(), leewayNs);
+    const wallNs = this.#clock.wallNs();
+    if (user.authentication === 'x509') return !this.#credentials.isGood(credential, wallNs);
+    return !this.#credentials.isTokenGood(credential, wallNs, TOKEN_LEEWAY_NS);
   }
 
   reset(): void {

@@ -83,6 +83,7 @@ export class RequestPath implements RequestDriver {
   readonly #waits: RequestWaits;
   /** Time in the priority and fairness filter. The other filters only use CPU, charged together. */
   readonly #fairness: Tally;
+  readonly #trips: number;
   #life = 0;
 
   /** `links` is a function because the path and its stages refer to each other. */
@@ -90,6 +91,7 @@ export class RequestPath implements RequestDriver {
     const { sim } = ctx;
     this.#sim = sim;
     this.#links = links;
+    this.#trips = Math.round(ctx.constants.get('apiserver.requestTrips'));
     this.#pool = new RequestPool(this);
     const type = (name: string, handle: (request: Request) => void) =>
       sim.eventType(`${instance}/${name}`, (slot, life) => {
@@ -164,7 +166,8 @@ export class RequestPath implements RequestDriver {
       if (this.#asked(request)) this.#admit(request, authnNs);
       return request;
     }
-    links.process.execute(authnNs, this.#authnType, request.slot, this.#life, request.account);
+    const { slot, account } = request;
+    links.process.execute(authnNs, this.#authnType, slot, this.#life, account, this.#trips);
     return request;
   }
 
@@ -292,12 +295,11 @@ export class RequestPath implements RequestDriver {
   done(request: Request, code: number, reason: string, result: StoreResult | null): void {
     const { parent } = request;
     if (parent !== null) {
-      parent.etcdNs += request.etcdNs;
+      // Workers overlap, so their times must not add up to more than has passed.
+      parent.etcdNs += Math.min(request.etcdNs, this.#sim.nowNs - parent.stepNs);
       parent.stepNs = this.#sim.nowNs;
       this.#pool.give(request);
-      // Missing objects are skipped; a server error ends the request (store.go `DeleteCollection`).
-      if (code >= 500) this.#respond(parent, code, reason, null);
-      else this.#links().registry.childDone(parent);
+      this.#links().registry.childDone(parent, code, reason);
       return;
     }
     this.#respond(request, code, reason, result);

@@ -107,6 +107,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   reviewed: KubeObject | null = null;
   /** For deletecollection, the next index in `rest`. For an eviction, the attempts so far. */
   next = 0;
+  /** For deletecollection, the workers that have not stopped. */
+  workers = 0;
   /** True if flow control rejected the request before it reached a handler. */
   isDropped = false;
   // Time spent in each stage.

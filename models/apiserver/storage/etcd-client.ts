@@ -69,6 +69,7 @@ export class EtcdClient implements PortClients {
   readonly port: ClientPort;
   readonly #ctx: ModelContext;
   readonly #cpu: ReplicaCpu;
+  readonly #trips: number;
   readonly #costs: StorageCosts;
   readonly #transformer: Transformer | null;
   readonly #members: readonly number[];
@@ -93,6 +94,7 @@ export class EtcdClient implements PortClients {
     this.cluster = cluster;
     this.requests = cluster.shared.requests;
     this.#cpu = o.cpu;
+    this.#trips = Math.round(ctx.constants.get('apiserver.etcdCallTrips'));
     this.#costs = costs;
     this.#transformer = o.transformer;
     this.#members = o.members.map((name) => cluster.indexOf(name));
@@ -338,14 +340,21 @@ export class EtcdClient implements PortClients {
     } else if (value !== null && this.#objectsIn(slot) > 0) {
       workNs += this.#costs.decode(value.bytes, json) + this.#decryptNs(1, value.bytes);
     }
-    this.#execute(workNs, this.#receivedType, slot, generation);
+    this.#execute(workNs, this.#receivedType, slot, generation, this.#trips);
   }
 
   /** Charges `workNs` per copy of the call. Reads are sequential; extra writes run in parallel. */
-  #execute(workNs: number, doneType: number, slot: number, generation: number): void {
+  #execute(workNs: number, doneType: number, slot: number, generation: number, trips = 1): void {
     const copies = this.requests.copies[slot];
     const isRead = this.requests.op[slot] === Op.range;
-    this.#cpu.execute(isRead ? workNs * copies : workNs, doneType, slot, generation);
+    this.#cpu.execute(
+      isRead ? workNs * copies : workNs,
+      doneType,
+      slot,
+      generation,
+      undefined,
+      trips,
+    );
     if (!isRead && copies > 1) this.#cpu.execute((copies - 1) * workNs, this.#besideType, 0, 0);
   }
 

@@ -26,7 +26,15 @@ export interface ReplicaCpu {
   /** Whether a new job would start at once. */
   readonly hasFreeCore: boolean;
   readonly demand?: ProcessDemand;
-  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void;
+  /** `trips` counts the times that the work waits in Go's run queue, if all threads are busy. */
+  execute(
+    workNs: number,
+    doneType: number,
+    a: number,
+    b: number,
+    account?: Account,
+    trips?: number,
+  ): void;
   /** The cost of the next `workNs` includes no garbage collection, because a list has its own. */
   excludeGarbage(workNs: number): void;
   /** Collects a list's garbage in the background. `doneType` must ignore the event. */

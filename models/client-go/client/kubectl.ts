@@ -214,8 +214,7 @@ class Kubectl {
         const hasEnded: WaitCondition = (object) => {
           if (object !== null && isRolloutComplete(object)) return true;
           if (object === null) error = 'was deleted';
-          else if (isPastDeadline(object, this.#sim.nowNs))
-            error = 'exceeded its progress deadline';
+          else if (isPastDeadline(object)) error = 'exceeded its progress deadline';
           return error !== '';
         };
         const untilNs = this.#sim.nowNs + this.#args.timeoutNs;
@@ -546,11 +545,10 @@ class Kubectl {
   }
 }
 
-function isPastDeadline(object: KubeObject, nowNs: number): boolean {
+function isPastDeadline(object: KubeObject): boolean {
   if (object.resource !== 'deployments') return false;
-  const { meta, spec, status } = object as Deployment;
-  const idleNs = nowNs - (status.progressedNs ?? nowNs);
-  return status.observedGeneration >= meta.generation && idleNs > spec.progressDeadlineNs;
+  const { meta, status } = object as Deployment;
+  return status.observedGeneration >= meta.generation && status.isPastDeadline === true;
 }
 
 /** Changes the pod template's hash, as the annotation of `kubectl rollout restart` does. */

@@ -1,19 +1,18 @@
 /**
  * Models the tokens of pods that call the API: agents, drivers and cloud controllers. The kubelet
- * refreshes each at 80 % of its lifetime, minus jitter (pkg/kubelet/token), from the API server
- * that it is connected to. The token is valid from then on by that server's clock (nbf = iat,
- * pkg/serviceaccount/claims.go). A server whose clock is behind rejects it until its clock reaches
- * that time.
+ * requests a token when the pod starts, and again at 80 % of its lifetime, minus jitter
+ * (pkg/kubelet/token), from the API server that it is connected to. The token is valid from then on
+ * by that server's clock (nbf = iat, pkg/serviceaccount/claims.go). A server whose clock is behind
+ * rejects it until its clock reaches that time.
  *
- * This matters only with clock skew, so no state is kept until skew is reported. Earlier tokens
- * count as old and valid everywhere. The cost of a refresh is in models/node/token-refresh.
+ * This matters only with a clock error, so other runs keep no state. A token from before the run
+ * has a random age. The cost of a refresh is in models/node/pods/token-refresh.ts.
  *
  * Not modelled: reading the token file up to a minute late (client-go tokensource); controller
- * tokens, which their manager requests from the server that they then use; expiry, as pod tokens
- * for the API last a year (--service-account-extend-token-expiration).
+ * tokens, which their manager requests from the server that they then use.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import type { Credentials } from '../../machine/index.ts';
+import { CREDENTIAL_LIFE_NS, type Credentials } from '../../machine/index.ts';
 import { keyOf } from '../name-hash.ts';
 import type { EndpointPort } from '../transport/endpoint-port.ts';
 import { type ClientState, credentialOf } from './client-state.ts';
@@ -21,12 +20,21 @@ import { type ClientState, credentialOf } from './client-state.ts';
 /** Maximum time by which a renewal comes early (pkg/kubelet/token `maxJitter`). */
 const JITTER_NS = 10e9;
 
+interface Holder {
+  readonly client: ClientState;
+  /** Position in [0, 1) among the API servers of the one that issues the first token. */
+  issuer: number;
+  draws: number;
+  /** Incremented with each token, which cancels the planned renewal of the one before. */
+  serial: number;
+}
+
 export class TokenHolders {
+  /** Null if tokens have no dates. */
   readonly #credentials: Credentials | null;
   readonly #ports: readonly EndpointPort[];
   readonly #draw: (seed: number, counter: number) => number;
-  readonly #holders: ClientState[] = [];
-  readonly #renewals: number[] = [];
+  readonly #holders: Holder[] = [];
   readonly #ctx: ModelContext;
   #type = -1;
   /** Age at which a token is renewed at the latest. */
@@ -39,47 +47,66 @@ export class TokenHolders {
     draw: (seed: number, counter: number) => number,
   ) {
     this.#ctx = ctx;
-    this.#credentials = credentials;
+    this.#credentials = credentials?.isDated ? credentials : null;
     this.#ports = ports;
     this.#draw = draw;
   }
 
-  add(client: ClientState): void {
-    if (client.user.authentication !== 'serviceAccountToken') return;
-    if (client.name.startsWith('kube-controller-manager/')) return;
-    this.#holders.push(client);
-    this.#renewals.push(0);
-    if (this.#type >= 0) this.#planFirst(this.#holders.length - 1);
+  get isDated(): boolean {
+    return this.#credentials !== null;
   }
 
-  /** Starts tracking token renewals. Called when clock skew first appears. */
-  watchClocks(): void {
-    if (this.#type >= 0 || this.#credentials === null) return;
+  /** `issuer` chooses the API server of the first token. By default it is drawn. */
+  add(client: ClientState, issuer?: number): void {
+    if (!this.isDated || client.user.authentication !== 'serviceAccountToken') return;
+    if (client.name.startsWith('kube-controller-manager/')) return;
+    const holder = { client, issuer: 0, draws: 0, serial: 0 };
+    holder.issuer = issuer ?? this.#next(holder);
+    this.#holders.push(holder);
+    if (this.#type >= 0) this.#issueOld(this.#holders.length - 1);
+  }
+
+  /** Dates the tokens from before the run. */
+  start(): void {
+    if (!this.isDated) return;
     const { sim, constants } = this.#ctx;
-    this.#type = sim.eventType('client-go/tokenRenewed', (i) => this.#renew(i));
+    this.#type = sim.eventType('client-go/tokenRenewed', (index, serial) => {
+      const holder = this.#holders[index];
+      if (holder.serial === serial) this.#issue(index, this.#next(holder), 0);
+    });
     this.#renewedNs =
       constants.get('kubelet.tokenLifeNs') * constants.get('kubelet.tokenRefreshRatio');
-    for (let i = 0; i < this.#holders.length; i++) this.#planFirst(i);
+    for (const index of this.#holders.keys()) this.#issueOld(index);
   }
 
-  /** Schedules the first renewal, assuming that the token has a random age. */
-  #planFirst(index: number): void {
-    const leftNs = this.#next(index) * this.#renewedNs;
-    this.#ctx.sim.schedule(Math.floor(leftNs), this.#type, index);
+  /** Gives a new token to the client `name` and those below it, because their pod starts. */
+  podStarted(name: string): void {
+    for (const [index, { client, issuer }] of this.#holders.entries()) {
+      if (client.name === name || client.name.startsWith(`${name}/`)) this.#issue(index, issuer, 0);
+    }
   }
 
-  #renew(index: number): void {
-    const issuers = this.#ports.filter((port) => port.isHealthy && port.endpoint.isListening);
-    const delayNs = this.#renewedNs - this.#next(index) * JITTER_NS;
-    this.#ctx.sim.schedule(Math.floor(delayNs), this.#type, index);
-    if (issuers.length === 0) return;
-    const { endpoint } = issuers[Math.floor(this.#next(index) * issuers.length)];
-    const notBeforeNs = this.#credentials!.wallNs(endpoint.networkHost);
-    const key = credentialOf(this.#holders[index]);
-    this.#credentials!.limit(key, { notBeforeNs, notAfterNs: Infinity });
+  #issueOld(index: number): void {
+    const holder = this.#holders[index];
+    this.#issue(index, holder.issuer, this.#next(holder) * (this.#renewedNs - JITTER_NS));
   }
 
-  #next(index: number): number {
-    return this.#draw(keyOf(`${this.#holders[index].name}/token`), this.#renewals[index]++);
+  #issue(index: number, issuer: number, ageNs: number): void {
+    const holder = this.#holders[index];
+    const { sim } = this.#ctx;
+    const delayNs = this.#renewedNs - this.#next(holder) * JITTER_NS - ageNs;
+    sim.schedule(Math.max(0, Math.floor(delayNs)), this.#type, index, ++holder.serial);
+    const issuers = this.#ports.filter(
+      (port) => ageNs > 0 || (port.isHealthy && port.endpoint.isListening),
+    );
+    if (issuers.length === 0 || this.#credentials === null) return;
+    const { endpoint } = issuers[Math.floor(issuer * issuers.length)];
+    const notBeforeNs = this.#credentials.wallNs(endpoint.networkHost) - ageNs;
+    const notAfterNs = notBeforeNs + CREDENTIAL_LIFE_NS;
+    this.#credentials.limit(credentialOf(holder.client), { notBeforeNs, notAfterNs });
+  }
+
+  #next(holder: Holder): number {
+    return this.#draw(keyOf(`${holder.client.name}/token`), holder.draws++);
   }
 }

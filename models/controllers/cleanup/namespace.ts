@@ -13,7 +13,8 @@
  * estimate.
  *
  * Not modelled: the rest of discovery (it is cached); the back-off that replaces the estimate for
- * pods that outlast their grace period.
+ * pods that outlast their grace period; five built-in types and the type of each further CRD, so a
+ * real pass makes more requests.
  */
 
 import {
@@ -52,6 +53,9 @@ const FINALIZERS_NS = 15e9;
 /** OrderedNamespaceDeletion (KEP-5080): the rest is deleted when the pods are gone. */
 const PODS_FIRST_SINCE = 33;
 const FINALIZER = 'kubernetes';
+const OTHER_RESOURCES = resourceInfos
+  .filter(({ name, namespaced }) => namespaced && name !== 'pods')
+  .map(({ name }) => name);
 const DISCOVERY: ApiCall = {
   verb: 'get',
   resource: 'namespaces',
@@ -133,14 +137,26 @@ export class NamespaceController implements Controller {
       // In this case the conditions omit the number of pods.
       return { error, waitNs, remaining: 'pods' };
     }
-    for (const { name, namespaced } of resourceInfos) {
-      if (!namespaced || name === 'pods') continue;
+    for (const name of this.#inMapOrder()) {
       const left = yield* this.#deleteAll(namespace, name);
       error ||= left.error;
       waitNs = Math.max(waitNs, left.waitNs);
       remaining += left.remaining;
     }
     return { error, waitNs, remaining };
+  }
+
+  /**
+   * The resources besides pods, in a new random order, as Go iterates over a map. Workers therefore
+   * write at different times, and the reads of each wait for the fsyncs of the others.
+   */
+  #inMapOrder(): ResourceName[] {
+    const names = [...OTHER_RESOURCES];
+    for (let i = names.length - 1; i > 0; i--) {
+      const j = Math.floor(this.#env.jitter.uniform() * (i + 1));
+      [names[i], names[j]] = [names[j], names[i]];
+    }
+    return names;
   }
 
   /** deleteAllContentForGroupVersionResource: a DELETE of the collection and a LIST. */

@@ -47,7 +47,7 @@ export class TtlAfterFinishedController implements Controller {
   /** Time until the Job expires; Infinity if it is unfinished or has no TTL. */
   #leftNs(job: Job): number {
     if (job.status.finished === '') return Number.POSITIVE_INFINITY;
-    return job.status.finishedNs + job.spec.ttlAfterFinishedNs - this.#env.sim.nowNs;
+    return job.status.finishedNs + job.spec.ttlAfterFinishedNs - this.#env.clock.wallNs();
   }
 
   *#sync(key: string): Sync {

@@ -146,7 +146,7 @@ export class DaemonSetController implements Controller {
     if (plan.create.length === 0) this.#env.observer.fulfilled(set.meta.uid);
     const { minReadyNs } = set.spec;
     const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));
-    if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
+    if (awaitsAvailable(own, minReadyNs, this.#env.clock.wallNs()))
       this.#queue.addAfter(key, minReadyNs);
     const mayAct = this.#expectations.satisfied(key, this.#env.sim.nowNs);
     let error = '';
@@ -155,7 +155,10 @@ export class DaemonSetController implements Controller {
       onNode = this.#podsByNode(set);
     }
     // The status is written from the current cache even if pod calls failed (`syncDaemonSet`).
-    const written = yield* this.#writeStatus(set, statusOf(set, plan, onNode, this.#env.sim.nowNs));
+    const written = yield* this.#writeStatus(
+      set,
+      statusOf(set, plan, onNode, this.#env.clock.wallNs()),
+    );
     return error || written;
   }
 
@@ -181,8 +184,10 @@ export class DaemonSetController implements Controller {
     }
     // The rolling update advances only when no other creates or deletes are needed.
     const isSettled = plan.create.length + plan.remove.length === 0;
-    const { sim, minor } = this.#env;
-    const changes = isSettled ? rollingUpdate(set, onNode, wanted.length, sim.nowNs, minor) : plan;
+    const { clock, minor } = this.#env;
+    const changes = isSettled
+      ? rollingUpdate(set, onNode, wanted.length, clock.wallNs(), minor)
+      : plan;
     return { ...changes, wanted, unwanted };
   }
 
@@ -213,7 +218,7 @@ export class DaemonSetController implements Controller {
     }
     // With maxSurge, the new pod does not wait for the old one to terminate.
     if (running.length === 0 && fit.shouldRun && allowsSurge(set)) plan.create.push(name);
-    plan.remove.push(...excessPods(set, running, this.#env.sim.nowNs));
+    plan.remove.push(...excessPods(set, running, this.#env.clock.wallNs()));
   }
 
   /** A failed pod is replaced after 1 s, 2 s, ... 15 min. */

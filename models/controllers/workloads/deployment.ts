@@ -4,9 +4,8 @@
  * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}. The
  * arithmetic is in rolling-update.ts and the rollout steps are in rollout.ts.
  *
- * Not modelled: rollback annotations, adoption, and conditions apart from the cost of their writes
- * (a new ReplicaSet gets its own status write; ProgressDeadlineExceeded is not written, but derived
- * from `progressedNs`).
+ * Not modelled: rollback annotations, adoption, and conditions other than ProgressDeadlineExceeded,
+ * apart from the cost of their writes (a new ReplicaSet gets its own status write).
  */
 
 import {
@@ -130,10 +129,7 @@ export class DeploymentController implements Controller {
     if (revised !== '') return revised;
     const down = yield* rollout.removeOldReplicas();
     if (down.error !== '' || down.changed) return down.error;
-    if (this.#oldPodsRun(rollout)) {
-      this.#requeueStuck(rollout.deployment);
-      return '';
-    }
+    if (this.#oldPodsRun(rollout)) return '';
     const found = yield* rollout.findNewSet(true);
     if (found !== '') return found;
     const up = yield* rollout.growNewSet();
@@ -143,8 +139,8 @@ export class DeploymentController implements Controller {
 
   /** Requeues at the progress deadline, as no pod event may come (`requeueStuckDeployment`). */
   #requeueStuck({ meta, spec, status }: Deployment): void {
-    const { nowNs } = this.#env.sim;
-    const leftNs = (status.progressedNs ?? nowNs) + spec.progressDeadlineNs - nowNs;
+    if (status.progressedNs === undefined || status.isPastDeadline) return;
+    const leftNs = status.progressedNs + spec.progressDeadlineNs - this.#env.clock.wallNs();
     if (leftNs >= 0 && leftNs < Infinity) this.#queue.addAfter(meta.path, leftNs + 1e9);
   }
 
@@ -187,8 +183,12 @@ export class DeploymentController implements Controller {
       old.updatedReplicas === status.updatedReplicas &&
       old.readyReplicas === status.readyReplicas &&
       terminatingOf(old) === terminatingOf(status) &&
-      old.availableReplicas === status.availableReplicas;
-    if (same && !rollout.reportsProgress) return '';
+      old.availableReplicas === status.availableReplicas &&
+      (old.isPastDeadline ?? false) === status.isPastDeadline;
+    if (same && !rollout.reportsProgress) {
+      this.#requeueStuck(deployment);
+      return '';
+    }
     return yield* perform(this.#client, statusCall(withStatus(deployment, status), deployment));
   }
 }

@@ -209,10 +209,11 @@ export class HorizontalController implements Controller {
     pods: readonly Pod[],
     usage: CpuUsage,
   ): number {
-    const { sim, scenario } = this.#env;
+    const { sim, clock, scenario } = this.#env;
+    const wallNs = clock.wallNs();
     const { minReplicas, maxReplicas, targetCpuUtilization } = scaler.spec;
     const target = { utilization: targetCpuUtilization, tolerance: scenario.hpaTolerance };
-    const { replicas } = calculateReplicas(current, pods, target, usage, sim.nowNs);
+    const { replicas } = calculateReplicas(current, pods, target, usage, sim.nowNs, wallNs);
     const window = this.#recommended.get(key) ?? [];
     const fromNs = sim.nowNs - scenario.hpaDownscaleStabilizationNs;
     const kept = window.filter((entry) => entry.atNs > fromNs);
@@ -241,6 +242,7 @@ export function calculateReplicas(
   target: UtilizationTarget,
   usage: CpuUsage,
   nowNs: number,
+  wallNs = nowNs,
 ): ReplicaCalculation {
   const measured: Pod[] = [];
   const unready: Pod[] = [];
@@ -249,7 +251,7 @@ export function calculateReplicas(
     if (isBeingDeleted(pod) || isTerminal(pod)) continue;
     if (pod.status.phase === 'Pending') unready.push(pod);
     else if (Number.isNaN(usage(pod, nowNs))) missing.push(pod);
-    else if (isUnready(pod, nowNs)) unready.push(pod);
+    else if (isUnready(pod, nowNs, wallNs)) unready.push(pod);
     else measured.push(pod);
   }
   const sum = { usage: 0, request: 0 };
@@ -288,9 +290,10 @@ function usageRatio(sum: { usage: number; request: number }, target: Utilization
 }
 
 /** Whether a pod's CPU sample is ignored because the pod is still starting (`groupPods`). */
-function isUnready(pod: Pod, nowNs: number): boolean {
+function isUnready(pod: Pod, nowNs: number, wallNs: number): boolean {
   if (Number.isNaN(pod.status.startNs)) return true;
-  const ageNs = nowNs - pod.status.startNs;
+  // Only the age compares two clocks. The node dates both the sample and the readiness.
+  const ageNs = wallNs - pod.status.startNs - (pod.status.clockErrorNs ?? 0);
   if (ageNs < CPU_INITIALIZATION_NS) {
     // The whole sample window must be after the pod became ready.
     return !pod.status.ready || lastSampleNs(nowNs) < pod.status.readySinceNs + METRICS_WINDOW_NS;

@@ -4,7 +4,7 @@
  *
  * Follows kubernetes/pkg/controller/job/{job_controller.go,indexed_job_utils.go,backoff_utils.go}.
  */
-import { isBeingDeleted, type Job, type Pod } from '../../../spec/objects/index.ts';
+import { isBeingDeleted, isTerminal, type Job, type Pod } from '../../../spec/objects/index.ts';
 import { isActive } from './pod-ranking.ts';
 
 export const JOB_FINALIZER = 'batch.kubernetes.io/job-tracking';
@@ -87,10 +87,20 @@ export interface Failures {
 
 export const NO_FAILURES: Failures = { count: 0, lastNs: 0 };
 
-export function afterFailures(before: Failures, ended: readonly Pod[], nowNs: number): Failures {
+/**
+ * A failure is dated by the node's clock (backoff_utils.go `getFinishedTime`). For a pod that was
+ * deleted instead, the controller's `wallNs` stands for the API server's clock.
+ */
+export function afterFailures(
+  before: Failures,
+  ended: readonly Pod[],
+  nowNs: number,
+  wallNs = nowNs,
+): Failures {
   let failures = before;
   for (const pod of ended) {
-    failures = hasSucceeded(pod) ? NO_FAILURES : { count: failures.count + 1, lastNs: nowNs };
+    const lastNs = isTerminal(pod) ? nowNs + (pod.status.clockErrorNs ?? 0) : wallNs;
+    failures = hasSucceeded(pod) ? NO_FAILURES : { count: failures.count + 1, lastNs };
   }
   return failures;
 }

@@ -158,11 +158,11 @@ export class JobController implements Controller {
       return '';
     }
     if (job.status.finished !== '') return '';
-    const { sim, minor } = this.#env;
+    const { sim, clock, minor } = this.#env;
     const owned = [...this.#env.pods.byIndex(INDEX_OWNER, String(job.meta.uid))];
     const tracked = owned.filter((pod) => !this.#released.has(pod.meta.uid));
     const pods = sortPods(job, tracked);
-    const startNs = job.status.startNs ?? sim.nowNs;
+    const startNs = job.status.startNs ?? clock.wallNs();
     const done = { ...withEnded(job, pods.ended), startNs };
     const failure = this.#failureOf(job, done, pods.active);
     let error = '';
@@ -189,7 +189,7 @@ export class JobController implements Controller {
       terminating: minor >= JOB_TERMINATING_SINCE ? terminating : 0,
       failing: failure,
       finished,
-      finishedNs: finished === '' ? Number.NaN : sim.nowNs,
+      finishedNs: finished === '' ? Number.NaN : clock.wallNs(),
     });
     if (written !== '') return written;
     const type = failure ? 'Warning' : 'Normal';
@@ -199,7 +199,8 @@ export class JobController implements Controller {
 
   /** Back-off state including `ended`. It is stored after the status write (`newBackoffRecord`). */
   #failuresWith(key: string, ended: readonly Pod[]): Failures {
-    return afterFailures(this.#failures.get(key) ?? NO_FAILURES, ended, this.#env.sim.nowNs);
+    const { sim, clock } = this.#env;
+    return afterFailures(this.#failures.get(key) ?? NO_FAILURES, ended, sim.nowNs, clock.wallNs());
   }
 
   /**
@@ -280,7 +281,7 @@ export class JobController implements Controller {
       if (restarts > 0 && restarts >= backoffLimit) return 'BackoffLimitExceeded';
     }
     const { activeDeadlineNs } = job.spec;
-    const leftNs = status.startNs + activeDeadlineNs - this.#env.sim.nowNs;
+    const leftNs = status.startNs + activeDeadlineNs - this.#env.clock.wallNs();
     if (leftNs > 0 && leftNs < Number.POSITIVE_INFINITY)
       this.#queue.addAfter(job.meta.path, leftNs);
     return leftNs <= 0 ? 'DeadlineExceeded' : undefined;
@@ -298,18 +299,18 @@ export class JobController implements Controller {
     { active, ended }: JobPods,
     status: Job['status'],
   ): Steps<{ readonly error: string; readonly active: Pod[] }> {
-    const { sim } = this.#env;
+    const { sim, clock } = this.#env;
     const wanted = wantedActive(job, status.succeeded);
     if (active.length > wanted) {
       const excess = Math.min(active.length - wanted, PODS_PER_SYNC);
-      const chosen = podsToDelete(active, [], excess, sim.nowNs);
+      const chosen = podsToDelete(active, [], excess, clock.wallNs());
       const error = yield* this.#remove(key, job, chosen);
       return { error, active: active.filter((pod) => !chosen.includes(pod)) };
     }
     const missing = Math.min(wanted - active.length, PODS_PER_SYNC);
     if (missing <= 0) return { error: '', active: [...active] };
     const failures = this.#failuresWith(key, ended);
-    const waitNs = backoffLeft(failures.count, failures.lastNs, sim.nowNs);
+    const waitNs = backoffLeft(failures.count, failures.lastNs, clock.wallNs());
     if (waitNs > 0) {
       this.#queue.addAfter(key, waitNs);
       return { error: '', active: [...active] };

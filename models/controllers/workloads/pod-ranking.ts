@@ -17,18 +17,34 @@ export function isActive(pod: Pod): boolean {
   return !isTerminal(pod) && !isBeingDeleted(pod);
 }
 
-/** Whether a pod has been ready for `minReadyNs`, or since before the run (`IsPodAvailable`). */
+/** `lastTransitionTime` of the Ready condition, as the node's clock wrote it. */
+function readyStampNs({ status }: Pod): number {
+  return status.readySinceNs + (status.clockErrorNs ?? 0);
+}
+
+/**
+ * Whether a pod has been ready for `minReadyNs`, or since before the run (`IsPodAvailable`).
+ * `nowNs` is the controller's wall time, which is compared with the node's (kubernetes#29229).
+ */
 export function isAvailable(pod: Pod, minReadyNs: number, nowNs: number): boolean {
   if (!pod.status.ready) return false;
-  const { readySinceNs } = pod.status;
-  return minReadyNs === 0 || readySinceNs === 0 || readySinceNs + minReadyNs <= nowNs;
+  if (minReadyNs === 0 || pod.status.readySinceNs === 0) return true;
+  return readyStampNs(pod) + minReadyNs <= nowNs;
+}
+
+/** Time until the next ready pod is available, or Infinity (`FindMinNextPodAvailabilityCheck`). */
+export function nextAvailableInNs(pods: Iterable<Pod>, minReadyNs: number, nowNs: number): number {
+  let leftNs = Infinity;
+  for (const pod of pods) {
+    if (!pod.status.ready || isAvailable(pod, minReadyNs, nowNs)) continue;
+    leftNs = Math.min(leftNs, readyStampNs(pod) + minReadyNs - nowNs);
+  }
+  return leftNs;
 }
 
 /** Whether any pod is ready but not yet available. No watch event marks that transition. */
 export function awaitsAvailable(pods: Iterable<Pod>, minReadyNs: number, nowNs: number): boolean {
-  if (minReadyNs === 0) return false;
-  for (const pod of pods) if (pod.status.ready && !isAvailable(pod, minReadyNs, nowNs)) return true;
-  return false;
+  return minReadyNs > 0 && nextAvailableInNs(pods, minReadyNs, nowNs) < Infinity;
 }
 
 /**
@@ -57,9 +73,8 @@ export function comparePods(a: Pod, b: Pod, rankA: number, rankB: number, nowNs:
   if (phase !== 0) return phase;
   if (a.status.ready !== b.status.ready) return a.status.ready ? 1 : -1;
   if (rankA !== rankB) return rankB - rankA;
-  if (a.status.ready && a.status.readySinceNs !== b.status.readySinceNs) {
-    const bucket =
-      ageBucket(nowNs - a.status.readySinceNs) - ageBucket(nowNs - b.status.readySinceNs);
+  if (a.status.ready && readyStampNs(a) !== readyStampNs(b)) {
+    const bucket = ageBucket(nowNs - readyStampNs(a)) - ageBucket(nowNs - readyStampNs(b));
     return bucket !== 0 ? bucket : a.meta.uid - b.meta.uid;
   }
   if (a.status.restarts !== b.status.restarts) return b.status.restarts - a.status.restarts;

@@ -33,7 +33,7 @@ import { ownerScanNs } from '../scan-costs.ts';
 import { Expectations } from './expectations.ts';
 import { OwnedPodCounts, type PodCounts } from './owned-pod-counts.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
-import { isActive, isAvailable, podsToDelete } from './pod-ranking.ts';
+import { isActive, isAvailable, nextAvailableInNs, podsToDelete } from './pod-ranking.ts';
 import { isSettled, terminatingOf } from './rolling-update.ts';
 
 /** BurstReplicas: creates or deletes of one sync. */
@@ -42,6 +42,9 @@ export const BURST_REPLICAS = 500;
 const TERMINATING_REPLICAS_SINCE = 35;
 
 export type ReplicaSetResource = 'replicasets' | 'replicationcontrollers';
+
+/** From this version, availability is checked when it is due (kubernetes#132121). */
+const EXACT_CHECK_SINCE = 34;
 
 export class ReplicaSetController implements Controller {
   readonly name: string;
@@ -112,8 +115,8 @@ export class ReplicaSetController implements Controller {
     this.#queue.add(key);
     const minReadyNs = this.#sets.get(key)?.spec.minReadyNs ?? 0;
     if (!old.status.ready && pod.status.ready && minReadyNs > 0) {
-      // Add 1 s because real readiness timestamps have whole seconds.
-      this.#queue.addAfter(key, minReadyNs + 1e9);
+      // Older versions add 1 s, in case the timer fires early.
+      this.#queue.addAfter(key, minReadyNs + (this.#env.minor < EXACT_CHECK_SINCE ? 1e9 : 0));
     }
   }
 
@@ -145,13 +148,21 @@ export class ReplicaSetController implements Controller {
     let error = '';
     if (needsSync && !isBeingDeleted(set)) error = yield* this.#manage(key, set, counts.active);
     const status = this.#statusOf(set, counts, timed);
+    const checkNs = timed === null ? Infinity : this.#nextCheckNs(set, status, timed);
     const written = yield* this.#writeStatus(set, status);
     if (written !== '') return written;
     if (error !== '') return error;
-    const { minReadyNs, replicas } = set.spec;
-    const waits = status.readyReplicas === replicas && status.availableReplicas !== replicas;
-    if (minReadyNs > 0 && waits) this.#queue.addAfter(key, minReadyNs);
+    if (checkNs < Infinity) this.#queue.addAfter(key, checkNs);
     return '';
+  }
+
+  /** Time until availability is checked again, because no watch event marks it. */
+  #nextCheckNs({ spec }: ReplicaSet, status: ReplicaSet['status'], pods: readonly Pod[]): number {
+    const { minor, clock } = this.#env;
+    const { minReadyNs, replicas } = spec;
+    if (minor >= EXACT_CHECK_SINCE) return nextAvailableInNs(pods, minReadyNs, clock.wallNs());
+    const waits = status.readyReplicas === replicas && status.availableReplicas !== replicas;
+    return waits ? minReadyNs : Infinity;
   }
 
   #activePods(set: ReplicaSet): Pod[] {
@@ -160,7 +171,7 @@ export class ReplicaSetController implements Controller {
 
   /** Creates or deletes pods to match spec.replicas (`manageReplicas`). */
   *#manage(key: string, set: ReplicaSet, active: number): Sync {
-    const { sim } = this.#env;
+    const { sim, clock } = this.#env;
     const missing = Math.min(set.spec.replicas - active, BURST_REPLICAS);
     if (missing > 0) {
       this.#expectations.expectCreations(key, missing, sim.nowNs);
@@ -172,7 +183,7 @@ export class ReplicaSetController implements Controller {
     }
     const excess = Math.min(active - set.spec.replicas, BURST_REPLICAS);
     if (excess <= 0) return '';
-    const chosen = podsToDelete(this.#activePods(set), this.#related(set), excess, sim.nowNs);
+    const chosen = podsToDelete(this.#activePods(set), this.#related(set), excess, clock.wallNs());
     this.#expectations.expectDeletions(
       key,
       chosen.map((pod) => pod.meta.uid),
@@ -202,7 +213,7 @@ export class ReplicaSetController implements Controller {
 
   /** calculateStatus of replica_set_utils.go. */
   #statusOf(set: ReplicaSet, pods: PodCounts, timed: readonly Pod[] | null): ReplicaSet['status'] {
-    const { nowNs } = this.#env.sim;
+    const nowNs = this.#env.clock.wallNs();
     const available = timed?.filter((pod) => isAvailable(pod, set.spec.minReadyNs, nowNs));
     const counts =
       this.#env.minor >= TERMINATING_REPLICAS_SINCE && this.#resource === 'replicasets';

@@ -151,7 +151,10 @@ export class Rollout {
     if (replicas > 0)
       this.#recorder.record(deployment, 'ScalingReplicaSet', `${set.meta.name} ${replicas}`);
     // The NewReplicaSetCreated condition takes an extra status write.
-    const reported = withStatus(deployment, { progressedNs: sim.nowNs });
+    const reported = withStatus(deployment, {
+      progressedNs: this.#env.clock.wallNs(),
+      isPastDeadline: false,
+    });
     const status = yield* send(this.#client, statusCall(reported, deployment));
     if (errorOf(status) === '') this.deployment = status.object as Deployment;
     return errorOf(status);
@@ -258,9 +261,19 @@ export class Rollout {
       availableReplicas: sumAvailable(all),
       terminatingReplicas,
       progressedNs: undefined as number | undefined,
+      isPastDeadline: false,
     };
     status.progressedNs = this.#progressedNs(status);
+    status.isPastDeadline = this.#isPastDeadline(status.progressedNs);
     return status;
+  }
+
+  /** Once set, the condition stays until there is progress (`DeploymentTimedOut`). */
+  #isPastDeadline(progressedNs: number | undefined): boolean {
+    const { spec, status: old } = this.deployment;
+    if (progressedNs === undefined || progressedNs !== old.progressedNs) return false;
+    const idleNs = this.#env.clock.wallNs() - progressedNs;
+    return old.isPastDeadline === true || idleNs > spec.progressDeadlineNs;
   }
 
   /** Time of the last progress; undefined outside a rollout (`DeploymentProgressing`). */
@@ -268,7 +281,7 @@ export class Rollout {
     const { spec, status: old } = this.deployment;
     const outdated = status.replicas - status.updatedReplicas;
     if (spec.paused || isComplete(this.deployment, status)) return undefined;
-    const { nowNs } = this.#env.sim;
+    const nowNs = this.#env.clock.wallNs();
     if (old.progressedNs === undefined) {
       return outdated > 0 || old.observedGeneration === 0 ? nowNs : undefined;
     }

@@ -91,7 +91,7 @@ export class StatefulSetController implements Controller {
     const pods: (Pod | undefined)[] = new Array(replicas).fill(undefined);
     const condemned: Pod[] = [];
     const own = [...this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))];
-    if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
+    if (awaitsAvailable(own, minReadyNs, this.#env.clock.wallNs()))
       this.#queue.addAfter(key, minReadyNs);
     for (const pod of own) {
       const ordinal = ordinalOf(pod);
@@ -99,7 +99,7 @@ export class StatefulSetController implements Controller {
       else condemned.push(pod);
     }
     condemned.sort((a, b) => ordinalOf(b) - ordinalOf(a));
-    const status = statusOf(set, pods, own, this.#env.sim.nowNs);
+    const status = statusOf(set, pods, own, this.#env.clock.wallNs());
     const error = yield* this.#act(set, pods, condemned);
     // The status is written even if pod calls failed (`performUpdate`).
     const written = yield* this.#writeStatus(set, status);
@@ -179,7 +179,7 @@ export class StatefulSetController implements Controller {
 
   #isHealthy(set: StatefulSet, pod: Pod): boolean {
     if (isBeingDeleted(pod) || pod.status.phase !== 'Running') return false;
-    return isAvailable(pod, set.spec.minReadyNs, this.#env.sim.nowNs);
+    return isAvailable(pod, set.spec.minReadyNs, this.#env.clock.wallNs());
   }
 
   /** Creates a pod's missing claims, then the pod (`CreateStatefulPod`). */

@@ -258,6 +258,7 @@ export function statusOf(
   worker: PodWorker,
   runs: readonly ContainerRun[],
   nowNs: number,
+  clockErrorNs = 0,
 ): PodStatus {
   const { pod, status } = worker;
   let running = 0;
@@ -298,6 +299,7 @@ export function statusOf(
     ready,
     // Updated on a change in either direction (status_manager.go `updateLastTransitionTime`).
     readySinceNs: ready === status.ready ? status.readySinceNs : nowNs,
+    clockErrorNs: ready === status.ready && phase === status.phase ? undefined : clockErrorNs,
     hasIP: worker.hasSandbox || status.hasIP,
     restarts: restartCount,
     reason: worker.verdict !== '' ? worker.verdict : reason,

@@ -403,7 +403,12 @@ export class PodWorkers {
   setStatus(worker: PodWorker): void {
     const { nowNs } = this.#sim;
     const before = worker.status;
-    const status = statusOf(worker, worker.runs ?? [], nowNs);
+    const status = statusOf(
+      worker,
+      worker.runs ?? [],
+      nowNs,
+      this.links.clockErrorNs(worker.member),
+    );
     // Record this even if the status is unchanged, as for a pod revived by an etcd restore.
     this.metrics.serves(worker, status.ready && worker.state !== 'terminating');
     if (sameStatus(before, status)) return;

@@ -66,7 +66,8 @@ export function resume(
   if (!hasServed) return;
   // The node controller may have marked the pod not ready while the kubelet was down.
   if (!pod.status.ready) {
-    worker.status = changedStatus(pod.status, { ready: true, readySinceNs: nowNs });
+    const clockErrorNs = links.clockErrorNs(member);
+    worker.status = changedStatus(pod.status, { ready: true, readySinceNs: nowNs, clockErrorNs });
     links.status.disagrees(worker);
   }
   metrics.serves(worker, true);

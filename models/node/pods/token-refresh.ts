@@ -116,7 +116,7 @@ export class TokenRefresh {
     if (due === 0) return;
     const worker = this.#o.pods.atRandom(mixUniform(this.#stream.u32(), 0, 0));
     if (worker === null) return;
-    const behindNs = this.#behindNs(worker.member);
+    const behindNs = -this.clockErrorNs(worker.member);
     if (behindNs > 0 && this.#stream.uniform() * (this.#everyNs + behindNs) > this.#everyNs) return;
     this.#ask(worker, this.#o.cohort);
   }
@@ -132,9 +132,10 @@ export class TokenRefresh {
 
   // --- Nodes with clock skew ---
 
-  #behindNs(member: number): number {
+  /** How far a node's wall clock is ahead of true time. */
+  clockErrorNs(member: number): number {
     const followed = this.#followed.get(member);
-    return followed === undefined ? 0 : Math.max(0, this.#sim.nowNs - followed.clock.wallNs());
+    return followed === undefined ? 0 : followed.clock.wallNs() - this.#sim.nowNs;
   }
 
   /** Schedules the extra refreshes caused by a clock that is ahead. */

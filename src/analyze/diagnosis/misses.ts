@@ -49,7 +49,7 @@ const OUTSIDE_SLI = [...OUTSIDE_SERVER, 'priority-level', 'max-in-flight', 'webh
 
 /** The stages that a component's own metric of pods covers. */
 const POD_METRICS: readonly (readonly [RegExp, readonly PodStage[]])[] = [
-  [/^scheduler_/, ['popped', 'scheduled', 'bound']],
+  [/^(scheduler|wavetank_pod_binding)_/, ['popped', 'scheduled', 'bound']],
   [/^kubelet_image_pull/, ['imagesPulled']],
   [/^kubelet_runtime/, ['sandboxReady', 'containersStarted']],
   [/^kubelet_pod_status/, ['reported']],

@@ -104,13 +104,13 @@ function clusterConditions(
       code: 'large-lists',
       applies: hasFrequentLists(kubernetes),
       bias: 'optimistic',
-      text: 'Large LISTs delay writes more than simulated. One real core held as little as a third of the simulated LIST rate.',
+      text: 'Large LISTs delay writes more than simulated. One real core held about 60 % of the simulated LIST rate.',
     },
     {
       code: 'scheduler-throughput',
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
       bias: 'optimistic',
-      text: 'Peak scheduler throughput can be too high. On scheduler_perf, a real scheduler reached about half of it.',
+      text: 'Peak scheduler throughput can be too high. On scheduler_perf, a real scheduler reached 55 to 120 % of it.',
     },
   ];
 }

@@ -46,6 +46,7 @@ const CODES = {
     'unused-webhook',
     'unplaced',
     'overfull',
+    'starting-jobs',
     'leader-placement',
     'clock-offset',
     'flags-without-effect',

@@ -50,7 +50,7 @@ import {
 } from './matched-series.ts';
 import { type JudgedSeries, labelsOf, seriesByLabels, worstSeries } from './per-label.ts';
 import { isMeasured, selectSegments, WHOLE_RUN } from './window.ts';
-import { judgeCompletion, withLostWork, withoutSamples } from './work-verdict.ts';
+import { judgeCompletion, withHangs, withLostWork, withoutSamples } from './work-verdict.ts';
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
 
@@ -99,6 +99,8 @@ export interface ThresholdResult {
   readonly sparse?: SparseQuantile;
   /** The share of work that failed or waited past a latency limit. `value` does not cover it. */
   readonly unfinished?: number;
+  /** The longest wait of a /readyz poll that hung, in any run. `value` does not show it. */
+  readonly hungSeconds?: number;
   /** The latency has no steady state, because a queue is still growing. */
   readonly growing?: true;
 }
@@ -119,7 +121,7 @@ export function evaluateThreshold(
     const own = alone ? intervalOfOneRun(runs[0].metrics, belongs, threshold) : null;
     const ofSamples = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own, moreRuns);
     const thin = isThin(matched, readExpectation(threshold.expect), ofSamples);
-    const result = withLostWork(ofSamples, runs, belongs, matched);
+    const result = withHangs(withLostWork(ofSamples, runs, belongs, matched), runs);
     return { labels, result, thin: thin && result.unfinished === undefined };
   };
   const each = threshold.each === undefined ? '' : ` each(${threshold.each.join(', ')})`;

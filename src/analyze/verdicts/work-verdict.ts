@@ -1,10 +1,16 @@
 /** Counts failed and unfinished work against thresholds. It can only make a verdict worse. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { countBelow, mergeHistograms, WORK_METRIC } from '../../../engine/metrics/index.ts';
+import {
+  countBelow,
+  mergeHistograms,
+  READYZ_HANG_METRIC,
+  READYZ_METRIC,
+  WORK_METRIC,
+} from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { wilsonInterval } from '../statistics/sparse-quantile.ts';
 import { isUpper, judge, readExpectation } from './expectation.ts';
-import type { Matched, SeriesFilter } from './matched-series.ts';
+import { type Matched, match, type SeriesFilter } from './matched-series.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
 import {
   LOST_SHARE_MAX,
@@ -77,6 +83,17 @@ export function withLostWork(
     return counted;
   const growing = result.verdict === 'overloaded' ? `; ${result.note}` : '';
   return { ...counted, verdict, note: `${reasonOf(work)}${growing}`, reason: 'lost-work' };
+}
+
+/** Adds the longest hang to the availability of /readyz polls. The verdict stays. */
+export function withHangs(result: ThresholdResult, runs: readonly RunResult[]): ThresholdResult {
+  if (!result.metric.startsWith(READYZ_METRIC) || result.statistic !== 'availability')
+    return result;
+  const window = { ...result, text: result.window };
+  const waits = runs
+    .map(({ metrics }) => match(metrics, ({ name }) => name === READYZ_HANG_METRIC, window))
+    .flatMap((one) => (one.kind === 'tally' && one.data.total > 0 ? [one.data.max] : []));
+  return waits.length === 0 ? result : { ...result, hungSeconds: Math.max(...waits) / NS_PER_S };
 }
 
 function latencyVerdict(

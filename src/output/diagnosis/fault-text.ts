@@ -65,7 +65,7 @@ export function clockText({ name, clock }: ClockCause): string {
     offsetNs !== 0 && `is ${time(offsetNs)} ${offsetNs > 0 ? 'ahead' : 'behind'}`,
     driftPpm !== 0 && `drifts by ${driftPpm} ppm`,
     amplitudeNs !== 0 && `varies by ${time(amplitudeNs)}`,
-    stepNs !== 0 && `steps by ${time(stepNs)}`,
+    stepNs !== 0 && `steps ${stepNs > 0 ? 'forward' : 'back'} by ${time(stepNs)}`,
   ];
   return `the clock of ${name} ${errors.filter(Boolean).join(' and ')}`;
 }

@@ -47,6 +47,7 @@ const METRIC_NAMES = new Map(
     wavetank_memory_resident_bytes: 'resident memory',
     wavetank_node_outage_seconds: 'node outage',
     wavetank_offered_work: 'offered work',
+    wavetank_pod_binding_duration_seconds: 'time from pod creation to binding',
     wavetank_pod_outage_seconds: 'pod outage',
     wavetank_pod_startup_duration_seconds: 'pod start-up',
     wavetank_pod_startup_sli_duration_seconds: 'pod start-up without image pulls',

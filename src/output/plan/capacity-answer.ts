@@ -41,6 +41,10 @@ function planText(answer: CapacityAnswer): string {
   if (good === '' && (bad === '' || undecided > 0))
     return `Inconclusive (exit 98): no value is proven to pass${on}.`;
   if (good === '') return `No capacity (exit 99): ${named(bad)} already fails${on}.`;
+  if (answer.isClockError) {
+    const also = row.also && `, with ${row.also}`;
+    return `Tolerates a clock error of ${bad === '' ? 'at least' : 'up to'} ${named(good)}${also}.`;
+  }
   if (!recommended) return `No value leaves the margin${on}, although ${named(good)} passes.`;
   if (cluster === undefined)
     return `Plan for ${named(recommended)} or ${descending ? 'more' : 'less'}${on}.`;
@@ -94,7 +98,7 @@ function searchAnswer(answer: CapacityAnswer): Answer {
   if (verdict === 'bad' && store?.full?.isPiledUp) return piledUpAnswer(store, notes);
   const margin = managed
     ? tierMarginText(managed, plan?.headroom)
-    : plan && marginText(plan, plan.headroom);
+    : plan && !answer.isClockError && marginText(plan, plan.headroom);
   const tone =
     TONES[verdict === 'good' && (!recommended || fit === 'tight') ? 'undecided' : verdict];
   return {
@@ -109,7 +113,7 @@ function searchAnswer(answer: CapacityAnswer): Answer {
       assumedPart(answer, answer.steps?.[0]?.limit.name),
       ...storeWarning(store),
       ...cronParts(answer),
-      paragraphs('', [margin ?? '']),
+      paragraphs('', [margin || '']),
     ],
     notes,
     footer: evidenceText(answer),

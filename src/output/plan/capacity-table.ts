@@ -4,6 +4,7 @@ import type { CapacityAnswer, CapacityRow, CapacityStep, Limit } from '../../pla
 import { GROW_PATH } from '../../scenario/index.ts';
 import { type Block, right, table } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
+import { thresholdSubject } from '../diagnosis/threshold-label.ts';
 import { counted, formatCount } from '../format.ts';
 import { amountText, firstRemedy, settingText } from './plan-text.ts';
 
@@ -66,6 +67,8 @@ function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
   const full = remedy ? undefined : bottlenecks.find(({ used }) => used >= SATURATED)?.kind;
   const resource = cause === 'host-memory' ? 'memory' : cause === 'cpu' ? cause : full;
   const lift = (resource && HARDWARE[resource]?.[1]) ?? (remedy ? flagText(remedy) : '');
+  if (answer.isClockError && ends.length > 0 && !oomKilled)
+    return { what: `${thresholdSubject(ends[0])} fails`, lift: 'synchronized clocks' };
   if (oomKilled) return { what: 'out of memory', lift: lift || 'more memory' };
   const pods = `${formatCount(missingPods)} pods are not created or not scheduled`;
   const thresholds = `${counted(ends.length, 'threshold')} ${ends.length === 1 ? 'fails' : 'fail'}`;
@@ -75,7 +78,7 @@ function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
 /** The planned value, unless another row already says what ends there. */
 function plannedRows(answer: CapacityAnswer, others: readonly Row[]): Row[] {
   const { recommended: value, recommendedCluster, steps = [], lowered } = answer;
-  if (!value || others.some((row) => row.value === value)) return [];
+  if (!value || answer.isClockError || others.some((row) => row.value === value)) return [];
   const step = steps.find((one) => one.effect === 'margin' && one.value === value);
   const what = lowered ? 'the last value that passes its checks' : USED_UP;
   return [step ? rowOf(step) : { value, nodes: recommendedCluster?.nodes, what, lift: '' }];

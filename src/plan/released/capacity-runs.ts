@@ -53,6 +53,8 @@ function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searche
   return before !== undefined && fullest.used - before.used < GROWTH_MIN;
 }
 
+const ONE_SIDE = 'A search finds one limit. Search the values below and above 0 separately.';
+
 export function notesAt(question: Question, scenario: Scenario, own: readonly string[]): Notes {
   if (!isNodeCount(question.path)) return notesOn(scenario, own);
   const grows = question.scaleWorkload || hasProduction(scenario.kubernetes);
@@ -65,7 +67,9 @@ function searchNotes(question: Question, searched: Searched, sampled: boolean): 
   const atGood = searched.judged.get(good ?? Number.NaN);
   if (good === null || atGood === undefined) return notesAt(question, scenarioAt(range.low), []);
   const end = bad ?? range.high;
-  const rest = [good, end].map((value) => valueText(range, value)).join('..');
+  const rest = (range.isNegated ? [end, good] : [good, end])
+    .map((value) => valueText(range, value))
+    .join('..');
   const [lower] =
     [...searched.judged].findLast(([at, { verdict }]) => at < good && verdict === 'bad') ?? [];
   const { cautions, warnings } = notesAt(question, atGood.scenario, [
@@ -73,6 +77,7 @@ function searchNotes(question: Question, searched: Searched, sampled: boolean): 
       !descending && end > good * (1 + 2 * tolerance) + (range.whole ? 1 : 0),
       `The limit may be higher. To search on, add --vary ${path}=${rest}`,
     ),
+    ...when(range.low < 0, ONE_SIDE),
     ...(descending || lower === undefined
       ? []
       : [`A smaller value fails too: ${valueText(range, lower)}.`]),
@@ -121,7 +126,8 @@ export function described(
     thenGrownBy: shown && growthAfter(row.path, shown.scenario),
     causes: atGood?.summary.causes,
     forecast: atGood && forecastOf(atGood.summary, atGood.scenario),
-    descending: capacity.descending,
+    descending: capacity.descending !== (range.isNegated === true),
+    ...(question.isClockError && { isClockError: true }),
     undecided: undecided.length,
     samplesWithout: limits.length - goods.length,
     ends: (atBad?.summary.thresholds ?? []).filter(({ verdict }) => failing.includes(verdict)),

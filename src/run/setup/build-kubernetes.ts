@@ -20,7 +20,7 @@ import {
   OutageTracker,
   type WorldParts,
 } from '../../../models/faults/index.ts';
-import { Credentials, Host } from '../../../models/machine/index.ts';
+import { CREDENTIAL_LIFE_NS, Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import { Nodes } from '../../../models/node/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
@@ -62,8 +62,13 @@ import { asObject, Invariants } from '../checks/invariants.ts';
 import type { RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
-import { overfullWarning, unplacedWarning } from '../warnings/start-warnings.ts';
+import {
+  overfullWarning,
+  startingJobsWarning,
+  unplacedWarning,
+} from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
+import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
 import {
@@ -81,9 +86,8 @@ import { addCompactions, addUptime } from './uptime.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
 const PROGRESS_NOTIFY_NS = 5e9;
-/** The controller manager backdates certificates by 5 min; --cluster-signing-duration is 1 year. */
+/** The controller manager backdates certificates by 5 min. */
 const BACKDATED_NS = 300e9;
-const YEAR_NS = 365 * 86_400e9;
 
 export interface KubernetesCluster extends Cluster {
   readonly etcd: EtcdCluster;
@@ -154,6 +158,7 @@ export function buildKubernetes(
         ...base.uptimeWarnings,
         ...unplacedWarning(unplaced.length - initial.leftPending),
         ...overfullWarning(overfull),
+        ...startingJobsWarning(kubernetes.objects),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs),
         ...base.invariants.finish(base.library.transport.openRequests),
@@ -322,8 +327,9 @@ class Base {
     this.hosts = new Map(
       scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h, calibration)]),
     );
-    this.credentials = new Credentials(ctx, this.hosts);
     this.faults = faultsOfRun(scenario, ctx.sim);
+    const isDated = hasDatedCredentials({ ...scenario, faults: this.faults });
+    this.credentials = new Credentials(ctx, this.hosts, isDated);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
     this.network = new Network(ctx, scenario.network, networkHosts(scenario, this.interfaces.all));
     const { credentials } = this;
@@ -451,13 +457,13 @@ class Base {
    * (pkg/controller/certificates/signer). This matters only with clock skew.
    */
   sign(node: string, components: readonly FaultComponent[]): void {
-    if (!this.credentials.isSkewed) return;
+    if (!this.credentials.isDated) return;
     const isSigner = ({ name, isLeader }: FaultComponent) =>
       isLeader && name.startsWith('kube-controller-manager/');
     const signer = components.find(isSigner);
     if (signer === undefined) return;
     const notBeforeNs = signer.process.host.clock.wallNs() - BACKDATED_NS;
-    const notAfterNs = notBeforeNs + YEAR_NS;
+    const notAfterNs = notBeforeNs + CREDENTIAL_LIFE_NS;
     this.credentials.limit(`kubelet/${node}/client`, { notBeforeNs, notAfterNs });
   }
 
@@ -518,7 +524,7 @@ class Base {
   }
 
   start(scenario: Scenario): void {
-    if (this.credentials.isSkewed) this.library.tokens.watchClocks();
+    this.library.tokens.start();
     this.invariants.start();
     const lists = [...this.#preloaded.values()].map(({ items }) => items);
     this.#work.start(([] as KubeObject[]).concat(...lists));
@@ -530,7 +536,12 @@ class Base {
     this.servers.start();
     this.uptimeWarnings = addUptime(this.kubernetes, scenario, this.#store, this.servers);
     this.diskLoad = addCompactions(this.kubernetes, scenario, this.#store);
-    startReadyzPoller(this.library, this.apiAddresses, this.#thresholds);
+    startReadyzPoller(
+      this.library,
+      this.apiAddresses,
+      this.#thresholds,
+      this.kubernetes.readyzPoller,
+    );
   }
 }
 

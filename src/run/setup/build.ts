@@ -13,6 +13,7 @@ import { Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
+import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
 import { addIntervalCompaction } from './interval-compaction.ts';
@@ -30,7 +31,7 @@ export interface EtcdRunCluster extends Cluster {
 export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunCluster {
   const hosts = new Map(scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h)]));
   const network = new Network(ctx, scenario.network, networkHosts(scenario));
-  const credentials = new Credentials(ctx, hosts);
+  const credentials = new Credentials(ctx, hosts, hasDatedCredentials(scenario));
   const etcd = new EtcdCluster(ctx, scenario, hosts, network, { credentials });
   const outages = new OutageTracker(ctx.sim, (): number =>
     Math.min(...clients.map((c) => c.waitingSinceNs())),

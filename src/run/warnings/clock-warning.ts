@@ -1,17 +1,35 @@
-/** Explains why a wrong wall clock leaves latency and elections unchanged. */
+/** Explains what a wrong wall clock affects, and which dates the run assumed. */
+import { machineConstants } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../result.ts';
+import { hasDatedCredentials } from '../setup/clock-errors.ts';
 
-export function clockWarnings({ etcd, hosts, faults, kubernetes }: Scenario): RunWarning[] {
+const AGE = 'machine.certificateAgeNs';
+const DAY_NS = 86_400e9;
+
+function assumedDates({ constants, kubernetes }: Scenario): string {
+  const ageNs = constants[AGE] ?? machineConstants.find(({ name }) => name === AGE)?.value ?? 0;
+  const days = Number((ageNs / DAY_NS).toPrecision(3));
+  const tokens = kubernetes === null ? '' : ', and tokens up to 48 min old';
+  return `Assumed: certificates are ${days} d old (${AGE}) and last a year${tokens}.`;
+}
+
+export function clockWarnings(scenario: Scenario): RunWarning[] {
+  const { etcd, hosts, faults, kubernetes } = scenario;
   const hasOffset = hosts.some(({ clock }) => clock.offsetNs !== 0);
   const hasStep =
     hosts.some(({ clock }) => clock.stepNs !== 0) ||
     faults.some(({ action }) => action.kind === 'clockStep');
+  const code = 'clock-offset';
+  if (kubernetes !== null && hasDatedCredentials(scenario)) {
+    const message = 'A wrong wall clock affects credentials, minReadySeconds, Jobs and deadlines.';
+    return [{ code, message, hint: assumedDates(scenario) }];
+  }
   if (etcd.timers === 'wall' || !(hasOffset || hasStep)) return [];
   const message =
     `A clock ${hasOffset ? 'offset' : 'step'} does not change latency or elections, because ` +
     'timeouts and leases use the monotonic clock.';
-  const credentials = kubernetes === null ? 'certificates' : 'certificates and tokens';
-  const hint = `It can make ${credentials} invalid. Drift and pauses do affect timers.`;
-  return [{ code: 'clock-offset', message, hint }];
+  const hint = 'It can make certificates invalid. Drift and pauses do affect timers.';
+  const dates = hasDatedCredentials(scenario) ? ` ${assumedDates(scenario)}` : '';
+  return [{ code, message, hint: hint + dates }];
 }

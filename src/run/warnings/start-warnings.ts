@@ -1,4 +1,5 @@
 /** Warns about anomalies in a cluster's initial pods. */
+import { type ObjectSetScenario, podsPerCopy } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 
 export function unplacedWarning(unplaced: number): RunWarning[] {
@@ -15,4 +16,18 @@ export function overfullWarning([first, ...others]: readonly string[]): RunWarni
   const message = `pods assigned to a node request more than its allocatable resources: ${first}${more}`;
   const hint = 'They run there anyway. Remove `nodes` from their object sets to place them again.';
   return [{ code: 'overfull', message, hint }];
+}
+
+/** All other workloads in `objects` already run at time 0. */
+export function startingJobsWarning(objects: readonly ObjectSetScenario[]): RunWarning[] {
+  const pods = objects
+    .filter(({ kind }) => kind === 'Job')
+    .reduce((sum, set) => sum + set.copies * podsPerCopy(set, 0), 0);
+  if (pods === 0) return [];
+  const count = `${pods} ${pods === 1 ? 'pod' : 'pods'}`;
+  const message = `Jobs in \`objects\` are not running yet at time 0, and start ${count} at once`;
+  const hint =
+    'Their start counts as load. For pods that already run, use a Deployment or bare Pods, or ' +
+    'raise `warmup`.';
+  return [{ code: 'starting-jobs', message, hint }];
 }

@@ -75,9 +75,7 @@ export function unfinishedWarnings(
       'stuck-rollout',
       'These rollouts exceeded their progressDeadlineSeconds',
       stored(etcd, 'deployments')
-        .filter(
-          ({ spec, status }) => nowNs - (status.progressedNs ?? nowNs) > spec.progressDeadlineNs,
-        )
+        .filter(({ status }) => status.isPastDeadline)
         .map(({ meta }) => meta.path),
       '`wavetank explain-pod` prints what blocks their new pods.',
     ),

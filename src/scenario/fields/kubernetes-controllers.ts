@@ -16,8 +16,8 @@ export const controllerFields = {
   }),
   progressDeadlineSeconds: field.integer({
     description:
-      'Deployment: if a rollout has made no progress for this long at the end, the run warns ' +
-      '`stuck-rollout`. Nothing is rolled back.',
+      'Deployment: if a rollout makes no progress for this long, `kubectl rollout status` fails ' +
+      'and the run warns `stuck-rollout`. Nothing is rolled back.',
     default: '600',
     ...INT32,
     min: '1',

@@ -488,6 +488,29 @@ export const controlPlaneFields = {
   }),
 };
 
+const readyzPollerFields = {
+  period: field.duration({
+    description: 'Time from the end of one poll to the start of the next.',
+    default: '5s',
+    min: '10ms',
+  }),
+  timeout: field.duration({
+    description: 'A poll fails after this time. ClusterLoader2 has no timeout.',
+    default: 'forever',
+    infinite: 'forever',
+    min: '1ms',
+    example: '2s',
+  }),
+};
+
+const readyzPollerGroup: Group<typeof readyzPollerFields> = {
+  name: 'readyzPoller',
+  description:
+    'The client that polls /readyz. It runs only if a threshold names ' +
+    'wavetank_readyz_polls_total.',
+  fields: readyzPollerFields,
+};
+
 export const kubernetesFields = {
   version: field.string({
     description: 'Kubernetes minor version, 1.28 to 1.37. Selects defaults and behaviour.',
@@ -560,10 +583,15 @@ export const kubernetesFields = {
     max: '1000',
     example: '1',
   }),
+  readyzPoller: field.optionalGroup(() => readyzPollerGroup, {
+    description: readyzPollerGroup.description,
+  }),
   production,
   objects: field.list(
     field.group(() => objectSetGroup, { description: 'Objects of one kind.' }),
-    { description: 'Objects that exist at the start.' },
+    {
+      description: 'Objects that exist at the start. Their pods already run, except those of Jobs.',
+    },
   ),
   crds,
   initialPlacement: field.choice(['even', 'afterChurn'], {

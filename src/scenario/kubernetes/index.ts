@@ -130,6 +130,7 @@ export function kubernetesOf(
     ...uptimeOf(value, checker),
     ...(value.accumulation.length > 0 && { accumulation: accumulationOf(value, checker) }),
     ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
+    ...readyzPollerOf(value),
     ...(value.provider !== undefined && { provider: value.provider }),
     ...(value.gaps.length > 0 && { gaps: value.gaps }),
   };
@@ -288,6 +289,7 @@ class Parts {
       shutdownSendsRetryAfter: flags.boolean('shutdown-send-retry-after', false),
       shutdownWatchGraceNs: flags.durationNs('shutdown-watch-termination-grace-period', 0),
       goawayChance: flags.number('goaway-chance', 0),
+      ...collectionWorkersOf(flags),
       livezGraceNs: flags.durationNs('livez-grace-period', 0),
       storageInitializationTimeoutNs: flags.durationNs('storage-initialization-timeout', 60 * S),
       watchCache: flags.boolean('watch-cache', true),
@@ -486,4 +488,18 @@ function webhookOf(value: WebhookValue): WebhookScenario {
     ...(exceptNamespaces.length > 0 && { exceptNamespaces }),
     ...(value.subresources && { subresources: true }),
   };
+}
+
+function readyzPollerOf({
+  readyzPoller: poller,
+}: KubernetesValue): Pick<KubernetesScenario, 'readyzPoller'> {
+  return poller ? { readyzPoller: { periodNs: poller.period, timeoutNs: poller.timeout } } : {};
+}
+
+/** The server treats a value below 1 as 1 (`Store.DeleteCollection`). */
+function collectionWorkersOf(
+  flags: FlagReader,
+): Pick<ApiServerScenario, 'deleteCollectionWorkers'> {
+  const workers = Math.floor(flags.number('delete-collection-workers', 1, -Infinity));
+  return workers > 1 ? { deleteCollectionWorkers: workers } : {};
 }

@@ -97,19 +97,20 @@ test('Recreate deletes all old pods before it creates new ones', () => {
   assert.equal(bed.readyPods.length, 4);
 });
 
-// The last progress is the old ReplicaSet's scale-down at 20 s. The next sync is 601 s later.
+// The last progress is the old ReplicaSet's scale-down at 620 s. The next sync is 601 s later.
+// By then the check that the first rollout queued has passed, which would cause an earlier sync.
 test('a Recreate rollout with a Failed pod resumes at the progress deadline', () => {
   const bed = new Bed({ version: '1.34' });
   bed.to(1).apply(deployment(bed.uids, 'web', 2, { strategy: 'Recreate' }));
   const [failed] = bed.to(10).pods;
   bed.patch<Pod>('pods', failed.meta.path, (p) => withPodStatus(p, { phase: 'Failed' }));
-  bed.to(20).patch<Deployment>('deployments', 'default/web', (d) => ({
+  bed.to(620).patch<Deployment>('deployments', 'default/web', (d) => ({
     ...d,
     resourceVersion: 0,
     spec: { ...d.spec, template: template({ app: 'web' }, 'h2') },
   }));
-  assert.deepEqual(sizes(bed.to(620)), [0]);
-  assert.deepEqual(sizes(bed.to(623)), [0, 2]);
+  assert.deepEqual(sizes(bed.to(1220)), [0]);
+  assert.deepEqual(sizes(bed.to(1223)), [0, 2]);
 });
 
 test('a deployment is scaled up and down without a new ReplicaSet', () => {

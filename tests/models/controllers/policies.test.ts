@@ -249,6 +249,9 @@ test('the HPA applies its tolerance and counts starting pods as idle on scale-up
   // A pod without a full metrics window since it became ready counts as idle.
   const fresh = pod({ spec: usesCpu(80), status: { startNs: 980 * S, readySinceNs: 980 * S } });
   assert.equal(of([ready(80), ready(80), fresh]), 3);
+  // On a node that is 10 min behind, the same pod looks old, so its sample counts.
+  const status = { startNs: 980 * S, readySinceNs: 980 * S, clockErrorNs: -600 * S };
+  assert.equal(of([ready(80), ready(80), pod({ spec: usesCpu(80), status })]), 5);
 });
 
 test('pods of a node that is gone are collected after the quarantine', () => {

@@ -71,7 +71,7 @@ function agrees(load: Load): void {
         atNs += 1 + c.gapNs;
         return { ...c, atNs } as CpuCommand;
       });
-      const expected = fluidCpu(cores, 100_000_000, processes, commands, 10_000_000);
+      const expected = fluidCpu(cores, 100_000_000, processes, commands, 20_000_000);
       const actual = play(cores, processes, commands);
       assert.equal(actual.length, expected.length);
       for (let i = 0; i < expected.length; i++) {

@@ -114,19 +114,19 @@ test('a FIFO process shares a core by weight and keeps its job order', () => {
   assert.deepEqual(done.log, ['200:0', '200:2', '300:1']);
 });
 
-test('preempts a job after a 10 ms time slice and requeues it at the back', () => {
+test('preempts a job after a 20 ms time slice and requeues it at the back', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
   const p = cpu.process('kube-apiserver', { inOrder: true });
-  cpu.execute(p, 25e6, done.type, 0, 0);
-  at(w, 4e6, () => cpu.execute(p, 12e6, done.type, 1, 0));
+  cpu.execute(p, 50e6, done.type, 0, 0);
+  at(w, 4e6, () => cpu.execute(p, 24e6, done.type, 1, 0));
   at(w, 5e6, () => cpu.execute(p, 100, done.type, 2, 0));
   w.runTo(100e6);
-  // Job 0 runs until 10 ms, job 1 until 20 ms, job 2 for 100 ns, job 0 for 10 ms, job 1 for 2 ms
-  // and job 0 for 5 ms. Job 0's first slice includes the time when it ran alone.
-  assert.deepEqual(done.log, ['20000100:2', '32000100:1', '37000100:0']);
-  assert.equal(cpu.usedNs(p), 37_000_100);
+  // Job 0 runs until 20 ms, job 1 until 40 ms, job 2 for 100 ns, job 0 for 20 ms, job 1 for 4 ms
+  // and job 0 for 10 ms. Job 0's first slice includes the time when it ran alone.
+  assert.deepEqual(done.log, ['40000100:2', '64000100:1', '74000100:0']);
+  assert.equal(cpu.usedNs(p), 74_000_100);
 });
 
 test('a job started on completion of another inherits its core and time slice', () => {
@@ -136,14 +136,37 @@ test('a job started on completion of another inherits its core and time slice', 
   const log: string[] = [];
   const doneType = w.sim.eventType('done', (job, parts) => {
     log.push(`${w.sim.nowNs}:${job}`);
-    if (parts > 0) cpu.execute(p, 4e6, doneType, job, parts - 1);
+    if (parts > 0) cpu.execute(p, 8e6, doneType, job, parts - 1);
   });
-  cpu.execute(p, 4e6, doneType, 0, 2);
-  cpu.execute(p, 4e6, doneType, 1, 0);
-  cpu.execute(p, 4e6, doneType, 2, 0);
+  cpu.execute(p, 8e6, doneType, 0, 2);
+  cpu.execute(p, 8e6, doneType, 1, 0);
+  cpu.execute(p, 8e6, doneType, 2, 0);
   w.runTo(100e6);
-  // Job 0 has three 4 ms parts. Its slice ends at 10 ms, so its last 2 ms run after the others.
-  assert.deepEqual(log, ['4000000:0', '8000000:0', '14000000:1', '18000000:2', '20000000:0']);
+  // Job 0 has three 8 ms parts. Its slice ends at 20 ms, so its last 4 ms run after the others.
+  assert.deepEqual(log, ['8000000:0', '16000000:0', '28000000:1', '36000000:2', '40000000:0']);
+});
+
+/** When a job of 100 ns that makes three trips ends, if it arrives at 5 ms beside these jobs. */
+function endBeside(cores: number, othersNs: readonly number[]): number {
+  const w = world();
+  const cpu = new Cpu(w, 'cpu', { cores });
+  const done = recorder(w);
+  const p = cpu.process('kube-apiserver', { inOrder: true });
+  for (const ns of othersNs) cpu.execute(p, ns, done.type, 0, 0);
+  at(w, 5e6, () => cpu.execute(p, 100, done.type, 1, 0, 3));
+  w.runTo(300e6);
+  return Number.parseInt(done.log.find((line) => line.endsWith(':1')) ?? '', 10) - 100;
+}
+
+test('each trip through the run queue waits for a time slice of every long job', () => {
+  assert.equal(endBeside(1, [500e6]), 60e6);
+  assert.equal(endBeside(1, [500e6, 500e6]), 120e6);
+});
+
+test('trips cost nothing with a free core, among short jobs, or once the long job ends', () => {
+  assert.equal(endBeside(2, [500e6]), 5e6);
+  assert.equal(endBeside(1, [8e6, 8e6]), 16e6);
+  assert.equal(endBeside(1, [30e6]), 30e6);
 });
 
 test('time slices do not delay a job that runs alone', () => {

@@ -7,10 +7,11 @@ import { sampleRankCorrelation } from 'simple-statistics';
 import { suite } from 'uvu';
 import { Constants, NS_PER_S, Simulation } from '../../../engine/core/index.ts';
 import { schedulerConstants } from '../../../models/scheduler/index.ts';
+import { isClose } from '../../../src/analyze/index.ts';
 import { predict } from '../../../validation/control-plane/scheduler-perf/predict.ts';
 import { perfRows } from '../../../validation/control-plane/scheduler-perf/rows.ts';
 import { assertNoWorse } from '../../support/accuracy-table.ts';
-import { measuredRows, repeated } from '../../support/measured.ts';
+import { measuredRows, ratioCell, repeated } from '../../support/measured.ts';
 import { Bed } from './bed.ts';
 import { nodeOf, podOf, S, specOf } from './objects.ts';
 
@@ -85,6 +86,46 @@ test('predictions are 1 to 3 times a real two-core benchmark and rank similarly'
   );
   const [ours, theirs] = [cases.map((one) => one.podsPerSecond), cases.map((one) => one.real)];
   assert.ok(sampleRankCorrelation(ours, theirs) > 0.85);
+});
+
+test('at the measured CPU speed, most real cases are within tolerance and none is 2x off', () => {
+  const folder = new URL('../../../validation/control-plane/', import.meta.url);
+  const rows = measuredRows(new URL('data/scheduler-cases.csv', folder));
+  const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
+    const row = perfRows.find(({ name }) => name === first.case)!;
+    const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
+    const machine = { cores: 2, speed: of('speed_before', 'speed_after') / 2 };
+    const { podsPerSecond } = predict(row, {
+      constants,
+      sim,
+      samples: 20,
+      machine,
+      version: '1.34',
+    });
+    const ratio = podsPerSecond / of('pods_per_s');
+    const cpuMs = [
+      of('scheduler_ms'),
+      of('apiserver_ms'),
+      of('etcd_ms'),
+      of('controllers_ms', 'client_ms'),
+    ];
+    const cells = [
+      row.name,
+      `${podsPerSecond.toFixed(0)} / ${of('pods_per_s').toFixed(0)}`,
+      ratioCell(ratio),
+      machine.speed.toFixed(2),
+      ...cpuMs.map((ms) => ms.toFixed(1)),
+    ];
+    return { ratio, line: `| ${cells.join(' | ')} |` };
+  });
+  const heads =
+    '| case | pods/s, predicted / measured | ratio | CPU speed | scheduler, ms | API server, ms ' +
+    '| etcd, ms | others, ms |';
+  const lines = cases.map(({ line }) => line);
+  assertNoWorse(new URL('README.md', folder), 'cases', WRITER, [heads, ...lines]);
+  assert.equal(cases.length, 12);
+  assert.ok(cases.filter(({ ratio }) => isClose(ratio)).length >= 9, lines.join('\n'));
+  assert.ok(cases.every(({ ratio }) => ratio > 0.5 && ratio < 2));
 });
 
 test('a simulated scheduler reaches the throughput predicted from its cycle cost', () => {

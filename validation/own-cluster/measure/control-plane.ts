@@ -11,6 +11,13 @@ import { Api } from './api.ts';
 export const PROCESSES = ['apiserver', 'controller-manager', 'scheduler', 'etcd'] as const;
 
 const SERVING = '--bind-address=127.0.0.1 --tls-cert-file=cert --tls-private-key-file=key';
+/** Both features need watch progress requests, which etcd has from 3.4.31 on. */
+const GATES = 'WatchList=false,SizeBasedListCostEstimate=false';
+
+function componentFlags(qps: number, burst: number): string {
+  return `${SERVING} --authorization-always-allow-paths=/metrics --kube-api-qps=${qps}
+    --kube-api-burst=${burst} --leader-elect-renew-deadline=50s --leader-elect-lease-duration=60s`;
+}
 
 export async function until(what: string, isDone: () => Promise<boolean> | boolean): Promise<void> {
   for (let attempt = 0; attempt < 1200; attempt++) {
@@ -24,6 +31,10 @@ interface Options {
   /** A command that runs the API server, such as `taskset -c 0`. */
   readonly apiServerCommand?: readonly string[];
   readonly etcdDirectory?: string;
+  /** The API server's, for a version that does not know the default ones. */
+  readonly featureGates?: string;
+  /** Further flags of every API server process. */
+  readonly apiServerFlags?: string;
 }
 
 export class ControlPlane {
@@ -45,7 +56,7 @@ export class ControlPlane {
   }
 
   /** Starts only etcd and the API server. */
-  async startApiServer(nodes: number): Promise<void> {
+  async startApiServer(nodes: number, flags = ''): Promise<void> {
     this.#writeCredentials(nodes);
     const port = this.#port;
     const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
@@ -56,7 +67,7 @@ export class ControlPlane {
       --listen-peer-urls=${peer} --initial-advertise-peer-urls=${peer}
       --initial-cluster=default=${peer}`,
     );
-    await this.restartApiServer();
+    await this.restartApiServer(flags);
   }
 
   /** Kills the API server if it runs, starts it at once, and returns when it is ready. */
@@ -65,7 +76,6 @@ export class ControlPlane {
     if (old?.kill('SIGKILL')) await once(old, 'exit');
     const port = this.#port;
     this.apiServerStartMs = Date.now();
-    // Both features need watch progress requests, which etcd has from 3.4.31 on.
     this.#spawn(
       'kube-apiserver',
       `${SERVING} --secure-port=${port} --etcd-servers=http://127.0.0.1:${port + 3}
@@ -73,7 +83,8 @@ export class ControlPlane {
       --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
       --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
       --authorization-mode=Node,RBAC --http2-max-streams-per-connection=1000
-      --feature-gates=WatchList=false,SizeBasedListCostEstimate=false ${flags}`,
+      --feature-gates=${this.#options.featureGates ?? GATES} ${flags}
+      ${this.#options.apiServerFlags ?? ''}`,
       this.#options.apiServerCommand,
     );
     await until('API server', async () => (await this.#get(port, '/readyz')).code === 200);
@@ -81,19 +92,29 @@ export class ControlPlane {
 
   async start(nodes: number, qps = 100, burst = 100): Promise<void> {
     await this.startApiServer(nodes);
-    const port = this.#port;
-    const common = `${SERVING} --authorization-always-allow-paths=/metrics --kube-api-qps=${qps}
-      --kube-api-burst=${burst} --leader-elect-renew-deadline=50s --leader-elect-lease-duration=60s`;
+    this.startComponents(qps, burst);
+  }
+
+  /** Starts the controller manager, with `flags`, and the scheduler. */
+  startComponents(qps: number, burst: number, flags = ''): void {
+    this.startControllers(qps, burst, flags);
+    this.startScheduler(qps, burst);
+  }
+
+  startControllers(qps: number, burst: number, flags = ''): void {
     this.#spawn(
       'kube-controller-manager',
-      `${common} --secure-port=${port + 1} --root-ca-file=cert
+      `${componentFlags(qps, burst)} --secure-port=${this.#port + 1} --root-ca-file=cert
       --kubeconfig=${this.kubeconfig('system:kube-controller-manager')} --flex-volume-plugin-dir=flex
-      --service-account-private-key-file=key --use-service-account-credentials`,
+      --service-account-private-key-file=key --use-service-account-credentials ${flags}`,
     );
+  }
+
+  startScheduler(qps: number, burst: number, flags = ''): void {
     this.#spawn(
       'kube-scheduler',
-      `${common} --secure-port=${port + 2}
-      --kubeconfig=${this.kubeconfig('system:kube-scheduler')}`,
+      `${componentFlags(qps, burst)} --secure-port=${this.#port + 2}
+      --kubeconfig=${this.kubeconfig('system:kube-scheduler')} ${flags}`,
     );
   }
 

@@ -24,12 +24,15 @@ export class ScriptedNode {
   started = 0;
   readonly #index: number;
   readonly #name: string;
+  readonly #aheadMs: number;
   readonly #api: Api;
   readonly #proxy: Api;
   readonly #pods = new Map<string, 'running' | 'stopping'>();
   readonly #mounts = new Map<string, { pods: number; stop: () => void }>();
 
-  constructor(plane: ControlPlane, index: number) {
+  /** `aheadMs` shifts every timestamp that the node writes. */
+  constructor(plane: ControlPlane, index: number, aheadMs = 0) {
+    this.#aheadMs = aheadMs;
     this.#index = index;
     this.#name = `node-${index}`;
     this.#api = plane.client(`system:node:${this.#name}`);
@@ -56,9 +59,18 @@ export class ScriptedNode {
     void this.#heartbeats();
   }
 
+  /** Ends the kubelet's requests, as a crash does. */
+  crash(): void {
+    this.#api.close();
+  }
+
+  #now(): string {
+    return new Date(Date.now() + this.#aheadMs).toISOString();
+  }
+
   #status(): object {
     const capacity = { cpu: '16', memory: '64Gi', pods: '110' };
-    const lastHeartbeatTime = new Date().toISOString();
+    const lastHeartbeatTime = this.#now();
     return {
       capacity,
       allocatable: capacity,
@@ -81,7 +93,7 @@ export class ScriptedNode {
     await sleep((this.#index * 6180) % 10_000, null, { ref: false });
     let metadata = { name };
     for (let beat = this.#index; ; beat++) {
-      const renewTime = new Date().toISOString().replace('Z', '000Z');
+      const renewTime = this.#now().replace('Z', '000Z');
       const lease = {
         metadata,
         spec: { holderIdentity: name, leaseDurationSeconds: 40, renewTime },
@@ -114,7 +126,7 @@ export class ScriptedNode {
     }
     if (deletionTimestamp !== undefined && this.#pods.get(uid) === 'running') {
       this.#pods.set(uid, 'stopping');
-      if (pod.status?.phase !== 'Succeeded') void this.#stop(pod);
+      if (pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed') void this.#stop(pod);
     }
   }
 
@@ -145,7 +157,10 @@ export class ScriptedNode {
     this.started++;
     if (pod.spec?.restartPolicy !== 'Never') return;
     await sleep(JOB_MS, null, { ref: false });
-    await this.#report(pod, 'Succeeded');
+    await this.#report(
+      pod,
+      pod.spec.containers[0].command?.[0] === 'false' ? 'Failed' : 'Succeeded',
+    );
   }
 
   async #stop(pod: Pod): Promise<void> {
@@ -168,13 +183,14 @@ export class ScriptedNode {
     });
   }
 
-  async #report(pod: Pod, phase: 'Pending' | 'Running' | 'Succeeded'): Promise<void> {
-    const now = new Date().toISOString();
+  async #report(pod: Pod, phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed'): Promise<void> {
+    const now = this.#now();
     const ready = phase === 'Running';
     const state = {
       Pending: { waiting: { reason: 'ContainerCreating' } },
       Running: { running: { startedAt: now } },
       Succeeded: { terminated: { exitCode: 0, finishedAt: now } },
+      Failed: { terminated: { exitCode: 1, finishedAt: now } },
     }[phase];
     const ip = `10.${this.#index >> 8}.${this.#index & 255}.${1 + (this.started % 250)}`;
     const status = {
