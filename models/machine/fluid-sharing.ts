@@ -71,6 +71,8 @@ interface Share {
   head: number;
   /** Jobs with more work than one time slice. */
   longJobs: number;
+  /** A job's number of trips is a mean. Its fraction carries over to later jobs. */
+  partialTrip: number;
   /** When the last job ended, and how much of its time slice it had used. */
   endedNs: number;
   endedTurnNs: number;
@@ -142,6 +144,7 @@ export class FluidSharing {
       queue: [],
       head: 0,
       longJobs: 0,
+      partialTrip: 0,
       endedNs: -1,
       endedTurnNs: 0,
     });
@@ -187,7 +190,9 @@ export class FluidSharing {
     const hadNs = share.endedNs === this.sim.nowNs ? share.endedTurnNs : job.turnNs;
     if (!waits && share.heap.length < share.threads) this.run(share, slot, share.turnNs - hadNs);
     else {
-      pool.tripsLeft[slot] = job.trips - 1;
+      const trips = job.trips + share.partialTrip;
+      share.partialTrip = trips % 1;
+      pool.tripsLeft[slot] = Math.floor(trips) - 1;
       share.queue.push(slot);
     }
     if (!share.held) this.jobCount++;

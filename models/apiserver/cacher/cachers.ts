@@ -10,7 +10,7 @@ import type { CacheWatcher } from './watcher.ts';
 
 /** Bookmarks per CPU job, if there are enough cores. */
 const BOOKMARKS_TOGETHER = 16;
-/** Half of Go's time slice, because a job may start within the dispatcher's slice. */
+/** Well below Go's time slice, because a job may start within the dispatcher's slice. */
 const PART_NS_MAX = 5e6;
 
 export class Cachers {

@@ -11,10 +11,13 @@
  * the CPU time, all idle time, and whatever else is needed to finish before the heap reaches its
  * goal (assists). What is allocated during a cycle survives it, and so raises the next goal.
  *
+ * Other work is slower during a cycle, when each write of a pointer goes through a barrier. The
+ * measured costs include that time too, so the jobs that follow get it back.
+ *
  * Not modelled: stop-the-world pauses, which are below 1 ms; work that allocates more or less than
  * the average, except lists; long strings, which need no marking; idle marking under a CFS quota.
  *
- * Source: validation/operators/README.md.
+ * Source: validation/operators/README.md, validation/api-server/saturation.md.
  */
 import { type Constants, NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
 import { type Account, type Cpu, type ProcessId, RESIDENT_FOR_NS } from '../../machine/index.ts';
@@ -50,6 +53,12 @@ export class GarbageCollector {
   readonly #o: CollectorOptions;
   readonly #share: number;
   readonly #markByteNs: number;
+  /** Extra CPU time per unit of work during a cycle. */
+  readonly #barrierRatio: number;
+  /** The share of that time in a measured cost, if every cycle uses all of its runway. */
+  readonly #barrierShare: number;
+  /** Barrier time that jobs have spent and not yet got back. */
+  #barriersNs = 0;
   /** CPU time to mark the live heap once. */
   #cycleNs = 0;
   /** Cost of collections relative to that at GOGC=100. */
@@ -75,11 +84,13 @@ export class GarbageCollector {
     this.#o = options;
     this.#share = constants.get('apiserver.gcShare');
     this.#markByteNs = constants.get('apiserver.gcMarkByteNs');
+    this.#barrierRatio = constants.get('apiserver.gcBarrierRatio');
+    this.#barrierShare = 1 - 1 / (1 + RUNWAY_SHARE * this.#barrierRatio);
   }
 
   reset(): void {
     this.floatingBytes = this.#recentNs = this.#loadNs = this.#owedNs = this.#markNs = 0;
-    this.#recentSharesNs = this.#sharesNs = this.#excludedNs = 0;
+    this.#recentSharesNs = this.#sharesNs = this.#excludedNs = this.#barriersNs = 0;
     this.#isBusy = false;
     this.#factor = 1;
     this.#pacedAtNs = this.#sim.nowNs;
@@ -124,7 +135,10 @@ export class GarbageCollector {
     const extraNs = shareNs * (this.#factor - 1);
     if (extraNs !== 0) this.#o.account.add(extraNs, 0);
     if (!this.#isBusy && this.#markNs === 0) return extraNs;
-    return this.#allocate(shareNs + extraNs, totalNs - shareNs) - shareNs;
+    const refundNs = Math.min(this.#barriersNs, this.#barrierShare * (totalNs - shareNs));
+    this.#barriersNs -= refundNs;
+    const savedNs = shareNs + refundNs;
+    return this.#allocate(shareNs + extraNs, totalNs - savedNs) - savedNs;
   }
 
   /** The next `workNs` of jobs have no share, because `collect` gets their garbage. */
@@ -149,7 +163,7 @@ export class GarbageCollector {
     cpu.spin(process, ns, 'accounted');
   }
 
-  /** Returns the marking that goes with a job of `jobNs` whose allocations will cost `owedNs`. */
+  /** Returns the marking and barrier time of a job of `jobNs` whose allocations cost `owedNs`. */
   #allocate(owedNs: number, jobNs: number): number {
     if (this.#markNs > 0) this.#markWhileIdle();
     const runwayNs = RUNWAY_SHARE * this.#cycleNs - (this.#owedNs - this.#owedAtStartNs);
@@ -159,7 +173,13 @@ export class GarbageCollector {
       return 0;
     }
     const assistNs = owedNs < runwayNs ? (this.#markNs * owedNs) / runwayNs : this.#markNs;
-    return this.#mark(Math.max(BACKGROUND_RATIO * jobNs, assistNs));
+    const wantedNs = Math.max(BACKGROUND_RATIO * jobNs * (1 + this.#barrierRatio), assistNs);
+    if (wantedNs === 0) return 0;
+    const markNs = this.#mark(wantedNs);
+    // The cycle can end before the job does.
+    const barriersNs = (this.#barrierRatio * jobNs * markNs) / wantedNs;
+    this.#barriersNs += barriersNs;
+    return markNs + barriersNs;
   }
 
   #startCycle(): void {

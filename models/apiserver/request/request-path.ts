@@ -91,7 +91,7 @@ export class RequestPath implements RequestDriver {
     const { sim } = ctx;
     this.#sim = sim;
     this.#links = links;
-    this.#trips = Math.round(ctx.constants.get('apiserver.requestTrips'));
+    this.#trips = ctx.constants.get('apiserver.requestTrips');
     this.#pool = new RequestPool(this);
     const type = (name: string, handle: (request: Request) => void) =>
       sim.eventType(`${instance}/${name}`, (slot, life) => {

@@ -94,7 +94,7 @@ export class EtcdClient implements PortClients {
     this.cluster = cluster;
     this.requests = cluster.shared.requests;
     this.#cpu = o.cpu;
-    this.#trips = Math.round(ctx.constants.get('apiserver.etcdCallTrips'));
+    this.#trips = ctx.constants.get('apiserver.etcdCallTrips');
     this.#costs = costs;
     this.#transformer = o.transformer;
     this.#members = o.members.map((name) => cluster.indexOf(name));

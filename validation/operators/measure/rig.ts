@@ -98,25 +98,7 @@ export class Rig {
 
   /** The finished garbage collections of the present API server process. */
   collections(): Collection[] {
-    const line =
-      /^gc \d+ @([\d.]+)s \d+%: \S+?\+([\d.]+)\+\S+ ms clock, \S+?\+([\d.]+)\/([\d.]+)\/([\d.]+)\+\S+ ms cpu, (\d+)->(\d+)->(\d+) MB, (\d+) MB goal/gm;
-    return [...this.plane.log('kube-apiserver').matchAll(line)].map((match) => {
-      const [at, wallMs, assistMs, backgroundMs, idleMs, startMib, endMib, liveMib, goalMib] = match
-        .slice(1)
-        .map(Number);
-      const startMs = this.plane.apiServerStartMs + at * 1000;
-      return {
-        startMs,
-        wallMs,
-        assistMs,
-        backgroundMs,
-        idleMs,
-        startMib,
-        endMib,
-        liveMib,
-        goalMib,
-      };
-    });
+    return collectionsOf(this.plane);
   }
 
   async stop(): Promise<void> {
@@ -136,4 +118,27 @@ export function record(directory: string, table: string, row: object): void {
   const text = stringify([row], { header: !existsSync(file), cast: { number } });
   appendFileSync(file, text);
   process.stdout.write(text);
+}
+
+/** The collections of an API server that runs with GODEBUG=gctrace=1. */
+export function collectionsOf(plane: ControlPlane): Collection[] {
+  const line =
+    /^gc \d+ @([\d.]+)s \d+%: \S+?\+([\d.]+)\+\S+ ms clock, \S+?\+([\d.]+)\/([\d.]+)\/([\d.]+)\+\S+ ms cpu, (\d+)->(\d+)->(\d+) MB, (\d+) MB goal/gm;
+  return [...plane.log('kube-apiserver').matchAll(line)].map((match) => {
+    const [at, wallMs, assistMs, backgroundMs, idleMs, startMib, endMib, liveMib, goalMib] = match
+      .slice(1)
+      .map(Number);
+    const startMs = plane.apiServerStartMs + at * 1000;
+    return {
+      startMs,
+      wallMs,
+      assistMs,
+      backgroundMs,
+      idleMs,
+      startMib,
+      endMib,
+      liveMib,
+      goalMib,
+    };
+  });
 }
