@@ -129,7 +129,7 @@ sweep:
           - { <<: *agent, name: agent-46 }
           - { <<: *agent, name: agent-47 }
         faults: [{ name: one, at: 5s, clockStep: control-plane/0, by: 10m }]
-seeds: 3
+seeds: 5
 
 claims:
   - name: health
