@@ -10,7 +10,7 @@ import { markdownTable } from '../src/output/index.ts';
 import { withBundle } from './bundle.ts';
 import type { ClusterCase, ClusterSample } from './cluster/case.ts';
 import { speedPicture } from './cluster/picture.ts';
-import { tellCase } from './progress.ts';
+import { medianRuns } from './median-run.ts';
 
 export interface ClusterBenchRow {
   readonly bench: string;
@@ -144,20 +144,33 @@ function entriesOf(quick: boolean): Entry[] {
   ];
 }
 
-/** Runs all cases; several minutes, or seconds when `quick`. */
+/** Runs all cases; half an hour, or seconds when `quick`. */
 export function runClusterBench(options: ClusterBenchOptions): ClusterBenchRow[] {
-  return withBundle(new URL('cluster/case.ts', import.meta.url), (outfile) => {
-    const { quick, trace } = options;
-    const entries = entriesOf(quick);
-    if (trace !== null) entries.push(openb(trace));
-    const rows = entries.map((entry, i) => {
-      const { bench, nodes, pods } = entry;
-      tellCase('cluster', i, entries.length, `${bench}, ${nodes} nodes, ${pods} pods`);
-      return measure(outfile, entry);
-    });
-    if (quick || trace !== null) return rows;
-    return [...rows, { bench: 'openb', nodes: 1523, pods: 8152, sample: null }];
-  });
+  const { quick, trace } = options;
+  const entries = entriesOf(quick);
+  if (trace !== null) entries.push(openb(trace));
+  const rows = measureClusters('cluster', entries, quick);
+  if (quick || trace !== null) return rows;
+  return [...rows, { bench: 'openb', nodes: 1523, pods: 8152, sample: null }];
+}
+
+export function measureClusters(
+  name: string,
+  entries: readonly Entry[],
+  quick: boolean,
+): ClusterBenchRow[] {
+  return withBundle(new URL('cluster/case.ts', import.meta.url), (file) =>
+    medianRuns(name, entries, {
+      quick,
+      title: titleOf,
+      measure: (entry) => measure(file, entry),
+      cost: ({ sample }) => (sample === null ? 0 : sample.startCpuNs + sample.cpuNs),
+    }),
+  );
+}
+
+export function titleOf({ bench, nodes, pods }: Entry): string {
+  return `${bench}, ${nodes} nodes, ${pods} pods`;
 }
 
 export function measure(file: string, entry: Entry): ClusterBenchRow {

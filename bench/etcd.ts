@@ -7,19 +7,18 @@ import { execFileSync } from 'node:child_process';
 import { markdownTable } from '../src/output/index.ts';
 import { withBundle } from './bundle.ts';
 import type { EtcdCase, EtcdSample } from './etcd/case.ts';
-import { tellCase } from './progress.ts';
+import { medianRuns } from './median-run.ts';
 
 export interface EtcdBenchRow {
   readonly bench: string;
   readonly members: number;
-  /** Simulated seconds of a round. */
   readonly simulatedSeconds: number;
   readonly requests: number;
   readonly eventsPerRequest: number;
-  /** Requests per CPU second in the best round. */
+  /** Requests per CPU second. */
   readonly requestsPerSecond: number;
   readonly eventsPerSecond: number;
-  /** Simulated seconds per CPU second of the best round. */
+  /** Simulated seconds per CPU second. */
   readonly speedup: number;
   readonly heapMegabytes: number;
 }
@@ -30,14 +29,12 @@ interface Entry extends EtcdCase {
 
 function entriesOf(quick: boolean): Entry[] {
   const puts = 'op: put, clients: 64, target: leader';
-  const rounds = quick ? 1 : 5;
   const horizonSeconds = quick ? 2 : 20;
   const entry = (bench: string, members: number, workload: string, seconds = horizonSeconds) => ({
     bench,
     members,
     workload,
     horizonSeconds: seconds,
-    rounds,
   });
   return [
     entry('puts, 64 clients', 3, puts),
@@ -59,31 +56,32 @@ function entriesOf(quick: boolean): Entry[] {
   ];
 }
 
-export function runEtcdBench(options: { readonly quick: boolean }): EtcdBenchRow[] {
-  return withBundle(new URL('etcd/case.ts', import.meta.url), (outfile) => {
-    return entriesOf(options.quick).map((entry, i, entries) => {
-      tellCase('etcd', i, entries.length, `${entry.bench}, ${entry.members} members`);
-      return measure(outfile, entry);
-    });
-  });
+export function runEtcdBench({ quick }: { readonly quick: boolean }): EtcdBenchRow[] {
+  return withBundle(new URL('etcd/case.ts', import.meta.url), (file) =>
+    medianRuns('etcd', entriesOf(quick), {
+      quick,
+      title: ({ bench, members }) => `${bench}, ${members} members`,
+      measure: (entry) => measure(file, entry),
+      cost: ({ speedup }) => 1 / speedup,
+    }),
+  );
 }
 
 function measure(file: string, entry: Entry): EtcdBenchRow {
   const args = ['--expose-gc', file, JSON.stringify(entry)];
   const text = execFileSync(process.execPath, args, { encoding: 'utf8' });
-  const samples = JSON.parse(text) as EtcdSample[];
-  const best = samples.reduce((x, y) => (y.cpuNs / y.events < x.cpuNs / x.events ? y : x));
-  const cpuSeconds = best.cpuNs / 1e9;
+  const sample = JSON.parse(text) as EtcdSample;
+  const cpuSeconds = sample.cpuNs / 1e9;
   return {
     bench: entry.bench,
     members: entry.members,
     simulatedSeconds: entry.horizonSeconds,
-    requests: best.requests,
-    eventsPerRequest: best.events / best.requests,
-    requestsPerSecond: best.requests / cpuSeconds,
-    eventsPerSecond: best.events / cpuSeconds,
+    requests: sample.requests,
+    eventsPerRequest: sample.events / sample.requests,
+    requestsPerSecond: sample.requests / cpuSeconds,
+    eventsPerSecond: sample.events / cpuSeconds,
     speedup: entry.horizonSeconds / cpuSeconds,
-    heapMegabytes: Math.max(...samples.map((sample) => sample.heapBytes)) / 2 ** 20,
+    heapMegabytes: sample.heapBytes / 2 ** 20,
   };
 }
 

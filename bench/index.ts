@@ -53,8 +53,8 @@ interface Flags {
 
 const program = new Command('npm run bench --')
   .description(
-    'Speed of the simulator itself: tables, and results/bench/*.csv. All benches take an ' +
-      'hour of one core, or about a minute with --quick.',
+    'Speed of the simulator itself: tables, and results/bench/*.csv. All benches take two ' +
+      'hours of one core, or about a minute with --quick.',
   )
   .addArgument(
     new Argument(

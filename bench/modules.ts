@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';
 import { markdownTable } from '../src/output/index.ts';
 import { withBundle } from './bundle.ts';
-import { churn, measure } from './cluster.ts';
-import { tellCase } from './progress.ts';
+import { churn, measure, titleOf } from './cluster.ts';
+import { medianRuns } from './median-run.ts';
 
 export interface ModuleRow {
   readonly module: string;
@@ -22,8 +22,7 @@ const OTHER = '(other)';
 
 export function runModulesBench({ quick }: { readonly quick: boolean }): ModuleRow[] {
   const entry = quick ? churn(100, 20) : churn(5000, 600);
-  tellCase('modules', 0, 1, `${entry.bench}, ${entry.nodes} nodes, ${entry.pods} pods`);
-  return withBundle(new URL('cluster/case.ts', import.meta.url), (file) => {
+  const profiled = (file: string): ModuleRow[] => {
     const profileFile = `${file}.cpuprofile`;
     const { sample } = measure(file, { ...entry, profileFile });
     if (sample === null) return [];
@@ -31,7 +30,20 @@ export function runModulesBench({ quick }: { readonly quick: boolean }): ModuleR
     const cpuMs = (1000 * sample.cpuNs) / sample.simulatedNs;
     const shares = sharesByModule(profile, readFileSync(file, 'utf8'));
     return shares.map(([module, share]) => ({ module, share, cpuMs: share * cpuMs }));
-  });
+  };
+  const [rows] = withBundle(new URL('cluster/case.ts', import.meta.url), (file) =>
+    medianRuns('modules', [entry], {
+      quick,
+      title: titleOf,
+      measure: () => profiled(file),
+      cost: totalMs,
+    }),
+  );
+  return rows;
+}
+
+function totalMs(rows: readonly ModuleRow[]): number {
+  return rows.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
 }
 
 /** Returns CPU shares, largest first. Maps lines to modules by esbuild's comments in `bundle`. */
@@ -58,7 +70,7 @@ function sharesByModule(
 }
 
 export function renderModulesTable(rows: readonly ModuleRow[]): string {
-  const all = { module: 'all', share: 1, cpuMs: rows.reduce((sum, { cpuMs }) => sum + cpuMs, 0) };
+  const all = { module: 'all', share: 1, cpuMs: totalMs(rows) };
   const cells = [...rows, all].map(({ module, share, cpuMs }) => [
     module,
     `${(100 * share).toFixed(1)} %`,

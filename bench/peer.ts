@@ -14,7 +14,7 @@ import {
   measureRun,
   type Usage,
 } from './command.ts';
-import { tellCase } from './progress.ts';
+import { medianRuns } from './median-run.ts';
 
 export interface PeerRow {
   readonly simulator: string;
@@ -88,17 +88,20 @@ function measurePeer(directory: string, binary: string, nodes: number, pods: num
 export function runPeerBench({ quick }: { readonly quick: boolean }): PeerRow[] {
   const [nodes, pods] = quick ? [100, 200] : [5000, 10_000];
   const binary = findPeer();
-  const row = (simulator: string, i: number, measure: (directory: string) => Usage | string) => {
-    tellCase('peer', i, 2, simulator);
-    const usage = canMeasure() ? inTemporaryDirectory(measure) : 'GNU time is not installed';
-    return { simulator, nodes, pods, usage };
-  };
-  return [
-    row('wavetank', 0, (directory) => measureRun(directory, burst(nodes, pods))),
-    row('kubernetriks', 1, (directory) =>
+  const simulators: Record<string, (directory: string) => Usage | string> = {
+    wavetank: (directory) => measureRun(directory, burst(nodes, pods)),
+    kubernetriks: (directory) =>
       binary === undefined ? `${PEER} is not on PATH` : measurePeer(directory, binary, nodes, pods),
-    ),
-  ];
+  };
+  return medianRuns('peer', Object.entries(simulators), {
+    quick,
+    title: ([simulator]) => simulator,
+    measure: ([simulator, run]): PeerRow => {
+      const usage = canMeasure() ? inTemporaryDirectory(run) : 'GNU time is not installed';
+      return { simulator, nodes, pods, usage };
+    },
+    cost: ({ usage }) => (typeof usage === 'string' ? 0 : usage.cpuSeconds),
+  });
 }
 
 const HEADS = ['simulator', 'nodes', 'pods', 'CPU s', 'RSS MB'];

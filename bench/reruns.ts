@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import { median } from 'simple-statistics';
 import { markdownTable } from '../src/output/index.ts';
 import { initTemplate, type TemplateName } from '../src/scenario/index.ts';
 import { canMeasure, inTemporaryDirectory, measureCommand, WAVETANK } from './command.ts';
+import { medianRuns } from './median-run.ts';
 
 const STALL =
   'faults=[{name: stall, at: 8s, stallDisk: etcd/all, for: 8s}, {name: tidy, at: 6s, compact: 100}]';
@@ -39,12 +39,12 @@ export function runRerunsBench({ quick }: { readonly quick: boolean }): {
           ...(set ? ['-s', set] : []),
         ];
         const code = set ? 99 : 0;
-        const pairs = Array.from({ length: quick ? 1 : 3 }, () =>
-          [[...argv, '--no-try'], argv].map(
-            (one) => measureCommand(directory, one, code).cpuSeconds,
-          ),
-        );
-        const [off, on] = [0, 1].map((i) => median(pairs.map((pair) => pair[i])));
+        const [off, on] = medianRuns('reruns', [['--no-try'], []], {
+          quick,
+          title: (flags) => [name, change, ...flags].join(', '),
+          measure: (flags) => measureCommand(directory, [...argv, ...flags], code).cpuSeconds,
+          cost: (seconds) => seconds,
+        });
         return [name, change, code, off.toFixed(1), on.toFixed(1), (on / off).toFixed(2)];
       }),
   );

@@ -4,9 +4,7 @@
  */
 import { stringify } from 'csv-stringify/sync';
 import { markdownTable } from '../src/output/index.ts';
-import { withBundle } from './bundle.ts';
-import { measure } from './cluster.ts';
-import { tellCase } from './progress.ts';
+import { measureClusters } from './cluster.ts';
 
 export interface ScalingRow {
   readonly nodes: number;
@@ -42,17 +40,19 @@ kubernetes:
 
 export function runScalingBench({ quick }: { readonly quick: boolean }): ScalingRow[] {
   const sizes = quick ? [50, 500] : [500, 5000, 50_000];
-  return withBundle(new URL('cluster/case.ts', import.meta.url), (file) =>
-    sizes.flatMap((nodes, i) => {
-      tellCase('scaling', i, sizes.length, `${nodes} nodes`);
-      const size = { bench: 'scaling', nodes, pods: PODS_PER_NODE * nodes };
-      const { sample } = measure(file, { ...size, scenario: scenarioOf(nodes), trace: null });
-      if (sample === null) return [];
-      const { requests, startCpuNs, cpuNs, rssBytes } = sample;
-      const cpuSeconds = (startCpuNs + cpuNs) / 1e9;
-      return [{ nodes, requests, cpuSeconds, rssMegabytes: rssBytes / 1e6 }];
-    }),
-  );
+  const entries = sizes.map((nodes) => ({
+    bench: 'scaling',
+    nodes,
+    pods: PODS_PER_NODE * nodes,
+    scenario: scenarioOf(nodes),
+    trace: null,
+  }));
+  return measureClusters('scaling', entries, quick).flatMap(({ nodes, sample }) => {
+    if (sample === null) return [];
+    const { requests, startCpuNs, cpuNs, rssBytes } = sample;
+    const cpuSeconds = (startCpuNs + cpuNs) / 1e9;
+    return [{ nodes, requests, cpuSeconds, rssMegabytes: rssBytes / 1e6 }];
+  });
 }
 
 export function renderScalingTable(rows: readonly ScalingRow[]): string {

@@ -11,7 +11,6 @@ export interface EtcdCase {
   /** One entry of `workload:`. */
   readonly workload: string;
   readonly horizonSeconds: number;
-  readonly rounds: number;
 }
 
 export interface EtcdSample {
@@ -22,7 +21,7 @@ export interface EtcdSample {
   readonly heapBytes: number;
 }
 
-const { members, workload, horizonSeconds, rounds } = JSON.parse(process.argv[2]) as EtcdCase;
+const { members, workload, horizonSeconds } = JSON.parse(process.argv[2]) as EtcdCase;
 const text = `
 apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -58,6 +57,4 @@ function sample(round: number): EtcdSample {
 
 // The first round warms the compiler up and does not count.
 sample(0);
-const samples: EtcdSample[] = [];
-for (let round = 1; round <= rounds; round++) samples.push(sample(round));
-console.log(JSON.stringify(samples));
+console.log(JSON.stringify(sample(1)));
