@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { sampleRankCorrelation } from 'simple-statistics';
 import { suite } from 'uvu';
 import { Constants, NS_PER_S, Simulation } from '../../../engine/core/index.ts';
+import { clientGoConstants } from '../../../models/client-go/index.ts';
 import { schedulerConstants } from '../../../models/scheduler/index.ts';
 import { isClose } from '../../../src/analyze/index.ts';
 import { predict } from '../../../validation/control-plane/scheduler-perf/predict.ts';
@@ -18,7 +19,7 @@ import { nodeOf, podOf, S, specOf } from './objects.ts';
 const test = suite('scheduler_perf');
 
 const WRITER = 'tests/models/scheduler/scheduler-perf.test.ts';
-const constants = new Constants(schedulerConstants);
+const constants = new Constants([...schedulerConstants, ...clientGoConstants]);
 const predicted = perfRows.map((row) => {
   const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
   return predict(row, { constants, sim, samples: 20 });
@@ -88,7 +89,7 @@ test('predictions are 1 to 3 times a real two-core benchmark and rank similarly'
   assert.ok(sampleRankCorrelation(ours, theirs) > 0.85);
 });
 
-test('at the measured CPU speed, most real cases are within tolerance and none is 2x off', () => {
+test('at the measured CPU speed, 10 of 12 real cases are within tolerance and none is 2x off', () => {
   const folder = new URL('../../../validation/control-plane/', import.meta.url);
   const rows = measuredRows(new URL('data/scheduler-cases.csv', folder));
   const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
@@ -124,7 +125,7 @@ test('at the measured CPU speed, most real cases are within tolerance and none i
   const lines = cases.map(({ line }) => line);
   assertNoWorse(new URL('README.md', folder), 'cases', WRITER, [heads, ...lines]);
   assert.equal(cases.length, 12);
-  assert.ok(cases.filter(({ ratio }) => isClose(ratio)).length >= 9, lines.join('\n'));
+  assert.ok(cases.filter(({ ratio }) => isClose(ratio)).length >= 10, lines.join('\n'));
   assert.ok(cases.every(({ ratio }) => ratio > 0.5 && ratio < 2));
 });
 

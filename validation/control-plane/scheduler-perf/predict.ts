@@ -35,8 +35,8 @@ const TAINT = { key: 'foo', value: '', effect: 'NoSchedule', addedNs: 0 } as con
 /** Rate limit of scheduler_perf's API client. */
 const CLIENT_QPS = 5000;
 /**
- * CPU time per pod outside the scheduling cycle. The API server, etcd and the client share the
- * scheduler's machine. Measured in validation/control-plane with pods that name their node.
+ * CPU time per pod of the API server, etcd and the client, which share the scheduler's machine.
+ * Measured in validation/control-plane with pods that name their node.
  */
 const OTHER_NS = 5_000_000;
 /** CPU time per write. OTHER_NS covers three writes: pod, binding and event. */
@@ -66,6 +66,7 @@ const DEVICE_NS = 6 * WRITE_NS + APPLY_NS + DELETE_POD_NS + GET_NS;
  */
 const PIPELINED_SINCE = 37;
 const BATCH_PODS = 10;
+const POD_BYTES = 1500;
 
 export interface PerfMachine {
   readonly cores: number;
@@ -78,7 +79,7 @@ export interface PerfMachine {
  * unknown speed is the only fitted value: the lowest at which MixedSchedulingBasePod reaches its CI
  * bound.
  */
-const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.21 };
+const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.25 };
 
 /** Assumed version of the CI bounds, which seem to date from January 2026 (kubernetes#136276). */
 const CI_VERSION = '1.36';
@@ -131,11 +132,22 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
   const byCycle = ((1 - otherShare) * NS_PER_S) / cycleNs;
   const isPipelined = minorVersion(o.version ?? CI_VERSION) >= PIPELINED_SINCE;
   const deviceNs = row.devices ? DEVICE_NS + (isPipelined ? PATCH_NS : 0) : 0;
-  const otherNs = OTHER_NS + (row.volumesMax ? VOLUME_NS : 0) + deviceNs;
+  const otherNs =
+    OTHER_NS + besideCycleNs(o.constants) + (row.volumesMax ? VOLUME_NS : 0) + deviceNs;
   const byMachine = (cores * NS_PER_S) / (otherNs + serialNs + parallelNs);
   const byBatch = row.devices && !isPipelined ? batchPodsPerSecond(cycleNs) : Infinity;
   const podsPerSecond = Math.min(CLIENT_QPS, speed * Math.min(byCycle, byMachine, byBatch));
   return { row, podsPerSecond, serialNs, parallelNs };
+}
+
+/**
+ * The scheduler's own CPU time per pod outside the cycle, as a simulated one spends it. It sends
+ * the binding and an Event, and its informer gets the pod before and after the binding.
+ */
+function besideCycleNs(constants: Constants): number {
+  const client = (name: string): number => constants.get(`clientGo.${name}`);
+  const eventNs = client('eventNs') + client('handlerNs') + POD_BYTES * client('decodeByteNs');
+  return constants.get('scheduler.bindNs') + 2 * client('resultNs') + 2 * eventNs;
 }
 
 /**
