@@ -43,6 +43,8 @@ sweep:
         kubernetes.objects: *budgets
       a budget of none, all at once:
         faults: *parallel
+        # This drain must never finish. The threshold replaces the default, that every step does.
+        thresholds: [{ metric: 'wavetank_offered_work{kind="steps"}', expect: availability == 0% }]
         kubernetes.objects:
           - { kind: Deployment, name: web, replicas: 60, service: ClusterIP, template: *template }
           - { kind: StatefulSet, name: db, replicas: 3, podManagementPolicy: Parallel, template: *template, nodes: [worker-0, worker-3, worker-6] }
