@@ -2,6 +2,7 @@
  * Detects a run that handles events while simulated time stands still or barely advances. It checks
  * only at checkpoints, and counts events by type only after a run looks stuck.
  */
+import { DOUBLE_ZERO } from './double.ts';
 import { LimitError } from './errors.ts';
 
 /** A run is aborted if it handles this many events within `FLOOD_SPAN_NS`. */
@@ -34,7 +35,7 @@ export function topTypes(
 export class FloodGuard {
   readonly #limit: FloodLimit;
   readonly #nameOf: (type: number) => string;
-  #sinceNs = 0;
+  #sinceNs = DOUBLE_ZERO;
   #sinceEvent = 0;
   /** Event counts by type since the run began to look stuck; null while it makes progress. */
   #counts: number[] | null = null;

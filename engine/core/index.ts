@@ -4,6 +4,7 @@ export { addToHeap, type HeapItem, removeFromHeap } from './binary-heap.ts';
 export { compareText } from './compare-text.ts';
 export { type ConstantEntry, Constants } from './constants.ts';
 export { CHECKPOINT_EVENTS } from './digest.ts';
+export { DOUBLE_ZERO } from './double.ts';
 export { dropFirst } from './drop-first.ts';
 export {
   assert,

@@ -8,8 +8,7 @@
  * the instant at which the previous one releases it.
  */
 
-import type { Stream } from '../core/index.ts';
-import { NS_PER_S } from '../core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S, type Stream } from '../core/index.ts';
 
 /** A draw before rounding. */
 export interface Draw {
@@ -24,7 +23,7 @@ export class EpisodeTimeline {
   readonly #length: Draw;
   readonly #correlation: number;
   readonly #stream: Stream;
-  #lastEndNs = 0;
+  #lastEndNs = DOUBLE_ZERO;
 
   constructor(perSecond: number, length: Draw, correlation: number, stream: Stream) {
     this.#gapNs = NS_PER_S / perSecond;

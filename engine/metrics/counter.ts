@@ -1,5 +1,5 @@
 /** A counter: a value that only increases. */
-import { NS_PER_S } from '../core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S } from '../core/index.ts';
 import type { CounterResult, Labels, SeriesResult } from './result.ts';
 import { Column, type TickContext } from './series.ts';
 
@@ -8,10 +8,10 @@ export class Counter {
   readonly labels: Labels;
   readonly help: string;
   /** Increments since the start of the run, warm-up included. */
-  value = 0;
+  value = DOUBLE_ZERO;
 
-  #valueAtSegment = 0;
-  #valueAtTick = 0;
+  #valueAtSegment = DOUBLE_ZERO;
+  #valueAtTick = DOUBLE_ZERO;
   /**
    * True if the counter was unchanged in the last interval, so the next idle one can be skipped.
    */

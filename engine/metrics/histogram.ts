@@ -8,7 +8,7 @@
  *
  * Quantile rule (the only one in wavetank), see `quantileOf` in quantiles.ts.
  */
-import { InvariantViolation } from '../core/index.ts';
+import { DOUBLE_ZERO, InvariantViolation } from '../core/index.ts';
 import type { HistogramData } from './result.ts';
 
 export const BINS_PER_OCTAVE = 128;
@@ -63,10 +63,10 @@ export class Histogram {
   #bins: Float64Array = NO_BINS;
   #first = 0;
   /** Kept apart, because many latencies are either zero or many octaves higher. */
-  #zeros = 0;
+  #zeros = DOUBLE_ZERO;
   /** Exact sum is sumHigh * 2^32 + sumLow; sumLow < 2^53 at all times. */
-  sumHigh = 0;
-  sumLow = 0;
+  sumHigh = DOUBLE_ZERO;
+  sumLow = DOUBLE_ZERO;
   min = Number.POSITIVE_INFINITY;
   max = -1;
   /** Indexes of the non-empty bins, unordered. Avoids scanning thousands of empty bins. */

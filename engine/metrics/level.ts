@@ -1,5 +1,5 @@
 /** A gauge (`Level`): a value such as a queue length. Its mean is weighted by time. */
-import { assert } from '../core/index.ts';
+import { assert, DOUBLE_ZERO } from '../core/index.ts';
 import type { Labels, LevelResult, LevelSegment, SeriesResult } from './result.ts';
 import { Column, type TickContext } from './series.ts';
 
@@ -16,12 +16,12 @@ export class Level {
   #sinceNs: number;
   /** Integral, min and max since the last boundary (tick or segment). */
   #integral = 0;
-  #min = 0;
+  #min = DOUBLE_ZERO;
   #max = 0;
   /** Totals of the current segment and time-series row, up to the last boundary. */
   #segment = { integral: 0, min: 0, max: 0 };
-  #tickIntegral = 0;
-  #tickMax = 0;
+  #tickIntegral = DOUBLE_ZERO;
+  #tickMax = DOUBLE_ZERO;
   readonly #perSegment: LevelSegment[];
   readonly #series: readonly Column[];
 

@@ -7,7 +7,7 @@
  * only per segment, so request a cut at each edge of a window.
  */
 
-import { assert } from '../core/index.ts';
+import { assert, DOUBLE_ZERO } from '../core/index.ts';
 import { BucketTable } from './buckets.ts';
 import { Counter } from './counter.ts';
 import { MetricsLimitError } from './errors.ts';
@@ -93,8 +93,8 @@ export class Metrics {
   readonly #rows: number;
   #rowsClosed = 0;
   #seriesValues = 0;
-  #nowNs = 0;
-  #segmentFromNs = 0;
+  #nowNs = DOUBLE_ZERO;
+  #segmentFromNs = DOUBLE_ZERO;
   #measuring = false;
   #finished = false;
   #nextCutNs = 0;

@@ -3,7 +3,7 @@
  * touches about eight cache lines, which the models evict between two observations.
  */
 
-const SAMPLES_MAX = 8192;
+const SAMPLES_MAX = 32_768;
 
 export interface SampleSink {
   count(value: number): void;

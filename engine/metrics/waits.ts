@@ -9,6 +9,7 @@
  * Rows are kept by period. A period ends with each metric segment and when a fault begins. Work
  * belongs to the period in which it ends; work that is open at the end of the run, to the last one.
  */
+import { DOUBLE_ZERO } from '../core/index.ts';
 import type { Labels, Segment } from './result.ts';
 
 /** Latencies below 2^16 ns share the first row. */
@@ -70,7 +71,7 @@ export class WaitTrail {
   place = NO_PLACE;
   /** The place that made the work fail, if any. */
   refusedBy = NO_PLACE;
-  #sinceNs = 0;
+  #sinceNs = DOUBLE_ZERO;
 
   reset(): void {
     this.length = 0;

@@ -3,6 +3,7 @@
  * histogram holds only successes. An account also counts work that failed, still waits or was never
  * attempted. Unfinished work is read when a metrics segment ends, so no events are needed.
  */
+import { DOUBLE_ZERO } from '../core/index.ts';
 import { Histogram } from './histogram.ts';
 import type { HistogramData, Labels } from './result.ts';
 
@@ -100,14 +101,14 @@ export class WorkAccount {
   /** Filled by the callbacks of `Metrics.onOpenWork`. */
   readonly open = new WorkGroups();
   /** The longest duration of a success so far; 0 before the first. */
-  longestNs = 0;
+  longestNs = DOUBLE_ZERO;
   readonly #identity: WorkIdentity;
   readonly #perSegment: WorkSegment[];
   #succeeded = 0;
   #succeededBefore = 0;
-  #durationsNs = 0;
+  #durationsNs = DOUBLE_ZERO;
   /** Start and end of the latest period in which work was only cancelled and none succeeded. */
-  #starvedFromNs = 0;
+  #starvedFromNs = DOUBLE_ZERO;
   #starvedToNs = -Infinity;
 
   constructor(identity: WorkIdentity, segmentsClosed: number) {

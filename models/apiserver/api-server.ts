@@ -6,7 +6,7 @@
  * and after --shutdown-delay-duration it drains (drain.ts). If it is killed, its connections are
  * reset and no request gets a response.
  */
-import { NS_PER_S } from '../../engine/core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
 import type { ApiCall, ApiEndpoint, ServedWatch, ServerRequest } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import { ColdStart } from '../machine/index.ts';
@@ -97,7 +97,7 @@ export class ApiServer implements ApiEndpoint {
   /** True after SIGTERM. */
   #stopping = false;
   /** When the non-CPU part of startup ends. */
-  #startedNs = 0;
+  #startedNs = DOUBLE_ZERO;
 
   constructor(
     shared: ApiServerShared,

@@ -9,7 +9,7 @@
  * so the responses to a burst leave gradually.
  */
 
-import type { Simulation, Stream } from '../../engine/core/index.ts';
+import { DOUBLE_ZERO, type Simulation, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { type Account, coldWorkNs, type Host, type ProcessDemand } from '../machine/index.ts';
 
@@ -36,7 +36,7 @@ export class EtcdProcess {
   state: ProcessState = 'up';
   /** Incremented on every exit, so that events from before a restart are ignored. */
   incarnation = 1;
-  #busyUntilNs = 0;
+  #busyUntilNs = DOUBLE_ZERO;
   #owedNs = 0;
   #deferredType: number[] = [];
   #deferredA: number[] = [];

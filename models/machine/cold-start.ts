@@ -4,7 +4,7 @@
  * power of the idle time (docs/models/etcd.md). API servers, schedulers and controllers are similar
  * processes on the same hosts, so they use the same model.
  */
-import type { Constants, Simulation } from '../../engine/core/index.ts';
+import { type Constants, DOUBLE_ZERO, type Simulation } from '../../engine/core/index.ts';
 
 /** Returns the extra CPU time after an idle period. `perMsNs` is its value after 1 ms. */
 export function coldWorkNs(idleNs: number, perMsNs: number, idleMaxNs: number): number {
@@ -30,7 +30,7 @@ export class ColdStart {
   readonly #idleMaxNs: number;
   readonly #speed: number;
   /** When the process goes idle, assuming one core. With more it ends sooner, but threads spin. */
-  #busyUntilNs = 0;
+  #busyUntilNs = DOUBLE_ZERO;
   /** Expected number of omitted wake-ups still to come at `#omittedAtNs`; may be fractional. */
   #omitted = 0;
   #omittedAtNs = 0;

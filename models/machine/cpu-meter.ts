@@ -2,7 +2,7 @@
  * Collects a Cpu's measurements: the host's resource probe, and each process's CPU and wait time.
  */
 
-import { NS_PER_S } from '../../engine/core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
 import type { Counter, ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { componentOfProcess } from '../../spec/scenario/index.ts';
@@ -55,10 +55,10 @@ export class CpuMeter {
       used: this.ctx.metrics.counter('wavetank_cpu_used_nanoseconds_total', labels),
       waited: this.ctx.metrics.counter('wavetank_cpu_waited_nanoseconds_total', labels),
       demand,
-      grantedNs: 0,
-      waitedNs: 0,
-      usedFlushedNs: 0,
-      waitedFlushedNs: 0,
+      grantedNs: DOUBLE_ZERO,
+      waitedNs: DOUBLE_ZERO,
+      usedFlushedNs: DOUBLE_ZERO,
+      waitedFlushedNs: DOUBLE_ZERO,
     });
   }
 

@@ -2,7 +2,7 @@
  * Accounts for one process's CPU time and peak memory by cause. Models keep their accounts and add
  * to them, so recording allocates nothing and schedules no event.
  */
-import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { ControlPlaneComponent } from '../../spec/scenario/index.ts';
 import {
   CPU_CAUSES,
@@ -89,7 +89,7 @@ export class ProcessDemand {
   readonly #mapped = this.memory('mapped database');
   /** Set by an API server, and called once at the end of the run. */
   relists: () => CauseDemand[] = () => [];
-  #usedNs = 0;
+  #usedNs = DOUBLE_ZERO;
   #residentBytes = 0;
   #peakBytes = 0;
 

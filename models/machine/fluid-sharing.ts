@@ -27,7 +27,7 @@
  * Not modelled: per-CPU quota slices (5 ms), cpu.max.burst. Time slices count CPU time, not wall
  * time (the two differ when processes contend).
  */
-import { assert, type EventId, type Simulation } from '../../engine/core/index.ts';
+import { assert, DOUBLE_ZERO, type EventId, type Simulation } from '../../engine/core/index.ts';
 import type { CpuMeter } from './cpu-meter.ts';
 import { JobPool } from './job-pool.ts';
 import { emptyRecord, type JobRecord } from './job-record.ts';
@@ -144,7 +144,7 @@ export class FluidSharing {
       queue: [],
       head: 0,
       longJobs: 0,
-      partialTrip: 0,
+      partialTrip: DOUBLE_ZERO,
       endedNs: -1,
       endedTurnNs: 0,
     });

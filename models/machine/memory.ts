@@ -13,7 +13,7 @@
  * Source: worked examples in tests/models/machine/memory-host.test.ts.
  */
 
-import { assert, type Simulation } from '../../engine/core/index.ts';
+import { assert, DOUBLE_ZERO, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
@@ -63,7 +63,7 @@ export class Memory {
   private readonly kills: Counter;
   private readonly processes: MemoryProcess[] = [];
   private readonly calibration: CalibrationScenario | undefined;
-  private usedBytes = 0;
+  private usedBytes = DOUBLE_ZERO;
 
   constructor(
     ctx: ModelContext,
@@ -106,7 +106,7 @@ export class Memory {
         ),
       extraBytes: calibrationOfProcess(this.calibration, name)?.simulatedExtraBytes ?? 0,
       modelledBytes: 0,
-      residentBytes: 0,
+      residentBytes: DOUBLE_ZERO,
       demand: o.demand,
     });
     return this.processes.length - 1;

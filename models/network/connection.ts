@@ -13,7 +13,7 @@
  * bandwidth at once), slow start after idle or a timeout, Nagle, delayed acknowledgements, TLS and
  * HTTP/2 framing.
  */
-import { assert, type Simulation, type Stream } from '../../engine/core/index.ts';
+import { assert, DOUBLE_ZERO, type Simulation, type Stream } from '../../engine/core/index.ts';
 import { createSampler, isRandom, type Sampler } from '../../engine/dist/index.ts';
 import { AckWindow } from './ack-window.ts';
 import type { NetworkEvents } from './network.ts';
@@ -97,15 +97,15 @@ export class Connection {
   private lastArrivalNs = 0;
   private lastSendNs = 0;
   private gapNs = 0;
-  private dialNs = 0;
+  private dialNs = DOUBLE_ZERO;
 
   // State of the current partition.
-  private cutNs = 0;
+  private cutNs = DOUBLE_ZERO;
   private healedNs = 0;
   private readonly unacked = new AckWindow();
   private waitingBytes = 0;
   /** When the socket became full. Valid only while `isFull`. */
-  private fullNs = 0;
+  private fullNs = DOUBLE_ZERO;
   private readonly waiting: number[] = [];
 
   constructor(

@@ -67,12 +67,12 @@ export function asHeadroom(
 }
 
 export function limitOf(
-  about: Pick<Limit, 'kind' | 'name' | 'unit'>,
+  { kind, name, unit }: Pick<Limit, 'kind' | 'name' | 'unit'>,
   value: number,
   demand: number,
   withMargin: number,
 ): Limit {
-  return { ...about, value, demand, required: demand, withMargin };
+  return { kind, name, unit, value, demand, required: demand, withMargin };
 }
 
 export function hostLimits(peak: Peak, scenario: Scenario): Limit[] {

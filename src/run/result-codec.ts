@@ -54,20 +54,39 @@ function isPlain(value: unknown): boolean {
   return !ArrayBuffer.isView(value) && Object.values(value).every(isPlain);
 }
 
+type Quote = (text: string) => string;
+
+/** Quotes each string once, because keys, names and help texts repeat in every series. */
+function cachedQuote(): Quote {
+  const known = new Map<string, string>();
+  return (text) => {
+    let quoted = known.get(text);
+    if (quoted === undefined) {
+      quoted = JSON.stringify(text);
+      known.set(text, quoted);
+    }
+    return quoted;
+  };
+}
+
 /** Writes JSON text directly, because allocating objects for millions of numbers is slow. */
-function encode(value: unknown): string {
+function encode(value: unknown, quote: Quote): string {
+  if (typeof value === 'string') return quote(value);
   if (typeof value === 'number') return numberText(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (value instanceof Int32Array) return `{"${MARK}":"i32","v":[${value.join()}]}`;
   if (Array.isArray(value)) {
-    return isPlain(value) ? JSON.stringify(value) : `[${value.map(encode).join()}]`;
+    return isPlain(value)
+      ? JSON.stringify(value)
+      : `[${value.map((one) => encode(one, quote)).join()}]`;
   }
   if (value instanceof Float64Array) return `{"${MARK}":"f64","v":[${numbersText(value)}]}`;
-  const texts: string[] = [];
-  for (const [key, inner] of Object.entries(value)) {
-    if (inner !== undefined) texts.push(`${JSON.stringify(key)}:${encode(inner)}`);
+  let members = '';
+  for (const key of Object.keys(value)) {
+    const inner: unknown = (value as Record<string, unknown>)[key];
+    if (inner !== undefined) members += `${members && ','}${quote(key)}:${encode(inner, quote)}`;
   }
-  return `{${texts.join()}}`;
+  return `{${members}}`;
 }
 
 function decode(value: Json): unknown {
@@ -88,7 +107,7 @@ function decode(value: Json): unknown {
 
 export function encodeRun(result: RunResult): string {
   const file = { kind: RUN_FILE_KIND, version: VERSION, modelRevision: MODEL_REVISION, result };
-  return `${encode(file)}\n`;
+  return `${encode(file, cachedQuote())}\n`;
 }
 
 export function decodeRun(text: string): ReadRun {

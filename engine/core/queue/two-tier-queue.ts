@@ -9,6 +9,7 @@
  *
  * Source: Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", SOSP 1987.
  */
+import { DOUBLE_ZERO } from '../double.ts';
 import type { EventStore } from '../event-store.ts';
 import type { EventQueue } from './event-queue.ts';
 import { NearWheel } from './near-wheel.ts';
@@ -28,7 +29,7 @@ export class TwoTierQueue implements EventQueue {
   /** Index of the current bucket in the fine wheel. Its events have moved to the near tier. */
   #bucket = 0;
   /** End of the current bucket, capped at the horizon. Earlier events are in the near tier. */
-  #nearEndNs = 0;
+  #nearEndNs = DOUBLE_ZERO;
   /** End of the fine wheel's current rotation, capped at the horizon. */
   #fineEndNs = 0;
 

@@ -1,4 +1,5 @@
 /** Records when one health signal was ill, and sums that up at the end of the run. */
+import { DOUBLE_ZERO } from '../../core/index.ts';
 
 /** The metric name that thresholds use to limit the time in ill health. */
 export const HEALTH_METRIC = 'wavetank_ill_health_seconds';
@@ -143,7 +144,7 @@ export class HealthTrack {
   readonly #briefNs: number;
   readonly #spans: HealthSpan[] = [];
   #reading: HealthReading = { state: 'healthy', value: 0, wanted: 0 };
-  #sinceNs = 0;
+  #sinceNs = DOUBLE_ZERO;
 
   /** Periods shorter than `briefNs` are part of ordinary operation. */
   constructor(kind: HealthKind, subject: string, briefNs = 0) {

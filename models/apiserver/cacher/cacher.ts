@@ -9,7 +9,7 @@
  * Not modelled: RangeStream beyond its concurrent decoding; the wait of a watch for a future
  * resourceVersion.
  */
-import { assert } from '../../../engine/core/index.ts';
+import { assert, DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
 import {
   isBundle,
@@ -76,7 +76,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly deadlineNs = Infinity;
   readonly json: boolean;
   readonly decoders: number;
-  startNs = 0;
+  startNs = DOUBLE_ZERO;
   readonly #info: ResourceInfo;
   readonly #stored: StoredResource;
   readonly #client: EtcdClient;
@@ -97,7 +97,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   #dispatched = 0;
   readonly #bookmarks = new Bookmarks();
   /** When the cache last became unready. */
-  #downSinceNs = 0;
+  #downSinceNs = DOUBLE_ZERO;
   readonly #check: ConsistencyCheck | null;
   readonly #initTally: Tally;
   readonly #dispatchTally: Tally;

@@ -3,6 +3,7 @@
  * apf_controller.go `seatDemandStats`). Demand is time-weighted over one adjustment period, then
  * smoothed so that it rises at once and falls slowly.
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 
 /** Keeps 97.7 % of the old value each 10 s: half of it is gone after 5 minutes. */
 const SMOOTHING = 0.977;
@@ -10,13 +11,13 @@ const SMOOTHING = 0.977;
 export class SeatDemand {
   /** Current demand: seats in use plus seats of waiting requests. */
   #value = 0;
-  #sinceNs = 0;
+  #sinceNs = DOUBLE_ZERO;
   #startNs = 0;
   #integral = 0;
   #squares = 0;
   #max = 0;
   /** Smoothed seat demand. It is at least the last period's mean plus its standard deviation. */
-  smoothed = 0;
+  smoothed = DOUBLE_ZERO;
   /** Largest demand in the period that ended last. */
   highWatermark = 0;
 

@@ -19,7 +19,12 @@
  *
  * Source: validation/operators/README.md, validation/api-server/saturation.md.
  */
-import { type Constants, NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
+import {
+  type Constants,
+  DOUBLE_ZERO,
+  NS_PER_S,
+  type Simulation,
+} from '../../../engine/core/index.ts';
 import { type Account, type Cpu, type ProcessId, RESIDENT_FOR_NS } from '../../machine/index.ts';
 
 /** From this use of its cores, the quarter that marking takes begins to delay a process. */
@@ -58,7 +63,7 @@ export class GarbageCollector {
   /** The share of that time in a measured cost, if every cycle uses all of its runway. */
   readonly #barrierShare: number;
   /** Barrier time that jobs have spent and not yet got back. */
-  #barriersNs = 0;
+  #barriersNs = DOUBLE_ZERO;
   /** CPU time to mark the live heap once. */
   #cycleNs = 0;
   /** Cost of collections relative to that at GOGC=100. */
@@ -66,18 +71,18 @@ export class GarbageCollector {
   #isBusy = false;
   /** Work since the last `pace`, and the smoothed work per second, at speed 1. */
   #recentNs = 0;
-  #loadNs = 0;
+  #loadNs = DOUBLE_ZERO;
   /** The same for the collections that this work includes at GOGC=100. */
   #recentSharesNs = 0;
-  #sharesNs = 0;
-  #excludedNs = 0;
+  #sharesNs = DOUBLE_ZERO;
+  #excludedNs = DOUBLE_ZERO;
   #pacedAtNs = 0;
   /** Marking that the allocations since the last cycle have deferred. */
-  #owedNs = 0;
+  #owedNs = DOUBLE_ZERO;
   /** Marking that is left of the present cycle; 0 between cycles. */
-  #markNs = 0;
-  #owedAtStartNs = 0;
-  #idleSeenNs = 0;
+  #markNs = DOUBLE_ZERO;
+  #owedAtStartNs = DOUBLE_ZERO;
+  #idleSeenNs = DOUBLE_ZERO;
 
   constructor(sim: Simulation, constants: Constants, options: CollectorOptions) {
     this.#sim = sim;

@@ -1,6 +1,7 @@
 /**
  * Models the process of one kube-apiserver: its CPU share, its memory and whether it is running.
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ComponentScenario } from '../../../spec/scenario/index.ts';
 import {
@@ -38,7 +39,7 @@ export class ServerProcess implements ReplicaCpu {
   /** Process generation, incremented on each start and exit. Older events are ignored. */
   life = 0;
   #leakedBytes = 0;
-  #accountedBytes = 0;
+  #accountedBytes = DOUBLE_ZERO;
   #isDoomed = false;
   #onOom: () => void = () => {};
 

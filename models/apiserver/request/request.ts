@@ -2,7 +2,7 @@
  * Holds one request inside a replica, from arrival to response. Slots are reused. If a request is
  * abandoned during a storage call, its slot stays occupied until the call ends.
  */
-
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type {
   ApiCall,
   FieldSelector,
@@ -113,12 +113,12 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   isDropped = false;
   // Time spent in each stage.
   authnNs = 0;
-  apfNs = 0;
+  apfNs = DOUBLE_ZERO;
   authzNs = 0;
   admissionNs = 0;
   webhookNs = 0;
   etcdNs = 0;
-  cacheNs = 0;
+  cacheNs = DOUBLE_ZERO;
   aggregatedNs = 0;
   encodeNs = 0;
   /** Start time of the current stage. */
@@ -131,8 +131,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   /** Number of conversion webhook calls made for the response. */
   conversions = 0;
   /** Background garbage collection CPU time caused by the response. */
-  garbageNs = 0;
-  responseBytes = 0;
+  garbageNs = DOUBLE_ZERO;
+  responseBytes = DOUBLE_ZERO;
   /** Memory held by a large response. */
   heldKilobytes = 0;
 

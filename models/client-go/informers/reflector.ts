@@ -11,7 +11,7 @@
  *
  * Sources: client-go tools/cache/reflector.go, KEP-3157.
  */
-import { assert, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
+import { assert, DOUBLE_ZERO, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -75,7 +75,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   /** Incremented on start and stop, to invalidate pending callbacks. */
   #life = 0;
   #draws = 0;
-  #backoffNs = 0;
+  #backoffNs = DOUBLE_ZERO;
   /** Time of the last back-off, or of the last reset if `resetsBackoff` is set. */
   #backoffAtNs = -BACKOFF_FORGET_NS - 1;
   #opened: OpenedWatch | null = null;

@@ -7,6 +7,7 @@
  *
  * Sources: client-go util/workqueue/queue.go, delaying_queue.go, default_rate_limiters.go.
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type {
   Counter,
   Labels,
@@ -55,7 +56,7 @@ export class ItemQueue implements WorkQueue {
   readonly #slotLives: number[] = [];
   readonly #free: number[] = [];
   readonly #readyType: number;
-  #fullNs = 0;
+  #fullNs = DOUBLE_ZERO;
   #onItem: () => void = () => {};
   readonly #metrics: Metrics;
   readonly #depth: Level;

@@ -8,7 +8,7 @@
  *
  * Not modelled: contents; the CPU time of searching a large array freelist.
  */
-
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
 import type { Disk } from '../../machine/index.ts';
 import { bucketsDefrag, bucketsMilliseconds } from '../metrics.ts';
@@ -69,7 +69,7 @@ export class Backend {
   /** What the commit in progress writes before its meta page. */
   #dirty: BlockWrite = META_PAGE;
   /** The share of leaves that recent compaction batches left in place. */
-  #untouchedShare = 0;
+  #untouchedShare = DOUBLE_ZERO;
   #isRewriting = false;
   /** The applied index at which the waiting timer gets the lock; 0 if it does not wait. */
   #timerIndex = 0;

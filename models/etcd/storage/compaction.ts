@@ -3,6 +3,7 @@
  * removes those that are superseded. It works in batches with a pause between them, each under the
  * backend's lock and followed by a forced commit (etcd mvcc/kvstore_compaction.go).
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { EtcdMember } from '../member.ts';
 import type { EtcdShared } from '../shared.ts';
 import { type Batch, batchesOf, withRest } from './compaction-batches.ts';
@@ -24,7 +25,7 @@ export class Compaction {
   readonly #settings: StorageSettings;
   readonly #wakeType: number;
   #jobs: Job[] = [];
-  #compactedTo = 0;
+  #compactedTo = DOUBLE_ZERO;
   #isSleeping = false;
   /** The applied index when the batch became due. */
   #appliedIndex = 0;

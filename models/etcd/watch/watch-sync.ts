@@ -4,7 +4,7 @@
  * watchers, reads every revision from the oldest that any of them lacks, and sends each at most
  * 1000.
  */
-
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { EtcdMember } from '../member.ts';
 import type { EtcdShared } from '../shared.ts';
 import { ResponseKind } from './watch-chunks.ts';
@@ -29,7 +29,7 @@ export class WatchSync {
   #armed = false;
   /** True while a sync round waits for the backend lock. */
   #waiting = false;
-  #waitingSinceNs = 0;
+  #waitingSinceNs = DOUBLE_ZERO;
   /** Rotates the stream that each round serves first. */
   #turn = 0;
   /** The revisions [from, to) that the last round read and cached. */

@@ -5,6 +5,7 @@
  *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go, framework/parallelize, plugins.
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { VolumeVisits } from '../plugins/volumes.ts';
@@ -82,17 +83,17 @@ const PASS_WORKERS = 16;
 export class CycleWork {
   readonly #costs: CycleCosts;
   /** Serial work before the first extension point. */
-  #beforeNs = 0;
-  serialNs = 0;
-  parallelNs = 0;
+  #beforeNs = DOUBLE_ZERO;
+  serialNs = DOUBLE_ZERO;
+  parallelNs = DOUBLE_ZERO;
   /**
    * The part of `parallelNs` that cold CPU caches do not slow down. It either rereads the same data
    * for every node, or scans all pods, which never fit in the CPU caches.
    */
-  steadyNs = 0;
+  steadyNs = DOUBLE_ZERO;
   /** The parts of `parallelNs` in which these two plugins scan other pods. */
-  spreadNs = 0;
-  podAffinityNs = 0;
+  spreadNs = DOUBLE_ZERO;
+  podAffinityNs = DOUBLE_ZERO;
   /** Serial and parallel work per extension point. */
   readonly serialOf = new Float64Array(cyclePoints.length);
   readonly parallelOf = new Float64Array(cyclePoints.length);

@@ -3,6 +3,7 @@
  * that nobody deleted until it has as many again, and while it waits for overdue pods. Pods that a
  * rollout, a scale-up or a drain starts within their deadline are ordinary.
  */
+import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import {
   type HealthReading,
   HealthTrack,
@@ -50,7 +51,7 @@ export class PodGroup {
   /** When it began to lack pods, or last gained one. */
   progressNs = 0;
   /** The pods that it lacks while it is ill, and the most that it ever lacked. */
-  lacking = 0;
+  lacking = DOUBLE_ZERO;
   lackingMax = 0;
   track: HealthTrack | null = null;
 
@@ -70,7 +71,7 @@ export class PodHealth {
   readonly #all = new HealthTrack('pods', '');
   readonly #count = { healthy: 0, degraded: 0, outage: 0 };
   #wanted = 0;
-  #lacking = 0;
+  #lacking = DOUBLE_ZERO;
   #starts = 0;
 
   constructor(

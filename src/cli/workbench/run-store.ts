@@ -73,7 +73,7 @@ export class DirectoryStore implements RunStore {
     const part = `${path}.${process.pid}.part`;
     try {
       mkdirSync(this.#folder, { recursive: true });
-      writePart(part, gzipSync(encodeRun(result), { level: 3 }));
+      writePart(part, gzipSync(encodeRun(result), { level: 1 }));
       renameSync(part, path);
     } catch (error) {
       rmSync(part, { force: true });

@@ -31,6 +31,8 @@ const WARMUP_S = 20;
 const PODS_WANTED = 20;
 const PERIOD_S = 30;
 const PERIODS_MAX = 4;
+/** The model needs only means, and thousands of fine time series are costly to record and store. */
+const SERIES_INTERVAL_NS = 10 * NS_PER_S;
 const QPS = 5000;
 /** A host that is large enough to show the demand of any cluster that can be simulated. */
 export const LARGE_HOST = { cores: 96, memoryGiB: 1536 } as const;
@@ -101,7 +103,8 @@ function smallRun(form: Scenario): Scenario {
     'arrivals' in one ? { ...one, arrivals: 'constant' as const } : one,
   );
   const judged = { thresholds: scenario.thresholds.filter(isLatencyLimit), replications: 1 };
-  return { ...scenario, ...judged, kubernetes: { ...kubernetes, load } };
+  const seriesIntervalNs = Math.max(scenario.seriesIntervalNs, SERIES_INTERVAL_NS);
+  return { ...scenario, ...judged, seriesIntervalNs, kubernetes: { ...kubernetes, load } };
 }
 
 /** The smaller and the larger form of a cluster, as they are simulated. */
