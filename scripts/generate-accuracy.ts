@@ -10,7 +10,7 @@ import { isClose } from '../src/analyze/index.ts';
 import { nodeIo } from '../src/cli/io.ts';
 import { markdownTable } from '../src/output/index.ts';
 import { FLEET_MARGIN } from '../src/plan/fleet-margin.ts';
-import { firstRun } from '../validation/operators/measured.ts';
+import { predictions, type Run } from '../validation/operators/measured.ts';
 import { type Row, readTable } from './golden/tables.ts';
 import { partOf, withPart } from './page-part.ts';
 
@@ -46,13 +46,13 @@ const COMPARISONS: readonly Comparison[] = [
   ['list duration', API, 'lists', [6]],
   ['throughput under priority and fairness', API, 'waits', [2]],
   ['latency under priority and fairness', API, 'waits', [3]],
-  ['small requests beside heavy lists', 'api-server/saturation.md', 'saturation', [3, 4, 5]],
+  ['small requests beside heavy lists', 'api-server/saturation.md', 'saturation', [4, 5, 6]],
   ['scheduler CPU per pod', CONTROL_PLANE, 'scheduling', [4]],
   ['scheduler CPU, costly constraints', CONTROL_PLANE, 'heavy', [6]],
   ['scheduler CPU, existing pods with affinity', CONTROL_PLANE, 'bystanders', [5]],
   ['scheduler_perf cases, not fitted', CONTROL_PLANE, 'cases', [2]],
   ['scheduler_perf, CPU speed unknown', CONTROL_PLANE, 'benchmark', [2]],
-  ['time to binding in bursts, not fitted', CONTROL_PLANE, 'bursts', [1, 2, 3, 4]],
+  ['time to binding in bursts, not fitted', CONTROL_PLANE, 'bursts', [2, 3, 4, 5]],
   ['API requests per operation', CONTROL_PLANE, 'requests', [2]],
   ['duration of operations', CONTROL_PLANE, 'durations', [4]],
   ['component CPU per operation', CONTROL_PLANE, 'cpu', [1, 2, 3, 4]],
@@ -150,15 +150,15 @@ function operatorTable(root: string): string[] {
   const short = (value: number): number => Number(value.toPrecision(3));
   const cell = (figure: string, ratio: number): string =>
     isClose(ratio) || figure.endsWith('planned') ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
-  const again = readTable(join(root, 'validation/operators'), 'second-run');
-  const rows = firstRun(root).map(({ figure, predicted, real, ratio }) => [
+  const again = predictions(root, 'second-run');
+  const rows = predictions(root, 'first-run').map(({ figure, predicted, real, ratio }) => [
     figure,
     predicted,
     real.map(short).join(', '),
     cell(figure, ratio),
     again
       .filter((row) => row.figure === figure)
-      .map((row) => `${row.predicted}, ratio ${cell(figure, +row.predicted / median([...real]))}`)
+      .map((row) => `${row.predicted}, ratio ${cell(figure, row.ratio)}`)
       .join(),
   ]);
   const heads = [
@@ -183,11 +183,14 @@ function headline(
   const forecast = (figure: RegExp): string =>
     range(forecasts.filter((row) => figure.test(row.figure)).map((row) => +row['first run']));
   const [cpu, memory] = ['cpu', 'memory'].map((name) => fleetRatios(root, 'first-run', name));
-  const [applies, lists] = ['applies', 'lists'].map((name) =>
-    firstRun(root)
-      .find(({ figure }) => figure === `${name} per second at the limit`)
-      ?.ratio.toFixed(2),
-  );
+  const limits = (run: Run): string => {
+    const [applies, lists] = ['applies', 'lists'].map((name) =>
+      predictions(root, run)
+        .find(({ figure }) => figure === `${name} per second at the limit`)
+        ?.ratio.toFixed(2),
+    );
+    return `applies ${applies}, LISTs ${lists}`;
+  };
   const [p99, saturated] = etcdRatios(load, 'p99_ms');
   const all = components.flatMap(([, ratios]) => ratios);
   const link = (text: string, part: string): string => `[${text}](docs/accuracy.md#${part})`;
@@ -204,7 +207,7 @@ function headline(
     ],
     [
       'Highest request rate?',
-      `applies ${applies}, LISTs ${lists}`,
+      `${limits('first-run')}; with today's model, ${limits('second-run')}`,
       link('a blind forecast with operators', 'a-cluster-with-operators'),
     ],
     [

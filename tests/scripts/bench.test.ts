@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { suite } from 'uvu';
 import { BENCHES } from '../../bench/benches.ts';
+import { medianRuns } from '../../bench/median-run.ts';
 
 const test = suite('bench');
 
@@ -19,6 +20,20 @@ test('reports missing trace files immediately', () => {
   const { status, stderr } = bench('--nodes', 'gone.csv', '--trace', 'gone.csv');
   assert.equal(status, 2);
   assert.match(stderr, /there is no file 'gone\.csv'/);
+});
+
+test('cases alternate, and each reports its median run', () => {
+  const seconds = [9, 20, 1, 30, 5, 10];
+  const runs = medianRuns('test', ['a', 'b'], {
+    quick: false,
+    title: String,
+    measure: (name) => ({ name, seconds: seconds.shift()! }),
+    cost: (run) => run.seconds,
+  });
+  assert.deepEqual(runs, [
+    { name: 'a', seconds: 5 },
+    { name: 'b', seconds: 20 },
+  ]);
 });
 
 // Speed is never asserted.

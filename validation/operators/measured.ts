@@ -47,9 +47,12 @@ export interface Compared {
   readonly ratio: number;
 }
 
-/** The blind predictions that have a measurement. */
-export function firstRun(root: string): Compared[] {
-  return readTable(join(root, 'validation/operators'), 'first-run').flatMap((row) => {
+/** The first run was blind. The second has the present model. */
+export type Run = 'first-run' | 'second-run';
+
+/** The predictions that have a measurement. */
+export function predictions(root: string, run: Run): Compared[] {
+  return readTable(join(root, 'validation/operators'), run).flatMap((row) => {
     const real = measuredFigures(root, row.cluster)[row.figure];
     if (real === undefined) return [];
     return {

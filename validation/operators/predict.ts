@@ -10,16 +10,23 @@ import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import { crashFigures, EXTRA, grownText, steadyFigures, stormFigures } from './simulate.ts';
+import {
+  crashFigures,
+  type ExtraLoad,
+  extraLoad,
+  grownText,
+  steadyFigures,
+  stormFigures,
+} from './simulate.ts';
 
 const [cluster, only = 'steady,crash,storm,limits'] = process.argv.slice(2);
 
 /** What `wavetank capacity` finds and plans for, as the extra load's rate per second. */
-async function limitFigures(load: keyof typeof EXTRA): Promise<Record<string, number>> {
+async function limitFigures(load: ExtraLoad): Promise<Record<string, number>> {
   const out = mkdtempSync(join(tmpdir(), 'wavetank-operators-'));
   try {
     const file = join(out, 'scenario.yaml');
-    writeFileSync(file, grownText(cluster, { load: EXTRA[load] }));
+    writeFileSync(file, grownText(cluster, { load: extraLoad(load) }));
     const range = `kubernetes.load.extra.requests.rate=${load === 'lists' ? '0.2/s..15/s' : '1/s..100/s'}`;
     const flags = `--vary ${range} --uncertainty 0 --failover estimate --tolerance 10 --seeds-max 3 --jobs 1 -o json`;
     const printed: string[] = [];

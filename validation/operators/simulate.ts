@@ -15,16 +15,17 @@ import { localStudy } from '../../src/study/index.ts';
 const MIB = 2 ** 20;
 const EVENT_S = 25;
 
-const extra = (requests: object): object => ({
-  name: 'extra',
-  fixed: true,
-  requests: { resource: 'customresources', only: 'kustomizations', rate: '1/s', ...requests },
-});
+const CALLS = { lists: { verb: 'list', consistency: 'any' }, applies: { verb: 'apply' } };
+export type ExtraLoad = keyof typeof CALLS;
 
-export const EXTRA = {
-  lists: extra({ verb: 'list', consistency: 'any' }),
-  applies: extra({ verb: 'apply' }),
-};
+export function extraLoad(calls: ExtraLoad, perSecond = 1): object {
+  const objects = { resource: 'customresources', only: 'kustomizations' };
+  return {
+    name: 'extra',
+    fixed: true,
+    requests: { ...objects, rate: `${perSecond}/s`, ...CALLS[calls] },
+  };
+}
 
 interface Additions {
   readonly load?: object;
@@ -100,10 +101,13 @@ export async function steadyFigures(cluster: string): Promise<Record<string, num
   };
 }
 
-/** The p99 of the cluster's own writes beside this many extra lists per second, in seconds. */
-export async function writeP99(cluster: string, listsPerSecond: number): Promise<number> {
-  const load = extra({ verb: 'list', consistency: 'any', rate: `${listsPerSecond}/s` });
-  const { runs } = await simulate(cluster, 200, { load });
+/** The p99 of writes beside the extra load, in seconds. The run spans about 70 collections. */
+export async function writeP99(
+  cluster: string,
+  calls: ExtraLoad,
+  perSecond: number,
+): Promise<number> {
+  const { runs } = await simulate(cluster, 600, { load: extraLoad(calls, perSecond) });
   const writes = 'apiserver_request_duration_seconds{verb=~"POST|PUT|PATCH|APPLY"}';
   return median(figureValues(writes, 'p99', runs).values.map(Number));
 }

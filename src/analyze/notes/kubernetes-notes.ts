@@ -104,7 +104,7 @@ function clusterConditions(
       code: 'large-lists',
       applies: hasFrequentLists(kubernetes),
       bias: 'optimistic',
-      text: 'Large LISTs delay writes more than simulated. One real core held about 60 % of the simulated LIST rate.',
+      text: 'Large LISTs delay writes more than simulated. One real core held about two thirds of the simulated LIST rate.',
     },
     {
       code: 'scheduler-throughput',

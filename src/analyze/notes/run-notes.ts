@@ -163,8 +163,9 @@ function utilization(summary: PointSummary): Finding[] {
     .map((rank) => ({
       code: 'utilization',
       subject: rank.name,
+      // Idle marking and spinning threads are counted beside the jobs, so the sum can exceed 1.
       message:
-        `${rank.name} is ${percent(rank.utilization.mean)} busy: a small change in load ` +
+        `${rank.name} is ${percent(Math.min(1, rank.utilization.mean))} busy: a small change in load ` +
         'changes latency a lot.',
       hint: 'Sweep a few rates around this one before you rely on a percentile.',
       point: summary.point,

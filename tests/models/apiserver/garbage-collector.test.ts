@@ -60,6 +60,15 @@ test('a busy server collects in bursts: the same CPU time, a longer tail and mor
   assert.ok(memory > 1.1 && memory < 1.25, `${memory}`);
 });
 
+test('write barriers lengthen the tail, but add no CPU time', () => {
+  const [without, usual] = ['constants: { apiserver.gcBarrierRatio: 0 }', ''].map((more) =>
+    listed(23, '', more, LARGE_HEAP),
+  );
+  assert.ok(Math.abs(usual.use.cores / without.use.cores - 1) < 0.02);
+  const tail = latency(usual.point, 'writes').p90! / latency(without.point, 'writes').p90!;
+  assert.ok(tail > 1.1, `${tail}`);
+});
+
 test('less headroom costs CPU time, and more saves it', () => {
   const [usual, tight, loose, limited] = ['', 'gogc: 25', 'gogc: 400', 'goMemLimit: 1GiB'].map(
     (settings) => listed(4, settings).use.cores,
@@ -72,7 +81,7 @@ test('less headroom costs CPU time, and more saves it', () => {
 
 test('idle CRDs cost CPU time: their timers, and a forced collection every 2 min', () => {
   const [empty, full] = ['', CRDS].map((crds) => simulate(crds, '30s').use.cores);
-  // 100 versions of 110 us per second, and 450 MB more to mark at 0.8 ns per byte in 120 s.
+  // 100 versions of 110 us per second, and 450 MB more to mark at 1 ns per byte in 120 s.
   assert.ok(full - empty > 0.011 && full - empty < 0.016, `${full - empty}`);
 });
 
