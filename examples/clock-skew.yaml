@@ -18,3 +18,4 @@ kubernetes:
 faults: [{ name: skew, at: 6s, clockStep: control-plane/0, by: 10s }]
 thresholds:
   - { metric: 'apiserver_request_total{code="401"}', expect: count <= 0 }
+  - { metric: 'wavetank_step_duration_seconds{load="update"}', expect: max <= 30s }

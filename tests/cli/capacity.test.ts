@@ -70,6 +70,8 @@ for (const [range, sign] of [
     const [, good] = /^Tolerates a clock error of up to \S+=(\S+)s\./.exec(printed.out) ?? [];
     assert.ok(sign * Number(good) >= 50 && sign * Number(good) <= 60.1, printed.out);
     assert.match(printed.out, /401.* fails +synchronized clocks/);
+    assert.match(printed.out, /covers only what this scenario does/);
+    assert.match(csv()[1], /,cluster \(clock\),/);
   });
 }
 

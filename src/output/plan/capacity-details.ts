@@ -112,7 +112,7 @@ function evidenceOf(answer: CapacityAnswer): string[] {
 /** What holds at the planned value. No figure here is from the limit. */
 function planSection(answer: CapacityAnswer): Section[] {
   const { plan, managed, recommended, recommendedCluster, row, hosts } = answer;
-  if (!recommended && !plan?.failovers.length) return [];
+  if (answer.isClockError || (!recommended && !plan?.failovers.length)) return [];
   const own = managed ? undefined : plan;
   const size =
     recommendedCluster && row.path === GROW_PATH ? `, ${clusterText(recommendedCluster)}` : '';

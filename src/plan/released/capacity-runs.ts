@@ -54,6 +54,11 @@ function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searche
 }
 
 const ONE_SIDE = 'A search finds one limit. Search the values below and above 0 separately.';
+const CLOCK_SCOPE =
+  'The limit covers only what this scenario does, and not every effect of a wrong clock is ' +
+  'modelled: see docs/models/clocks.md.';
+/** No resource decides how much clock error a cluster tolerates. */
+const CLOCK_LIMIT = { bottleneck: 'cluster (clock)', next: '', bottlenecks: [] };
 
 export function notesAt(question: Question, scenario: Scenario, own: readonly string[]): Notes {
   if (!isNodeCount(question.path)) return notesOn(scenario, own);
@@ -78,6 +83,7 @@ function searchNotes(question: Question, searched: Searched, sampled: boolean): 
       `The limit may be higher. To search on, add --vary ${path}=${rest}`,
     ),
     ...when(range.low < 0, ONE_SIDE),
+    ...when(question.isClockError, CLOCK_SCOPE),
     ...(descending || lower === undefined
       ? []
       : [`A smaller value fails too: ${valueText(range, lower)}.`]),
@@ -100,7 +106,9 @@ export function described(
   const ends = [...goods, ...limits.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
   const failure = { diagnosis: atBad?.summary.diagnosis, oomKilled: atBad?.oomKilled ?? '' };
   const fullest = bottlenecksAt(atGood, atBad);
-  const { bottleneck, next, bottlenecks } = rankedLimits(limitingCause(failure), fullest);
+  const { bottleneck, next, bottlenecks } = question.isClockError
+    ? CLOCK_LIMIT
+    : rankedLimits(limitingCause(failure), fullest);
   const row: CapacityRow = {
     also,
     path,

@@ -22,7 +22,9 @@ export function clockWarnings(scenario: Scenario): RunWarning[] {
     faults.some(({ action }) => action.kind === 'clockStep');
   const code = 'clock-offset';
   if (kubernetes !== null && hasDatedCredentials(scenario)) {
-    const message = 'A wrong wall clock affects credentials, minReadySeconds, Jobs and deadlines.';
+    const message =
+      'A wrong wall clock affects credentials, minReadySeconds, Jobs and deadlines. Other effects, ' +
+      'as on the cluster autoscaler, are not modelled (docs/models/clocks.md).';
     return [{ code, message, hint: assumedDates(scenario) }];
   }
   if (etcd.timers === 'wall' || !(hasOffset || hasStep)) return [];
