@@ -1,5 +1,6 @@
 /** Runs plans in this process, and hands them to threads once those would finish sooner. */
 import type { RunPlan } from '../run/index.ts';
+import { tuneCompiler } from './compiler-flags.ts';
 import type { RunListener, SweepExecutor } from './executor.ts';
 import { expectedWork } from './expected-work.ts';
 import { buildsSlowly, InProcessExecutor } from './in-process.ts';
@@ -33,8 +34,10 @@ export class AdaptiveExecutor implements SweepExecutor {
   }
 
   async run(plans: readonly RunPlan[], listener: RunListener, signal: AbortSignal): Promise<void> {
+    const isLarge = plans.some(buildsSlowly);
+    if (isLarge) tuneCompiler('large');
     // No signal handler can run while this thread builds a cluster.
-    const inThreads = (this.#grown && plans.length > 1) || plans.some(buildsSlowly);
+    const inThreads = (this.#grown && plans.length > 1) || isLarge;
     const open = inThreads ? [...plans.keys()] : await this.#runAlone(plans, listener, signal);
     if (signal.aborted || open.length === 0) return;
     this.#grown = true;
@@ -73,6 +76,7 @@ export class AdaptiveExecutor implements SweepExecutor {
     let runStartMs = startMs;
     /** `left` is the work that remains. */
     const look = (left: number): void => {
+      if (open.size < 2) return;
       const nowMs = cpuMs();
       if (nowMs - sample.atMs < SAMPLE_SHARE * this.#warmUpMs || left >= sample.left) return;
       const ahead = {

@@ -7,10 +7,15 @@ import { setFlagsFromString } from 'node:v8';
 /** The V8 version of Node 20. Other versions may not know the flags, and would print an error. */
 const MEASURED_V8 = '11.3.';
 
+const COMMON = '--no-turbo-loop-peeling --max-inlined-bytecode-size=200';
+const FLAGS = {
+  // This budget is V8's default.
+  usual: '--min-inlining-frequency=0.5 --interrupt-budget=67584',
+  // A large cluster runs long enough to gain from earlier optimization and more inlining.
+  large: '--min-inlining-frequency=0.3 --interrupt-budget=35000',
+};
+
 /** Applies to all threads of the process. */
-export function tuneCompiler(): void {
-  if (!process.versions.v8.startsWith(MEASURED_V8)) return;
-  setFlagsFromString(
-    '--no-turbo-loop-peeling --min-inlining-frequency=0.5 --max-inlined-bytecode-size=200',
-  );
+export function tuneCompiler(size: keyof typeof FLAGS = 'usual'): void {
+  if (process.versions.v8.startsWith(MEASURED_V8)) setFlagsFromString(`${COMMON} ${FLAGS[size]}`);
 }

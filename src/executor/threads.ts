@@ -53,8 +53,8 @@ export class Threads {
       minThreads: keep ? 0 : jobs,
       idleTimeout: IDLE_MS,
       maxThreads: jobs,
-      // Makes stack traces refer to source lines.
-      execArgv: ['--enable-source-maps'],
+      // A thread runs the bundle, and needs none of the loaders that this process may have.
+      execArgv: [],
     });
   }
 
