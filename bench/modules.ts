@@ -20,7 +20,7 @@ export interface ModuleRow {
 const GARBAGE = '(garbage collector)';
 const OTHER = '(other)';
 
-export function runModulesBench({ quick }: { readonly quick: boolean }): ModuleRow[] {
+export function runModulesBench({ quick }: { readonly quick: boolean }): readonly ModuleRow[] {
   const entry = quick ? churn(100, 20) : churn(5000, 600);
   const profiled = (file: string): ModuleRow[] => {
     const profileFile = `${file}.cpuprofile`;

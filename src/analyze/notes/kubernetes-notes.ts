@@ -110,7 +110,7 @@ function clusterConditions(
       code: 'scheduler-throughput',
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
       bias: 'optimistic',
-      text: 'Peak scheduler throughput can be too high. On scheduler_perf, a real scheduler reached 55 to 120 % of it.',
+      text: 'Peak scheduler throughput can be too high. On scheduler_perf, real schedulers reached 35 to 120 % of it.',
     },
   ];
 }

@@ -34,6 +34,7 @@ export function speedReport(roundsUs: readonly number[]): string {
   const speed = (REFERENCE_ROUND_US / medianUs).toPrecision(2);
   return (
     `# One core of this machine is ${speed} times as fast as the reference (a rough estimate).\n` +
+    '# For small requests and scheduling it can be twice too high. `wavetank import` measures those.\n' +
     '# Paste this line under kubernetes.controlPlane, or into an entry of hosts:\n' +
     `cpuSpeed: ${speed}\n`
   );

@@ -12,12 +12,13 @@ import { isClose } from '../../../src/analyze/index.ts';
 import { predict } from '../../../validation/control-plane/scheduler-perf/predict.ts';
 import { perfRows } from '../../../validation/control-plane/scheduler-perf/rows.ts';
 import { assertNoWorse } from '../../support/accuracy-table.ts';
-import { measuredRows, ratioCell, repeated } from '../../support/measured.ts';
+import { measuredRows, type Repeated, ratioCell, repeated } from '../../support/measured.ts';
 import { Bed } from './bed.ts';
 import { nodeOf, podOf, S, specOf } from './objects.ts';
 
 const test = suite('scheduler_perf');
 
+const FOLDER = new URL('../../../validation/control-plane/', import.meta.url);
 const WRITER = 'tests/models/scheduler/scheduler-perf.test.ts';
 const constants = new Constants([...schedulerConstants, ...clientGoConstants]);
 const predicted = perfRows.map((row) => {
@@ -67,9 +68,8 @@ test('ten selected cases rank in the same order as their thresholds', () => {
 });
 
 test('predictions are 1 to 3 times a real two-core benchmark and rank similarly', () => {
-  const folder = new URL('../../../validation/control-plane/', import.meta.url);
   const ran = { machine: { cores: 2, speed: 1 }, version: '1.37' };
-  const rows = measuredRows(new URL('data/scheduler-perf.csv', folder));
+  const rows = measuredRows(new URL('data/scheduler-perf.csv', FOLDER));
   const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
     const row = perfRows.find(({ name }) => name === first.case)!;
     const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
@@ -81,7 +81,7 @@ test('predictions are 1 to 3 times a real two-core benchmark and rank similarly'
     return `| ${name} | ${Math.round(podsPerSecond)} / ${real} | ${ratio} | ${bound} | ${share} |`;
   });
   const heads = '| case | pods/s, predicted / measured | ratio | bound | measured / bound |';
-  assertNoWorse(new URL('README.md', folder), 'benchmark', WRITER, [heads, ...lines]);
+  assertNoWorse(new URL('README.md', FOLDER), 'benchmark', WRITER, [heads, ...lines]);
   assert.ok(
     cases.every(({ podsPerSecond, real }) => podsPerSecond > real && podsPerSecond < 3 * real),
   );
@@ -89,44 +89,68 @@ test('predictions are 1 to 3 times a real two-core benchmark and rank similarly'
   assert.ok(sampleRankCorrelation(ours, theirs) > 0.85);
 });
 
-test('at the measured CPU speed, 10 of 12 real cases are within tolerance and none is 2x off', () => {
-  const folder = new URL('../../../validation/control-plane/', import.meta.url);
-  const rows = measuredRows(new URL('data/scheduler-cases.csv', folder));
-  const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
+const rowsOf = (table: string, machine: string) =>
+  measuredRows(new URL(`data/${table}.csv`, FOLDER)).filter((row) => row.machine === machine);
+const readSpeed = ({ of }: Repeated) => of('speed_before', 'speed_after') / 2;
+
+function casesOn(machine: string, speedOf: (measured: Repeated) => number) {
+  return repeated(rowsOf('scheduler-cases', machine), (row) => row.case).map((measured) => {
+    const { first, of } = measured;
     const row = perfRows.find(({ name }) => name === first.case)!;
     const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
-    const machine = { cores: 2, speed: of('speed_before', 'speed_after') / 2 };
-    const { podsPerSecond } = predict(row, {
-      constants,
-      sim,
-      samples: 20,
-      machine,
-      version: '1.34',
-    });
+    const speed = speedOf(measured);
+    const ran = { machine: { cores: 2, speed }, version: '1.34' };
+    const { podsPerSecond } = predict(row, { constants, sim, samples: 20, ...ran });
     const ratio = podsPerSecond / of('pods_per_s');
     const cpuMs = [
-      of('scheduler_ms'),
-      of('apiserver_ms'),
-      of('etcd_ms'),
-      of('controllers_ms', 'client_ms'),
+      ['scheduler_ms'],
+      ['apiserver_ms'],
+      ['etcd_ms'],
+      ['controllers_ms', 'client_ms'],
     ];
     const cells = [
       row.name,
       `${podsPerSecond.toFixed(0)} / ${of('pods_per_s').toFixed(0)}`,
       ratioCell(ratio),
-      machine.speed.toFixed(2),
-      ...cpuMs.map((ms) => ms.toFixed(1)),
+      speed.toFixed(2),
+      ...cpuMs.map((columns) => of(...columns).toFixed(1)),
     ];
     return { ratio, line: `| ${cells.join(' | ')} |` };
   });
-  const heads =
-    '| case | pods/s, predicted / measured | ratio | CPU speed | scheduler, ms | API server, ms ' +
-    '| etcd, ms | others, ms |';
+}
+
+const HEADS =
+  '| case | pods/s, predicted / measured | ratio | CPU speed | scheduler, ms | API server, ms ' +
+  '| etcd, ms | others, ms |';
+
+function assertMostAreClose(cases: ReturnType<typeof casesOn>) {
+  const ratios = cases.map(({ ratio }) => ratio);
+  assert.equal(ratios.length, 12);
+  assert.ok(ratios.filter(isClose).length >= 10, ratios.join());
+  assert.ok(
+    ratios.every((ratio) => ratio > 0.5 && ratio < 2),
+    ratios.join(),
+  );
+}
+
+test('machine A: at the reading of cpu-speed, 10 of 12 cases are within tolerance', () => {
+  const cases = casesOn('A', readSpeed);
   const lines = cases.map(({ line }) => line);
-  assertNoWorse(new URL('README.md', folder), 'cases', WRITER, [heads, ...lines]);
-  assert.equal(cases.length, 12);
-  assert.ok(cases.filter(({ ratio }) => isClose(ratio)).length >= 10, lines.join('\n'));
-  assert.ok(cases.every(({ ratio }) => ratio > 0.5 && ratio < 2));
+  assertNoWorse(new URL('README.md', FOLDER), 'cases', WRITER, [HEADS, ...lines]);
+  assertMostAreClose(cases);
+});
+
+// At the reading of cpu-speed, this machine is a known miss. The stored table bounds it.
+test('machine B: at the speed that its bursts show, 10 of 12 cases are within tolerance', () => {
+  const [a, b] = ['A', 'B'].map((machine) => repeated(rowsOf('bursts', machine), () => '')[0]);
+  const speed = (readSpeed(a) * a.of('apiserver_ms', 'etcd_ms')) / b.of('apiserver_ms', 'etcd_ms');
+  const calibrated = casesOn('B', () => speed);
+  const lines = casesOn('B', readSpeed).map(
+    ({ line }, i) => `${line} ${ratioCell(calibrated[i].ratio)} |`,
+  );
+  const heads = `${HEADS} ratio at speed ${speed.toFixed(2)} |`;
+  assertNoWorse(new URL('README.md', FOLDER), 'second machine', WRITER, [heads, ...lines]);
+  assertMostAreClose(calibrated);
 });
 
 test('a simulated scheduler reaches the throughput predicted from its cycle cost', () => {
