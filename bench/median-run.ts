@@ -1,4 +1,4 @@
-/** Repeats the cases of a bench in turn, so that a slow minute of the machine spoils none of them. */
+/** Repeats the cases of a bench in turn, so that a slow minute of the machine spoils none. */
 import { tellCase } from './progress.ts';
 
 const ROUNDS = 3;

@@ -31,6 +31,7 @@ const IDEAL: ClockScenario = {
   ntpPollNs: 64e9,
   ntpMaxSlewPpm: 500,
 };
+const SKEW_NS_MIN = 1e9;
 /** kubeadm's certificates, --cluster-signing-duration and extended pod tokens all last a year. */
 export const CREDENTIAL_LIFE_NS = 365 * 86_400e9;
 
@@ -55,6 +56,15 @@ export class Credentials {
     return this.isDated || this.#validities.size > 0;
   }
 
+  /** Whether any host's wall clock is off by one second or more. */
+  get isSkewed(): boolean {
+    const { nowNs } = this.#ctx.sim;
+    for (const { clock } of this.#hosts.values()) {
+      if (Math.abs(clock.wallNs() - nowNs) >= SKEW_NS_MIN) return true;
+    }
+    return false;
+  }
+
   /** Whether credentials get an issue date. */
   get isDated(): boolean {
     return this.#initial !== null;
@@ -67,8 +77,8 @@ export class Credentials {
   }
 
   /** Whether the certificate is valid at the verifier's `wallNs`. */
-  isGood(key: string, wallNs: number): boolean {
-    return covers(this.#validities.get(key) ?? this.#initial, wallNs, 0);
+  isGood(key: string, wallNs: number, leewayNs = 0): boolean {
+    return covers(this.#validities.get(key) ?? this.#initial, wallNs, leewayNs);
   }
 
   /** Whether the token is valid, with `leewayNs` at both ends. A token without dates always is. */

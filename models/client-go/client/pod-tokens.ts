@@ -5,7 +5,7 @@
  * by that server's clock (nbf = iat, pkg/serviceaccount/claims.go). A server whose clock is behind
  * rejects it until its clock reaches that time.
  *
- * This matters only with a clock error, so other runs keep no state. A token from before the run
+ * This matters only with a clock error, so other runs date no token. A token from before the run
  * has a random age. The cost of a refresh is in models/node/pods/token-refresh.ts.
  *
  * Not modelled: reading the token file up to a minute late (client-go tokensource); controller
@@ -30,7 +30,6 @@ interface Holder {
 }
 
 export class TokenHolders {
-  /** Null if tokens have no dates. */
   readonly #credentials: Credentials | null;
   readonly #ports: readonly EndpointPort[];
   readonly #draw: (seed: number, counter: number) => number;
@@ -47,18 +46,18 @@ export class TokenHolders {
     draw: (seed: number, counter: number) => number,
   ) {
     this.#ctx = ctx;
-    this.#credentials = credentials?.isDated ? credentials : null;
+    this.#credentials = credentials;
     this.#ports = ports;
     this.#draw = draw;
   }
 
   get isDated(): boolean {
-    return this.#credentials !== null;
+    return this.#credentials?.isDated ?? false;
   }
 
   /** `issuer` chooses the API server of the first token. By default it is drawn. */
   add(client: ClientState, issuer?: number): void {
-    if (!this.isDated || client.user.authentication !== 'serviceAccountToken') return;
+    if (client.user.authentication !== 'serviceAccountToken') return;
     if (client.name.startsWith('kube-controller-manager/')) return;
     const holder = { client, issuer: 0, draws: 0, serial: 0 };
     holder.issuer = issuer ?? this.#next(holder);
@@ -66,9 +65,9 @@ export class TokenHolders {
     if (this.#type >= 0) this.#issueOld(this.#holders.length - 1);
   }
 
-  /** Dates the tokens from before the run. */
-  start(): void {
-    if (!this.isDated) return;
+  /** Dates the existing tokens, and tracks all later ones. */
+  watchClocks(): void {
+    if (this.#type >= 0 || this.#credentials === null) return;
     const { sim, constants } = this.#ctx;
     this.#type = sim.eventType('client-go/tokenRenewed', (index, serial) => {
       const holder = this.#holders[index];
@@ -81,6 +80,7 @@ export class TokenHolders {
 
   /** Gives a new token to the client `name` and those below it, because their pod starts. */
   podStarted(name: string): void {
+    if (this.#type < 0) return;
     for (const [index, { client, issuer }] of this.#holders.entries()) {
       if (client.name === name || client.name.startsWith(`${name}/`)) this.#issue(index, issuer, 0);
     }

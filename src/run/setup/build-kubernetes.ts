@@ -457,7 +457,8 @@ class Base {
    * (pkg/controller/certificates/signer). This matters only with clock skew.
    */
   sign(node: string, components: readonly FaultComponent[]): void {
-    if (!this.credentials.isDated) return;
+    // A custom component can skew a clock that the scenario does not declare.
+    if (!this.credentials.isDated && !this.credentials.isSkewed) return;
     const isSigner = ({ name, isLeader }: FaultComponent) =>
       isLeader && name.startsWith('kube-controller-manager/');
     const signer = components.find(isSigner);
@@ -524,7 +525,7 @@ class Base {
   }
 
   start(scenario: Scenario): void {
-    this.library.tokens.start();
+    if (this.credentials.isDated) this.library.tokens.watchClocks();
     this.invariants.start();
     const lists = [...this.#preloaded.values()].map(({ items }) => items);
     this.#work.start(([] as KubeObject[]).concat(...lists));
