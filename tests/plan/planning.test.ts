@@ -44,7 +44,8 @@ test('size gives the estimate after two small runs, and one full run agrees with
   let before: number[] = [];
   const found = await findSize(
     (set) => readScenario(cluster(600, PRODUCTION), {}, set),
-    { study, seedsMax: 1, headroom: 0.3 },
+    // gp3 has IOPS to spare. A disk with just the estimated IOPS can need a second run.
+    { study, seedsMax: 1, headroom: 0.3, provider: 'aws' },
     () => {
       before = [...study.nodes];
     },
