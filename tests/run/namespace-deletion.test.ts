@@ -34,7 +34,7 @@ function near(seconds: number, realSeconds: number): void {
   assert.ok(ratio >= 0.66 && ratio <= 1.5, `${seconds} s, really ${realSeconds} s`);
 }
 
-function withWorkers(workers: number): Value {
+function withWorkers(workers: number | string): Value {
   return {
     objects: [{ kind: 'ConfigMap', name: 'cm', namespace: 'team', copies: 500, size: '1KB' }],
     load: [{ name: 'delete', start: '5s', kubectl: 'delete namespace team' }],
@@ -47,6 +47,13 @@ test('10 delete-collection-workers halve the time for 500 ConfigMaps, to a real 
   near(ten.seconds, 12);
   near(one.seconds, 2 * 12);
   assert.deepEqual([one.left, ten.left], [0, 0]);
+});
+
+test('a worker count that is not a number is accepted, and listed as without effect', () => {
+  const { kubernetes } = clusterOf(withWorkers('$(WORKERS)'));
+  assert.deepEqual(kubernetes?.flagsWithoutEffect, [
+    'kube-apiserver delete-collection-workers=$(WORKERS)',
+  ]);
 });
 
 test('a collection is deleted in the next pass if etcd fails under its workers', () => {

@@ -159,6 +159,8 @@ export function isKubernetesFlag(name: string): boolean {
 /** Represents "no rate limit": more calls per second than any client makes. */
 export const UNLIMITED_QPS = 1e6;
 
+const NUMBER = /^-?\d+(\.\d+)?$/;
+
 /** Validates and parses a component's flags, and lists those that no model reads. */
 export class FlagReader {
   readonly component: ComponentName;
@@ -215,9 +217,14 @@ export class FlagReader {
   number(name: string, fallback: number, min = 0): number {
     const value = this.#take(name);
     if (value === undefined) return fallback;
-    if (/^-?\d+(\.\d+)?$/.test(value) && Number(value) >= min) return Number(value);
+    if (NUMBER.test(value) && Number(value) >= min) return Number(value);
     this.#bad(name, value, `a number of at least ${min}`);
     return fallback;
+  }
+
+  /** For a flag that a release accepted with any value. Other text is listed as without effect. */
+  numberIfValid(name: string, fallback: number): number {
+    return NUMBER.test(this.#args[name] ?? '') ? Number(this.#take(name)) : fallback;
   }
 
   /** Reads --kube-api-qps. Negative means no limit (client-go rest/config.go `RESTClientFor`). */

@@ -500,6 +500,6 @@ function readyzPollerOf({
 function collectionWorkersOf(
   flags: FlagReader,
 ): Pick<ApiServerScenario, 'deleteCollectionWorkers'> {
-  const workers = Math.floor(flags.number('delete-collection-workers', 1, -Infinity));
+  const workers = Math.floor(flags.numberIfValid('delete-collection-workers', 1));
   return workers > 1 ? { deleteCollectionWorkers: workers } : {};
 }
