@@ -24,6 +24,7 @@ export { grown } from './grow-array.ts';
 export { hashSeed, hashText } from './hash.ts';
 export * from './math.ts';
 export { type KeyIndex, OverlayMap } from './overlay-map.ts';
+export { permutation } from './permutation.ts';
 export {
   type EventHandler,
   type EventId,

@@ -29,8 +29,8 @@ const VOLUMES = `horizon=8s; .provision=100ms; .attach=100ms; ${OBJECTS}=[{kind:
 /** A pod that never fits is retried whenever another pod ends. 1.33 would skip its back-off. */
 const UNFIT = `kubernetes.version="1.31"; horizon=8s; ${TEMPLATE}.cpu=3; ${LOAD}[1]={name: brief, churn: {pods: 1/s, replicas: 1, lifetime: 1s, template: {stopsAfter: 0s}}}`;
 const SCALE_UP = `${TEMPLATE}.cpu=5`;
-/** Three of four nodes can be removed, and each has a pod. */
 const POLLED = 'slos=[sig-scalability]; horizon=12s';
+/** Three of four nodes can be removed, and each has a pod. */
 const DRAINS = `${NODES}.count=4; ${OBJECTS}[0].replicas=4; ${LOAD}=[]; horizon=20s`;
 const TWO_IMAGES = `${PULLS}; ${NODES}.count=1; ${LOAD}=[${['a', 'b', 'c'].map((name) => `{name: ${name}, create: {template: {imagePresent: false, image: ${name}}}}`)}]`;
 const ONE_NODE = `${NODES}.count=1; horizon=6s`;

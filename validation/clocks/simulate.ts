@@ -5,7 +5,7 @@
  */
 import { stringify } from 'csv-stringify/sync';
 import type { KubeObject, Lease, ObjectOf, ResourceName } from '../../spec/objects/index.ts';
-import { createRun, type RunResult } from '../../src/run/index.ts';
+import { createRun, type RunResult, runToEnd } from '../../src/run/index.ts';
 import { buildKubernetes, type KubernetesCluster } from '../../src/run/setup/build-kubernetes.ts';
 import { parseScenario, renderProblem } from '../../src/scenario/index.ts';
 import { CASES, type Case, DEADLINE_S, type Kind, MIN_READY_S, TTL_S, WATCHED_S } from './cases.ts';
@@ -41,9 +41,8 @@ function simulate({ version }: Case, more: object, faults: object[], seconds = 1
       return built;
     },
   });
-  while (!run.advance(1 << 20));
   return {
-    result: run.finish(),
+    result: runToEnd(run),
     times: (resource, is) =>
       writes
         .filter((write) => write.resource === resource && is(write.object as never))

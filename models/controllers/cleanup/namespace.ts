@@ -17,6 +17,7 @@
  * real pass makes more requests.
  */
 
+import { permutation } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   isBeingDeleted,
@@ -151,12 +152,8 @@ export class NamespaceController implements Controller {
    * write at different times, and the reads of each wait for the fsyncs of the others.
    */
   #inMapOrder(): ResourceName[] {
-    const names = [...OTHER_RESOURCES];
-    for (let i = names.length - 1; i > 0; i--) {
-      const j = Math.floor(this.#env.jitter.uniform() * (i + 1));
-      [names[i], names[j]] = [names[j], names[i]];
-    }
-    return names;
+    const order = permutation(OTHER_RESOURCES.length, () => this.#env.jitter.uniform());
+    return order.map((i) => OTHER_RESOURCES[i]);
   }
 
   /** deleteAllContentForGroupVersionResource: a DELETE of the collection and a LIST. */

@@ -2,7 +2,7 @@
  * Points in the unit cube for sweeps over many axes: Latin hypercubes and Sobol sequences. The same
  * seed gives the same points on every machine.
  */
-import { assert, hashText, mixUniform } from '../../../engine/core/index.ts';
+import { assert, hashText, mixUniform, permutation } from '../../../engine/core/index.ts';
 
 /** Number of dimensions that the Sobol direction numbers below cover. */
 export const SOBOL_DIMENSIONS_MAX = 21;
@@ -41,18 +41,6 @@ const JOE_KUO: ReadonlyArray<readonly [s: number, a: number, m: readonly number[
 function uniforms(seed: string, name: string): (i: number) => number {
   const state = Number.parseInt(hashText(`${seed} ${name}`).slice(0, 8), 16) | 0;
   return (i) => mixUniform(state, i, 0);
-}
-
-/** Returns a Fisher-Yates shuffle of 0..n-1. */
-export function permutation(n: number, draw: (i: number) => number): number[] {
-  const order = Array.from({ length: n }, (_, i) => i);
-  for (let i = n - 1; i > 0; i--) {
-    const j = Math.floor(draw(i) * (i + 1));
-    const kept = order[i];
-    order[i] = order[j];
-    order[j] = kept;
-  }
-  return order;
 }
 
 /**

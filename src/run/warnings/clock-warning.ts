@@ -1,15 +1,15 @@
 /** Explains what a wrong wall clock affects, and which dates the run assumed. */
+import { NS_PER_DAY } from '../../../engine/core/index.ts';
 import { machineConstants } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 import { hasDatedCredentials } from '../setup/clock-errors.ts';
 
 const AGE = 'machine.certificateAgeNs';
-const DAY_NS = 86_400e9;
 
 function assumedDates({ constants, kubernetes }: Scenario): string {
   const ageNs = constants[AGE] ?? machineConstants.find(({ name }) => name === AGE)?.value ?? 0;
-  const days = Number((ageNs / DAY_NS).toPrecision(3));
+  const days = Number((ageNs / NS_PER_DAY).toPrecision(3));
   const tokens = kubernetes === null ? '' : ', and tokens up to 48 min old';
   return `Assumed: certificates are ${days} d old (${AGE}) and last a year${tokens}.`;
 }

@@ -28,7 +28,10 @@ const BEFORE_LEADER: readonly Kind[] = ['job-ttl', 'job-deadline'];
 const [version, bin, port] = process.argv.slice(2);
 const cases = CASES.filter((one) => one.version === version);
 const featureGates = version === '1.29' ? 'WatchList=false' : undefined;
-const plane = new ControlPlane(bin, Number(port), { featureGates });
+const plane = new ControlPlane(bin, Number(port), {
+  featureGates,
+  apiServerFlags: '--client-ca-file=cert',
+});
 
 function measure(isEarly: boolean): Promise<void>[] {
   return cases.map(async ({ kind, aheadS }, index) => {
@@ -44,7 +47,7 @@ function measure(isEarly: boolean): Promise<void>[] {
 }
 
 try {
-  await plane.startApiServer(cases.length, '--client-ca-file=cert');
+  await plane.startApiServer(cases.length);
   const early = measure(true);
   await sleep(2000);
   plane.startComponents(

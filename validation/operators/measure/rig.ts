@@ -2,16 +2,14 @@
  * A real control plane whose API server has core 0 to itself. Start the calling script with
  * `taskset -c 1`, so that etcd, the other components and the clients share core 1.
  */
-import { execFile } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { ControlPlane, until } from '../../own-cluster/measure/control-plane.ts';
+import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
 import { post } from './calls.ts';
 import { Clients, type Resource } from './clients.ts';
 
-const WAVETANK = new URL('../../../bin/wavetank.mjs', import.meta.url).pathname;
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 export const MIB = 2 ** 20;
 
@@ -84,10 +82,8 @@ export class Rig {
   }
 
   /** What `wavetank cpu-speed` prints on the API server's core. */
-  async cpuSpeed(): Promise<number> {
-    const command = ['-c', '0', process.execPath, WAVETANK, 'cpu-speed'];
-    const { stdout } = await promisify(execFile)('taskset', command);
-    return Number(/cpuSpeed: ([\d.]+)/.exec(stdout)?.[1]);
+  cpuSpeed(): Promise<number> {
+    return cpuSpeed([0]);
   }
 
   /** The API server's resident memory now (VmRSS) or at its peak (VmHWM), in MiB. */

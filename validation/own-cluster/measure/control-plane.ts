@@ -56,7 +56,7 @@ export class ControlPlane {
   }
 
   /** Starts only etcd and the API server. */
-  async startApiServer(nodes: number, flags = ''): Promise<void> {
+  async startApiServer(nodes: number): Promise<void> {
     this.#writeCredentials(nodes);
     const port = this.#port;
     const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
@@ -67,7 +67,7 @@ export class ControlPlane {
       --listen-peer-urls=${peer} --initial-advertise-peer-urls=${peer}
       --initial-cluster=default=${peer}`,
     );
-    await this.restartApiServer(flags);
+    await this.restartApiServer();
   }
 
   /** Kills the API server if it runs, starts it at once, and returns when it is ready. */
