@@ -27,8 +27,9 @@ import { transformerOf } from './registry/encryption.ts';
 import { Registry } from './registry/registry.ts';
 import { Audit } from './request/audit.ts';
 import { Authentication } from './request/authentication.ts';
-import { Connections, PROBE_CONNECTION, type ServerConnection } from './request/connections.ts';
+import { Connections, type ServerConnection } from './request/connections.ts';
 import { Gate } from './request/flow-gate.ts';
+import { Handshakes } from './request/handshakes.ts';
 import { Arrival } from './request/held-requests.ts';
 import { MetricsServer } from './request/metrics-server.ts';
 import { RequestKinds } from './request/request-kinds.ts';
@@ -73,6 +74,7 @@ export class ApiServer implements ApiEndpoint {
   readonly #shared: ApiServerShared;
   readonly #features: ApiServerFeatures;
   readonly #connections: Connections;
+  readonly #handshakes: Handshakes;
   readonly #watches: WatchTable;
   readonly #path: RequestPath;
   readonly #links: PathLinks;
@@ -127,7 +129,7 @@ export class ApiServer implements ApiEndpoint {
     });
     this.process.onOomKill(() => sim.schedule(0, oomType, this.process.life, 0));
     host.onState(() => this.#tellFrozen());
-    const costs = new Costs(constants, scenario, this.#features.compressedResponses);
+    const costs = new Costs(constants, scenario, this.#features);
     const transformer = transformerOf(scenario.encryption, costs);
     const { version } = options;
     const cpu = this.process;
@@ -139,6 +141,7 @@ export class ApiServer implements ApiEndpoint {
     const own = { storage: this.storage, tasks: this.#timers, version };
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new Connections(sim, name, scenario.goawayChance);
+    this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
     this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario));
     this.metricsServer = new MetricsServer(constants, this.storage);
     this.#identity = new IdentityLease(sim, this, options.uids);
@@ -154,6 +157,7 @@ export class ApiServer implements ApiEndpoint {
       crdBytes: crdCost(constants, scenario, 'MemoryBytes'),
       crdCount: scenario.crds?.count ?? 0,
       gc: scenario.gc,
+      requests: () => this.#links.gate.requests,
       idleNs: idleWorkNs(constants, scenario) * host.cpu.idleScaleOf(name),
     });
     this.process.demand.relists = () => relistCosts(this.#watches, this.storage, constants);
@@ -268,6 +272,11 @@ export class ApiServer implements ApiEndpoint {
     this.#stopListeners.push(listener);
   }
 
+  shakeHands(count: number, done: (isAccepted: boolean) => void): void {
+    if (this.process.alive) this.#handshakes.start(count, done);
+    else done(false);
+  }
+
   handle(source: ServerRequest): ServedWatch | null {
     if (this.state === 'down' || this.state === 'starting') return null;
     const { connection } = source;
@@ -278,19 +287,18 @@ export class ApiServer implements ApiEndpoint {
     }
     if (source.preloaded === true) return this.#adopt(source);
     const from = this.#connections.of(connection);
-    const fresh = from.isNew || connection === PROBE_CONNECTION;
-    if (this.#connections.open(from)) return this.#serve(source, from, fresh);
+    if (this.#connections.open(from)) return this.#serve(source, from);
     const arrival = new Arrival(source);
     this.#connections.wait(from, arrival);
     return source.sink === null ? null : arrival;
   }
 
-  #serve(source: ServerRequest, from: ServerConnection, fresh: boolean): ServedWatch | null {
+  #serve(source: ServerRequest, from: ServerConnection): ServedWatch | null {
     if (this.#drain !== null && this.#refuses(source)) return null;
     // Probes have negative connection numbers, which listeners would read as all connections.
     const { connection } = source;
     if (connection >= 0 && this.#connections.drawGoaway()) this.#tell('goaway', connection);
-    const request = this.#path.begin(source, from, fresh);
+    const request = this.#path.begin(source, from);
     if (source.sink === null) return null;
     const watch = new ServerWatch(this.#watches, request, this.#shared.sim.nowNs);
     request.watch = watch;
@@ -321,11 +329,11 @@ export class ApiServer implements ApiEndpoint {
 
   #streamEnded(connection: number): void {
     this.#drain?.onProgress();
-    const arrival = this.#connections.close(connection);
+    const arrival = this.#connections.close(connection, this.#shared.sim.nowNs);
     if (arrival === null || !this.process.alive) return;
     const from = this.#connections.of(connection);
     this.#connections.open(from);
-    arrival.watch = this.#serve(arrival.request, from, false);
+    arrival.watch = this.#serve(arrival.request, from);
   }
 
   #listen(): void {
@@ -381,6 +389,7 @@ export class ApiServer implements ApiEndpoint {
     this.#tellFrozen();
     const what = drained ? 'apiserverStopped' : 'apiserverKilled';
     this.#shared.metrics.event(this.#shared.sim.nowNs, what, this.name, '');
+    this.#handshakes.reset();
     this.#tell('reset', -1);
     for (const listener of this.#stopListeners) listener(drained);
   }

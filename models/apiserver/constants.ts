@@ -11,6 +11,7 @@ const CRDS = `${REAL}/crds.md`;
 const OPERATORS = 'validation/operators';
 const UNIT_COSTS = 'validation/own-cluster/unit-costs.md';
 const CALLS = 'validation/operators/calls.md';
+const OVERLOAD = 'validation/overload';
 const CUSTOM = `${REAL}: custom resources of 2 and 28 kB`;
 
 export const apiServerConstants: readonly ConstantEntry[] = [
@@ -255,6 +256,22 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     3,
     'estimate',
     `${REAL}/memory.md: gRPC frames and values of a list`,
+  ),
+  ratio(
+    'listConversionRatio',
+    1.6,
+    1,
+    2,
+    'measured',
+    `${OVERLOAD}: heap profile; converted structs and their parts, per byte of listed structs`,
+  ),
+  bytes(
+    'requestMemoryBytes',
+    130_000,
+    60_000,
+    250_000,
+    'estimate',
+    'three goroutines with their stacks, where a watch has two',
   ),
   ratio(
     'streamGarbageShare',

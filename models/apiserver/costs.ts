@@ -3,6 +3,7 @@ import type { Constants } from '../../engine/core/index.ts';
 import { fieldBytes, isReview, STRUCTURE_BYTES_MAX } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { WebhookTable } from './admission/webhooks.ts';
+import type { ApiServerFeatures } from './features.ts';
 import { Documents } from './request/documents.ts';
 import { Encoder } from './request/encoder.ts';
 import type { Request } from './request/request.ts';
@@ -22,6 +23,7 @@ export class Costs {
   readonly responseBytesPerSecond: number;
   readonly documents: Documents;
   readonly #get: (name: string) => number;
+  readonly #streamsLists: boolean;
   readonly #audit: boolean;
   readonly #responseNs: number;
   readonly #authzNs: number;
@@ -56,8 +58,9 @@ export class Costs {
   readonly #webhookNs: number;
   readonly #webhookByteNs: number;
 
-  constructor(constants: Constants, scenario: ApiServerScenario, compresses: boolean) {
-    this.#gzipBytesMin = compresses ? GZIP_BYTES_MIN : Infinity;
+  constructor(constants: Constants, scenario: ApiServerScenario, features: ApiServerFeatures) {
+    this.#streamsLists = features.streamingLists;
+    this.#gzipBytesMin = features.compressedResponses ? GZIP_BYTES_MIN : Infinity;
     const get = (name: string) => constants.get(`apiserver.${name}`);
     this.#get = get;
     this.httpNs = get('httpNs');
@@ -168,8 +171,8 @@ export class Costs {
   }
 
   /**
-   * Returns the CPU time to encode, compress and send a response. Sets `responseBytes` and
-   * `garbageNs`. Any bytes already in `responseBytes` come from an aggregated API server.
+   * Returns the CPU time to encode, compress and send a response. Sets `responseBytes`, `writeNs`
+   * and `garbageNs`. Any bytes already in `responseBytes` come from an aggregated API server.
    */
   responseNs(request: Request, result: StoreResult | null): number {
     const { kind, call } = request;
@@ -194,11 +197,14 @@ export class Costs {
       ns += document.ns;
       mayCompress = !document.isFinal;
     }
+    const bufferedNs = this.#streamsLists ? 0 : ns;
     if (mayCompress && bytes > this.#gzipBytesMin) {
       ns += bytes * this.#gzipByteNs;
       bytes = Math.ceil(bytes * this.#gzipRatio);
     }
     request.responseBytes = bytes;
-    return ns + bytes * this.#sendByteNs;
+    ns += bytes * this.#sendByteNs;
+    request.writeNs = ns - bufferedNs;
+    return ns;
   }
 }

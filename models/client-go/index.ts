@@ -2,8 +2,10 @@
  * Models client-go: API clients, informers, work queues, leader election and component processes.
  */
 
+export { backoffNs } from './client/backoff.ts';
 export { KUBECTL_USER, type KubectlOutcome, kubectl, kubectlClient } from './client/kubectl.ts';
 export { clientGoConstants } from './constants.ts';
+export { isHerd } from './informers/herd.ts';
 export { NO_SINK } from './informers/reflector.ts';
 export { ClientLibrary, type LibraryOptions } from './library.ts';
 export { clientLimits } from './limits.ts';

@@ -24,6 +24,7 @@ import { type ClientKind, ClientState } from './client/client-state.ts';
 import { TokenHolders } from './client/pod-tokens.ts';
 import { Recorder } from './events/recorder.ts';
 import { SeriesRecorder } from './events/series-recorder.ts';
+import { Herd, isHerd } from './informers/herd.ts';
 import { Factory } from './informers/informer-factory.ts';
 import { type PreloadedList, PreloadIndex } from './informers/preload-index.ts';
 import { ListWatcher, type ReflectorParts } from './informers/reflector.ts';
@@ -190,11 +191,18 @@ export class ClientLibrary {
       const dialer = this.#dialer(o);
       dialer.turn = (i % servers) / servers;
       dialer.processes = Math.ceil((members - i) / count);
+      dialer.isPool = dialer.processes > 1;
+      dialer.start = areNew ? 'new' : 'connected';
       const shift = Math.floor(i / servers) / issuers;
       const issuer = issuers > 1 ? (this.draw(keyOf(o.name), i % servers) + shift) % 1 : undefined;
       const options = i === 0 ? o : { ...o, name: `${o.name}/${i}` };
       return { client: this.#client(options, null, dialer, issuer), members: dialer.processes };
     });
+  }
+
+  /** Returns the client of one process that is like `client`'s. Replica 0 is `client` itself. */
+  replica(client: ApiClient, index: number): ApiClient {
+    return clientOf(client).replica(index);
   }
 
   #client(
@@ -216,7 +224,7 @@ export class ClientLibrary {
       onResult: () => {},
     };
     const state = new ClientState(kind, 0, o.user, dialer);
-    const client = new Client(this.transport, state);
+    const client = new Client(this.transport, state, o.userOf);
     this.tokens.add(state, issuer);
     process?.onStop(() => client.stop());
     process?.onStart(() => client.restart());
@@ -265,7 +273,7 @@ export class ClientLibrary {
     o: InformerOptions,
     sink: ReflectorSink,
   ): Reflector {
-    return this.listWatcher({
+    return this.reflectorOf({
       client: clientOf(client),
       resource,
       options: o,
@@ -300,6 +308,11 @@ export class ClientLibrary {
 
   elector(o: LeaderElectorOptions): LeaderElector {
     return new LeaderElector(this, o);
+  }
+
+  /** @internal */
+  reflectorOf(parts: ReflectorParts): Reflector {
+    return isHerd(parts.options) ? new Herd(this, parts) : this.listWatcher(parts);
   }
 
   /** @internal */
@@ -356,6 +369,8 @@ export class ClientLibrary {
       keyOf(key ?? o.name),
       o.networkHost,
     );
+    dialer.connectionsMax = o.connectionsMax ?? Infinity;
+    dialer.isPool = o.isPool ?? false;
     if (key !== undefined) this.#dialers.set(key, dialer);
     return dialer;
   }

@@ -13,7 +13,7 @@ import type {
   User,
   WatchEvent,
 } from '../../spec/objects/index.ts';
-import type { ProbesScenario } from '../../spec/scenario/index.ts';
+import type { BackoffScenario, ProbesScenario } from '../../spec/scenario/index.ts';
 
 export interface ClientOptions {
   /** Unique among clients: 'kube-scheduler/0', 'kubelet/17', 'kube-controller-manager/0/gc'. */
@@ -36,6 +36,12 @@ export interface ClientOptions {
    * (client-go transport/cache.go). If absent, the client has its own connections.
    */
   readonly transport?: string;
+  /** The most connections of one process. Default: no limit. */
+  readonly connectionsMax?: number;
+  /** The client stands for many connected processes, so more streams need no handshake. */
+  readonly isPool?: boolean;
+  /** The user of each further process of a cohort. Default: `user`. */
+  readonly userOf?: (replica: number) => User;
 }
 
 /** The clients of a group of identical processes that connect to the same API server. */
@@ -102,6 +108,20 @@ export interface InformerOptions {
   readonly consistentPages?: number;
   /** A fixed delay after a failure, in place of the exponential back-off. */
   readonly retryNs?: number;
+  /** Default: client-go's. */
+  readonly backoff?: BackoffScenario;
+  /** The client's timeout, which also ends each watch. Default: none. */
+  readonly timeoutNs?: number;
+  /** Gives the informer of one process of a cohort its own jitter. */
+  readonly replica?: number;
+  /** Number of processes that have the `members` informers. Default: one for each. */
+  readonly processes?: number;
+  /** Time from `start` until one of the `members` first lists. The first of them never waits. */
+  readonly startsInNs?: (informer: number) => number;
+  /** The informers end after their first list. */
+  readonly listsOnce?: boolean;
+  /** Called after the first list of those `members` that do not feed the sink. */
+  readonly onOthersSynced?: (members: number) => void;
 }
 
 /** A local cache, updated by LIST and WATCH. It lags as much as its watch does. */
@@ -230,11 +250,16 @@ export interface ReflectorSink {
   events(events: readonly WatchEvent[]): void;
 }
 
+/** The state that `members` informers have in common. */
+export type ReflectorState = Pick<Reflector, 'gap' | 'hasSynced'> & { readonly members: number };
+
 export interface Reflector {
   /** The time without a working watch; null while it watches, and while it is stopped. */
   readonly gap?: { readonly sinceNs: number; readonly hasFailed: boolean } | null;
   readonly hasSynced: boolean;
   readonly resourceVersion: number;
+  /** The states of all informers that it stands for. Those of a herd can differ. */
+  states(): Iterable<ReflectorState>;
   start(preloaded: boolean): void;
   stop(): void;
   /** Stops the reflector permanently and releases it. */

@@ -169,6 +169,19 @@ export class Cpu {
   }
 
   /**
+   * Takes up to `byNs` of work from the end of a job of an in-order process. A time slice that has
+   * begun is completed. Returns the work that was saved, at speed 1.
+   */
+  shorten(process: ProcessId, doneType: number, a: number, b: number, byNs: number): number {
+    const speed = this.speeds[process];
+    this.settle();
+    this.moveAllToSharing();
+    const savedNs = this.sharing.shorten(process, doneType, a, b, byNs / speed);
+    this.sharing.plan();
+    return savedNs * speed;
+  }
+
+  /**
    * Records the CPU time of threads that spin in search of work. They spin only on idle cores and
    * yield to other work, so the time counts as used but delays no job.
    */

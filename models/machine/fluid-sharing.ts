@@ -282,6 +282,22 @@ export class FluidSharing {
     share.head = 0;
   }
 
+  /** See `Cpu.shorten`. */
+  shorten(process: number, doneType: number, a: number, b: number, byNs: number): number {
+    const { pool } = this;
+    const { heap, queue, head } = this.shares[process];
+    const isJob = (slot: number): boolean =>
+      pool.a[slot] === a && pool.doneType[slot] === doneType && pool.b[slot] === b;
+    const slot = heap.find(isJob) ?? queue.find((one, at) => at >= head && isJob(one));
+    if (slot === undefined) return 0;
+    const savedNs = Math.floor(Math.min(byNs, pool.rest[slot]));
+    pool.rest[slot] -= savedNs;
+    // The job's wait is its time here minus its original work.
+    pool.enteredNs[slot] -= savedNs;
+    this.meter.abandon(process, savedNs);
+    return savedNs;
+  }
+
   /** Work left in the jobs of the process, in ns. */
   leftNs(process: number): number {
     this.advance();

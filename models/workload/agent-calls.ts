@@ -3,8 +3,14 @@
  * their connections in turn. The calls stop while the agent is down.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
+import type { ApiCall, ApiResult } from '../../spec/objects/index.ts';
 import type { AgentScenario } from '../../spec/scenario/index.ts';
-import { type CohortPart, NO_SINK, type Reflector } from '../client-go/index.ts';
+import {
+  type CohortPart,
+  type InformerOptions,
+  NO_SINK,
+  type Reflector,
+} from '../client-go/index.ts';
 import type { LoadWorld } from './loads.ts';
 import { RequestLoad, type RequestSender } from './request-load.ts';
 import type { Requests } from './request-targets.ts';
@@ -15,6 +21,12 @@ export interface AgentReplicas {
   /** Number of active replicas. */
   readonly count: number;
   isUp(): boolean;
+  send(replica: number, call: ApiCall, done: (result: ApiResult) => void): void;
+}
+
+/** How an agent's informers give up and retry. */
+export function retriesOf({ retryNs, client }: AgentScenario): InformerOptions {
+  return { retryNs, backoff: client?.backoff, timeoutNs: client?.timeoutNs };
 }
 
 export class AgentCalls {
@@ -25,15 +37,16 @@ export class AgentCalls {
 
   constructor(
     ctx: ModelContext,
-    { name, calls = [], start, retryNs }: AgentScenario,
-    { parts, count, isUp }: AgentReplicas,
+    agent: AgentScenario,
+    { parts, count, isUp, send }: AgentReplicas,
     world: LoadWorld,
   ) {
     this.#ctx = ctx;
+    const { name, calls = [], start } = agent;
     let sent = 0;
     const sender: RequestSender = {
       isUp,
-      send: (call, done) => parts[sent++ % parts.length].client.call(call, done),
+      send: (call, done) => send(sent++ % count, call, done),
     };
     for (const [i, call] of calls.entries()) {
       const requests: Requests = {
@@ -53,7 +66,12 @@ export class AgentCalls {
       const { count: watches, ...what } = informersOf(requests, world, ctx.sim);
       this.#watches.push(() =>
         parts.map(({ client, members }) => {
-          const informer = { ...what, retryNs, members: Math.ceil((watches * members) / count) };
+          const informer = {
+            ...what,
+            ...retriesOf(agent),
+            processes: members,
+            members: Math.ceil((watches * members) / count),
+          };
           return world.library.reflector(client, call.resource, informer, NO_SINK);
         }),
       );

@@ -2,9 +2,8 @@
  * Models add-ons that list, watch and scrape the control plane: a log agent on every node, an
  * operator, kube-state-metrics, Prometheus, or CNI agents that enforce NetworkPolicies.
  *
- * An agent's members are identical. If they watch the same objects, one watch per API server
- * represents all members connected to it. Repeated lists are spread over their period, as with
- * processes that started at different times.
+ * An agent's members are identical. Informers of the same objects form one herd per API server.
+ * Repeated lists are spread over their period, as with processes that started at different times.
  *
  * Not modelled: what agents do with the data; scrapes of anything but API servers, whose /metrics
  * have a few thousand lines.
@@ -12,6 +11,7 @@
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiCall,
+  type ApiResult,
   changed,
   type FieldSelector,
   type KubeObject,
@@ -32,16 +32,17 @@ import {
   type ReflectorSink,
 } from '../client-go/index.ts';
 import { RESIDENT_FOR_NS } from '../machine/index.ts';
-import { AgentCalls } from './agent-calls.ts';
+import { AgentCalls, retriesOf } from './agent-calls.ts';
 import { AgentProcess } from './agent-process.ts';
 import { AgentWriter } from './agent-writer.ts';
 import type { LoadWorld } from './loads.ts';
 import { loadHost } from './pod-watcher.ts';
+import { RetryLoop } from './retry-loop.ts';
 import { NO_OBJECT } from './watch-load.ts';
 
 /** scrape_timeout of Prometheus. */
 const SCRAPE_TIMEOUT_NS = 10e9;
-/** The replicas of one API server that watch the same objects start in at most this many groups. */
+/** The replicas of one API server open their idle watches in at most this many groups. */
 const WAVES_MAX = 20;
 const SCRAPE: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'metrics' };
 
@@ -73,6 +74,7 @@ export class Agent {
   readonly #scrapeType: number;
   readonly #process: AgentProcess | null;
   readonly #writer: AgentWriter | null;
+  readonly #retries: RetryLoop | null;
   #calls: AgentCalls | null = null;
   #reflectors: Reflector[] = [];
   #isActive = false;
@@ -105,7 +107,11 @@ export class Agent {
       timeoutNs,
       servers: to,
     });
-    const client = options(Infinity, servers.apiAddresses);
+    const { timeoutNs = Infinity, connections: connectionsMax } = scenario.client ?? {};
+    const client = { ...options(timeoutNs, servers.apiAddresses), connectionsMax };
+    this.#retries = scenario.client?.retries
+      ? new RetryLoop(ctx, client.name, scenario.client)
+      : null;
     this.#parts = library.cohort(client, this.#members, scenario.start !== undefined);
     const scraped = scenario.scrapeNs === 0 ? [] : servers.all;
     this.#scrapers = scraped.map((name) => library.client(options(SCRAPE_TIMEOUT_NS, [name])));
@@ -126,7 +132,7 @@ export class Agent {
       ? new AgentProcess(library, process, { client, count, clock, startNs, ...hooks })
       : null;
     const send = (member: number, call: ApiCall, done: (code: number) => void) =>
-      this.#clientOf(member).call(call, ({ code }) => done(code));
+      this.#send(member, call, ({ code }) => done(code));
     const isUp = (member: number) => this.#isUp(member);
     const labels = scenario.crds && { [LABEL_AGENT]: scenario.name };
     const writer = { name: scenario.name, members: this.#members, labels, isUp, send };
@@ -140,7 +146,12 @@ export class Agent {
   /** Gives the agent's calls their targets, once the initial objects exist. */
   useObjects(world: LoadWorld): void {
     if (this.#scenario.calls === undefined || this.#members === 0) return;
-    const replicas = { parts: this.#parts, count: this.#members, isUp: () => this.#isActive };
+    const replicas = {
+      parts: this.#parts,
+      count: this.#members,
+      isUp: () => this.#isActive,
+      send: this.#send.bind(this),
+    };
     this.#calls = new AgentCalls(this.#ctx, this.#scenario, replicas, world);
   }
 
@@ -177,7 +188,7 @@ export class Agent {
     }
   }
 
-  /** Members share their clients, so the token of the latest pod stands for all. */
+  /** Members share their credentials, so the token of the latest pod stands for all. */
   #issueTokens(): void {
     const { tokens } = this.#library;
     const { name, start } = this.#scenario;
@@ -238,6 +249,7 @@ export class Agent {
     this.#reflectors = [];
     this.#starts.length = 0;
     this.#life++;
+    this.#retries?.clear();
     this.#writer?.onInactive();
     for (const { client } of this.#parts) client.stop();
   }
@@ -263,9 +275,13 @@ export class Agent {
     options: InformerOptions,
     sink: ReflectorSink,
   ): Watching {
-    const { consistency, pageSize = 0, retryNs } = this.#scenario;
+    const { consistency, pageSize = 0 } = this.#scenario;
     const consistentPages = consistency === 'consistent' ? pageSize : undefined;
-    const all = changed(options, { consistentPages, retryNs });
+    const all = changed(options, {
+      consistentPages,
+      replica: Math.floor(member / this.#parts.length),
+      ...retriesOf(this.#scenario),
+    });
     return {
       member,
       reflector: this.#library.reflector(this.#clientOf(member), resource, all, sink),
@@ -287,8 +303,9 @@ export class Agent {
 
   #onCluster(resource: ResourceName): Watching[] {
     const sink = this.#observed(resource, 0, this.#sinkOf(resource));
-    return this.#groups().map(({ member, members }) => {
-      const options = { members, ...this.#viewOf(resource) };
+    return this.#parts.map(({ members }, member) => {
+      const startsInNs = (i: number): number => this.#startsInNs(member + i * this.#parts.length);
+      const options = { members, startsInNs, ...this.#viewOf(resource) };
       return this.#informer(member, resource, options, member === 0 ? sink : NO_SINK);
     });
   }
@@ -400,7 +417,14 @@ export class Agent {
   }
 
   #clientOf(member: number): ApiClient {
-    return this.#parts[member % this.#parts.length].client;
+    const { length } = this.#parts;
+    return this.#library.replica(this.#parts[member % length].client, Math.floor(member / length));
+  }
+
+  #send(member: number, call: ApiCall, done: (result: ApiResult) => void): void {
+    const client = this.#clientOf(member);
+    if (this.#retries === null) client.call(call, done);
+    else this.#retries.run((then) => client.call(call, then), done);
   }
 
   #ownNode(member: number): FieldSelector {
@@ -423,7 +447,7 @@ export class Agent {
   }
 
   #listPages(member: number, call: ApiCall): void {
-    this.#clientOf(member).call(call, ({ code, continueAt, resourceVersion }) => {
+    this.#send(member, call, ({ code, continueAt, resourceVersion }) => {
       if (code !== 200 || continueAt === 0 || !this.#isActive) return;
       this.#listPages(member, changed(call, { consistency: 'exact', continueAt, resourceVersion }));
     });

@@ -44,6 +44,7 @@ import type { Goal, GoalKind } from './accounts/object-goals.ts';
 import type { ObjectWork } from './accounts/object-work.ts';
 import { LIST_NS_MAX, OpenCalls } from './accounts/open-calls.ts';
 import { KubectlLoad } from './kubectl-load.ts';
+import { LoadClients } from './load-clients.ts';
 import {
   copyPath,
   hasOwnService,
@@ -53,7 +54,7 @@ import {
   podTemplate,
   resourceOf,
 } from './objects.ts';
-import { RequestLoad, type RequestSender } from './request-load.ts';
+import { RequestLoad } from './request-load.ts';
 import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
 import type { PartEnd, Steps } from './steps.ts';
 import type { Timeline } from './timeline.ts';
@@ -75,7 +76,7 @@ export interface LoadWorld {
   objectsOf(resource: ResourceName): readonly KubeObject[];
   /** Paths of the objects created by `requests` loads, by resource. */
   readonly created: Map<ResourceName, string[]>;
-  readonly library: Pick<ClientLibrary, 'client' | 'cohort' | 'reflector'>;
+  readonly library: Pick<ClientLibrary, 'client' | 'cohort' | 'reflector' | 'replica'>;
 }
 
 type Of<K extends LoadScenario['kind']> = Extract<LoadScenario, { readonly kind: K }>;
@@ -177,8 +178,6 @@ function errorOf({ verb }: ApiCall, result: ApiResult): string {
   return code === 0 ? reason : `HTTP ${code}`;
 }
 
-const RETRY_NS = 5e9;
-
 export class Load {
   /** Its times are absolute once the load has started. */
   scenario: LoadScenario;
@@ -186,7 +185,7 @@ export class Load {
   hasFailed = false;
   readonly #ctx: ModelContext;
   /** Null if `#other` sends the requests. */
-  readonly #client: ApiClient | null = null;
+  readonly #client: LoadClients | null = null;
   readonly #world: LoadWorld;
   readonly #meter: LoadMeter;
   readonly #arrivals: Stream;
@@ -203,8 +202,6 @@ export class Load {
   #next = 0;
   /** Workloads created by a churn load, in order, for later deletion. */
   readonly #alive: Pick<ApiCall, 'resource' | 'path'>[] = [];
-  readonly #toRetry: (readonly [ApiCall, Goal | undefined])[] = [];
-  #retryType: number | undefined;
   #rolloutOrder: readonly RolloutTarget[] | undefined;
 
   constructor(ctx: ModelContext, scenario: LoadScenario, options: ClientOptions, world: LoadWorld) {
@@ -222,22 +219,21 @@ export class Load {
         this.#changeCopy(scenario, copy);
       }
     });
-    const client = () => world.library.client(options);
-    if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client(), world);
+    const client = () => new LoadClients(ctx, scenario, options, world, this.#meter);
+    if (scenario.kind === 'kubectl')
+      this.#other = new KubectlLoad(
+        ctx,
+        scenario,
+        world.library.client({ ...options, isPool: true }),
+        world,
+      );
     else if (scenario.kind !== 'requests' && scenario.kind !== 'watches') this.#client = client();
     else if (scenario.kind === 'watches' || scenario.verb === 'watch') {
       this.#other = new WatchLoad(ctx, scenario, options, world, this.#meter);
-    } else this.#other = new RequestLoad(ctx, scenario, this.#senderOf(client()), world);
+    } else this.#other = new RequestLoad(ctx, scenario, client(), world);
     if (this.#other === null && isStep(scenario)) {
       this.#sentAll = world.steps.of(scenario).part('not all requests are sent');
     }
-  }
-
-  #senderOf(client: ApiClient): RequestSender {
-    return {
-      isUp: () => true,
-      send: (call, done) => this.#meter.send(client, call, this.#ctx.sim.nowNs, done),
-    };
   }
 
   start(originNs: number): void {
@@ -302,24 +298,14 @@ export class Load {
 
   #send(call: ApiCall, goal?: Goal): void {
     assert(this.#client !== null, 'this kind of load sends its own requests');
-    this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, (result) => {
-      const isOutage = result.code === 0 || result.code === 429 || result.code >= 500;
+    this.#client.send(call, (result) => {
       const { goals } = this.#world.work;
-      if (isOutage && this.scenario.retries) this.#retryLater(call, goal);
-      else if (!isSuccess(result)) {
+      if (!isSuccess(result)) {
         this.hasFailed = true;
         const status = result.code === 0 ? result.reason : `HTTP ${result.code}`;
         if (goal) goals.end(goal, `got ${status} on ${call.verb}`);
       } else if (goal) goals.answered(goal, result.object);
     });
-  }
-
-  #retryLater(call: ApiCall, goal?: Goal): void {
-    const { sim } = this.#ctx;
-    this.#retryType ??= sim.eventType(`load/${this.scenario.name}/retry`, () => {
-      for (const failed of this.#toRetry.splice(0)) this.#send(...failed);
-    });
-    if (this.#toRetry.push([call, goal]) === 1) sim.schedule(RETRY_NS, this.#retryType);
   }
 
   #createObject(object: KubeObject): void {

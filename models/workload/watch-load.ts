@@ -14,6 +14,7 @@ import type { LoadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientOptions,
   type InformerOptions,
+  isHerd,
   NO_SINK,
   type Reflector,
   type ReflectorSink,
@@ -77,21 +78,16 @@ export class WatchLoad {
     this.#load = load;
     const { name, resource } = load;
     const { count, ...what } = informersOf(load, world, sim);
-    const watches = (count === 0 ? [] : world.library.cohort(options, count)).map(
-      ({ client, members }) => {
-        const synced = () =>
-          meter.record(
-            { verb: 'watch', resource, members },
-            SYNCED,
-            sim.nowNs - this.#load.startNs,
-          );
-        const sink = startsSynced(load) ? NO_SINK : new DecodingSink(ctx, client.name, synced);
-        const informer = { ...what, members };
-        return { reflector: world.library.reflector(client, resource, informer, sink), members };
-      },
-    );
-    this.#reflectors = watches.map(({ reflector }) => reflector);
-    accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, watches);
+    const synced = (members: number): void =>
+      meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - this.#load.startNs);
+    const parts = count === 0 ? [] : world.library.cohort(options, count, !startsSynced(load));
+    this.#reflectors = parts.map(({ client, members }) => {
+      const informer = { ...what, members, onOthersSynced: synced };
+      const decoded = (): void => synced(isHerd(informer) ? 1 : members);
+      const sink = startsSynced(load) ? NO_SINK : new DecodingSink(ctx, client.name, decoded);
+      return world.library.reflector(client, resource, informer, sink);
+    });
+    accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, this.#reflectors);
   }
 
   start(originNs: number): void {

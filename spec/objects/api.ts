@@ -106,7 +106,7 @@ export interface ApiCall {
   readonly limit?: number;
   /** list: continues a paginated list after this position. */
   readonly continueAt?: number;
-  /** list: whether to return `items`. If false, the cost is charged but nothing is copied. */
+  /** list, streamed list: if false, the objects are charged but not returned. */
   readonly wantItems?: boolean;
   /** list, watch: sends only metadata (PartialObjectMetadata). */
   readonly metadataOnly?: boolean;
@@ -200,13 +200,15 @@ export interface ServerRequest {
   readonly deadlineNs: number;
   /**
    * Index of the client connection, for HTTP/2 stream limits and GOAWAY. Each dial creates a new
-   * connection, whose first request pays for the TLS handshake. -1 = a load balancer probe.
+   * connection. -1 = a load balancer probe.
    */
   readonly connection: number;
-  /** Number of TLS handshakes that the connection represents, if it belongs to a cohort. */
+  /** Number of TLS handshakes that a dial for this request stands for. */
   readonly handshakes?: number;
-  /** Number of real connections that the connection represents; absent: 1. */
+  /** Number of processes in the client's cohort, each with a connection; absent: 1. */
   readonly connections?: number;
+  /** Identifies that cohort. */
+  readonly cohort?: number;
   /**
    * The watch was open before the run started. Opening it costs nothing, and it missed no events.
    */
@@ -223,6 +225,8 @@ export interface ServerRequest {
    * is accepted or rejected.
    */
   respond(result: ApiResult): void;
+  /** Resets the stream of a response that is still being sent. */
+  abort?(): void;
   /** Set after `respond`: the time until all but one window of the response reaches the client. */
   readonly blockedNs?: number;
   /** Records where the call waits. It is null once the client no longer waits for this attempt. */
@@ -248,6 +252,10 @@ export interface ServedWatch {
    * individually. Null if there is none, or if earlier events are still unsent.
    */
   lastBookmark(): WatchEvent | null;
+  /** Whether the watch is open, and has sent its initial objects and the events that it missed. */
+  readonly hasCaughtUp?: boolean;
+  /** Changes the number of identical watches that this one stands for. It must have caught up. */
+  resize?(members: number): void;
 }
 
 /** One kube-apiserver, as seen by the transport, probes and faults. */
@@ -258,6 +266,8 @@ export interface ApiEndpoint {
   readonly networkHost: string;
   /** True if the process is listening, so a dial succeeds. */
   readonly isListening: boolean;
+  /** Runs TLS handshakes. `done` gets false if the process exits first. Absent: they are free. */
+  shakeHands?(count: number, done: (isAccepted: boolean) => void): void;
   /** Handles a request that has arrived. Returns a handle for a watch, otherwise null. */
   handle(request: ServerRequest): ServedWatch | null;
   /**

@@ -19,6 +19,7 @@ import type {
   Verb,
 } from '../objects/index.ts';
 import type { CalibrationScenario } from './calibration.ts';
+import type { ApiClientScenario } from './clients.ts';
 import type { CaptureGap } from './gaps.ts';
 import type { NodeGroupScenario } from './nodes.ts';
 import type { ManagedProvider } from './providers.ts';
@@ -432,6 +433,8 @@ export type LoadScenario = {
   readonly user: User;
   readonly qps: number;
   readonly burst: number;
+  /** Absent: no timeout and no retries. */
+  readonly client?: ApiClientScenario;
   /** Whether the load stays as it is when the cluster is scaled. */
   readonly isFixed?: boolean;
   /** A write of a workload that met an outage is sent again. */
@@ -577,6 +580,8 @@ export interface AgentScenario {
   readonly start?: { readonly atNs: number; readonly overNs: number };
   /** A fixed delay after a failed list or watch. Absent: client-go's back-off. */
   readonly retryNs?: number;
+  /** Absent: client-go's defaults. */
+  readonly client?: ApiClientScenario;
   /** Objects per page of a relist or a consistent list. Absent: no paging. */
   readonly pageSize?: number;
   /** It has `count` watches of CRDs, and does not see the custom resources of `otherAgents`. */

@@ -239,6 +239,8 @@ class MemoryResource implements ResourceStorage {
           resume: () => {},
           isOpen: true,
           isCatchingUp: false,
+          hasCaughtUp: false,
+          resize: () => {},
           resourceVersion,
           lastBookmark: () => null,
         },

@@ -30,6 +30,10 @@ export class Bookmarks {
     this.#members[turnOf(watcher)] += watcher.members;
   }
 
+  resize(watcher: CacheWatcher, delta: number): void {
+    this.#members[turnOf(watcher)] += delta;
+  }
+
   remove(watcher: CacheWatcher): void {
     this.#members[turnOf(watcher)] -= watcher.members;
   }

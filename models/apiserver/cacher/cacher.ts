@@ -437,6 +437,11 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       costs: this.#shared.costs,
       execute: (watcher, workNs) => this.#shared.execute(watcher, workNs, delivery),
       onRoom: (watcher) => this.dispatcher.onRoom(watcher),
+      resize: (watcher, delta) => {
+        this.#watchers.members += delta;
+        this.#shared.members += delta;
+        if (watcher.bookmarks) this.#bookmarks.resize(watcher, delta);
+      },
       remove: (watcher) => {
         this.#watchers.remove(watcher);
         if (watcher.bookmarks) this.#bookmarks.remove(watcher);

@@ -33,7 +33,8 @@ export class Cachers {
   readonly #lives: number[] = [];
   readonly #jobs: number[] = [];
   readonly #free: number[] = [];
-  #members = 0;
+  /** Open watches, counting each client that a watch represents. */
+  members = 0;
   // State of the once-per-second bookmark tick.
   readonly #secondType: number;
   readonly #bookmarkedType: number;
@@ -78,21 +79,21 @@ export class Cachers {
     this.#lives[slot] = ((this.#lives[slot] ?? 0) + 1) | 0;
     this.#jobs[slot] = 0;
     watcher.slot = slot;
-    this.#members += watcher.members;
+    this.members += watcher.members;
     this.#tick();
   }
 
   removeWatcher(watcher: CacheWatcher): void {
     const { slot } = watcher;
     if (slot < 0 || this.#watchers[slot] !== watcher) return;
-    this.#members -= watcher.members;
+    this.members -= watcher.members;
     this.#watchers[slot] = null;
     this.#lives[slot] = (this.#lives[slot] + 1) | 0;
     this.#free.push(slot);
   }
 
   get #coldWriteNs(): number {
-    return this.costs.coldWriteNs * coldWriteShare(this.#members);
+    return this.costs.coldWriteNs * coldWriteShare(this.members);
   }
 
   /**
@@ -142,7 +143,7 @@ export class Cachers {
   /** Drops all watches when the process exits. */
   reset(): void {
     this.#life++;
-    this.#members = 0;
+    this.members = 0;
     this.#ticking = false;
     for (let slot = 0; slot < this.#watchers.length; slot++) {
       if (this.#watchers[slot] === null) continue;

@@ -40,6 +40,9 @@ export interface CacheWatch {
    * Whether more initial events remain than fit the channel (cache_watcher.go `processInterval`).
    */
   readonly isCatchingUp: boolean;
+  /** See `ServedWatch`. */
+  readonly hasCaughtUp: boolean;
+  resize(members: number): void;
   /** Last resourceVersion sent, excluding periodic bookmarks. */
   readonly resourceVersion: number;
   /** See `ServedWatch.lastBookmark`. A closed watch returns its final bookmark. */

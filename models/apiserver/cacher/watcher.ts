@@ -47,6 +47,8 @@ export interface WatcherHost {
   execute(watcher: CacheWatcher, workNs: number): void;
   /** Called when the watcher has buffer space. */
   onRoom(watcher: CacheWatcher): void;
+  /** Called before the watcher's `members` change by `delta`. */
+  resize(watcher: CacheWatcher, delta: number): void;
   /** Unregisters a closed watcher. */
   remove(watcher: CacheWatcher): void;
   /** The version of the watcher's latest bookmark; 0 if none. */
@@ -64,6 +66,7 @@ export interface WatchStart {
   readonly bookmarks: boolean;
   /** Whether a bookmark marks the end of the initial objects (WatchList). */
   readonly endsInitial: boolean;
+  readonly wantItems: boolean;
   readonly metadataOnly: boolean;
   readonly encoding: Encoding;
 }
@@ -83,7 +86,7 @@ export interface WatchBeginning {
 
 export class CacheWatcher implements CacheWatch {
   readonly scope: Scope;
-  readonly members: number;
+  members: number;
   readonly deadlineNs: number;
   readonly bookmarks: boolean;
   /** The dispatcher skips changes up to this revision. */
@@ -155,6 +158,15 @@ export class CacheWatcher implements CacheWatch {
   get isCatchingUp(): boolean {
     const objects = this.#objects === null ? 0 : this.#objects.length - this.#objectsAt;
     return objects + this.#free > this.#bufferSize / 2;
+  }
+
+  get hasCaughtUp(): boolean {
+    return this.isOpen && this.#objects === null && this.#free === 0 && !this.#isDraining;
+  }
+
+  resize(members: number): void {
+    this.#host.resize(this, members - this.members);
+    this.members = members;
   }
 
   /** Whether the buffer is stalled by a slow client or by initial objects, not by lack of CPU. */
@@ -333,6 +345,7 @@ export class CacheWatcher implements CacheWatch {
       const count = objectsIn(object);
       workNs += count * (costs.watcherBatchNs + this.#encodeNs(object) + bytes * costs.sendByteNs);
       this.#sendingBytes += count * bytes;
+      if (count > 1) this.#host.count((count - 1) * this.members, 0);
       sending.push(makeEvent('ADDED', object, object.resourceVersion));
     }
     if (this.#objectsAt === objects.length) {

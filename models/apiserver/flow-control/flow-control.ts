@@ -326,6 +326,12 @@ export class FlowControl {
     this.#sim.schedule(BORROWING_PERIOD_NS, this.#borrowType, life, 0);
   }
 
+  get requests(): number {
+    let sum = 0;
+    for (const { queues } of this.#levels) sum += queues.requestsExecuting + queues.requestsWaiting;
+    return sum;
+  }
+
   get seats(): number {
     return this.#options.seats;
   }

@@ -15,6 +15,10 @@ export class MaxInFlight {
     this.#mutatingMax = mutatingMax;
   }
 
+  get requests(): number {
+    return this.#readOnly + this.#mutating;
+  }
+
   /** Counts a new request; returns false if the limit is reached. */
   take(mutating: boolean): boolean {
     if (mutating) {

@@ -1,22 +1,21 @@
 /**
  * Models one server's memory: a base, installed CRDs, watch caches with their histories, watches,
- * connections and lists. Go collects garbage when the heap has grown by GOGC percent of live data,
- * or earlier to stay below GOMEMLIMIT. The reported memory is the top of that cycle. It is sampled
- * once per second, and large lists count as fast as the cores can fill them. A list holds its
- * encoding buffer, unless it is streamed (1.33). A list from etcd also holds etcd's response and
- * the decoded objects. Freed memory stays resident for minutes.
+ * connections, requests in flight and their lists. Go collects garbage when the heap has grown by
+ * GOGC percent of live data, or earlier to stay below GOMEMLIMIT. The reported memory is the top of
+ * that cycle. It is sampled once per second, and large lists count as fast as the cores can fill
+ * them. Freed memory stays resident for minutes.
  *
  * Source: validation/api-server/memory.md.
  */
 import { NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { decodedBytes, type Encoding, type ResourceInfo } from '../../../spec/objects/index.ts';
+import type { Encoding, ResourceInfo } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import { type ProcessDemand, ResidentPeak } from '../../machine/index.ts';
 import type { Costs } from '../costs.ts';
-import { Encoder } from '../request/encoder.ts';
 import type { ReplicaStorage, StoreResult } from '../storage/types.ts';
 import type { WatchTable } from '../watch/watches.ts';
+import { ListMemory } from './list-memory.ts';
 import type { ServerProcess } from './server-process.ts';
 
 const PERIOD_NS = NS_PER_S;
@@ -37,6 +36,8 @@ interface MemoryOptions {
   readonly gc: ApiServerScenario['gc'];
   /** CPU time per second of an idle server, without collections. */
   readonly idleNs: number;
+  /** Returns the number of requests that have a handler and are no watches. */
+  readonly requests: () => number;
 }
 
 export class ServerMemory {
@@ -56,8 +57,8 @@ export class ServerMemory {
   readonly #bytesPerSecond: number;
   readonly #streamingLists: boolean;
   readonly #gc: NonNullable<ApiServerScenario['gc']>;
-  readonly #encoder: Encoder;
-  readonly #etcdCopies: number;
+  readonly #lists: ListMemory;
+  readonly #requestBytes: number;
   readonly #garbageShare: number;
   readonly #lookType: number;
   readonly #freeType: number;
@@ -85,8 +86,8 @@ export class ServerMemory {
   ) {
     this.#options = o;
     this.#gc = o.gc ?? DEFAULT_GC;
-    this.#encoder = new Encoder(ctx.constants);
-    this.#etcdCopies = costs.get('etcdResponseCopies');
+    this.#lists = new ListMemory(ctx.constants);
+    this.#requestBytes = costs.get('requestMemoryBytes');
     this.#garbageShare = costs.get('streamGarbageShare');
     this.#streamingLists = o.streamingLists;
     this.#sim = ctx.sim;
@@ -129,12 +130,11 @@ export class ServerMemory {
 
   /** Allocates a list's memory for `members` clients. Returns kilobytes for `send` or `free`. */
   hold(info: ResourceInfo, list: StoreResult, members: number, encoding: Encoding): number {
-    const encoded = this.#streamingLists
-      ? this.#garbageBytes(members * list.bytes)
-      : members * this.#bufferBytes(info, list, encoding);
-    const decoded = decodedBytes(info, list.count, list.bytes, this.#versionRatio);
-    const bytes =
-      encoded + (list.fromCache ? 0 : members * (decoded + this.#etcdCopies * list.bytes));
+    const objectBytes = members * this.#lists.objectBytes(info, list);
+    const isGrowing = this.#heldLists < this.#process.host.cpu.cores;
+    const bytes = this.#streamingLists
+      ? Math.max(objectBytes, this.#garbageBytes(members * list.bytes))
+      : objectBytes + members * this.#lists.bufferBytes(info, list, encoding, isGrowing);
     if (bytes < HELD_BYTES_MIN) return 0;
     const kilobytes = Math.ceil(bytes / 1000);
     this.#update();
@@ -144,9 +144,11 @@ export class ServerMemory {
     return kilobytes;
   }
 
-  /** Frees `kilobytes` after the time needed to send the list. */
+  /** Frees `kilobytes` after the time needed to send the list. A streamed one is sent already. */
   send(listBytes: number, kilobytes: number): void {
-    const forNs = Math.ceil((listBytes / this.#bytesPerSecond) * NS_PER_S);
+    const forNs = this.#streamingLists
+      ? 0
+      : Math.ceil((listBytes / this.#bytesPerSecond) * NS_PER_S);
     this.#sim.schedule(forNs, this.#freeType, kilobytes, this.#process.life);
   }
 
@@ -155,18 +157,6 @@ export class ServerMemory {
     if (listBytes < HELD_BYTES_MIN) return 0;
     const liveBytes = this.#cachedBytes() + LIVE_SHARE * this.#measuredBytes();
     return Math.max(0, Math.min(listBytes, this.#garbageShare * liveBytes - this.#heldBytes));
-  }
-
-  /**
-   * Size of a list's encoding buffer. Protobuf is allocated exactly. A JSON buffer grows by
-   * doubling, and up to one list per core also holds its earlier, smaller buffers.
-   */
-  #bufferBytes(info: ResourceInfo, { count, bytes }: StoreResult, encoding: Encoding): number {
-    if (encoding === 'protobuf' && info.encoding === 'protobuf') return bytes;
-    const eachBytes = this.#encoder.wireBytes(info, encoding, bytes / Math.max(1, count));
-    let capacity = 1;
-    while (capacity < count) capacity *= 2;
-    return capacity * eachBytes * (this.#heldLists < this.#process.host.cpu.cores ? 2 : 1);
   }
 
   free(kilobytes: number): void {
@@ -220,10 +210,16 @@ export class ServerMemory {
     return Math.round(sum * this.#watchBufferRatio);
   }
 
-  /** Memory of the base, CRDs and watches. The measurements include the headroom of GOGC=100. */
+  /** Memory of the base, CRDs, watches and requests, as measured with the headroom of GOGC=100. */
   #measuredBytes(): number {
     const { count, connections } = this.#watches;
-    return this.#baseBytes + count * this.#watchBytes + connections * this.#connectionBytes;
+    const requestBytes = this.#options.requests() * this.#requestBytes;
+    return (
+      this.#baseBytes +
+      requestBytes +
+      count * this.#watchBytes +
+      connections * this.#connectionBytes
+    );
   }
 
   /** The resident bytes now. Also updates the accounts of their causes. */
@@ -257,6 +253,8 @@ export class ServerMemory {
     demand.memory('CRDs').set(share * crdBytes, crdCount);
     demand.memory('watches').set(share * watches * this.#watchBytes + bufferBytes, watches);
     demand.memory('connections').set(share * connections * this.#connectionBytes, connections);
+    const requests = this.#options.requests();
+    demand.memory('requests').set(share * requests * this.#requestBytes, requests);
     const spareBytes = Math.max(0, bytes - liveBytes - measuredBytes);
     const sentBytes = Math.min(spareBytes, listBytes - heldBytes);
     demand.memory('lists').set(heldBytes + sentBytes, this.#heldLists);

@@ -95,6 +95,12 @@ export class ServerProcess implements ReplicaCpu {
     cpu.execute(this.#cpu, totalNs + this.collector.adjust(workNs, totalNs), doneType, a, b, trips);
   }
 
+  /** See `Cpu.shorten`. */
+  shorten(byNs: number, doneType: number, a: number, b: number, account?: Account): void {
+    const savedNs = this.host.cpu.shorten(this.#cpu, doneType, a, b, byNs);
+    account?.add(-savedNs, 0);
+  }
+
   excludeGarbage(workNs: number): void {
     this.collector.exclude(workNs);
   }

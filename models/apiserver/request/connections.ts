@@ -1,5 +1,5 @@
 /**
- * Models client connections on the server side: TLS handshakes, GOAWAY (kubernetes/apiserver
+ * Models client connections on the server side: GOAWAY (kubernetes/apiserver
  * pkg/server/filters/goaway.go), and the limit of 100 open streams per connection
  * (pkg/server/secure_serving.go). Requests above the limit wait for a stream, as in an HTTP/2
  * client.
@@ -19,8 +19,6 @@ export const PROBE_CONNECTION = -2;
 export class ServerConnection implements ClassificationCache {
   /** Open streams. */
   streams = 0;
-  /** True until the first request, which pays for the TLS handshake. */
-  isNew = true;
   /** Requests waiting for a free stream. */
   waiting: Arrival[] | null = null;
   user: User | null = null;
@@ -60,7 +58,6 @@ export class Connections {
   open(connection: ServerConnection): boolean {
     if (connection.streams >= STREAMS_MAX) return false;
     connection.streams++;
-    connection.isNew = false;
     return true;
   }
 
@@ -70,15 +67,15 @@ export class Connections {
     else connection.waiting.push(arrival);
   }
 
-  /** Releases a stream. Returns the next waiting request, if any. */
-  close(number: number): Arrival | null {
+  /** Releases a stream. Returns the next waiting request that its client has not given up. */
+  close(number: number, nowNs: number): Arrival | null {
     const connection = this.#list[number + OWN_MAX] ?? null;
     if (connection === null) return null;
     connection.streams--;
     const { waiting } = connection;
     while (waiting !== null && waiting.length > 0) {
       const arrival = waiting.shift()!;
-      if (!arrival.stopped) return arrival;
+      if (!arrival.stopped && arrival.request.deadlineNs > nowNs) return arrival;
     }
     return null;
   }

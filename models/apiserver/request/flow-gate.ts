@@ -84,6 +84,11 @@ export class Gate {
     this.#inFlight.reset();
   }
 
+  /** The requests that have seats or wait for them. */
+  get requests(): number {
+    return this.flowControl?.requests ?? this.#inFlight.requests;
+  }
+
   /** Sets a request's seats. Returns true if it would not queue. Call before `ask`. */
   prepare(request: Request): boolean {
     const { kind, ticket } = request;

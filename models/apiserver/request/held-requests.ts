@@ -23,6 +23,14 @@ export class Arrival implements ServedWatch {
     this.watch?.resume();
   }
 
+  get hasCaughtUp(): boolean {
+    return this.watch?.hasCaughtUp === true;
+  }
+
+  resize(members: number): void {
+    this.watch?.resize?.(members);
+  }
+
   lastBookmark(): WatchEvent | null {
     return this.watch?.lastBookmark() ?? null;
   }

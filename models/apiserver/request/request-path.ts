@@ -23,7 +23,7 @@ import { statusOf } from '../storage/status.ts';
 import type { StoreCode, StoreResult } from '../storage/types.ts';
 import type { Audit } from './audit.ts';
 import type { Authentication } from './authentication.ts';
-import type { ServerConnection } from './connections.ts';
+import { PROBE_CONNECTION, type ServerConnection } from './connections.ts';
 import type { Gate } from './flow-gate.ts';
 import type { MetricsServer } from './metrics-server.ts';
 import { NO_GENERATION, type Request, type RequestDriver, RequestPool } from './request.ts';
@@ -123,8 +123,8 @@ export class RequestPath implements RequestDriver {
     return this.#responses.inFlight;
   }
 
-  /** Starts handling a request. `isFirst` marks the first request on its connection. */
-  begin(source: ServerRequest, connection: ServerConnection, isFirst: boolean): Request {
+  /** Starts handling a request. */
+  begin(source: ServerRequest, connection: ServerConnection): Request {
     const links = this.#links();
     const nowNs = this.#sim.nowNs;
     const { call } = source;
@@ -143,7 +143,7 @@ export class RequestPath implements RequestDriver {
     const onceNs = links.costs.httpNs + authentication.workNs;
     const authnNs =
       (request.members / request.abreast) * onceNs +
-      (isFirst ? this.#shakeHands(source, request) : 0);
+      (source.connection === PROBE_CONNECTION ? links.costs.tlsHandshakeNs : 0);
     if (request.abreast > 1) {
       this.#runBeside(request, onceNs);
       links.process.omitWakeUps(request.abreast - 1);
@@ -169,17 +169,6 @@ export class RequestPath implements RequestDriver {
     const { slot, account } = request;
     links.process.execute(authnNs, this.#authnType, slot, this.#life, account, this.#trips);
     return request;
-  }
-
-  /** Spreads a client group's TLS handshakes over the cores. Returns the request's own CPU time. */
-  #shakeHands({ handshakes = 1 }: ServerRequest, request: Request): number {
-    const { costs, process } = this.#links();
-    if (costs.tlsHandshakeNs === 0) return 0;
-    const parts = Math.min(handshakes, process.host.cpu.cores);
-    const partNs = (handshakes * costs.tlsHandshakeNs) / parts;
-    for (let i = 1; i < parts; i++)
-      process.execute(partNs, this.#authnType, 0, NO_GENERATION, request.account);
-    return partNs;
   }
 
   /** Rejects a request during shutdown. */
@@ -245,6 +234,7 @@ export class RequestPath implements RequestDriver {
         if (kind.longRunning) continue;
         request.deadlineNs = this.#sim.nowNs;
         if (phase === 'waiting' || phase === 'storing') links.gate.leave(request);
+        else this.#responses.interrupt(request);
         continue;
       }
       const number = request.source!.connection;

@@ -2,7 +2,7 @@
  * Holds one request inside a replica, from arrival to response. Slots are reused. If a request is
  * abandoned during a storage call, its slot stays occupied until the call ends.
  */
-import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
+import { DOUBLE_ZERO, type EventId, NO_EVENT } from '../../../engine/core/index.ts';
 import type {
   ApiCall,
   FieldSelector,
@@ -133,6 +133,10 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   /** Background garbage collection CPU time caused by the response. */
   garbageNs = DOUBLE_ZERO;
   responseBytes = DOUBLE_ZERO;
+  /** The CPU time of the response that is saved if its writes fail. */
+  writeNs = DOUBLE_ZERO;
+  /** Fires at the deadline, while a list is being encoded. */
+  deadlineEvent: EventId = NO_EVENT;
   /** Memory held by a large response. */
   heldKilobytes = 0;
 

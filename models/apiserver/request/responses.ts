@@ -1,7 +1,7 @@
 /**
  * Models the last stages of a request: conversion, encoding, audit, the response and its metrics.
  */
-import type { Simulation } from '../../../engine/core/index.ts';
+import { NO_EVENT, type Simulation } from '../../../engine/core/index.ts';
 import type { Level } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import { STREAM_WINDOW_BYTES } from '../../../spec/objects/index.ts';
@@ -37,6 +37,7 @@ export class Responses {
   readonly #convertedType: number;
   readonly #auditType: number;
   readonly #writtenType: number;
+  readonly #deadlineType: number;
   readonly #readOnly: Level;
   readonly #mutating: Level;
   /** Client requests in flight, excluding long-running ones such as watches. */
@@ -56,6 +57,7 @@ export class Responses {
     this.#encodeType = type('encode', (request) => this.#encoded(request));
     this.#convertedType = type('converted', (request) => this.#encode(request));
     this.#auditType = type('audit', (request) => this.#answer(request));
+    this.#deadlineType = type('deadline', (request) => this.interrupt(request));
     this.#writtenType = type('written', (request) => {
       request.encodeNs += sim.nowNs - request.stepNs;
       this.#end(request);
@@ -121,6 +123,14 @@ export class Responses {
       const { encoding = 'protobuf' } = request.call;
       const { memory } = this.#links();
       request.heldKilobytes = memory.hold(request.kind.info, result, request.seated, encoding);
+      const atNs = Math.max(this.#sim.nowNs, request.deadlineNs);
+      if (atNs < this.#sim.horizonNs)
+        request.deadlineEvent = this.#sim.scheduleAt(
+          atNs,
+          this.#deadlineType,
+          request.slot,
+          this.#life,
+        );
     }
     if (request.garbageNs > 0) process.excludeGarbage(inTurnNs);
     process.execute(workNs, this.#encodeType, request.slot, this.#life, request.account);
@@ -134,7 +144,28 @@ export class Responses {
       process.collectGarbage(members * request.garbageNs, this.#encodeType, request.account);
   }
 
+  /**
+   * Ends a list whose deadline has passed or whose client has gone. The handler notices at its next
+   * write, so one that fills a buffer first still does that (pkg/server/filters/timeout.go).
+   */
+  interrupt(request: Request): void {
+    if (request.phase !== 'encoding' || request.kind.verb !== 'list') return;
+    const { writeNs, members, slot, account } = request;
+    this.#links().process.shorten(members * writeNs, this.#encodeType, slot, this.#life, account);
+    request.writeNs = 0;
+  }
+
+  #timeOut(request: Request): void {
+    request.code = 504;
+    request.reason = 'Timeout';
+    request.answer = null;
+    request.responseBytes = 0;
+  }
+
   #encoded(request: Request): void {
+    if (request.deadlineEvent !== NO_EVENT) this.#sim.cancel(request.deadlineEvent);
+    request.deadlineEvent = NO_EVENT;
+    if (this.#sim.nowNs >= request.deadlineNs && request.code < 300) this.#timeOut(request);
     request.encodeNs = this.#sim.nowNs - request.stepNs;
     if (request.heldKilobytes > 0 && request.call.isClosedLoop !== true) {
       const bytes = request.seated * (request.answer?.bytes ?? 0);
@@ -163,8 +194,12 @@ export class Responses {
     this.#send(request);
     request.stepNs = this.#sim.nowNs;
     const leftNs = Math.max(0, request.deadlineNs - request.stepNs);
-    const blockedNs = Math.min(request.source!.blockedNs ?? 0, leftNs);
-    this.#sim.schedule(blockedNs, this.#writtenType, request.slot, this.#life);
+    const blockedNs = request.source!.blockedNs ?? 0;
+    if (blockedNs > leftNs) {
+      request.source!.abort?.();
+      this.#timeOut(request);
+    }
+    this.#sim.schedule(Math.min(blockedNs, leftNs), this.#writtenType, request.slot, this.#life);
   }
 
   #end(request: Request): void {

@@ -12,6 +12,9 @@ import {
 } from '../cacher/scope.ts';
 import type { ListOptions } from './types.ts';
 
+/** Takes about one of Go's time slices to encode. */
+const BUNDLE_BYTES = 1e6;
+
 interface Filtered {
   readonly items: KubeObject[];
   readonly count: number;
@@ -44,6 +47,18 @@ export function filter(cacher: WatchCache, scope: Scope, wantItems: boolean): Fi
     if (wantItems) items.push(bundle);
   }
   return { items, count, bytes, examined };
+}
+
+/** Stands for the objects in scope, for a client that does not look at them. */
+export function inBundles(cacher: WatchCache, scope: Scope): readonly KubeObject[] {
+  const { count, bytes } = filter(cacher, scope, false);
+  if (bytes < BUNDLE_BYTES) return filter(cacher, scope, true).items;
+  const [like = cacher.bundles[0]] = cacher.values();
+  const mean = { ...like, bytes: Math.round(bytes / count) };
+  const standsFor = Math.ceil(BUNDLE_BYTES / mean.bytes);
+  const bundles = new Array<KubeObject>(Math.floor(count / standsFor)).fill({ ...mean, standsFor });
+  if (count % standsFor > 0) bundles.push({ ...mean, standsFor: count % standsFor });
+  return bundles;
 }
 
 /** Returns a list's first page from the watch cache, and the etcd read for the later pages. */

@@ -19,7 +19,7 @@ import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import type { WatchCache } from '../cacher/cacher.ts';
 import { EVERYTHING_IN_SCOPE, inScope, isEverything, type Scope } from '../cacher/scope.ts';
 import type { WatchStart } from '../cacher/watcher.ts';
-import { filter, firstPage } from './cached-list.ts';
+import { filter, firstPage, inBundles } from './cached-list.ts';
 import type { CpuTasks } from './cpu-tasks.ts';
 import type { EtcdCall, EtcdClient } from './etcd-client.ts';
 import { ListOperation } from './etcd-list.ts';
@@ -381,6 +381,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
       deadlineNs: o.deadlineNs,
       bookmarks: o.allowBookmarks,
       endsInitial: o.sendInitialEvents,
+      wantItems: o.wantItems ?? true,
       metadataOnly: o.metadataOnly,
       encoding: o.encoding,
     };
@@ -427,11 +428,11 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   }
 
   /** A watch's initial objects. Lookup by name avoids a scan for each of up to a million nodes. */
-  #initial(cacher: WatchCache, scope: Scope): readonly KubeObject[] {
+  #initial(cacher: WatchCache, { scope, wantItems }: WatchStart): readonly KubeObject[] {
     const { fieldSelector } = scope;
     const isByName = fieldSelector !== null && fieldSelector.field === 'metadata.name';
     if (!isByName || resourceInfo(this.resource).namespaced) {
-      return filter(cacher, scope, true).items;
+      return wantItems ? filter(cacher, scope, true).items : inBundles(cacher, scope);
     }
     const object = cacher.get(fieldSelector.value);
     return object !== undefined && inScope(scope, object) ? [object] : [];
@@ -454,7 +455,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
           this.#refuse('notReady', cacher.retryAfterS, done);
           return;
         }
-        const items = this.#initial(cacher, start.scope);
+        const items = this.#initial(cacher, start);
         const { resourceVersion } = cacher;
         const watch = cacher.watchFromState(start, items, resourceVersion);
         done({ code: 'ok', watch, retryAfterS: 0, resourceVersion });

@@ -161,6 +161,8 @@ export interface WatchOptions {
   readonly fieldSelector: FieldSelector | null;
   /** WatchList: initial events, then a bookmark that ends them. */
   readonly sendInitialEvents: boolean;
+  /** See `ApiCall.wantItems`. Default true. */
+  readonly wantItems?: boolean;
   /** Whether only object metadata is sent. */
   readonly metadataOnly: boolean;
   readonly encoding: Encoding;

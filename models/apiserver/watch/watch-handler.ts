@@ -43,6 +43,7 @@ export class WatchHandler implements WatchesOwner {
         labelSelector: call.labelSelector ?? null,
         fieldSelector: call.fieldSelector ?? null,
         sendInitialEvents: call.sendInitialEvents ?? false,
+        wantItems: call.wantItems,
         metadataOnly: call.metadataOnly ?? false,
         encoding: call.encoding ?? 'protobuf',
         allowBookmarks: true,

@@ -26,11 +26,12 @@ export class ServerWatch implements ServedWatch, WatchSink {
   readonly #table: WatchTable;
   readonly sink: WatchSink;
   readonly connection: number;
-  /** Real connections that `connection` represents. */
+  /** Identifies the connection, or the cohort of `connections` processes that it belongs to. */
+  readonly origin: number;
   readonly connections: number;
   /** The resource, if the watch is expected to receive whole objects. */
   readonly receives: ResourceName | null;
-  readonly members: number;
+  members: number;
   readonly arrivalNs: number;
   /** The call, if it watches all namespaces and is not limited to one node or object. */
   readonly clusterWide: Request['call'] | null;
@@ -52,6 +53,7 @@ export class ServerWatch implements ServedWatch, WatchSink {
     this.sink = request.source!.sink!;
     this.connection = request.source!.connection;
     this.connections = request.source!.connections ?? 1;
+    this.origin = this.connections > 1 ? -1 - (request.source!.cohort ?? 0) : this.connection;
     this.receives = receivedBy(request.call);
     this.members = request.members;
     this.arrivalNs = nowNs;
@@ -84,6 +86,15 @@ export class ServerWatch implements ServedWatch, WatchSink {
   #endsBeginning(events: readonly WatchEvent[]): boolean {
     if (this.request?.call.sendInitialEvents === true) return hasEnd(events);
     return this.watch?.isCatchingUp !== true;
+  }
+
+  get hasCaughtUp(): boolean {
+    return !this.closed && this.request === null && this.watch?.hasCaughtUp === true;
+  }
+
+  resize(members: number): void {
+    this.#table.resize(this, members);
+    this.watch?.resize(members);
   }
 
   get isFull(): boolean {
@@ -138,7 +149,7 @@ export class WatchTable {
   connections = 0;
   /** Open watches that receive whole objects, by resource. */
   readonly receivers = new Map<ResourceName, number>();
-  readonly #watchesByConnection = new Map<number, number>();
+  readonly #watchesByOrigin = new Map<number, number>();
   #unsimulated = 0;
 
   constructor(
@@ -177,10 +188,15 @@ export class WatchTable {
     this.#places[slot] = watch;
     this.#uses[slot] = ((this.#uses[slot] ?? 0) + 1) | 0;
     watch.slot = slot;
-    this.#countWatch(watch, 1);
+    this.#countWatch(watch, watch.members);
     // If many watches open at once, a deadline may pass before its watch is added.
     const atNs = Math.max(deadlineNs, this.#sim.nowNs);
     this.#sim.scheduleAt(atNs, this.#timeoutType, slot, this.#uses[slot]);
+  }
+
+  resize(watch: ServerWatch, members: number): void {
+    this.#countWatch(watch, members - watch.members);
+    watch.members = members;
   }
 
   /** Called when a watch has sent its initial events. */
@@ -197,7 +213,7 @@ export class WatchTable {
       this.#places[watch.slot] = null;
       this.#free.push(watch.slot);
       watch.slot = -1;
-      this.#countWatch(watch, -1);
+      this.#countWatch(watch, -watch.members);
     }
     this.#owner.onClosed(watch);
   }
@@ -213,7 +229,7 @@ export class WatchTable {
     this.#places.length = 0;
     this.#free.length = 0;
     for (let i = 0; i < this.#uses.length; i++) this.#uses[i] = (this.#uses[i] + 1) | 0;
-    this.#watchesByConnection.clear();
+    this.#watchesByOrigin.clear();
     this.receivers.clear();
     this.connections = 0;
     this.#unsimulated = 0;
@@ -225,16 +241,15 @@ export class WatchTable {
     watch.sink.end('');
   }
 
-  #countWatch({ connection, connections, members, receives }: ServerWatch, delta: 1 | -1): void {
-    this.#count(delta * members);
-    if (receives !== null) {
-      this.receivers.set(receives, (this.receivers.get(receives) ?? 0) + delta * members);
-    }
-    const before = this.#watchesByConnection.get(connection) ?? 0;
+  #countWatch({ origin, connections, receives }: ServerWatch, delta: number): void {
+    this.#count(delta);
+    if (receives !== null)
+      this.receivers.set(receives, (this.receivers.get(receives) ?? 0) + delta);
+    const before = this.#watchesByOrigin.get(origin) ?? 0;
     const after = before + delta;
-    if (after === 0) this.#watchesByConnection.delete(connection);
-    else this.#watchesByConnection.set(connection, after);
-    if (before === 0 || after === 0) this.connections += delta * connections;
+    if (after === 0) this.#watchesByOrigin.delete(origin);
+    else this.#watchesByOrigin.set(origin, after);
+    this.connections += Math.min(connections, after) - Math.min(connections, before);
   }
 
   #count(delta: number): void {

@@ -9,20 +9,28 @@ import type { ApiCall, ApiResult, User } from '../../../spec/objects/index.ts';
 import type { Dialer } from '../transport/dialer.ts';
 import type { WatchHandler } from '../transport/request.ts';
 import type { Transport } from '../transport/transport.ts';
-import type { ApiClient, ClientPopulation, PendingCall } from '../types.ts';
-import type { ClientState } from './client-state.ts';
+import type { ApiClient, ClientOptions, ClientPopulation, PendingCall } from '../types.ts';
+import { ClientState } from './client-state.ts';
 
 /** A watch that its client can end. */
 export interface OpenedWatch {
   stop(): void;
   /** Passes the latest bookmark to `onEvents` if it is newer than the last event. */
   hearBookmark(): void;
+  /** The index of its server once the watch has caught up; otherwise -1. */
+  readonly server: number;
+  /** See `ServedWatch.resize`. */
+  resize(members: number): void;
 }
 
 /** The additional client methods that reflectors need. */
 export interface LibraryClient extends ApiClient {
   /** Opens a watch. `preloaded` means that it was already open when the run began. */
   watch(call: ApiCall, handler: WatchHandler, preloaded: boolean): OpenedWatch;
+  /** Whether it has a connection that accepts new streams. */
+  readonly isConnected: boolean;
+  /** See `ClientLibrary.replica`. */
+  replica(index: number): LibraryClient;
 }
 
 class Pending implements PendingCall {
@@ -65,10 +73,31 @@ class Pending implements PendingCall {
 export class Client implements LibraryClient {
   readonly #transport: Transport;
   readonly #state: ClientState;
+  readonly #userOf: ClientOptions['userOf'];
+  /** Further processes, created on first use. They stop and restart with this one. */
+  #replicas: Map<number, Client> | null = null;
 
-  constructor(transport: Transport, state: ClientState) {
+  constructor(transport: Transport, state: ClientState, userOf?: ClientOptions['userOf']) {
     this.#transport = transport;
     this.#state = state;
+    this.#userOf = userOf;
+  }
+
+  get isConnected(): boolean {
+    return this.#state.dialer.isConnected;
+  }
+
+  replica(index: number): LibraryClient {
+    const { kind, member, user, dialer, isStopped } = this.#state;
+    if (index === 0 || isStopped) return this;
+    this.#replicas ??= new Map();
+    const known = this.#replicas.get(index);
+    if (known !== undefined) return known;
+    const own = this.#transport.connections.replicaOf(dialer, index);
+    const state = new ClientState(kind, member, this.#userOf?.(index) ?? user, own);
+    const client = new Client(this.#transport, state);
+    this.#replicas.set(index, client);
+    return client;
   }
 
   get name(): string {
@@ -102,12 +131,14 @@ export class Client implements LibraryClient {
 
   stop(): void {
     this.#state.stop();
+    for (const replica of this.#replicas?.values() ?? []) replica.stop();
     // Drop the responses that the process was still decoding.
     if (this.#state.kind.process !== null) this.#transport.sweep(this.#state);
   }
 
   restart(): void {
     this.#state.restart(this.#transport.connections.nowNs);
+    for (const replica of this.#replicas?.values() ?? []) replica.restart();
   }
 }
 

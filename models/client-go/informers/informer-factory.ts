@@ -93,7 +93,8 @@ export class Factory implements InformerFactory {
     );
     const client = this.#client;
     const parts = { client, resource, options, sink: informer, process };
-    informer.reflector = library.listWatcher(parts);
+    informer.reflector = library.reflectorOf(parts);
+    informer.emptyCache = () => library.emptyCache(resource, options);
     return informer;
   }
 

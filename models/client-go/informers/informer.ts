@@ -29,10 +29,10 @@ import type {
   Informer,
   InformerHandlers,
   InformerOptions,
+  Reflector,
   ReflectorSink,
   ResponseBody,
 } from '../types.ts';
-import type { ListWatcher } from './reflector.ts';
 
 export interface InformerCosts {
   readonly eventNs: number;
@@ -47,8 +47,9 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   readonly resource: R;
   hasSynced = false;
   resourceVersion = 0;
-  /** The informer factory sets this after it has created the informer and its reflector. */
-  reflector: ListWatcher | null = null;
+  /** The informer factory sets these after it has created the informer and its reflector. */
+  reflector: Reflector | null = null;
+  emptyCache: (() => ObjectCache) | null = null;
   readonly #process: ComponentProcess | null;
   readonly #loop: SerialLoop | null;
   readonly #costs: InformerCosts;
@@ -196,8 +197,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     const life = this.#life;
     const wasEmpty = this.#cache.size === 0;
     // The reflector lists this informer's resource.
-    if (wasEmpty && this.reflector)
-      this.#cache = this.reflector.emptyCache() as ObjectCache<ObjectOf<R>>;
+    if (wasEmpty && this.emptyCache) this.#cache = this.emptyCache() as ObjectCache<ObjectOf<R>>;
     this.resourceVersion = resourceVersion;
     for (const item of items) {
       const object = item as ObjectOf<R>;

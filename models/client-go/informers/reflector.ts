@@ -11,31 +11,38 @@
  *
  * Sources: client-go tools/cache/reflector.go, KEP-3157.
  */
-import { assert, DOUBLE_ZERO, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
+import { assert, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   type ApiResult,
   changed,
   isBundle,
   type KubeObject,
+  NONE,
   type ObjectCache,
   type ResourceName,
   UNFINISHED,
   type WatchEvent,
 } from '../../../spec/objects/index.ts';
+import { backoffNs, REFLECTOR_BACKOFF } from '../client/backoff.ts';
 import type { LibraryClient, OpenedWatch } from '../client/client.ts';
 import type { ClientLibrary } from '../library.ts';
 import { keyOf } from '../name-hash.ts';
 import type { ComponentProcess } from '../runtime/process.ts';
 import { isSuccess } from '../transport/local-results.ts';
 import type { WatchHandler } from '../transport/request.ts';
-import type { InformerOptions, Reflector, ReflectorSink, ResponseBody } from '../types.ts';
+import type {
+  InformerOptions,
+  Reflector,
+  ReflectorSink,
+  ReflectorState,
+  ResponseBody,
+} from '../types.ts';
+import type { Herd } from './herd.ts';
 
 /** A sink that discards everything, for clients that only generate load. */
 export const NO_SINK: ReflectorSink = { replace: () => {}, events: () => {} };
 
-const BACKOFF_FIRST_NS = 800e6;
-const BACKOFF_MAX_NS = 30e9;
 const BACKOFF_FORGET_NS = 120e9;
 /** minWatchTimeout: drawn from 5 to 10 minutes. */
 const WATCH_TIMEOUT_NS = 300e9;
@@ -55,6 +62,9 @@ export interface ReflectorParts {
   readonly sink: ReflectorSink;
   /** The reflector's timers are deferred while this process is paused. */
   readonly process: ComponentProcess | null;
+  readonly herd?: Herd;
+  /** The number of its first informer, if it has split from a herd. */
+  readonly informer?: number;
 }
 
 export class ListWatcher implements Reflector, WatchHandler {
@@ -62,6 +72,8 @@ export class ListWatcher implements Reflector, WatchHandler {
   gap: Reflector['gap'] = null;
   hasSynced = false;
   resourceVersion = 0;
+  /** The informers that it stands for at present. */
+  members: number;
   /** Numbers of lists and watches started. */
   lists = 0;
   watches = 0;
@@ -75,7 +87,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   /** Incremented on start and stop, to invalidate pending callbacks. */
   #life = 0;
   #draws = 0;
-  #backoffNs = DOUBLE_ZERO;
+  #failures = 0;
   /** Time of the last back-off, or of the last reset if `resetsBackoff` is set. */
   #backoffAtNs = -BACKOFF_FORGET_NS - 1;
   #opened: OpenedWatch | null = null;
@@ -93,8 +105,11 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#library = library;
     this.#index = index;
     this.#parts = parts;
-    this.#seed = keyOf(`${parts.client.name}/${parts.resource}`);
+    this.#seed =
+      keyOf(`${parts.client.name}/${parts.resource}`) +
+      (parts.informer ?? parts.options.replica ?? 0);
     const { members = 1, reopened = 1 } = parts.options;
+    this.members = members;
     this.#isCohort = members > 1 || reopened > 1;
   }
 
@@ -105,13 +120,21 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.resourceVersion = 0;
     this.#isExpired = false;
     if (!preloaded && this.#library.resetsBackoff) {
-      this.#backoffNs = 0;
+      this.#failures = 0;
       this.#backoffAtNs = this.#library.ctx.sim.nowNs;
     }
     // A random phase keeps the rate of watch timeouts steady from the start.
     this.#standInLater(this.#draw());
-    if (preloaded) this.#preload();
-    else this.#list();
+    if (preloaded) {
+      this.#preload();
+      return;
+    }
+    for (const other of this.#split(1)) other.#listAtStart();
+    this.#list();
+  }
+
+  states(): Iterable<ReflectorState> {
+    return [this];
   }
 
   stop(): void {
@@ -144,6 +167,7 @@ export class ListWatcher implements Reflector, WatchHandler {
       this.#openedNs = this.#library.ctx.sim.nowNs;
       this.#eventCount = 0;
       if (this.#state === 'watching') this.gap = null;
+      this.#parts.herd?.merge(this);
       return;
     }
     this.#opened = null;
@@ -163,6 +187,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#eventCount += events.length;
     if (this.#state === 'streaming') {
       this.#initialEvents(events);
+      this.#parts.herd?.merge(this);
       return;
     }
     const changes = events.every(isChange) ? events : events.filter(isChange);
@@ -177,6 +202,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     }
     this.resourceVersion = last.resourceVersion;
     if (changes.length > 0) this.#hand(changes);
+    this.#parts.herd?.merge(this);
   }
 
   /**
@@ -198,7 +224,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     const short = nowNs - this.#openedNs < SHORT_WATCH_NS && this.#eventCount === 0;
     if (short || isError) this.#failed();
     else if (this.#state === 'streaming') this.#list();
-    else this.#watch(false);
+    else this.#resume();
   }
 
   // --- Listing -----------------------------------------------------------------------------------
@@ -223,12 +249,13 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #stream(): void {
     this.#state = 'streaming';
-    const timeoutNs = this.#watchTimeoutNs();
+    const timeoutNs = Math.min(this.#watchTimeoutNs(), this.#clientTimeoutNs);
     // The default version is "", not "0" as in a list (reflector.go `rewatchResourceVersion`).
     const isConsistent = this.#isExpired || this.#parts.options.consistentPages !== undefined;
     const resourceVersion = isConsistent ? 0 : this.resourceVersion;
     const call = this.#watchCall(resourceVersion, timeoutNs);
     call.sendInitialEvents = true;
+    call.wantItems = this.#parts.sink !== NO_SINK;
     call.consistency = resourceVersion === 0 ? 'consistent' : 'notOlderThan';
     this.#open(call);
   }
@@ -276,7 +303,9 @@ export class ListWatcher implements Reflector, WatchHandler {
     if (limit !== undefined) return { consistency: 'consistent', limit };
     if (this.#isExpired) return { consistency: 'consistent', limit: PAGE };
     const resourceVersion = this.resourceVersion;
-    return { consistency: resourceVersion === 0 ? 'any' : 'notOlderThan', resourceVersion };
+    // A ready cache ignores the limit of the first list. Otherwise etcd serves it in pages.
+    if (resourceVersion === 0) return { consistency: 'any', resourceVersion, limit: PAGE };
+    return { consistency: 'notOlderThan', resourceVersion };
   }
 
   #listed(result: ApiResult): void {
@@ -297,13 +326,8 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #collect(object: KubeObject): void {
     if (this.#parts.sink === NO_SINK || isBundle(object)) return;
-    this.#items ??= this.emptyCache();
+    this.#items ??= this.#library.emptyCache(this.resource, this.#parts.options);
     this.#items.put(object);
-  }
-
-  /** @internal Returns a cache that suits the objects of this reflector. */
-  emptyCache(): ObjectCache {
-    return this.#library.emptyCache(this.resource, this.#parts.options);
   }
 
   #complete(resourceVersion: number): void {
@@ -312,8 +336,45 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#items = null;
     this.#isExpired = false;
     this.resourceVersion = resourceVersion;
+    const { sink, options, informer } = this.#parts;
+    if (!this.hasSynced && informer !== undefined) options.onOthersSynced?.(this.members);
     this.hasSynced = true;
-    this.#parts.sink.replace(items, resourceVersion, false, this.#bundles);
+    sink.replace(items, resourceVersion, false, this.#bundles);
+    if (options.listsOnce) this.end();
+  }
+
+  // --- Herds -------------------------------------------------------------------------------------
+
+  /** @internal The index of its server once its watch has caught up; otherwise -1. */
+  get server(): number {
+    return this.#state === 'watching' ? (this.#opened?.server ?? -1) : -1;
+  }
+
+  /** @internal */
+  resize(members: number): void {
+    this.members = members;
+    this.#opened?.resize(members);
+  }
+
+  /** Returns the reflectors that take over its other informers, in its present state. */
+  #split(together: number): readonly ListWatcher[] {
+    const others = this.#parts.herd?.split(this, together) ?? NONE;
+    for (const other of others) {
+      other.gap = this.gap;
+      other.hasSynced = this.hasSynced;
+      other.resourceVersion = this.resourceVersion;
+      other.#draws = this.#draws;
+      other.#failures = this.#failures;
+      other.#backoffAtNs = this.#backoffAtNs;
+    }
+    return others;
+  }
+
+  #listAtStart(): void {
+    const { options, informer = 0 } = this.#parts;
+    const delayNs = options.startsInNs?.(informer) ?? 0;
+    if (delayNs === 0) this.#list();
+    else this.#wakeAfter(delayNs);
   }
 
   // --- Cohorts: members or watches reopened together > 1 ---------------------------------------
@@ -325,7 +386,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #standInLater(part: number): void {
     if (!this.#isCohort) return;
     const { members = 1, reopened = 1 } = this.#parts.options;
-    const meanNs = (1.5 * this.#minTimeoutNs * reopened) / members;
+    const meanNs = (Math.min(1.5 * this.#minTimeoutNs, this.#clientTimeoutNs) * reopened) / members;
     const delayNs = Math.round(meanNs * part);
     this.#library.ctx.sim.schedule(delayNs, this.#library.standInType, this.#index, this.#life);
   }
@@ -351,6 +412,14 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   // --- Watching ----------------------------------------------------------------------------------
+
+  /** Opens the next watch. Informers that have lost their connections find new servers apart. */
+  #resume(): void {
+    const { client, options } = this.#parts;
+    if (this.members > 1 && !client.isConnected)
+      for (const other of this.#split(options.reopened ?? 1)) other.#watch(false);
+    this.#watch(false);
+  }
 
   #watch(preloaded: boolean): void {
     this.#state = 'watching';
@@ -392,17 +461,20 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #sleep(watchOnly: boolean): void {
+    for (const other of this.#split(1)) other.#sleep(watchOnly);
     this.gap = { sinceNs: this.gap?.sinceNs ?? this.#library.ctx.sim.nowNs, hasFailed: true };
     const { sim } = this.#library.ctx;
-    this.#state = 'sleeping';
     this.#watchOnly = watchOnly;
     const isForgotten = sim.nowNs - this.#backoffAtNs > BACKOFF_FORGET_NS;
-    if (isForgotten) this.#backoffNs = 0;
+    if (isForgotten) this.#failures = 0;
     if (isForgotten || !this.#library.resetsBackoff) this.#backoffAtNs = sim.nowNs;
-    const doubled = Math.max(BACKOFF_FIRST_NS, 2 * this.#backoffNs);
-    this.#backoffNs = Math.min(BACKOFF_MAX_NS, doubled);
-    const delayNs = this.#parts.options.retryNs ?? Math.round(this.#backoffNs * (1 + this.#draw()));
-    sim.schedule(delayNs, this.#library.reflectorType, this.#index, this.#life);
+    const { retryNs, backoff = REFLECTOR_BACKOFF } = this.#parts.options;
+    this.#wakeAfter(retryNs ?? backoffNs(backoff, this.#failures++, this.#draw()));
+  }
+
+  #wakeAfter(delayNs: number): void {
+    this.#state = 'sleeping';
+    this.#library.ctx.sim.schedule(delayNs, this.#library.reflectorType, this.#index, this.#life);
   }
 
   get #options(): InformerOptions {
@@ -419,37 +491,38 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #listCall(): ApiCall {
     const options = this.#options;
-    const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
+    const { namespace, labelSelector, fieldSelector, metadataOnly, encoding } = options;
     return {
       verb: 'list',
       resource: this.resource,
       namespace,
       labelSelector,
       fieldSelector,
-      members,
+      members: this.members,
       metadataOnly,
       encoding,
-      wantItems: true,
+      wantItems: this.#parts.sink !== NO_SINK,
     };
   }
 
   /** Sets all fields in one literal, because adding fields to a copy is slow in V8. */
   #watchCall(resourceVersion: number, timeoutNs: number): WatchCall {
     const options = this.#options;
-    const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
+    const { namespace, labelSelector, fieldSelector, metadataOnly, encoding } = options;
     return {
       verb: 'watch',
       resource: this.resource,
       namespace,
       labelSelector,
       fieldSelector,
-      members,
+      members: this.members,
       metadataOnly,
       encoding,
       resourceVersion,
       timeoutNs,
       sendInitialEvents: undefined,
       consistency: undefined,
+      wantItems: undefined,
     };
   }
 
@@ -457,19 +530,24 @@ export class ListWatcher implements Reflector, WatchHandler {
     return this.#parts.options.minWatchTimeoutNs ?? WATCH_TIMEOUT_NS;
   }
 
+  get #clientTimeoutNs(): number {
+    return this.#parts.options.timeoutNs ?? Infinity;
+  }
+
   #watchTimeoutNs(): number {
     return this.#isCohort ? HORIZON_NS_MAX : this.#drawnTimeoutNs();
   }
 
   #drawnTimeoutNs(): number {
-    return Math.round(this.#minTimeoutNs * (1 + this.#draw()));
+    return Math.min(this.#clientTimeoutNs, Math.round(this.#minTimeoutNs * (1 + this.#draw())));
   }
 
   /** Remaining timeout of a watch observed at a random moment. Longer watches are more likely. */
   #residualTimeoutNs(): number {
     if (this.#isCohort) return HORIZON_NS_MAX;
     const factor = Math.sqrt(1 + 3 * this.#draw());
-    return Math.max(1, Math.round(this.#minTimeoutNs * factor * this.#draw()));
+    const wholeNs = Math.min(this.#clientTimeoutNs, this.#minTimeoutNs * factor);
+    return Math.max(1, Math.round(wholeNs * this.#draw()));
   }
 
   #draw(): number {

@@ -10,6 +10,9 @@ import type { LoadBalancer } from './load-balancer.ts';
 import type { RequestPath } from './request-path.ts';
 import type { TransportEvents } from './transport-events.ts';
 
+/** The parts of a cohort have one seed, and differ in their turn by at least 1 / this. */
+const SERVERS_MAX = 64;
+
 export interface ConnectionOptions {
   readonly network: Network;
   readonly ports: readonly EndpointPort[];
@@ -24,6 +27,7 @@ export class Connections implements DialerHost, TransportEvents {
   readonly streamsMax: number;
   readonly dialTimeoutNs: number;
   readonly dialRoundTrips: number;
+  readonly tls: boolean;
   readonly readIdleNs: number;
   readonly pingNs: number;
   readonly serverCloseNs: number;
@@ -53,6 +57,7 @@ export class Connections implements DialerHost, TransportEvents {
     this.streamsMax = get('streamsMax');
     this.dialTimeoutNs = get('dialTimeoutNs');
     this.dialRoundTrips = o.tls ? 2 : 1;
+    this.tls = o.tls;
     this.readIdleNs = get('readIdleNs');
     this.pingNs = this.readIdleNs + get('pingTimeoutNs');
     this.serverCloseNs = get('serverCloseNs');
@@ -92,8 +97,21 @@ export class Connections implements DialerHost, TransportEvents {
     return dialer;
   }
 
+  /** Creates the dialer of one more process like that of `first`. */
+  replicaOf(first: Dialer, replica: number): Dialer {
+    const { hostId, owner, servers } = first;
+    const seed = (first.seed + replica * SERVERS_MAX + Math.floor(first.turn * SERVERS_MAX)) | 0;
+    const dialer = new Dialer(this, this.#dialers.length, { hostId, owner, servers, seed });
+    this.#dialers.push(dialer);
+    dialer.follow(first);
+    return dialer;
+  }
+
   choose(dialer: Dialer): EndpointPort | null {
-    const { servers, seed, turn } = dialer;
+    // A cohort is already spread evenly, so its processes begin at its server.
+    const { cohort } = dialer;
+    const { servers, seed, turn } =
+      cohort.start !== 'apart' && dialer.dials === 0 ? cohort : dialer;
     if (servers.length === 1 && servers[0] === 'loadBalancer') {
       return this.balancer.choose((this.draw(seed, dialer.dials) + turn) % 1);
     }

@@ -2,12 +2,16 @@
  * Models one process's connections to the API servers, and the requests that wait for one.
  *
  * As in Go's http.Transport with HTTP/2, requests share a connection until its streams are used up.
- * A request without a connection starts a dial. Later requests wait for the same dial, and all fail
- * if it fails. There is no back-off here: every new call dials again (reflectors and electors have
- * their own back-off). A client stays with its replica until the connection ends, so after a
- * replica outage the load stays uneven until GOAWAY.
+ * Each request without a free stream dials, and costs the server a TLS handshake. The first
+ * handshake that ends serves all waiting requests, and those that do not fit dial again. So a slow
+ * server gets more handshakes. Until TLS begins, the dials of a process succeed or fail together.
  *
- * Sources: golang.org/x/net/http2 client_conn_pool.go, client-go transport/cache.go.
+ * There is no back-off here: every new call dials again (reflectors and electors have their own
+ * back-off). A client stays with its replica until the connection ends, so after a replica outage
+ * the load stays uneven until GOAWAY.
+ *
+ * Sources: net/http transport.go `queueForDial`, golang.org/x/net/http2 client_conn_pool.go
+ * `addConnIfNeeded`, client-go transport/cache.go, validation/overload.
  */
 
 import { NONE } from '../../../spec/objects/index.ts';
@@ -32,6 +36,7 @@ export interface DialerHost {
   readonly dialTimeoutNs: number;
   /** Round trips until a dialled connection carries requests: TCP, and TLS 1.3. */
   readonly dialRoundTrips: number;
+  readonly tls: boolean;
   readonly balancer: LoadBalancer;
   /** Picks the replica for a new connection; null if none is available. */
   choose(dialer: Dialer): EndpointPort | null;
@@ -50,7 +55,7 @@ const TLS_POLL_NS = 1e9;
 const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
 
-type DialState = 'idle' | 'lookup' | 'syn' | 'answer';
+type DialState = 'idle' | 'lookup' | 'syn' | 'answer' | 'tls';
 
 export class Dialer {
   readonly index: number;
@@ -64,6 +69,13 @@ export class Dialer {
   turn = 0;
   /** Number of processes represented. In a real cluster, each has its own connection. */
   processes = 1;
+  /** The dialer that stands for all processes like this one. */
+  cohort: Dialer = this;
+  /** Where further processes begin: connected to this one's server, dialing it, or anywhere. */
+  start: 'connected' | 'new' | 'apart' = 'apart';
+  /** See `ClientOptions`. */
+  isPool = false;
+  connectionsMax = Infinity;
   /** Number of connections opened so far. */
   connects = 0;
   /** Dials so far, used as the counter of the load balancer's random draw. */
@@ -80,6 +92,8 @@ export class Dialer {
   #state: DialState = 'idle';
   #sequence = 0;
   #startNs = 0;
+  /** Incremented when the process exits, which abandons its handshakes. */
+  #life = 0;
   #port: EndpointPort | null = null;
 
   constructor(
@@ -99,6 +113,26 @@ export class Dialer {
     return this.#connections;
   }
 
+  get isConnected(): boolean {
+    return this.#usable > 0;
+  }
+
+  get #usable(): number {
+    let count = 0;
+    for (const { isUsable } of this.#connections) if (isUsable) count++;
+    return count;
+  }
+
+  /** Makes this the dialer of one process of `cohort`. */
+  follow(cohort: Dialer): void {
+    this.cohort = cohort;
+    this.connectionsMax = cohort.connectionsMax;
+    const port = cohort.start === 'connected' ? this.#host.choose(this) : null;
+    if (port === null || !this.#reaches(port)) return;
+    this.dials++;
+    this.#add(port);
+  }
+
   join(): void {
     this.#clients++;
   }
@@ -115,6 +149,8 @@ export class Dialer {
       if (request.client === client) this.#host.path.onDropped(request);
     if (this.#clients === 0) {
       this.#sequence++;
+      this.#life++;
+      this.start = 'apart';
       this.#state = 'idle';
       this.closeAll();
       return;
@@ -146,7 +182,27 @@ export class Dialer {
     }
     request.state = 'dialing';
     this.#wait(request);
-    if (this.#state === 'idle') this.#dial();
+    if (this.#state === 'tls' && this.#dialsForEach) this.#shakeHands(this.#port!, request);
+    else this.#dialIfNeeded();
+  }
+
+  /** Gives a stream that has ended to a request that may not dial. */
+  onFreeStream(connection: HttpConnection): void {
+    if (this.#waiting === null || this.#state !== 'idle' || !connection.isUsable) return;
+    while (this.#waiting !== null && connection.streams < this.#host.streamsMax) {
+      const request = this.#waiting.shift()!;
+      if (this.#waiting.length === 0) this.#waiting = null;
+      if (this.#host.path.isCurrent(request)) this.#host.path.transmit(request, connection);
+    }
+  }
+
+  get #dialsForEach(): boolean {
+    return !this.isPool && this.connectionsMax === Infinity;
+  }
+
+  #dialIfNeeded(): void {
+    if (this.#waiting === null || this.#state !== 'idle') return;
+    if (this.#usable < this.connectionsMax) this.#dial();
   }
 
   /** Returns a connection without dial latency, for watches that predate the run. */
@@ -161,12 +217,16 @@ export class Dialer {
   /** Handles GOAWAY: the connection takes no new streams and closes after its last one. */
   leaving(connection: HttpConnection): void {
     connection.isLeaving = true;
+    this.start = 'apart';
     if (connection.streams === 0) connection.close();
+    this.#dialIfNeeded();
   }
 
   removed(connection: HttpConnection): void {
     this.#connections = this.#connections.filter((c) => c !== connection);
     this.#first = this.#connections[0] ?? null;
+    this.start = 'apart';
+    this.#dialIfNeeded();
   }
 
   /** The next step of a dial is due. */
@@ -178,8 +238,8 @@ export class Dialer {
     }
     const port = this.#port;
     const { nowNs } = this.#host;
-    if (port === null) {
-      this.#refused();
+    if (port === null || this.#state === 'tls') {
+      this.#refused('Refused', port !== null);
       return;
     }
     const { to } = port.lanes(this.hostId);
@@ -191,7 +251,7 @@ export class Dialer {
     else if (!port.endpoint.isListening) this.#refused();
     else if (port.isFrozen) this.#awaitTls();
     else if (!port.isTrusted(this.owner, this.#host.credentials)) this.#refused('Untrusted');
-    else this.#established(port);
+    else this.#beginTls(port);
   }
 
   #available(): HttpConnection | null {
@@ -261,15 +321,46 @@ export class Dialer {
     else this.#host.later(this, nowNs + TLS_POLL_NS, this.#sequence);
   }
 
+  #beginTls(port: EndpointPort): void {
+    const host = this.#host;
+    const waiting = this.#waiting;
+    const isFree = !host.tls || !port.endpoint.shakeHands || (this.isPool && this.isConnected);
+    if (isFree || waiting === null) {
+      this.#established(port);
+      return;
+    }
+    this.#state = 'tls';
+    host.later(this, host.nowNs + TLS_TIMEOUT_NS, this.#sequence);
+    for (const request of waiting) {
+      this.#shakeHands(port, request);
+      if (!this.#dialsForEach) return;
+    }
+  }
+
+  #shakeHands(port: EndpointPort, request: ApiRequest): void {
+    const life = this.#life;
+    const sequence = this.#sequence;
+    const deadlineNs = this.#host.nowNs + TLS_TIMEOUT_NS;
+    request.waited?.enter(port.process, this.#host.nowNs);
+    port.endpoint.shakeHands?.(request.handshakes, (isAccepted) => {
+      if (life !== this.#life || this.#host.nowNs >= deadlineNs) return;
+      if (isAccepted && port.endpoint.isListening) {
+        if (this.#state !== 'idle' && this.#reaches(port)) this.#established(port);
+      } else if (sequence === this.#sequence && this.#state === 'tls') this.#refused();
+    });
+  }
+
+  #reaches(port: EndpointPort): boolean {
+    return port.endpoint.isListening && !port.isFrozen && port.lanes(this.hostId).to.isOpen;
+  }
+
+  /** Go closes a new connection if an older one has a free stream. */
   #established(port: EndpointPort): void {
     this.#state = 'idle';
     this.refusals = 0;
-    const connection = this.#add(port);
+    if (this.#available() === null) this.#add(port);
     for (const request of this.#takeWaiting()) {
-      if (!this.#host.path.isCurrent(request)) continue;
-      if (connection.isUsable && connection.streams < this.#host.streamsMax) {
-        this.#host.path.transmit(request, connection);
-      } else this.request(request);
+      if (this.#host.path.isCurrent(request)) this.request(request);
     }
   }
 

@@ -13,6 +13,8 @@ export interface Lanes {
 export class EndpointPort {
   readonly endpoint: ApiEndpoint;
   readonly index: number;
+  /** The server's place in the wait profiles. */
+  readonly process: number;
   /** Result of the load balancer's health checks. */
   isHealthy = true;
   /** Whether the server's process is paused. */
@@ -23,7 +25,8 @@ export class EndpointPort {
   readonly #hostId: HostId;
   readonly #lanes = new Map<HostId, Lanes>();
 
-  constructor(network: Network, endpoint: ApiEndpoint, index: number) {
+  constructor(network: Network, endpoint: ApiEndpoint, index: number, process: number) {
+    this.process = process;
     this.#network = network;
     this.endpoint = endpoint;
     this.index = index;

@@ -129,6 +129,7 @@ export class HttpConnection {
     request.next = null;
     request.http = null;
     if (this.isLeaving && this.streams === 0 && this.isUp) this.close();
+    else this.dialer.onFreeStream(this);
   }
 
   /** Sends a frame to the server. Event (type, a, b) fires when it arrives. */

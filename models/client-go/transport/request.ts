@@ -7,6 +7,7 @@ import type { WaitTrail } from '../../../engine/metrics/index.ts';
 import {
   type ApiCall,
   type ApiResult,
+  changed,
   type ServedWatch,
   type ServerRequest,
   STREAM_WINDOW_BYTES,
@@ -17,6 +18,7 @@ import {
 import { type ClientState, credentialOf } from '../client/client-state.ts';
 import type { ResponseBody } from '../types.ts';
 import type { HttpConnection } from './http-connection.ts';
+import { noResponse } from './local-results.ts';
 import type { Transport } from './transport.ts';
 import { checkOrder, hearBookmark } from './watch-order.ts';
 
@@ -116,14 +118,16 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     this.version = sendInitialEvents || resourceVersion === 0 ? Number.NaN : resourceVersion;
   }
 
-  /** TLS handshakes to charge. A client group's first connections predate the run, so count one. */
   get handshakes(): number {
-    const { connects, processes } = this.client.dialer;
-    return connects > 1 ? processes : 1;
+    return Math.min(this.call.members ?? 1, this.connections);
   }
 
   get connections(): number {
-    return this.client.dialer.processes;
+    return this.client.dialer.cohort.processes;
+  }
+
+  get cohort(): number {
+    return this.client.dialer.cohort.index;
   }
 
   get credential(): string {
@@ -146,6 +150,10 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
 
   respond(result: ApiResult): void {
     this.#transport.respond(this, result);
+  }
+
+  abort(): void {
+    if (this.state === 'sent') this.result = noResponse('Reset');
   }
 
   send(events: readonly WatchEvent[], bytes: number): boolean {
@@ -195,6 +203,17 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
 
   hearBookmark(): void {
     hearBookmark(this.#last);
+  }
+
+  get server(): number {
+    const { state, http, served } = this.#last;
+    return state === 'open' && http?.isUsable && served?.hasCaughtUp ? http.port.index : -1;
+  }
+
+  resize(members: number): void {
+    const r = this.#last;
+    r.call = changed(r.call, { members });
+    r.served?.resize?.(members);
   }
 
   get #last(): ApiRequest {

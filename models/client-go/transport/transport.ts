@@ -102,7 +102,11 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     this.#responseBytes = get('responseBytes');
     this.#resultNs = get('resultNs');
     this.#byteNs = constants.get('clientGo.decodeByteNs');
-    const ports = o.endpoints.map((endpoint, i) => new EndpointPort(o.network, endpoint, i));
+    const { waits } = ctx.metrics;
+    const ports = o.endpoints.map(
+      (endpoint, i) =>
+        new EndpointPort(o.network, endpoint, i, waits.place('process', endpoint.name)),
+    );
     const balancer = new LoadBalancer(ctx, o.loadBalancer, ports);
 
     const request = (name: string, handle: (r: ApiRequest) => void) =>
@@ -120,7 +124,6 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     this.windowType = request('window', (r) => r.served?.resume());
     this.connections = new Connections(ctx, { ...o, ports, balancer }, this);
     this.#timeoutType = sim.eventType('client-go/timeout', (i) => this.#expire(i));
-    const { waits } = ctx.metrics;
     this.#network = waits.place('network');
     this.#unavailable = waits.place('unavailable');
     waits.onFinish((nowNs) => this.#requests.closeTrails(nowNs));

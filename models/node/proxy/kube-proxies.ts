@@ -273,10 +273,8 @@ export class KubeProxies {
     this.#rebooted = 0;
     const { client } = this.#parts[this.#rebootBatches++ % this.#parts.length];
     for (const resource of ['services', 'endpointslices'] as const) {
-      const sink = { ...NO_SINK, replace: (): void => lister.end() };
-      const options = proxied(resource, this.#o.version, { members });
-      const lister = this.#o.library.reflector(client, resource, options, sink);
-      lister.start(false);
+      const options = proxied(resource, this.#o.version, { members, listsOnce: true });
+      this.#o.library.reflector(client, resource, options, NO_SINK).start(false);
     }
   }
 

@@ -41,6 +41,7 @@ export class ServiceWatches {
       name: `kubelet/services@${zone}`,
       // A synthetic user: otherwise one node's APF flow and certificate would apply to all.
       user: nodeUser(`services@${zone}`),
+      userOf: (replica: number) => nodeUser(`services-${replica}@${zone}`),
       networkHost: o.networkHostOf?.(zone, '') ?? `nodes@${zone}`,
       servers: o.servers,
       qps: Number.POSITIVE_INFINITY,
@@ -94,9 +95,7 @@ export class ServiceWatches {
 
   /** Restarted kubelets only relist, because the shared watches still count them. */
   #list(client: ApiClient, members: number): void {
-    const sink = { ...NO_SINK, replace: (): void => lister.end() };
-    const options = { members, fieldSelector: this.#fieldSelector };
-    const lister = this.#o.library.reflector(client, 'services', options, sink);
-    lister.start(false);
+    const options = { members, fieldSelector: this.#fieldSelector, listsOnce: true };
+    this.#o.library.reflector(client, 'services', options, NO_SINK).start(false);
   }
 }

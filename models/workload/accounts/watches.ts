@@ -5,13 +5,11 @@ import {
   type Metrics,
   WORK_DEADLINE_NS,
 } from '../../../engine/metrics/index.ts';
-import type { Reflector } from '../../client-go/index.ts';
+import type { Reflector, ReflectorState } from '../../client-go/index.ts';
 import { LIST_NS_MAX } from './open-calls.ts';
 
-export interface CountedWatch {
-  readonly reflector: Reflector;
-  /** The number of watches that the reflector stands for. */
-  readonly members: number;
+function statesOf(watches: readonly Reflector[]): ReflectorState[] {
+  return watches.flatMap((reflector) => [...reflector.states()]);
 }
 
 /** Whether a reflector without a watch is still within the time for a list. */
@@ -20,12 +18,11 @@ function isListing(gap: NonNullable<Reflector['gap']>, nowNs: number): boolean {
 }
 
 /** A load's watches are ill while some have been without a connection for too long. */
-function recordHealth({ health }: Metrics, load: string, watches: readonly CountedWatch[]): void {
+function recordHealth({ health }: Metrics, load: string, watches: readonly Reflector[]): void {
   const track = new HealthTrack('requests', load);
   health.onRow((nowNs) => {
     let [value, wanted, sinceNs] = [0, 0, nowNs];
-    for (const { reflector, members } of watches) {
-      const { gap = null } = reflector;
+    for (const { gap = null, members } of statesOf(watches)) {
       wanted += members;
       if (gap === null || isListing(gap, nowNs) || nowNs - gap.sinceNs <= WORK_DEADLINE_NS) {
         value += members;
@@ -43,7 +40,7 @@ export function accountForWatches(
   metrics: Metrics,
   load: string,
   resource: string,
-  watches: readonly CountedWatch[],
+  watches: readonly Reflector[],
 ): void {
   const name = 'wavetank_load_request_duration_seconds';
   const { open } = metrics.work({
@@ -53,8 +50,7 @@ export function accountForWatches(
   });
   recordHealth(metrics, load, watches);
   metrics.onOpenWork((nowNs) => {
-    for (const { reflector, members } of watches) {
-      const { gap = null, hasSynced } = reflector;
+    for (const { gap = null, hasSynced, members } of statesOf(watches)) {
       if (gap === null) {
         if (hasSynced) open.add('served', '', 0, members);
         continue;

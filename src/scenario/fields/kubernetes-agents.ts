@@ -2,6 +2,7 @@
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
+import { agentClientGroup } from './kubernetes-client.ts';
 import { requestFields } from './kubernetes-requests.ts';
 
 const AGENT_PRESETS = [
@@ -112,11 +113,14 @@ export const agentFields = {
       'Applies to all its lists. any: from the watch cache. consistent: no resourceVersion.',
     default: 'any',
   }),
+  client: field.optionalGroup(() => agentClientGroup, {
+    description: 'Timeout, retries and connections of each replica.',
+  }),
   backoff: field.duration({
     description:
       'A fixed delay after a failed list or watch. 0s: no back-off; a retry takes 10 ms. ' +
       'Retry-After is still obeyed.',
-    defaultNote: "client-go's, from 0.8 to 30 s",
+    defaultNote: 'the back-off of `client`',
     min: '0s',
     example: '0s',
   }),

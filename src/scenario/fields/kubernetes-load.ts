@@ -4,6 +4,7 @@ import { readKubectl } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
+import { loadClientGroup } from './kubernetes-client.ts';
 import { objectSetGroup, templateGroup } from './kubernetes-objects.ts';
 import { requestFields } from './kubernetes-requests.ts';
 
@@ -203,6 +204,10 @@ export const loadFields = {
     defaultNote: 'certificate; service accounts use their tokens',
     example: 'webhook',
     flag: '--client-ca-file, --oidc-issuer-url, --authentication-token-webhook-config-file',
+  }),
+  client: field.optionalGroup(() => loadClientGroup, {
+    description: 'Number of clients, and their timeout, retries and connections.',
+    only: ['requests', 'create', 'churn', 'rollouts', 'scale', 'rollout', 'delete'],
   }),
   qps: field.number({
     description: 'Client-side rate limit, in calls per second.',

@@ -2,6 +2,7 @@
 import type { AgentProcessScenario, AgentScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { AgentValue } from '../fields/kubernetes-agents.ts';
+import { clientOf, RETRY_NS_MIN } from './client.ts';
 import { userOf } from './load.ts';
 import { requestsOf, resourceOf } from './requests.ts';
 
@@ -9,8 +10,6 @@ import { requestsOf, resourceOf } from './requests.ts';
 const JITTER = 1.2;
 /** Limit on leader election candidates, because each one is simulated individually. */
 const CANDIDATES_MAX = 20;
-/** The shortest retry delay, so that a client without back-off does not spin. */
-const RETRY_NS_MIN = 10e6;
 
 export function agentsOf(
   values: readonly AgentValue[],
@@ -61,6 +60,7 @@ function agentOf(value: AgentValue, path: string, checker: Checker): AgentScenar
     ...(pageSize === undefined ? {} : { pageSize }),
     ...startOf(value, path, checker),
     ...(value.backoff !== undefined && { retryNs: Math.max(RETRY_NS_MIN, value.backoff) }),
+    ...clientOf(value.client),
     ...(ownPods ? { ownPods } : {}),
     ...(encoding === 'json' ? { encoding } : {}),
     ...(value.metadataOnly.length === 0 ? {} : { metadataOnly: resources('metadataOnly') }),

@@ -88,7 +88,9 @@ export function grownLoad(load: LoadScenario, growth: Growth): LoadScenario[] {
     default: {
       if (growsThroughObjects(load, workers)) return [load];
       // More load comes from more clients, each with its own rate limit.
-      const limit = { qps: load.qps * factor, burst: scaledCount(load.burst, factor) };
+      const limit = load.client?.count
+        ? { client: { ...load.client, count: scaledCount(load.client.count, factor) } }
+        : { qps: load.qps * factor, burst: scaledCount(load.burst, factor) };
       const spread = load.kind === 'churn' && { namespaces: scaledCount(load.namespaces, factor) };
       return [{ ...scaledLoad(load, factor), ...limit, ...spread }];
     }

@@ -4,6 +4,7 @@ import { clusterAdmin, readKubectl, type User } from '../../../spec/objects/inde
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { LoadValue } from '../fields/kubernetes-load.ts';
+import { clientOf } from './client.ts';
 import { objectSetOf, templateOf } from './pods.ts';
 import { requestsOf, resourceOf } from './requests.ts';
 
@@ -47,8 +48,13 @@ export function loadOf(
     user: loadUserOf(value),
     qps: value.qps,
     burst: value.burst,
+    ...clientOf(value.client),
     ...(value.fixed && { isFixed: true }),
   };
+  if (value.client !== undefined && value.requests?.verb === 'watch') {
+    const hint = 'use an entry of kubernetes.agents for informers with a timeout or a back-off';
+    checker.at(`${path}.client`, 'WT1109', '`client` does not apply to watches', { hint });
+  }
   if (value.create !== undefined) {
     const { perNode } = value;
     if (perNode !== undefined && value.create.copies !== 1) {

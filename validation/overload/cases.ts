@@ -1,0 +1,77 @@
+/** The overload cases, for both the measurement and the simulation. All times are in seconds. */
+
+export interface Informers {
+  readonly count: number;
+  readonly start: number;
+  /** They are in system:masters, which flow control does not limit. */
+  readonly isExempt?: boolean;
+  readonly timeout?: number;
+}
+
+export interface Writers {
+  readonly rate: number;
+  readonly count: number;
+  readonly timeout?: number;
+  readonly retries?: number;
+  readonly backsOff?: boolean;
+  /** Further updates per second during the trigger. */
+  readonly burst?: number;
+}
+
+export interface OverloadCase {
+  readonly end: number;
+  /** When the trouble begins and ends. */
+  readonly trigger: readonly [from: number, to: number];
+  readonly fault?: 'pause etcd' | 'kill the API server';
+  readonly informers?: Informers;
+  readonly writers?: Writers;
+  readonly cores?: number;
+  readonly memoryLimitMiB?: number;
+}
+
+/** What the cases of one series have in common. */
+export interface Series {
+  readonly etcd: string;
+  readonly featureGates: string;
+  readonly pods: number;
+  readonly podBytes: number;
+  readonly configMaps: number;
+  readonly cpuSpeed: number;
+  readonly cases: Readonly<Record<string, OverloadCase>>;
+}
+
+const herd = (isExempt: boolean): OverloadCase => ({
+  end: 90,
+  trigger: [15, 15],
+  informers: { count: 250, start: 15, isExempt },
+});
+const burst = (count: number): OverloadCase => ({
+  end: 80,
+  trigger: [20, 40],
+  writers: { rate: 350, count, burst: 700 },
+});
+const pause = (writers: Partial<Writers>): OverloadCase => ({
+  end: 90,
+  trigger: [20, 30],
+  fault: 'pause etcd',
+  writers: { rate: 175, count: 300, ...writers },
+});
+
+/** Measured before the model was built, with a Go program that imitates client-go. */
+export const KNOWN: Series = {
+  etcd: '3.4.16',
+  featureGates: 'SizeBasedListCostEstimate=false',
+  pods: 3000,
+  podBytes: 4290,
+  configMaps: 5000,
+  cpuSpeed: 1.02,
+  cases: {
+    'herd-fair': herd(false),
+    'herd-exempt': herd(true),
+    'burst-1.5x': burst(1),
+    'burst-1.5x-pool': burst(300),
+    'pause-patient-low': pause({}),
+    'pause-retry-now-low': pause({ timeout: 1, retries: 29 }),
+    'pause-retry-backoff-low': pause({ timeout: 1, retries: 29, backsOff: true }),
+  },
+};
