@@ -36,6 +36,7 @@ export interface ClientOptions {
    * (client-go transport/cache.go). If absent, the client has its own connections.
    */
   readonly transport?: string;
+  readonly ignoresRetryAfter?: boolean;
   /** The most connections of one process. Default: no limit. */
   readonly connectionsMax?: number;
   /** The client stands for many connected processes, so more streams need no handshake. */

@@ -32,12 +32,18 @@ export class LoadClients implements RequestSender {
     { library }: LoadWorld,
     meter: LoadMeter,
   ) {
-    const { count, timeoutNs = Infinity, connections = Infinity } = client ?? {};
+    const { count, timeoutNs = Infinity, connections = Infinity, ignoresRetryAfter } = client ?? {};
     const isPool = count === undefined && connections === Infinity;
     this.#sim = ctx.sim;
     this.#meter = meter;
     this.#library = library;
-    this.#first = library.client({ ...options, timeoutNs, connectionsMax: connections, isPool });
+    this.#first = library.client({
+      ...options,
+      timeoutNs,
+      connectionsMax: connections,
+      isPool,
+      ignoresRetryAfter,
+    });
     this.#count = count ?? 1;
     this.#retries = client?.retries ? new RetryLoop(ctx, options.name, client) : null;
   }

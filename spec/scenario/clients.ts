@@ -13,6 +13,7 @@ export interface ApiClientScenario {
   readonly timeoutNs: number;
   /** How often the program repeats a call that client-go has returned as failed. */
   readonly retries: number;
+  readonly ignoresRetryAfter?: boolean;
   readonly backoff: BackoffScenario;
   /** The processes that share a load. Absent: so many that none runs out of streams. */
   readonly count?: number;

@@ -44,6 +44,7 @@ const OCCASIONAL: Readonly<Record<string, string>> = {
   'a fault':
     'wavetank_etcd_keys_lost_total wavetank_node_condition_after_fault_seconds wavetank_node_outage_seconds wavetank_node_taint_after_fault_seconds wavetank_pod_outage_seconds wavetank_restore_duration_seconds',
   'a disk with a bandwidth limit': 'wavetank_disk_transferred_bytes_total',
+  'a load or an agent with retries': 'wavetank_api_client_retries_total',
   'a deleted namespace': 'wavetank_namespace_deletion_seconds',
   'limits of a network plugin': 'wavetank_cni_requests_total',
   'network policies': 'wavetank_network_policy_programming_duration_seconds',

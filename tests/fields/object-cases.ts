@@ -1,5 +1,6 @@
 /** Cases for the fields of objects, loads, agents and `production`. See cases.ts. */
 import {
+  API,
   BALANCER,
   CLOUD,
   fault,
@@ -36,6 +37,9 @@ const MAPS = `${OBJECTS}[1]={kind: ConfigMap, name: map, copies: 12, namespaces:
 const AGENT = 'kubernetes.agents';
 const ELECTED = `.={leaseDuration: 4s, renewDeadline: 3s, retryPeriod: 1s}; ..kind=deployment; ..count=2; horizon=12s`;
 const OUTAGE = fault('pause: kube-apiserver/0, for: 5s');
+const STALLED = `horizon=2s; ${API}.extraArgs={max-requests-inflight: 10, max-mutating-requests-inflight: 10}; ${fault('pause: etcd/0, for: 5s')}`;
+const GETS = '{verb: get, resource: configmaps, rate: 300/s}';
+const IMPATIENT = '{timeout: 500ms, retries: 2, backoff: 100ms}';
 const LATE_CHURN = 'horizon=10s; .podLifetime=1m';
 
 export const OBJECT_SCENES: Table = {
@@ -50,6 +54,8 @@ export const OBJECT_SCENES: Table = {
   [`${LOAD}.rollouts`]: `${OBJECTS}[1]={name: other}; ${load('rollouts: {pods: 2/s}')}`,
   [`${LOAD}.watches`]: `${LOAD}[1]={name: grow, scale: {target: web, replicas: 5}}; ${LOAD}[0]={name: one, watches: {resource: pods, count: 2}}`,
   [AGENT]: `${MAPS}; ${AGENT}=[{name: agent, lists: [pods]}]`,
+  [`${LOAD}.client`]: `${STALLED}; ${load(`requests: ${GETS}, client: ${IMPATIENT}`)}`,
+  [`${AGENT}.client`]: `${STALLED}; ${AGENT}[0]={name: agent, kind: deployment, calls: [${GETS}], client: ${IMPATIENT}}`,
   [`${AGENT}.writes`]: `${AGENT}[0].writes=[{rate: 5/s}]`,
 };
 
@@ -180,6 +186,8 @@ export const OBJECT_CASES: Table = {
     'rollout.template.cpu': `9; ${load('rollout: {target: web, template: {}}')}`,
     'delete.target': `other; ${OBJECTS}[1]={name: other}; ${DELETE}`,
   }),
+  [`${LOAD}.client.backoffMax`]: '100ms',
+  [`${AGENT}.client.backoffMax`]: '100ms',
   ...under(AGENT, {
     count: '; .kind=deployment',
     lists: '[nodes]',
@@ -220,6 +228,11 @@ export const OBJECT_IDLE = {
     ),
     clients: ['.rate=20/s'],
     size: ['get', 'list', 'watch', 'deletecollection'].map((verb) => `.verb=${verb}`),
+  }),
+  ...under(`${LOAD}.client`, {
+    backoff: ['.retries=0'],
+    backoffMax: ['.retries=0'],
+    jitter: ['.retries=0'],
   }),
   [`${LOAD}.burst`]: ['.qps=unlimited'],
 };

@@ -75,3 +75,46 @@ export const KNOWN: Series = {
     'pause-retry-backoff-low': pause({ timeout: 1, retries: 29, backsOff: true }),
   },
 };
+
+/** Predicted, and then measured with client-go itself. */
+export const BLIND: Series = {
+  etcd: '3.5.30',
+  featureGates: 'SizeBasedListCostEstimate=true',
+  pods: 2000,
+  podBytes: 4000,
+  configMaps: 2000,
+  cpuSpeed: 1,
+  cases: {
+    'default-levels': { end: 85, trigger: [5, 5], informers: { count: 400, start: 5 } },
+    'memory-limit': {
+      end: 70,
+      trigger: [5, 5],
+      informers: { count: 300, start: 5, isExempt: true },
+      memoryLimitMiB: 1200,
+    },
+    'two-cores': {
+      end: 55,
+      trigger: [5, 5],
+      informers: { count: 200, start: 5, isExempt: true },
+      cores: 2,
+    },
+    restart: {
+      end: 75,
+      trigger: [22, 23],
+      fault: 'kill the API server',
+      informers: { count: 100, start: 1 },
+    },
+    'list-timeout': {
+      end: 80,
+      trigger: [5, 5],
+      informers: { count: 300, start: 5, isExempt: true, timeout: 8 },
+    },
+    'stall-one-client': {
+      end: 70,
+      trigger: [12, 18],
+      fault: 'pause etcd',
+      informers: { count: 30, start: 1 },
+      writers: { rate: 250, count: 1, timeout: 2, retries: 20 },
+    },
+  },
+};

@@ -11,6 +11,7 @@ export interface Observed {
   readonly lists: readonly number[];
   /** The admin's slowest write that succeeded. */
   readonly adminS: number;
+  readonly dials: number;
   readonly rejections: number;
   readonly memoryBytes: number;
   readonly isLeaseLost: boolean;
@@ -53,6 +54,7 @@ export function figuresOf(one: OverloadCase, seen: Observed): Figures {
     memory_gb: seen.memoryBytes / 1e9,
     admin_s: seen.adminS,
     rejections: seen.rejections,
+    dials: seen.dials,
     goodput: mean(seen.successes.slice(stressed, stressed + 20)),
     final_goodput: mean(seen.successes.slice(-20)),
     failed_share: 1 - sum(seen.successes.slice(from)) / sum(seen.calls.slice(from)),

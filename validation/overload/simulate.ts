@@ -132,6 +132,7 @@ function observed({ segments, counters, tallies, levels, events }: MetricsResult
     slowestS: slowest(),
     lists: counts('apiserver_request_total', 'LIST', 'pods', '200'),
     adminS: Math.max(...slowest('admin')),
+    dials: sum(counts('wavetank_apiserver_tls_handshakes_total')),
     rejections: sum(counts('apiserver_flowcontrol_rejected_requests_total')),
     memoryBytes: Math.max(...memory.perSegment.map(({ max }) => max)),
     isLeaseLost: sum(counts('wavetank_leader_election_lost_total', 'agent-leader')) > 0,

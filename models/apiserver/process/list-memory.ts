@@ -4,7 +4,7 @@
  * The watch cache copies each object's top-level struct into a slice (cacher.go `GetList`). The
  * conversion to the client's version makes a second slice. Both stay live until the last byte is
  * written, also if the response is streamed (1.33). A response that is not streamed adds its
- * buffer. A list from etcd holds etcd's response and whole decoded objects instead of the first copy.
+ * buffer. A list from etcd holds etcd's response and decoded objects instead of the first copy.
  *
  * Sources: validation/overload, validation/api-server/memory.md.
  */

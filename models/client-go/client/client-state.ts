@@ -19,6 +19,7 @@ export interface ClientKind {
   /** `tokenNs` x (burst - 1). A token is available if the bucket will be full within this time. */
   readonly slackNs: number;
   readonly timeoutNs: number;
+  readonly ignoresRetryAfter?: boolean;
   /** The process charged for decoding; null if the client's CPU is not modelled. */
   readonly process: ComponentProcess | null;
   readonly metrics: ClientMetrics;

@@ -298,7 +298,8 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     }
     http.unlink(r);
     const mayRetry = result.retryAfterS > 0 && (result.code === 429 || result.code >= 500);
-    if (mayRetry && r.attempts < RETRIES_MAX) this.#sleep(r, result.retryAfterS);
+    if (mayRetry && r.attempts < RETRIES_MAX && !client.kind.ignoresRetryAfter)
+      this.#sleep(r, result.retryAfterS);
     else if (client.kind.process === null) this.#finish(r, result);
     else {
       r.state = 'answered';

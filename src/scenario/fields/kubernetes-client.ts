@@ -14,10 +14,16 @@ const clientFields = {
   retries: field.integer({
     description:
       'How often the program repeats a call after a timeout, a connection error, 429 or 5xx. ' +
-      'Within each call, client-go obeys Retry-After up to 10 times. Informers always retry.',
+      'Informers always retry.',
     default: '0',
     min: '0',
     max: '1000',
+  }),
+  retryAfter: field.boolean({
+    description:
+      'Within a call, waits for Retry-After and sends the request again, up to 10 times. ' +
+      'false: the call fails at once, as in libraries other than client-go.',
+    default: 'true',
   }),
   backoff: field.duration({
     description:

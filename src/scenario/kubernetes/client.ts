@@ -13,5 +13,14 @@ export function clientOf(value: ClientValue | undefined): { client?: ApiClientSc
     value.backoff === 0
       ? { firstNs, maxNs: firstNs, jitter: 0 }
       : { firstNs, maxNs: Math.max(firstNs, value.backoffMax), jitter };
-  return { client: { timeoutNs, retries, backoff, connections, ...(count && { count }) } };
+  return {
+    client: {
+      timeoutNs,
+      retries,
+      backoff,
+      connections,
+      ...(count && { count }),
+      ...(!value.retryAfter && { ignoresRetryAfter: true }),
+    },
+  };
 }

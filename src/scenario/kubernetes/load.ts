@@ -33,14 +33,12 @@ function loadUserOf({ name, user, authentication }: LoadValue): User {
   return { ...found, authentication: authentication === 'certificate' ? 'x509' : authentication };
 }
 
-export function loadOf(
-  value: LoadValue,
-  path: string,
-  checker: Checker,
-  priorities: ReadonlyMap<string, number>,
-  workers: number,
-): LoadScenario {
-  const base = {
+function commonOf(value: LoadValue, path: string, checker: Checker): Omit<LoadScenario, 'kind'> {
+  if (value.client !== undefined && value.requests?.verb === 'watch') {
+    const hint = 'use an entry of kubernetes.agents for informers with a timeout or a back-off';
+    checker.at(`${path}.client`, 'WT1109', '`client` does not apply to watches', { hint });
+  }
+  return {
     name: value.name,
     ...(value.after?.length ? { after: value.after } : {}),
     startNs: value.start,
@@ -51,10 +49,16 @@ export function loadOf(
     ...clientOf(value.client),
     ...(value.fixed && { isFixed: true }),
   };
-  if (value.client !== undefined && value.requests?.verb === 'watch') {
-    const hint = 'use an entry of kubernetes.agents for informers with a timeout or a back-off';
-    checker.at(`${path}.client`, 'WT1109', '`client` does not apply to watches', { hint });
-  }
+}
+
+export function loadOf(
+  value: LoadValue,
+  path: string,
+  checker: Checker,
+  priorities: ReadonlyMap<string, number>,
+  workers: number,
+): LoadScenario {
+  const base = commonOf(value, path, checker);
   if (value.create !== undefined) {
     const { perNode } = value;
     if (perNode !== undefined && value.create.copies !== 1) {

@@ -89,13 +89,17 @@ test('on a busy CPU, authentication runs as a separate job with the same total c
   assert.equal(answers[1].atNs, 420 * US + MS + 45 * US);
 });
 
-test('the TLS handshake costs CPU once per connection', () => {
-  const t = withLease(new TestServers({ constants: serverCosts({ tlsHandshakeNs: 2 * MS }) }));
-  const first = t.send(PUT, { connection: 5 });
-  t.until(S);
-  const second = t.send(PUT, { connection: 5 });
-  t.until(2 * S);
-  assert.deepEqual([first.atNs, second.atNs - S], [3 * MS, MS]);
+test('a TLS handshake costs CPU time, and fails if the server exits first', () => {
+  const t = new TestServers({ constants: serverCosts({ tlsHandshakeNs: 2 * MS }) });
+  const [server] = t.servers.replicas;
+  const ends: boolean[] = [];
+  server.shakeHands(1, (isAccepted) => ends.push(isAccepted));
+  t.until(1.9 * MS);
+  assert.equal(ends.length, 0);
+  server.shakeHands(1, (isAccepted) => ends.push(isAccepted));
+  t.until(2.1 * MS);
+  server.kill();
+  assert.deepEqual(ends, [true, false]);
 });
 
 test('a token is verified once in 10 s, a certificate with each request', () => {

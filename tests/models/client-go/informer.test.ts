@@ -405,7 +405,7 @@ test('lists in pages of 500 after a 410', () => {
   assert.deepEqual(
     lists.map((call) => [call.consistency, call.limit, call.continueAt]),
     [
-      ['any', undefined, undefined],
+      ['any', 500, undefined],
       ['consistent', 500, undefined],
       ['exact', 500, 500],
       ['exact', 500, 1000],

@@ -22,16 +22,12 @@ function serviceCalls({ cluster }: NodeBed) {
   return calls;
 }
 
-test('a few aggregated Service lists represent all kubelets', () => {
+test('each starting kubelet lists the Services once', () => {
   const groups = [nodeGroup({ count: 200 }), nodeGroup({ name: 'others', count: 101 })];
   const bed = nodeBed({ groups, replicas: 3, preloaded: false });
   const calls = serviceCalls(bed);
   bed.cluster.run(60 * S);
-  assert.equal(
-    calls.lists.reduce((sum, members) => sum + members, 0),
-    301,
-  );
-  assert.ok(calls.lists.length <= 9, `${calls.lists}`);
+  assert.deepEqual(calls.lists, new Array(301).fill(1));
 });
 
 test('a restarted kubelet lists Services, and its watch is not counted twice', () => {

@@ -14,6 +14,7 @@ import (
 	core "k8s.io/api/core/v1"
 	meta "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	coordination "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
@@ -51,8 +52,9 @@ func config() *rest.Config {
 		TLSClientConfig: rest.TLSClientConfig{CAFile: *ca}, QPS: -1, Timeout: *timeout,
 		ContentConfig: rest.ContentConfig{ContentType: "application/vnd.kubernetes.protobuf"},
 		Dial: func(ctx context.Context, network, address string) (net.Conn, error) {
-			report("dial", now(), true)
-			return (&net.Dialer{}).DialContext(ctx, network, address)
+			connection, err := (&net.Dialer{}).DialContext(ctx, network, address)
+			report("dial", now(), err == nil)
+			return connection, err
 		},
 	}
 }
@@ -61,12 +63,18 @@ func config() *rest.Config {
 func inform() {
 	client := typed.NewForConfigOrDie(config()).RESTClient()
 	source := cache.NewListWatchFromClient(client, "pods", "", fields.Everything())
+	list := source.ListWithContextFunc
+	source.ListWithContextFunc = func(ctx context.Context, o meta.ListOptions) (runtime.Object, error) {
+		since := now()
+		pods, err := list(ctx, o)
+		report("listed", since, err == nil && pods.(*core.PodList).Continue == "")
+		return pods, err
+	}
 	informer := cache.NewSharedInformer(source, &core.Pod{}, 0)
 	informer.SetTransform(func(object any) (any, error) {
 		return &meta.PartialObjectMetadata{ObjectMeta: meta.ObjectMeta{Name: object.(meta.Object).GetName()}}, nil
 	})
-	go informer.Run(wait.NeverStop)
-	report("synced", *start, cache.WaitForCacheSync(wait.NeverStop, informer.HasSynced))
+	informer.Run(wait.NeverStop)
 }
 
 func lead() {
