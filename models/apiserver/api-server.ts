@@ -9,7 +9,7 @@
 import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
 import type { ApiCall, ApiEndpoint, ServedWatch, ServerRequest } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
-import { ColdStart } from '../machine/index.ts';
+import { ColdStart, earlyColdWorkNs } from '../machine/index.ts';
 import type { Defaulting } from './admission/defaulting.ts';
 import { QuotaAdmission } from './admission/quota.ts';
 import { calledWebhooks, WebhookTable } from './admission/webhooks.ts';
@@ -121,6 +121,7 @@ export class ApiServer implements ApiEndpoint {
       constants,
       constants.get('apiserver.coldNs') * host.cpu.idleScaleOf(name),
       host.cpu.speedOf(name),
+      earlyColdWorkNs,
     );
     this.process = new ServerProcess(ctx, host, replica, coldStart);
     // The kill is deferred because the code that allocated the memory is still running.

@@ -7,6 +7,7 @@ import type { ConstantEntry } from '../../engine/core/index.ts';
 
 const REAL = 'validation/api-server';
 const LISTS = `${REAL}: lists from the watch cache`;
+const CURVE = `${REAL}/load-curve.md`;
 const CRDS = `${REAL}/crds.md`;
 const OPERATORS = 'validation/operators';
 const UNIT_COSTS = 'validation/own-cluster/unit-costs.md';
@@ -24,6 +25,14 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     `${REAL}: GET from the watch cache; frames, TLS, goroutine stack growth, about 30 filters, metrics`,
   ),
   entry(
+    'timeoutNs',
+    300_000,
+    100_000,
+    500_000,
+    'measured',
+    `${CURVE}: CPU profile; error logs and the aborted handler of a request that times out`,
+  ),
+  entry(
     'responseNs',
     90_000,
     30_000,
@@ -33,12 +42,28 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'coldNs',
-    160_000,
-    40_000,
-    250_000,
+    270_000,
+    80_000,
+    400_000,
     'fitted',
     `${REAL}: GET and lease PUT at 50 and 100 per second; extra cost of the first work after ` +
       '1 ms idle, like etcd.coldNs',
+  ),
+  ratio(
+    'backlogSaving',
+    0.35,
+    0.15,
+    0.45,
+    'fitted',
+    `${CURVE}: share of a short job that is saved behind a long run queue on one core`,
+  ),
+  entry(
+    'etcdFlushWaitNs',
+    5e6,
+    1e6,
+    10e6,
+    'fitted',
+    `${CURVE}: wait: how long a busy server collects calls to etcd before it sends them`,
   ),
   entry(
     'tlsHandshakeNs',

@@ -26,6 +26,7 @@ export class Costs {
   readonly #streamsLists: boolean;
   readonly #audit: boolean;
   readonly #responseNs: number;
+  readonly #timeoutNs: number;
   readonly #authzNs: number;
   readonly #decodeNs: number;
   readonly #decodeByteNs: number;
@@ -69,6 +70,7 @@ export class Costs {
     this.responseBytesPerSecond = get('responseBytesPerSecond');
     this.#audit = scenario.audit !== 'off';
     this.#responseNs = get('responseNs');
+    this.#timeoutNs = get('timeoutNs');
     this.#authzNs = get('authzNs');
     this.#decodeNs = get('decodeNs');
     this.#decodeByteNs = get('decodeByteNs');
@@ -177,6 +179,7 @@ export class Costs {
   responseNs(request: Request, result: StoreResult | null): number {
     const { kind, call } = request;
     let ns = this.#responseNs + this.#auditNs;
+    if (request.stepNs >= request.deadlineNs) ns += this.#timeoutNs;
     let bytes = STATUS_BYTES + request.responseBytes;
     let mayCompress = true;
     if (result !== null && request.code < 300) {

@@ -1,14 +1,22 @@
 /**
  * Models the extra CPU time of work after a process was idle: caches, TLB and branch predictors are
  * cold, and the Go scheduler has parked its threads. In a real etcd this overhead grows as the 3/4
- * power of the idle time (docs/models/etcd.md). API servers, schedulers and controllers are similar
- * processes on the same hosts, so they use the same model.
+ * power of the idle time (docs/models/etcd.md). Schedulers and controllers are assumed to do the
+ * same. In a real API server it grows as the square root (validation/api-server/load-curve.md).
  */
 import { type Constants, DOUBLE_ZERO, type Simulation } from '../../engine/core/index.ts';
 
 /** Returns the extra CPU time after an idle period. `perMsNs` is its value after 1 ms. */
 export function coldWorkNs(idleNs: number, perMsNs: number, idleMaxNs: number): number {
   return threeQuarterPower(Math.min(idleNs, idleMaxNs) / 1e6, perMsNs);
+}
+
+/** The flatter curve takes this much longer to reach the cost of a fully cold process. */
+const EARLY_IDLE_RATIO = 3;
+
+/** Like `coldWorkNs`, for a process whose long code paths leave the caches sooner. */
+export function earlyColdWorkNs(idleNs: number, perMsNs: number, idleMaxNs: number): number {
+  return perMsNs * Math.sqrt(Math.min(idleNs, EARLY_IDLE_RATIO * idleMaxNs) / 1e6);
 }
 
 /** How cold a process's CPU caches are after `idleNs`, from 0 (warm) to 1 (fully cold). */
@@ -29,6 +37,7 @@ export class ColdStart {
   readonly #perMsNs: number;
   readonly #idleMaxNs: number;
   readonly #speed: number;
+  readonly #curve: typeof coldWorkNs;
   /** When the process goes idle, assuming one core. With more it ends sooner, but threads spin. */
   #busyUntilNs = DOUBLE_ZERO;
   /** Expected number of omitted wake-ups still to come at `#omittedAtNs`; may be fractional. */
@@ -38,7 +47,14 @@ export class ColdStart {
   #owedNs = 0;
 
   /** `perMsNs` is the overhead after 1 ms idle. `speed` is the host's relative CPU speed. */
-  constructor(sim: Simulation, constants: Constants, perMsNs: number, speed = 1) {
+  constructor(
+    sim: Simulation,
+    constants: Constants,
+    perMsNs: number,
+    speed = 1,
+    curve = coldWorkNs,
+  ) {
+    this.#curve = curve;
     this.#speed = speed;
     this.#sim = sim;
     this.#perMsNs = perMsNs;
@@ -68,7 +84,7 @@ export class ColdStart {
     this.#omittedAtNs = this.#sim.nowNs;
     const count = perNs * idleNs;
     const partNs = idleNs / (1 + count);
-    this.#owedNs += count * coldWorkNs(partNs, this.#perMsNs, this.#idleMaxNs);
+    this.#owedNs += count * this.#curve(partNs, this.#perMsNs, this.#idleMaxNs);
     return partNs;
   }
 
@@ -81,7 +97,7 @@ export class ColdStart {
     const { nowNs } = this.#sim;
     let idleNs = nowNs - this.#busyUntilNs;
     if (idleNs > 0 && this.#omitted > 0) idleNs = this.#divide(idleNs);
-    const coldNs = idleNs > 0 ? coldWorkNs(idleNs, this.#perMsNs, this.#idleMaxNs) : 0;
+    const coldNs = idleNs > 0 ? this.#curve(idleNs, this.#perMsNs, this.#idleMaxNs) : 0;
     const workNs = Math.round(warmNs + coldNs);
     this.#busyUntilNs = Math.max(this.#busyUntilNs, nowNs) + workNs / this.#speed;
     return workNs;

@@ -128,7 +128,8 @@ export class Cpu {
 
   /**
    * Runs `workNs` of CPU time at speed 1 (rounded to ns), then dispatches (doneType, a, b). A job
-   * that stands for a chain of goroutines makes several `trips` through the run queue.
+   * that stands for a chain of goroutines makes several `trips` through the run queue beside long
+   * jobs, and `shortTrips` otherwise.
    */
   execute(
     process: ProcessId,
@@ -137,12 +138,14 @@ export class Cpu {
     a: number,
     b: number,
     trips = 1,
+    shortTrips = 1,
   ): void {
     const ns = Math.round(workNs / this.speeds[process]);
     assert(ns >= 0, 'work must be >= 0 ns');
     this.meter.arrive(process, ns);
     const job = this.arrive(process, ns, doneType, a, b);
     job.trips = trips;
+    job.shortTrips = shortTrips;
     this.place(job);
   }
 
@@ -244,6 +247,12 @@ export class Cpu {
     return this.running + this.waiting.length + this.sharing.runnable;
   }
 
+  /** Jobs of an in-order process that wait for a thread, per core; 0 if a job is long. */
+  backlog(process: ProcessId): number {
+    if (this.sharing.active) return this.sharing.backlog(process) / this.cores;
+    return this.waiting.process === process ? this.waiting.length / this.cores : 0;
+  }
+
   /** Whether the process has fewer jobs than cores, so that Go wakes a thread for new work. */
   hasIdleThread(process: ProcessId): boolean {
     if (this.sharing.active) return this.sharing.jobs(process) < this.cores;
@@ -293,6 +302,7 @@ export class Cpu {
     job.leftNs = ns;
     job.waitedNs = 0;
     job.trips = 1;
+    job.shortTrips = 1;
     // If a job of this process just ended, continue on its thread and time slice.
     const goesOn = this.endedNs === this.sim.nowNs && this.endedOwner === process;
     job.turnNs = goesOn ? this.ofTurn(process, this.endedTurnsFromNs) : 0;
@@ -365,7 +375,10 @@ export class Cpu {
     const { sim, waiting } = this;
     this.nextId = NO_EVENT;
     this.settle();
-    while (waiting.length > 0 && this.running < this.cores) this.start(waiting.take(sim.nowNs));
+    while (waiting.length > 0 && this.running < this.cores) {
+      waiting.rotate();
+      this.start(waiting.take(sim.nowNs));
+    }
     this.meter.queue(sim.nowNs, waiting.length);
     if (waiting.length > 0) this.planNext();
   }

@@ -16,8 +16,8 @@
  *
  * A request is a chain of goroutines, and several of them start at the back of the run queue: after
  * a network poll, after `runtime.Gosched`, or when a later one takes their runnext slot. Each such
- * trip waits for a time slice of every long job. The trips are made only beside long jobs, because
- * among short ones they change the order of service and not the mean wait.
+ * trip waits for a time slice of every long job. Among short jobs, trips change only the order of
+ * service and not the mean wait, so a job has a separate count for that case.
  *
  * A CFS quota throttles; it does not cap the rate. In each period a process runs at full speed
  * until quota x period is spent, then stops until the period ends (Linux
@@ -165,6 +165,12 @@ export class FluidSharing {
     return jobsOf(this.shares[process]);
   }
 
+  /** See `Cpu.backlog`. */
+  backlog(process: number): number {
+    const share = this.shares[process];
+    return share.longJobs > 0 ? 0 : Math.max(0, jobsOf(share) - share.threads);
+  }
+
   /**
    * Adds a job. Call `plan` once after adding a batch. With `waits`, the job is queued even if a
    * thread is free.
@@ -186,6 +192,7 @@ export class FluidSharing {
     pool.b[slot] = job.b;
     pool.rest[slot] = job.leftNs;
     pool.tripsLeft[slot] = 0;
+    pool.shortTripsLeft[slot] = 0;
     if (job.leftNs > share.turnNs) share.longJobs++;
     const hadNs = share.endedNs === this.sim.nowNs ? share.endedTurnNs : job.turnNs;
     if (!waits && share.heap.length < share.threads) this.run(share, slot, share.turnNs - hadNs);
@@ -193,6 +200,7 @@ export class FluidSharing {
       const trips = job.trips + share.partialTrip;
       share.partialTrip = trips % 1;
       pool.tripsLeft[slot] = Math.floor(trips) - 1;
+      pool.shortTripsLeft[slot] = job.shortTrips - 1;
       share.queue.push(slot);
     }
     if (!share.held) this.jobCount++;
@@ -232,12 +240,15 @@ export class FluidSharing {
 
   private runNext(share: Share): void {
     const { queue } = share;
-    const { tripsLeft } = this.pool;
-    while (share.longJobs > 0 && tripsLeft[queue[share.head]] > 0) {
+    const { tripsLeft, shortTripsLeft } = this.pool;
+    const left = share.longJobs > 0 ? tripsLeft : shortTripsLeft;
+    while (left[queue[share.head]] > 0) {
+      shortTripsLeft[queue[share.head]]--;
       tripsLeft[queue[share.head]]--;
       queue.push(queue[share.head++]);
     }
     tripsLeft[queue[share.head]] = 0;
+    shortTripsLeft[queue[share.head]] = 0;
     this.run(share, queue[share.head++], share.turnNs);
     if (share.head < QUEUE_HEAD_MAX && share.head < share.queue.length) return;
     share.queue.splice(0, share.head);

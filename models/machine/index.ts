@@ -2,7 +2,7 @@
 export { Backlog } from './backlog.ts';
 export { Backoff } from './backoff.ts';
 export { Clock } from './clock.ts';
-export { ColdStart, coldShare, coldWorkNs } from './cold-start.ts';
+export { ColdStart, coldShare, coldWorkNs, earlyColdWorkNs } from './cold-start.ts';
 export { machineConstants, restartConstants } from './constants.ts';
 export { ContainerProbes, type Probed, type ProbeKind } from './container-probes.ts';
 export { Cpu } from './cpu.ts';

@@ -18,6 +18,8 @@ export class JobPool {
   work = new Float64Array(64);
   /** Further trips through the run queue before the job runs. */
   tripsLeft = new Int32Array(64);
+  /** Those that it makes even if all jobs are short. */
+  shortTripsLeft = new Int32Array(64);
   doneType = new Int32Array(64);
   a = new Int32Array(64);
   b = new Int32Array(64);
@@ -80,6 +82,7 @@ export class JobPool {
     this.heldAtEntryNs = grown(this.heldAtEntryNs);
     this.work = grown(this.work);
     this.tripsLeft = grown(this.tripsLeft);
+    this.shortTripsLeft = grown(this.shortTripsLeft);
     this.doneType = grown(this.doneType);
     this.a = grown(this.a);
     this.b = grown(this.b);

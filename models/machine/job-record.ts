@@ -11,6 +11,8 @@ export interface JobRecord {
   turnNs: number;
   /** Trips through the run queue before it runs, if it has to wait there at all. */
   trips: number;
+  /** Trips that it makes even if all jobs are short; a whole number. */
+  shortTrips: number;
   /** Order of arrival. */
   order: number;
   doneType: number;
@@ -25,6 +27,7 @@ export function emptyRecord(): JobRecord {
     waitedNs: 0,
     turnNs: 0,
     trips: 1,
+    shortTrips: 1,
     order: 0,
     doneType: 0,
     a: 0,

@@ -21,10 +21,25 @@ export class RunQueue {
     record.leftNs = job.leftNs;
     // `take` adds the dequeue time, which turns this into the total wait.
     record.waitedNs = job.waitedNs - nowNs;
+    record.shortTrips = job.shortTrips;
     record.order = job.order;
     record.doneType = job.doneType;
     record.a = job.a;
     record.b = job.b;
+  }
+
+  /** Moves the jobs at the front that have another trip to make to the back. */
+  rotate(): void {
+    const { records } = this;
+    const mask = records.length - 1;
+    while (records[this.head].shortTrips > 1) {
+      const record = records[this.head];
+      const tail = (this.head + this.length) & mask;
+      record.shortTrips--;
+      records[this.head] = records[tail];
+      records[tail] = record;
+      this.head = (this.head + 1) & mask;
+    }
   }
 
   /** Dequeues the oldest job, with a new time slice. The record is valid until the next `push`. */

@@ -22,6 +22,10 @@ import { GarbageCollector } from './garbage-collector.ts';
  * of evenly spaced ones. Fitted to `fidelity: exact` on 3,000 nodes (`npm run bench -- fidelity`).
  */
 const OMITTED_COST_SHARE = 0.5;
+/** Work beyond this length is a loop over data, which warms the caches by itself. */
+const SHORT_JOB_NS = 500_000;
+/** The measured costs come from closed loops with about this many waiting jobs per core. */
+const MEASURED_BACKLOG = 2;
 
 export class ServerProcess implements ReplicaCpu {
   readonly name: string;
@@ -32,6 +36,7 @@ export class ServerProcess implements ReplicaCpu {
   readonly collector: GarbageCollector;
   readonly #cpu: number;
   readonly #coldStart: ColdStart;
+  readonly #backlogSaving: number;
   readonly #memory: MemoryId;
   alive = false;
   /** True between SIGSTOP and SIGCONT. */
@@ -51,6 +56,7 @@ export class ServerProcess implements ReplicaCpu {
   ) {
     this.name = o.name;
     this.#coldStart = coldStart;
+    this.#backlogSaving = host.cpu.cores === 1 ? constants.get('apiserver.backlogSaving') : 0;
     this.host = host;
     const demand = host.addDemand(o.name);
     this.demand = demand;
@@ -81,18 +87,37 @@ export class ServerProcess implements ReplicaCpu {
   }
 
   execute(
-    workNs: number,
+    measuredNs: number,
     doneType: number,
     a: number,
     b: number,
     account?: Account,
     trips = 1,
+    shortTrips = 1,
   ): void {
     const { cpu } = this.host;
     this.timers.charge();
+    const workNs = measuredNs - this.#savedNs(measuredNs);
     const totalNs = this.#coldStart.workNs(workNs, cpu.isHeld(this.#cpu));
     this.demand.charge(workNs, totalNs, doneType, account);
-    cpu.execute(this.#cpu, totalNs + this.collector.adjust(workNs, totalNs), doneType, a, b, trips);
+    const jobNs = totalNs + this.collector.adjust(workNs, totalNs);
+    cpu.execute(this.#cpu, jobNs, doneType, a, b, trips, shortTrips);
+  }
+
+  get backlog(): number {
+    return this.host.cpu.backlog(this.#cpu);
+  }
+
+  /**
+   * Behind a run queue, requests take each step one after another. They share system calls and find
+   * the code in the core's caches. On two cores, where goroutines move, no saving was measured.
+   */
+  #savedNs(workNs: number): number {
+    if (this.#backlogSaving === 0) return 0;
+    const { backlog } = this;
+    if (backlog <= MEASURED_BACKLOG) return 0;
+    const share = this.#backlogSaving * (1 - MEASURED_BACKLOG / backlog);
+    return Math.round(share * Math.min(workNs, SHORT_JOB_NS));
   }
 
   /** See `Cpu.shorten`. */

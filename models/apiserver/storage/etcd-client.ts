@@ -27,6 +27,7 @@ import {
   type StoredValue,
   TimeoutRing,
 } from '../../etcd/index.ts';
+import { EtcdWriter } from './etcd-writer.ts';
 import type { StorageCosts } from './storage-costs.ts';
 import type { ReplicaCpu, Transformer } from './types.ts';
 
@@ -39,6 +40,11 @@ const KEEP_ALIVE = { timeNs: 30e9, timeoutNs: 10e9 };
 const NEAR_NS = 5e9;
 /** Finished calls are purged from the connection wait list only above this length. */
 const WAITING_MIN = 1000;
+/**
+ * Above this many calls in flight, the order of service matters: new requests are read and
+ * rejected after one trip through the run queue, while admitted ones need several and time out.
+ */
+const OVERLOAD_CALLS = 64;
 
 /** One call in flight. Its row in the request table is valid until `onAnswer` returns. */
 export interface EtcdCall {
@@ -70,6 +76,8 @@ export class EtcdClient implements PortClients {
   readonly #ctx: ModelContext;
   readonly #cpu: ReplicaCpu;
   readonly #trips: number;
+  /** With those of the request's handler and response, which follow its admission. */
+  readonly #overloadTrips: number;
   readonly #costs: StorageCosts;
   readonly #transformer: Transformer | null;
   readonly #members: readonly number[];
@@ -95,6 +103,7 @@ export class EtcdClient implements PortClients {
     this.requests = cluster.shared.requests;
     this.#cpu = o.cpu;
     this.#trips = ctx.constants.get('apiserver.etcdCallTrips');
+    this.#overloadTrips = Math.round(this.#trips + ctx.constants.get('apiserver.requestTrips') - 1);
     this.#costs = costs;
     this.#transformer = o.transformer;
     this.#members = o.members.map((name) => cluster.indexOf(name));
@@ -121,7 +130,10 @@ export class EtcdClient implements PortClients {
       sim.eventType(`${o.name}/${what}`, (slot, g) => {
         if (requests.isCurrent(slot, g)) handler(slot, g);
       });
-    this.#sendType = on('send', (slot, g) => this.#send(slot, g));
+    const writer = new EtcdWriter(ctx, `${o.name}/flush`, o.cpu, (slot, g) => {
+      if (requests.isCurrent(slot, g)) this.#send(slot, g);
+    });
+    this.#sendType = on('send', (slot, g) => writer.write(slot, g));
     this.#receivedType = on('received', (slot, g) => this.#onReceived(slot, g));
     this.#retryType = on('retry', (slot, g) => this.#send(slot, g));
     this.#waitedType = on('transformed', (slot, g) => this.#prepare(slot, g));
@@ -347,6 +359,7 @@ export class EtcdClient implements PortClients {
   #execute(workNs: number, doneType: number, slot: number, generation: number, trips = 1): void {
     const copies = this.requests.copies[slot];
     const isRead = this.requests.op[slot] === Op.range;
+    const isOverloaded = trips > 1 && this.inFlight > OVERLOAD_CALLS;
     this.#cpu.execute(
       isRead ? workNs * copies : workNs,
       doneType,
@@ -354,6 +367,7 @@ export class EtcdClient implements PortClients {
       generation,
       undefined,
       trips,
+      isOverloaded ? this.#overloadTrips : 1,
     );
     if (!isRead && copies > 1) this.#cpu.execute((copies - 1) * workNs, this.#besideType, 0, 0);
   }

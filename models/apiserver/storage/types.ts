@@ -25,6 +25,8 @@ import type { Cacher, CacheWatch } from '../cacher/types.ts';
 export interface ReplicaCpu {
   /** Whether a new job would start at once. */
   readonly hasFreeCore: boolean;
+  /** Jobs that wait for a thread, per core; 0 if a job is long. */
+  readonly backlog?: number;
   readonly demand?: ProcessDemand;
   /** `trips` counts the times that the work waits in Go's run queue, if all threads are busy. */
   execute(
@@ -34,6 +36,7 @@ export interface ReplicaCpu {
     b: number,
     account?: Account,
     trips?: number,
+    shortTrips?: number,
   ): void;
   /** The cost of the next `workNs` includes no garbage collection, because a list has its own. */
   excludeGarbage(workNs: number): void;

@@ -3,7 +3,7 @@
  * and so cheaper ones; a process that is always busy has none.
  */
 import { log, NS_PER_S } from '../../../engine/core/index.ts';
-import { coldWorkNs } from '../../../models/machine/index.ts';
+import { coldWorkNs, earlyColdWorkNs } from '../../../models/machine/index.ts';
 import type { ConstantValues } from '../../analyze/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../../scenario/index.ts';
 import type { Cause } from './demand.ts';
@@ -29,11 +29,11 @@ function wakeUpCores(perSecond: number, workCores: number, process: Process): nu
   const { component, constants } = process;
   const isEtcd = component === 'etcd';
   const idleMaxNs = constants[isEtcd ? 'etcd.coldIdleMaxNs' : 'machine.coldIdleMaxNs'];
+  const curve = component === 'kube-apiserver' ? earlyColdWorkNs : coldWorkNs;
   let ns = isEtcd ? constants['etcd.wakeNs'] : 0;
   for (const idle of IDLE_TIMES) {
     ns +=
-      coldWorkNs((idle * NS_PER_S) / perSecond, constants[COLD_CONSTANT[component]], idleMaxNs) /
-      STEPS;
+      curve((idle * NS_PER_S) / perSecond, constants[COLD_CONSTANT[component]], idleMaxNs) / STEPS;
   }
   const perIdleSecond = (perSecond * ns) / NS_PER_S;
   return (Math.max(0, 1 - workCores) * perIdleSecond) / (1 + perIdleSecond);
