@@ -58,6 +58,8 @@ test('a cluster makes the measured block writes, with and without a compaction',
   for (const [i, { first, of }] of settings('cluster').entries()) {
     const { block_writes, p99_ms } = await simulateCluster(first);
     assert.ok(isWithin(block_writes / of('block_writes'), 4 / 3), `${block_writes} writes`);
+    if (first.phase === 'compacting' && first.freelist === 'map')
+      assert.ok(isWithin(p99_ms / of('write_p99_ms'), 2), `${p99_ms} ms`);
     table.push(
       line(
         `${first.nodes} nodes, etcd ${first.etcd}, ${first.iops} IOPS`,

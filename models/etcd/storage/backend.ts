@@ -20,6 +20,7 @@ import {
   JOURNAL,
   META_PAGE,
   newFileWrite,
+  ROOT_PAGE,
   scatterOf,
   sumOf,
   withLastLeaf,
@@ -55,6 +56,14 @@ export interface BackendLinks {
   waitingEntries?(): number;
 }
 
+/** A compaction in progress, as a competitor for the lock. */
+export interface Compactor {
+  /** Entries that the apply worker gets through before a waiter has the lock. */
+  appliesPerTurn(): number;
+  /** Called when the lock is free, before the apply worker can take it. */
+  beforeUnlock(): void;
+}
+
 export class Backend {
   readonly #shared: EtcdShared;
   readonly #process: EtcdProcess;
@@ -62,6 +71,7 @@ export class Backend {
   readonly #links: BackendLinks;
   /** Operations since the last commit; a commit without any does nothing. */
   pending = 0;
+  compactor: Compactor | null = null;
   #pendingBytes = 0;
   #pendingLeaves = 0;
   /** The compaction batch in the pending transaction. */
@@ -71,6 +81,8 @@ export class Backend {
   /** The share of leaves that recent compaction batches left in place. */
   #untouchedShare = DOUBLE_ZERO;
   #isRewriting = false;
+  /** Whether an empty commit follows the one in progress, without a gap. */
+  #commitsAgain = false;
   /** The applied index at which the waiting timer gets the lock; 0 if it does not wait. */
   #timerIndex = 0;
   readonly #settings: StorageSettings;
@@ -185,6 +197,7 @@ export class Backend {
     this.#commitWanted = false;
     this.#afterCommit = [];
     this.#isRewriting = false;
+    this.#commitsAgain = false;
     this.#timerIndex = 0;
     this.#closing = false;
     this.#pinned = 0;
@@ -211,6 +224,7 @@ export class Backend {
     if (removed === 0) return;
     this.#batch = batch;
     this.#isRewriting = true;
+    this.#commitsAgain = this.#settings.commitsTwice;
     this.#untouchedShare = (this.#untouchedShare + batch.untouched / batch.revisions) / 2;
   }
 
@@ -346,7 +360,7 @@ export class Backend {
   #queueTimer(): void {
     const turns = this.#shared.features.revokeCommits ? 1 : 2;
     const entries = Math.min(
-      turns * this.#settings.appliesPerTurn,
+      turns * (this.compactor?.appliesPerTurn() ?? 0),
       this.#links.waitingEntries?.() ?? 0,
     );
     if (entries > 0) this.#timerIndex = this.#links.appliedIndex() + entries;
@@ -372,6 +386,12 @@ export class Backend {
       default:
         this.#commitTally.record(this.#shared.sim.nowNs - this.#commitStartNs);
         this.#commits.add();
+        if (this.#commitsAgain) {
+          this.#commitsAgain = false;
+          this.#commitStartNs = this.#shared.sim.nowNs;
+          this.#sync(ROOT_PAGE, this.#stepType, Step.firstSync);
+          return;
+        }
         this.#isRewriting = false;
         this.committedIndex = this.#committingIndex;
         this.#unlock();
@@ -422,6 +442,7 @@ export class Backend {
   #unlock(): void {
     this.#holder = 'none';
     if (this.#commitWanted) this.tryCommit();
+    if (this.#holder === 'none') this.compactor?.beforeUnlock();
     if (this.#holder === 'none') this.#links.onUnlock();
   }
 

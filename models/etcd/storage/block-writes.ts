@@ -16,6 +16,8 @@ export interface BlockWrite {
  */
 export const JOURNAL: BlockWrite = { bytes: 3 * PAGE_BYTES, operations: 2 };
 export const META_PAGE: BlockWrite = { bytes: PAGE_BYTES, operations: 1 };
+/** The first sync of a commit that changes only the consistent index. */
+export const ROOT_PAGE: BlockWrite = META_PAGE;
 
 export function sumOf(a: BlockWrite, b: BlockWrite): BlockWrite {
   return { bytes: a.bytes + b.bytes, operations: a.operations + b.operations };

@@ -5,7 +5,9 @@
  */
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { EtcdMember } from '../member.ts';
+import { Kind, NO_COMPARE } from '../proposals.ts';
 import type { EtcdShared } from '../shared.ts';
+import type { Compactor } from './backend.ts';
 import { type Batch, batchesOf, withRest } from './compaction-batches.ts';
 import { type StorageSettings, storageSettings } from './settings.ts';
 
@@ -19,7 +21,7 @@ interface Job {
   beatNs: number;
 }
 
-export class Compaction {
+export class Compaction implements Compactor {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
   readonly #settings: StorageSettings;
@@ -67,14 +69,38 @@ export class Compaction {
     const revisionsLeft = stretches.reduce((sum, { revisions }) => sum + revisions, 0);
     const bytesPerRevision = plan.fileBytes / revisionsLeft;
     this.#jobs.push({ batches, next, revisionsLeft, bytesPerRevision, beatNs: sim.nowNs });
+    this.#member.backend.compactor = this;
     this.tryBatch();
   }
 
-  /** A Go mutex lets the running goroutine lock again, but only until a waiter starves. */
+  /**
+   * A Go mutex lets the running goroutine lock again until a waiter starves, so puts go through in
+   * a row. A txn leaves the lock free while it compares, and the waiter takes it.
+   */
+  appliesPerTurn(): number {
+    return this.#isTxnNext() ? 1 : this.#settings.appliesPerTurn;
+  }
+
+  /** A txn waits for a commit at the read lock, so a batch is ahead of it at the write lock. */
+  beforeUnlock(): void {
+    if (this.#jobs.length > 0 && this.#isTxnNext()) this.tryBatch();
+  }
+
   beforeNextApply(): void {
     if (this.#jobs.length === 0) return;
     const applied = this.#member.applier.appliedIndex - this.#appliedIndex;
-    if (applied >= this.#settings.appliesPerTurn) this.tryBatch();
+    if (applied >= this.appliesPerTurn()) this.tryBatch();
+  }
+
+  #isTxnNext(): boolean {
+    const { applier, raft } = this.#member;
+    const index = applier.appliedIndex + 1;
+    if (index > applier.handedIndex || index < raft.log.firstIndex) return false;
+    const proposal = raft.log.proposal(index);
+    if (proposal <= 0) return false;
+    const { proposals } = this.#shared;
+    const row = proposals.row(proposal);
+    return proposals.expected[row] !== NO_COMPARE || proposals.kind[row] === Kind.txn;
   }
 
   /** Starts the next batch if one is due and the backend's lock is free. */

@@ -1,7 +1,7 @@
 /** Sums up what steady writes and their compactions ask of a disk, whichever disk that is. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { EtcdShared } from '../shared.ts';
-import { type BlockWrite, commitWrite, META_PAGE, scatterOf } from './block-writes.ts';
+import { type BlockWrite, commitWrite, META_PAGE, ROOT_PAGE, scatterOf } from './block-writes.ts';
 import { batchesOf, type Stretch } from './compaction-batches.ts';
 import { storageSettings } from './settings.ts';
 
@@ -26,7 +26,7 @@ export function diskLoadOf(
   { scenario, constants, keys, sim }: EtcdShared,
   stretches: readonly Stretch[],
 ): DiskLoad {
-  const { batchLimit, mergeBytes, adjacency, appliesPerTurn } = storageSettings(
+  const { batchLimit, mergeBytes, adjacency, appliesPerTurn, commitsTwice } = storageSettings(
     scenario,
     constants,
   );
@@ -36,8 +36,9 @@ export function diskLoadOf(
     const share = batch.untouched / batch.revisions;
     const write = commitWrite(batch, keys.revisionBytes, scatterOf(share, adjacency));
     for (const of of ['bytes', 'operations'] as const) {
-      compaction[of] += write[of] + META_PAGE[of];
-      largest[of] = Math.max(largest[of], write[of] + META_PAGE[of]);
+      const total = write[of] + META_PAGE[of] + (commitsTwice ? ROOT_PAGE[of] + META_PAGE[of] : 0);
+      compaction[of] += total;
+      largest[of] = Math.max(largest[of], total);
     }
     removed += batch.removed;
     untouched += share * batch.removed;

@@ -12,7 +12,9 @@ export interface StorageSettings {
   readonly mergeBytes: number;
   /** The chance that the freelist continues in the free run that it used last. */
   readonly adjacency: number;
-  /** Entries that are applied before a waiter gets the backend's lock. */
+  /** Whether a batch commits its deletes as it unlocks, and then the consistent index alone. */
+  readonly commitsTwice: boolean;
+  /** Puts that are applied before a waiter gets the backend's lock. */
   readonly appliesPerTurn: number;
 }
 
@@ -38,7 +40,7 @@ export function storageSettings(
   etcd: EtcdScenario,
   constants: { get(name: string): number },
 ): StorageSettings {
-  const { minor } = etcdFeatures(etcd.version);
+  const { minor, revokeCommits } = etcdFeatures(etcd.version);
   const { freelist = minor < 5 ? 'array' : 'map' } = etcd;
   return {
     batchLimit: etcd.compactionBatchLimit ?? 1000,
@@ -47,6 +49,7 @@ export function storageSettings(
     mergeBytes: (minor < 6 ? 0.25 : 0.45) * PAGE_BYTES,
     // The array takes the lowest free pages. The map takes a run of the exact size, or any other.
     adjacency: freelist === 'array' ? 1 : constants.get('etcd.mapFreelistAdjacency'),
+    commitsTwice: revokeCommits && minor >= 5,
     appliesPerTurn: constants.get('etcd.appliesPerLockTurn'),
   };
 }

@@ -86,9 +86,11 @@ export function diskRates(
   const { sleepNs, pauses } = compactionPacing(scenario.etcd);
   // Writes back up if more arrive during a batch than are applied after it. A pause ends that,
   // unless each batch outlasts the commit timer, whose commit then fills the pause.
-  const turns = writes / load.appliesPerTurn;
+  // Puts get two turns per batch, or one without a pause. Of txns, one gets through.
+  const hasTxns = scenario.kubernetes !== null || scenario.workload.some(({ op }) => op === 'txn');
+  const turns = writes / (hasTxns ? 1 : (pauses ? 2 : 1) * load.appliesPerTurn);
   const batchesPerSecond = pauses
-    ? Math.min(turns / 2, NS_PER_S / scenario.etcd.backendBatchIntervalNs)
+    ? Math.min(turns, NS_PER_S / scenario.etcd.backendBatchIntervalNs)
     : turns;
   const rate = (of: keyof BlockWrite): number => {
     const steady = syncs * wal[of] + commits * commit[of];

@@ -111,7 +111,7 @@ test('compaction frees old revisions but does not shrink the file', () => {
   near(backend.inUseBytes, EMPTY_FILE + 10 * 372.36, 0.001);
 });
 
-// Each of 10 batches takes two 10 ms fsyncs and a 10 ms sleep, so batches are 30 ms apart.
+// Each of 10 batches commits twice, with four 10 ms fsyncs, and sleeps 10 ms. That makes 50 ms.
 test('compaction runs in batches of 1,000 revisions, 10 ms apart', () => {
   const bed = open({
     ...one,
@@ -133,7 +133,7 @@ test('compaction runs in batches of 1,000 revisions, 10 ms apart', () => {
   assert.equal(freed.length, 10);
   for (const [i, [at, revisions]] of freed.entries()) {
     assert.ok(Math.abs(revisions - 1000) <= 1, `${revisions} revisions`);
-    if (i > 0) assert.equal(at - freed[i - 1][0], 30);
+    if (i > 0) assert.equal(at - freed[i - 1][0], 50);
   }
   assert.equal(bed.member(0).backend.fileBytes, before);
 });
