@@ -31,6 +31,8 @@ const IDEAL: ClockScenario = {
   ntpPollNs: 64e9,
   ntpMaxSlewPpm: 500,
 };
+/** The host of `kubeadm init`. */
+const ISSUER = 'control-plane/0';
 const SKEW_NS_MIN = 1e9;
 /** kubeadm's certificates, --cluster-signing-duration and extended pod tokens all last a year. */
 export const CREDENTIAL_LIFE_NS = 365 * 86_400e9;
@@ -47,8 +49,14 @@ export class Credentials {
     this.#ctx = ctx;
     this.#hosts = hosts;
     if (!isDated) return;
-    const notBeforeNs = -ctx.constants.get('machine.certificateAgeNs');
-    this.#initial = { notBeforeNs, notAfterNs: notBeforeNs + CREDENTIAL_LIFE_NS };
+    const issuedNs = -ctx.constants.get('machine.certificateAgeNs');
+    // Whether the issuer's clock was already wrong is unknown, so this is the shorter validity.
+    const [first] = hosts.values();
+    const offsetNs = (hosts.get(ISSUER) ?? first)?.clock.wallNs() ?? 0;
+    this.#initial = {
+      notBeforeNs: issuedNs + Math.max(0, offsetNs),
+      notAfterNs: issuedNs + Math.min(0, offsetNs) + CREDENTIAL_LIFE_NS,
+    };
   }
 
   /** Whether any credential has a limited validity period. */

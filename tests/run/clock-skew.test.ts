@@ -72,6 +72,17 @@ test('credentials from before the run have dates, and the run prints the assumed
   assert.equal(rejected(withClock('100d')), 0);
 });
 
+test('certificates from a host that was ahead are not valid yet after its clock is corrected', () => {
+  const hosts = [{ name: 'control-plane/0', clock: { offset: '1d' } }];
+  const exitsAt = (age: string, ...faults: Value[]): number => {
+    const constants = { 'machine.certificateAgeNs': age };
+    return exits(simulate(clusterOf({}, { horizon: '30s', hosts, constants, faults })));
+  };
+  const corrected = step('control-plane/0', '-1d');
+  assert.ok(exitsAt('1h', corrected) >= 2);
+  assert.deepEqual([exitsAt('1h'), exitsAt('2d', corrected)], [0, 0]);
+});
+
 test('older certificates survive a step back that tokens do not, and expire sooner', () => {
   const constants = { 'machine.certificateAgeNs': '300d' };
   const behind = withClock('-100d', { constants });

@@ -7,11 +7,14 @@ import { hasDatedCredentials } from '../setup/clock-errors.ts';
 
 const AGE = 'machine.certificateAgeNs';
 
-function assumedDates({ constants, kubernetes }: Scenario): string {
+function assumedDates({ constants, kubernetes, hosts }: Scenario): string {
   const ageNs = constants[AGE] ?? machineConstants.find(({ name }) => name === AGE)?.value ?? 0;
   const days = Number((ageNs / NS_PER_DAY).toPrecision(3));
   const tokens = kubernetes === null ? '' : ', and tokens up to 48 min old';
-  return `Assumed: certificates are ${days} d old (${AGE}) and last a year${tokens}.`;
+  const issuer = hosts.some(({ clock }) => clock.offsetNs > 0)
+    ? ' If the first host is ahead by more than their age, a correct clock rejects them.'
+    : '';
+  return `Assumed: certificates are ${days} d old (${AGE}) and last a year${tokens}.${issuer}`;
 }
 
 export function clockWarnings(scenario: Scenario): RunWarning[] {
