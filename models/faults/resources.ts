@@ -18,8 +18,6 @@ import type { FaultWorld } from './world.ts';
 
 /** A busy thread is simulated as consecutive CPU jobs of one time slice each. */
 const SLICE_NS = 10e6;
-/** A neighbour's write rate if the fault sets no sync rate. */
-const WRITES_PER_SECOND = 10;
 /** Maximum in-flight fsyncs of a neighbour. Like a database, it waits for them to finish. */
 const SYNCS_MAX = 32;
 const LEAK_STEP_NS = NS_PER_S;
@@ -68,10 +66,11 @@ function neighbour(host: Host, action: Neighbour, world: FaultWorld): Undo[] {
   const ends: Undo[] = [];
   if (action.cores > 0) ends.push(burn(host, name, action, world));
   if (action.memoryBytes > 0) ends.push(occupy(host, name, action.memoryBytes));
-  const syncs = action.syncsPerSecond > 0 ? action.syncsPerSecond : WRITES_PER_SECOND;
-  if (action.syncsPerSecond > 0 || action.bytesPerSecond > 0) {
+  const { syncsPerSecond: syncs, bytesPerSecond } = action;
+  if (syncs > 0 || bytesPerSecond > 0) {
     const disk = action.disk === '' ? host.disks[0] : host.disk(action.disk);
-    ends.push(write(disk, name, syncs, action.bytesPerSecond / syncs, world));
+    if (syncs > 0) ends.push(write(disk, name, syncs, Math.round(bytesPerSecond / syncs), world));
+    else ends.push(host.writeBuffered(disk, bytesPerSecond));
   }
   return ends;
 }
@@ -123,11 +122,15 @@ function write(
   let underWay = 0;
   const doneType = sim.eventType(`${disk.name}/${name}/synced`, () => {
     underWay--;
+    disk.neighbourBytes -= bytes;
   });
   const nextType = sim.eventType(`${disk.name}/${name}/next`, () => next());
   const next = (): void => {
     if (isOver) return;
-    if (underWay < SYNCS_MAX && disk.fsync(Math.round(bytes), doneType, 0, 0)) underWay++;
+    if (underWay < SYNCS_MAX && disk.fsync(bytes, doneType, 0, 0)) {
+      underWay++;
+      disk.neighbourBytes += bytes;
+    }
     const gapNs = (-log(1 - world.draw()) * NS_PER_S) / syncsPerSecond;
     sim.schedule(Math.max(1, Math.round(gapNs)), nextType, 0, 0);
   };

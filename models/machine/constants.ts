@@ -131,6 +131,25 @@ export const machineConstants: readonly ConstantEntry[] = [
       ' up to max_sectors_kb = 1280 KiB (Linux Documentation/ABI/stable/sysfs-block)',
   },
   {
+    name: 'machine.writebackRequests',
+    value: 40,
+    unit: 'count',
+    low: 8,
+    high: 128,
+    mark: 'measured',
+    source:
+      'validation/disk: mean number of full-size requests that writeback keeps in the queue of a device',
+  },
+  {
+    name: 'machine.writebackPeriodNs',
+    value: 5 * S,
+    unit: 'ns',
+    low: S,
+    high: 35 * S,
+    mark: 'docs',
+    source: 'Linux vm.dirty_writeback_centisecs; one growing file is flushed only every 30 to 35 s',
+  },
+  {
     name: 'machine.diskReadNs',
     value: 100_000,
     unit: 'ns',

@@ -33,6 +33,8 @@ export class Disk {
   readonly options: DiskScenario;
   /** Bytes in use: grows by `allocate`, shrinks by `free`. */
   usedBytes = 0;
+  /** Unfinished writes of other programs. Nothing overtakes those in the device's queue. */
+  neighbourBytes = 0;
   /** Called when an fsync is accepted. */
   onSync: (() => void) | null = null;
   private readonly sim: Simulation;
@@ -49,6 +51,7 @@ export class Disk {
   /** The fraction of an operation that has not been counted yet. */
   private uncounted = 0;
   private readonly ioBytes: number;
+  private readonly queuedBytesMax: number;
   private readonly readNs: number;
   private readonly response: boolean;
   private readonly contended: Counter;
@@ -88,6 +91,7 @@ export class Disk {
     const { bandwidthBytesPerSecond, bandwidthBurstBytes, iops, iopsBurst } = o;
     this.bandwidth = bucket('bandwidth', bandwidthBytesPerSecond, bandwidthBurstBytes, queueBytes);
     const queued = ctx.constants.get('machine.diskQueueOperations');
+    this.queuedBytesMax = queued * this.ioBytes;
     this.operations = bucket('iops', iops, iopsBurst, queued);
     const { iopsPeak = Infinity, bandwidthPeakBytesPerSecond: peak = Infinity } = o;
     this.peakOperations = bucket('iops-peak', iopsPeak, queued, queued);
@@ -177,10 +181,14 @@ export class Disk {
     return this.options.capacityBytes - this.usedBytes;
   }
 
-  /** Whether requests wait at the IOPS limit. */
+  /** Whether requests wait at the IOPS limit, or behind a neighbour at the bandwidth limit. */
   get isThrottled(): boolean {
     const { nowNs } = this.sim;
-    return !this.response && this.operations.debt(nowNs) + this.peakOperations.debt(nowNs) > 0;
+    if (this.response) return false;
+    if (this.operations.debt(nowNs) + this.peakOperations.debt(nowNs) > 0) return true;
+    return (
+      this.neighbourBytes > 0 && this.bandwidth.debt(nowNs) + this.peakBandwidth.debt(nowNs) > 0
+    );
   }
 
   get stalledUntilNs(): number {
@@ -213,10 +221,11 @@ export class Disk {
     this.operationCount.add(operations);
     this.transferred.add(Math.round(bytes));
     if (!this.response) {
+      const queued = Math.min(this.neighbourBytes, this.queuedBytesMax);
       return Math.max(
-        this.bandwidth.take(bytes, nowNs),
+        this.bandwidth.take(bytes, nowNs, queued),
         this.operations.take(operations, nowNs),
-        this.peakBandwidth.take(bytes, nowNs),
+        this.peakBandwidth.take(bytes, nowNs, queued),
         this.peakOperations.take(operations, nowNs),
       );
     }

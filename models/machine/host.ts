@@ -10,6 +10,7 @@ import { Clock } from './clock.ts';
 import { Cpu } from './cpu.ts';
 import { ProcessDemand, type ReplicaDemand } from './demand.ts';
 import { Disk } from './disk.ts';
+import { Writeback } from './disk-writeback.ts';
 import { Memory } from './memory.ts';
 
 export type HostState = 'up' | 'down' | 'paused';
@@ -25,6 +26,7 @@ export class Host {
   private readonly ctx: ModelContext;
   private readonly calibration: CalibrationScenario | undefined;
   private readonly demands = new Map<string, ProcessDemand>();
+  private readonly writebacks = new Map<Disk, Writeback>();
   private due: (() => void)[] = [];
   private current: HostState = 'up';
 
@@ -43,6 +45,18 @@ export class Host {
     const found = this.disks.find((disk) => disk.options.name === name);
     if (found === undefined) assert(false, `host ${this.name} has no disk ${name}`);
     return found;
+  }
+
+  /** Starts buffered writes to a disk, and returns the function that ends them. */
+  writeBuffered(disk: Disk, bytesPerSecond: number): () => void {
+    const writeback = this.writebacks.get(disk) ?? new Writeback(this.ctx, this, disk);
+    this.writebacks.set(disk, writeback);
+    return writeback.addWriter(bytesPerSecond);
+  }
+
+  /** The disks that have had buffered writes. */
+  get bufferedDisks(): Disk[] {
+    return [...this.writebacks.keys()];
   }
 
   /** Creates the CPU and memory accounting of a process. */

@@ -42,10 +42,10 @@ export class RateBucket {
     return this.perNs !== Infinity;
   }
 
-  /** Consumes `units` and returns the resulting delay in ns. */
-  take(units: number, nowNs: number): number {
+  /** Consumes `units` and returns the resulting delay in ns. `queued` adds to the queue. */
+  take(units: number, nowNs: number, queued = 0): number {
     if (this.perNs === Infinity || units === 0) return 0;
-    const throughNs = this.throughNs(units, nowNs);
+    const throughNs = this.throughNs(units, nowNs, queued);
     if (this.probe !== null) this.measure(this.probe, units, throughNs, nowNs);
     return throughNs;
   }
@@ -68,13 +68,13 @@ export class RateBucket {
     this.freeNs = nowNs + Math.ceil(-this.level / this.perNs);
   }
 
-  private throughNs(units: number, nowNs: number): number {
+  private throughNs(units: number, nowNs: number, queued: number): number {
     const before = this.refill(nowNs);
     this.level = before - units;
     if (this.level >= 0) return 0;
     const debt = Math.max(0, -before);
     this.backlog.settle(debt);
-    const turn = units + this.queue;
+    const turn = units + this.queue + queued;
     const others = debt <= turn ? debt : Math.min(debt, this.backlog.ofUpTo(units) + turn);
     this.backlog.add(units, -this.level - debt);
     if (before >= 0) return Math.ceil(-this.level / this.perNs);

@@ -95,3 +95,34 @@ kubernetes:
     - { name: probes, requests: { verb: patch, resource: configmaps, rate: 20/s, size: 300 } }`;
   return figuresOf(text, 'apiserver_request_duration_seconds', 'configmaps', 'PATCH');
 }
+
+/** A case of writeback.csv. Returns each figure in ms. `dd` fills a file in about a second. */
+export async function simulateWriteback(row: Setting): Promise<Record<string, number>> {
+  const text = `warmup: 25s
+horizon: 55s
+replications: 3
+network: { peerRtt: 50us, clientRtt: 50us }
+etcd:
+  version: "3.4.16"
+  members: 1
+  tls: false
+  disk: { fsync: { lognormal: { p50: 0.24ms, p99: 2ms } }, queueDepth: 1, iops: 500/s, iopsBurst: 500 }
+kubernetes:
+  version: "1.34"
+  controlPlane: { cores: 1, memory: 23GiB, cpuSpeed: 1.02 }
+  nodeGroups: [{ name: node, count: 3 }]
+  objects: [{ kind: ConfigMap, name: cm, copies: 5000, size: 1KB }]
+  load: [{ name: write, requests: { verb: update, resource: configmaps, size: 1KB, rate: 50/s } }]
+faults:
+  - { name: dd, noisyNeighbour: control-plane/0, at: 25s, diskBandwidth: ${row.file_mib}MiB/s, for: 1s,
+      every: ${row.every_seconds}s, times: ${row.files} }
+thresholds:
+  - { metric: etcd_disk_wal_fsync_duration_seconds, expect: p99 < 1s }
+  - { metric: wavetank_load_request_duration_seconds, expect: p99 < 1s }
+  - { metric: wavetank_load_request_duration_seconds, expect: mean < 1s }`;
+  const { summary } = await judgeOnce(readScenario(HEAD + text, {}), 'disk', localStudy());
+  const [fsync, tail, mean] = summary.thresholds.map(
+    ({ value, sparse }) => 1e3 * (value ?? sparse?.estimate ?? Number.NaN),
+  );
+  return { 'WAL fsync p99': fsync, 'write p99': tail, 'write mean': mean };
+}

@@ -64,6 +64,7 @@ const CODES = {
     'coordinated-omission',
     'utilization',
     'burst-credits',
+    'unlimited-disk',
     'no-compaction',
     'etcd-memory',
     // Every code that is not listed, such as those of unfinished work.

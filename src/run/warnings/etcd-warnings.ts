@@ -6,12 +6,14 @@ import { creditWarnings } from './credit-warning.ts';
 import { memoryWarnings } from './memory-warning.ts';
 import { sizeWarnings } from './size-warning.ts';
 import { diskSpaceWarnings, spaceWarnings } from './space-warning.ts';
+import { writebackWarnings } from './writeback-warning.ts';
 
 export function etcdWarnings(etcd: EtcdCluster, events: EtcdCluster | null): RunWarning[] {
   return [
     ...spaceWarnings(etcd, events),
     ...diskSpaceWarnings(etcd, events),
     ...creditWarnings(etcd.shared.hosts),
+    ...writebackWarnings(etcd.shared.hosts),
     ...memoryWarnings(etcd),
     ...sizeWarnings(etcd),
   ];

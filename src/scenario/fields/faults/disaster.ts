@@ -104,7 +104,7 @@ export const disasterOptions = {
   }),
   diskBandwidth: field.bandwidth({
     description:
-      "The neighbour's write bandwidth. Without fsyncRate, it syncs ten times per second.",
+      "The neighbour's write bandwidth. Without fsyncRate, the kernel buffers the writes and flushes them in bursts.",
     default: '0B/s',
     min: '0B/s',
     example: '50MB/s',
