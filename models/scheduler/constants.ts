@@ -62,6 +62,14 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     `${REAL}: Filter and Score of 100 nodes compared with 500; starting and joining 16 goroutines`,
   ),
   entry(
+    'scheduler.gaugeNodeNs',
+    65,
+    30,
+    150,
+    'estimate',
+    'kubernetes#128999: 595 against 633 pods/s, with three passes over 500 nodes; 1.26 to 1.32',
+  ),
+  entry(
     'scheduler.filterNodeNs',
     1_800,
     1_000,
@@ -264,6 +272,7 @@ export function cycleCosts(constants: Constants, features: SchedulerFeatures): C
     snapshotClaimNs: features.followsClaims ? 0 : constants.get('scheduler.snapshotClaimNs'),
     pointNs: constants.get('scheduler.pointNs'),
     passNs: constants.get('scheduler.passNs'),
+    gaugeNodeNs: features.countsEachNode ? constants.get('scheduler.gaugeNodeNs') : 0,
     removedNodeNs: constants.get('scheduler.removedNodeNs'),
     podAffinityNs: constants.get('scheduler.podAffinityNs'),
     filterNodeNs: constants.get('scheduler.filterNodeNs'),

@@ -28,6 +28,8 @@ export interface SchedulerFeatures {
   readonly forgetsDeleted: boolean;
   /** Feature gate NominatedNodeNameForExpectation: pods that wait to bind get a nominated node. */
   readonly nominatesBeforeBinding: boolean;
+  /** Workers update one gauge before and after every node (kubernetes#128999). */
+  readonly countsEachNode?: boolean;
 }
 
 export function featuresOf(version: string): SchedulerFeatures {
@@ -44,5 +46,6 @@ export function featuresOf(version: string): SchedulerFeatures {
     followsClaims: minor >= 37,
     forgetsDeleted: minor >= 35,
     nominatesBeforeBinding: minor >= 35,
+    countsEachNode: minor >= 26 && minor < 33,
   };
 }

@@ -25,6 +25,8 @@ export interface CycleCosts {
   readonly pointNs: number;
   /** Starting the workers of one pass over nodes, and waiting for the last; serial. */
   readonly passNs: number;
+  /** Cost per node and pass of a gauge that all workers update; serial. */
+  readonly gaugeNodeNs?: number;
   /** Cost of the basic filters per examined node. */
   readonly filterNodeNs: number;
   /** Matching required node affinity of one node. */
@@ -214,7 +216,7 @@ export class CycleWork {
 
   score({ podClass, spreadScore }: PodShape, feasible: number, byPods: boolean): void {
     const costs = this.#costs;
-    this.#pass(feasible);
+    this.#pass(feasible, 2 * feasible);
     // TaintToleration, NodeResourcesFit, BalancedAllocation, ImageLocality; normalization is
     // another pass over the nodes.
     let plugins = podClass.isBestEffort ? 3 : 4;
@@ -252,7 +254,8 @@ export class CycleWork {
   }
 
   /** Charges for starting the workers of a parallel pass, at most one per node. */
-  #pass(nodes: number): void {
+  #pass(nodes: number, visits = nodes): void {
+    this.serialNs += visits * (this.#costs.gaugeNodeNs ?? 0);
     this.serialNs += this.#costs.passNs * Math.min(1, nodes / PASS_WORKERS);
   }
 

@@ -161,6 +161,11 @@ function assumptionsOf(parts: readonly StorePart[], kubernetes: KubernetesScenar
     )
       ? ['Pods from before the run take no room on nodes, and kubelets do not see them.']
       : []),
+    ...(kubernetes.uptimeNs
+      ? [
+          'Free pages count as reusable. With objects near 1 MB, a real file can reach 3.5 times its data.',
+        ]
+      : []),
     ...(apiServer.eventsEtcd ? ['The separate etcd for Events is not projected.'] : []),
   ];
 }
