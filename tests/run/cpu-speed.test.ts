@@ -61,4 +61,13 @@ test('cpu-speed uses the median time of its benchmark rounds', () => {
   assert.ok(Math.abs(ratio - 2) < 0.15, `${ratio}`);
 });
 
+test('cpu-speed prints its spread, and warns in a comment if it is wide', () => {
+  const [narrow, wide] = [4400, 8000].map((us) => speedReport([4000, us, 4200]));
+  assert.doesNotMatch(narrow, /Warning/);
+  const [, low, high] = /Spread: (\S+) to (\S+) in 3 samples/.exec(wide)!;
+  assert.ok(Math.abs(Number(high) / Number(low) - 2) < 0.15, wide);
+  assert.match(wide, new RegExp(`Warning.*plan with ${low}`, 's'));
+  assert.match(wide, /^(#.*\n)+cpuSpeed: \S+\n$/);
+});
+
 test.run();
