@@ -55,6 +55,7 @@ export class Binder {
   readonly #client: ApiClient;
   readonly #owner: BinderOwner;
   readonly #bindNs: number;
+  readonly #bindingBytes: number;
   readonly #bindType: number;
   readonly #pollType: number;
   readonly #bindings: (Binding | null)[] = [];
@@ -68,7 +69,10 @@ export class Binder {
     this.#client = client;
     this.#owner = owner;
     this.#bindNs = ctx.constants.get('scheduler.bindNs');
+    this.#bindingBytes = Math.round(ctx.constants.get('scheduler.bindingMemoryBytes'));
     this.#bindType = ctx.sim.eventType(`${process.name}/bind`, (slot, life) => {
+      if (life === process.life) this.#account(1);
+      // That memory can get the process killed.
       if (life === process.life) this.#prepare(slot);
     });
     this.#pollType = ctx.sim.eventType(`${process.name}/bind/poll`, (slot, life) => {
@@ -84,6 +88,12 @@ export class Binder {
     const slot = this.#free.pop() ?? this.#bindings.length;
     this.#bindings[slot] = binding;
     this.#process.execute(this.#bindNs, this.#bindType, slot, this.#process.life);
+  }
+
+  #account(bindings: number): void {
+    const account = this.#process.demand.memory('requests');
+    account.add(0, bindings);
+    this.#process.addMemory(bindings * this.#bindingBytes, account);
   }
 
   #prepare(slot: number): void {
@@ -224,6 +234,7 @@ export class Binder {
     const binding = this.#at(slot);
     this.#bindings[slot] = null;
     this.#free.push(slot);
+    this.#account(-1);
     this.#owner.onBound(binding, result, this.#postedNs[slot]);
   }
 

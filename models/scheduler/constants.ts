@@ -197,6 +197,17 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     'measured',
     `${REAL}: profile of pods with anti-affinity; merging one match into a hash map`,
   ),
+  {
+    ...entry(
+      'scheduler.bindingMemoryBytes',
+      25_000,
+      15_000,
+      40_000,
+      'measured',
+      'docs/models/scheduler.md: resident memory of a binding that waits; goroutine, cycle state, pod copy',
+    ),
+    unit: 'bytes',
+  },
   entry('scheduler.bindNs', 120_000, 50_000, 300_000, 'estimate', 'binding cycle of one pod'),
   entry(
     'scheduler.failNs',
