@@ -25,6 +25,7 @@ import { ServerMemory } from './process/server-memory.ts';
 import { ServerProcess } from './process/server-process.ts';
 import { transformerOf } from './registry/encryption.ts';
 import { Registry } from './registry/registry.ts';
+import { ServiceAllocator } from './registry/service-allocator.ts';
 import { Audit } from './request/audit.ts';
 import { Authentication } from './request/authentication.ts';
 import { Connections, type ServerConnection } from './request/connections.ts';
@@ -202,6 +203,7 @@ export class ApiServer implements ApiEndpoint {
     this.#links.costs.documents.reset(preloaded);
     this.#links.authentication.reset();
     this.#links.quota.reset();
+    this.#links.registry.reset();
     this.#connections.reset();
     this.storage.start(preloaded);
     this.#boot.start(preloaded);
@@ -445,6 +447,7 @@ export class ApiServer implements ApiEndpoint {
         {
           eventTtlNs: scenario.eventTtlNs,
           ...links,
+          services: new ServiceAllocator(constants, storage, timers, options.version),
           collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
         },
         {

@@ -5,12 +5,14 @@
 
 import type { Simulation } from '../../engine/core/index.ts';
 import type { Cacher } from '../../models/apiserver/cacher/types.ts';
+import { storeResult } from '../../models/apiserver/storage/results.ts';
 import type {
   CreateOptions,
   DeleteValidation,
   GetOptions,
   ListOptions,
   Preconditions,
+  RawChange,
   ReplicaStorage,
   ResourceStorage,
   StoreDone,
@@ -92,6 +94,11 @@ export class MemoryStorage implements ReplicaStorage {
     this.#type = sim.eventType(`${name}/memoryStorage`, (index, life) => {
       if (life === this.#life) this.#pending[index]();
     });
+  }
+
+  writeRaw({ verb, name }: RawChange, done: StoreDone): void {
+    this.calls.push(`${verb} ${name}`);
+    this.after(() => done(storeResult('ok')));
   }
 
   after(run: () => void): void {

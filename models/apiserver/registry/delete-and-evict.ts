@@ -12,11 +12,13 @@ import {
   matches,
   type Pod,
   type PodDisruptionBudget,
+  type Service,
 } from '../../../spec/objects/index.ts';
 import type { Request } from '../request/request.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreResult } from '../storage/types.ts';
 import { isDue, markDeleted, REMOVE } from './graceful-deletion.ts';
+import type { ServiceAllocator } from './service-allocator.ts';
 
 const STEP_READ = 1;
 const STEP_BUDGET = 2;
@@ -36,6 +38,7 @@ export interface RemovalLinks {
   readonly storage: ReplicaStorage;
   /** Timers that are cancelled when the process exits. */
   readonly timers: CpuTasks;
+  readonly services: ServiceAllocator;
   readonly evictionJitter: Stream;
 }
 
@@ -49,6 +52,7 @@ export class Removal {
   readonly #sim: Simulation;
   readonly #storage: ReplicaStorage;
   readonly #timers: CpuTasks;
+  readonly #services: ServiceAllocator;
   readonly #jitter: Stream;
   readonly #owner: RemovalOwner;
 
@@ -56,6 +60,7 @@ export class Removal {
     this.#sim = links.sim;
     this.#storage = links.storage;
     this.#timers = links.timers;
+    this.#services = links.services;
     this.#jitter = links.evictionJitter;
     this.#owner = owner;
   }
@@ -113,8 +118,16 @@ export class Removal {
       default:
         // 'refused' means that a finalizer was added meanwhile.
         if (result.code === 'refused') this.#write(request, STEP_MARK);
-        else this.#owner.finish(request, result);
+        else this.#removed(request, result);
     }
+  }
+
+  #removed(request: Request, result: StoreResult): void {
+    if (result.code === 'ok' && result.object?.resource === 'services') {
+      // A failed release is only logged.
+      const finish = (): void => this.#owner.finish(request, result);
+      this.#services.change('delete', result.object as Service, request, finish);
+    } else this.#owner.finish(request, result);
   }
 
   #get(request: Request, step: number): void {

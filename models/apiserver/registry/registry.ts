@@ -19,6 +19,7 @@ import {
   METADATA_BYTES,
   type Namespace,
   type Pod,
+  type Service,
   withMeta,
 } from '../../../spec/objects/index.ts';
 import type { Defaulting } from '../admission/defaulting.ts';
@@ -60,6 +61,11 @@ export class Registry {
       finish: (request, result) => this.#done(request, result),
       onDone: owner.onDone,
     });
+  }
+
+  /** Forgets the previous process's locks. */
+  reset(): void {
+    this.#links.services.reset();
   }
 
   /** Size of the written object: from the request body, the watch cache, or a typical size. */
@@ -218,7 +224,14 @@ export class Registry {
     request.ttlNs = object.resource === 'events' ? this.#links.eventTtlNs : 0;
     const unstored = object.resourceVersion === 0 ? object : { ...object, resourceVersion: 0 };
     const created = this.#links.defaulting.created(unstored);
-    storage.create(created, request, request.onStored);
+    if (created.resource !== 'services') {
+      storage.create(created, request, request.onStored);
+      return;
+    }
+    this.#links.services.change('create', created as Service, request, (result) => {
+      if (result.code === 'ok') storage.create(created, request, request.onStored);
+      else request.onStored(result);
+    });
   }
 
   /** NamespaceLifecycle admission rejects creates in a terminating namespace. */

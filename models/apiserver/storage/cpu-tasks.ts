@@ -1,5 +1,6 @@
 /** Runs CPU jobs with callbacks on a replica. All are dropped when the process exits. */
 import type { Simulation } from '../../../engine/core/index.ts';
+import type { Account } from '../../machine/index.ts';
 import type { ReplicaCpu } from './types.ts';
 
 export class CpuTasks {
@@ -19,8 +20,8 @@ export class CpuTasks {
   }
 
   /** Calls `task` after `workNs` of CPU time on one core. */
-  run(workNs: number, task: () => void): void {
-    this.#cpu.execute(workNs, this.#type, this.#take(task), this.#life);
+  run(workNs: number, task: () => void, account?: Account): void {
+    this.#cpu.execute(workNs, this.#type, this.#take(task), this.#life, account);
   }
 
   /** Calls `task` after a delay, without using CPU. */

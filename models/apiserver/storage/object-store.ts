@@ -50,7 +50,7 @@ export class ObjectStore {
   /** Paginated lists by continue token. Shared, because any replica may serve the next page. */
   readonly sessions = new Map<number, ListSession>();
   readonly #resources = new Map<ResourceName, StoredResource>();
-  readonly #compactGroups = new Map<EtcdCluster, number>();
+  readonly #rawGroups = new Map<EtcdCluster, number>();
   #lastSession = 0;
 
   constructor(main: EtcdCluster, events: EtcdCluster | null) {
@@ -72,7 +72,7 @@ export class ObjectStore {
       });
     }
     for (const cluster of this.clusters) {
-      this.#compactGroups.set(cluster, cluster.shared.contents.addGroup(COMPACT_KEY));
+      this.#rawGroups.set(cluster, cluster.shared.contents.addGroup(COMPACT_KEY));
     }
   }
 
@@ -120,10 +120,15 @@ export class ObjectStore {
 
   /** Returns the ID of `compact_rev_key` in a cluster. */
   compactKey(cluster: EtcdCluster): number {
-    const group = this.#compactGroups.get(cluster);
+    return this.rawKey(cluster, COMPACT_KEY);
+  }
+
+  /** Returns the ID of a key that belongs to no simulated resource. */
+  rawKey(cluster: EtcdCluster, name: string): number {
+    const group = this.#rawGroups.get(cluster);
     assert(group !== undefined, 'the etcd cluster is not part of this store');
     const { contents, sim } = cluster.shared;
-    return contents.acquire(group, COMPACT_KEY, sim.nowNs);
+    return contents.acquire(group, name, sim.nowNs);
   }
 
   /** Number of objects of a resource on the most up-to-date etcd member. */

@@ -33,9 +33,10 @@ import { EtcdHealth } from './etcd-health.ts';
 import { LeaseManager } from './lease-manager.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { EtcdOperation } from './operations.ts';
+import { RawWrite } from './raw-write.ts';
 import { CachedResource } from './resource-storage.ts';
 import { StorageCosts } from './storage-costs.ts';
-import type { ReplicaCpu, ReplicaStorage, Transformer } from './types.ts';
+import type { RawChange, ReplicaCpu, ReplicaStorage, StoreDone, Transformer } from './types.ts';
 
 const BUCKETS_ETCD = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
@@ -214,6 +215,10 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       sum += objects + history + copies;
     }
     return sum;
+  }
+
+  writeRaw(change: RawChange, done: StoreDone): void {
+    new RawWrite(this.#options.store, this.#backends[0].client, change, done).start();
   }
 
   addPastEvents(resource: ResourceName, count: number, eachBytes: number): void {

@@ -225,6 +225,7 @@ export interface CreateOptions extends StoreOptions {
 /** The storage of one replica: all its resources, its etcd client, its watch caches. */
 export interface ReplicaStorage {
   of(resource: ResourceName): ResourceStorage;
+  writeRaw(change: RawChange, done: StoreDone): void;
   /** All watch caches have been filled (readyz since 1.36), and etcd answers. */
   readonly isReady: boolean;
   onReady(listener: () => void): void;
@@ -247,6 +248,14 @@ export interface ReplicaStorage {
   start(preloaded: boolean): void;
   /** Drops caches, watches and in-flight calls without callbacks when the process exits. */
   stop(): void;
+}
+
+/** A change to a key that belongs to no simulated resource. */
+export interface RawChange {
+  readonly verb: 'create' | 'update' | 'delete';
+  readonly name: string;
+  readonly bytes: number;
+  readonly deadlineNs: number;
 }
 
 /** Costs of encryption at rest (pkg/storage/value). An external KMS adds latency, not CPU time. */
