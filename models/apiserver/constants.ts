@@ -57,14 +57,7 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     'fitted',
     `${CURVE}: share of a short job that is saved behind a long run queue on one core`,
   ),
-  entry(
-    'etcdFlushWaitNs',
-    5e6,
-    1e6,
-    10e6,
-    'fitted',
-    `${CURVE}: wait: how long a busy server collects calls to etcd before it sends them`,
-  ),
+  ratio('etcdFlushCalls', 6, 2, 10, 'fitted', `${CURVE}: calls to etcd per flush of a busy server`),
   entry(
     'tlsHandshakeNs',
     2_500_000,
@@ -144,6 +137,7 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   ),
   entry('applyByteNs', 500, 200, 900, 'fitted', `${REAL}: server-side apply to the same pods`),
   entry('applyBodyByteNs', 500, 100, 900, 'fitted', `${CALLS}: applied fields; YAML, field sets`),
+  entry('customApplyByteNs', 180, 50, 500, 'fitted', `${CALLS}: merging into a custom resource`),
   entry('customStatusByteNs', 100, 0, 300, 'fitted', `${CALLS}: status of a custom resource`),
   entry(
     'tokenSignNs',

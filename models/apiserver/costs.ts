@@ -43,6 +43,7 @@ export class Costs {
   readonly #patchByteNs: number;
   readonly #applyByteNs: number;
   readonly #applyBodyByteNs: number;
+  readonly #customApplyByteNs: number;
   readonly #customStatusByteNs: number;
   readonly #customDecodeByteNs: number;
   readonly #customFieldsByteNs: number;
@@ -87,6 +88,7 @@ export class Costs {
     this.#patchByteNs = get('patchByteNs');
     this.#applyByteNs = get('applyByteNs');
     this.#applyBodyByteNs = get('applyBodyByteNs');
+    this.#customApplyByteNs = get('customApplyByteNs');
     this.#customStatusByteNs = get('customStatusByteNs');
     this.#customDecodeByteNs = get('customDecodeByteNs');
     this.#customFieldsByteNs = get('customFieldsByteNs');
@@ -164,7 +166,12 @@ export class Costs {
       case 'patch':
         return updateNs + this.#patchNs + bytes * this.#patchByteNs;
       case 'apply':
-        return updateNs + this.#patchNs + bytes * this.#applyByteNs;
+        // The cost for a custom resource is linear in its size: validation/operators/calls.md.
+        return (
+          updateNs +
+          this.#patchNs +
+          (kind.json && isWhole ? objectBytes * this.#customApplyByteNs : bytes * this.#applyByteNs)
+        );
       case 'delete':
         return bytes * this.#deleteByteNs;
       default:

@@ -36,10 +36,9 @@ test('100 clients that list from etcd reach the memory limit of 4 GiB, as in rea
   assert.ok(figures['MiB in a storm with flow control'] >= 4095);
 });
 
-// The limit of applies is a known miss: it is too low.
 for (const [calls, low, high] of [
   ['lists', 0.66, 1.5],
-  ['applies', 0.5, 1.5],
+  ['applies', 0.66, 1.5],
 ] as const) {
   test(`the limit of ${calls} is between ${low} and ${high} times the real one`, async () => {
     const figures = measuredFigures(findPackageRoot(), 'platform');

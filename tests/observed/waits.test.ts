@@ -2,7 +2,7 @@
  * Compares how long clients wait for etcd, webhooks and seats on a real and a simulated
  * kube-apiserver. The table is in the README next to the data.
  */
-import { sum } from 'simple-statistics';
+import { median, sum } from 'simple-statistics';
 import { suite } from 'uvu';
 import { countOf, meanOf } from '../../engine/metrics/index.ts';
 import { isClose } from '../../src/analyze/index.ts';
@@ -16,6 +16,8 @@ const test = suite('queueing in a real kube-apiserver');
 const FOLDER = new URL('../../validation/api-server/', import.meta.url);
 /** Simulate with Secrets, because a ConfigMap load would also hit the built-in ConfigMaps. */
 const SWAPPED: MeasuredRow = { configmaps: 'secrets', secrets: 'configmaps' };
+/** Without queues, luck decides who gets a seat, and runs differ by a factor of 3. */
+const SEEDS = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 /** Predictions outside 0.66 to 1.5 times the measurement. The README discusses each. */
 const KNOWN_MISSES = [
   'one object validated; alice: patch, 4 at a time; wait',
@@ -35,13 +37,14 @@ function loadOf({ user, verb, resource, clients, rate }: MeasuredRow, i: number)
   return { name: `load${i}`, user, requests: { verb, resource: SWAPPED[resource], ...pace } };
 }
 
-function simulate(loads: readonly MeasuredRow[]): RunResult {
+function simulate(loads: readonly MeasuredRow[], overrides: readonly string[] = []): RunResult {
   const [row] = loads;
   const mutating = Number(row.seats) / 3;
   const ms = `${row.webhook_ms}ms`;
   const latency = row.webhook_times === 'exponential' ? `{ exponential: { mean: ${ms} } }` : ms;
   const hook = `{ name: slow, kind: ${row.webhook}, resources: [secrets], latency: ${latency} }`;
-  return resultOf(`apiVersion: wavetank/v1alpha1
+  return resultOf(
+    `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: measured }
 horizon: ${Number(row.warmup_s) + Number(row.seconds)}s
@@ -61,7 +64,9 @@ kubernetes:
   nodeGroups: [{ name: node, count: 1 }]
   objects: [{ kind: Secret, copies: ${row.objects}, size: 1KB }]
   load: ${JSON.stringify(loads.map(loadOf))}
-`);
+`,
+    overrides,
+  );
 }
 
 /** Returns [predicted, measured] per column. The first load's row holds the 429s of all loads. */
@@ -96,10 +101,14 @@ test('throughput, mean latency and 429 rates match the measurements', () => {
   const missed: string[] = [];
   for (const setting of new Set(rows.map((row) => row.setting))) {
     const loads = rows.filter((row) => row.setting === setting);
-    const result = simulate(loads);
+    const results =
+      loads[0].fairness === 'false'
+        ? SEEDS.map((seed) => simulate(loads, [`seed=${seed}`]))
+        : [simulate(loads)];
     for (const [i, row] of loads.entries()) {
-      const figures = figuresOf(result, loads, i);
-      const cells = Object.entries(figures).map(([column, [predicted, measured]]) => {
+      const figures = results.map((result) => Object.entries(figuresOf(result, loads, i)));
+      const cells = figures[0].map(([column, [, measured]], at) => {
+        const predicted = median(figures.map((run) => run[at][1][0]));
         if (predicted === 0 && measured === 0) return '–';
         const cell = `${rounded(predicted)} / ${rounded(measured)}`;
         if (isClose(predicted / measured)) return cell;

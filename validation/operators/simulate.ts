@@ -15,6 +15,9 @@ import { localStudy } from '../../src/study/index.ts';
 const MIB = 2 ** 20;
 const EVENT_S = 25;
 
+/** What the limits were measured by: the cluster's own writes, as their clients see them. */
+const OWN_WRITES = 'wavetank_load_request_duration_seconds{load=~"(update|patch|apply)-.*"}';
+
 const CALLS = { lists: { verb: 'list', consistency: 'any' }, applies: { verb: 'apply' } };
 export type ExtraLoad = keyof typeof CALLS;
 
@@ -40,6 +43,7 @@ export function grownText(cluster: string, { load, objects, fault, apiServer }: 
   const scenario = parse(readFileSync(file, 'utf8'));
   const { kubernetes } = scenario;
   kubernetes.grow = 3;
+  scenario.thresholds[0].metric = OWN_WRITES;
   Object.assign(kubernetes.controlPlane, {
     topology: 'external',
     supervisor: 'systemd',
@@ -108,8 +112,7 @@ export async function writeP99(
   perSecond: number,
 ): Promise<number> {
   const { runs } = await simulate(cluster, 600, { load: extraLoad(calls, perSecond) });
-  const writes = 'apiserver_request_duration_seconds{verb=~"POST|PUT|PATCH|APPLY"}';
-  return median(figureValues(writes, 'p99', runs).values.map(Number));
+  return median(figureValues(OWN_WRITES, 'p99', runs).values.map(Number));
 }
 
 export async function crashFigures(cluster: string): Promise<Record<string, number>> {

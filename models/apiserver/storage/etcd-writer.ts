@@ -7,7 +7,7 @@
  *
  * Source: validation/api-server/load-curve.md.
  */
-import type { Simulation } from '../../../engine/core/index.ts';
+import { NO_EVENT, type Simulation } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ReplicaCpu } from './types.ts';
 
@@ -24,28 +24,41 @@ export class EtcdWriter {
   /** The CPU time of a typical job in the run queue. */
   readonly #jobNs: number;
   readonly #waitNsMax: number;
-  #flushAtNs = -1;
+  readonly #callsMax: number;
+  /** The slot and generation of each call that waits for the flush. */
+  readonly #calls: number[] = [];
+  #flushId = NO_EVENT;
 
   constructor({ sim, constants }: ModelContext, name: string, cpu: ReplicaCpu, send: Send) {
     this.#sim = sim;
     this.#cpu = cpu;
     this.#send = send;
-    this.#flushType = sim.eventType(name, send);
+    this.#flushType = sim.eventType(name, () => this.#flush());
     this.#jobNs = constants.get('apiserver.httpNs');
-    this.#waitNsMax = constants.get('apiserver.etcdFlushWaitNs');
+    this.#waitNsMax = constants.get('machine.goPreemptNs');
+    this.#callsMax = constants.get('apiserver.etcdFlushCalls');
   }
 
   /** Sends a call now or with the next flush. Calls keep their order. */
   write(slot: number, generation: number): void {
-    const { nowNs } = this.#sim;
-    if (nowNs > this.#flushAtNs) {
+    const calls = this.#calls;
+    if (calls.length === 0) {
       const backlog = this.#cpu.backlog ?? 0;
       if (backlog < BACKLOG_MIN) {
         this.#send(slot, generation);
         return;
       }
-      this.#flushAtNs = nowNs + Math.round(Math.min(backlog * this.#jobNs, this.#waitNsMax));
+      const waitNs = Math.round(Math.min(backlog * this.#jobNs, this.#waitNsMax));
+      this.#flushId = this.#sim.schedule(waitNs, this.#flushType);
     }
-    this.#sim.scheduleAt(this.#flushAtNs, this.#flushType, slot, generation);
+    if (calls.push(slot, generation) < 2 * this.#callsMax) return;
+    this.#sim.cancel(this.#flushId);
+    this.#flush();
+  }
+
+  #flush(): void {
+    const calls = this.#calls;
+    for (let at = 0; at < calls.length; at += 2) this.#send(calls[at], calls[at + 1]);
+    calls.length = 0;
   }
 }

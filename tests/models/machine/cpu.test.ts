@@ -19,6 +19,22 @@ test('a job on an idle core runs at full speed and needs one simulation event', 
   assert.equal(w.sim.eventCount, 5);
 });
 
+for (const [regime, quotaCores] of [
+  ['the run queue', Infinity],
+  ['fluid sharing', 0.5],
+] as const) {
+  test(`in ${regime}, a job with further trips lets later short jobs pass`, () => {
+    const w = world();
+    const cpu = new Cpu(w, 'cpu', { cores: 1 });
+    const done = recorder(w);
+    const p = cpu.process('server', { inOrder: true, quotaCores });
+    for (const [i, trips] of [1, 3, 2, 1].entries()) cpu.execute(p, 100, done.type, i, 0, 1, trips);
+    assert.equal(cpu.backlog(p), 3);
+    w.runTo(1000);
+    assert.deepEqual(done.log, ['100:0', '200:3', '300:2', '400:1']);
+  });
+}
+
 test('three equal jobs on two cores run at two thirds each', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
