@@ -1,5 +1,5 @@
 /**
- * A benchmark with the kinds of work in a CPU profile of kube-apiserver: copies and encoding of small
+ * A benchmark with the kinds of work in a CPU profile of kube-apiserver: copies and encoding of
  * objects, pointer chasing in a heap that exceeds the CPU's caches, system calls and encryption.
  */
 import { createCipheriv } from 'node:crypto';
