@@ -20,7 +20,7 @@ import {
 } from './simulate.ts';
 
 /** Collections cause the p99, and shorter runs have too few of them to decide a rate. */
-const LIMIT_HORIZON = '320s';
+const LIMIT_HORIZON = '600s';
 
 const [cluster, only = 'steady,crash,storm,limits'] = process.argv.slice(2);
 
@@ -30,8 +30,8 @@ async function limitFigures(load: ExtraLoad): Promise<Record<string, number>> {
   try {
     const file = join(out, 'scenario.yaml');
     writeFileSync(file, grownText(cluster, { load: extraLoad(load) }));
-    const range = `kubernetes.load.extra.requests.rate=${load === 'lists' ? '0.6/s..3/s' : '10/s..50/s'}`;
-    const flags = `--vary ${range} --set horizon=${LIMIT_HORIZON} --uncertainty 0 --failover estimate --tolerance 10 --seeds-max 3 --jobs 1 -o json`;
+    const range = `kubernetes.load.extra.requests.rate=${load === 'lists' ? '1/s..2/s' : '15/s..30/s'}`;
+    const flags = `--vary ${range} --set horizon=${LIMIT_HORIZON} --uncertainty 0 --failover estimate --tolerance 5 --seeds-max 3 --jobs 1 -o json`;
     const printed: string[] = [];
     await main(['capacity', file, '--out', join(out, 'capacity'), ...flags.split(' ')], {
       ...nodeIo(),
