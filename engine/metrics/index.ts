@@ -17,6 +17,8 @@ export {
   type HealthTime,
   HealthTrack,
   type HealthWindow,
+  type InformerCounts,
+  type RequestTotals,
   type RunHealth,
 } from './health/track.ts';
 export {

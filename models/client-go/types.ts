@@ -252,7 +252,11 @@ export interface ReflectorSink {
 }
 
 /** The state that `members` informers have in common. */
-export type ReflectorState = Pick<Reflector, 'gap' | 'hasSynced'> & { readonly members: number };
+export type ReflectorState = Pick<Reflector, 'gap' | 'hasSynced'> & {
+  readonly members: number;
+  /** The lists that each has started. */
+  readonly lists: number;
+};
 
 export interface Reflector {
   /** The time without a working watch; null while it watches, and while it is stopped. */

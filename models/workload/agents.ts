@@ -8,6 +8,7 @@
  * Not modelled: what agents do with the data; scrapes of anything but API servers, whose /metrics
  * have a few thousand lines.
  */
+
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiCall,
@@ -32,6 +33,7 @@ import {
   type ReflectorSink,
 } from '../client-go/index.ts';
 import { RESIDENT_FOR_NS } from '../machine/index.ts';
+import { accountForInformers } from './accounts/informers.ts';
 import { AgentCalls, retriesOf } from './agent-calls.ts';
 import { AgentProcess } from './agent-process.ts';
 import { AgentWriter } from './agent-writer.ts';
@@ -83,6 +85,8 @@ export class Agent {
   #startType: number | undefined;
   /** Incremented when the process exits. */
   #life = 0;
+  /** The latest start or restart of the members. */
+  #rollout: AgentScenario['start'];
 
   constructor(
     ctx: ModelContext,
@@ -95,6 +99,7 @@ export class Agent {
     this.#scenario = scenario;
     this.#library = library;
     this.#nodes = nodes;
+    this.#rollout = scenario.start;
     const { kind, count, process, writes } = scenario;
     const active = process?.election ? 1 : count;
     this.#members = kind === 'daemon' ? nodes.length : active;
@@ -158,6 +163,7 @@ export class Agent {
   start(): void {
     const { sim } = this.#ctx;
     const { name, start } = this.#scenario;
+    accountForInformers(this.#ctx.metrics, name, () => this.#reflectors);
     if (start === undefined) this.#install(true);
     else if (start.atNs < sim.horizonNs) {
       const installType = sim.eventType(`agent/${name}/install`, () => this.#install(false));
@@ -201,6 +207,7 @@ export class Agent {
   #activate(preloaded: boolean): void {
     const { watches, lists, ownNodeOnly, ownPods } = this.#scenario;
     this.#isActive = true;
+    this.#spreadRestart();
     if (!preloaded) for (const { client } of this.#parts) client.restart();
     const all = (watches ? lists : []).flatMap((resource) =>
       ownNodeOnly ? this.#onEachNode(resource) : this.#onCluster(resource),
@@ -218,9 +225,17 @@ export class Agent {
     }
   }
 
-  /** Time until a member's first start; 0 once that has passed. */
+  /** The first start after `restartAt` is a rollout. Those after a crash are not. */
+  #spreadRestart(): void {
+    const { restartAtNs = Infinity, restartOverNs: overNs } = this.#scenario.process ?? {};
+    const { nowNs } = this.#ctx.sim;
+    if (overNs && nowNs >= restartAtNs && this.#rollout === this.#scenario.start)
+      this.#rollout = { atNs: nowNs, overNs };
+  }
+
+  /** Time until a member's turn in the rollout; 0 once that has passed. */
   #startsInNs(member: number): number {
-    const { start } = this.#scenario;
+    const start = this.#rollout;
     if (start === undefined) return 0;
     const atNs = start.atNs + Math.floor((start.overNs * member) / Math.max(1, this.#members));
     return Math.max(0, atNs - this.#ctx.sim.nowNs);
@@ -290,7 +305,7 @@ export class Agent {
 
   /** Groups the members that use one API server and start together. */
   #groups(): { readonly member: number; readonly members: number }[] {
-    const wavesMax = this.#scenario.start?.overNs ? WAVES_MAX : 1;
+    const wavesMax = this.#rollout?.overNs ? WAVES_MAX : 1;
     return this.#parts.flatMap(({ members }, part) => {
       const waves = Math.max(1, Math.min(members, wavesMax));
       const before = (wave: number) => Math.floor((members * wave) / waves);

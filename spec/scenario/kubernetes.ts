@@ -608,4 +608,6 @@ export interface AgentProcessScenario {
   readonly election: LeaderElectionScenario | null;
   /** Infinity: never. */
   readonly restartAtNs: number;
+  /** The replicas come back over this time. Absent: all at once. */
+  readonly restartOverNs?: number;
 }

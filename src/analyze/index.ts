@@ -86,7 +86,14 @@ export { isResolved, type RemedyTrial, remediesOf } from './diagnosis/remedies.t
 export { harms } from './diagnosis/remedy-harms.ts';
 export { busyWorkers } from './diagnosis/room.ts';
 export { clockCauses, withoutSuspects } from './diagnosis/suspects.ts';
-export type { Diagnosis, DroppedRemedy, Suspect, Trial, TriedRemedy } from './diagnosis/types.ts';
+export type {
+  Diagnosis,
+  DroppedRemedy,
+  Suspect,
+  Trial,
+  TriedBreaker,
+  TriedRemedy,
+} from './diagnosis/types.ts';
 export {
   type Comparison,
   type ErrorRow,
@@ -195,6 +202,8 @@ export {
 } from './pods.ts';
 export * from './providers/managed.ts';
 export type { Source } from './providers/source.ts';
+export { hasRecovered } from './recovery/recovery.ts';
+export type { Loop, Recovery, Trigger } from './recovery/types.ts';
 export { type BackWithin, backWithin } from './recovery-time.ts';
 export { canFollow, installed } from './remedies/installation.ts';
 export { type ReviewFault, reviewFaults } from './review-faults.ts';

@@ -11,10 +11,12 @@ import {
   span,
 } from './answer.ts';
 import { checkRows } from './diagnosis/check-rows.ts';
+import { diagnosisOf } from './diagnosis/headline.ts';
 import { measuredRows } from './diagnosis/measured-rows.ts';
 import { answerNotes, prominentNotes } from './diagnosis/note-text.ts';
 import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
 import { COLUMNS_MAX, type PointColumn, sweepTable } from './diagnosis/sweep-table.ts';
+import { breakerSection } from './diagnosis/trial-text.ts';
 import { runFacts, runSections } from './run-details.ts';
 import { storeWarning } from './store-text.ts';
 
@@ -72,7 +74,12 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
     details: () => ({
       title: name,
       facts: runFacts(summary),
-      sections: options.sections ?? runSections(summary),
+      sections: [
+        ...points
+          .map((point) => breakerSection(diagnosisOf(point)))
+          .filter(({ blocks }) => blocks.length > 0),
+        ...(options.sections ?? runSections(summary)),
+      ],
       files: files.length === 0 ? '' : `${folder && `${folder}: `}${files.join(' ')}`,
       command,
     }),

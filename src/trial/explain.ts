@@ -4,6 +4,7 @@
  * A fault or a wrong clock is a cause if a miss shrinks without it. A limit is a cause if a miss
  * shrinks when it is lifted, or if work still waits for it without any fault.
  */
+
 import {
   type BindingLimit,
   type Cause,
@@ -22,8 +23,9 @@ import {
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { type Blame, blame } from './blame.ts';
+import { tryBreakers, withBreakers } from './breakers.ts';
 import { type RemedySearch, type TriedRemedies, tryRemedies } from './remedies.ts';
-import { type Outcome, outcomeOf, type Rerun, Reruns } from './reruns.ts';
+import { hasCollapsed, type Outcome, outcomeOf, type Rerun, Reruns } from './reruns.ts';
 
 export interface Explainable extends Pick<RemedySearch, 'read'> {
   readonly scenario: Scenario;
@@ -40,6 +42,8 @@ class Suspects {
   verdicts: Blame<Suspect> = { guilty: [], harmless: [], undecided: [] };
   /** The limits that bind without any suspect. Null if the suspects do not matter. */
   independent: readonly Cause[] | null = null;
+  /** Whether a run that collapsed also ends with failing requests without any fault. */
+  failsAnyway = false;
   readonly #reruns: Reruns;
   readonly #events: readonly Cause[];
 
@@ -53,9 +57,26 @@ class Suspects {
     const { original } = this.#reruns;
     const all: Suspect[] = [];
     for (const cause of this.#events) if (!this.#isIn(all, cause)) all.push(this.#suspectOf(cause));
+    // Only the trigger of a collapse is tested, which leaves the reruns to the ways out of it.
+    if (hasCollapsed(original)) return this.#testTrigger();
     this.verdicts = await this.#blame(original, all);
     const calm = this.blamed().length > 0 ? await this.#without(original, all) : null;
     this.independent = calm && this.#limitsOf(calm);
+  }
+
+  async #testTrigger(): Promise<void> {
+    const { original } = this.#reruns;
+    if (original.point.diagnosis?.recovery?.trigger.kind !== 'fault') return;
+    const faults = this.#events
+      .filter((one) => one.kind === 'fault' && one.atNs > 0)
+      .map((one) => this.#suspectOf(one));
+    const calm = await this.#without(original, faults);
+    const { health = [], recovery } = calm?.point.diagnosis ?? {};
+    const isIll = health.some(({ kind, recovered }) => kind === 'requests' && !recovered);
+    this.failsAnyway = isIll && recovery?.state !== 'collapsed';
+    const isAlone = calm !== null && faults.length === 1;
+    const verdict = isIll ? 'harmless' : isAlone ? 'guilty' : 'undecided';
+    this.verdicts = { ...this.verdicts, [verdict]: faults };
   }
 
   /** A limit can hide what a fault does, so a remedy can make a harmless fault matter. */
@@ -108,13 +129,19 @@ class Suspects {
   /** The limits that an outcome suggests, once the harmless faults are overlooked. */
   #limitsOf({ scenario, run, point }: Outcome): Cause[] {
     const isHarmless = (cause: Cause): boolean => this.#isIn(this.verdicts.harmless, cause);
-    let { causes, health } = point.diagnosis!;
+    let { causes, health, recovery } = point.diagnosis!;
     if (causes.some(isHarmless)) {
       const names = this.#events.filter(isHarmless).map(({ name }) => name);
       const events = run.metrics.events.filter(
         ({ kind, subject }) => kind !== 'fault' || !names.includes(subject),
       );
-      causes = causesOf(point, health, scenario, [{ ...run, metrics: { ...run.metrics, events } }]);
+      causes = causesOf(
+        point,
+        health,
+        scenario,
+        [{ ...run, metrics: { ...run.metrics, events } }],
+        recovery,
+      );
     }
     return causes.filter((cause) => !isEvent(cause));
   }
@@ -139,6 +166,7 @@ class Suspects {
 function withRemedies(cause: Cause, { cured, dropped }: TriedRemedies): Cause {
   const helped = cured.find((step) => isSameCause(step.cause, cause))?.remedy;
   if (cause.kind === 'clock') return { ...cause, remedy: helped ?? cause.remedy, alternatives: [] };
+  if (cause.kind === 'loop') return { ...cause, remedy: helped ?? cause.remedy };
   if (!('path' in cause)) return cause;
   const sifted = <Limit extends BindingLimit>(limit: Limit): Limit => {
     const isDropped = dropped.some(({ remedy }) => remedy.setting === limit.remedy?.setting);
@@ -153,7 +181,7 @@ function originalOf({ scenario, point, runs }: Explainable): Outcome | undefined
   let fallback: Outcome | undefined;
   for (const run of runs) {
     const outcome = outcomeOf(scenario, run);
-    if (!hasMisses(outcome.point)) continue;
+    if (!hasMisses(outcome.point) || hasCollapsed(outcome) !== hasCollapsed({ point })) continue;
     const absent = shrinkages(point, outcome.point).filter((one) => one.isGone && one.isClear);
     if (absent.length === 0) return outcome;
     fallback ??= outcome;
@@ -173,22 +201,36 @@ export async function explain(
   const reruns = new Reruns(original, rerun, budgetEvents);
   const suspects = new Suspects(reruns);
   await suspects.decide();
+  const breakers = await tryBreakers(reruns, subject.read);
   const tried = await tryRemedies(reruns, {
     read: subject.read,
-    causesOf: (outcome) => suspects.causesOf(outcome),
+    causesOf: (outcome) =>
+      suspects
+        .causesOf(outcome)
+        .map((one) => (outcome === original ? withBreakers(one, breakers) : one)),
     unmask: (outcome) => suspects.unmask(outcome),
   });
   if (reruns.count === 0) return diagnosis;
   const { cured, remaining, ...remedies } = tried;
   const { independent, verdicts } = suspects;
   // A limit that binds only after a fault follows from it, unless its remedy helped.
-  const others = independent ?? remaining;
+  const loops = diagnosis.causes
+    .filter(({ kind }) => kind === 'loop')
+    .map((one) => withBreakers(one, breakers));
+  const others = independent ?? (loops.length > 0 && remedies.remedy ? [] : remaining);
   const limits = [...cured.map(({ cause }) => cause), ...others].filter((one) => !isEvent(one));
-  const causes = uniqueCauses([...suspects.blamed(), ...limits]).map((cause) =>
+  const causes = uniqueCauses([...suspects.blamed(), ...loops, ...limits]).map((cause) =>
     withRemedies(cause, tried),
   );
   const { harmless, undecided } = verdicts;
   const { count, isOverBudget } = reruns;
   const trial = { replication: original.run.replication, reruns: count, isOverBudget };
-  return { ...diagnosis, causes, trial: { ...trial, harmless, undecided, ...remedies } };
+  const { recovery } = diagnosis;
+  return {
+    ...diagnosis,
+    causes,
+    ...(recovery &&
+      suspects.failsAnyway && { recovery: { ...recovery, state: 'failed-before', loops: [] } }),
+    trial: { ...trial, harmless, undecided, ...remedies, ...(breakers.length > 0 && { breakers }) },
+  };
 }

@@ -4,6 +4,7 @@ import {
   type DroppedRemedy,
   harms,
   hasMisses,
+  hasRecovered,
   isSameCause,
   type Remedy,
   remediesOf,
@@ -13,7 +14,7 @@ import {
 } from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { improve, type Progress } from './improve.ts';
-import type { Outcome, Reruns } from './reruns.ts';
+import { hasCollapsed, type Outcome, type Reruns } from './reruns.ts';
 
 /** The search gives up on a line of changes after this many that did not help. */
 const UNPROVEN_MAX = 2;
@@ -100,13 +101,19 @@ class RemedyTrials {
   async progressOf(best: State, next: State): Promise<Progress> {
     const [before, after] = [best.outcome, next.outcome];
     if (!hasMisses(after.point)) return 'resolved';
+    // The trigger itself still does harm, which is no reason for further changes.
+    const { recovery, verdict } = after.point.diagnosis!;
+    if (hasCollapsed(this.start.outcome) && hasRecovered(recovery)) {
+      if (verdict !== 'fail') return 'resolved';
+      if (hasCollapsed(before)) return 'better';
+    }
     // If no control run is left, the move counts, because the answer prints its size.
     const shrunk =
       (await this.#reruns.shrunk(before, after)) ?? shrinkages(before.point, after.point);
     const isMixed = shrunk.length > 0 && harms(before, after).length > 0;
     const unmasked = (isMixed && (await this.#search.unmask(after))) || after;
     const [harm = null] = harms(before, unmasked);
-    if (shrunk.length > 0 && harm === null) return 'better';
+    if (shrunk.length > 0 && harm === null && !hasCollapsed(after)) return 'better';
     this.failed.set(next, { remedy: next.steps[next.steps.length - 1].remedy, harm });
     return shrunk.length > 0 ? 'mixed' : 'none';
   }
@@ -122,7 +129,9 @@ class RemedyTrials {
     const isAsGood = hasMisses(outcome.point)
       ? shrinkages(alone.outcome.point, outcome.point).length === 0
       : !hasMisses(alone.outcome.point);
-    return isAsGood && harms(outcome, alone.outcome).length === 0 ? alone : best;
+    return isAsGood && !hasCollapsed(alone.outcome) && harms(outcome, alone.outcome).length === 0
+      ? alone
+      : best;
   }
 
   async #simulate(steps: readonly Step[], from: State): Promise<State | 'skip' | 'stop'> {

@@ -4,6 +4,8 @@ import { contentKey, MODEL_REVISION, type RunResult, VERSION } from '../run/inde
 import { initialObjects, type Scenario } from '../scenario/index.ts';
 
 export const RERUNS_MAX = 6;
+/** A collapse gets this many times the reruns and events, to try each way out of it. */
+const COLLAPSE_TIMES = 2;
 /** Reruns of a small scenario may have this many events, as its time is mostly start-up. */
 const BUDGET_EVENTS_MIN = 1.5e6;
 /** Otherwise they may cost this many times the runs themselves, up to a few minutes. */
@@ -41,6 +43,10 @@ export function outcomeOf(scenario: Scenario, run: RunResult): Outcome {
   };
 }
 
+export function hasCollapsed({ point }: Pick<Outcome, 'point'>): boolean {
+  return point.diagnosis?.recovery?.state === 'collapsed';
+}
+
 function setupEvents(scenario: Scenario): number {
   return EVENTS_PER_OBJECT * initialObjects(scenario);
 }
@@ -65,12 +71,15 @@ export class Reruns {
   isOverBudget = false;
   readonly #rerun: Rerun;
   readonly #known = new Map<string, Outcome>();
+  readonly #countMax: number;
   #eventsLeft: number;
 
   constructor(original: Outcome, rerun: Rerun, budgetEvents: number) {
     this.original = original;
     this.#rerun = rerun;
-    this.#eventsLeft = budgetEvents;
+    const times = hasCollapsed(original) ? COLLAPSE_TIMES : 1;
+    this.#countMax = times * RERUNS_MAX;
+    this.#eventsLeft = times * budgetEvents;
     this.#known.set(this.#keyOf(original.scenario), original);
   }
 
@@ -78,7 +87,7 @@ export class Reruns {
   async run(scenario: Scenario, label: string): Promise<Outcome | null> {
     const key = this.#keyOf(scenario);
     const known = this.#known.get(key);
-    if (known !== undefined || this.count === RERUNS_MAX) return known ?? null;
+    if (known !== undefined || this.count === this.#countMax) return known ?? null;
     const of = this.original.run;
     const eventsMax = this.#eventsLeft - setupEvents(scenario);
     // A rerun that the budget would probably cut off is not started.

@@ -35,6 +35,7 @@ export class HealthLog {
     if (known !== undefined) return known;
     const health = new RequestHealth(load, this.deadlineOf(work));
     this.#loads.set(load, health);
+    this.onRow((nowNs) => health.row(nowNs));
     this.add((window) => health.record(window));
     return health;
   }

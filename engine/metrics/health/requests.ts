@@ -2,9 +2,9 @@
  * Finds the periods in which a load's requests failed or were late. A request is ill from when it
  * was due until it ended, which is known only afterwards, so the periods are judged at the end.
  */
-import { NS_PER_S } from '../../core/index.ts';
+import { DOUBLE_ZERO, NS_PER_S } from '../../core/index.ts';
 import { LOST_SHARE_MAX } from '../work.ts';
-import { HealthTrack, type HealthWindow, type RunHealth } from './track.ts';
+import { HealthTrack, type HealthWindow, type RequestTotals, type RunHealth } from './track.ts';
 
 /** Fewer failures in a row can be chance. */
 const FAILURES_MIN = 3;
@@ -32,6 +32,10 @@ export class RequestHealth {
   /** At most once a second: a time, and the requests that were served in time before it. */
   readonly #marksNs: number[] = [];
   readonly #servedAtMark: number[] = [];
+  readonly #totals: RequestTotals[] = [];
+  #succeeded = 0;
+  #failed = 0;
+  #tookNs = DOUBLE_ZERO;
   #nextMarkNs = 0;
   #served = 0;
   #successNs = 0;
@@ -47,11 +51,14 @@ export class RequestHealth {
     if (nowNs >= this.#nextMarkNs) this.#mark(nowNs);
     if (tookNs <= limitNs) this.#served++;
     else this.lost(nowNs, tookNs);
+    this.#succeeded++;
+    this.#tookNs += tookNs;
     this.#successNs = nowNs;
     this.#failuresSinceSuccess = 0;
   }
 
   failed(nowNs: number, tookNs: number, skipped: number): void {
+    this.#failed++;
     this.#failuresSinceSuccess++;
     this.lost(nowNs, tookNs, skipped);
   }
@@ -69,6 +76,16 @@ export class RequestHealth {
       trouble.longestNs = Math.max(trouble.longestNs, last.longestNs);
     }
     this.#troubles.push(trouble);
+  }
+
+  /** @internal */
+  row(atNs: number): void {
+    this.#totals.push({
+      atNs,
+      succeeded: this.#succeeded,
+      failed: this.#failed,
+      tookNs: this.#tookNs,
+    });
   }
 
   #mark(nowNs: number): void {
@@ -140,6 +157,7 @@ export class RequestHealth {
     const worst = sum(ill, (one) => this.#servedIn(one));
     return {
       ...record,
+      totals: this.#totals,
       worst,
       wanted: worst + sum(ill, ({ lost }) => lost),
       recovered: last.toNs < this.#successNs && last.toNs <= window.toNs - NS_PER_S,

@@ -33,7 +33,9 @@ export type HealthReason =
   | 'dead'
   | 'notReady'
   /** A load's watches are not open. */
-  | 'noWatch';
+  | 'noWatch'
+  /** An agent's informers have not listed their objects. */
+  | 'notSynced';
 
 export interface HealthReading {
   readonly state: HealthState;
@@ -86,10 +88,31 @@ export interface HealthRecord {
   readonly longestNs?: number;
 }
 
+/** The requests that had ended by the end of a row of the time series. */
+export interface RequestTotals {
+  readonly atNs: number;
+  /** Late ones included. */
+  readonly succeeded: number;
+  readonly failed: number;
+  /** The total latency of those that succeeded. */
+  readonly tookNs: number;
+}
+
+/** An agent's informers without a watch, at the end of a row of the time series. */
+export interface InformerCounts {
+  readonly atNs: number;
+  readonly waiting: number;
+  /** Those of them that have had to start again. */
+  readonly retrying: number;
+}
+
 /** A run also keeps the start and the end of each period, for thresholds with a window. */
 export interface RunHealth extends HealthRecord {
   readonly illNs?: readonly number[];
   readonly outageNs?: readonly number[];
+  /** The course of a signal of requests that was ill. It shows whether they were recovering. */
+  readonly totals?: readonly RequestTotals[];
+  readonly informers?: readonly InformerCounts[];
 }
 
 /** The measured time. Ill health that ends before it does not count. */

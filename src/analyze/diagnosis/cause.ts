@@ -1,6 +1,8 @@
 /** Why work missed, and the setting that lifts it. */
+
 import type { Remedy } from '../../../spec/limits/index.ts';
 import type { ClockScenario, FaultAction } from '../../../spec/scenario/index.ts';
+import type { Loop } from '../recovery/types.ts';
 import type { LimitKind } from './limits.ts';
 
 export type { Remedy } from '../../../spec/limits/index.ts';
@@ -94,4 +96,13 @@ export interface ClockCause {
   readonly alternatives?: readonly Remedy[];
 }
 
-export type Cause = LimitCause | FaultCause | ClockCause | UseCause | ApplicationCause;
+/** Failures cause more work, so the overload outlasts its trigger. */
+export interface LoopCause {
+  readonly kind: 'loop';
+  readonly name: '';
+  readonly loops: readonly Loop[];
+  readonly remedy: Remedy | null;
+  readonly alternatives?: readonly Remedy[];
+}
+
+export type Cause = LimitCause | LoopCause | FaultCause | ClockCause | UseCause | ApplicationCause;

@@ -5,6 +5,7 @@
  * For each, it looks for an event that stopped the work, and for the limit where the work waited.
  * Utilization is never evidence, because an idle resource can be the busiest one.
  */
+
 import {
   HEALTH_METRIC,
   LOST_SHARE_MAX,
@@ -13,6 +14,8 @@ import {
 } from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
+import type { Recovery } from '../recovery/types.ts';
+import { loopBreakers } from '../remedies/loop-breakers.ts';
 import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
@@ -109,12 +112,19 @@ function isUnusual(cause: Cause): boolean {
   return !('path' in cause) || isAbnormal(cause);
 }
 
+function loopCauses(scenario: Scenario, recovery: Recovery | undefined): Cause[] {
+  if (recovery?.state !== 'collapsed') return [];
+  const [remedy = null, ...alternatives] = loopBreakers(scenario, recovery);
+  return [{ kind: 'loop', name: '', loops: recovery.loops, remedy, alternatives }];
+}
+
 /** `health` is worst first. */
 export function causesOf(
   { thresholds, work = [] }: PointSummary,
   health: readonly HealthSignal[],
   scenario: Scenario,
   runs: readonly RunResult[],
+  recovery?: Recovery,
 ): Cause[] {
   const missed = worstFirst(thresholds).filter(isMissed);
   // Lost work tells more than the latency of the rest.
@@ -158,5 +168,9 @@ export function causesOf(
   );
   const limits = uniqueCauses(others).slice(0, OTHERS_MAX);
   // Faults come first, because the rest can follow from them.
-  return [...faults, ...limits.map((cause) => withoutImposed(cause, faults))];
+  return [
+    ...faults,
+    ...loopCauses(scenario, recovery),
+    ...limits.map((cause) => withoutImposed(cause, faults)),
+  ];
 }

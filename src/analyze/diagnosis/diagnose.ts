@@ -1,6 +1,8 @@
 /** Computes the diagnosis of one point. */
+
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import { recoveryOf } from '../recovery/recovery.ts';
 import type { PointSummary } from '../summary.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { causesOf } from './causes.ts';
@@ -15,8 +17,9 @@ export function diagnose(
 ): Diagnosis {
   const verdict = worstFirst(summary.thresholds)[0]?.verdict ?? null;
   const health = healthOf(runs);
-  const causes = causesOf(summary, health, scenario, runs);
+  const recovery = recoveryOf(scenario, runs);
+  const causes = causesOf(summary, health, scenario, runs, recovery);
   const hasMissed = verdict === 'fail' || causes.length > 0;
   const room = hasMissed ? null : roomOf(summary, scenario, runs);
-  return { verdict, health, causes, room };
+  return { verdict, health, causes, room, ...(recovery && { recovery }) };
 }

@@ -14,7 +14,8 @@ function isIll({ state }: HealthRecord): boolean {
 export function healthOf(runs: readonly Pick<RunResult, 'health'>[]): HealthSignal[] {
   if (runs.some(({ health }) => health === undefined)) return [];
   const bySignal = new Map<string, HealthSignal>();
-  for (const { illNs: _, outageNs: __, ...record } of runs.flatMap(({ health = [] }) => health)) {
+  for (const signal of runs.flatMap(({ health = [] }) => health)) {
+    const { illNs: _ill, outageNs: _out, totals: _totals, informers: _counts, ...record } = signal;
     const key = `${record.kind} ${record.subject}`;
     const known = bySignal.get(key);
     const worst = known !== undefined && worstHealthFirst(known, record) <= 0 ? known : record;

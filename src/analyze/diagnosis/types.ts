@@ -2,6 +2,7 @@
  * The diagnosis of one point: what broke, why, and what to change. It is plain data, computed once
  * with the summary. Every command and format renders it, and none derives its own.
  */
+import type { Recovery } from '../recovery/types.ts';
 import type { ThresholdResult, Verdict } from '../verdicts/thresholds.ts';
 import type { Cause, Remedy } from './cause.ts';
 import type { Move } from './effects.ts';
@@ -20,6 +21,8 @@ export interface Diagnosis {
   readonly causes: readonly Cause[];
   /** The fullest bounded resource; null if something missed. */
   readonly room: Room | null;
+  /** Whether requests came back after a trigger. It is absent if the run has none. */
+  readonly recovery?: Recovery;
   /** What reruns showed. It is absent if there were none. */
   readonly trial?: Trial;
 }
@@ -45,6 +48,12 @@ export interface DroppedRemedy {
   readonly harm: Move | null;
 }
 
+/** One change that may break a loop, and its rerun. `recovery` is absent if no rerun was left. */
+export interface TriedBreaker {
+  readonly remedy: Remedy;
+  readonly recovery?: Recovery;
+}
+
 export interface Trial {
   /** The replication that was run again, and the number of reruns. */
   readonly replication: number;
@@ -60,4 +69,6 @@ export interface Trial {
   readonly dropped: readonly DroppedRemedy[];
   /** The next remedy, for which no rerun was left. */
   readonly untried: Remedy | null;
+  /** After a collapse, each change that may break the loop, tried alone. */
+  readonly breakers?: readonly TriedBreaker[];
 }

@@ -156,11 +156,15 @@ function addOnConditions(kubernetes: KubernetesScenario): Condition[] {
     {
       code: 'agent-storm',
       applies: agents.some(
-        ({ kind, lists, ownNodeOnly }) =>
-          kind === 'daemon' && !ownNodeOnly && lists.includes('pods'),
+        ({ kind, lists, ownNodeOnly, start, process }) =>
+          start === undefined &&
+          (process?.restartAtNs ?? Infinity) === Infinity &&
+          kind === 'daemon' &&
+          !ownNodeOnly &&
+          lists.includes('pods'),
       ),
       bias: 'optimistic',
-      text: 'An agent on each node lists all pods. When they start together, a real control plane can fail although the simulated one recovers.',
+      text: 'An agent on each node lists all pods. They are already running here, and can overload the control plane when they start together: set `restartAt`.',
     },
     {
       code: 'agent-memory',

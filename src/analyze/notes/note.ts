@@ -76,6 +76,7 @@ const CODES = {
   ],
   model: [
     'import-gap',
+    'patient-clients',
     'nodes-without-load',
     'extrapolation',
     'idle-cluster',

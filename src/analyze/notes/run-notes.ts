@@ -1,4 +1,5 @@
 /** Finds what makes the results of a run less reliable, each with a suggested action. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { SAMPLES_BEYOND_MIN } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
@@ -14,6 +15,7 @@ import type { PointSummary } from '../summary.ts';
 import { exceededLimits } from '../supported-limits.ts';
 import { compactionFindings } from './compaction-note.ts';
 import type { Finding } from './note.ts';
+import { patientClients } from './patient-clients.ts';
 
 export const UTILIZATION_HIGH = 0.9;
 /**
@@ -37,6 +39,7 @@ export function runFindings(
     ...interrupted(summary),
     ...breakdowns(summary, scenario, runs),
     ...overload(summary),
+    ...patientClients(summary, scenario),
     ...missingPods(summary),
     ...utilization(summary),
     ...omission(summary, scenario),

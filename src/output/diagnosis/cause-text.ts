@@ -1,4 +1,5 @@
 /** Turns the causes of a diagnosis into text. */
+
 import {
   type BindingLimit,
   type Cause,
@@ -11,6 +12,7 @@ import {
 import { formatCount, formatSeconds, formatShare } from '../format.ts';
 import { clockText, faultText } from './fault-text.ts';
 import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
+import { loopText } from './recovery-text.ts';
 import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
 
 function capitalized(text: string): string {
@@ -62,6 +64,8 @@ function sentencesOf(cause: Cause): string[] {
   switch (cause.kind) {
     case 'fault':
       return [faultText(cause)];
+    case 'loop':
+      return cause.loops.map(loopText);
     case 'clock':
       return [clockText(cause)];
     case 'application':

@@ -1,4 +1,5 @@
 /** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
+
 import {
   type Headroom,
   isBeyondLimit,
@@ -20,6 +21,7 @@ import {
   lostClause,
   placeOf,
 } from './headline.ts';
+import { recoveryParagraph } from './recovery-text.ts';
 import { trialParagraphs } from './trial-text.ts';
 
 /** A disk under group commit is always busy, so it limits only if work queues for it. */
@@ -67,6 +69,7 @@ export function explanation(points: readonly PointSummary[], command: string): P
   const reason = detailOf(point);
   return [
     ...trialParagraphs(diagnosis, { command, runs: point.runs.length, isSweep: points.length > 1 }),
+    recoveryParagraph(diagnosis.recovery),
     paragraphs('Detail', [reason && `${reason}.`]),
     ...roomParagraphs(point, placeOf(point, points)),
   ].filter(({ texts }) => texts.length > 0);

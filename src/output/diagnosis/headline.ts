@@ -1,4 +1,5 @@
 /** The first line of every answer: the verdict, what missed, and any outage. */
+
 import { STEP_WORK, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import {
   type Diagnosis,
@@ -23,6 +24,7 @@ import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';
 import { SCREEN_COLUMNS } from '../render/wrap.ts';
 import { healthClause } from './health-text.ts';
+import { collapseClause } from './recovery-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
 
 /** Two lines, so that the first six lines of a screen still hold the cause and the remedy. */
@@ -57,10 +59,14 @@ export function missedThresholds({ thresholds }: PointSummary): ThresholdResult[
   return worstFirst(thresholds).filter(({ verdict }) => verdict !== 'pass');
 }
 
-/** The first point with an outage, or else the first with any ill health. */
+function collapseOf(point: PointSummary): string {
+  return collapseClause(point.diagnosis?.recovery);
+}
+
+/** The first point that collapsed, or else with an outage, or else with any ill health. */
 function illPoint(points: readonly PointSummary[]): PointSummary | undefined {
   const withState = (state: string) => points.find((one) => illHealth(one)[0]?.state === state);
-  return withState('outage') ?? withState('degraded');
+  return points.find(collapseOf) ?? withState('outage') ?? withState('degraded');
 }
 
 /** The point that an answer explains: the first that is worst, or the one with the least room. */
@@ -147,11 +153,13 @@ export function missClause(threshold: ThresholdResult, point: Pick<PointSummary,
 export function illClause(points: readonly PointSummary[]): string {
   const point = illPoint(points);
   if (point === undefined) return '';
-  return `${healthClause(illHealth(point)[0])}${placeOf(point, points)}`;
+  return `${collapseOf(point) || healthClause(illHealth(point)[0])}${placeOf(point, points)}`;
 }
 
 export function hasOutage(points: readonly PointSummary[]): boolean {
-  return points.some((point) => illHealth(point)[0]?.state === 'outage');
+  return points.some(
+    (point) => illHealth(point)[0]?.state === 'outage' || collapseOf(point) !== '',
+  );
 }
 
 /** What missed. A threshold on health is told by the ill health itself. */
@@ -164,6 +172,7 @@ function foundClauses(
   const [worst, next] = illHealth(point);
   const isOfHealth = isHealthThreshold(miss) && miss.verdict === 'fail' && worst !== undefined;
   const found = isOfHealth ? healthClause(worst) : missClause(miss, point);
+  if (collapseOf(point)) return [`${collapseOf(point)}${place}`, ...(isOfHealth ? [] : [found])];
   if (worst?.state !== 'outage') {
     return [...(hasOutage(points) ? [illClause(points)] : []), `${found}${place}`];
   }

@@ -73,6 +73,8 @@ function timed(time: Time, present: string, past: string): string {
 function requestsClause(signal: HealthSignal): string {
   const { subject, worst, wanted, outage, longestNs = 0 } = signal;
   const lost = wanted - worst;
+  if (signal.reason === 'notSynced')
+    return `${ofWanted(lost, signal)} informers of "${subject}" were not synced ${during(signal)}`;
   if (signal.reason === 'noWatch') {
     return `${ofWanted(lost, signal)} watches of "${subject}" were not open ${during(signal)}`;
   }

@@ -1,8 +1,10 @@
 /** The cause and the remedy of a diagnosis, with what reruns showed of them. */
+
 import {
   type Cause,
   type Diagnosis,
   type DroppedRemedy,
+  hasRecovered,
   type Measure,
   type Move,
   type Remedy,
@@ -11,11 +13,12 @@ import {
   type TriedRemedy,
   workName,
 } from '../../analyze/index.ts';
-import { type Paragraphs, paragraphs } from '../answer.ts';
+import { lines, type Paragraphs, paragraphs, type Section, section, verbatim } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatValue } from '../format.ts';
 import { causeTexts, remedyText } from './cause-text.ts';
 import { healthSubject } from './health-text.ts';
+import { recoveryPhrase } from './recovery-text.ts';
 import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
 import { thresholdLabel, thresholdSubject } from './threshold-label.ts';
 
@@ -72,10 +75,17 @@ function outcomeText({ thresholds, after }: TriedRemedy): string {
   return `and ${passed}${isIll ? '; some ill health remains' : ''}`;
 }
 
-function triedText(tried: TriedRemedy, { replication }: Trial, runs: number): string {
+function triedText(tried: TriedRemedy, { replication, breakers }: Trial, runs: number): string {
   const where = runs > 1 ? ` in run ${replication + 1} of ${runs}` : '';
+  const { recovery } = tried.after;
+  const start = `with ${tried.remedies.length > 1 ? 'them' : 'it'}${where}`;
+  if (breakers && recovery && hasRecovered(recovery)) {
+    const subject = recovery.state === 'recovered' ? 'the cluster ' : '';
+    const thresholds = tried.thresholds.length > 0 ? `, ${outcomeText(tried)}` : '';
+    return `${start}, ${subject}${recoveryPhrase(recovery)}${thresholds}.`;
+  }
   const effect = tried.effect === null ? 'little changes' : moveText(tried.effect);
-  return `with ${tried.remedies.length > 1 ? 'them' : 'it'}${where}, ${effect}, ${outcomeText(tried)}.`;
+  return `${start}, ${effect}, ${outcomeText(tried)}.`;
 }
 
 function droppedText({ remedy, harm }: DroppedRemedy): string {
@@ -97,6 +107,35 @@ export function untriedText(causes: readonly Cause[], command = ''): string {
   return isTriable ? howToTry(command) : '';
 }
 
+/** The other changes that were tried against a loop. */
+function breakerParagraphs({ breakers = [], remedy: chosen }: Trial): Paragraphs[] {
+  const others = breakers.flatMap(({ remedy, recovery }) =>
+    recovery && !chosen?.remedies.some(({ setting }) => setting === remedy.setting)
+      ? { remedy, recovery }
+      : [],
+  );
+  const helpful = others.filter(
+    ({ recovery }) => hasRecovered(recovery) || recovery.state === 'draining',
+  );
+  const rest = others.filter((one) => !helpful.includes(one)).map(({ remedy }) => remedy.setting);
+  return [
+    paragraphs(
+      chosen ? 'Or' : 'Try',
+      helpful.map(({ remedy, recovery }) => `${changeText(remedy)}: ${recoveryPhrase(recovery)}.`),
+    ),
+    paragraphs('Not enough', rest.length > 0 ? [`${rest.join('; ')}.`] : []),
+  ];
+}
+
+/** Each change that was tried against a loop, with the flags that repeat it. */
+export function breakerSection({ trial }: Diagnosis): Section {
+  const blocks = (trial?.breakers ?? []).flatMap(({ remedy, recovery }) => [
+    lines(`${changeText(remedy)}: ${recovery ? recoveryPhrase(recovery) : 'not tried'}`),
+    verbatim([`  ${assignmentsText(remedy.set)}`]),
+  ]);
+  return section('What breaks the loop', ...blocks);
+}
+
 function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext): Paragraphs[] {
   const { remedy, dropped, untried, undecided, isOverBudget } = trial;
   const open = paragraphs('Not tried', [
@@ -105,7 +144,8 @@ function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext)
     isOverBudget ? `The reruns stopped early. To go on: ${howToTry(command)}` : '',
   ]);
   // What did not help matters only if nothing did.
-  if (remedy === null) return [paragraphs('No help', dropped.map(droppedText)), open];
+  if (remedy === null)
+    return [...breakerParagraphs(trial), paragraphs('No help', dropped.map(droppedText)), open];
   const flags = assignmentsText(remedy.remedies.flatMap(({ set }) => set));
   return [
     paragraphs('Try', [
@@ -116,6 +156,7 @@ function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext)
       triedText(remedy, trial, runs),
       isSweep ? flags : `${command} ${flags}`.trim(),
     ]),
+    ...breakerParagraphs(trial),
     open,
   ];
 }

@@ -131,7 +131,9 @@ export const agentFields = {
     example: '30s',
   }),
   startOver: field.duration({
-    description: 'Spreads the starts of the replicas over this time, as a DaemonSet rollout does.',
+    description:
+      'Spreads the starts of the replicas over this time, as a DaemonSet rollout does. ' +
+      'It applies to `start` and to `restartAt`.',
     default: '0s',
     min: '0s',
   }),

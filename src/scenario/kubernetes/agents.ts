@@ -71,7 +71,7 @@ function agentOf(value: AgentValue, path: string, checker: Checker): AgentScenar
 }
 
 function startOf({ start, startOver, restartAt }: AgentValue, path: string, checker: Checker) {
-  if (start === undefined && startOver === 0) return {};
+  if (start === undefined && (startOver === 0 || restartAt !== undefined)) return {};
   const atNs = start ?? 0;
   if (restartAt !== undefined && restartAt <= atNs) {
     checker.at(`${path}.restartAt`, 'WT1109', 'the agent has not started yet', {
@@ -108,6 +108,7 @@ function processOf(value: AgentValue, path: string, checker: Checker): AgentProc
     memoryLimitBytes: memoryLimit,
     election: electionOf(value, `${path}.leaderElection`, checker),
     restartAtNs: restartAt ?? Number.POSITIVE_INFINITY,
+    ...(restartAt !== undefined && value.startOver > 0 && { restartOverNs: value.startOver }),
   };
 }
 

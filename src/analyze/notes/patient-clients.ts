@@ -1,0 +1,34 @@
+/** Warns where a result rests on clients that wait for ever and never retry. */
+import type { Scenario } from '../../scenario/index.ts';
+import type { MetricSummary, PointSummary } from '../summary.ts';
+import type { Finding } from './note.ts';
+
+/** Real clients often give up after this long. They allow a list more time. */
+const SLOW_SECONDS = { call: 3, list: 10 };
+
+function isStrained({ name, labels, pooled, estimates }: MetricSummary): boolean {
+  if (name === 'wavetank_load_requests')
+    return ['429', '504'].includes(labels.outcome) && (estimates.count?.mean ?? 0) > 0;
+  if (name !== 'wavetank_load_request_duration_seconds' || labels.verb === 'watch') return false;
+  return (pooled.max ?? 0) > SLOW_SECONDS[labels.verb === 'list' ? 'list' : 'call'];
+}
+
+export function patientClients(
+  { point, metrics, work = [] }: PointSummary,
+  { kubernetes }: Scenario,
+): Finding[] {
+  const strained = new Set([
+    ...metrics.filter(isStrained).map(({ labels }) => labels.load),
+    ...work.flatMap(({ kind, load, overdue }) => (kind === 'requests' && overdue > 0 ? load : [])),
+  ]);
+  const written = kubernetes?.written.load;
+  const load = (Array.isArray(written) ? written : []).find(
+    ({ name, client }) => client === undefined && strained.has(name),
+  );
+  if (load === undefined) return [];
+  const message = `Calls of "${load.name}" waited for seconds or were rejected. The run assumes patient, connected clients; real ones that time out and retry may not recover.`;
+  const hint = 'Set `client` on the load.';
+  return [
+    { code: 'patient-clients', subject: '', bias: 'optimistic', message, hint, point, weight: 0 },
+  ];
+}

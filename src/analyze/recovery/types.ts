@@ -1,0 +1,71 @@
+/** Whether requests succeed again after a trigger, and what keeps them from it. */
+
+/** Something that disturbs the cluster. `start` and `restart` are those of an agent. */
+export interface Trigger {
+  readonly kind: 'fault' | 'load' | 'start' | 'restart';
+  readonly name: string;
+  readonly fromNs: number;
+  /** Null if it lasts to the end of the run, or if its end is not known. */
+  readonly toNs: number | null;
+}
+
+/** Failures that cause more work. Rates are per second, at the end of the run. */
+export type Loop = {
+  /** 'load/NAME' or 'agent/NAME', most active first; empty if none stands out. */
+  readonly clients: readonly string[];
+} & (
+  | {
+      readonly kind: 'kills';
+      readonly process: string;
+      readonly by: 'memory' | 'probes';
+      readonly count: number;
+    }
+  | {
+      readonly kind: 'relists';
+      readonly informers: number;
+      readonly after: 'timeout' | 'rejection';
+    }
+  | { readonly kind: 'redials'; readonly handshakes: number; readonly cpuShare: number }
+  | {
+      readonly kind: 'retries';
+      readonly after: 'timeout' | 'rejection';
+      /** Requests at the API servers, and the same before the trigger. */
+      readonly requests: number;
+      readonly requestsBefore: number;
+    }
+);
+
+/** Worst first. docs/guide/recovery.md defines them. */
+export const RECOVERY_STATES = [
+  'collapsed',
+  'stuck',
+  'failed-before',
+  'trigger-lasts',
+  'draining',
+  'too-short',
+  'recovered',
+  'unharmed',
+] as const;
+
+export interface RunRecovery {
+  readonly state: (typeof RECOVERY_STATES)[number];
+  readonly trigger: Trigger;
+  /**
+   * The time until the recovery, or else until the end of the run. It counts from the end of the
+   * trigger, or from the start of a trigger that has no end.
+   */
+  readonly seconds: number;
+  /** Successful requests per second of a load that has not recovered; '' is all API clients. */
+  readonly goodput?: { readonly load: string; readonly before: number; readonly atEnd: number };
+  /** The agent with the most informers that have not synced. */
+  readonly unsynced?: { readonly agent: string; readonly informers: number };
+  /** Empty unless the state is `collapsed`. */
+  readonly loops: readonly Loop[];
+}
+
+/** The worst replication. */
+export interface Recovery extends RunRecovery {
+  /** The replications that end in this state, and all of them. */
+  readonly runsAffected: number;
+  readonly runs: number;
+}

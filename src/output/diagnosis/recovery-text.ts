@@ -1,0 +1,120 @@
+/** Says whether the cluster came back by itself, and which loop keeps it down. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { Loop, Recovery, Trigger } from '../../analyze/index.ts';
+import { type Paragraphs, paragraphs } from '../answer.ts';
+import { counted, formatCount, formatSeconds, formatShare } from '../format.ts';
+import { clientName } from './limit-text.ts';
+
+function rateText(perSecond: number): string {
+  return formatCount(Number(perSecond.toPrecision(2)));
+}
+
+function triggerName({ kind, name }: Trigger): string {
+  return `the ${kind}${kind === 'start' || kind === 'restart' ? ' of' : ''} "${name}"`;
+}
+
+function runsText({ runs, runsAffected }: Recovery): string {
+  return runsAffected < runs ? ` in ${runsAffected} of ${runs} runs` : '';
+}
+
+/** '12 s after the fault "pause" ended'. */
+function afterText({ seconds, trigger }: Recovery): string {
+  const { fromNs, toNs } = trigger;
+  const edge = toNs === null ? ' began' : toNs > fromNs ? ' ended' : '';
+  return `${formatSeconds(seconds)} after ${triggerName(trigger)}${edge}`;
+}
+
+function stateAtEnd(recovery: Recovery): string {
+  const { goodput, unsynced } = recovery;
+  const when = afterText(recovery);
+  if (unsynced)
+    return `${when}, "${unsynced.agent}" has ${counted(unsynced.informers, 'unsynced informer')}`;
+  if (goodput === undefined) return `the run ends ${when}`;
+  const { load, before, atEnd } = goodput;
+  const whose = load === '' ? 'API requests' : `requests of "${load}"`;
+  return atEnd < 0.9 * before
+    ? `${when}, ${rateText(atEnd)} ${whose} succeed per second (${rateText(before)} before)`
+    : `${when}, ${whose} still fail or are late`;
+}
+
+/** For the first line of an answer; '' unless a loop keeps the cluster down. */
+export function collapseClause(recovery: Recovery | undefined): string {
+  if (recovery?.state !== 'collapsed') return '';
+  return `the cluster does not recover by itself${runsText(recovery)}: ${stateAtEnd(recovery)}`;
+}
+
+export const LOOP_NAMES: Readonly<Record<Loop['kind'], string>> = {
+  kills: 'a crash loop',
+  relists: 'a relist loop',
+  redials: 'a reconnect storm',
+  retries: 'a retry storm',
+};
+
+function loopSteps(loop: Loop): string {
+  const who = loop.clients.map(clientName).join(' and ') || 'its clients';
+  const fail = 'after' in loop && loop.after === 'rejection' ? 'are rejected (429)' : 'time out';
+  switch (loop.kind) {
+    case 'kills':
+      return loop.by === 'memory'
+        ? `${loop.process} is OOM-killed, restarts, and gets all waiting calls of ${who} at once (${loop.count} kills)`
+        : `${loop.process} fails its probes, is killed, and starts again (${loop.count} kills)`;
+    case 'relists':
+      return `the lists of ${who} ${fail} and start again`;
+    case 'redials':
+      return `waiting calls of ${who} open ${rateText(loop.handshakes)} connections per second, and TLS handshakes take ${formatShare(loop.cpuShare)} of the API server's CPU time`;
+    case 'retries':
+      return `calls of ${who} ${fail} and are sent again, so the API server gets ${rateText(loop.requests)} requests per second instead of ${rateText(loop.requestsBefore)}`;
+  }
+}
+
+/** A sentence without a capital or a full stop. */
+export function loopText(loop: Loop): string {
+  return `${LOOP_NAMES[loop.kind]} sustains the overload: ${loopSteps(loop)}`;
+}
+
+/** A few words for a list or a table. */
+export function recoveryPhrase({ state, seconds, loops }: Recovery): string {
+  const time = formatSeconds(seconds);
+  switch (state) {
+    case 'unharmed':
+      return 'no request fails';
+    case 'recovered':
+      return seconds < 1 ? 'recovers at once' : `recovers in ${time}`;
+    case 'collapsed':
+      return `does not recover (${LOOP_NAMES[loops[0].kind]})`;
+    case 'draining':
+      return `still draining after ${time}`;
+    case 'failed-before':
+      return 'requests fail already before it';
+    default:
+      return `not recovered after ${time}`;
+  }
+}
+
+function recoveryText(recovery: Recovery): string {
+  const { state, trigger, seconds } = recovery;
+  if (trigger.toNs === null) return '';
+  const runs = runsText(recovery);
+  const horizon = 10 * Math.ceil((trigger.toNs / NS_PER_S + Math.max(90, 3 * seconds)) / 10);
+  const longer = `Run longer: --set=horizon=${horizon}s`;
+  switch (state) {
+    case 'recovered':
+      return `requests succeed again ${seconds > 0 ? afterText(recovery) : `by the end of ${triggerName(trigger)}`}${recovery.runs > 1 ? ' (slowest run)' : ''}.`;
+    case 'draining':
+      return `not yet${runs}, but the backlog is draining. ${stateAtEnd(recovery)}. ${longer}`;
+    case 'too-short':
+      return `unknown${runs}, as the run ends ${afterText(recovery)}. ${longer}`;
+    case 'stuck':
+      return `none${runs}, and no retry loop explains it: ${stateAtEnd(recovery)}.`;
+    case 'failed-before':
+      return `none${runs}, but the cluster cannot serve this load even without ${triggerName(trigger)}.`;
+    default:
+      return '';
+  }
+}
+
+/** Empty after a collapse, which the first line and the cause describe. */
+export function recoveryParagraph(recovery: Recovery | undefined): Paragraphs {
+  const tone = recovery?.state === 'recovered' ? 'plain' : 'warn';
+  return paragraphs('Recovery', recovery ? [recoveryText(recovery)] : [], tone);
+}
