@@ -126,6 +126,7 @@ export { gapWarnings, hasObservedHosts, importGaps } from './notes/gap-notes.ts'
 export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/model-notes.ts';
 export { hasCode, type Note, type NoteCode } from './notes/note.ts';
 export { joinedNoteLists, notesOf, type SummaryWarning } from './notes/notes.ts';
+export { patientLoads } from './notes/patient-clients.ts';
 export {
   MISSING_PODS_MAX,
   QUEUE_MEAN_MIN,

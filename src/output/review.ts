@@ -1,13 +1,16 @@
 /** The answer of `wavetank review`. */
+
 import type {
   Diagnosis,
   FaultCost,
   Headroom,
+  Recovery,
   ReviewFault,
   StoreGrowth,
   ThresholdResult,
   TimerRule,
 } from '../analyze/index.ts';
+import { hasRecovered } from '../analyze/index.ts';
 import {
   type Answer,
   firstOf,
@@ -25,6 +28,7 @@ import {
 } from './answer.ts';
 import { causeText } from './diagnosis/cause-text.ts';
 import { markOf } from './diagnosis/check-rows.ts';
+import { patientText, recoveryPhrase } from './diagnosis/recovery-text.ts';
 import { untriedParagraphs } from './diagnosis/trial-text.ts';
 import { counted, formatBytes, formatSeconds, formatShare, formatValue } from './format.ts';
 import { headroomTable } from './plan/capacity-details.ts';
@@ -58,6 +62,13 @@ export interface ReviewFindings {
   } | null;
   readonly store: StoreGrowth | null;
   readonly timers: readonly TimerRule[];
+  /** Whether the cluster recovers from a stall and from a herd. */
+  readonly recoveries?: ReadonlyArray<{
+    readonly name: string;
+    readonly recovery: Recovery;
+    readonly repeat: string;
+  }>;
+  readonly patientLoads?: readonly string[];
 }
 
 const WORST = 5;
@@ -107,6 +118,17 @@ function hostDownCause({ fewer }: ReviewFindings): Paragraphs[] {
   ];
 }
 
+function recoveryTexts({ recoveries = [], patientLoads = [] }: ReviewFindings): string[] {
+  if (recoveries.length === 0) return [];
+  const hasLoop = recoveries.some(({ recovery }) => recovery.loops.length > 0);
+  return [
+    ...recoveries.map(({ name, recovery }) =>
+      marked(hasRecovered(recovery), `${name}: ${recoveryPhrase(recovery)}`),
+    ),
+    hasLoop ? 'The commands in --details try what breaks the loop.' : patientText(patientLoads),
+  ];
+}
+
 function quotaText({ quotaBytes, settledBytes, secondsToQuota }: StoreGrowth): string {
   const quota = formatBytes(quotaBytes);
   if (secondsToQuota === Infinity) {
@@ -127,7 +149,7 @@ function timerTexts({ timers }: ReviewFindings): string[] {
 }
 
 function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[]): Section[] {
-  const { fewer, store, timers } = findings;
+  const { fewer, store, timers, recoveries = [] } = findings;
   const timerRows = timers.map((rule) => [
     markOf(rule.holds ? 'pass' : 'fail'),
     `${rule.left} ${formatSeconds(rule.leftNs / 1e9)}`,
@@ -147,17 +169,26 @@ function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[
     section('etcd quota', lines(written ?? '')),
     section('Timeouts', table(['', 'setting', 'should be', 'limit', ''], timerRows)),
     section(
+      'Repeat the stall and the herd',
+      ...recoveries.flatMap(({ name, repeat }) => [lines(name), verbatim([repeat])]),
+    ),
+    section(
       'Repeat the worst faults',
       ...worst.flatMap(({ fault, repeat }) => [lines(fault.name), verbatim([repeat])]),
     ),
   ];
 }
 
-function reviewVerdict({ fewer }: ReviewFindings, singles: number): Span {
+function reviewVerdict({ fewer, recoveries = [] }: ReviewFindings, singles: number): Span {
   const found = `${singles === 0 ? 'No' : singles} single point${singles === 1 ? '' : 's'} of failure`;
   const isOverloaded = fewer?.steps[0]?.holds === false;
   const load = `, ${singles === 0 ? 'but' : 'and'} ${fewer?.what} cannot handle the current load`;
-  return span(`${found}${isOverloaded ? load : ''}.`, singles > 0 || isOverloaded ? 'bad' : 'good');
+  const fatal = recoveries.find(({ recovery }) => ['collapsed', 'stuck'].includes(recovery.state));
+  const down = fatal ? ` The cluster does not recover after ${fatal.name}.` : '';
+  return span(
+    `${found}${isOverloaded ? load : ''}.${down}`,
+    singles > 0 || isOverloaded || fatal ? 'bad' : 'good',
+  );
 }
 
 export function reviewAnswer(findings: ReviewFindings): Answer {
@@ -185,6 +216,7 @@ export function reviewAnswer(findings: ReviewFindings): Answer {
         paragraphs('Host down', firstOf(hostDownTexts(findings), items)),
       ]),
       ...hostDownCause(findings),
+      paragraphs('Recovery', recoveryTexts(findings)),
     ],
     blocks: [
       paragraphs('etcd quota', store ? [quotaText(store)] : []),

@@ -1,4 +1,5 @@
 /** The answers of `size` and `capacity`, as plain data. Their JSON output is released. */
+
 import type {
   CapacityVerdict,
   ClusterSize,
@@ -18,6 +19,7 @@ import type { ConfiguredLimit, Fit, Limit } from './limits.ts';
 import type { ManagedLimit, ManagedPlan } from './managed.ts';
 import type { FleetMargin, MarginSummary } from './margin.ts';
 import type { HostLoad, Load } from './peak.ts';
+import type { RecoveryLimit } from './recovery-limit.ts';
 
 export interface Sizing {
   /** `good`: `size` is the answer. Otherwise `size` is the last one that was tried. */
@@ -177,6 +179,8 @@ export interface CapacityAnswer {
   readonly hosts?: Omit<HostSize, 'disk'>;
   /** The provider's limits at `recommended`. They replace the hosts. */
   readonly managed?: ManagedPlan;
+  /** The limit of recovery from a fault, if that was asked and some value passes without it. */
+  readonly recovery?: RecoveryLimit;
   /** Why a growing cluster has no estimate. */
   readonly declined?: string;
 }

@@ -1,5 +1,6 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
-import { isNodeCount, nodeCount, workloadSettings } from '../analyze/index.ts';
+
+import { isNodeCount, nodeCount, withoutSuspects, workloadSettings } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { clockErrors } from '../run/index.ts';
 import {
@@ -17,6 +18,7 @@ import {
   withDecidableStartup,
 } from '../trial/index.ts';
 import { forPlanning } from './demand/estimate.ts';
+import { type Fault, recoveryFault } from './recovery-fault.ts';
 
 export interface Question {
   readonly path: string;
@@ -32,6 +34,8 @@ export interface Question {
   readonly scaleWorkload: boolean;
   /** True if the field changes only a clock. Its limit does not depend on any cost. */
   readonly isClockError?: boolean;
+  /** The fault of a second search, for recovery. `scenarioAt` does not have it. */
+  readonly fault?: Fault;
 }
 
 export interface CapacityQuery {
@@ -39,6 +43,8 @@ export interface CapacityQuery {
   readonly vary: string;
   /** A second parameter, `path=a,b,c`. The search is repeated for each value. */
   readonly varyAlso?: string;
+  /** Also find the limit of recovery from a fault: its name in the scenario, or its fields. */
+  readonly recoversFrom?: string;
   readonly search: Question['method'];
   /** Scale pods, churn and requests with the node count. */
   readonly scaleWorkload: boolean;
@@ -122,12 +128,16 @@ function differInClocks(a: Scenario, b: Scenario): boolean {
 
 /** Reads the scenario at both ends of each range, so that mistakes show before anything runs. */
 export function capacityQuestions(query: CapacityQuery, written: ReadScenario): Question[] {
-  const read = forPlanning(written);
+  const fault =
+    query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
+  const read = forPlanning(
+    fault ? (set) => withoutSuspects(written(set), [{ kind: 'fault', name: fault.name }]) : written,
+  );
   const { uncertainty, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
   const given = read([]);
-  const slos = path === GROW_PATH || given.thresholds.length > 0 ? impliedSlos(given) : [];
+  const slos = path === GROW_PATH || fault || given.thresholds.length > 0 ? impliedSlos(given) : [];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;
@@ -140,6 +150,6 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
     checkThresholds(scenarioAt(range.low));
     const isClockError = differInClocks(scenarioAt(range.low), scenarioAt(range.high));
     const search = { tolerance, uncertainty, method };
-    return { path, range, also, scenarioAt, ...search, scaleWorkload, isClockError };
+    return { path, range, also, scenarioAt, ...search, scaleWorkload, isClockError, fault };
   });
 }

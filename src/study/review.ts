@@ -1,4 +1,5 @@
 /** Runs `wavetank review`: one fault at a time, and the load with one host down. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type Diagnosis,
@@ -7,6 +8,7 @@ import {
   type Headroom,
   headroomOf,
   lostSeconds,
+  patientLoads,
   type ReviewedService,
   type ReviewFault,
   reviewFaults,
@@ -21,6 +23,7 @@ import type { RunResult } from '../run/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
 import type { Study } from '../trial/index.ts';
 import { judgeRuns, lacksLimits } from '../trial/index.ts';
+import { type TriedShock, tryShocks } from './review-recovery.ts';
 
 /**
  * Long enough for automatic recovery: a client detects a dead connection after 45 s
@@ -72,6 +75,10 @@ export interface Reviewed {
   readonly fewer: FewerMachines | null;
   readonly store: StoreGrowth | null;
   readonly timers: readonly TimerRule[];
+  /** Whether the cluster recovers from a stall and from a herd. */
+  readonly recoveries?: readonly TriedShock[];
+  /** Loads without a timeout or retries, which make those results optimistic. */
+  readonly patientLoads?: readonly string[];
 }
 
 export interface ReviewOptions {
@@ -89,6 +96,8 @@ export async function review(
     ...(await faultsOf(scenario, options, study)),
     fewer: await withoutOne(scenario, options, study),
     timers: timerRules(scenario),
+    recoveries: await tryShocks(scenario, options.read, study),
+    patientLoads: patientLoads(scenario),
   };
 }
 

@@ -66,14 +66,14 @@ class Suspects {
 
   async #testTrigger(): Promise<void> {
     const { original } = this.#reruns;
-    if (original.point.diagnosis?.recovery?.trigger.kind !== 'fault') return;
     const faults = this.#events
       .filter((one) => one.kind === 'fault' && one.atNs > 0)
       .map((one) => this.#suspectOf(one));
+    if (faults.length === 0) return;
     const calm = await this.#without(original, faults);
     const { health = [], recovery } = calm?.point.diagnosis ?? {};
     const isIll = health.some(({ kind, recovered }) => kind === 'requests' && !recovered);
-    this.failsAnyway = isIll && recovery?.state !== 'collapsed';
+    this.failsAnyway = isIll && (recovery?.trigger.toNs ?? null) === null;
     const isAlone = calm !== null && faults.length === 1;
     const verdict = isIll ? 'harmless' : isAlone ? 'guilty' : 'undecided';
     this.verdicts = { ...this.verdicts, [verdict]: faults };

@@ -160,7 +160,10 @@ export function causesOf(
     ...traced([...ofHealth('degraded'), ...ofWork]),
   ].filter(({ length }) => length > 0);
   const all = [...first, ...later.flat()];
-  const faults = uniqueCauses(all.filter(({ kind }) => kind === 'fault')).slice(0, FAULTS_MAX);
+  const loops = loopCauses(scenario, recovery);
+  // A cluster that collapsed was healthy before, in spite of the faults that it began with.
+  const isSuspect = (one: Cause) => one.kind === 'fault' && (loops.length === 0 || one.atNs > 0);
+  const faults = uniqueCauses(all.filter(isSuspect)).slice(0, FAULTS_MAX);
   // Work always waits somewhere. A usual delay is a suspect only if nothing else is.
   const others = all.filter(
     (cause, i) =>
@@ -168,9 +171,5 @@ export function causesOf(
   );
   const limits = uniqueCauses(others).slice(0, OTHERS_MAX);
   // Faults come first, because the rest can follow from them.
-  return [
-    ...faults,
-    ...loopCauses(scenario, recovery),
-    ...limits.map((cause) => withoutImposed(cause, faults)),
-  ];
+  return [...faults, ...loops, ...limits.map((cause) => withoutImposed(cause, faults))];
 }

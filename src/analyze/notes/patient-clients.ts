@@ -13,20 +13,25 @@ function isStrained({ name, labels, pooled, estimates }: MetricSummary): boolean
   return (pooled.max ?? 0) > SLOW_SECONDS[labels.verb === 'list' ? 'list' : 'call'];
 }
 
+/** The loads of the scenario file that could have `client`, and do not. */
+export function patientLoads({ kubernetes }: Scenario): string[] {
+  const loads = kubernetes?.written.load;
+  return (Array.isArray(loads) ? loads : []).flatMap(({ name, client, kubectl }) =>
+    (client ?? kubectl) === undefined ? name : [],
+  );
+}
+
 export function patientClients(
   { point, metrics, work = [] }: PointSummary,
-  { kubernetes }: Scenario,
+  scenario: Scenario,
 ): Finding[] {
   const strained = new Set([
     ...metrics.filter(isStrained).map(({ labels }) => labels.load),
     ...work.flatMap(({ kind, load, overdue }) => (kind === 'requests' && overdue > 0 ? load : [])),
   ]);
-  const written = kubernetes?.written.load;
-  const load = (Array.isArray(written) ? written : []).find(
-    ({ name, client }) => client === undefined && strained.has(name),
-  );
+  const load = patientLoads(scenario).find((name) => strained.has(name));
   if (load === undefined) return [];
-  const message = `Calls of "${load.name}" waited for seconds or were rejected. The run assumes patient, connected clients; real ones that time out and retry may not recover.`;
+  const message = `Calls of "${load}" waited for seconds or were rejected. The run assumes patient, connected clients; real ones that time out and retry may not recover.`;
   const hint = 'Set `client` on the load.';
   return [
     { code: 'patient-clients', subject: '', bias: 'optimistic', message, hint, point, weight: 0 },

@@ -83,13 +83,17 @@ export function killLoops(aftermath: Aftermath): Loop[] {
   }));
 }
 
-function relistLoops({ ill, phases }: Aftermath, after: 'timeout' | 'rejection'): Loop[] {
+function relistLoops({ scenario, ill, phases }: Aftermath, usual: 'timeout' | 'rejection'): Loop[] {
   const retrying = ill.map((signal) => ({
     detail: `agent/${signal.subject}`,
     amount: informersAt(signal, phases.last.toNs).retrying,
   }));
   const informers = sumOf(retrying);
-  return informers > 0 ? [{ kind: 'relists', clients: largest(retrying), informers, after }] : [];
+  const clients = largest(retrying);
+  const agent = scenario.kubernetes?.agents.find(({ name }) => clients[0] === `agent/${name}`);
+  // A rejection is cheap. The lists that time out are the wasted work.
+  const after = (agent?.client?.timeoutNs ?? Infinity) < Infinity ? 'timeout' : usual;
+  return informers > 0 ? [{ kind: 'relists', clients, informers, after }] : [];
 }
 
 function redialLoops(aftermath: Aftermath): Loop[] {

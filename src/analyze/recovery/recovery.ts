@@ -32,13 +32,11 @@ function endOf({ fromNs, toNs }: Trigger): number {
 
 /** The last time of ill health, across all signals and across short breaks. */
 function lastEpisode(periods: readonly Segment[]): Segment {
-  return [...periods]
-    .sort((a, b) => b.toNs - a.toNs)
-    .reduce((episode, { fromNs, toNs }) =>
-      toNs + IN_FLIGHT_NS >= episode.fromNs && fromNs < episode.fromNs
-        ? { ...episode, fromNs }
-        : episode,
-    );
+  const latestFirst = [...periods].sort((a, b) => b.toNs - a.toNs);
+  let { fromNs } = latestFirst[0];
+  for (const period of latestFirst)
+    if (period.toNs + IN_FLIGHT_NS >= fromNs) fromNs = Math.min(fromNs, period.fromNs);
+  return { fromNs, toNs: latestFirst[0].toNs };
 }
 
 /** The trigger that began an episode, and those that were in force with it or added to it. */

@@ -119,9 +119,15 @@ function slower({ horizonNs }: Scenario, load: Written, by: number): Change[] {
   return isSpread ? [change(`the duration of "${name}"`, `${path}.over`, over, seconds, 's')] : [];
 }
 
-function agentChanges(cluster: KubernetesScenario, index: number, by: number): Change[] {
+function agentChanges(
+  cluster: KubernetesScenario,
+  index: number,
+  by: number,
+  horizonNs: number,
+): Change[] {
   const agent = entriesOf(cluster.written.agents)[index];
-  const { name, kind, lists, ownNodeOnly, relistNs, consistency, start } = cluster.agents[index];
+  const { name, kind, lists, ownNodeOnly, relistNs, consistency, start, process } =
+    cluster.agents[index];
   const path = `kubernetes.agents.${index}`;
   const calls = entriesOf(agent.calls).map((call, i) => ({ call, at: `${path}.calls.${i}` }));
   const ownNode: Change = {
@@ -132,7 +138,9 @@ function agentChanges(cluster: KubernetesScenario, index: number, by: number): C
     set: [`${path}.ownNodeOnly=true`],
   };
   const relist = relistNs / NS_PER_S;
-  const over = (start?.overNs ?? 0) / NS_PER_S;
+  const over = secondsOf(agent.startOver);
+  const leftNs = horizonNs - (start?.atNs ?? process?.restartAtNs ?? Infinity);
+  const spread = Math.floor((SPREAD_SHARE * leftNs) / NS_PER_S);
   const rollout = `the rollout time of "${name}"`;
   return [
     ...(kind === 'daemon' && lists.includes('pods') && !ownNodeOnly ? [ownNode] : []),
@@ -144,7 +152,7 @@ function agentChanges(cluster: KubernetesScenario, index: number, by: number): C
       ? [change(`the relist interval of "${name}"`, `${path}.relist`, relist, relist * by, 's')]
       : []),
     ...calls.flatMap(({ call, at }) => fewerRequests(name, at, call, by)),
-    ...(start ? [change(rollout, `${path}.startOver`, over, Math.max(10, over * by), 's')] : []),
+    ...(spread > over ? [change(rollout, `${path}.startOver`, over, spread, 's')] : []),
   ];
 }
 
@@ -156,7 +164,7 @@ export function clientRemedies(scenario: Scenario, client: string, by: number): 
   const index = entriesOf(kubernetes.written.agents).findIndex(
     ({ name }) => client === name || client === `agent/${name}`,
   );
-  const changes = index < 0 ? [] : agentChanges(kubernetes, index, by);
+  const changes = index < 0 ? [] : agentChanges(kubernetes, index, by, scenario.horizonNs);
   if (load !== undefined) {
     const path = `${loadPath(load)}.requests`;
     changes.push(...pagedRequests(kubernetes, `${load.name}`, path, Object(load.requests)));

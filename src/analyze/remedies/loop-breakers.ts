@@ -43,22 +43,23 @@ function clientsOf({ kubernetes }: Scenario, names: readonly string[]): Client[]
 }
 
 const backOff: Breaker = ({ path, client, agent }) => {
-  const common = {
+  if (agent?.retryNs !== undefined) {
+    const from = agent.retryNs / NS_PER_S;
+    return from < 30
+      ? { setting: 'the retry delay', from, to: 30, unit: 's', set: [`${path}.backoff=30s`] }
+      : null;
+  }
+  if (client === undefined || (agent === undefined && client.retries === 0)) return null;
+  const { firstNs, maxNs, jitter } = client.backoff;
+  if (firstNs >= 0.8e9 && maxNs >= 30e9 && jitter > 0) return null;
+  const set = ['backoff=1s', 'backoffMax=30s', 'jitter=1'].map((text) => `${path}.client.${text}`);
+  return {
     setting: 'the back-off',
     from: null,
     to: '1 s, doubling up to 30 s, with jitter',
     unit: '1',
-  } as const;
-  const wanted = [
-    ['backoff=1s', false],
-    ['backoffMax=30s', client?.backoff.maxNs === 30e9],
-    ['jitter=1', client?.backoff.jitter === 1],
-  ] as const;
-  const set = wanted.flatMap(([text, isSet]) => (isSet ? [] : `${path}.client.${text}`));
-  if (agent?.retryNs !== undefined) return { ...common, set: [`${path}.backoff=null`, ...set] };
-  if (client === undefined || (agent === undefined && client.retries === 0)) return null;
-  const { firstNs, maxNs, jitter } = client.backoff;
-  return firstNs < 0.8e9 || maxNs < 30e9 || jitter === 0 ? { ...common, set } : null;
+    set,
+  };
 };
 
 const fewerRetries: Breaker = ({ path, client }) => {

@@ -61,6 +61,7 @@ function repeatOf(file: string, options: CapacityCommandOptions): string {
   const own = flagsOf({
     ...{ vary, 'vary-also': varyAlso, search: search === 'predict' ? undefined : search },
     ...{ 'scale-workload': scaleWorkload, tier, tolerance, uncertainty },
+    'recovers-from': options.recoversFrom,
   });
   return quoteCommand(['capacity', file, ...own, ...planFlags(options)]);
 }
@@ -124,6 +125,10 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .option(
       '--vary-also <values>',
       'repeat the search for each value of a second parameter: path=a,b,c',
+    )
+    .option(
+      '--recovers-from <fault>',
+      "also find the limit of recovery from a fault: its name, or 'pause: etcd/all, for: 10s'",
     )
     .option('--scale-workload', 'scale pods, churn and requests with the node count', false)
     .addOption(

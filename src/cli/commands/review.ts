@@ -44,11 +44,12 @@ function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Pro
       parseFile(file, { set: [...options.set, ...set], seed: options.seed }).scenario;
     const scenario = loadOne('review', file, { set: options.set, seed: options.seed }, io);
     warnOfOtherLeaders(scenario, io);
-    const { faults, fewer, ...rest } = await review(
-      scenario,
-      { recoveryTimeNs: options.recoveryTimeNs, read },
-      study,
-    );
+    const {
+      faults,
+      fewer,
+      recoveries = [],
+      ...rest
+    } = await review(scenario, { recoveryTimeNs: options.recoveryTimeNs, read }, study);
     const repeat = (set: readonly string[]) =>
       quoteCommand(['run', file, ...settings(set), ...seed, '--replications', '1']);
     const recovery = ['--recovery-time', `${options.recoveryTimeNs / 1e9}s`];
@@ -58,6 +59,7 @@ function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Pro
       mendedSeconds: options.recoveryTimeNs / 1e9,
       faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
       fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
+      recoveries: recoveries.map((one) => ({ ...one, repeat: repeat(one.set) })),
       ...rest,
     };
     const json = reviewJson(findings);
@@ -75,8 +77,8 @@ export function define(command: Command, io: Io, finish: Finish): void {
   command
     .description(
       'Simulates common faults one at a time. Reports single points of failure, capacity ' +
-        'with one host down, the time until the etcd quota is full, inconsistent timeouts, and ' +
-        'the faults with the most downtime.',
+        'with one host down, the time until the etcd quota is full, inconsistent timeouts, ' +
+        'the faults with the most downtime, and the recovery from a stall and from a herd.',
     )
     .argument('<file>', 'scenario')
     .addOption(setOption())

@@ -36,7 +36,8 @@ function ofWanted(count: number, { wanted }: HealthSignal): string {
 }
 
 /** The name in a table: 'pods serving (web)'. */
-export function healthName({ kind, subject }: HealthSignal): string {
+export function healthName({ kind, subject, reason }: HealthSignal): string {
+  if (reason === 'notSynced') return `informers synced (${subject})`;
   if (kind === 'requests' && subject === '') return 'API requests served';
   return subject === '' ? NAMES[kind] : `${NAMES[kind]} (${subject})`;
 }

@@ -118,3 +118,10 @@ export function recoveryParagraph(recovery: Recovery | undefined): Paragraphs {
   const tone = recovery?.state === 'recovered' ? 'plain' : 'warn';
   return paragraphs('Recovery', recovery ? [recoveryText(recovery)] : [], tone);
 }
+
+/** What a recovery assumes of loads without `client`; '' if there are none. */
+export function patientText(loads: readonly string[]): string {
+  if (loads.length === 0) return '';
+  const more = loads.length > 1 ? ` (and ${loads.length - 1} more)` : '';
+  return `This assumes that "${loads[0]}"${more} never times out or retries. Set its \`client\`.`;
+}

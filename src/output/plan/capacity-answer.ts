@@ -1,4 +1,5 @@
 /** The answer of `wavetank capacity`: the plan, and what happens beyond it. */
+
 import { type CapacityVerdict, isNodeCount } from '../../analyze/index.ts';
 import type { CapacityAnswer } from '../../plan/index.ts';
 import { GROW_PATH } from '../../scenario/index.ts';
@@ -21,6 +22,7 @@ import {
   tierParts,
   tierText,
 } from './plan-text.ts';
+import { withRecoveryLimit } from './recovery-answer.ts';
 import { cronParts, piledUpAnswer } from './store-answer.ts';
 
 /** ' on 3 hosts of 4 vCPUs and 16 GiB', and the value of the second parameter. */
@@ -91,8 +93,7 @@ function warningsOf(answer: CapacityAnswer): string[] {
   ];
 }
 
-/** The answer of one search, without its details. */
-function searchAnswer(answer: CapacityAnswer): Answer {
+function steadyAnswer(answer: CapacityAnswer): Answer {
   const { managed, plan, recommended, store, fit, cautions = [], verdict = 'good' } = answer;
   const notes = planNotes(warningsOf(answer), cautions);
   if (verdict === 'bad' && store?.full?.isPiledUp) return piledUpAnswer(store, notes);
@@ -118,6 +119,11 @@ function searchAnswer(answer: CapacityAnswer): Answer {
     notes,
     footer: evidenceText(answer),
   };
+}
+
+/** The answer of one search, without its details. */
+function searchAnswer(answer: CapacityAnswer): Answer {
+  return withRecoveryLimit(steadyAnswer(answer), answer);
 }
 
 /** The line that `capacity` prints before it confirms the estimate. */

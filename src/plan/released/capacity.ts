@@ -1,4 +1,5 @@
 /** Builds the released `CapacityAnswer` from the planner's result. */
+
 import { type Axes, growthAfter } from '../../analyze/index.ts';
 import { type Scenario, valueText } from '../../scenario/index.ts';
 import type { CapacityAnswer } from '../answers.ts';
@@ -18,6 +19,7 @@ import { ESTIMATE_ERROR } from '../demand/error.ts';
 import { peakOn } from '../growth.ts';
 import { asHeadroom, configuredLimits, holds } from '../limits.ts';
 import { MANAGED_NOTE, when } from '../notes.ts';
+import { recoveryLimit } from '../recovery-limit.ts';
 import { planFields } from './capacity-plan.ts';
 import { described, notesAt } from './capacity-runs.ts';
 import { storeFields } from './capacity-store.ts';
@@ -144,6 +146,21 @@ function capacityAnswer(question: Question, result: CapacityResult): CapacityAns
   return { ...whole, ...storeFields(question, result), fit: fitAtStart(question, result, whole) };
 }
 
+async function recoveryFields(
+  question: Question,
+  result: CapacityResult,
+  options: CapacityOptions,
+): Promise<Partial<CapacityAnswer>> {
+  const { fault, range } = question;
+  const { good, descending } =
+    result.kind === 'searched'
+      ? result.searched.capacity
+      : { good: Math.min(range.high, result.estimate.limit), descending: false };
+  if (fault === undefined || good === null || good < range.low) return {};
+  const recovery = await recoveryLimit(question, fault, { good, descending }, options);
+  return { recovery, ...(recovery.good === '' && { verdict: 'bad' }) };
+}
+
 /** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */
 export async function answer(
   question: Question,
@@ -160,5 +177,11 @@ export async function answer(
     axes: { ...also, [question.path]: valueText(question.range, at) },
     scenario,
   }));
-  return { answer: capacityAnswer(question, result), tried };
+  return {
+    answer: {
+      ...capacityAnswer(question, result),
+      ...(await recoveryFields(question, result, options)),
+    },
+    tried,
+  };
 }

@@ -1,0 +1,45 @@
+/** Puts the limit of recovery from a fault before the steady answer of `capacity`. */
+import type { CapacityAnswer } from '../../plan/index.ts';
+import { GROW_PATH } from '../../scenario/index.ts';
+import { type Answer, paragraphs, span } from '../answer.ts';
+import { loopText, patientText, recoveryPhrase } from '../diagnosis/recovery-text.ts';
+import { valueText } from './capacity-table.ts';
+
+const SCREEN_LINES = 24;
+
+export function withRecoveryLimit(
+  steady: Answer,
+  { recovery, row, descending }: CapacityAnswer,
+): Answer {
+  if (recovery === undefined) return steady;
+  const { fault, good, bad, atGood, atBad, patientLoads } = recovery;
+  const value = (text: string): string => valueText(row, text);
+  const named = (text: string): string =>
+    row.path === GROW_PATH ? `${value(text)} the scenario` : `${row.path}=${value(text)}`;
+  const limit = `The steady limit is ${value(row.good)}${row.bad === '' ? ' or beyond' : ''}.`;
+  const verdict =
+    good === ''
+      ? span(`No recovery (exit 99) from "${fault}", even at ${named(bad)}. ${limit}`, 'bad')
+      : span(
+          `Recovers from "${fault}" ${bad && 'only '}${descending ? 'down' : 'up'} to ${named(good)}. ${limit}`,
+          bad ? 'warn' : steady.verdict.tone,
+        );
+  const outcomes = [
+    atGood ? `at ${value(good)}: ${recoveryPhrase(atGood)}.` : '',
+    atBad
+      ? `at ${value(bad)}: ${atBad.loops.map(loopText).join('; ') || recoveryPhrase(atBad)}.`
+      : '',
+    good && bad && 'This limit has no margin. `wavetank run` with the fault tries what raises it.',
+    patientText(patientLoads),
+  ];
+  return {
+    ...steady,
+    verdict,
+    diagnosis: [
+      paragraphs('Fault', outcomes),
+      paragraphs('Without the fault', [steady.verdict.text]),
+      ...(steady.diagnosis ?? []),
+    ],
+    screenLines: SCREEN_LINES,
+  };
+}

@@ -1,0 +1,74 @@
+/** Finds the hardest value, up to the steady limit, from which a cluster recovers after a fault. */
+import { hasRecovered, patientLoads, type Recovery } from '../analyze/index.ts';
+import { valueText } from '../scenario/index.ts';
+import { runUntilRecovery, type SearchOptions } from '../trial/index.ts';
+import type { Question } from './capacity-questions.ts';
+import { type Fault, withFault } from './recovery-fault.ts';
+import { searchCapacity } from './search/bisection.ts';
+
+/** Near the limit, chance decides whether a run recovers, so a finer search would tell nothing. */
+const TOLERANCE_MIN = 0.1;
+
+export interface RecoveryLimit {
+  readonly fault: string;
+  /** The last value that recovers and the first that does not; '' if there is none. */
+  readonly good: string;
+  readonly bad: string;
+  readonly atGood?: Recovery;
+  readonly atBad?: Recovery;
+  /** Loads without a timeout or retries, which make the limit optimistic. */
+  readonly patientLoads: readonly string[];
+}
+
+export interface SteadyLimit {
+  readonly good: number;
+  readonly descending: boolean;
+}
+
+export async function recoveryLimit(
+  question: Question,
+  fault: Fault,
+  steady: SteadyLimit,
+  { study, seeds = 1 }: SearchOptions,
+): Promise<RecoveryLimit> {
+  const { path, range, scenarioAt } = question;
+  const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
+  const found = new Map<number | null, Recovery | undefined>();
+  const recovers = async (value: number): Promise<boolean> => {
+    if (!found.has(value)) {
+      const scenario = { ...scenarioAt(value), replications: seeds };
+      const label = `recovery, ${path}=${text(value)}`;
+      const run = await runUntilRecovery(
+        (afterS) => withFault(scenario, fault, afterS),
+        label,
+        study,
+      );
+      found.set(value, run.recovery);
+    }
+    return hasRecovered(found.get(value));
+  };
+  const easiest = steady.descending ? range.high : range.low;
+  const limit = (good: number | null, bad: number | null): RecoveryLimit => ({
+    fault: fault.name,
+    good: text(good),
+    bad: text(bad),
+    atGood: found.get(good),
+    atBad: found.get(bad),
+    patientLoads: patientLoads(scenarioAt(easiest)),
+  });
+  if (!(await recovers(easiest))) return limit(null, easiest);
+  if (await recovers(steady.good)) return limit(steady.good, null);
+  const [low, high] = [easiest, steady.good].sort((a, b) => a - b);
+  const tolerance = Math.max(TOLERANCE_MIN, question.tolerance);
+  // The limit can be far below the steady one, and runs that collapse are the slow ones.
+  const search = searchCapacity({
+    low,
+    high,
+    tolerance,
+    whole: range.whole,
+    scale: low > 0 ? 'log' : 'lin',
+  });
+  let next = search.next();
+  while (!next.done) next = search.next((await recovers(next.value)) ? 'good' : 'bad');
+  return limit(next.value.good, next.value.bad);
+}
