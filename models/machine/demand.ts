@@ -22,6 +22,9 @@ export interface CauseDemand {
   readonly count: number;
   /** What `count` counts; '' if the cause has no count. */
   readonly counted: string;
+  /** Relists only: the copied objects of all those lists, and their buffers if not streamed. */
+  readonly copyBytes?: number;
+  readonly bufferBytes?: number;
 }
 
 /** The causes sum to the replica's mean CPU use, and to its peak resident memory. */

@@ -15,10 +15,14 @@ import { rowsOf } from './availability.ts';
 const BLOCK_NS = 5 * NS_PER_S;
 /** The final fraction of a fault's duration, used to extrapolate to a longer fault. */
 const END_SHARE = 0.25;
+/** Fewer failed API calls can be those of standby components beside a lost server. */
+const API_DOWN_SHARE = 0.5;
 
 export interface ReviewedService extends ServiceScenario {
   /** Whether the counters record failures. If not, missing successes count as lost. */
   readonly countsFailures: boolean;
+  /** The calls of all API clients, whose counters have no time series. */
+  readonly isApi?: boolean;
 }
 
 export interface FaultCost {
@@ -36,6 +40,19 @@ export interface FaultTime {
   readonly toNs: number;
 }
 
+function serviceRows(
+  run: RunResult,
+  service: ReviewedService,
+  fromNs: number,
+): ReturnType<typeof rowsOf> {
+  if (!service.isApi) return rowsOf(run, service, fromNs);
+  const api = run.health?.find(({ kind, subject }) => kind === 'requests' && subject === '');
+  const totals = (api?.totals ?? []).filter(({ atNs }) => atNs >= fromNs);
+  const rows = (of: 'succeeded' | 'failed') =>
+    Float64Array.from(totals.slice(1), (row, i) => row[of] - totals[i][of]);
+  return { succeeded: rows('succeeded'), failed: rows('failed') };
+}
+
 /** Measures the service lost to a fault; null if the fault-free run has too little traffic. */
 export function faultCost(
   before: RunResult,
@@ -43,8 +60,8 @@ export function faultCost(
   service: ReviewedService,
   { fromNs, toNs }: FaultTime,
 ): FaultCost | null {
-  const usual = rowsOf(before, service, fromNs);
-  const seen = rowsOf(during, service, fromNs);
+  const usual = serviceRows(before, service, fromNs);
+  const seen = serviceRows(during, service, fromNs);
   const stepNs = during.metrics.seriesIntervalNs;
   const rows = Math.max(1, Math.round(BLOCK_NS / stepNs));
   const blocks = Math.floor(Math.min(usual.succeeded.length, seen.succeeded.length) / rows);
@@ -62,7 +79,8 @@ export function faultCost(
     const lost = service.countsFailures
       ? failing(sum(seen.failed), good) - failing(sum(usual.failed), expected)
       : 1 - good / expected;
-    const share = good === 0 ? 1 : Math.max(0, lost);
+    const isLocal = service.isApi && (lost < API_DOWN_SHARE || good >= expected);
+    const share = good === 0 ? 1 : isLocal ? 0 : Math.max(0, lost);
     const atNs = fromNs + (block + 0.5) * rows * stepNs;
     const seconds = (share * rows * stepNs) / NS_PER_S;
     if (atNs > toNs) afterSeconds += seconds;

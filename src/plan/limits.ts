@@ -10,6 +10,7 @@ import { clusterOf, hostOf } from './lookups.ts';
 import { GIB, MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
 import { atProvider } from './provider.ts';
+import { relistBytes } from './relist-memory.ts';
 
 export interface Limit {
   readonly kind: Headroom['kind'] | 'published';
@@ -163,7 +164,10 @@ export function configuredLimits(
     const margin = marginOf(component, scenario, demand);
     const quota = component === 'etcd' ? scenario.etcd.quotaBackendBytes : 0;
     const queues = component === 'kube-controller-manager' ? countsBy(demand, 'workers') : [];
-    const resident = memory.total - mappedBytesOf(memory);
+    const steady = memory.total - mappedBytesOf(memory);
+    const lists = component === 'kube-apiserver' ? relistBytes(demand, scenario) : 0;
+    const resident = steady + lists;
+    const memoryMargin = Math.max(MODEL_ERROR.memory, margin.memory * (steady / resident));
     const size = [quota, demand.databaseBytes];
     return [
       ...limit(
@@ -173,7 +177,7 @@ export function configuredLimits(
         'backend quota',
       ),
       ...limit('--kube-api-qps', [qpsOf(scenario, component), ...calls], MODEL_ERROR.cpu),
-      ...limit('memoryLimit', [least('memoryLimitBytes'), resident], margin.memory),
+      ...limit('memoryLimit', [least('memoryLimitBytes'), resident], memoryMargin),
       ...limit('cpuQuota', [least('cpuQuotaCores'), cpu.total], MODEL_ERROR.cpu),
       ...queues.flatMap(({ detail, amount, count }) =>
         limit('workers', [Math.round(count), amount], MODEL_ERROR.cpu, detail),

@@ -4,14 +4,16 @@
  *
  * - Steady, with one host down. The headroom must stay free.
  * - A rolling restart. Connections do not move back to a restarted API server, so one server can
- *   have every client. Its start costs CPU time too, for CRDs and for filling its caches.
+ *   have every client. Its start costs CPU time too, for CRDs and for filling its caches. The
+ *   lists of its clients hold memory, as many at once as flow control admits.
  * - A crash. The clients of the lost server notice it after 45 s, and then list again. With H hosts
  *   and R CPU seconds for all clients to list, each remaining host has R / (H (H - 1)) to do. It
  *   must be done 300 s after the crash, which takes R / (255 H (H - 1)) cores beyond steady use.
  *
  * The extra cores of the wide margin stand for traffic that waits during a restart. So a host needs
- * the larger of those cores and the restart's, not their sum.
+ * the larger of those cores and the restart's, not their sum. The same holds for memory.
  */
+
 import {
   type ComponentCauses,
   type ComponentForecast,
@@ -27,6 +29,7 @@ import {
 import { countOf } from './demand/counts.ts';
 import { type Cause, type ClusterDemand, totalOf } from './demand/demand.ts';
 import { GIB, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
+import { relistBytes } from './relist-memory.ts';
 
 /** The SLOs must hold again this soon. Pods tolerate an unreachable node for as long. */
 export const RECOVERY_SECONDS_MAX = 300;
@@ -135,12 +138,13 @@ export function mappedBytesOf({ causes }: RankedCauses): number {
   return totalOf(causes.filter(({ name }) => name === 'mapped database'));
 }
 
-/** `servers` API servers share the clients, and each spends `restartCores` on a restart. */
+/** `servers` API servers share the clients, and a restart costs each these cores and bytes. */
 function placeDemand(
   demand: ClusterDemand,
   scenario: Scenario,
   servers: number,
   restartCores = 0,
+  restartBytes = 0,
 ): PlacedDemand {
   const causes = COMPONENTS.map((component) =>
     causesOf(demand, component, scenario, servers),
@@ -161,10 +165,13 @@ function placeDemand(
       const [cores, mapped] = [forecast[i].cores.high, mappedBytesOf(memory)];
       const restart = component === 'kube-apiserver' ? restartCores : 0;
       found.cores += cores + restart;
-      found.bytes += memory.total;
+      const lists = component === 'kube-apiserver' ? restartBytes : 0;
+      found.bytes += memory.total + lists;
       found.mappedBytes += mapped;
       withMargin.cores += cores * CPU_ERROR + Math.max(margin.cores, restart * CPU_ERROR);
-      withMargin.bytes += (memory.total - mapped) * margin.memory + mapped;
+      const heap = memory.total - mapped;
+      withMargin.bytes +=
+        Math.max(heap * margin.memory, (heap + lists) * MODEL_ERROR.memory) + mapped;
     }
     return found.bytes > 0 ? found : [];
   });
@@ -194,7 +201,13 @@ export function peakOf(
   const relistSeconds = (slowness * totalOf(demand.relists)) / (servers * up);
   const relistCores = relistSeconds / (RECOVERY_SECONDS_MAX - DETECTION_SECONDS);
   const steady = placeDemand(demand, scenario, up);
-  const restart = placeDemand(demand, scenario, 1, startSeconds / START_SECONDS);
+  const restart = placeDemand(
+    demand,
+    scenario,
+    1,
+    startSeconds / START_SECONDS,
+    relistBytes(demand, scenario),
+  );
   const crash = placeDemand(demand, scenario, up, relistCores);
   const needOf = (i: number, of: keyof Load, ...states: PlacedDemand[]): number =>
     Math.max(

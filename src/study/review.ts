@@ -38,7 +38,7 @@ const ELECTED_S = 5;
 const LOAD_FACTORS = [1, 2, 4];
 
 const CLUSTER_SERVICES: readonly ReviewedService[] = [
-  { name: 'API calls', metric: 'rest_client_requests_total', countsFailures: true },
+  { name: 'API calls', metric: 'rest_client_requests_total', countsFailures: true, isApi: true },
   { name: 'new pods', metric: 'wavetank_pods_started_total', countsFailures: false },
 ];
 const ETCD_SERVICES: readonly ReviewedService[] = [

@@ -152,12 +152,11 @@ export class RequestHealth {
     for (const { fromNs, toNs } of ill)
       track.add({ state: 'degraded', value: 0, wanted: 1, fromNs, toNs });
     this.#addOutages(track, ill);
-    const record = track.record(window);
+    const record = { ...track.record(window), totals: this.#totals };
     if (last === undefined) return { ...record, worst: served, wanted: served };
     const worst = sum(ill, (one) => this.#servedIn(one));
     return {
       ...record,
-      totals: this.#totals,
       worst,
       wanted: worst + sum(ill, ({ lost }) => lost),
       recovered: last.toNs < this.#successNs && last.toNs <= window.toNs - NS_PER_S,

@@ -110,7 +110,7 @@ export interface InformerCounts {
 export interface RunHealth extends HealthRecord {
   readonly illNs?: readonly number[];
   readonly outageNs?: readonly number[];
-  /** The course of a signal of requests that was ill. It shows whether they were recovering. */
+  /** The course of a signal of requests. It shows whether they were recovering. */
   readonly totals?: readonly RequestTotals[];
   readonly informers?: readonly InformerCounts[];
 }

@@ -1,10 +1,12 @@
 /** Reduces a run's accounts to the demand of the cluster, whatever hosts it ran on. */
+
 import { assert, groupsBy } from '../../../engine/core/index.ts';
 import type { DiskLoad } from '../../../models/etcd/index.ts';
 import { clusterSize, partsAhead, sizeAt } from '../../analyze/index.ts';
 import type { CauseDemand, ReplicaDemand } from '../../run/result.ts';
 import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../../scenario/index.ts';
 import type { Judged } from '../../trial/index.ts';
+import { relistMemoryOf } from '../relist-memory.ts';
 import { countsOf, metricValues } from './counts.ts';
 import { meanShare } from './cron-bursts.ts';
 import { hasBursts } from './pod-loads.ts';
@@ -31,6 +33,8 @@ export interface ClusterDemand {
   readonly components: Readonly<Record<ControlPlaneComponent, ComponentDemand>>;
   /** CPU seconds if every client listed again, with the cluster-wide watches of each resource. */
   readonly relists: readonly Cause[];
+  /** The live bytes of all those lists. */
+  readonly relistMemory?: readonly Cause[];
   /** What else grows in proportion and has a limit: counts.ts. */
   readonly counts: readonly Cause[];
   readonly databaseBytes: number;
@@ -146,6 +150,7 @@ export function demandOf(judged: Judged): ClusterDemand {
       demand.flatMap(({ relists = [] }) => relists),
       () => true,
     ),
+    relistMemory: merged(relistMemoryOf(demand, scenario), () => true),
     counts: countsOf(judged, components['kube-apiserver'].memory, isSteady),
     databaseBytes:
       most('etcd_mvcc_db_total_size_in_bytes', 'max') + sizeAt(partsAhead(scenario), 0),

@@ -274,6 +274,9 @@ export function demandAt(model: ScaleModel, nodes: number): ClusterDemand {
     relists: large.relists.map((one) =>
       scaling.product(find(small.relists, one.cause, one.detail), one),
     ),
+    relistMemory: large.relistMemory?.map((one) =>
+      scaling.product(find(small.relistMemory ?? [], one.cause, one.detail), one),
+    ),
     counts: large.counts.map((one) =>
       scaling.linear(find(small.counts, one.cause, one.detail), one),
     ),

@@ -1,0 +1,2 @@
+- { title: Successful writes in the last 20 s, from: thresholds, where: { metric: 'wavetank_load_requests*' } }
+- { title: Retried writes, from: estimates, where: { metric: wavetank_api_client_retries_total, figure: count, labels: 'client=load/write' } }

@@ -1,0 +1,166 @@
+/** Whether a cluster comes back by itself, in `run`, `capacity` and `review`. */
+import * as assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import type { Diagnosis, Summary } from '../../src/analyze/index.ts';
+import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+
+const test = suite('diagnosis: recovery');
+const { path: folder, remove } = temporaryFolder();
+test.after(remove);
+
+const FILE = join(ROOT, 'examples/retry-storm.yaml');
+const WRITE = 'kubernetes.load.write';
+const RATE = `${WRITE}.requests.rate`;
+let calls = 0;
+
+async function wavetank(command: string, set: readonly string[], ...more: string[]) {
+  const flags = set.map((text) => `--set=${text}`);
+  const printed = await call([
+    command,
+    FILE,
+    ...flags,
+    ...more,
+    '--out',
+    join(folder, `${calls++}`),
+  ]);
+  return { ...printed, text: (printed.out + printed.err).replace(/\s+/g, ' ') };
+}
+
+async function summary(set: readonly string[], tries = '--no-try'): Promise<Summary> {
+  const { out, err } = await wavetank('run', set, tries, '-o', 'json');
+  assert.ok(out, err);
+  return JSON.parse(out);
+}
+
+async function diagnosis(set: readonly string[], tries?: string): Promise<Diagnosis> {
+  return (await summary(set, tries)).points[0].diagnosis!;
+}
+
+function load(rate: number, fields = ''): string {
+  return `user: "system:serviceaccount:a:b", requests: { verb: update, resource: configmaps, size: 1KB, rate: ${rate}/s }, ${fields}`;
+}
+
+function herd(fields: string): string[] {
+  return [
+    'faults=[]',
+    'horizon=110s',
+    'kubernetes.load=[]',
+    'kubernetes.version="1.34"',
+    'kubernetes.objects=[{ kind: ConfigMap, name: state, copies: 2000, size: 4KB }]',
+    `kubernetes.agents=[{ name: logs, kind: deployment, count: 100, lists: [configmaps], restartAt: 10s, ${fields} }]`,
+  ];
+}
+
+const IMPATIENT_HERD = herd('client: { timeout: 5s, backoff: 0s }');
+const LOOPS = {
+  retries: [],
+  relists: IMPATIENT_HERD,
+  redials: [
+    'faults=[]',
+    'horizon=80s',
+    `kubernetes.load=[{ name: write, ${load(40, 'client: { count: 1 }')} }, { name: burst, ${load(150, 'start: 15s, stop: 30s')} }]`,
+  ],
+  kills: [
+    ...herd('user: kubernetes-super-admin, backoff: 1s'),
+    'kubernetes.version="1.31"',
+    'kubernetes.controlPlane.cpuSpeed=0.5',
+    'kubernetes.kubeAPIServer.memoryLimit=700MiB',
+  ],
+};
+
+for (const [kind, set] of Object.entries(LOOPS)) {
+  test(`a loop of ${kind} is named, and what breaks it gives its result when pasted back`, async () => {
+    const { recovery, trial } = await diagnosis(set, '--try');
+    assert.equal(recovery?.state, 'collapsed');
+    assert.equal(recovery.loops[0].kind, kind);
+    const working = (trial?.breakers ?? []).filter((one) => one.recovery?.state !== 'collapsed');
+    assert.ok(working.length > 0);
+    for (const { remedy, recovery: promised } of working)
+      assert.deepEqual((await diagnosis([...set, ...remedy.set])).recovery, promised);
+  });
+}
+
+test('the first screen has the collapse and its loop, or the time of the recovery', async () => {
+  const { text } = await wavetank('run', [], '--no-try');
+  assert.match(text, /^No thresholds are set, but the cluster does not recover by itself/);
+  assert.match(text, /A retry storm sustains the overload: calls of "write" time out/);
+  const cured = await wavetank('run', [`${WRITE}.client.retries=1`], '--no-try');
+  assert.match(
+    cured.text,
+    /Recovery: requests succeed again \S+ m?s after the fault "stall" ended/,
+  );
+});
+
+const STATES = {
+  'too-short': ['horizon=30s'],
+  'trigger-lasts': ['faults.stall.for=1h', 'horizon=30s'],
+  'failed-before': [`kubernetes.load=[{ name: write, ${load(120)} }]`, 'faults.stall.at=25s'],
+  draining: [...herd(''), 'horizon=60s', 'kubernetes.agents.0.count=250'],
+  unharmed: ['faults.stall.for=10ms'],
+};
+
+for (const [state, set] of Object.entries(STATES)) {
+  test(`"${state}" is told apart from a collapse`, async () => {
+    assert.equal((await diagnosis(set)).recovery?.state, state);
+  });
+}
+
+test('informers that never sync fail the limit on unfinished work', async () => {
+  const limit = 'thresholds=[{ metric: wavetank_work, expect: availability > 99% }]';
+  const { exitStatus, points } = await summary([...IMPATIENT_HERD, limit]);
+  assert.equal(exitStatus, 99);
+  assert.ok(points[0].work?.some(({ kind, overdue }) => kind === 'informers' && overdue > 0));
+});
+
+test('only a load without `client` that had to wait gets the note on patient clients', async () => {
+  const hasNote = async (...set: string[]) =>
+    (await summary([...set, 'horizon=30s'])).notes?.some(({ code }) => code === 'patient-clients');
+  const patient = `kubernetes.load=[{ name: write, ${load(5)} }]`;
+  assert.equal(await hasNote(patient), true);
+  assert.equal(await hasNote(patient, 'faults=[]'), false);
+  assert.equal(await hasNote(), false);
+});
+
+test('capacity finds a limit of recovery below the steady limit, which `run` confirms', async () => {
+  const vary = ['--vary', `${RATE}=2/s..18/s`, '--tolerance', '50', '--uncertainty', '0'];
+  const { out } = await wavetank('capacity', [], ...vary, '--recovers-from', 'stall', '-o', 'json');
+  const [{ row, recovery }] = JSON.parse(out).answers;
+  assert.ok(Number.parseFloat(recovery.good) < Number.parseFloat(row.good));
+  assert.equal(
+    (await diagnosis([`${RATE}=${recovery.good}`, 'horizon=323s'])).recovery?.state,
+    'recovered',
+  );
+  assert.equal(recovery.atBad.state, 'collapsed');
+  const unknown = await wavetank('capacity', [], ...vary, '--recovers-from', 'stal');
+  assert.match(unknown.text, /no fault "stal".*name one of: stall/);
+});
+
+test('review tries a stall and a herd, and counts failed API calls as downtime', async () => {
+  const { text } = await wavetank('review', ['kubernetes.agents=[{ name: logs, lists: [pods] }]']);
+  assert.match(
+    text,
+    /^\d single points of failure\. The cluster does not recover after etcd stalls/,
+  );
+  assert.match(text, /all agents restart at once: no request fails/);
+});
+
+test('the estimated peak of a restart has the memory of the lists that a run shows', async () => {
+  const set = [
+    'faults=[]',
+    'kubernetes.load=[]',
+    'horizon=20s',
+    'etcd.members=3',
+    'kubernetes.version="1.32"',
+    'kubernetes.controlPlane={ replicas: 3 }',
+    'kubernetes.nodeGroups.worker.count=120',
+    'kubernetes.objects=[{ kind: Pod, name: app, copies: 6000, template: { cpu: 1m, memory: 1MB } }]',
+    'kubernetes.agents=[{ name: logs, lists: [pods], user: "system:serviceaccount:logs:agent" }]',
+  ];
+  const peak = async (mode: string): Promise<number> =>
+    JSON.parse((await wavetank('size', set, '--failover', mode, '-o', 'json')).out).plan.peak.bytes;
+  // The planner's margin on memory is 1.33.
+  assert.ok(1.33 * (await peak('estimate')) > (await peak('simulate')));
+});
+
+test.run();
