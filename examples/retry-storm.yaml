@@ -8,7 +8,7 @@ warmup: 2s
 replications: 1
 etcd: { members: 1 }
 kubernetes:
-  controlPlane: { cores: 1, memory: 8GiB, cpuSpeed: 0.1 }
+  controlPlane: { cores: 1, memory: 8GiB, cpuSpeed: 0.2 }
   nodeGroups: [{ name: worker, count: 3 }]
   objects:
     - { kind: ConfigMap, name: state, copies: 1000, size: 1KB }
@@ -16,6 +16,6 @@ kubernetes:
     - name: write
       user: system:serviceaccount:apps:writer
       client: { count: 20, timeout: 1s, retries: 20, backoff: 0s }
-      requests: { verb: update, resource: configmaps, size: 1KB, rate: 18/s }
+      requests: { verb: update, resource: configmaps, size: 1KB, rate: 20/s }
 faults:
   - { name: stall, pause: etcd/0, at: 15s, for: 8s }

@@ -11,8 +11,8 @@ base:
   etcd: { members: 1 }
   kubernetes:
     version: "1.34"
-    # A slow core scales the case down. The rates are a tenth of those for a usual core.
-    controlPlane: { cores: 1, memory: 8GiB, cpuSpeed: 0.1 }
+    # A slow core scales the case down. The rates are a fifth of those for a usual core.
+    controlPlane: { cores: 1, memory: 8GiB, cpuSpeed: 0.2 }
     nodeGroups: [{ name: worker, count: 5 }]
     objects:
       - { kind: ConfigMap, name: state, copies: 1000, size: 1KB }
@@ -21,7 +21,7 @@ base:
       - name: write
         user: system:serviceaccount:apps:writer
         client: { count: 20, timeout: 1s, retries: 20, backoff: 0s }
-        requests: { verb: update, resource: configmaps, size: 1KB, rate: 18/s }
+        requests: { verb: update, resource: configmaps, size: 1KB, rate: 20/s }
   faults: [{ name: stall, pause: etcd/0, at: 15s, for: 8s }]
 
 sweep:
@@ -31,21 +31,21 @@ sweep:
       stall: {}
       'stall, back-off': { kubernetes.load.write.client.backoff: 1s }
       'stall, one retry': { kubernetes.load.write.client.retries: 1 }
-      'stall, a ninth of the load': { kubernetes.load.write.requests.rate: 2/s }
+      'stall, a tenth of the load': { kubernetes.load.write.requests.rate: 2/s }
       herd: &herd
         faults: []
         kubernetes.load.write.requests.rate: 2/s
         kubernetes.load.write.client: { timeout: 1s }
         kubernetes.agents:
-          - { name: logs, kind: deployment, count: 150, lists: [pods], restartAt: 15s, client: { timeout: 5s, backoff: 0s } }
+          - { name: logs, kind: deployment, count: 200, lists: [pods], restartAt: 15s, client: { timeout: 3s, backoff: 0s } }
       'herd, in waves':
         <<: *herd
         kubernetes.agents:
-          - { name: logs, kind: deployment, count: 150, lists: [pods], restartAt: 15s, startOver: 75s, client: { timeout: 5s, backoff: 0s } }
+          - { name: logs, kind: deployment, count: 200, lists: [pods], restartAt: 15s, startOver: 75s, client: { timeout: 3s, backoff: 0s } }
       'herd, no timeout':
         <<: *herd
         kubernetes.agents:
-          - { name: logs, kind: deployment, count: 150, lists: [pods], restartAt: 15s }
+          - { name: logs, kind: deployment, count: 200, lists: [pods], restartAt: 15s }
 seeds: 2
 
 thresholds:
@@ -61,7 +61,7 @@ thresholds:
         - no trigger
         - 'stall, back-off'
         - 'stall, one retry'
-        - 'stall, a ninth of the load'
+        - 'stall, a tenth of the load'
         - 'herd, in waves'
         - 'herd, no timeout'
 

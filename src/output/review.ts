@@ -179,7 +179,9 @@ function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[
   ];
 }
 
-function reviewVerdict({ fewer, recoveries = [] }: ReviewFindings, singles: number): Span {
+function reviewVerdict({ faults, fewer, recoveries = [] }: ReviewFindings, singles: number): Span {
+  if (faults.length === 0)
+    return span('No fault can be judged, as too few requests succeed even without one.', 'warn');
   const found = `${singles === 0 ? 'No' : singles} single point${singles === 1 ? '' : 's'} of failure`;
   const isOverloaded = fewer?.steps[0]?.holds === false;
   const load = `, ${singles === 0 ? 'but' : 'and'} ${fewer?.what} cannot handle the current load`;

@@ -52,14 +52,14 @@ function herd(fields: string): string[] {
   ];
 }
 
-const IMPATIENT_HERD = herd('client: { timeout: 5s, backoff: 0s }');
+const IMPATIENT_HERD = herd('client: { timeout: 2s, backoff: 0s }');
 const LOOPS = {
   retries: [],
   relists: IMPATIENT_HERD,
   redials: [
     'faults=[]',
     'horizon=80s',
-    `kubernetes.load=[{ name: write, ${load(40, 'client: { count: 1 }')} }, { name: burst, ${load(150, 'start: 15s, stop: 30s')} }]`,
+    `kubernetes.load=[{ name: write, ${load(50, 'client: { count: 1 }')} }, { name: burst, ${load(250, 'start: 15s, stop: 30s')} }]`,
   ],
   kills: [
     ...herd('user: kubernetes-super-admin, backoff: 1s'),
@@ -95,7 +95,7 @@ test('the first screen has the collapse and its loop, or the time of the recover
 const STATES = {
   'too-short': ['horizon=30s'],
   'trigger-lasts': ['faults.stall.for=1h', 'horizon=30s'],
-  'failed-before': [`kubernetes.load=[{ name: write, ${load(120)} }]`, 'faults.stall.at=25s'],
+  'failed-before': [`kubernetes.load=[{ name: write, ${load(200)} }]`, 'faults.stall.at=25s'],
   draining: [...herd(''), 'horizon=60s', 'kubernetes.agents.0.count=250'],
   unharmed: ['faults.stall.for=10ms'],
 };
@@ -107,7 +107,7 @@ for (const [state, set] of Object.entries(STATES)) {
 }
 
 test('informers that never sync fail the limit on unfinished work', async () => {
-  const limit = 'thresholds=[{ metric: wavetank_work, expect: availability > 99% }]';
+  const limit = 'thresholds=[{ metric: wavetank_offered_work, expect: availability > 99% }]';
   const { exitStatus, points } = await summary([...IMPATIENT_HERD, limit]);
   assert.equal(exitStatus, 99);
   assert.ok(points[0].work?.some(({ kind, overdue }) => kind === 'informers' && overdue > 0));
@@ -123,7 +123,7 @@ test('only a load without `client` that had to wait gets the note on patient cli
 });
 
 test('capacity finds a limit of recovery below the steady limit, which `run` confirms', async () => {
-  const vary = ['--vary', `${RATE}=2/s..18/s`, '--tolerance', '50', '--uncertainty', '0'];
+  const vary = ['--vary', `${RATE}=2/s..24/s`, '--tolerance', '50', '--uncertainty', '0'];
   const { out } = await wavetank('capacity', [], ...vary, '--recovers-from', 'stall', '-o', 'json');
   const [{ row, recovery }] = JSON.parse(out).answers;
   assert.ok(Number.parseFloat(recovery.good) < Number.parseFloat(row.good));

@@ -37,6 +37,8 @@ const EMPTY_LIST: StoreResult = {
   fromCache: true,
   unchanged: false,
   conflicts: 0,
+  retryAfterS: 0,
+  etcdNs: 0,
 };
 
 /** Returns one entry per resource with cluster-wide watches, and one for opening all watches. */

@@ -49,7 +49,7 @@ function recordHealth({ health }: Metrics, agent: string, all: () => readonly Re
   });
 }
 
-/** `all` returns the informers that run now. The account exists only once some have been waiting. */
+/** `all` returns the informers that run now. The account exists once some have had to wait. */
 export function accountForInformers(
   metrics: Metrics,
   agent: string,

@@ -8,7 +8,7 @@ import type { Loop } from './types.ts';
 
 /** Retries sustain an overload if the servers get this many times the earlier requests. */
 const AMPLIFICATION_MIN = 1.3;
-/** Handshakes matter from this share of the servers' CPU time, and a client from this of the load. */
+/** The share from which handshakes, retries or one client matter. */
 const SHARE_MIN = 0.15;
 const CLIENTS_MAX = 4;
 
@@ -60,7 +60,7 @@ function busiestClients({ scenario, run, phases }: Aftermath): string[] {
   );
 }
 
-/** The kills of the server that was killed most often after `fromNs`, if that was more than once. */
+/** The kills of the server that was killed most often after `fromNs`, if more than once. */
 export function repeatedKills({ metrics }: RunResult, fromNs: number): EventRow[] {
   const kills = metrics.events.filter(
     ({ kind, subject, timeNs }) =>
@@ -83,6 +83,11 @@ export function killLoops(aftermath: Aftermath): Loop[] {
   }));
 }
 
+export function hasTimeout({ kubernetes }: Scenario, agent: string): boolean {
+  const found = kubernetes?.agents.find(({ name }) => name === agent);
+  return (found?.client?.timeoutNs ?? Infinity) < Infinity;
+}
+
 function relistLoops({ scenario, ill, phases }: Aftermath, usual: 'timeout' | 'rejection'): Loop[] {
   const retrying = ill.map((signal) => ({
     detail: `agent/${signal.subject}`,
@@ -90,9 +95,8 @@ function relistLoops({ scenario, ill, phases }: Aftermath, usual: 'timeout' | 'r
   }));
   const informers = sumOf(retrying);
   const clients = largest(retrying);
-  const agent = scenario.kubernetes?.agents.find(({ name }) => clients[0] === `agent/${name}`);
   // A rejection is cheap. The lists that time out are the wasted work.
-  const after = (agent?.client?.timeoutNs ?? Infinity) < Infinity ? 'timeout' : usual;
+  const after = ill.some(({ subject }) => hasTimeout(scenario, subject)) ? 'timeout' : usual;
   return informers > 0 ? [{ kind: 'relists', clients, informers, after }] : [];
 }
 

@@ -7,7 +7,7 @@ import { type RunHealth, type Segment, WORK_DEADLINE_NS } from '../../../engine/
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { workOf } from '../verdicts/work.ts';
-import { type Aftermath, clientLoops, killLoops, repeatedKills } from './loops.ts';
+import { type Aftermath, clientLoops, hasTimeout, killLoops, repeatedKills } from './loops.ts';
 import { informersAt, isImproving, type Phases, requestRates, wasFallingBehind } from './trends.ts';
 import { triggersOf } from './triggers.ts';
 import { RECOVERY_STATES, type Recovery, type RunRecovery, type Trigger } from './types.ts';
@@ -93,13 +93,19 @@ function figuresOf(aftermath: Aftermath): Pick<RunRecovery, 'goodput' | 'unsynce
 
 /** Judges a run that is still ill `afterNs` after its trigger has ended. */
 function outlookOf(aftermath: Aftermath, afterNs: number): Pick<RunRecovery, 'state' | 'loops'> {
-  const { run, phases, ill, kills } = aftermath;
+  const { scenario, run, phases, ill, kills } = aftermath;
   const { calls, agent } = witnessesOf(aftermath);
   if (calls && wasFallingBehind(calls, phases.before)) return { state: 'failed-before', loops: [] };
   if (kills.length > 0) return { state: 'collapsed', loops: killLoops(aftermath) };
   if (ill.length === 0 || afterNs < Math.max(TREND.ns, TREND.rows * run.metrics.seriesIntervalNs))
     return { state: 'too-short', loops: [] };
   if (isImproving(agent ?? calls ?? ill[0], phases)) return { state: 'draining', loops: [] };
+  if (agent && !hasTimeout(scenario, agent.subject)) {
+    // Every list that the server ends is then progress, however long the others must wait.
+    const [from, to] = [phases.middle.fromNs, phases.last.toNs].map((ns) => informersAt(agent, ns));
+    if (to.waiting < from.waiting) return { state: 'draining', loops: [] };
+    if (afterNs < DELAY_NS_MAX) return { state: 'too-short', loops: [] };
+  }
   const loops = clientLoops(aftermath);
   if (loops.length > 0) return { state: 'collapsed', loops };
   return { state: afterNs < STUCK_NS_MIN ? 'too-short' : 'stuck', loops };

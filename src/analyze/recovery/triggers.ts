@@ -43,7 +43,7 @@ function agentTriggers({ name, start, process, relistNs, calls }: AgentScenario)
   return [{ kind: 'start', name, fromNs: start.atNs, toNs }, restart];
 }
 
-/** In the order of their starts. What holds from the first instant is the setting, not a trigger. */
+/** In the order of their starts. What holds from the first instant is no trigger. */
 export function triggersOf(scenario: Scenario, { metrics, simulatedNs }: RunResult): Trigger[] {
   const { load = [], agents = [] } = scenario.kubernetes ?? {};
   const ends = metrics.events.filter(({ kind }) => kind === 'fault over');
