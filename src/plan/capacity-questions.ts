@@ -1,6 +1,6 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
 
-import { isNodeCount, nodeCount, withoutSuspects, workloadSettings } from '../analyze/index.ts';
+import { isNodeCount, nodeCount, workloadSettings } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { clockErrors } from '../run/index.ts';
 import {
@@ -18,7 +18,7 @@ import {
   withDecidableStartup,
 } from '../trial/index.ts';
 import { forPlanning } from './demand/estimate.ts';
-import { type Fault, recoveryFault } from './recovery-fault.ts';
+import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';
 
 export interface Question {
   readonly path: string;
@@ -130,9 +130,7 @@ function differInClocks(a: Scenario, b: Scenario): boolean {
 export function capacityQuestions(query: CapacityQuery, written: ReadScenario): Question[] {
   const fault =
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
-  const read = forPlanning(
-    fault ? (set) => withoutSuspects(written(set), [{ kind: 'fault', name: fault.name }]) : written,
-  );
+  const read = forPlanning(fault ? (set) => withoutTriggers(written(set), fault) : written);
   const { uncertainty, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;

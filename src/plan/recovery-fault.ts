@@ -38,6 +38,12 @@ export function recoveryFault(text: string, read: ReadScenario): Fault {
   return fault;
 }
 
+/** Keeps only the other faults that hold from the start, such as a host that is down. */
+export function withoutTriggers(scenario: Scenario, fault: Fault): Scenario {
+  const faults = scenario.faults.filter(({ name, atNs }) => atNs === 0 && name !== fault.name);
+  return { ...scenario, faults };
+}
+
 /** The scenario with the fault, until `afterS` after its end. Thresholds play no part. */
 export function withFault(steady: Scenario, fault: Fault, afterS: number): Scenario {
   const { forNs, everyNs, times } = fault;

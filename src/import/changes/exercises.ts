@@ -41,7 +41,7 @@ const DRAIN_SECONDS = 180;
 const FAILURE_NODES_MAX = 50;
 const LARGE_HOST_CORES = 64;
 /** A new DaemonSet's pods start within this time, and each lists. */
-const CLIENTS_START_OVER = '10s';
+const CLIENTS_START_SECONDS = 10;
 
 function hasOwnLoad(scenario: JsonMap): boolean {
   const lists = [scenario.workload, scenario.faults, at(scenario, 'kubernetes', 'load')];
@@ -75,7 +75,14 @@ function withStarts(scenario: JsonMap, { clients }: Proposal, start: number): Js
   const agents = listOf(at(scenario, 'kubernetes', 'agents')).map((agent) => {
     const client = clients.find((one) => one.agent.name === at(agent, 'name'));
     if (client === undefined || typeof agent !== 'object') return agent;
-    return { start: `${start}s`, startOver: CLIENTS_START_OVER, ...agent };
+    // A bound must hold if the pods start as fast as the controller can create them.
+    const isHerd = client.source === 'bound' && client.agent.kind === 'daemon';
+    const fastest = isHerd ? Math.ceil(nodesOf(scenario) / controllerQps(scenario)) : Infinity;
+    return {
+      start: `${start}s`,
+      startOver: `${Math.min(CLIENTS_START_SECONDS, fastest)}s`,
+      ...agent,
+    };
   });
   return withKubernetes(scenario, { agents });
 }
