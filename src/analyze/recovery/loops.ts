@@ -42,12 +42,15 @@ function serverCpu({ demand = [] }: RunResult): CauseDemand[] {
   return demand.flatMap(({ component, cpu }) => (component === 'kube-apiserver' ? cpu : []));
 }
 
-/** The loads and agents that still run, and whose calls took most of the servers' CPU time. */
-function busiestClients({ scenario, run, phases }: Aftermath): string[] {
+/** The loads and agents that ran after `sinceNs`, and whose calls took most CPU time. */
+function busiestClients(
+  { scenario, run, phases }: Aftermath,
+  sinceNs = phases.last.fromNs,
+): string[] {
   const { load = [], agents = [] } = scenario.kubernetes ?? {};
   const running = new Map([
     ...load
-      .filter(({ stopNs }) => stopNs > phases.last.fromNs)
+      .filter(({ stopNs }) => stopNs > sinceNs)
       .map(({ name, user }) => [user.agent, `load/${name}`] as const),
     ...agents.map(({ name, user }) => [user.agent, `agent/${name}`] as const),
   ]);
@@ -107,7 +110,15 @@ function redialLoops(aftermath: Aftermath): Loop[] {
   const cpu = serverCpu(run);
   const cpuShare = sumOf(cpu.filter(({ cause }) => cause === 'handshakes')) / sumOf(cpu);
   if (handshakes < 1 || cpuShare < SHARE_MIN) return [];
-  return [{ kind: 'redials', clients: busiestClients(aftermath), handshakes, cpuShare }];
+  // The waiting calls of a load that has stopped go on dialing.
+  return [
+    {
+      kind: 'redials',
+      clients: busiestClients(aftermath, phases.before.toNs),
+      handshakes,
+      cpuShare,
+    },
+  ];
 }
 
 /** The loops of clients. Retries that reach no server, or an etcd that is down, sustain nothing. */
