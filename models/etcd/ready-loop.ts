@@ -48,6 +48,8 @@ export class ReadyLoop {
   /** Wall-clock ticks that arrived while the Raft loop was busy. */
   #wallTicksWaiting = 0;
   #handAfterSync = false;
+  /** Entries that are applied before their sync count as durable. Their loss is not modelled. */
+  #isPersisted = false;
   #afterTurn: (() => void) | null = null;
   #syncStartNs = 0;
   /** The last entry whose commit time has been recorded. */
@@ -213,7 +215,11 @@ export class ReadyLoop {
     }
     // Entries that are committed in the same Ready that writes them wait for the sync
     // (single member, <= 3.5: etcd#14370, raft.go `shouldWaitWALSync`).
-    this.#handAfterSync = ready.entryCount > 0 && ready.committedTo >= ready.entriesFrom;
+    const isUnsynced = ready.entryCount > 0 && ready.committedTo >= ready.entriesFrom;
+    const { appliesBeforeSync = false } = this.#shared.features;
+    this.#isPersisted = isUnsynced && appliesBeforeSync && ready.state === 'leader';
+    this.#handAfterSync = isUnsynced && !this.#isPersisted;
+    if (this.#isPersisted) this.#persist();
     if (!this.#handAfterSync) this.#hand();
     if (ready.state === 'leader') this.#sendAll();
     if (ready.snapshotIndex > 0) this.#links.installSnapshot(ready.snapshotIndex);
@@ -258,6 +264,11 @@ export class ReadyLoop {
   }
 
   #onEnd(): void {
+    if (!this.#isPersisted) this.#persist();
+    this.#finish();
+  }
+
+  #persist(): void {
     const ready = this.#ready;
     this.#raft.persist(ready);
     if (this.#shared.proposals.hasCopies && ready.entryCount > 0)
@@ -265,7 +276,6 @@ export class ReadyLoop {
     if (ready.entryCount > 0 && ready.state === 'leader') {
       this.#stamp(this.#shared.requests.synced, ready.entriesFrom, ready.entriesTo);
     }
-    this.#finish();
   }
 
   /** Counts the appends or responses received in an iteration that has no simulated entries. */

@@ -11,6 +11,8 @@ export interface EtcdFeatures {
    * fsync (etcd-io/raft v3.6 `MsgStorageAppendResp`).
    */
   readonly selfAck: 'append' | 'persist';
+  /** A single member responds while its WAL sync runs (etcd#14370; fixed in 3.4.21, 3.5.5). */
+  readonly appliesBeforeSync?: boolean;
   /**
    * A backend transaction with a real delete commits at unlock (batch_tx.go
    * `pendingDeleteOperations`; etcd#17238 in 3.4.30, 3.5.12, 3.6).
@@ -88,6 +90,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     minor,
     patch,
     selfAck: minor >= 6 ? 'persist' : 'append',
+    appliesBeforeSync: minor < 4 || (minor === 4 && patch < 21) || (minor === 5 && patch < 5),
     revokeCommits: minor >= 6 || (minor === 5 && patch >= 12) || (minor === 4 && patch >= 30),
     compactLogOften: minor >= 6,
     snapshotStopsApply: minor >= 6,

@@ -18,7 +18,7 @@ test('buffered writes beside the WAL delay fsyncs and writes as measured', async
       const isWithin = (ms: number) => ms >= real / factor && ms <= real * factor;
       const cell = (ms: number) => (isWithin(ms) ? `${ms} / ${real}` : `**${ms} / ${real}**`);
       const now = Math.round(simulated[figure]);
-      assert.ok(now >= real / factor, `${first.case}, ${figure}: ${now} ms`);
+      assert.ok(isWithin(now), `${first.case}, ${figure}: ${now} ms`);
       table.push(`| ${first.case} | ${figure} | ${cell(Number(first_run_ms))} | ${cell(now)} |`);
     }
   }

@@ -64,7 +64,7 @@ export const KNOWN: Series = {
   pods: 3000,
   podBytes: 4290,
   configMaps: 5000,
-  cpuSpeed: 1.02,
+  cpuSpeed: 0.75,
   cases: {
     'herd-fair': herd(false),
     'herd-exempt': herd(true),

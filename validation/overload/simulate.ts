@@ -53,6 +53,7 @@ function faultsOf({ fault, trigger: [from, to] }: OverloadCase): object[] {
     name,
     kill: `${name}/0`,
     at: '0s',
+    for: '1h',
   }));
   const action = fault === 'pause etcd' ? { pause: 'etcd/0' } : { kill: 'kube-apiserver/0' };
   return fault

@@ -44,7 +44,15 @@ export class Handshakes {
     this.#total.add(count);
     this.#serial = (this.#serial + 1) & 0x7fffffff;
     this.#open.set(this.#serial, done);
-    process.execute(partNs, this.#type, this.#serial, 0, account, this.#trips);
+    process.execute(
+      partNs,
+      this.#type,
+      this.#serial,
+      0,
+      account,
+      this.#trips,
+      Math.round(this.#trips),
+    );
     for (let i = 1; i < parts; i++) process.execute(partNs, this.#type, NO_SERIAL, 0, account);
   }
 

@@ -46,7 +46,7 @@ export function compactionFindings(
   const about = { subject: '', point, weight: operations };
   if (isIncluded) {
     const message =
-      "The compaction reaches the disk's limits. Real clusters then had up to four times the simulated write p99.";
+      "The compaction reaches the disk's limits. Real stalls then vary: one in six was far longer than simulated.";
     return [{ ...about, code: 'slow-compaction', bias: 'optimistic', message, hint: '' }];
   }
   const atSeconds = Math.max(1, Math.ceil(scenario.warmupNs / NS_PER_S));
