@@ -162,6 +162,7 @@ export class ApiServer implements ApiEndpoint {
       requests: () => this.#links.gate.requests,
       idleNs: idleWorkNs(constants, scenario) * host.cpu.idleScaleOf(name),
     });
+    this.process.holdResponse = (bytes) => this.#memory.holdResponse(bytes);
     this.process.demand.relists = () => relistCosts(this.#watches, this.storage, constants);
     this.#path = new RequestPath(ctx, name, () => this.#links);
     this.#links = this.#createLinks(costs, defaulting, handler);

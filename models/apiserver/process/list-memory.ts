@@ -48,11 +48,16 @@ export class ListMemory {
     this.#etcdCopies = constants.get('apiserver.etcdResponseCopies');
   }
 
+  /** A response of etcd with values of `bytes`. */
+  responseBytes(bytes: number): number {
+    return this.#etcdCopies * bytes;
+  }
+
   /** The copies of the listed objects. */
   objectBytes(info: ResourceInfo, { count, bytes, fromCache }: StoreResult): number {
     const structs = count * (STRUCT_BYTES[info.name] ?? SMALL_STRUCT_BYTES);
     const decoded = decodedBytes(info, count, bytes, this.#decodedRatio);
-    const read = fromCache ? structs : decoded + this.#etcdCopies * bytes;
+    const read = fromCache ? structs : decoded + this.responseBytes(bytes);
     // The converter copies all maps of a custom resource, and shares only its strings.
     return read + (info.encoding === 'json' ? decoded - bytes : this.#conversionRatio * structs);
   }

@@ -135,6 +135,18 @@ export class ServerMemory {
     const bytes = this.#streamingLists
       ? Math.max(objectBytes, this.#garbageBytes(members * list.bytes))
       : objectBytes + members * this.#lists.bufferBytes(info, list, encoding, isGrowing);
+    return this.#hold(bytes);
+  }
+
+  /** etcd sends a list's whole key range, however few objects its selector then keeps. */
+  holdResponse(bytes: number): () => void {
+    const kilobytes = this.#hold(this.#lists.responseBytes(bytes));
+    return () => {
+      if (kilobytes > 0) this.free(kilobytes);
+    };
+  }
+
+  #hold(bytes: number): number {
     if (bytes < HELD_BYTES_MIN) return 0;
     const kilobytes = Math.ceil(bytes / 1000);
     this.#update();

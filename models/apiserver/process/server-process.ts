@@ -38,6 +38,7 @@ export class ServerProcess implements ReplicaCpu {
   readonly #coldStart: ColdStart;
   readonly #backlogSaving: number;
   readonly #memory: MemoryId;
+  holdResponse: ReplicaCpu['holdResponse'];
   alive = false;
   /** True between SIGSTOP and SIGCONT. */
   paused = false;

@@ -56,6 +56,8 @@ export interface EtcdCall {
   readonly decoders: number;
   /** Start time of the call, set by the client. */
   startNs: number;
+  /** Called when a page has arrived, before it is decoded. */
+  onPage?(process: ReplicaCpu): void;
   onAnswer(outcome: OutcomeCode, slot: number): void;
 }
 
@@ -348,6 +350,7 @@ export class EtcdClient implements PortClients {
     const json = this.#calls[slot]?.json === true;
     if (read !== null) {
       const isRead = requests.outcome[slot] !== Outcome.tooLarge;
+      if (requests.outcome[slot] === Outcome.ok) this.#calls[slot]?.onPage?.(this.#cpu);
       if (isRead) workNs += this.#decodePage(read, this.#calls[slot]?.decoders ?? 1);
     } else if (value !== null && this.#objectsIn(slot) > 0) {
       workNs += this.#costs.decode(value.bytes, json) + this.#decryptNs(1, value.bytes);

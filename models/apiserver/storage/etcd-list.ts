@@ -11,7 +11,7 @@ import type { ListSession } from './list-session.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { OperationTarget } from './operations.ts';
 import { failure, storeResult } from './results.ts';
-import type { ListOptions, StoreDone } from './types.ts';
+import type { ListOptions, ReplicaCpu, StoreDone } from './types.ts';
 
 /** store.go `maxLimit`. */
 const PAGE_MAX = 10_000;
@@ -31,6 +31,7 @@ export class ListOperation implements EtcdCall {
   #bytes = 0;
   #examined = 0;
   #etcdNs = 0;
+  #freePage: (() => void) | undefined;
 
   constructor(
     target: OperationTarget,
@@ -59,7 +60,13 @@ export class ListOperation implements EtcdCall {
     client.readGroup(this, this.#read, stored.prefixBytes + this.#options.namespace.length);
   }
 
+  onPage(process: ReplicaCpu): void {
+    this.#freePage ??= process.holdResponse?.(this.#read.bytes);
+  }
+
   onAnswer(outcome: OutcomeCode, _slot: number): void {
+    this.#freePage?.();
+    this.#freePage = undefined;
     const { nowNs } = this.#target.stored.cluster.shared.sim;
     const read = this.#read;
     this.#target.recordEtcd('list', nowNs - this.startNs, 1);

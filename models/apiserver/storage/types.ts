@@ -28,6 +28,8 @@ export interface ReplicaCpu {
   /** Jobs that wait for a thread, per core; 0 if a job is long. */
   readonly backlog?: number;
   readonly demand?: ProcessDemand;
+  /** Keeps a response of etcd in memory until the returned function is called. */
+  holdResponse?: (bytes: number) => () => void;
   /** `trips` counts the times that the work waits in Go's run queue, if all threads are busy. */
   execute(
     workNs: number,

@@ -74,6 +74,15 @@ test('memory grows with the concurrent lists, and flow control bounds it', () =>
   assert.ok(peak(FAIR, 300) < peak(EXEMPT, 100));
 });
 
+test("a list from etcd holds all pods in memory, even if it selects one node's", () => {
+  const [cached, fromEtcd] = ['any', 'consistent'].map((consistency) => {
+    const agents = [{ ...EXEMPT, count: 100, ownNodeOnly: true, consistency }];
+    return overloadRun({ version: '1.28', agents }).max(...MEMORY);
+  });
+  // 100 responses of 3 MB, with 1.5 copies each and GOGC=100, are at most 900 MB.
+  assert.ok(fromEtcd - cached > 500e6, `${[cached, fromEtcd]}`);
+});
+
 test('an OOM kill brings the next herd, unless the agents start in waves', () => {
   const kills = (startOver: string) =>
     overloadRun({
