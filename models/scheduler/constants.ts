@@ -62,6 +62,14 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     `${REAL}: Filter and Score of 100 nodes compared with 500; starting and joining 16 goroutines`,
   ),
   entry(
+    'scheduler.rankNodeNs',
+    390,
+    200,
+    600,
+    'measured',
+    `${REAL}: CPU profiles at 5,000 and 30,000 nodes; the serial part of scoring one node`,
+  ),
+  entry(
     'scheduler.gaugeNodeNs',
     65,
     30,
@@ -283,6 +291,7 @@ export function cycleCosts(constants: Constants, features: SchedulerFeatures): C
     snapshotClaimNs: features.followsClaims ? 0 : constants.get('scheduler.snapshotClaimNs'),
     pointNs: constants.get('scheduler.pointNs'),
     passNs: constants.get('scheduler.passNs'),
+    rankNodeNs: constants.get('scheduler.rankNodeNs'),
     gaugeNodeNs: features.countsEachNode ? constants.get('scheduler.gaugeNodeNs') : 0,
     removedNodeNs: constants.get('scheduler.removedNodeNs'),
     podAffinityNs: constants.get('scheduler.podAffinityNs'),

@@ -43,6 +43,8 @@ export interface CycleCosts {
   readonly deviceNodeNs: number;
   /** Cost of one score plugin per node. */
   readonly scoreNodeNs: number;
+  /** The part of scoring a node that is serial: its result's allocation, and `selectHost`. */
+  readonly rankNodeNs?: number;
   /** Cost per node of counting pods for one spread constraint. */
   readonly spreadNodeNs: number;
   /** Cost of recording a rejected node's status under a lock. */
@@ -222,7 +224,10 @@ export class CycleWork {
     let plugins = podClass.isBestEffort ? 3 : 4;
     if (podClass.hasPreferredNodes) plugins++;
     if (spreadScore !== null) plugins += spreadScore.constraints;
-    this.parallelNs += feasible * plugins * costs.scoreNodeNs;
+    const nodeNs = plugins * costs.scoreNodeNs;
+    const rankNs = Math.min(nodeNs, costs.rankNodeNs ?? 0);
+    this.serialNs += feasible * rankNs;
+    this.parallelNs += feasible * (nodeNs - rankNs);
     if (byPods) this.parallelNs += feasible * costs.podAffinityNs;
   }
 
