@@ -5,7 +5,7 @@ import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 
 /** CPU time of one round at `cpuSpeed: 1`. docs/models/machine.md says how it was calibrated. */
-const REFERENCE_ROUND_US = 3_900;
+const REFERENCE_ROUND_US = 3_200;
 const SAMPLES = 7;
 const SAMPLE_US = 1_250_000;
 /** The fastest sample over the slowest one, above which one speed describes a machine badly. */
