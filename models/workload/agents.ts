@@ -112,8 +112,16 @@ export class Agent {
       timeoutNs,
       servers: to,
     });
-    const { timeoutNs = Infinity, connections: connectionsMax } = scenario.client ?? {};
-    const client = { ...options(timeoutNs, servers.apiAddresses), connectionsMax };
+    const {
+      timeoutNs = Infinity,
+      connections: connectionsMax,
+      ignoresRetryAfter,
+    } = scenario.client ?? {};
+    const client = {
+      ...options(timeoutNs, servers.apiAddresses),
+      connectionsMax,
+      ignoresRetryAfter,
+    };
     this.#retries = scenario.client?.retries
       ? new RetryLoop(ctx, client.name, scenario.client)
       : null;

@@ -81,9 +81,9 @@ export const BLIND: Series = {
   etcd: '3.5.30',
   featureGates: 'SizeBasedListCostEstimate=true',
   pods: 2000,
-  podBytes: 4000,
+  podBytes: 4190,
   configMaps: 2000,
-  cpuSpeed: 1,
+  cpuSpeed: 0.73,
   cases: {
     'default-levels': { end: 85, trigger: [5, 5], informers: { count: 400, start: 5 } },
     'memory-limit': {
