@@ -195,7 +195,11 @@ export class Costs {
       const count = isList ? result.count : 1;
       const storedBytes = isList ? result.bytes : (result.object?.bytes ?? 0);
       const eachBytes = storedBytes / Math.max(1, count);
-      const encodeNs = count * this.#encoder.objectNs(kind.info, encoding, eachBytes);
+      const isUnflushed = isList && (!this.#streamsLists || storedBytes > this.#gzipBytesMin);
+      const eachNs = isUnflushed
+        ? this.#encoder.unflushedNs(kind.info, encoding, eachBytes)
+        : this.#encoder.objectNs(kind.info, encoding, eachBytes);
+      const encodeNs = count * eachNs;
       request.garbageNs = isList ? encodeNs * this.#listGarbageRatio : 0;
       ns += encodeNs - request.garbageNs;
       bytes += Math.round(count * this.#encoder.wireBytes(kind.info, encoding, eachBytes));

@@ -146,6 +146,12 @@ export class GarbageCollector {
     return this.#allocate(shareNs + extraNs, totalNs - savedNs) - savedNs;
   }
 
+  /** How long a cycle over `liveBytes` lasts. A busy process marks with a quarter of its cores. */
+  markingNs(liveBytes: number): number {
+    const share = this.#isBusy ? BACKGROUND_RATIO / (1 + BACKGROUND_RATIO) : 1;
+    return (liveBytes * this.#markByteNs) / (share * this.#o.cores * this.#o.speed);
+  }
+
   /** The next `workNs` of jobs have no share, because `collect` gets their garbage. */
   exclude(workNs: number): void {
     this.#excludedNs = workNs;

@@ -156,11 +156,17 @@ export class ServerMemory {
     return kilobytes;
   }
 
-  /** Frees `kilobytes` after the time needed to send the list. A streamed one is sent already. */
-  send(listBytes: number, kilobytes: number): void {
-    const forNs = this.#streamingLists
-      ? 0
-      : Math.ceil((listBytes / this.#bytesPerSecond) * NS_PER_S);
+  /**
+   * Frees `kilobytes` after the time needed to send the list. A streamed one is sent already, but
+   * a collection that began before it ended still finds it live.
+   */
+  send(list: StoreResult | null, members: number, kilobytes: number): void {
+    const sendNs = ((members * (list?.bytes ?? 0)) / this.#bytesPerSecond) * NS_PER_S;
+    const isStreamed = this.#streamingLists && list?.fromCache === true;
+    const { collector } = this.#process;
+    const forNs = Math.ceil(
+      isStreamed ? collector.markingNs(this.#liveBytes + this.#filledBytes) : sendNs,
+    );
     this.#sim.schedule(forNs, this.#freeType, kilobytes, this.#process.life);
   }
 

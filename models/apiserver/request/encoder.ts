@@ -28,6 +28,7 @@ const METADATA_SHARE = 0.5;
 export class Encoder {
   readonly #structNs: number;
   readonly #fieldByteNs: number;
+  readonly #flushByteNs: number;
   readonly #textByteNs: number;
   readonly #customByteNs: number;
   readonly #jsonRatio: number;
@@ -38,6 +39,7 @@ export class Encoder {
     const get = (name: string) => constants.get(`apiserver.${name}`);
     this.#structNs = get('encodeNs');
     this.#fieldByteNs = get('encodeByteNs');
+    this.#flushByteNs = get('listFlushByteNs');
     this.#textByteNs = get('encodeTextByteNs');
     this.#customByteNs = get('customEncodeByteNs');
     this.#jsonRatio = get('jsonEncodeRatio');
@@ -53,6 +55,16 @@ export class Encoder {
     if (info.encoding === 'json') return structNs * this.#jsonRatio + shown * this.#customByteNs;
     const ns = structNs + fields * this.#fieldByteNs + (shown - fields) * this.#textByteNs;
     return encoding === 'protobuf' ? ns : ns * this.#jsonRatio;
+  }
+
+  /**
+   * The same in a list that is compressed or buffered. The measured costs are of streamed lists,
+   * which hand every 4 KiB to the connection's goroutine. Only built-in kinds were profiled.
+   */
+  unflushedNs(info: ResourceInfo, encoding: Encoding, bytes: number): number {
+    const ns = this.objectNs(info, encoding, bytes);
+    if (info.encoding === 'json' || encoding === 'table') return ns;
+    return Math.max(0, ns - fieldBytes(info, bytes) * this.#flushByteNs);
   }
 
   /** CPU time to encode a watch event. JSON is scanned again when embedded (`json.RawMessage`). */

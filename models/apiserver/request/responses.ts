@@ -168,8 +168,7 @@ export class Responses {
     if (this.#sim.nowNs >= request.deadlineNs && request.code < 300) this.#timeOut(request);
     request.encodeNs = this.#sim.nowNs - request.stepNs;
     if (request.heldKilobytes > 0 && request.call.isClosedLoop !== true) {
-      const bytes = request.seated * (request.answer?.bytes ?? 0);
-      this.#links().memory.send(bytes, request.heldKilobytes);
+      this.#links().memory.send(request.answer, request.seated, request.heldKilobytes);
       request.heldKilobytes = 0;
     }
     const waitNs = this.#links().audit.log(request.members);
