@@ -35,6 +35,8 @@ export interface Series {
   readonly featureGates: string;
   readonly pods: number;
   readonly podBytes: number;
+  /** Whether the real pods have the status of running ones. */
+  readonly hasStatus?: boolean;
   readonly configMaps: number;
   readonly cpuSpeed: number;
   readonly cases: Readonly<Record<string, OverloadCase>>;
@@ -77,7 +79,7 @@ export const KNOWN: Series = {
 };
 
 /** Predicted, and then measured with client-go itself. */
-export const BLIND: Series = {
+const FIRST: Series = {
   etcd: '3.5.30',
   featureGates: 'SizeBasedListCostEstimate=true',
   pods: 2000,
@@ -118,3 +120,44 @@ export const BLIND: Series = {
     },
   },
 };
+
+/** The same, after the model was corrected with the first series. */
+const SECOND: Series = {
+  ...FIRST,
+  pods: 1500,
+  podBytes: 5280,
+  hasStatus: true,
+  cpuSpeed: 0.70,
+  cases: {
+    'default-levels': { end: 50, trigger: [6, 6], informers: { count: 180, start: 6 } },
+    'memory-limit': {
+      end: 60,
+      trigger: [4, 4],
+      informers: { count: 450, start: 4, isExempt: true },
+      memoryLimitMiB: 900,
+    },
+    'two-cores': {
+      end: 60,
+      trigger: [4, 4],
+      informers: { count: 350, start: 4 },
+      cores: 2,
+      memoryLimitMiB: 2500,
+    },
+    restart: {
+      end: 80,
+      trigger: [25, 37],
+      fault: 'kill the API server',
+      informers: { count: 150, start: 1 },
+    },
+    exempt: { end: 60, trigger: [4, 4], informers: { count: 350, start: 4, isExempt: true } },
+    'retry-storm': {
+      end: 65,
+      trigger: [10, 23],
+      fault: 'pause etcd',
+      informers: { count: 20, start: 1 },
+      writers: { rate: 300, count: 100, timeout: 1, retries: 20 },
+    },
+  },
+};
+
+export const BLIND: Readonly<Record<string, Series>> = { first: FIRST, second: SECOND };

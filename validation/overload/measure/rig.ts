@@ -19,8 +19,24 @@ export interface ClientEvent {
   readonly isOk: boolean;
 }
 
+const appOf = (index: number): string => `app-${Math.floor(index / 10)}`;
+
+function statusOf(index: number): object {
+  const at = new Date(Date.now() - 1e6 * index).toISOString();
+  const types = ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'];
+  const conditions = types.map((type) => ({ type, status: 'True', lastTransitionTime: at }));
+  const containerStatuses = [appOf(index), 'proxy'].map((name) => ({
+    name,
+    containerID: `containerd://${randomBytes(32).toString('hex')}`,
+    ready: true,
+    state: { running: { startedAt: at } },
+  }));
+  const podIP = `10.1.${index % 30}.${Math.floor(index / 30)}`;
+  return { status: { phase: 'Running', podIP, startTime: at, conditions, containerStatuses } };
+}
+
 function podOf(index: number): object {
-  const app = `app-${Math.floor(index / 10)}`;
+  const app = appOf(index);
   const probe = { httpGet: { path: '/healthz', port: 8080 } };
   const container = (name: string): object => ({
     name,
@@ -52,7 +68,7 @@ export class Rig {
     });
   }
 
-  async fill({ pods, configMaps }: Series): Promise<void> {
+  async fill({ pods, hasStatus, configMaps }: Series): Promise<void> {
     await this.plane.startApiServer(0);
     const api = this.plane.client('admin');
     await api.create('/api/v1/namespaces', { metadata: { name: 'apps' } });
@@ -68,7 +84,11 @@ export class Rig {
       const { text } = await api.send('POST', `${path}/${name}/token`, {}, 'application/json');
       this.#tokens.set(name, JSON.parse(text).status.token);
     }
-    for (let i = 0; i < pods; i++) await api.create(`${DEFAULT}/pods`, podOf(i));
+    for (let i = 0; i < pods; i++) {
+      await api.create(`${DEFAULT}/pods`, podOf(i));
+      if (hasStatus)
+        await api.send('PATCH', `${DEFAULT}/pods/${appOf(i)}-${i}/status`, statusOf(i));
+    }
     for (let i = 0; i < configMaps; i++)
       await api.create(`${DEFAULT}/configmaps`, {
         metadata: { name: `cm-${i}` },

@@ -1,7 +1,7 @@
 /**
  * Measures the blind overload cases, and prints their figures as CSV.
  *
- *   TMPDIR=/dev/shm taskset -c 1 npx tsx validation/overload/measure/run.ts BIN CLIENTS [CASE...]
+ *   TMPDIR=/dev/shm taskset -c 1 npx tsx validation/overload/measure/run.ts BIN CLIENTS SERIES
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,8 +12,9 @@ import { type ClientEvent, Rig } from './rig.ts';
 
 /** systemd's RestartSec in the model. */
 const RESTART_MS = 5000;
-const [bin, clients, ...names] = process.argv.slice(2);
-const rig = new Rig(bin, clients, BLIND);
+const [bin, clients, seriesName] = process.argv.slice(2);
+const series = BLIND[seriesName];
+const rig = new Rig(bin, clients, series);
 const { plane } = rig;
 
 function signal(name: 'etcd' | 'apiserver', which: NodeJS.Signals): void {
@@ -118,10 +119,9 @@ async function measure(one: OverloadCase): Promise<Observed> {
 }
 
 try {
-  await rig.fill(BLIND);
+  await rig.fill(series);
   console.log('case,figure,value');
-  for (const name of names.length > 0 ? names : Object.keys(BLIND.cases)) {
-    const one = BLIND.cases[name];
+  for (const [name, one] of Object.entries(series.cases)) {
     for (const [figure, value] of Object.entries(figuresOf(one, await measure(one))))
       console.log([name, figure, Number(value.toPrecision(3))].join());
   }
