@@ -127,7 +127,7 @@ const SECOND: Series = {
   pods: 1500,
   podBytes: 5280,
   hasStatus: true,
-  cpuSpeed: 0.70,
+  cpuSpeed: 0.7,
   cases: {
     'default-levels': { end: 50, trigger: [6, 6], informers: { count: 180, start: 6 } },
     'memory-limit': {

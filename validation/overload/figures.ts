@@ -62,3 +62,11 @@ export function figuresOf(one: OverloadCase, seen: Observed): Figures {
     all_synced_s: syncedS(one, seen, 1),
   };
 }
+
+/** A cluster is back if its writes are healthy, and all informers that had to list have done so. */
+export function outcomeOf({ informers, fault }: OverloadCase, figures: Figures): string {
+  const mustList = informers !== undefined && fault !== 'pause etcd';
+  const isBack = figures.recovery_s + (mustList ? figures.all_synced_s : 0) < Infinity;
+  const parts = [isBack ? 'back' : 'not back', figures.lease_lost ? 'lease lost' : 'lease kept'];
+  return [...parts, ...(figures.oom_kills > 0 ? ['OOM'] : [])].join(', ');
+}

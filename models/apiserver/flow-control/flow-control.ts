@@ -18,6 +18,8 @@ import type { Ticket } from './ticket.ts';
 import { seatsMax } from './width.ts';
 
 const BORROWING_PERIOD_NS = 10 * NS_PER_S;
+/** Marks a reallocation outside that period. */
+const ONCE = 1;
 
 export interface FlowControlOptions {
   readonly levels: readonly PriorityLevel[];
@@ -55,6 +57,7 @@ export class FlowControl {
   readonly #schemas: readonly (SchemaMetrics | null)[];
   readonly #schemaMetrics: (schema: number) => SchemaMetrics;
   readonly #onDispatch: (ticket: Ticket) => void;
+  readonly #warmupNs: number;
   readonly #borrowType: number;
   readonly #waitType: number;
   readonly #lingerType: number;
@@ -79,6 +82,7 @@ export class FlowControl {
     this.#sim = sim;
     this.#options = options;
     this.#owner = owner;
+    this.#warmupNs = metrics.options.warmupNs;
     this.#classifier = new Classifier(options.schemas, options.levels);
     this.#onDispatch = (ticket) => {
       this.#noteDispatch(ticket);
@@ -113,7 +117,7 @@ export class FlowControl {
     };
     const type = (name: string, handle: (a: number, b: number) => void) =>
       sim.eventType(`${instance}/flowcontrol/${name}`, handle);
-    this.#borrowType = type('borrow', (life) => this.#borrow(life));
+    this.#borrowType = type('borrow', (life, how) => this.#borrow(life, how));
     this.#waitType = type('waitLimit', (owner, wait) => this.#waitLimit(owner, wait));
     this.#lingerType = type('linger', (at, life) => this.#lingered(at, life));
   }
@@ -141,6 +145,9 @@ export class FlowControl {
       level.metrics.inQueue.set(nowNs, 0);
     }
     this.#borrow(this.#life);
+    // A server that ran before time 0 knows its demand, so it learns that within the warm-up.
+    if (nowNs === 0 && this.#warmupNs > 0 && this.#warmupNs < BORROWING_PERIOD_NS)
+      this.#sim.schedule(this.#warmupNs, this.#borrowType, this.#life, ONCE);
   }
 
   /** `kind` is the call's `RequestKind.index`. */
@@ -302,7 +309,7 @@ export class FlowControl {
   }
 
   /** Reallocates seats among the priority levels. */
-  #borrow(life: number): void {
+  #borrow(life: number, how = 0): void {
     if (life !== this.#life) return;
     const nowNs = this.#sim.nowNs;
     const needs = this.#levels.map(({ config, queues, nominalSeats, minSeats, maxSeats }) => {
@@ -323,7 +330,7 @@ export class FlowControl {
       level.metrics.currentSeats.set(nowNs, level.queues.limit);
       this.#note(level);
     });
-    this.#sim.schedule(BORROWING_PERIOD_NS, this.#borrowType, life, 0);
+    if (how !== ONCE) this.#sim.schedule(BORROWING_PERIOD_NS, this.#borrowType, life, 0);
   }
 
   get requests(): number {
