@@ -92,7 +92,10 @@ export function generate(seed: string): Generated {
     (_, i) =>
       `{name: bystander-${i}, at: ${pick(1500, 2500, 2900)}ms, ${pick(...HARMLESS.get(base)!)}}`,
   );
-  const faults = [...harmless, ...parts.flatMap((part) => part.faults)];
+  // A compaction is not harmless on a disk that is at its IOPS limit.
+  const isThrottled = parts.some(({ cause }) => cause === 'disk-iops');
+  const bystanders = harmless.filter((fault) => !(isThrottled && fault.includes('compact:')));
+  const faults = [...bystanders, ...parts.flatMap((part) => part.faults)];
   const clock = base === kubernetesCluster && pick(true, false, false, false);
   const set = [
     ...parts.flatMap((part) => part.set),

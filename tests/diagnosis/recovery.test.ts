@@ -97,6 +97,13 @@ const STATES = {
   'trigger-lasts': ['faults.stall.for=1h', 'horizon=30s'],
   'failed-before': [`kubernetes.load=[{ name: write, ${load(200)} }]`, 'faults.stall.at=25s'],
   draining: [...herd(''), 'horizon=60s', 'kubernetes.agents.0.count=250'],
+  // The burst fills etcd, and its alarm stays.
+  stuck: [
+    'faults=[]',
+    'horizon=100s',
+    'etcd.extraArgs.quota-backend-bytes=20000000',
+    `kubernetes.load=[{ name: write, ${load(5)} }, { name: fill, start: 15s, stop: 25s, requests: { verb: create, resource: secrets, size: 900KB, rate: 4/s } }]`,
+  ],
   unharmed: ['faults.stall.for=10ms'],
 };
 

@@ -64,6 +64,10 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: requests get 429 while a cache fills (ResilientWatchCacheInitialization)',
   streamingLists: 'kube-apiserver: lists are encoded item by item (StreamingCollectionEncoding)',
   listSeatsBySize: 'kube-apiserver: list seats depend on size in bytes (SizeBasedListCostEstimate)',
+  IP_ADDRESS_MINOR:
+    'kube-apiserver: a cluster IP is an IPAddress object (MultiCIDRServiceAllocator)',
+  NO_BITMAP_MINOR: 'kube-apiserver: no longer writes the bitmap of cluster IPs',
+  countsEachNode: 'kube-scheduler: workers update a shared gauge for each node',
   wideWatchLists: 'kube-apiserver: a streamed list takes the seats of a list (WatchList)',
   wideWatchesFromZero: 'kube-apiserver: a watch from resourceVersion 0 takes the seats of a list',
   locksAreLeases:

@@ -214,7 +214,7 @@ export const CLUSTER_CASES: Table = {
     'kubelet.kubeAPIQPS': '1; .kubeAPIBurst=1',
     'kubelet.kubeAPIBurst': '1',
     'kubelet.eventRecordQPS': '1; .eventBurst=1',
-    'kubelet.eventBurst': '1',
+    'kubelet.eventBurst': '1; .eventRecordQPS=1',
     'kubelet.nodeLeaseDurationSeconds': '8',
     'kubelet.nodeStatusUpdateFrequency': '1s; .nodeStatusReportFrequency=1s',
     'kubelet.syncFrequency': `1s; ${LOAD}=[]; ${OBJECTS}=[{kind: StorageClass, name: standard}, {kind: StatefulSet, claims: [{name: data}]}]`,

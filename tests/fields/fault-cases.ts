@@ -134,7 +134,7 @@ export const FAULT_CASES: Table = {
     memory: `; ${NEIGHBOUR}`,
     disk: `spare; ${NEIGHBOUR}; .fsyncRate=100/s; hosts=[{name: etcd/0, disks: [{name: data}, {name: spare}]}]; etcd.overrides.etcd/0.disk=data`,
     fsyncRate: `; ${NEIGHBOUR}`,
-    diskBandwidth: `; ${NEIGHBOUR}`,
+    diskBandwidth: `; ${NEIGHBOUR}; horizon=4s`,
     growth: `; ${of('leakMemory')}`,
   }),
   ...under('randomFaults', {

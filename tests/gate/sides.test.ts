@@ -158,7 +158,9 @@ test('gives two imports without load the standard load', async () => {
 
 test('takes the cluster of stored results as the baseline of manifests', async () => {
   const agent = file('agent.yaml', collector());
-  const { code, text } = await gate(agent, '--baseline', at('out/baseline'));
+  // The import's threshold is on a maximum, which one paired run cannot compare.
+  const { code, out, err } = await call(['gate', agent, '--baseline', at('out/baseline')]);
+  const text = (out + err).replace(/\s+/g, ' ');
   assert.equal(code, 0, text);
   assert.match(text, /3 changes did no harm on 9 nodes/);
   assert.match((await gate(at('out'), '--baseline', base, '--nodes', '5')).text, /need manifests/);

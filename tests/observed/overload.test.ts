@@ -45,7 +45,7 @@ test('an outcome that was predicted rightly stays right', () => {
   const lines = Object.entries(BLIND).flatMap(([round, series]) =>
     Object.entries(series.cases).map(([name, one]) => {
       const real = stored(round, name);
-      const runs = [stored(`${round}-predicted`, name), simulateCase(series, one, SEED)];
+      const runs = [stored(`${round}-predicted`, name), simulateCase(series, one)];
       const [truth, blind, current] = [real, ...runs].map((figures) => outcomeOf(one, figures));
       if (blind === truth) assert.equal(current, truth, `${round} ${name}`);
       const outcomes = [blind, current].map((text) => (text === truth ? 'same' : `**${text}**`));

@@ -51,6 +51,8 @@ export function predicted(row: MeasuredRow): Predicted {
 kind: Scenario
 metadata: { name: measured }
 horizon: ${2 + 2 * rounds.length * halfS}s
+# Each load would dial, but the real client kept one connection for all rounds.
+constants: { apiserver.tlsHandshakeNs: 0 }
 etcd: { tls: false, version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
 kubernetes:
   version: "1.34"

@@ -44,7 +44,11 @@ const CLUSTER_OUTAGES: readonly Outage[] = [
   ['fillQuota: 100%', /HTTP 500/],
   ['partition: [[nodes], [kube-apiserver/all]]', /their kubelet/],
   ['expireCertificate: nodes/worker', /their kubelet/],
-  ['noisyNeighbour: control-plane/0, cores: 1000, weight: 10000', /pods|requests/],
+  [
+    'noisyNeighbour: control-plane/0, cores: 1000, weight: 10000',
+    /pods|requests/,
+    'kubernetes.controlPlane.cores=1',
+  ],
   ['webhook: policy, outage: error', NO_PODS, WEBHOOK],
   ['registry: down', /ImagePull/, `${TEMPLATE}={ image: "app:1", pullPolicy: Always }`],
   ['hangRuntime: nodes/worker', /not started/],

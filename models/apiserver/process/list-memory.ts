@@ -35,6 +35,8 @@ const STRUCT_BYTES: Readonly<Partial<Record<ResourceName, number>>> = {
 /** The other structs have 288 to 472 bytes. */
 const SMALL_STRUCT_BYTES = 320;
 
+type Listed = Pick<StoreResult, 'count' | 'bytes' | 'fromCache'>;
+
 export class ListMemory {
   readonly #encoder: Encoder;
   readonly #decodedRatio: number;
@@ -54,7 +56,7 @@ export class ListMemory {
   }
 
   /** The copies of the listed objects. */
-  objectBytes(info: ResourceInfo, { count, bytes, fromCache }: StoreResult): number {
+  objectBytes(info: ResourceInfo, { count, bytes, fromCache }: Listed): number {
     const structs = count * (STRUCT_BYTES[info.name] ?? SMALL_STRUCT_BYTES);
     const decoded = decodedBytes(info, count, bytes, this.#decodedRatio);
     const read = fromCache ? structs : decoded + this.responseBytes(bytes);
@@ -68,7 +70,7 @@ export class ListMemory {
    */
   bufferBytes(
     info: ResourceInfo,
-    { count, bytes }: StoreResult,
+    { count, bytes }: Listed,
     encoding: Encoding,
     isGrowing: boolean,
   ): number {

@@ -14,7 +14,7 @@ import {
 import type { CauseDemand } from '../../machine/index.ts';
 import { ListMemory } from '../process/list-memory.ts';
 import { Encoder } from '../request/encoder.ts';
-import type { ReplicaStorage, StoreResult } from '../storage/types.ts';
+import type { ReplicaStorage } from '../storage/types.ts';
 import type { WatchTable } from './watches.ts';
 
 /** The CPU time of one list, and its live memory unless it is a watch (WatchList). */
@@ -23,23 +23,6 @@ interface ListCost {
   readonly copyBytes: number;
   readonly bufferBytes: number;
 }
-
-const EMPTY_LIST: StoreResult = {
-  code: 'ok',
-  reason: '',
-  object: null,
-  items: null,
-  count: 0,
-  examined: 0,
-  bytes: 0,
-  continueAt: 0,
-  resourceVersion: 0,
-  fromCache: true,
-  unchanged: false,
-  conflicts: 0,
-  retryAfterS: 0,
-  etcdNs: 0,
-};
 
 /** Returns one entry per resource with cluster-wide watches, and one for opening all watches. */
 export function relistCosts(
@@ -58,7 +41,7 @@ export function relistCosts(
     let cost = known.get(key);
     if (cost !== undefined) return cost;
     let ns = 0;
-    const list = { ...EMPTY_LIST };
+    const list = { count: 0, bytes: 0, fromCache: true };
     const info = resourceInfo(resource);
     const { cacher } = storage.of(resource);
     for (const object of [...(cacher?.values() ?? []), ...(cacher?.bundles ?? [])]) {

@@ -1,5 +1,6 @@
 /** Compares counted agents with one entry per replica, and checks the memory of their lists. */
 import * as assert from 'node:assert/strict';
+import fc from 'fast-check';
 import { mean } from 'simple-statistics';
 import { suite } from 'uvu';
 import { overloadRun } from '../../support/overload.ts';
@@ -65,6 +66,40 @@ for (const { name, agent, count, cluster, faults, shows } of CASES) {
   });
 }
 
+test('after any faults, every informer watches again and every call ends', () => {
+  const fault = fc.tuple(
+    fc.constantFrom('kill', 'pause', 'partition'),
+    fc.constantFrom('kube-apiserver/0', 'kube-apiserver/1', 'kube-apiserver/all'),
+    fc.integer({ min: 1990, max: 6000 }),
+    fc.integer({ min: 1, max: 50 }),
+  );
+  const cases = fc.record({
+    faults: fc.array(fault, { minLength: 1, maxLength: 3 }),
+    version: fc.constantFrom('1.29', '1.34', '1.36'),
+    connections: fc.constantFrom<unknown>(1, 'unlimited'),
+    restartAt: fc.constantFrom(undefined, '2100ms', '9s'),
+  });
+  for (const one of fc.sample(cases, { seed: 1, numRuns: 6 })) {
+    const { version, connections, restartAt } = one;
+    const requests = { verb: 'get', resource: 'configmaps', clients: 250 };
+    const load = [
+      { name: 'a', start: '4s', stop: '4001ms', requests, client: { count: 1, connections } },
+    ];
+    const agents = [{ ...FAIR, count: 90, restartAt, client: { connections } }];
+    const faults = one.faults.map(([action, target, ms, s]) => ({
+      [action]: action === 'partition' ? [['clients'], ['everything']] : target,
+      at: `${ms}ms`,
+      for: `${s}s`,
+    }));
+    const [run, calm] = [{ horizon: '200s', faults }, { horizon: '20s' }].map((more) =>
+      overloadRun({ ...THREE, version, load, agents }, more),
+    );
+    const watches = [run, calm].map(({ last }) => last('apiserver_longrunning_requests'));
+    assert.equal(watches[0], watches[1], JSON.stringify(one));
+    assert.equal(run.count('wavetank_load_requests'), 250, JSON.stringify(one));
+  }
+});
+
 test('memory grows with the concurrent lists, and flow control bounds it', () => {
   const peak = (agent: object, count: number) =>
     overloadRun({ agents: [{ ...agent, count }] }).max(...MEMORY);
@@ -99,8 +134,9 @@ test('a deadline ends a streamed list, and only the sending of a buffered one', 
     const run = overloadRun({ version, agents }, { horizon: '30s' });
     return run.count('process_cpu_seconds_total', 'kube-apiserver');
   };
-  const [streamed, buffered, whole] = [cpu('1.34', '3s'), cpu('1.32', '3s'), cpu('1.32', '1m')];
-  assert.ok(streamed < buffered - 1 && buffered < whole - 1, `${[streamed, buffered, whole]}`);
+  const [streamed, buffered, whole] = [cpu('1.34', '2s'), cpu('1.32', '2s'), cpu('1.32', '1m')];
+  // Encoding takes 25 ms per list, and even a streamed one completes its time slice of 20 ms.
+  assert.ok(streamed < buffered - 0.5 && buffered < whole - 1, `${[streamed, buffered, whole]}`);
 });
 
 test.run();
