@@ -158,7 +158,7 @@ test('gives two imports without load the standard load', async () => {
 
 test('takes the cluster of stored results as the baseline of manifests', async () => {
   const agent = file('agent.yaml', collector());
-  // The import's threshold is on a maximum, which one paired run cannot compare.
+  // One check compares the highest latency, which needs more than one paired run.
   const { code, out, err } = await call(['gate', agent, '--baseline', at('out/baseline')]);
   const text = (out + err).replace(/\s+/g, ' ');
   assert.equal(code, 0, text);

@@ -108,7 +108,14 @@ function groupValue(group: Group): fc.Arbitrary<Plain> {
     .chain((name) =>
       fieldValue(group.fields[name], `${group.name}.${name}`).map((value) => ({ [name]: value })),
     );
-  return fc.tuple(rest, chosen).map(([a, b]) => ({ ...(a as object), ...b }));
+  return fc.tuple(rest, chosen).map(([a, b]) => fitClient({ ...(a as object), ...b }));
+}
+
+/** A load of watches or kubectl commands has no `client`. */
+function fitClient(value: Readonly<Record<string, Plain>>): Plain {
+  const { client: _, ...rest } = value;
+  const isWatch = 'watches' in value || (value.requests as Call | undefined)?.verb === 'watch';
+  return isWatch || 'kubectl' in value ? rest : value;
 }
 
 /** Makes a random object set valid for its kind: drops other kinds' fields and sets HPA targets. */
