@@ -74,6 +74,11 @@ export class ColdStart {
     return owedNs;
   }
 
+  /** Notes that work is still waiting, because a quota or a neighbour has delayed it. */
+  stayBusy(): void {
+    this.#busyUntilNs = Math.max(this.#busyUntilNs, this.#sim.nowNs);
+  }
+
   /**
    * Splits an idle period at the omitted wake-ups inside it, and returns the last part's length.
    */

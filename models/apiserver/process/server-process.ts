@@ -98,6 +98,8 @@ export class ServerProcess implements ReplicaCpu {
   ): void {
     const { cpu } = this.host;
     this.timers.charge();
+    // On one core, the fitted saving already includes the wake-ups that a run queue avoids.
+    if (cpu.cores > 1 && this.backlog > MEASURED_BACKLOG) this.#coldStart.stayBusy();
     const workNs = measuredNs - this.#savedNs(measuredNs);
     const totalNs = this.#coldStart.workNs(workNs, cpu.isHeld(this.#cpu));
     this.demand.charge(workNs, totalNs, doneType, account);
