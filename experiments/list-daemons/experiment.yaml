@@ -53,8 +53,8 @@ claims:
     claim: A daemon on every node that lists everything kills the API server for lack of memory.
     verdict: true only if
     condition: >-
-      list responses are buffered in memory (before 1.33; especially those read from etcd, before
-      1.31), and objects times concurrent lists exceed it. The node count matters only through
+      objects times concurrent lists exceed its memory. Lists need most if they are read from etcd
+      (before 1.31), and least if they are streamed (from 1.33). The node count matters only through
       concurrency.
   - name: back
     claim: An API server that was OOM-killed by lists recovers by itself.
@@ -85,8 +85,13 @@ thresholds:
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
     expect: max < 663MB
     claim: killed
-    shows: API server memory in 1.35, which encodes lists item by item
-    where: { server: "1.35" }
+    shows: API server memory in 1.35, which encodes lists item by item, 1000 pods
+    where: { server: "1.35", pods: "1000" }
+  - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
+    expect: max > 1GB
+    claim: killed
+    shows: the same with 4000 pods and 800 daemons, whose lists each copy the pods
+    where: { server: "1.35", pods: "4000", daemons: "800" }
   # For reference, the host has 5.35 GB for all its processes.
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
     expect: max < 6GB
@@ -124,6 +129,6 @@ quick:
 verdict:
   good: >-
     Memory use is objects times concurrent lists. Lists read from etcd can repeatedly OOM-kill a
-    1.30 server. In 1.35, lists take little memory. When the lists stop, the server recovers after
+    1.30 server. In 1.35, lists take less memory. When the lists stop, the server recovers after
     the kubelet's backoff.
   bad: List memory differs from the expected result, or a server does not recover.
