@@ -79,7 +79,7 @@ sweep:
         faults.pods1.weight: 3000
         faults.pods2.weight: 3000
         kubernetes.load.writes.requests.rate: 300/s
-seeds: 5
+seeds: 9
 
 claims:
   - name: cpu
