@@ -79,7 +79,7 @@ sweep:
         faults.pods1.weight: 3000
         faults.pods2.weight: 3000
         kubernetes.load.writes.requests.rate: 300/s
-seeds: 9
+seeds: 20
 
 claims:
   - name: cpu
