@@ -326,8 +326,13 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #collect(object: KubeObject): void {
     if (this.#parts.sink === NO_SINK || isBundle(object)) return;
-    this.#items ??= this.#library.emptyCache(this.resource, this.#parts.options);
+    this.#items ??= this.emptyCache();
     this.#items.put(object);
+  }
+
+  /** @internal Returns a cache that suits the objects of this reflector. */
+  emptyCache(): ObjectCache {
+    return this.#library.emptyCache(this.resource, this.#parts.options);
   }
 
   #complete(resourceVersion: number): void {

@@ -1,5 +1,6 @@
 /** Represents a replica on the client side: the network path to it and its client connections. */
 
+import { NO_PLACE } from '../../../engine/metrics/index.ts';
 import type { ApiEndpoint } from '../../../spec/objects/index.ts';
 import type { Credentials } from '../../machine/index.ts';
 import type { HostId, Lane, Network } from '../../network/index.ts';
@@ -25,7 +26,7 @@ export class EndpointPort {
   readonly #hostId: HostId;
   readonly #lanes = new Map<HostId, Lanes>();
 
-  constructor(network: Network, endpoint: ApiEndpoint, index: number, process: number) {
+  constructor(network: Network, endpoint: ApiEndpoint, index: number, process: number = NO_PLACE) {
     this.process = process;
     this.#network = network;
     this.endpoint = endpoint;
