@@ -129,7 +129,7 @@ function isIllAtEnd(signal: RunHealth, { workload, kubernetes }: Scenario, endNs
     ({ name }) => name === signal.subject,
   );
   if (!signal.recovered && (load?.stopNs ?? Infinity) >= endNs) return true;
-  // Failures that come and go need a longer break to count as over.
+  // Intermittent failures count as ended only after a longer healthy period.
   const quietNs = (signal.periods ?? 0) > 1 ? IN_FLIGHT_NS : NS_PER_S;
   return endNs - (signal.illNs?.at(-1) ?? 0) < quietNs;
 }
