@@ -19,7 +19,7 @@ export interface Control {
   readonly only?: 'cluster' | 'etcd' | 'own disk';
 }
 
-export interface Fault {
+export interface FaultChoice {
   readonly id: string;
   readonly label: string;
   readonly yaml: string;
@@ -195,7 +195,7 @@ export const CONTROLS: readonly Control[] = [
   },
 ];
 
-export const FAULTS: readonly Fault[] = [
+export const FAULTS: readonly FaultChoice[] = [
   fault(
     'leader-dies',
     'Kill the etcd leader',
@@ -237,7 +237,7 @@ export const FAULTS: readonly Fault[] = [
 ];
 
 /** Shared links contain `id`, so it never changes. Charts show `name`. */
-function fault(id: string, label: string, rest: string, name = id): Fault {
+function fault(id: string, label: string, rest: string, name = id): FaultChoice {
   return { id, label, yaml: `{ name: ${name}, ${rest} }` };
 }
 

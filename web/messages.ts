@@ -5,7 +5,7 @@ import type { Provider } from '../src/plan/index.ts';
 import type { PageCluster } from './sizing-state.ts';
 
 /** A request to simulate a scenario and its baseline. The texts are equal if nothing changed. */
-export interface Question {
+export interface PageQuestion {
   /** Increasing request id, repeated in each response. */
   readonly id: number;
   readonly text: string;
@@ -20,7 +20,7 @@ export interface Drawing {
   readonly wide: boolean;
 }
 
-export interface Message<T = Content> {
+export interface PageMessage<T = Content> {
   readonly id: number;
   readonly content: T;
 }
@@ -53,7 +53,7 @@ export interface SizingQuestion extends SizingInputs {
 }
 
 /** An estimate or the reason for none, with the inputs that applied. */
-export type Sized = Pick<SizingInputs, 'nodes' | 'provider'> & { readonly command: string } & (
+export type PageSizing = Pick<SizingInputs, 'nodes' | 'provider'> & { readonly command: string } & (
     | ({ readonly kind: 'estimate' } & SizingAnswer)
     | { readonly kind: 'declined'; readonly reason: string }
   );
@@ -61,4 +61,4 @@ export type Sized = Pick<SizingInputs, 'nodes' | 'provider'> & { readonly comman
 export type SizingContent =
   | { readonly kind: 'progress'; readonly label: string; readonly share: number }
   | { readonly kind: 'problem'; readonly text: string }
-  | Sized;
+  | PageSizing;

@@ -19,7 +19,7 @@ import {
 } from '../src/scenario/index.ts';
 import { STUDY_DEFAULTS } from '../src/study/defaults.ts';
 import { type ReadScenario, readScenario, type Study } from '../src/study/index.ts';
-import type { Sized, SizingInputs } from './messages.ts';
+import type { PageSizing, SizingInputs } from './messages.ts';
 import { type OwnScenario, type PageCluster, podSettings, sizeCommand } from './sizing-state.ts';
 
 function readerOf(cluster: OwnScenario): ReadScenario {
@@ -83,7 +83,7 @@ export async function sized(
   cluster: PageCluster,
   inputs: SizingInputs,
   study: Study,
-): Promise<Sized> {
+): Promise<PageSizing> {
   const { read, nodes, named, isAsWritten } = subjectOf(cluster, inputs);
   const provider = (inputs.follows.provider && named) || inputs.provider;
   const { headroom, seedsMax } = STUDY_DEFAULTS;

@@ -1,6 +1,6 @@
 /** Runs the sizing view: it sends the inputs to a worker and shows the estimate. */
 import { byId, showMarkup } from './dom.ts';
-import type { Message, SizingContent, SizingQuestion } from './messages.ts';
+import type { PageMessage, SizingContent, SizingQuestion } from './messages.ts';
 import {
   NODE_STOPS,
   NODES_MAX,
@@ -143,7 +143,7 @@ export class SizingView {
 
   #startWorker(): Worker {
     const worker = new Worker(this.#workerUrl);
-    worker.onmessage = ({ data: { id, content } }: MessageEvent<Message<SizingContent>>) => {
+    worker.onmessage = ({ data: { id, content } }: MessageEvent<PageMessage<SizingContent>>) => {
       if (id >= this.#clusterId) this.#show(content, id === this.#id);
     };
     worker.onerror = ({ message }) => {

@@ -1,5 +1,5 @@
 /** Holds the state of the controls, encodes it in the URL, and builds its scenario. */
-import { CONTROLS, type Control, FAULTS, type Fault, textOf } from './controls.ts';
+import { CONTROLS, type Control, FAULTS, type FaultChoice, textOf } from './controls.ts';
 
 export interface State {
   /** A whole control plane, or etcd and its clients alone. */
@@ -79,7 +79,7 @@ export function turn(state: State, id: string, value: string): State {
 }
 
 /** Whether a control or fault applies in this state. Others are hidden. */
-export function isShown({ only }: Control | Fault, { mode, values }: State): boolean {
+export function isShown({ only }: Control | FaultChoice, { mode, values }: State): boolean {
   if (only === undefined) return true;
   if (only === 'majority') return values.members !== '1';
   return only === 'own disk' ? values.disk === 'own' : only === mode;

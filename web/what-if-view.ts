@@ -2,7 +2,7 @@
 import { figureTiles, headline } from './answer.ts';
 import { ControlPanel } from './control-panel.ts';
 import { byId, make, showMarkup } from './dom.ts';
-import type { Content, Drawing, Message, Question } from './messages.ts';
+import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import {
   changes,
   comparable,
@@ -48,9 +48,9 @@ export class WhatIfView {
   }
 
   /** Passes the first request as the worker's name: a message would wait for the main thread. */
-  #startWorker(question: Question): Worker {
+  #startWorker(question: PageQuestion): Worker {
     const worker = new Worker(this.#workerUrl, { name: JSON.stringify(question) });
-    worker.onmessage = ({ data }: MessageEvent<Message>) => {
+    worker.onmessage = ({ data }: MessageEvent<PageMessage>) => {
       if (data.id === this.#asked.id) this.#show(data.content);
     };
     worker.onerror = ({ message }) => {
@@ -134,7 +134,7 @@ export class WhatIfView {
     const baseline = { ...this.#baseline, values: { ...this.#baseline.values, seed } };
     const id = this.#asked.id + 1;
     this.#asked = { id, now: this.#now, baseline };
-    const question: Question = {
+    const question: PageQuestion = {
       id,
       text: scenarioText(this.#now),
       baseline: scenarioText(baseline),

@@ -23,7 +23,7 @@ import {
   VERSION,
 } from '../src/index.ts';
 import { memoryFigures, type RunVerdict, runVerdict } from '../src/output/index.ts';
-import type { Content, Drawing, Message, Question } from './messages.ts';
+import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import { advanceSlice } from './slices.ts';
 
 /** Interval between chart updates. */
@@ -45,7 +45,7 @@ const kept = new Map<string, Answer>();
 let asked = 0;
 
 function send(content: Content): void {
-  const message: Message = { id: asked, content };
+  const message: PageMessage = { id: asked, content };
   self.postMessage(message);
 }
 
@@ -103,7 +103,7 @@ function drawingOf(picture: Picture): Drawing {
   return { id, title, wide, svg: svgOf(picture).markup };
 }
 
-async function answer({ text, baseline }: Question): Promise<void> {
+async function answer({ text, baseline }: PageQuestion): Promise<void> {
   const before = baseline === text ? null : await simulate(baseline, null);
   if (before === null && baseline !== text) return;
   const now = await simulate(text, before);
@@ -127,7 +127,7 @@ async function answer({ text, baseline }: Question): Promise<void> {
   send({ kind: 'done', verdict: now.verdict, digest, eventCount, figures, before: others, closer });
 }
 
-export function takeWhatIf(question: Question): void {
+export function takeWhatIf(question: PageQuestion): void {
   asked = question.id;
   answer(question).catch((error: unknown) => {
     send({ kind: 'problem', text: error instanceof Error ? error.message : String(error) });

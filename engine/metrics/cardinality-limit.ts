@@ -10,7 +10,7 @@ const FIRST_MAX = 30;
 export const OTHERS = '(others)';
 
 /** A threshold's metric selector, and the labels whose values it checks separately. */
-export interface Judged {
+export interface JudgedMetric {
   readonly metric: string;
   readonly each?: readonly string[];
 }
@@ -21,7 +21,7 @@ export class CardinalityLimit {
   #asked = 0;
 
   /** Limits the number of values of `label` in the metrics whose names begin with `prefix`. */
-  constructor(prefix: string, label: string, thresholds: readonly Judged[]) {
+  constructor(prefix: string, label: string, thresholds: readonly JudgedMetric[]) {
     this.#label = label;
     this.#selectors = thresholds.flatMap(({ metric, each = [] }) => {
       if (!metric.includes(prefix)) return [];

@@ -1,7 +1,7 @@
 /** The metrics of a run: counters, gauges, histograms, resource probes, and queries on results. */
 
 export { BENCHMARK_METRICS } from './benchmark.ts';
-export { CardinalityLimit, type Judged, OTHERS } from './cardinality-limit.ts';
+export { CardinalityLimit, type JudgedMetric, OTHERS } from './cardinality-limit.ts';
 export type { Counter } from './counter.ts';
 export { countOf } from './counts.ts';
 export { MetricsLimitError } from './errors.ts';

@@ -31,12 +31,12 @@ import { LoopbackInformers } from './process/loopback-informers.ts';
 import { ServerMemory } from './process/server-memory.ts';
 import { ServerProcess } from './process/server-process.ts';
 import { transformerOf } from './registry/encryption.ts';
-import { Registry } from './registry/registry.ts';
+import { ObjectRegistry } from './registry/registry.ts';
 import { ServiceAllocator } from './registry/service-allocator.ts';
 import { Audit } from './request/audit.ts';
 import { Authentication } from './request/authentication.ts';
-import { Connections, type ServerConnection } from './request/connections.ts';
-import { Gate } from './request/flow-gate.ts';
+import { type ServerConnection, ServerConnections } from './request/connections.ts';
+import { FlowGate } from './request/flow-gate.ts';
 import { Handshakes } from './request/handshakes.ts';
 import { Arrival } from './request/held-requests.ts';
 import { MetricsServer } from './request/metrics-server.ts';
@@ -81,7 +81,7 @@ export class ApiServer implements ApiEndpoint {
   state: ServerState = 'down';
   readonly #shared: ApiServerShared;
   readonly #features: ApiServerFeatures;
-  readonly #connections: Connections;
+  readonly #connections: ServerConnections;
   readonly #handshakes: Handshakes;
   readonly #watches: WatchTable;
   readonly #path: RequestPath;
@@ -151,7 +151,7 @@ export class ApiServer implements ApiEndpoint {
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
     const own = { storage: this.storage, tasks: this.#timers, version };
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
-    this.#connections = new Connections(sim, name, scenario.goawayChance);
+    this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
     this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario));
     this.metricsServer = new MetricsServer(constants, this.storage);
@@ -477,11 +477,11 @@ export class ApiServer implements ApiEndpoint {
       metricsServer: this.metricsServer,
       audit: new Audit(ctx, this.name, scenario, costs),
       requestTimeoutNs: scenario.requestTimeoutNs,
-      gate: new Gate(ctx, this.name, scenario, this.#features, storage, {
+      gate: new FlowGate(ctx, this.name, scenario, this.#features, storage, {
         onDispatch: (slot) => path.dispatched(slot),
         onWaitTooLong: (slot) => path.waitedTooLong(slot),
       }),
-      registry: new Registry(
+      registry: new ObjectRegistry(
         {
           eventTtlNs: scenario.eventTtlNs,
           ...links,

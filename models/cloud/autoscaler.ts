@@ -23,8 +23,8 @@ import type { Cloud } from './cloud.ts';
 import { isClusterHealthy, isZoneHealthy } from './cluster-health.ts';
 import { PRIORITY_MIN } from './drainability.ts';
 import {
-  type Estimate,
   estimate,
+  type NodeEstimate,
   type SpareInstances,
   wasteOf,
   withoutDaemonRequests,
@@ -93,7 +93,7 @@ interface Group {
   failures: number;
 }
 
-interface Order extends Estimate {
+interface Order extends NodeEstimate {
   readonly group: Group;
   readonly waste: number;
 }

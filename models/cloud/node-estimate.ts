@@ -51,7 +51,7 @@ function isAdmitted(spec: PodSpec, node: Node): boolean {
   );
 }
 
-export interface Estimate {
+export interface NodeEstimate {
   /** The zone of each new node. */
   readonly zones: readonly string[];
   /** The pending pods that would fit after the scale-up. */
@@ -63,7 +63,7 @@ export function estimate(
   pending: readonly Pod[],
   simulation: SchedulingSimulation,
   o: { spare: readonly SpareInstances[]; most: number; template(zone: string, nth: number): Node },
-): Estimate {
+): NodeEstimate {
   const zones: string[] = [];
   const left = o.spare.map((one) => ({ ...one }));
   const fitsOnNew = (pod: Pod) => {
@@ -93,7 +93,7 @@ export function estimate(
 }
 
 /** Returns the unrequested fractions of the new nodes' CPU and memory, summed (waste.go). */
-export function wasteOf({ pods, zones }: Estimate, { status: { capacity } }: Node): number {
+export function wasteOf({ pods, zones }: NodeEstimate, { status: { capacity } }: Node): number {
   const unused = (name: 'cpuMilli' | 'memoryBytes') =>
     1 -
     pods.reduce((sum, { spec }) => sum + spec.requests[name], 0) / zones.length / capacity[name];

@@ -42,7 +42,7 @@ type Steps<T = void> = Generator<number | Waitable, T, void>;
 /** The state of a node removal. 'gone': the instance is deleted, but the Node still exists. */
 type Removal = 'empty' | 'draining' | 'gone';
 
-export interface RemovalLinks {
+export interface NodeRemovalLinks {
   readonly client: ApiClient;
   readonly process: ComponentProcess;
   readonly cloud: Cloud;
@@ -55,11 +55,11 @@ export interface RemovalLinks {
 export class NodeRemovals {
   readonly #ctx: ModelContext;
   readonly #scenario: AutoscalerScenario;
-  readonly #links: RemovalLinks;
+  readonly #links: NodeRemovalLinks;
   readonly #removals = new Map<string, Removal>();
   readonly #evicted: Counter;
 
-  constructor(ctx: ModelContext, scenario: AutoscalerScenario, links: RemovalLinks) {
+  constructor(ctx: ModelContext, scenario: AutoscalerScenario, links: NodeRemovalLinks) {
     this.#ctx = ctx;
     this.#scenario = scenario;
     this.#links = links;

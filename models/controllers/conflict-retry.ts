@@ -1,6 +1,6 @@
 /** Implements RetryOnConflict of client-go/util/retry/util.go. */
 import type { Stream } from '../../engine/core/index.ts';
-import type { Sync } from './environment.ts';
+import type { ControllerSync } from './environment.ts';
 
 /** wait.Backoff without a factor. */
 export interface ConflictBackoff {
@@ -14,8 +14,8 @@ export interface ConflictBackoff {
 export function* retryOnConflict(
   { tries, sleepNs, jitter }: ConflictBackoff,
   stream: Stream,
-  attempt: (isFirst: boolean) => Sync,
-): Sync {
+  attempt: (isFirst: boolean) => ControllerSync,
+): ControllerSync {
   for (let i = 1; ; i++) {
     const error = yield* attempt(i === 1);
     if (error !== 'Conflict' || i >= tries) return error;

@@ -9,7 +9,7 @@
 
 import { controllerOf, type KubeObject, type ResourceName } from '../../spec/objects/index.ts';
 import type { ApiClient, PendingCall } from '../client-go/index.ts';
-import { type ControllerEnvironment, errorOf, type Sync } from './environment.ts';
+import { type ControllerEnvironment, type ControllerSync, errorOf } from './environment.ts';
 
 const OWN_WRITES_SINCE = 36;
 
@@ -37,7 +37,7 @@ export class ConsistencyStore {
   }
 
   /** Returns `sync`, or a failing sync if the caches lack the owner's writes (`EnsureReady`). */
-  ifSeen(key: string, sync: Sync): Sync {
+  ifSeen(key: string, sync: ControllerSync): ControllerSync {
     for (const call of this.#calls) {
       if (call.result === null) continue;
       this.#calls.delete(call);
@@ -82,6 +82,6 @@ export class ConsistencyStore {
 }
 
 // biome-ignore lint/correctness/useYield: a sync that has nothing to wait for.
-function* skipped(): Sync {
+function* skipped(): ControllerSync {
   return 'StaleCache';
 }

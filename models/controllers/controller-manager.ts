@@ -21,7 +21,7 @@ import type { Host } from '../machine/index.ts';
 import { monitorCrds } from './cleanup/crd-monitors.ts';
 import { type ControllerHooks, startControllers } from './controllers.ts';
 import { Term } from './leader-term.ts';
-import { Runtime } from './runtime.ts';
+import { ManagerRuntime } from './runtime.ts';
 
 export interface ControllerManagerOptions {
   readonly library: ClientLibrary;
@@ -42,7 +42,7 @@ const LEASE = 'kube-controller-manager';
 export class ControllerManager {
   readonly name: string;
   readonly process: ComponentProcess;
-  readonly #runtime: Runtime;
+  readonly #runtime: ManagerRuntime;
   readonly #hooks: ControllerHooks;
   readonly #elector: LeaderElector;
   #term: Term;
@@ -58,7 +58,7 @@ export class ControllerManager {
     const coldNs = o.library.ctx.constants.get('controllers.coldNs');
     this.process = o.library.process(o.host, { ...component, coldNs });
     this.#hooks = o.hooks ?? {};
-    this.#runtime = new Runtime(ctx, this.process, scenario, o);
+    this.#runtime = new ManagerRuntime(ctx, this.process, scenario, o);
     this.#term = this.#newTerm();
     const election = scenario.leaderElection;
     const client = o.library.client(

@@ -30,8 +30,8 @@ import {
 import type { Clock } from '../machine/index.ts';
 
 /** One reconcile. Yields delays (ns) and calls. Returns '', or an error that requeues the key. */
-export type Sync = Generator<number | Waitable, string, void>;
-/** Like `Sync`, with any result type. */
+export type ControllerSync = Generator<number | Waitable, string, void>;
+/** Like `ControllerSync`, with any result type. */
 export type Steps<T = void> = Generator<number | Waitable, T, void>;
 
 export interface QueueOptions {
@@ -46,7 +46,7 @@ export interface QueueOptions {
   readonly retriesMax?: number;
   /** Per-item back-off of the queue; client-go's 5 ms to 1000 s where absent. */
   readonly backoffNs?: { readonly first: number; readonly max: number };
-  sync(key: string): Sync;
+  sync(key: string): ControllerSync;
 }
 
 export interface ControllerEnvironment {
@@ -104,7 +104,7 @@ export function* send(client: ApiClient, call: ApiCall): Steps<ApiResult> {
 }
 
 /** Sends a call and returns its error, or '' on success. */
-export function* perform(client: ApiClient, call: ApiCall): Sync {
+export function* perform(client: ApiClient, call: ApiCall): ControllerSync {
   return errorOf(yield* send(client, call));
 }
 

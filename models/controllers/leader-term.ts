@@ -26,7 +26,7 @@ import {
   type Steps,
 } from './environment.ts';
 
-import type { Runtime } from './runtime.ts';
+import type { ManagerRuntime } from './runtime.ts';
 
 export class Term implements ControllerEnvironment {
   readonly sim: Simulation;
@@ -39,11 +39,11 @@ export class Term implements ControllerEnvironment {
   readonly minor: number;
   readonly jitter: Stream;
   readonly pods: Informer<'pods'>;
-  readonly #runtime: Runtime;
+  readonly #runtime: ManagerRuntime;
   readonly #onPreloaded: (() => void)[] = [];
   readonly #loops: { readonly periodNs: number; readonly pass: () => Steps }[] = [];
 
-  constructor(runtime: Runtime) {
+  constructor(runtime: ManagerRuntime) {
     const { ctx, options } = runtime;
     this.#runtime = runtime;
     this.sim = ctx.sim;

@@ -28,12 +28,12 @@ import { cost } from './constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   deleteCall,
   errorOf,
   perform,
   type Steps,
-  type Sync,
   send,
   statusCall,
   updateCall,
@@ -75,7 +75,7 @@ export class PersistentVolumeController implements Controller {
     this.#volumes.addIndex(INDEX_CLAIM, (volume) => volume.spec.claim);
     this.#classes = env.informer('storageclasses');
     const syncNs = cost(env, 'controllers.syncNs');
-    const queue = (name: string, sync: (key: string) => Sync) =>
+    const queue = (name: string, sync: (key: string) => ControllerSync) =>
       env.queue({ name, workers: 1, syncNs, sync });
     this.#claimQueue = queue('claims', (key) => this.#syncClaim(key));
     this.#volumeQueue = queue('volumes', (key) => this.#syncVolume(key));
@@ -122,7 +122,7 @@ export class PersistentVolumeController implements Controller {
   }
 
   /** Binds a PVC to a volume, or has one provisioned (`syncUnboundClaim`, `syncBoundClaim`). */
-  *#syncClaim(key: string): Sync {
+  *#syncClaim(key: string): ControllerSync {
     const claim = this.#latest(key);
     if (claim === undefined || isBeingDeleted(claim) || claim.phase === 'Bound') return '';
     const volume = this.#volumeFor(claim);
@@ -162,7 +162,7 @@ export class PersistentVolumeController implements Controller {
   }
 
   /** Binds by writing the PV, its status, the PVC and its status (pv_controller.go `bind`). */
-  *#bind(claim: PersistentVolumeClaim, volume: PersistentVolume): Sync {
+  *#bind(claim: PersistentVolumeClaim, volume: PersistentVolume): ControllerSync {
     let current = volume;
     if (current.spec.claim !== claim.meta.path) {
       const spec = { ...current.spec, claim: claim.meta.path };
@@ -214,7 +214,7 @@ export class PersistentVolumeController implements Controller {
   }
 
   /** Updates a volume's phase, and reclaims it once its claim is deleted (`syncVolume`). */
-  *#syncVolume(name: string): Sync {
+  *#syncVolume(name: string): ControllerSync {
     const volume = this.#volumes.get(name);
     if (volume === undefined || isBeingDeleted(volume)) return '';
     const { claim, driver } = volume.spec;

@@ -8,12 +8,12 @@ import {
   Workers,
   type WorkQueue,
 } from '../client-go/index.ts';
-import type { QueueOptions, Sync } from './environment.ts';
+import type { ControllerSync, QueueOptions } from './environment.ts';
 
 interface Lane {
   readonly queue: ItemQueue;
   readonly workers: Workers;
-  sync: (key: string) => Sync;
+  sync: (key: string) => ControllerSync;
   scanCostNs: QueueOptions['scanCostNs'];
   /** Number of queued keys that predate the run. Their syncs are not charged for cache scans. */
   settled: number;

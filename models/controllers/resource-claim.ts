@@ -26,11 +26,11 @@ import { cost } from './constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   deleteCall,
   patchCall,
   perform,
-  type Sync,
 } from './environment.ts';
 
 const PATCH_BYTES = 300;
@@ -47,7 +47,7 @@ export class ResourceClaimController implements Controller {
     this.#env = env;
     this.#client = env.client(this.name);
     this.#claims = env.informer('resourceclaims');
-    const queue = (name: string, sync: (key: string) => Sync) => {
+    const queue = (name: string, sync: (key: string) => ControllerSync) => {
       const syncNs = cost(env, 'controllers.syncNs');
       return env.queue({ name, workers: env.workers(this.name, 10), syncNs, sync });
     };
@@ -65,7 +65,7 @@ export class ResourceClaimController implements Controller {
     this.#claims.addHandlers({ onAdd: ended, onUpdate: ended });
   }
 
-  *#syncPod(key: string): Sync {
+  *#syncPod(key: string): ControllerSync {
     const pod = this.#env.pods.get(key);
     if (pod === undefined || isBeingDeleted(pod)) return '';
     const { deviceClaims = [] } = pod.spec;
@@ -92,7 +92,7 @@ export class ResourceClaimController implements Controller {
   }
 
   /** Deallocates a deleted claim, then removes its finalizer. */
-  *#release(key: string): Sync {
+  *#release(key: string): ControllerSync {
     const claim = this.#claims.get(key);
     if (claim === undefined || claim.meta.finalizers.length === 0) return '';
     const freed = (now: typeof claim) => ({ ...now, resourceVersion: 0, nodeName: '' });

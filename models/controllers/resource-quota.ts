@@ -20,10 +20,10 @@ import { cost } from './constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   INDEX_NAMESPACE,
   perform,
   type Steps,
-  type Sync,
   statusCall,
 } from './environment.ts';
 import { listerNs } from './scan-costs.ts';
@@ -79,7 +79,7 @@ export class ResourceQuotaController implements Controller {
     }
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const quota = this.#quotas.get(key);
     if (quota === undefined) return '';
     const pods = [...this.#env.pods.byIndex(INDEX_NAMESPACE, quota.meta.namespace)];

@@ -17,7 +17,7 @@ import type {
 import { ControllerQueues } from './queues.ts';
 import { SharedInformer } from './shared-informer.ts';
 
-export interface RuntimeOptions {
+export interface ManagerRuntimeOptions {
   readonly library: ClientLibrary;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
@@ -34,11 +34,11 @@ const USER: User = {
 };
 const SERVICE_ACCOUNTS = ['system:serviceaccounts', 'system:serviceaccounts:kube-system'];
 
-export class Runtime {
+export class ManagerRuntime {
   readonly ctx: ModelContext;
   readonly process: ComponentProcess;
   readonly scenario: ControllerManagerScenario;
-  readonly options: RuntimeOptions;
+  readonly options: ManagerRuntimeOptions;
   /** The user for calls outside any controller, such as leader election. */
   readonly user = USER;
   readonly factory: InformerFactory;
@@ -56,7 +56,7 @@ export class Runtime {
     ctx: ModelContext,
     process: ComponentProcess,
     scenario: ControllerManagerScenario,
-    options: RuntimeOptions,
+    options: ManagerRuntimeOptions,
   ) {
     this.ctx = ctx;
     this.process = process;

@@ -21,9 +21,9 @@ import { cost } from './constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   perform,
-  type Sync,
 } from './environment.ts';
 
 export type PublishedResource = 'serviceaccounts' | 'configmaps';
@@ -70,7 +70,7 @@ export class NamespacePublisher implements Controller {
     });
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const namespace = this.#namespaces.get(key);
     if (namespace === undefined || isBeingDeleted(namespace)) return '';
     if (this.#objects.get(pathOf(key, PUBLISHED[this.#resource].name)) !== undefined) return '';

@@ -14,7 +14,7 @@ import { ClientPort, type ClientPortOptions, clientNodeName } from './client-por
 import { EtcdHealth } from './health.ts';
 import { LeaseTable } from './lease/lease-table.ts';
 import { Membership } from './lifecycle/membership.ts';
-import { Recovery } from './lifecycle/recovery.ts';
+import { DisasterRecovery } from './lifecycle/recovery.ts';
 import { Shutdown } from './lifecycle/shutdown.ts';
 import { EtcdMember } from './member.ts';
 import type { MemberLinks } from './member-links.ts';
@@ -63,7 +63,7 @@ export class EtcdCluster {
   readonly #peers: Peers;
   readonly #membership: Membership;
   /** Snapshot backup and restore. */
-  readonly recovery: Recovery;
+  readonly recovery: DisasterRecovery;
   /** Member replacement and rolling upgrades. */
   readonly operations: Operations;
   readonly #bootType: number;
@@ -140,7 +140,7 @@ export class EtcdCluster {
       kill: (index) => this.kill(index, false),
       event: (kind, subject, detail) => this.event(kind, subject, detail),
     });
-    this.recovery = new Recovery(shared, this.name, {
+    this.recovery = new DisasterRecovery(shared, this.name, {
       members: this.members,
       kill: (index) => this.kill(index, true),
       boot: (index) => this.boot(index),

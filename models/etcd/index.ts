@@ -9,7 +9,7 @@ export { EtcdCluster, type EtcdClusterOptions } from './cluster.ts';
 export { etcdConstants } from './constants.ts';
 export {
   countChanges,
-  type Recovery,
+  type DisasterRecovery,
   type RestoreOptions,
   type RestoreReport,
   type StoreSnapshot,

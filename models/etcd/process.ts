@@ -13,7 +13,7 @@ import { DOUBLE_ZERO, type Simulation, type Stream } from '../../engine/core/ind
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { type Account, coldWorkNs, type Host, type ProcessDemand } from '../machine/index.ts';
 
-export type ProcessState = 'up' | 'down' | 'paused';
+export type MemberProcessState = 'up' | 'down' | 'paused';
 
 /** Deferred background CPU time is charged once it reaches this amount. */
 const OWED_NS = 200_000;
@@ -33,7 +33,7 @@ export class EtcdProcess {
   readonly #speed: number;
   readonly #id: number;
   readonly #besideType: number;
-  state: ProcessState = 'up';
+  state: MemberProcessState = 'up';
   /** Incremented on every exit, so that events from before a restart are ignored. */
   incarnation = 1;
   #busyUntilNs = DOUBLE_ZERO;

@@ -8,7 +8,7 @@ import type { EtcdCluster, StoreSnapshot } from '../etcd/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { Network, PartitionId } from '../network/index.ts';
 import type { Nodes } from '../node/index.ts';
-import type { Steps } from '../workload/index.ts';
+import type { LoadSteps } from '../workload/index.ts';
 import type { OutageTracker } from './outages.ts';
 import type { OverlappingFaults } from './overlapping-faults.ts';
 
@@ -30,7 +30,7 @@ export interface KubernetesWorld {
   readonly apiAddresses: readonly string[];
   readonly nodes: Nodes;
   readonly components: readonly FaultComponent[];
-  readonly steps: Steps;
+  readonly steps: LoadSteps;
   /** null on bare metal. */
   readonly cloud: Cloud | null;
 }

@@ -4,13 +4,13 @@ import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { beforeMetricFlush } from './metric-flush.ts';
 
-export type RequestKind = 'sync' | 'write' | 'read';
+export type DiskRequestKind = 'sync' | 'write' | 'read';
 
 /**
  * Records are reused, so that a request allocates nothing once the disk has seen its longest queue.
  */
 interface Request {
-  kind: RequestKind;
+  kind: DiskRequestKind;
   arrivedNs: number;
   /** When the request has passed the IOPS and bandwidth limits. */
   readyNs: number;
@@ -56,7 +56,7 @@ export class DiskPlan {
   }
 
   add(
-    kind: RequestKind,
+    kind: DiskRequestKind,
     transferNs: number,
     baseNs: number,
     serviceNs: number,
@@ -105,7 +105,7 @@ export class DiskPlan {
   }
 
   /** Recomputes the service times of the requests that have not started. */
-  replan(baseOf: (kind: RequestKind, baseNs: number) => number, factor: number): void {
+  replan(baseOf: (kind: DiskRequestKind, baseNs: number) => number, factor: number): void {
     this.settle();
     for (let i = 0; i < this.count; i++) {
       const r = this.requests[i];

@@ -11,7 +11,7 @@ import { grown } from '../../engine/core/index.ts';
 import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import { Backlog } from '../machine/index.ts';
 
-export class Link {
+export class NetworkLink {
   private readonly nsPerByte: number;
   private readonly queueNs: number;
   private readonly probe: ResourceProbe | null;

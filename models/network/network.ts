@@ -19,7 +19,7 @@ import type { NetworkPairScenario, NetworkScenario } from '../../spec/scenario/i
 import { beforeMetricFlush } from '../machine/index.ts';
 import { Connection, type ConnectionOptions } from './connection.ts';
 import { Lane } from './lane.ts';
-import { Link } from './link.ts';
+import { NetworkLink } from './link.ts';
 import { Path } from './path.ts';
 import { Tcp } from './tcp.ts';
 
@@ -66,8 +66,8 @@ export class Network {
   private readonly options: NetworkScenario;
   private readonly tcp: Tcp;
   private readonly events: NetworkEvents;
-  private readonly out: readonly Link[];
-  private readonly in: readonly Link[];
+  private readonly out: readonly NetworkLink[];
+  private readonly in: readonly NetworkLink[];
   private readonly paths = new Map<number, Path>();
   private readonly ids = new Map<string, HostId>();
   private disturbances: Disturbance[] = [];
@@ -255,7 +255,7 @@ export class Network {
     }
     const pair = pairBetween(this.options.pairs, this.hosts[from], this.hosts[to]);
     const client = this.hosts[from].client === true || this.hosts[to].client === true;
-    const links: Link[] = this.limited ? [this.out[from], this.in[to]] : [];
+    const links: NetworkLink[] = this.limited ? [this.out[from], this.in[to]] : [];
     if (pair !== null && pair.bandwidthBytesPerSecond < options.bandwidthBytesPerSecond) {
       const name = `${this.hosts[from].name}-${this.hosts[to].name}/wire`;
       const wire = this.link(name, pair.bandwidthBytesPerSecond);
@@ -271,23 +271,23 @@ export class Network {
     });
   }
 
-  private readonly wires: Link[] = [];
+  private readonly wires: NetworkLink[] = [];
 
   private get limited(): boolean {
     return this.options.bandwidthBytesPerSecond !== Infinity;
   }
 
-  private interfaceLink({ name, machine = name, isCrowd }: NetworkHost, way: string): Link {
+  private interfaceLink({ name, machine = name, isCrowd }: NetworkHost, way: string): NetworkLink {
     const bytesPerSecond = isCrowd === true ? Infinity : this.options.bandwidthBytesPerSecond;
     return this.link(`${machine}/nic/${way}`, bytesPerSecond);
   }
 
-  private link(name: string, bytesPerSecond: number): Link {
+  private link(name: string, bytesPerSecond: number): NetworkLink {
     const queueBytes = this.ctx.constants.get('network.queueBytes');
     const measured = bytesPerSecond !== Infinity;
     const limit = { kind: 'network-bandwidth', name };
     const probe = measured ? this.ctx.metrics.resource(name, 'server-pool', 1, limit) : null;
-    return new Link(bytesPerSecond, queueBytes, probe);
+    return new NetworkLink(bytesPerSecond, queueBytes, probe);
   }
 
   private settle(): void {

@@ -2,7 +2,7 @@
 import { type DistributionSpec, mean } from '../../engine/dist/index.ts';
 import type { Connection } from './connection.ts';
 import type { Lane } from './lane.ts';
-import type { Link } from './link.ts';
+import type { NetworkLink } from './link.ts';
 
 export interface PathParts {
   readonly from: number;
@@ -10,14 +10,14 @@ export interface PathParts {
   readonly rtt: DistributionSpec;
   readonly lossProbability: number;
   /** The links that a message crosses, in order. Empty if bandwidth is unlimited. */
-  readonly links: readonly Link[];
+  readonly links: readonly NetworkLink[];
 }
 
 export class Path {
   readonly from: number;
   readonly to: number;
   readonly rtt: DistributionSpec;
-  readonly links: readonly Link[];
+  readonly links: readonly NetworkLink[];
   readonly connections: Connection[] = [];
   /** The lane shared by lightweight client streams; null until first use. */
   lane: Lane | null = null;

@@ -1,5 +1,5 @@
 /** Defines the dependencies of kubelets and kube-proxies. */
-import type { Judged } from '../../engine/metrics/index.ts';
+import type { JudgedMetric } from '../../engine/metrics/index.ts';
 import type { ClusterObserver, ClusterWitness, Uids } from '../../spec/objects/index.ts';
 import type { ClientLibrary } from '../client-go/index.ts';
 import type { Host } from '../machine/index.ts';
@@ -24,7 +24,7 @@ export interface NodesOptions {
   /** Number of identical nodes that one heartbeat request may represent; default 1. */
   readonly heartbeatCohort?: number;
   /** A pool that a threshold selects keeps its own metrics, even above the cardinality limit. */
-  readonly thresholds?: readonly Judged[];
+  readonly thresholds?: readonly JudgedMetric[];
   /** Places kwok-controller. Required if a group has KWOK nodes. */
   readonly kwokPlace?: () => KwokPlace;
   /** Signs the certificate of a new node. If omitted, certificates never expire. */

@@ -31,7 +31,7 @@ const VOLUME_TIMEOUT_NS = 600e9;
 /** A Binding object on the wire. */
 const BINDING_BYTES = 300;
 
-export interface Binding {
+export interface PodBinding {
   readonly queued: QueuedPod;
   readonly nodeName: string;
   readonly volumes: readonly VolumeDecision[];
@@ -42,11 +42,11 @@ export interface Binding {
 export interface BinderOwner {
   claimNow(path: string): PersistentVolumeClaim | undefined;
   /** Whether the informers still have the pod and the node. */
-  hasPodAndNode(binding: Binding): boolean;
+  hasPodAndNode(binding: PodBinding): boolean;
   /** Publishes nominatedNodeName before the slow binding of volumes or devices, if enabled. */
-  announce(binding: Binding, then: () => void): void;
+  announce(binding: PodBinding, then: () => void): void;
   /** Ends a binding. `result` is null if volumes did not bind. `postedNs` is the POST's time. */
-  onBound(binding: Binding, result: ApiResult | null, postedNs: number): void;
+  onBound(binding: PodBinding, result: ApiResult | null, postedNs: number): void;
 }
 
 export class Binder {
@@ -58,7 +58,7 @@ export class Binder {
   readonly #bindingBytes: number;
   readonly #bindType: number;
   readonly #pollType: number;
-  readonly #bindings: (Binding | null)[] = [];
+  readonly #bindings: (PodBinding | null)[] = [];
   readonly #deadlines: number[] = [];
   readonly #postedNs: number[] = [];
   readonly #free: number[] = [];
@@ -84,7 +84,7 @@ export class Binder {
     });
   }
 
-  bind(binding: Binding): void {
+  bind(binding: PodBinding): void {
     const slot = this.#free.pop() ?? this.#bindings.length;
     this.#bindings[slot] = binding;
     this.#process.execute(this.#bindNs, this.#bindType, slot, this.#process.life);
@@ -238,7 +238,7 @@ export class Binder {
     this.#owner.onBound(binding, result, this.#postedNs[slot]);
   }
 
-  #at(slot: number): Binding {
+  #at(slot: number): PodBinding {
     const binding = this.#bindings[slot];
     if (binding === null || binding === undefined) throw new Error(`no binding at ${slot}`);
     return binding;

@@ -23,7 +23,7 @@ import {
 } from '../client-go/index.ts';
 import { coldShare } from '../machine/index.ts';
 import { describeAttempt } from './attempt.ts';
-import { Binder, type BinderOwner, type Binding } from './binder.ts';
+import { Binder, type BinderOwner, type PodBinding } from './binder.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { FailureHandler } from './failure.ts';
 import type { Algorithm } from './framework/algorithm.ts';
@@ -129,11 +129,11 @@ export class SchedulingLoop implements BinderOwner {
     return this.#view.claimNow(path);
   }
 
-  hasPodAndNode({ queued, nodeName }: Binding): boolean {
+  hasPodAndNode({ queued, nodeName }: PodBinding): boolean {
     return this.#view.podNow(queued.pod.meta.path) !== undefined && this.#view.hasNode(nodeName);
   }
 
-  announce({ queued, nodeName }: Binding, then: () => void): void {
+  announce({ queued, nodeName }: PodBinding, then: () => void): void {
     const isNews = queued.pod.status.nominatedNodeName !== nodeName;
     if (!isNews || !this.#o.features.nominatesBeforeBinding) then();
     else this.#failures.nominate(queued.pod, nodeName, then);
@@ -250,7 +250,7 @@ export class SchedulingLoop implements BinderOwner {
     this.#binder.bind({ queued, nodeName: cache.table.names[row], volumes, startNs });
   }
 
-  onBound(binding: Binding, result: ApiResult | null, postedNs: number): void {
+  onBound(binding: PodBinding, result: ApiResult | null, postedNs: number): void {
     const state = this.#state;
     if (state === null) return;
     const { nowNs } = this.#ctx.sim;

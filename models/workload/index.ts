@@ -9,7 +9,7 @@ export { ClusterHealth } from './health/cluster-health.ts';
 export { storedAs } from './idle-objects.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';
 export { LifecycleLog } from './lifecycle-log.ts';
-export { Load, type LoadWorld } from './loads.ts';
+export { type LoadWorld, RunningLoad } from './loads.ts';
 export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './objects.ts';
 export { podFinalizers } from './pod-finalizer.ts';
 export { loadHost, PodWatcher } from './pod-watcher.ts';
@@ -17,7 +17,7 @@ export { startReadyzPoller } from './readyz-poller.ts';
 export { revisionLifetimes } from './revision-lifetimes.ts';
 export { rolloutSets } from './rollout-order.ts';
 export { cronPeriodNs, type SteadyWrite, steadyWrites } from './steady-writes.ts';
-export { Steps } from './steps.ts';
+export { LoadSteps } from './steps.ts';
 export { bundlesOf, pastObjects } from './stock-bundles.ts';
 export { finishedPods, kindOf, type Retention, type Stock, stockAt, stocksOf } from './stocks.ts';
 export {

@@ -12,7 +12,7 @@
  */
 import {
   CardinalityLimit,
-  type Judged,
+  type JudgedMetric,
   type Level,
   OTHERS,
   type Tally,
@@ -71,7 +71,7 @@ export class LifecycleLog implements ClusterWitness {
   readonly #endpoints: { readonly serving: Level; readonly gone: Level };
   #namespaceDeletions: Tally | null = null;
 
-  constructor(ctx: ModelContext, thresholds: readonly Judged[], health: ClusterHealth) {
+  constructor(ctx: ModelContext, thresholds: readonly JudgedMetric[], health: ClusterHealth) {
     this.#ctx = ctx;
     this.#health = health;
     this.#apart = new CardinalityLimit(SERVING, 'app', thresholds);

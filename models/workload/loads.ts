@@ -48,7 +48,7 @@ import { LoadClients } from './load-clients.ts';
 import { newDeployment, newJob, podTemplate } from './objects.ts';
 import { RequestLoad } from './request-load.ts';
 import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
-import type { Steps } from './steps.ts';
+import type { LoadSteps } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 import { WatchLoad } from './watch-load.ts';
 
@@ -59,7 +59,7 @@ export interface LoadWorld {
   readonly uids: Uids;
   readonly timeline: Timeline;
   readonly work: ObjectWork;
-  readonly steps: Steps;
+  readonly steps: LoadSteps;
   /** Initial object sets and those of `create` loads, by name. */
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   readonly initialSets: readonly ObjectSetScenario[];
@@ -181,7 +181,7 @@ function errorOf({ verb }: ApiCall, result: ApiResult): string {
   return statusOf(result);
 }
 
-export class Load {
+export class RunningLoad {
   /** Its times are absolute once the load has started. */
   scenario: LoadScenario;
   #hasFailed = false;

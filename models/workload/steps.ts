@@ -76,7 +76,7 @@ export class Step {
 
 type Order = Pick<LoadScenario, 'after' | 'mustFinish'>;
 
-export class Steps {
+export class LoadSteps {
   readonly #ctx: ModelContext;
   readonly #steps = new Map<string, Step>();
   readonly #awaited: ReadonlySet<string>;

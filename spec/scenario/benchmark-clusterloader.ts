@@ -1,6 +1,6 @@
 /** The plan of a ClusterLoader2 test, with its modules expanded. */
 import type { LabelSelector } from '../objects/index.ts';
-import type { BenchmarkCheck, KindRef, Pace, Selection, TemplateUse } from './benchmark.ts';
+import type { BenchmarkCheck, KindRef, ObjectSelection, Pace, TemplateUse } from './benchmark.ts';
 
 export interface LoaderPlan {
   readonly tool: 'clusterloader2';
@@ -43,7 +43,7 @@ export type LoaderCall = { readonly identifier: string; readonly action: string 
   | { readonly method: 'Timer'; readonly label: string }
   | {
       readonly method: 'WaitForControlledPodsRunning';
-      readonly selection: Selection;
+      readonly selection: ObjectSelection;
       readonly timeoutNs: number;
       readonly syncTimeoutNs: number;
       readonly checksUpdates: boolean;
@@ -51,7 +51,7 @@ export type LoaderCall = { readonly identifier: string; readonly action: string 
     }
   | {
       readonly method: 'WaitForRunningPods' | 'WaitForBoundPVCs' | 'WaitForAvailablePVs';
-      readonly selection: Selection;
+      readonly selection: ObjectSelection;
       readonly count: number;
       readonly intervalNs: number;
       readonly timeoutNs: number;
@@ -59,17 +59,17 @@ export type LoaderCall = { readonly identifier: string; readonly action: string 
     }
   | {
       readonly method: 'WaitForFinishedJobs' | 'JobLifecycleLatency';
-      readonly selection: Selection;
+      readonly selection: ObjectSelection;
       readonly timeoutNs: number;
     }
   | {
       readonly method: 'PodStartupLatency';
-      readonly selection: Selection;
+      readonly selection: ObjectSelection;
       readonly checks: readonly (BenchmarkCheck & { readonly quantile: number })[];
     }
   | {
       readonly method: 'SchedulingThroughput';
-      readonly selection: Selection;
+      readonly selection: ObjectSelection;
       readonly intervalNs: number;
       readonly check: BenchmarkCheck | null;
     }

@@ -3,7 +3,7 @@ import type { Labels } from '../objects/index.ts';
 import type {
   BenchmarkCheck,
   KindRef,
-  Selection,
+  ObjectSelection,
   TemplateUse,
   TemplateValues,
 } from './benchmark.ts';
@@ -65,7 +65,7 @@ export interface BurnerJob {
   readonly preLoad: { readonly periodNs: number; readonly nodeLabels: Labels } | null;
   readonly churn: BurnerChurn | null;
   readonly objects: readonly BurnerObject[];
-  readonly watchers: readonly (Selection & { readonly replicas: number })[];
+  readonly watchers: readonly (ObjectSelection & { readonly replicas: number })[];
   /** Null if the job starts no measurement of pod latency. */
   readonly podLatency: readonly PodLatencyCheck[] | null;
   /** Whether the measurement continues through the next job. */

@@ -62,7 +62,7 @@ export interface KindRef {
   readonly isNamespaced: boolean;
 }
 
-export interface Selection {
+export interface ObjectSelection {
   readonly kind: KindRef;
   /** '' or absent: all namespaces. */
   readonly namespace?: string;

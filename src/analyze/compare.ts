@@ -221,7 +221,7 @@ function newLoss({ metric }: GateLimit, pairs: readonly RunPair[], windows: Wind
   return lostShare(...after) > lostShare(...before) + LOST_SHARE_MAX ? lostWorkText(after[0]) : '';
 }
 
-export interface GateOptions {
+export interface GateWording {
   /** Advice for an inconclusive gate. */
   readonly moreRuns?: string;
   /** The indifference zone (regression.ts). By default, the whole interval must meet the limit. */
@@ -235,7 +235,7 @@ export function evaluateGate(
   gate: Gate,
   pairs: readonly RunPair[],
   windows: Windows = {},
-  options: GateOptions = {},
+  options: GateWording = {},
 ): GateResult {
   return { gate, ...checkFigure(gate, pairs, windows, options).result };
 }
@@ -245,7 +245,7 @@ export function checkFigure(
   gate: GateLimit,
   pairs: readonly RunPair[],
   windows: Windows,
-  { moreRuns = MORE_SEEDS, zone = 1, slack = -Infinity }: GateOptions,
+  { moreRuns = MORE_SEEDS, zone = 1, slack = -Infinity }: GateWording,
 ): { result: Omit<GateResult, 'gate'>; values: ValuePair[] } {
   const { before, after, unit } = sidesOf(gate, pairs, windows);
   const values = valuePairs(before, after);

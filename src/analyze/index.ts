@@ -145,12 +145,12 @@ export { cautionsOf, cautionsWithout } from './planning/cautions.ts';
 export { type ClusterSize, clusterSize } from './planning/cluster-size.ts';
 export { type ComponentUse, componentUse, type ReplicaUse } from './planning/component-use.ts';
 export {
-  type Disk,
   type DiskRates,
   diskFrom,
   diskRates,
   fsyncsPerSecond,
   memberDisks,
+  type PlannedDisk,
   toleratedStallSeconds,
 } from './planning/disk-use.ts';
 export {

@@ -8,14 +8,14 @@ import { type Interrupts, watchInterrupts } from '../host/index.ts';
 import type { Answer } from '../output/index.ts';
 import { EXIT } from './exit-codes.ts';
 
-export type Colors = ReturnType<typeof pc.createColors>;
+export type TerminalColors = ReturnType<typeof pc.createColors>;
 
 export interface Io {
   /** Writes progress, warnings and errors to stderr. */
   readonly err: (text: string) => void;
   /** Terminal width of stderr; 0 if it is not a terminal. */
   readonly errColumns: number;
-  readonly errColors: Colors;
+  readonly errColors: TerminalColors;
   readonly nowMs: () => number;
   readonly sleep: (ms: number) => Promise<void>;
   readonly interrupts: (onFirst: () => void) => Interrupts;
@@ -26,7 +26,7 @@ export interface Io {
 /** What the process gives to `main`. Only the `Printer` uses standard output. */
 export interface Streams extends Io {
   readonly out: (text: string) => void;
-  readonly outColors: Colors;
+  readonly outColors: TerminalColors;
 }
 
 /** What a command gets. It returns its result, and cannot print it. */

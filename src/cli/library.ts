@@ -2,7 +2,7 @@
 
 import { jsonSchema } from '../scenario/index.ts';
 
-export interface Entry {
+export interface LibraryEntry {
   readonly name: string;
   readonly text: string;
 }
@@ -32,12 +32,12 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   compact: 'compact the history',
 };
 
-export function workloadKinds(): Entry[] {
+export function workloadKinds(): LibraryEntry[] {
   const names = schemaGroup('workload').properties.op.enum ?? [];
   return names.map((name) => ({ name, text: OPERATIONS[name] ?? '' }));
 }
 
-export function faultKinds(): Entry[] {
+export function faultKinds(): LibraryEntry[] {
   const { oneOf = [], properties } = schemaGroup('fault');
   return oneOf.map(({ required: [name] }) => ({ name, text: properties[name].description }));
 }

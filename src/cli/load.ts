@@ -42,21 +42,21 @@ export interface LoadOptions {
   /** Sweep axes from the command line. They turn the scenario into an experiment. */
   readonly sweep?: SweepOptions;
   /** Previously read file contents, possibly from another machine, to use instead of the disk. */
-  readonly source?: Source;
+  readonly source?: LoadedSource;
   /** Absent for a command that cannot run a benchmark. */
   readonly benchmarks?: Benchmarks;
   readonly listsSettings?: boolean;
 }
 
 /** The text of a scenario and of every file that it references, enough to parse it again. */
-export interface Source {
+export interface LoadedSource {
   readonly text: string;
   readonly files: Readonly<Record<string, string>>;
   /** The scenario that was built, if the text is a benchmark's configuration. */
   readonly composed?: Composed;
 }
 
-export interface Loaded extends Source {
+export interface Loaded extends LoadedSource {
   readonly name: string;
   readonly description: string;
   readonly points: readonly ScenarioPoint[];
@@ -70,7 +70,7 @@ export interface Loaded extends Source {
 }
 
 /** `name` is a path, or the name of a bundled experiment or example. */
-export function parseFile(name: string, options: LoadOptions): ParseResult & Source {
+export function parseFile(name: string, options: LoadOptions): ParseResult & LoadedSource {
   const { source, benchmarks } = options;
   const file = source === undefined ? findScenario(name, findPackageRoot()) : name;
   const text =
@@ -132,7 +132,7 @@ function inTheirLayers(
 }
 
 /** Reads the files that a manifest stores beside its scenario. */
-export function storedReader(files: Source['files']): FileReader {
+export function storedReader(files: LoadedSource['files']): FileReader {
   return (path) =>
     files[path] === undefined ? { error: `the manifest lacks ${path}` } : { text: files[path] };
 }
@@ -144,7 +144,7 @@ export function storedReader(files: Source['files']): FileReader {
 export function parsePrinted(
   text: string,
   file: string,
-  files: Source['files'],
+  files: LoadedSource['files'],
   set: readonly string[] = [],
 ): ParseResult {
   return parseScenario(text, {

@@ -9,7 +9,7 @@ import {
   type ExtraOutputs,
   exportOf,
 } from './export-kinds.ts';
-import type { Outcome } from './reply.ts';
+import type { CommandOutcome } from './reply.ts';
 import type { StoppingRule } from './workbench/stopping-rule.ts';
 
 const REDIS = /^rediss?:\/\/./;
@@ -21,7 +21,7 @@ export const NODES_MAX = 100_000;
 export const SEEDS_MAX = 10_000;
 
 /** Waits for the command, prints its reply and remembers its exit code. */
-export type Finish = (outcome: Outcome | Promise<Outcome>) => Promise<void>;
+export type Finish = (outcome: CommandOutcome | Promise<CommandOutcome>) => Promise<void>;
 
 export function integerBetween(min: number, max: number): (text: string) => number {
   return (text) => {

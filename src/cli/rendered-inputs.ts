@@ -8,13 +8,13 @@ import {
   DEPLOYS,
   isInside,
   RELEASES,
-  type RenderOptions,
+  type RenderToolOptions,
   readDeployment,
 } from '../repository/index.ts';
 import { type CaptureGap, COMPONENTS, printable } from '../scenario/index.ts';
 import { headOf } from './listed-files.ts';
 
-export interface RenderedFlags extends RenderOptions {
+export interface RenderedFlags extends RenderToolOptions {
   readonly exclude?: readonly string[];
   readonly onlyCluster?: string;
 }

@@ -35,7 +35,7 @@ export interface Reply {
 }
 
 /** A command that has only reported errors returns its exit code. */
-export type Outcome = Reply | number;
+export type CommandOutcome = Reply | number;
 
 interface OutputFlags {
   readonly output?: OutputFormat;

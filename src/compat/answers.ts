@@ -8,7 +8,6 @@ import {
   answerNotes,
   availabilityAnswer,
   type Colors,
-  type Column,
   capacityAnswer,
   detailsText,
   figureColumns,
@@ -24,6 +23,7 @@ import {
   type SizeFindings,
   sizesAnswer,
   span,
+  type TableColumn,
   verdictTone,
 } from '../output/index.ts';
 import { anyComparisonAnswer } from './changes.ts';
@@ -99,7 +99,7 @@ export function sizeReport(findings: SizeFindings, files?: string): Report {
   return reportOf(sizesAnswer([findings], files));
 }
 
-export function columnsOf(align: Column['align'], ...heads: string[]): Column[] {
+export function columnsOf(align: TableColumn['align'], ...heads: string[]): TableColumn[] {
   return heads.map((head) => ({ head, align }));
 }
 

@@ -3,7 +3,6 @@ import {
   type Answer,
   type Block as AnswerBlock,
   type Colors,
-  type Column,
   detailsText,
   fitted,
   fullView,
@@ -16,12 +15,13 @@ import {
   screenBlocks,
   screenText,
   span,
+  type TableColumn,
   type Tone,
   textSections,
 } from '../output/index.ts';
 
 export type Block = Exclude<AnswerBlock, Paragraphs>;
-export type ReportColumn = Column;
+export type ReportColumn = TableColumn;
 export type ReportFormat = 'text' | 'markdown' | 'json';
 
 interface Brief {

@@ -2,7 +2,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { UserError } from './user-error.ts';
 
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 const UNPACK = 'Unpack it first.';
 const SPREADSHEET = 'Save a spreadsheet as CSV; unpack an archive.';
@@ -20,7 +20,7 @@ const SIGNATURES: readonly (readonly [string, string, string])[] = [
 const SAMPLE_BYTES = 64;
 
 /** Windows PowerShell writes UTF-16 with `>`; some tools leave out the byte order mark. */
-export function encodingOf(path: string, what: string, head: Buffer): Encoding {
+export function encodingOf(path: string, what: string, head: Buffer): TextEncoding {
   const hex = head.toString('hex', 0, 8);
   const signature = SIGNATURES.find(([start]) => hex.startsWith(start));
   if (signature !== undefined) {
@@ -40,7 +40,7 @@ export interface ChunkDecoder {
 }
 
 /** Drops the byte order mark. For UTF-8, a streaming TextDecoder would be several times slower. */
-export function chunkDecoder(encoding: Encoding): ChunkDecoder {
+export function chunkDecoder(encoding: TextEncoding): ChunkDecoder {
   if (encoding !== 'utf-8') {
     const wide = new TextDecoder(encoding);
     return { write: (bytes) => wide.decode(bytes, { stream: true }), end: () => wide.decode() };

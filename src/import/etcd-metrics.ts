@@ -12,7 +12,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import { type Bucket, type Latencies, latenciesOf, sumBoundsNs } from './latencies.ts';
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from './process-times.ts';
-import { type Histogram, readHistogram, SCRAPE_COMMAND } from './prometheus-histogram.ts';
+import { readHistogram, SCRAPE_COMMAND, type ScrapedHistogram } from './prometheus-histogram.ts';
 import { type PrometheusSample, parsePrometheus } from './prometheus-text.ts';
 import type { CalibrateInput, CalibrateOptions } from './types.ts';
 import { formatCount, formatNs, formatShare } from './units.ts';
@@ -35,8 +35,8 @@ export interface EtcdMetrics {
 
 interface Scrape {
   readonly input: CalibrateInput;
-  readonly fsync: Histogram;
-  readonly commit: Histogram | null;
+  readonly fsync: ScrapedHistogram;
+  readonly commit: ScrapedHistogram | null;
   readonly startSeconds: number | null;
   readonly lastGcSeconds: number | null;
   readonly timestampSeconds: number | null;
@@ -173,7 +173,7 @@ function checkOrder(earlier: Scrape, later: Scrape, report: Diagnostics): void {
     earlier.startSeconds !== null &&
     later.startSeconds !== null &&
     Math.abs(earlier.startSeconds - later.startSeconds) > 1;
-  const pairs: (readonly [Histogram, Histogram])[] = [[earlier.fsync, later.fsync]];
+  const pairs: (readonly [ScrapedHistogram, ScrapedHistogram])[] = [[earlier.fsync, later.fsync]];
   if (earlier.commit !== null && later.commit !== null) pairs.push([earlier.commit, later.commit]);
   for (const [a, b] of pairs) {
     if (a.bounds.length !== b.bounds.length || a.bounds.some((bound, i) => bound !== b.bounds[i])) {
@@ -210,8 +210,8 @@ function checkOrder(earlier: Scrape, later: Scrape, report: Diagnostics): void {
 
 function latenciesBetween(
   input: CalibrateInput,
-  earlier: Histogram | null,
-  later: Histogram,
+  earlier: ScrapedHistogram | null,
+  later: ScrapedHistogram,
   report: Diagnostics,
 ): Latencies | null {
   const cumulative = later.cumulative.map((value, i) => value - (earlier?.cumulative[i] ?? 0));
@@ -258,7 +258,7 @@ function latenciesBetween(
 /** Checks that the histogram's _sum is consistent with its buckets. */
 function checkSum(
   input: CalibrateInput,
-  histogram: Histogram,
+  histogram: ScrapedHistogram,
   latencies: Latencies,
   report: Diagnostics,
 ): Latencies | null {

@@ -11,7 +11,7 @@
 import { jsonStart } from '../scenario/index.ts';
 import { Diagnostics } from './diagnostics.ts';
 import { FIO_COMMAND, isOn, reviewJobs, reviewOptions } from './fio-review.ts';
-import { COUNT_MAX, isMagnitude, isObject, type Json, readStat } from './fio-stat.ts';
+import { COUNT_MAX, type FioObject, isMagnitude, isObject, readStat } from './fio-stat.ts';
 import { reviewTimeSpent, withSlowWrites } from './fio-writes.ts';
 import { type Latencies, mergeLatencies } from './latencies.ts';
 import type { CalibrateInput, CalibrateOptions } from './types.ts';
@@ -35,7 +35,7 @@ export interface FioRun {
 interface FioJob {
   readonly name: string;
   readonly options: Readonly<Record<string, string>>;
-  readonly json: Json;
+  readonly json: FioObject;
 }
 
 interface JobLatencies {
@@ -47,7 +47,7 @@ interface JobLatencies {
 /** Number of syncs in the standard fio test for etcd: 22 MB in writes of 2300 bytes. */
 const COUNT_ASSUMED = 10_000;
 /** Parses fio's JSON, ignoring surrounding text. On an error, reports it and returns null. */
-export function parseFioText(input: CalibrateInput, report: Diagnostics): Json | null {
+export function parseFioText(input: CalibrateInput, report: Diagnostics): FioObject | null {
   const whole = input.text.slice(Math.max(0, jsonStart(input.text)));
   // Indented JSON ends at the first brace in column 1; a second report must not be dropped.
   const end = whole.indexOf('\n}') + 2;
@@ -105,13 +105,13 @@ function brokenJson(
   };
 }
 
-export function isFioJson(json: Json): boolean {
+export function isFioJson(json: FioObject): boolean {
   return Array.isArray(json.jobs) || Array.isArray(json.client_stats);
 }
 
 export function readFioJson(
   input: CalibrateInput,
-  json: Json,
+  json: FioObject,
   options: CalibrateOptions,
   report: Diagnostics,
 ): FioRun | null {
@@ -169,7 +169,7 @@ function methodOf(
 
 function selectJobs(
   input: CalibrateInput,
-  json: Json,
+  json: FioObject,
   options: CalibrateOptions,
   report: Diagnostics,
 ): FioJob[] {
@@ -287,7 +287,7 @@ function writesOf({ json }: FioJob): number {
 function syncLatencies(
   input: CalibrateInput,
   job: FioJob,
-  sync: Json,
+  sync: FioObject,
   report: Diagnostics,
 ): JobLatencies | null {
   const where = `job '${job.name}', sync`;

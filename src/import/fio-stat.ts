@@ -11,7 +11,7 @@ import {
 import type { CalibrateInput } from './types.ts';
 
 /** A JSON object of which nothing is known yet. */
-export type Json = Readonly<Record<string, unknown>>;
+export type FioObject = Readonly<Record<string, unknown>>;
 
 /** Largest accepted sample count. It exceeds any real fio run and is exact in a double. */
 export const COUNT_MAX = 1e15;
@@ -25,7 +25,7 @@ const UNIT_SUFFIXES: readonly (readonly [string, number])[] = [
   ['', 1e3],
 ];
 
-export function isObject(value: unknown): value is Json {
+export function isObject(value: unknown): value is FioObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -33,7 +33,7 @@ export function isObject(value: unknown): value is Json {
 export function readStat(
   input: CalibrateInput,
   where: string,
-  section: Json,
+  section: FioObject,
   names: readonly string[],
   report: Diagnostics,
 ): Latencies | null {
@@ -53,7 +53,7 @@ export function readStat(
 function latenciesOfStat(
   input: CalibrateInput,
   where: string,
-  stat: Json,
+  stat: FioObject,
   o: { unitNs: number; count: unknown },
   report: Diagnostics,
 ): Latencies | null {

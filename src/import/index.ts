@@ -65,7 +65,7 @@ export {
   readTrace,
   TRACE_IMAGE,
   type Trace,
-  type TraceOptions,
+  type TraceReadOptions,
   withHashedSubjects,
 } from './replay/index.ts';
 export { calibrationText, FORMAT_NAMES, summaryLine } from './report.ts';

@@ -1,6 +1,6 @@
 /** Defines every error that `calibrate` reports. None of them is thrown. */
 import type { Diagnostics } from './diagnostics.ts';
-import type { DiskFinding, Problem } from './types.ts';
+import type { CalibrateProblem, DiskFinding } from './types.ts';
 
 export const calibrateCodes = {
   WT6001: { title: 'empty input', text: 'The file is empty.' },
@@ -105,7 +105,7 @@ export function findingsOf({ list }: Diagnostics): DiskFinding[] {
 }
 
 /** The errors, in the released form of `Calibration.problems`. */
-export function problemsOf({ list }: Diagnostics): Problem[] {
+export function problemsOf({ list }: Diagnostics): CalibrateProblem[] {
   return list.flatMap(({ level, code, file, line = null, message, expected = '', hint }) =>
     // The cast is safe: `calibrate` reports every error with `Diagnostics.problem`.
     level === 'error'

@@ -15,7 +15,7 @@ const COUNT_MAX = 1e15;
 const BOUND_SECONDS_MAX = 3600;
 
 /** A Prometheus histogram with cumulative bucket counts. */
-export interface Histogram {
+export interface ScrapedHistogram {
   readonly name: string;
   /** Upper bucket bounds in seconds. The last is Infinity. */
   readonly bounds: readonly number[];
@@ -29,7 +29,7 @@ export function readHistogram(
   name: string,
   samples: readonly PrometheusSample[],
   report: Diagnostics,
-): Histogram | null {
+): ScrapedHistogram | null {
   const own = samples.filter((sample) => sample.name.startsWith(`${name}_`));
   if (!isOneSeries(input, name, own, report)) return null;
   for (const sample of own) {

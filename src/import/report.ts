@@ -1,6 +1,6 @@
 /** Renders a calibration as plain text without colour, leaving line wrapping to the terminal. */
 import { printable } from '../scenario/index.ts';
-import type { Calibration, DiskFinding, Problem, QuantileRow } from './types.ts';
+import type { CalibrateProblem, Calibration, DiskFinding, QuantileRow } from './types.ts';
 import { formatCount, formatNs } from './units.ts';
 
 export const FORMAT_NAMES = {
@@ -68,7 +68,7 @@ function findingLines(finding: DiskFinding): string[] {
 }
 
 /** Formats a calibration error in the same layout as scenario errors. */
-function problemText(problem: Problem): string {
+function problemText(problem: CalibrateProblem): string {
   const line = problem.line === null ? '' : `:${problem.line}`;
   const where = problem.input === '' ? '' : ` at ${problem.input}${line}`;
   const lines = [`${problem.code} ${problem.message}${where}`];

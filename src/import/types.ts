@@ -54,7 +54,7 @@ export interface DiskFinding {
 }
 
 /** An error that prevents calibration. */
-export interface Problem {
+export interface CalibrateProblem {
   readonly code: CalibrateCode;
   readonly input: string;
   /** 1-based line of the input; null where there is none. */
@@ -142,5 +142,5 @@ export interface Calibration {
   readonly stalls: StallFit | null;
   readonly verdict: DiskVerdict | null;
   readonly findings: readonly DiskFinding[];
-  readonly problems: readonly Problem[];
+  readonly problems: readonly CalibrateProblem[];
 }

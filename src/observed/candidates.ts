@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import { formatUnit, type Scenario } from '../scenario/index.ts';
 
 /** Scenario overrides (`path=value`) that inject a fault. */
-export type Settings = readonly string[];
+export type FaultSettings = readonly string[];
 
 export interface FaultCandidate {
   /** Display name, such as 'slow disk of etcd/leader'. */
@@ -13,7 +13,7 @@ export interface FaultCandidate {
   /** Describes a severity, such as '10 times as slow'. */
   text(magnitude: number): string;
   /** Returns the overrides for an incident that starts at `atNs` and lasts `forNs`. */
-  settings(magnitude: number, atNs: number, forNs: number): Settings;
+  settings(magnitude: number, atNs: number, forNs: number): FaultSettings;
 }
 
 const duration = (ns: number): string =>
@@ -24,7 +24,7 @@ const DELAYS_MS = [3, 10, 30, 100];
 
 type Fault = Readonly<Record<string, unknown>>;
 
-const faults = (list: readonly Fault[]): Settings => [
+const faults = (list: readonly Fault[]): FaultSettings => [
   `faults=${JSON.stringify(list.map((fault, i) => ({ name: `candidate-${i}`, ...fault })))}`,
 ];
 

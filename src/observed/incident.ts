@@ -1,6 +1,6 @@
 /** Finds the anomalous part of a time range and how much each symptom changed in it. */
 import { log } from '../../engine/core/index.ts';
-import type { Timeline, Track } from './timeline.ts';
+import type { IncidentTimeline, Track } from './timeline.ts';
 
 /** The time range of an incident, in seconds from the start of the timeline. */
 export interface Incident {
@@ -33,7 +33,7 @@ const LOG_MAX = 4;
 /** Values that count as about zero in ratios: seconds for means, per second for rates. */
 const FLOORS = { mean: 2e-4, rate: 0.2, rare: 0.02, level: 2 } as const;
 
-export function findIncident(timeline: Timeline): Incident | null {
+export function findIncident(timeline: IncidentTimeline): Incident | null {
   const { seconds, stepSeconds, tracks } = timeline;
   const steps = Math.round(seconds / stepSeconds);
   const scores = new Float64Array(steps);
@@ -64,7 +64,10 @@ export function findIncident(timeline: Timeline): Incident | null {
 }
 
 /** Compares each metric during an incident, and for as long after it, with its value before. */
-export function changesOf(timeline: Timeline, { from, to }: Incident): Map<string, ObservedChange> {
+export function changesOf(
+  timeline: IncidentTimeline,
+  { from, to }: Incident,
+): Map<string, ObservedChange> {
   const end = Math.min(timeline.seconds, to + Math.max(to - from, 2 * timeline.stepSeconds));
   const changes = new Map<string, ObservedChange>();
   for (const [key, track] of timeline.tracks) {

@@ -12,10 +12,10 @@ export { changesOf, findIncident, type Incident, type ObservedChange } from './i
 export { type KeyFigure, keyFigures } from './key-figures.ts';
 export {
   EXPLAINED_MIN,
-  type Fit,
+  type IncidentFit,
   Postmortem,
   type Schedule,
   type SizedCandidate,
   scheduleOf,
 } from './postmortem.ts';
-export { observedTimeline, partOf, type Timeline } from './timeline.ts';
+export { type IncidentTimeline, observedTimeline, partOf } from './timeline.ts';

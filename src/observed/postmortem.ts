@@ -12,7 +12,7 @@ export interface SizedCandidate {
   readonly magnitude: number;
 }
 
-export interface Fit extends SizedCandidate {
+export interface IncidentFit extends SizedCandidate {
   /** Share of the observed changes that the run reproduces. Negative if worse than no fault. */
   readonly explained: number;
   readonly changes: ReadonlyMap<string, ObservedChange>;
@@ -51,7 +51,7 @@ export class Postmortem {
   readonly observed: ReadonlyMap<string, ObservedChange>;
   readonly #schedule: Schedule;
   readonly #unexplained: number;
-  readonly #fits: Fit[] = [];
+  readonly #fits: IncidentFit[] = [];
 
   /** `calm` is a baseline run of the scenario without a fault. */
   constructor(observed: ReadonlyMap<string, ObservedChange>, schedule: Schedule, calm: RunResult) {
@@ -76,8 +76,8 @@ export class Postmortem {
   }
 
   /** The best-fitting trial of each candidate fault, best first. */
-  get ranking(): readonly Fit[] {
-    const best = new Map<string, Fit>();
+  get ranking(): readonly IncidentFit[] {
+    const best = new Map<string, IncidentFit>();
     for (const fit of this.#fits) {
       const known = best.get(fit.candidate.name);
       if (known === undefined || fit.explained > known.explained) best.set(fit.candidate.name, fit);

@@ -89,7 +89,7 @@ export interface Track {
   count(from: number, to: number): number;
 }
 
-export interface Timeline {
+export interface IncidentTimeline {
   readonly seconds: number;
   readonly stepSeconds: number;
   readonly tracks: ReadonlyMap<string, Track>;
@@ -149,7 +149,7 @@ class Gatherer {
     }
   }
 
-  finish(): Timeline {
+  finish(): IncidentTimeline {
     this.#addMissing();
     const tracks = new Map<string, Track>();
     for (const [one, processes] of this.#processes) {
@@ -203,7 +203,10 @@ class Gatherer {
   }
 }
 
-export function runTimeline({ metrics, simulatedNs }: RunResult, fromSeconds = 0): Timeline {
+export function runTimeline(
+  { metrics, simulatedNs }: RunResult,
+  fromSeconds = 0,
+): IncidentTimeline {
   const stepSeconds = metrics.seriesIntervalNs / NS_PER_S;
   const gatherer = new Gatherer(simulatedNs / NS_PER_S - fromSeconds, stepSeconds);
   const skipped = Math.round(fromSeconds / stepSeconds);
@@ -233,7 +236,7 @@ export function runTimeline({ metrics, simulatedNs }: RunResult, fromSeconds = 0
   return gatherer.finish();
 }
 
-export function observedTimeline({ series, from, to }: Observation): Timeline {
+export function observedTimeline({ series, from, to }: Observation): IncidentTimeline {
   const queried = stepOf(series.map(({ times }) => times));
   const shown = new Set(series.filter(isSymptom).map(({ labels }) => instanceOf(labels)));
   const counters = series.filter((one) => isCounter(one.name) && shown.has(instanceOf(one.labels)));

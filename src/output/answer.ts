@@ -11,14 +11,14 @@ export interface Span {
 /** A string is text in the plain tone. */
 export type Cell = Span | string;
 
-export interface Column {
+export interface TableColumn {
   readonly head: string;
   readonly align: 'left' | 'right';
 }
 
 export interface Table {
   readonly kind: 'table';
-  readonly columns: readonly Column[];
+  readonly columns: readonly TableColumn[];
   readonly rows: readonly (readonly Span[])[];
 }
 
@@ -104,17 +104,17 @@ function spanOf(cell: Cell): Span {
   return typeof cell === 'string' ? span(cell) : cell;
 }
 
-export function right(head: string): Column {
+export function right(head: string): TableColumn {
   return { head, align: 'right' };
 }
 
 /** A string is the heading of a column that is aligned left. */
 export function table(
-  heads: readonly (Column | string)[],
+  heads: readonly (TableColumn | string)[],
   rows: readonly (readonly Cell[])[],
 ): Table {
   const columns = heads.map(
-    (head): Column => (typeof head === 'string' ? { head, align: 'left' } : head),
+    (head): TableColumn => (typeof head === 'string' ? { head, align: 'left' } : head),
   );
   return { kind: 'table', columns, rows: rows.map((row) => row.map(spanOf)) };
 }

@@ -1,5 +1,5 @@
 /** Produces all CSV files of a result, in chunks or whole. */
-import { type CellTable, cellTable, csvChunks, type Table } from './csv.ts';
+import { type CellTable, cellTable, csvChunks, type ResultTable } from './csv.ts';
 import {
   availabilityEstimatesTable,
   availabilityTable,
@@ -32,7 +32,7 @@ export interface CsvFile {
 }
 
 /** The parts of a table that the generated reference documents, independent of the row type. */
-export type TableShape = Pick<Table<never>, 'file' | 'description' | 'order' | 'columns'>;
+export type TableShape = Pick<ResultTable<never>, 'file' | 'description' | 'order' | 'columns'>;
 
 /** The output tables, in the order in which they are presented. */
 export const tables: readonly TableShape[] = [
@@ -83,7 +83,7 @@ export function csvFiles(input: OutputInput): CsvFile[] {
   ];
 }
 
-export function csvFile<Row>(table: Table<Row>, rows: () => Iterable<Row>): CsvFile {
+export function csvFile<Row>(table: ResultTable<Row>, rows: () => Iterable<Row>): CsvFile {
   return {
     name: table.file,
     chunks: () => csvChunks(table, rows()),

@@ -8,7 +8,7 @@
 import { stringify } from 'csv-stringify/browser/esm/sync';
 import { NS_PER_S } from '../../engine/core/index.ts';
 
-export type Cell = string | number | boolean | null;
+export type CsvCell = string | number | boolean | null;
 
 /** A CSV column. The output reference is generated from its name, unit and description. */
 export interface CsvColumn<Row> {
@@ -19,10 +19,10 @@ export interface CsvColumn<Row> {
    */
   readonly unit: string;
   readonly description: string;
-  cell(row: Row): Cell;
+  cell(row: Row): CsvCell;
 }
 
-export interface Table<Row> {
+export interface ResultTable<Row> {
   /** Name of the file, e.g. 'metrics.csv'. */
   readonly file: string;
   readonly description: string;
@@ -44,7 +44,7 @@ function inert(text: string): string {
 }
 
 /** Yields CSV text in chunks, because a sweep's table can exceed JavaScript's string size limit. */
-export function* csvChunks<Row>(table: Table<Row>, rows: Iterable<Row>): Generator<string> {
+export function* csvChunks<Row>(table: ResultTable<Row>, rows: Iterable<Row>): Generator<string> {
   const { columns } = table;
   yield stringify([columns.map((column) => inert(column.name))]);
   const lines = new Lines(columns);
@@ -67,7 +67,7 @@ class Lines<Row> {
   readonly #columns: readonly CsvColumn<Row>[];
   readonly #quoted = new Map<string, string>();
   /** The previous row's cells, and its line up to and including each cell. */
-  readonly #cells: Cell[] = [];
+  readonly #cells: CsvCell[] = [];
   readonly #upTo: string[] = [];
 
   constructor(columns: readonly CsvColumn<Row>[]) {
@@ -90,7 +90,7 @@ class Lines<Row> {
     return line;
   }
 
-  #field(cell: Cell): string {
+  #field(cell: CsvCell): string {
     if (typeof cell !== 'string') return cellText(cell);
     let field = this.#quoted.get(cell);
     if (field === undefined) {
@@ -105,18 +105,18 @@ class Lines<Row> {
 /** A table as plain cells, for formats that keep numbers as they are. */
 export interface CellTable {
   readonly names: readonly string[];
-  readonly rows: Iterable<readonly Cell[]>;
+  readonly rows: Iterable<readonly CsvCell[]>;
 }
 
-export function cellTable<Row>({ columns }: Table<Row>, rows: Iterable<Row>): CellTable {
-  function* cells(): Generator<readonly Cell[]> {
+export function cellTable<Row>({ columns }: ResultTable<Row>, rows: Iterable<Row>): CellTable {
+  function* cells(): Generator<readonly CsvCell[]> {
     for (const row of rows) yield columns.map((column) => column.cell(row));
   }
   return { names: columns.map((column) => column.name), rows: cells() };
 }
 
 /** Formats a cell. Null and NaN are empty, and infinities are +Inf and -Inf as in Prometheus. */
-export function cellText(cell: Cell): string {
+export function cellText(cell: CsvCell): string {
   if (cell === null) return '';
   if (typeof cell !== 'number') return String(cell);
   if (Number.isNaN(cell)) return '';
@@ -129,7 +129,7 @@ export function column<Row>(
   name: string,
   unit: string,
   description: string,
-  cell: (row: Row) => Cell,
+  cell: (row: Row) => CsvCell,
 ): CsvColumn<Row> {
   return { name, unit, description, cell };
 }
@@ -140,7 +140,7 @@ export function seconds(ns: number): number | null {
 }
 
 /** Formats a header and rows of cells as CSV. */
-export function csvOf(header: readonly string[], rows: readonly (readonly Cell[])[]): string {
-  const safe = (cell: Cell): Cell => (typeof cell === 'string' ? inert(cell) : cell);
+export function csvOf(header: readonly string[], rows: readonly (readonly CsvCell[])[]): string {
+  const safe = (cell: CsvCell): CsvCell => (typeof cell === 'string' ? inert(cell) : cell);
   return stringify([header, ...rows].map((row) => row.map(safe)));
 }

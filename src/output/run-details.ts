@@ -10,7 +10,15 @@ import {
   type Summary,
   VALIDATED_CONDITIONS,
 } from '../analyze/index.ts';
-import { type Cell, type Column, right, type Section, span, table, textPlot } from './answer.ts';
+import {
+  type Cell,
+  right,
+  type Section,
+  span,
+  type TableColumn,
+  table,
+  textPlot,
+} from './answer.ts';
 import { causesSection } from './causes.ts';
 import { healthSection } from './diagnosis/check-rows.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
@@ -97,7 +105,7 @@ function experiment(summary: Summary): Section[] {
 
 function pointsSection(summary: Summary): Section[] {
   const kinds = requestKinds(summary).slice(0, REQUESTS_SHOWN);
-  const columns: (Column | string)[] = summary.axes.map((axis) => right(axis));
+  const columns: (TableColumn | string)[] = summary.axes.map((axis) => right(axis));
   for (const kind of kinds) {
     const name = kinds.length > 1 ? `${requestName(kind)} ` : '';
     columns.push(right(`${name}rate`), right(`${name}succeeded`), right(`${name}p50`));

@@ -1,12 +1,12 @@
 /** What a plan asks of etcd's disk: enough for the steady writes and a compaction together. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
-  type Disk,
   type DiskRates,
   diskFrom,
   diskRates,
   fsyncsPerSecond,
   memberDisks,
+  type PlannedDisk,
   toleratedStallSeconds,
 } from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
@@ -18,7 +18,7 @@ const FSYNCS_PER_COMMIT = 2;
 const NETWORK_SSD_SECONDS = 0.8e-3;
 
 /** The WAL disk of the first member. */
-export function diskOf(scenario: Scenario): Disk {
+export function diskOf(scenario: Scenario): PlannedDisk {
   return diskFrom(memberDisks(scenario, 'walDisk')[0]);
 }
 
@@ -44,7 +44,7 @@ function peakRates(
 }
 
 /** A faster disk syncs more often, so the need also covers a network SSD in place of `disk`. */
-export function diskNeed(demand: ClusterDemand, disk: Disk, scenario: Scenario): DiskRates {
+export function diskNeed(demand: ClusterDemand, disk: PlannedDisk, scenario: Scenario): DiskRates {
   return peakRates(demand, Math.min(disk.fsyncSeconds, NETWORK_SSD_SECONDS), scenario);
 }
 
@@ -52,7 +52,11 @@ export function diskNeed(demand: ClusterDemand, disk: Disk, scenario: Scenario):
  * The share of time that the WAL or the backend waits longer than on a network SSD. Group commit
  * keeps any disk busy, so the whole time in fsyncs would say little about the room that is left.
  */
-function slowShare({ writesPerSecond }: ClusterDemand, disk: Disk, { etcd }: Scenario): number {
+function slowShare(
+  { writesPerSecond }: ClusterDemand,
+  disk: PlannedDisk,
+  { etcd }: Scenario,
+): number {
   const seconds = Math.max(0, disk.fsyncSeconds - NETWORK_SSD_SECONDS);
   const commits = fsyncsPerSecond(writesPerSecond, etcd.backendBatchIntervalNs / NS_PER_S);
   const syncs = [fsyncsPerSecond(writesPerSecond, seconds), FSYNCS_PER_COMMIT * commits];
@@ -61,7 +65,7 @@ function slowShare({ writesPerSecond }: ClusterDemand, disk: Disk, { etcd }: Sce
 }
 
 /** The utilization of whichever of a disk's limits is nearest. */
-export function diskShare(demand: ClusterDemand, disk: Disk, scenario: Scenario): number {
+export function diskShare(demand: ClusterDemand, disk: PlannedDisk, scenario: Scenario): number {
   const { iops, bytesPerSecond } = peakRates(demand, disk.fsyncSeconds, scenario);
   return Math.max(
     slowShare(demand, disk, scenario),

@@ -2,10 +2,10 @@
 import { assert } from '../../engine/core/index.ts';
 import type {
   CapacityVerdict,
-  Disk,
   DiskRates,
   Headroom,
   HeadroomKind,
+  PlannedDisk,
   Remedy,
 } from '../analyze/index.ts';
 import { profilesByName } from '../import/index.ts';
@@ -89,7 +89,7 @@ export interface HostPlan
   /** Every change that the plan assumes: the remedies of `limits`, and those of failed runs. */
   readonly settings?: readonly Remedy[];
   /** What etcd's disk must offer, with margin and headroom. */
-  readonly disk?: DiskNeed & Pick<Disk, 'fsyncP99Seconds'>;
+  readonly disk?: DiskNeed & Pick<PlannedDisk, 'fsyncP99Seconds'>;
   readonly order?: {
     readonly provider: CloudProvider;
     readonly instance: string;
@@ -115,7 +115,7 @@ export function hostUse({ headroom, reservedGiB }: SizeResult, size: HostSize): 
   return { cpu: most('cpu'), memory, disk: most('disk', 'iops', 'bandwidth') };
 }
 
-function diskOfProfile(profile: string): Disk {
+function diskOfProfile(profile: string): PlannedDisk {
   const etcd = { disk: { fsync: profile } };
   const file = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'disk' } };
   const options = { file: '', profiles: profilesByName };
@@ -129,7 +129,7 @@ export function diskProfiles({ cloud }: Pick<HostChoices, 'cloud'>): string[] {
   return cloud === undefined ? LATENCY_CLASSES : [];
 }
 
-type OfferedDisk = Disk & { readonly profile: string };
+type OfferedDisk = PlannedDisk & { readonly profile: string };
 type Offer = Pick<HostSize, 'cores' | 'memoryGiB'> & Pick<HostPlan, 'order'>;
 
 /** Fewest cores first, and then least memory. */

@@ -5,7 +5,7 @@ import { isRedeployed, joined } from './changes/objects.ts';
 import { type RepositoryReadOptions, reachOf } from './changes/selection.ts';
 import { repositoryOn } from './files/disk.ts';
 
-export interface Deployment {
+export interface RepositoryDeployment {
   /** The clusters that were found, and the one that was read. */
   readonly names: readonly string[];
   readonly name: string;
@@ -23,7 +23,7 @@ export function readDeployment(
   directory: string,
   cluster: string | undefined,
   options: RepositoryReadOptions,
-): Deployment {
+): RepositoryDeployment {
   const repository = repositoryOn([{ name: directory }], []);
   const { reach, excluded } = reachOf(repository, { ...options, names: cluster ? [cluster] : [] });
   const { tree } = reach.head;

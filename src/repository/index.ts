@@ -11,4 +11,4 @@ export { Git } from './files/git.ts';
 export { isManifestName, MANIFEST_NAME } from './files/kinds.ts';
 export { isInside } from './files/programs.ts';
 export type { Repository } from './files/tree.ts';
-export { RENDER_TIMEOUT_NS, type RenderOptions } from './render/tools.ts';
+export { RENDER_TIMEOUT_NS, type RenderToolOptions } from './render/tools.ts';

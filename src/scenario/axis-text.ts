@@ -6,14 +6,14 @@
  *     path=lin(a,b), log(a,b), a..b a range, for --sample
  *     zip(p=a,b,q=c,d)              axes that advance together
  */
-import { type MapNode, type Node, parseTree, type ScalarNode } from './document.ts';
-import type { ProblemList, Source, Span } from './problem.ts';
+import { type DocumentNode, type MapNode, parseTree, type ScalarNode } from './document.ts';
+import type { ProblemList, Source, SourceSpan } from './problem.ts';
 import { numberAt, type Range, readRange, type Scale, valueText } from './range.ts';
 
 export interface TextAxis {
   readonly path: string;
-  readonly span: Span;
-  readonly values: readonly Node[];
+  readonly span: SourceSpan;
+  readonly values: readonly DocumentNode[];
   /** Set if the axis was written as a range. `values` then holds its steps, if it has any. */
   readonly range: Range | null;
 }
@@ -22,7 +22,7 @@ export interface TextAxis {
 export interface AxisGroup {
   readonly axes: readonly TextAxis[];
   readonly zip: boolean;
-  readonly span: Span;
+  readonly span: SourceSpan;
 }
 
 const AXIS_HINT = 'examples: -s etcd.members=1,3,5 or -s etcd.disk.fsync.constant=log(1ms,100ms,7)';
@@ -58,7 +58,7 @@ function splitTop(text: string, from: number, to: number): Piece[] | null {
 /** Parses one `-s` option. On an error, reports it and returns null. */
 export function parseAxisText(text: string, problems: ProblemList): AxisGroup | null {
   const source: Source = { file: `-s ${text}`, text };
-  const whole: Span = { source, start: 0, end: text.length };
+  const whole: SourceSpan = { source, start: 0, end: text.length };
   const zip = /^\s*zip\((.*)\)\s*$/s.exec(text);
   if (zip === null) {
     const axis = parseOne(source, 0, text.length, problems);
@@ -81,7 +81,7 @@ export function parseAxisText(text: string, problems: ProblemList): AxisGroup | 
   return { axes, zip: true, span: whole };
 }
 
-function bad(span: Span, message: string, problems: ProblemList): null {
+function bad(span: SourceSpan, message: string, problems: ProblemList): null {
   problems.add('WT1501', '', span, message, { expected: 'path=a,b,c', hint: AXIS_HINT });
   return null;
 }
@@ -96,8 +96,8 @@ function parseOne(
   const equals = text.slice(0, to).indexOf('=', from);
   if (equals <= from) return bad({ source, start: from, end: to }, 'the `=` is missing', problems);
   const path = text.slice(from, equals).trim();
-  const span: Span = { source, start: from, end: equals };
-  const value: Span = { source, start: equals + 1, end: to };
+  const span: SourceSpan = { source, start: from, end: equals };
+  const value: SourceSpan = { source, start: equals + 1, end: to };
   const written = text.slice(equals + 1, to).trim();
   const scaled = /^(lin|log)\(([^()]*)\)$/.exec(written);
   const dots = /^([^.\s](?:.*?[^.])?)\.\.([^.].*)$/.exec(written);
@@ -109,7 +109,7 @@ function parseOne(
   }
   const pieces = splitTop(text, equals + 1, to);
   if (pieces === null) return bad(value, 'a bracket or quote is not closed', problems);
-  const values: Node[] = [];
+  const values: DocumentNode[] = [];
   for (const piece of pieces) {
     if (piece.text.trim() === '') return bad(value, 'a value is missing', problems);
     // Pad with spaces, so that error positions refer to the whole option.
@@ -123,8 +123,8 @@ function parseOne(
 
 interface RangeText {
   readonly path: string;
-  readonly span: Span;
-  readonly value: Span;
+  readonly span: SourceSpan;
+  readonly value: SourceSpan;
   readonly scale: Scale;
   readonly parts: readonly string[];
 }
@@ -148,11 +148,14 @@ function rangeAxis(given: RangeText, problems: ProblemList): TextAxis | null {
   return { path, span, values: [...texts].map((text) => scalar(text, value)), range };
 }
 
-export function scalar(text: string, span: Span): ScalarNode {
+export function scalar(text: string, span: SourceSpan): ScalarNode {
   return { kind: 'scalar', text, quoted: false, isNull: false, span };
 }
 
-export function mapNode(entries: readonly (readonly [string, Node])[], span: Span): MapNode {
+export function mapNode(
+  entries: readonly (readonly [string, DocumentNode])[],
+  span: SourceSpan,
+): MapNode {
   return {
     kind: 'map',
     entries: entries.map(([key, value]) => ({ key, keySpan: span, value })),

@@ -168,7 +168,7 @@ function hasChance(scenario: Scenario): boolean {
   );
 }
 
-export interface Cluster {
+export interface ResolvedEtcd {
   readonly etcd: EtcdScenario;
   readonly memberDisks: readonly MemberDisks[];
   /** Valid host names: those in `hosts`, and the implicit control-plane, etcd and client hosts. */
@@ -198,7 +198,7 @@ function etcdFlagsOf({ etcd }: BaseValue, checker: Checker) {
   return flags;
 }
 
-function clusterOf(input: BuildInput, checker: Checker): Cluster {
+function clusterOf(input: BuildInput, checker: Checker): ResolvedEtcd {
   const { base, node } = input;
   const { etcd } = base;
   const flags = etcdFlagsOf(base, checker);
@@ -344,7 +344,7 @@ export const IDEAL_CLOCK: ClockScenario = {
 /** Returns the hosts that the scenario defines, in order, followed by the implicit hosts. */
 function hostsOf(
   base: BaseValue,
-  cluster: Cluster,
+  cluster: ResolvedEtcd,
   workload: readonly WorkloadScenario[],
   checker: Checker,
 ): HostScenario[] {
@@ -409,7 +409,7 @@ function hostOf(host: HostValue, index: number, checker: Checker): HostScenario 
 
 function networkOf(
   base: BaseValue,
-  cluster: Cluster,
+  cluster: ResolvedEtcd,
   hosts: readonly HostScenario[],
   checker: Checker,
 ): NetworkScenario {

@@ -7,7 +7,7 @@ import { pathStep } from '../../spec/limits/index.ts';
 import type { ChangedSetting, Scenario } from '../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../spec/units/index.ts';
 import type { Checker } from './checker.ts';
-import { type MapNode, type Node, plainOf } from './document.ts';
+import { type DocumentNode, type MapNode, plainOf } from './document.ts';
 import type { BaseValue } from './fields/scenario.ts';
 import { type WrittenField, walkWritten } from './written-fields.ts';
 
@@ -38,7 +38,7 @@ const HARDWARE = anyOf(String.raw`
 /** An equal value in several items of these lists is one decision. */
 const ALIKE = /^(kubernetes\.nodeGroups|hosts|network\.pairs|etcd\.overrides)\./;
 
-function textOf(node: Node): string {
+function textOf(node: DocumentNode): string {
   if (node.kind === 'scalar') return node.text;
   return JSON.stringify(plainOf(node)).replaceAll('"', '').replace(/[:,]/g, '$& ');
 }

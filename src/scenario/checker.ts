@@ -3,28 +3,28 @@
 import type { UnitKind } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
 import { headSpan } from './descriptions.ts';
-import type { MapEntry, MapNode, Node } from './document.ts';
+import type { DocumentNode, MapEntry, MapNode } from './document.ts';
 import { nearestName } from './nearest.ts';
-import type { ProblemDetails, Span } from './problem.ts';
+import type { ProblemDetails, SourceSpan } from './problem.ts';
 import type { Reader } from './read.ts';
 
 /** The unit of each model constant, by name. */
 export type KnownConstants = Readonly<Record<string, { readonly unit: string }>>;
 
 interface Place {
-  readonly node: Node;
-  readonly keySpan: Span;
+  readonly node: DocumentNode;
+  readonly keySpan: SourceSpan;
 }
 
 /** The entry at a path such as `faults[0].for`, or the nearest one above it. */
 function locate(root: MapNode, path: string): Place {
-  let node: Node = root;
+  let node: DocumentNode = root;
   let keySpan = headSpan(root);
   let rest = path;
   while (rest !== '') {
     const index = /^\[(\d+)\]/.exec(rest);
     if (index !== null) {
-      const item: Node | undefined =
+      const item: DocumentNode | undefined =
         node.kind === 'list' ? node.items[Number(index[1])] : undefined;
       if (item === undefined) break;
       node = item;
@@ -102,7 +102,7 @@ export class Checker {
   }
 
   /** Returns the YAML node at a path, or undefined if the file omits it. */
-  nodeAt(path: string): Node | undefined {
+  nodeAt(path: string): DocumentNode | undefined {
     const end = path.lastIndexOf('.');
     const { node } = locate(this.#root, path.slice(0, Math.max(0, end)));
     const key = path.slice(end + 1);
@@ -173,7 +173,7 @@ export class Checker {
   }
 }
 
-function findScalar(node: Node, text: string): Node | undefined {
+function findScalar(node: DocumentNode, text: string): DocumentNode | undefined {
   if (node.kind === 'scalar') return node.text === text ? node : undefined;
   if (node.kind !== 'list') return undefined;
   for (const item of node.items) {

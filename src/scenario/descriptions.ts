@@ -1,12 +1,12 @@
 /** Describes YAML nodes and fields in words, for messages and the reference. */
 
 import { unitWords } from '../../spec/units/index.ts';
-import type { Node } from './document.ts';
+import type { DocumentNode } from './document.ts';
 import type { Field } from './field.ts';
-import type { Span } from './problem.ts';
+import type { SourceSpan } from './problem.ts';
 
 /** Describes a YAML node for error messages. */
-export function describeNode(node: Node): string {
+export function describeNode(node: DocumentNode): string {
   if (node.kind === 'list') return 'a list';
   if (node.kind === 'map') return 'a mapping';
   return node.isNull ? 'nothing' : node.quoted ? JSON.stringify(node.text) : node.text;
@@ -58,7 +58,7 @@ export function typeWords(field: Field): string {
 }
 
 /** Where to point for a mapping as a whole: its first key, or its opening brace. */
-export function headSpan(node: Node): Span {
+export function headSpan(node: DocumentNode): SourceSpan {
   if (node.kind === 'map' && node.entries.length > 0) {
     const { start, source } = node.span;
     if (source.text[start] !== '{') return node.entries[0].keySpan;

@@ -4,7 +4,7 @@ import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { DiskScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';
 import { limitsOf } from './disk-limits.ts';
-import { entryOf, type MapNode, type Node } from './document.ts';
+import { type DocumentNode, entryOf, type MapNode } from './document.ts';
 import { diskGroup, type HostValue } from './fields/machine.ts';
 import { WITHOUT_STALLS } from './profile.ts';
 import { wrapShorthand } from './read.ts';
@@ -58,7 +58,7 @@ export function disksOf(input: DisksInput, checker: Checker): MemberDisks {
 /** Returns the disk settings at a dotted path: a list of one layer, or an empty list. */
 function layerAt(root: MapNode, path: string): Layer[] {
   // Member names hold a slash but no dot, so the path splits at dots.
-  let node: Node | undefined = root;
+  let node: DocumentNode | undefined = root;
   for (const key of path.split('.')) {
     node = node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
   }

@@ -1,8 +1,8 @@
 /** Short forms of a distribution: `gp3` for a disk profile, `{ p50, p99 }` for a lognormal. */
-import type { MapNode, Node } from './document.ts';
+import type { DocumentNode, MapNode } from './document.ts';
 import type { Reader } from './read.ts';
 
-function wrapped(key: string, value: Node): MapNode {
+function wrapped(key: string, value: DocumentNode): MapNode {
   return { kind: 'map', entries: [{ key, keySpan: value.span, value }], span: value.span };
 }
 
@@ -10,9 +10,9 @@ function wrapped(key: string, value: Node): MapNode {
 export function expandShortForm(
   reader: Reader,
   unit: 'duration' | 'bytes',
-  node: Node,
+  node: DocumentNode,
   path: string,
-): Node | null {
+): DocumentNode | null {
   if (node.kind === 'scalar') {
     const isName = unit === 'duration' && !node.isNull && /^([A-Za-z]|\.\.?\/)/.test(node.text);
     return isName && /fsync$/.test(path) ? wrapped('profile', node) : node;

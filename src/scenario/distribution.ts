@@ -7,7 +7,7 @@ import {
 import { formatUnit } from '../../spec/units/index.ts';
 import { headSpan } from './descriptions.ts';
 import { expandShortForm } from './distribution-forms.ts';
-import { entryOf, type Node } from './document.ts';
+import { type DocumentNode, entryOf } from './document.ts';
 import type { DistributionValue, ValueOf } from './field.ts';
 import { type DistributionFields, distributionGroup } from './fields/distribution.ts';
 import { nearestName } from './nearest.ts';
@@ -32,7 +32,7 @@ type Unit = 'duration' | 'bytes';
 export function distributionValue(
   reader: Reader,
   unit: Unit,
-  written: Node,
+  written: DocumentNode,
   path: string,
 ): DistributionValue | undefined {
   const node = expandShortForm(reader, unit, written, path);
@@ -51,7 +51,7 @@ function specOf(
   reader: Reader,
   unit: Unit,
   value: Value,
-  node: Node,
+  node: DocumentNode,
   path: string,
 ): DistributionSpec | null {
   if (value.constant !== undefined) return { kind: 'constant', value: value.constant };
@@ -118,7 +118,7 @@ function isUsable(
   reader: Reader,
   unit: Unit,
   spec: DistributionSpec,
-  node: Node,
+  node: DocumentNode,
   path: string,
 ): boolean {
   const bad = checkDistribution(spec);
@@ -146,7 +146,7 @@ function isUsable(
 }
 
 /** Follows a path of keys and returns the deepest node that exists. */
-function deepest(node: Node, keys: readonly string[]): Node {
+function deepest(node: DocumentNode, keys: readonly string[]): DocumentNode {
   let at = node;
   for (const key of keys) {
     const next = at.kind === 'map' ? entryOf(at, key)?.value : undefined;
@@ -180,7 +180,7 @@ function largestOf(spec: DistributionSpec): number {
 function profileValue(
   reader: Reader,
   name: string,
-  node: Node,
+  node: DocumentNode,
   path: string,
 ): DistributionValue | undefined {
   const { profiles, reader: read, problems } = reader.options;

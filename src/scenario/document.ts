@@ -16,7 +16,7 @@ import {
 } from 'yaml';
 import type { WrittenValue } from '../../spec/scenario/index.ts';
 import { nearestName } from './nearest.ts';
-import { type Problem, ProblemList, type Source, type Span } from './problem.ts';
+import { type Problem, ProblemList, type Source, type SourceSpan } from './problem.ts';
 import { CONTROL, plainYaml } from './saved-text.ts';
 
 export interface ScalarNode {
@@ -25,24 +25,24 @@ export interface ScalarNode {
   readonly text: string;
   readonly quoted: boolean;
   readonly isNull: boolean;
-  readonly span: Span;
+  readonly span: SourceSpan;
 }
 export interface ListNode {
   readonly kind: 'list';
-  readonly items: Node[];
-  readonly span: Span;
+  readonly items: DocumentNode[];
+  readonly span: SourceSpan;
 }
 export interface MapEntry {
   readonly key: string;
-  readonly keySpan: Span;
-  value: Node;
+  readonly keySpan: SourceSpan;
+  value: DocumentNode;
 }
 export interface MapNode {
   readonly kind: 'map';
   readonly entries: MapEntry[];
-  readonly span: Span;
+  readonly span: SourceSpan;
 }
-export type Node = ScalarNode | ListNode | MapNode;
+export type DocumentNode = ScalarNode | ListNode | MapNode;
 
 /** Maximum characters in a scenario or profile. Larger files are rejected before parsing. */
 const TEXT_LENGTH_MAX = 16 * 1024 * 1024;
@@ -56,7 +56,7 @@ export function entryOf(node: MapNode, key: string): MapEntry | undefined {
 }
 
 /** Converts a node to a plain value without source positions. Scalars keep their exact text. */
-export function plainOf(node: Node): WrittenValue {
+export function plainOf(node: DocumentNode): WrittenValue {
   if (node.kind === 'list') return node.items.map(plainOf);
   if (node.kind === 'map') {
     return Object.fromEntries(node.entries.map(({ key, value }) => [key, plainOf(value)]));
@@ -69,12 +69,12 @@ export function plainOf(node: Node): WrittenValue {
 }
 
 /** Converts JSON data to a tree without source positions. */
-export function treeOf(value: unknown, span: Span, problems: ProblemList): Node {
+export function treeOf(value: unknown, span: SourceSpan, problems: ProblemList): DocumentNode {
   const checked = (text: string): string => {
     checkText(text, span, problems);
     return text;
   };
-  const convert = (one: unknown): Node => {
+  const convert = (one: unknown): DocumentNode => {
     if (Array.isArray(one)) return { kind: 'list', items: one.map(convert), span };
     if (typeof one !== 'object' || one === null) {
       const quoted = typeof one === 'string';
@@ -89,7 +89,7 @@ export function treeOf(value: unknown, span: Span, problems: ProblemList): Node 
   return convert(value);
 }
 
-function checkText(text: string, span: Span, problems: ProblemList): void {
+function checkText(text: string, span: SourceSpan, problems: ProblemList): void {
   if (!CONTROL.test(text)) return;
   problems.add('WT1006', '', span, 'the text has a control character', {
     hint: 'remove it; it may be a colour code copied from a terminal',
@@ -116,7 +116,7 @@ export function parseTree(
   problems: ProblemList,
   shown = source,
   lengthMax = TEXT_LENGTH_MAX,
-): Node | null {
+): DocumentNode | null {
   if (!readable(source, problems, lengthMax)) return null;
   // Skip a byte order mark. Offsets refer to the text without it.
   const text = plainYaml(source.text.replace(/^\uFEFF/, ''));
@@ -242,12 +242,12 @@ class Converter {
     this.#problems = problems;
   }
 
-  #span(node: { range?: readonly number[] | null }): Span {
+  #span(node: { range?: readonly number[] | null }): SourceSpan {
     const [start, end] = node.range ?? [0, 0];
     return { source: this.#source, start, end };
   }
 
-  convert(node: ParsedNode, depth: number): Node {
+  convert(node: ParsedNode, depth: number): DocumentNode {
     if (this.#expanding > 0) this.#count++;
     if (this.#count > NODES_MAX || depth > DEPTH_MAX) return this.#stop(node, depth);
     if (isAlias(node)) {
@@ -262,7 +262,7 @@ class Converter {
     if (node.anchor !== undefined && this.#expanding === 0) this.#anchors.set(node.anchor, node);
     if (isMap(node)) return this.#map(node, depth);
     if (isSeq(node)) {
-      const items: Node[] = [];
+      const items: DocumentNode[] = [];
       for (const item of node.items) {
         if (this.#stopped) break;
         items.push(this.convert(item as ParsedNode, depth + 1));
@@ -311,7 +311,7 @@ class Converter {
     return { kind: 'map', entries: [...own.values()], span: this.#span(node) };
   }
 
-  #noAnchor(node: Alias.Parsed): Node {
+  #noAnchor(node: Alias.Parsed): DocumentNode {
     this.broken = true;
     const names = [...this.#anchors.keys()];
     this.#problems.add('WT1001', '', this.#span(node), `there is no anchor &${node.source}`, {
@@ -322,7 +322,7 @@ class Converter {
     return this.#null(node);
   }
 
-  #merge(value: Node, merged: MapEntry[]): void {
+  #merge(value: DocumentNode, merged: MapEntry[]): void {
     const maps = value.kind === 'list' ? value.items : [value];
     for (const map of maps) {
       if (map.kind === 'map') merged.push(...map.entries);
@@ -330,7 +330,7 @@ class Converter {
     }
   }
 
-  #stop(node: { range?: readonly number[] | null }, depth: number): Node {
+  #stop(node: { range?: readonly number[] | null }, depth: number): DocumentNode {
     if (!this.#stopped) {
       const message =
         depth > DEPTH_MAX

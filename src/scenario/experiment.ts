@@ -6,7 +6,7 @@ import { buildScenario } from './build.ts';
 import { Checker } from './checker.ts';
 import { type Claim, holdsAt, readClaims, readFigures, type Where } from './claims.ts';
 import { describeNode, headSpan } from './descriptions.ts';
-import { entryOf, type ListNode, type MapNode, type Node } from './document.ts';
+import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
 import { withSweepNotes } from './field-notes.ts';
 import { type ExperimentValue, experimentGroup } from './fields/experiment.ts';
 import { baseGroup } from './fields/scenario.ts';
@@ -128,7 +128,7 @@ export function parseExperiment(
   };
 }
 
-const NOTHING: Node = {
+const NOTHING: DocumentNode = {
   kind: 'scalar',
   text: '',
   quoted: false,
@@ -136,7 +136,7 @@ const NOTHING: Node = {
   span: { source: { file: '', text: '' }, start: 0, end: 0 },
 };
 
-function axesAt(node: Node | undefined, path: string, reader: Reader) {
+function axesAt(node: DocumentNode | undefined, path: string, reader: Reader) {
   if (node?.kind !== 'list') return { axes: [], broken: false };
   const axes = readAxes(node, path, reader);
   const good = axes.filter((axis) => axis !== null);
@@ -235,7 +235,7 @@ function conditionalThresholds(
 }
 
 function readWhere(
-  node: Node,
+  node: DocumentNode,
   path: string,
   axes: readonly Axis[],
   reader: Reader,

@@ -17,7 +17,7 @@ export type Aggregate =
 
 export type Operator = '<' | '<=' | '>' | '>=' | '==' | '!=';
 
-export interface Expectation {
+export interface ExpectationSyntax {
   readonly text: string;
   readonly aggregate: Aggregate;
   readonly operator: Operator;
@@ -82,7 +82,7 @@ function fail(
 }
 
 /** Parses an expectation such as `p99 < 50ms`. */
-export function parseExpectation(text: string): Parsed<Expectation> {
+export function parseExpectation(text: string): Parsed<ExpectationSyntax> {
   const match = /^(\s*)([A-Za-z][\w.]*)(\s*)([<>=!]*)(\s*)(.*?)\s*$/s.exec(text);
   const expected = 'an expectation such as p99 < 50ms';
   if (match === null) {
@@ -138,7 +138,7 @@ export function aggregateOf(word: string): Aggregate | null {
 
 interface Amount {
   readonly value: number;
-  readonly unit: Expectation['unit'];
+  readonly unit: ExpectationSyntax['unit'];
 }
 interface BadAmount {
   readonly code: ProblemCode;

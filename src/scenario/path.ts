@@ -1,11 +1,11 @@
 /** Parses field paths, as in `-s etcd.disk.fsync.constant=25ms`, and sets the value at a path. */
 
 import { fullPath } from './benchmark/short-names.ts';
-import { entryOf, type ListNode, type MapNode, type Node, parseTree } from './document.ts';
+import { type DocumentNode, entryOf, type ListNode, type MapNode, parseTree } from './document.ts';
 import type { Field, Group } from './field.ts';
 import { distributionGroup } from './fields/distribution.ts';
 import { nearestName } from './nearest.ts';
-import type { ProblemList, Source, Span } from './problem.ts';
+import type { ProblemList, Source, SourceSpan } from './problem.ts';
 import { groupOf, wrapShorthand } from './read.ts';
 
 /** One path segment. `rest` is the path from this segment on, for keys that contain dots. */
@@ -55,8 +55,8 @@ export function setAtPath(
   root: MapNode,
   group: Group,
   path: string,
-  value: Node,
-  span: Span,
+  value: DocumentNode,
+  span: SourceSpan,
 ): SetResult {
   const steps = splitPath(fullPath(root, path));
   if (steps === null) {
@@ -70,10 +70,10 @@ export function setAtPath(
 }
 
 interface Target {
-  readonly value: Node;
-  readonly span: Span;
+  readonly value: DocumentNode;
+  readonly span: SourceSpan;
 }
-type Changed = { readonly node: Node } | { readonly error: PathError };
+type Changed = { readonly node: DocumentNode } | { readonly error: PathError };
 
 const TAKE_NULL: readonly Field['type'][] = ['group', 'list', 'map', 'any'];
 
@@ -86,7 +86,7 @@ function withoutEntry(map: MapNode, key: string): MapNode {
 }
 
 function setInGroup(
-  node: Node | undefined,
+  node: DocumentNode | undefined,
   group: Group,
   steps: readonly Step[],
   target: Target,
@@ -121,14 +121,14 @@ function noField(name: string, group: Group): { readonly error: PathError } {
   };
 }
 
-function asMap(node: Node | undefined, group: Group | null, span: Span): MapNode {
+function asMap(node: DocumentNode | undefined, group: Group | null, span: SourceSpan): MapNode {
   if (node?.kind === 'map') return node;
   const wrapped = node === undefined || group === null ? null : wrapShorthand(group, node);
   return wrapped ?? { kind: 'map', entries: [], span: node?.span ?? span };
 }
 
 function setInField(
-  node: Node | undefined,
+  node: DocumentNode | undefined,
   field: Field,
   steps: readonly Step[],
   target: Target,
@@ -162,7 +162,7 @@ function setInField(
   }
 }
 
-function withEntry(map: MapNode, key: string, value: Node, target: Target): MapNode {
+function withEntry(map: MapNode, key: string, value: DocumentNode, target: Target): MapNode {
   const entries = map.entries.some((e) => e.key === key)
     ? map.entries.map((e) => (e.key === key ? { ...e, value } : e))
     : [...map.entries, { key, keySpan: target.span, value }];
@@ -174,7 +174,7 @@ function withEntry(map: MapNode, key: string, value: Node, target: Target): MapN
  * `+NAME` appends an item with that name unless the list has one.
  */
 function setInList(
-  node: Node | undefined,
+  node: DocumentNode | undefined,
   field: Field,
   steps: readonly Step[],
   target: Target,
@@ -192,7 +192,9 @@ function setInList(
     const { span } = target;
     const value = { kind: 'scalar', text: name, quoted: true, isNull: false, span } as const;
     const entry = { key: 'name', keySpan: span, value };
-    const added: Node[] = names.includes(name) ? [] : [{ kind: 'map', entries: [entry], span }];
+    const added: DocumentNode[] = names.includes(name)
+      ? []
+      : [{ kind: 'map', entries: [entry], span }];
     const longer = { ...list, items: [...list.items, ...added] };
     return setInList(longer, field, [{ ...step, name }, ...rest], target);
   }
@@ -214,7 +216,7 @@ function setInList(
 }
 
 /** Returns an item's explicit `name`, or ''. The default name of a fault is not used. */
-function nameOf(item: Node): string {
+function nameOf(item: DocumentNode): string {
   const name = item.kind === 'map' ? entryOf(item, 'name')?.value : undefined;
   return name?.kind === 'scalar' ? name.text : '';
 }
@@ -222,8 +224,8 @@ function nameOf(item: Node): string {
 /** A `-s path=value` override from the command line. */
 export interface Override {
   readonly path: string;
-  readonly value: Node;
-  readonly pathSpan: Span;
+  readonly value: DocumentNode;
+  readonly pathSpan: SourceSpan;
 }
 
 const OVERRIDE_HINT = 'example: -s etcd.disk.fsync.constant=25ms';

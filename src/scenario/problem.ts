@@ -9,7 +9,7 @@ export interface Source {
 }
 
 /** Offsets into the text of a source, [start, end). */
-export interface Span {
+export interface SourceSpan {
   readonly source: Source;
   readonly start: number;
   readonly end: number;
@@ -51,7 +51,7 @@ function oneColumnEach(line: string): string {
 }
 
 /** The line of the span, cut to a window around it, and carets under the span. */
-function excerptOf(span: Span, lineStart: number, column: number): string {
+function excerptOf(span: SourceSpan, lineStart: number, column: number): string {
   const text = span.source.text;
   let lineEnd = text.indexOf('\n', lineStart);
   if (lineEnd < 0) lineEnd = text.length;
@@ -98,7 +98,7 @@ export class ProblemList {
   add(
     code: ProblemCode,
     path: string,
-    span: Span | null,
+    span: SourceSpan | null,
     message: string,
     details: ProblemDetails = {},
   ): void {

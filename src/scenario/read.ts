@@ -9,16 +9,16 @@ import type { ProblemCode } from './codes.ts';
 import { describeNode, headSpan, typeWords } from './descriptions.ts';
 import { distributionValue, type FileReader, type Profiles } from './distribution.ts';
 import {
+  type DocumentNode,
   type ListNode,
   type MapNode,
-  type Node,
   parseTree,
   plainOf,
   type ScalarNode,
 } from './document.ts';
 import type { DistributionValue, Field, Fields, Group, ValueOf } from './field.ts';
 import { nearestName } from './nearest.ts';
-import type { ProblemDetails, ProblemList, Span } from './problem.ts';
+import type { ProblemDetails, ProblemList, SourceSpan } from './problem.ts';
 import type { parseDiskProfile } from './profile.ts';
 
 /** The booleans of YAML 1.2. */
@@ -33,7 +33,7 @@ export interface ReadOptions {
   /** Parses a profile file that a distribution names. It uses a `Reader` itself. */
   readonly parseProfile: typeof parseDiskProfile;
   /** Cache of parsed distributions. */
-  readonly distributions: Map<Node, DistributionValue>;
+  readonly distributions: Map<DocumentNode, DistributionValue>;
 }
 
 const NAMES_SHOWN = 14;
@@ -42,22 +42,32 @@ export class Reader {
   readonly options: ReadOptions;
   /** True while parsing a distribution, whose durations and sizes are not rounded. */
   #exact = false;
-  readonly #unreadable = new Set<Node>();
+  readonly #unreadable = new Set<DocumentNode>();
   /** Caches the values of omitted fields. An imported cluster can omit a million. */
   readonly #absent = new Map<Field, unknown>();
   /** Defaults are parsed once, not for each of thousands of entries. */
-  readonly #defaults = new Map<Field, Node>();
+  readonly #defaults = new Map<Field, DocumentNode>();
 
   constructor(options: ReadOptions) {
     this.options = options;
   }
 
-  problem(code: ProblemCode, path: string, span: Span | null, message: string, d?: ProblemDetails) {
+  problem(
+    code: ProblemCode,
+    path: string,
+    span: SourceSpan | null,
+    message: string,
+    d?: ProblemDetails,
+  ) {
     this.options.problems.add(code, path, span, message, d);
   }
 
   /** Parses a mapping as a field group. Without a node, every field gets its default. */
-  group<F extends Fields>(group: Group<F>, node: Node | undefined, path: string): ValueOf<F> {
+  group<F extends Fields>(
+    group: Group<F>,
+    node: DocumentNode | undefined,
+    path: string,
+  ): ValueOf<F> {
     const map = this.#mapOf(group, node, path);
     const values: Record<string, unknown> = {};
     if (map !== undefined) this.#checkKeys(group, map, path);
@@ -76,7 +86,7 @@ export class Reader {
     return values as ValueOf<F>;
   }
 
-  #mapOf(group: Group, node: Node | undefined, path: string): MapNode | undefined {
+  #mapOf(group: Group, node: DocumentNode | undefined, path: string): MapNode | undefined {
     if (node === undefined || node.kind === 'map') return node;
     if (node.kind === 'scalar' && node.isNull) return undefined;
     const wrapped = wrapShorthand(group, node);
@@ -130,13 +140,13 @@ export class Reader {
   }
 
   /** Parses a field. A missing or invalid value gives the default, a placeholder or undefined. */
-  value(field: Field, node: Node | undefined, path: string): unknown {
+  value(field: Field, node: DocumentNode | undefined, path: string): unknown {
     if (node !== undefined || this.#exact) return this.#value(field, node, path);
     if (!this.#absent.has(field)) this.#absent.set(field, this.#value(field, node, path));
     return this.#absent.get(field);
   }
 
-  #value(field: Field, node: Node | undefined, path: string): unknown {
+  #value(field: Field, node: DocumentNode | undefined, path: string): unknown {
     switch (field.type) {
       case 'group':
         if (field.deferred === true) return undefined;
@@ -166,7 +176,7 @@ export class Reader {
     return this.#single(field, this.#defaultNode(field, path), path);
   }
 
-  #defaultNode(field: Field, path: string): Node {
+  #defaultNode(field: Field, path: string): DocumentNode {
     const known = this.#defaults.get(field);
     if (known !== undefined) return known;
     const text = field.default ?? '';
@@ -183,7 +193,7 @@ export class Reader {
     return node;
   }
 
-  #single(field: Field, node: Node, path: string): unknown {
+  #single(field: Field, node: DocumentNode, path: string): unknown {
     if (node.kind === 'scalar' && node.isNull && field.type !== 'any') {
       this.problem('WT1003', path, node.span, `\`${path}\` has no value`, {
         expected: typeWords(field),
@@ -213,7 +223,7 @@ export class Reader {
   }
 
   /** Parses a distribution and its files once: etcd members and sweep points share YAML nodes. */
-  #distribution(unit: 'duration' | 'bytes', node: Node, path: string): unknown {
+  #distribution(unit: 'duration' | 'bytes', node: DocumentNode, path: string): unknown {
     const known = this.options.distributions.get(node);
     if (known !== undefined || this.#unreadable.has(node)) return known;
     const before = this.#exact;
@@ -225,7 +235,7 @@ export class Reader {
     return value;
   }
 
-  #scalar(field: Field, node: Node, path: string): unknown {
+  #scalar(field: Field, node: DocumentNode, path: string): unknown {
     if (node.kind !== 'scalar') {
       this.problem('WT1004', path, headSpan(node), 'a single value is expected here', {
         expected: typeWords(field),
@@ -343,7 +353,7 @@ export class Reader {
     return true;
   }
 
-  #list(field: Field, node: Node | undefined, path: string): unknown[] {
+  #list(field: Field, node: DocumentNode | undefined, path: string): unknown[] {
     if (node === undefined || (node.kind === 'scalar' && node.isNull)) return [];
     if (node.kind !== 'list') {
       this.problem('WT1004', path, headSpan(node), 'a list is expected here', {
@@ -370,7 +380,7 @@ export class Reader {
     });
   }
 
-  #map(field: Field, node: Node | undefined, path: string): Record<string, unknown> {
+  #map(field: Field, node: DocumentNode | undefined, path: string): Record<string, unknown> {
     const map = this.#plainMap(field, node, path);
     const values: Record<string, unknown> = {};
     for (const entry of map?.entries ?? []) {
@@ -380,7 +390,7 @@ export class Reader {
     return values;
   }
 
-  #plainMap(field: Field, node: Node | undefined, path: string): MapNode | undefined {
+  #plainMap(field: Field, node: DocumentNode | undefined, path: string): MapNode | undefined {
     if (node === undefined || node.kind === 'map') return node;
     if (node.kind === 'scalar' && node.isNull) return undefined;
     this.problem('WT1004', path, node.span, 'a mapping is expected here', {
@@ -390,7 +400,7 @@ export class Reader {
     return undefined;
   }
 
-  #flags(node: Node | undefined, path: string): Record<string, string> {
+  #flags(node: DocumentNode | undefined, path: string): Record<string, string> {
     const map = this.#plainMap({ type: 'flags', description: '' }, node, path);
     const values: Record<string, string> = {};
     for (const { key, value } of map?.entries ?? []) {
@@ -405,7 +415,7 @@ export class Reader {
     return values;
   }
 
-  #constants(node: Node | undefined, path: string) {
+  #constants(node: DocumentNode | undefined, path: string) {
     const map = this.#plainMap({ type: 'constants', description: '' }, node, path);
     const values: Record<string, { value: number; kind: UnitKind }> = {};
     for (const { key, value } of map?.entries ?? []) {
@@ -428,7 +438,7 @@ export class Reader {
   }
 
   /** Parses a list of names. On an error, reports it and returns undefined. */
-  names(node: Node, path: string, field: Field): string[] | undefined {
+  names(node: DocumentNode, path: string, field: Field): string[] | undefined {
     const list: ListNode | undefined = node.kind === 'list' ? node : undefined;
     if (list?.items.every((item) => item.kind === 'scalar' && !item.isNull)) {
       return list.items.map((item) => (item.kind === 'scalar' ? item.text : ''));
@@ -440,7 +450,7 @@ export class Reader {
     return undefined;
   }
 
-  #groups(field: Field, node: Node, path: string): string[][] | undefined {
+  #groups(field: Field, node: DocumentNode, path: string): string[][] | undefined {
     if (node.kind === 'scalar') return [[node.text]];
     if (node.kind === 'map') {
       this.names(node, path, field);
@@ -460,7 +470,7 @@ export class Reader {
 }
 
 /** Expands a shorthand scalar or list to a mapping. Null if the group has no such shorthand. */
-export function wrapShorthand(group: Group, node: Node): MapNode | null {
+export function wrapShorthand(group: Group, node: DocumentNode): MapNode | null {
   const isWord = node.kind === 'scalar' && !BOOLEAN.test(node.text);
   const scalarKey = isWord ? (group.wordShorthand ?? group.shorthand) : group.shorthand;
   const key = node.kind === 'list' ? group.listShorthand : scalarKey;

@@ -10,7 +10,7 @@ import {
   withDecimalPoint,
 } from './csv-table.ts';
 import { headSpan } from './descriptions.ts';
-import type { Node } from './document.ts';
+import type { DocumentNode } from './document.ts';
 import type { Reader } from './read.ts';
 import { plainText } from './saved-text.ts';
 
@@ -29,7 +29,7 @@ export function readSamples(
   reader: Reader,
   unit: 'duration' | 'bytes',
   value: SamplesValue,
-  node: Node,
+  node: DocumentNode,
   path: string,
 ): number[] | null {
   const problem = (code: 'WT1401' | 'WT1404' | 'WT1005', message: string, hint = '') => {

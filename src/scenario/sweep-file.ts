@@ -3,11 +3,11 @@
  * those axes; an experiment gets them in addition to its own.
  */
 import { type AxisGroup, mapNode, parseAxisText, scalar, type TextAxis } from './axis-text.ts';
-import { entryOf, type ListNode, type MapNode, type Node } from './document.ts';
+import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
 import type { ParseOptions } from './index.ts';
 import { type Override, parseOverride } from './path.ts';
-import type { ProblemList, Span } from './problem.ts';
+import type { ProblemList, SourceSpan } from './problem.ts';
 import { numberAt, valueText } from './range.ts';
 import type { Reader } from './read.ts';
 
@@ -89,7 +89,7 @@ function parseSample(
     groups.flatMap((group, g) => group.axes.map((axis) => [axis, nodeAt(axis, row[g])] as const)),
   );
   const { span } = groups[0];
-  const entries = points.map((values): [string, Node] => [
+  const entries = points.map((values): [string, DocumentNode] => [
     values.map(([axis, value]) => `${axis.path}=${textOf(value)}`).join(', '),
     mapNode(
       values.map(([axis, value]) => [axis.path, value]),
@@ -115,7 +115,7 @@ function parseSample(
   return { ...experiment, axes: sweptPaths(groups), points: named };
 }
 
-function nodeAt(axis: TextAxis, fraction: number): Node {
+function nodeAt(axis: TextAxis, fraction: number): DocumentNode {
   if (axis.range !== null) {
     return scalar(valueText(axis.range, numberAt(axis.range, fraction)), axis.span);
   }
@@ -123,7 +123,7 @@ function nodeAt(axis: TextAxis, fraction: number): Node {
   return axis.values[Math.min(n - 1, Math.floor(fraction * n))];
 }
 
-function textOf(node: Node): string {
+function textOf(node: DocumentNode): string {
   if (node.kind === 'scalar') return node.text;
   return node.span.source.text.slice(node.span.start, node.span.end).trim();
 }
@@ -142,7 +142,7 @@ function axisNode(axis: TextAxis): MapNode {
   );
 }
 
-function listNode(items: readonly Node[], span: Span): ListNode {
+function listNode(items: readonly DocumentNode[], span: SourceSpan): ListNode {
   return { kind: 'list', items: [...items], span };
 }
 
@@ -178,7 +178,7 @@ function asExperiment(
   return { ...root, entries: [...entries, sweep] };
 }
 
-function sets(item: Node, paths: readonly string[]): boolean {
+function sets(item: DocumentNode, paths: readonly string[]): boolean {
   const path = item.kind === 'map' ? entryOf(item, 'path')?.value : undefined;
   return path?.kind === 'scalar' && paths.includes(path.text);
 }

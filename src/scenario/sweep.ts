@@ -1,14 +1,14 @@
 /** Parses the axes of a sweep and expands them to points. */
 
 import { describeNode, headSpan } from './descriptions.ts';
-import { entryOf, type ListNode, type MapNode, type Node } from './document.ts';
-import type { Span } from './problem.ts';
+import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
+import type { SourceSpan } from './problem.ts';
 import type { Reader } from './read.ts';
 
 export interface Setting {
   readonly path: string;
-  readonly value: Node;
-  readonly span: Span;
+  readonly value: DocumentNode;
+  readonly span: SourceSpan;
 }
 
 /** One value of an axis: its labels by result column, and the fields that it sets. */
@@ -45,7 +45,7 @@ function readAxis(map: MapNode, path: string, reader: Reader): Axis | null {
   return readValues(map, name, path, reader);
 }
 
-function scalarText(node: Node | undefined): string | undefined {
+function scalarText(node: DocumentNode | undefined): string | undefined {
   return node?.kind === 'scalar' && !node.isNull ? node.text : undefined;
 }
 
@@ -109,7 +109,7 @@ function labelsOf(
 }
 
 /** Returns the label of an axis value: a number, its source text, or `#N` for a long collection. */
-function labelOf(node: Node, index: number): string | number {
+function labelOf(node: DocumentNode, index: number): string | number {
   if (node.kind === 'scalar') {
     const plain = !node.quoted && /^[+-]?\d+(\.\d+)?$/.test(node.text);
     return plain ? Number(node.text) : node.text;
@@ -119,7 +119,7 @@ function labelOf(node: Node, index: number): string | number {
   return text.length <= LABEL_LENGTH_MAX && text !== '' ? text : `#${index + 1}`;
 }
 
-function readPoints(node: Node, column: string, path: string, reader: Reader): Axis | null {
+function readPoints(node: DocumentNode, column: string, path: string, reader: Reader): Axis | null {
   if (node.kind !== 'map' || node.entries.length === 0) {
     reader.problem('WT1601', path, headSpan(node), 'the axis has no points', {
       expected: 'a mapping of names to overrides',
@@ -137,7 +137,7 @@ function readPoints(node: Node, column: string, path: string, reader: Reader): A
 }
 
 /** Parses a mapping of field paths to values. */
-export function readSettings(node: Node, path: string, reader: Reader): Setting[] | null {
+export function readSettings(node: DocumentNode, path: string, reader: Reader): Setting[] | null {
   if (node.kind === 'scalar' && node.isNull) return [];
   if (node.kind === 'map') {
     return node.entries.map((e) => ({ path: e.key, value: e.value, span: e.keySpan }));
@@ -149,7 +149,7 @@ export function readSettings(node: Node, path: string, reader: Reader): Setting[
   return null;
 }
 
-function readZip(node: Node, path: string, reader: Reader): Axis | null {
+function readZip(node: DocumentNode, path: string, reader: Reader): Axis | null {
   if (node.kind !== 'list' || node.items.length === 0) {
     reader.problem('WT1601', path, headSpan(node), 'the zip has no axes', {
       expected: 'a list of axes with path and values',

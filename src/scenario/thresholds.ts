@@ -8,7 +8,7 @@ import type {
 import { formatUnit } from '../../spec/units/index.ts';
 import type { Checker } from './checker.ts';
 import {
-  type Expectation,
+  type ExpectationSyntax,
   type ExpressionError,
   parseExpectation,
   parseMetric,
@@ -77,7 +77,7 @@ function wrongHealthStatistic(name: string, text: string): ExpressionError | nul
 /** Requires a unit on time and size limits. A bare 50 would mean 50 s and always pass. */
 function wrongUnit(
   name: string,
-  { aggregate, unit, value }: Expectation,
+  { aggregate, unit, value }: ExpectationSyntax,
   text: string,
 ): ExpressionError | null {
   const measures = !['rate', 'count', 'availability'].includes(aggregate.kind);

@@ -1,6 +1,6 @@
 /** Visits the fields that a file sets, each with its definition and its parsed value. */
 import { pathStep } from '../../spec/limits/index.ts';
-import { entryOf, type MapNode, type Node } from './document.ts';
+import { type DocumentNode, entryOf, type MapNode } from './document.ts';
 import type { Field, FieldPlace, Fields } from './field.ts';
 import { type BaseValue, baseFields } from './fields/scenario.ts';
 import { groupOf, wrapShorthand } from './read.ts';
@@ -20,7 +20,7 @@ interface Place {
 
 export interface WrittenField extends Place, Pick<FieldPlace, 'value' | 'own'> {
   readonly field: Field;
-  readonly node: Node;
+  readonly node: DocumentNode;
 }
 
 /** Returns whether to visit the fields inside this one. */
@@ -39,7 +39,7 @@ function group(fields: Fields, map: MapNode, own: Values, at: Place, visit: Visi
 }
 
 /** The casts are safe: the reader gives each value the type of its field. */
-function inside(field: Field, node: Node, value: unknown, at: Place, visit: Visit): void {
+function inside(field: Field, node: DocumentNode, value: unknown, at: Place, visit: Visit): void {
   const { item } = field;
   const placeOf = (step: string, key: string | number): Place => ({
     ...{ name: at.name, path: at.path + step, setPath: at.setPath + pathStep(`${key}`) },

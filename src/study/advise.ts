@@ -24,13 +24,13 @@ import type { Study } from '../trial/index.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from '../trial/index.ts';
 import { changeLimits } from './change-limits.ts';
 
-export interface Candidate {
+export interface AdviceCandidate {
   readonly change: WhatIf;
   readonly scenario: Scenario;
 }
 
 export interface Candidates {
-  readonly possible: readonly Candidate[];
+  readonly possible: readonly AdviceCandidate[];
   readonly impossible: readonly { readonly name: string; readonly reason: string }[];
 }
 
@@ -40,7 +40,7 @@ export function candidatesOf(
   parse: (set: readonly string[]) => ParseResult,
   remedy: RemedyTrial | null = null,
 ): Candidates {
-  const possible: Candidate[] = [];
+  const possible: AdviceCandidate[] = [];
   const impossible: { name: string; reason: string }[] = [];
   const first =
     remedy === null
@@ -70,7 +70,7 @@ interface Sampled {
 
 async function sampleRuns(
   scenario: Scenario,
-  candidates: readonly Candidate[],
+  candidates: readonly AdviceCandidate[],
   count: number,
   study: Study,
 ): Promise<Sampled> {
@@ -85,7 +85,7 @@ async function sampleRuns(
 /** Measures each change's effect on the thresholds. `uncertainty`: samples of model constants. */
 export async function adviseOn(
   scenario: Scenario,
-  candidates: readonly Candidate[],
+  candidates: readonly AdviceCandidate[],
   uncertainty: number,
   study: Study,
 ): Promise<GoalAdvice[]> {
@@ -135,7 +135,7 @@ function underConstants(goal: Goal, effect: Effect, { before, after }: Sampled):
 
 interface Deciding {
   readonly scenario: Scenario;
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly AdviceCandidate[];
   readonly sampled: Sampled;
   readonly study: Study;
 }

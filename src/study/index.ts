@@ -28,10 +28,10 @@ export { summarizeSet } from './result-set.ts';
 export { type ReadWith, type Reviewed, review } from './review.ts';
 export {
   axisNumbers,
-  type Figure,
   figuresOf,
   meanFigure,
   type PointFigures,
+  type SensitivityFigure,
   sensitivityRows,
   sparseFigure,
 } from './sensitivity.ts';

@@ -16,14 +16,14 @@ import type { RunResult } from '../run/index.ts';
 import { isHealthThreshold, parseUnitValue, type Scenario } from '../scenario/index.ts';
 
 /** A statistic of a metric: `SELECTOR p99`. */
-export interface Figure {
+export interface SensitivityFigure {
   readonly metric: string;
   readonly word: string;
 }
 
 /** Returns the thresholds' statistics and pod startup p50; if there are none, request p99. */
-export function figuresOf(scenarios: readonly Scenario[]): Figure[] {
-  const figures = new Map<string, Figure>();
+export function figuresOf(scenarios: readonly Scenario[]): SensitivityFigure[] {
+  const figures = new Map<string, SensitivityFigure>();
   for (const { thresholds } of scenarios) {
     for (const { metric, expect } of thresholds.filter((one) => !isHealthThreshold(one))) {
       const { word } = readExpectation(expect);
@@ -38,7 +38,10 @@ export function figuresOf(scenarios: readonly Scenario[]): Figure[] {
 }
 
 /** Mean of the statistic over runs. Falls back to pooled samples, then to null. */
-export function meanFigure({ metric, word }: Figure, runs: readonly RunResult[]): number | null {
+export function meanFigure(
+  { metric, word }: SensitivityFigure,
+  runs: readonly RunResult[],
+): number | null {
   let sum = 0;
   let n = 0;
   const { values, pooled } = figureValues(metric, word, runs);
@@ -51,7 +54,10 @@ export function meanFigure({ metric, word }: Figure, runs: readonly RunResult[])
 }
 
 /** Estimates a percentile that has too few samples for `meanFigure`, as a threshold does. */
-export function sparseFigure({ metric, word }: Figure, runs: readonly RunResult[]): number | null {
+export function sparseFigure(
+  { metric, word }: SensitivityFigure,
+  runs: readonly RunResult[],
+): number | null {
   const window = { text: 'all', fromNs: 0, toNs: Infinity };
   const threshold = { metric, expect: word, window };
   return (
@@ -76,7 +82,7 @@ export interface PointFigures {
 /** Rows of sensitivity.csv, by figure, then by axis. */
 export function sensitivityRows(
   axes: readonly string[],
-  figures: readonly Figure[],
+  figures: readonly SensitivityFigure[],
   points: readonly PointFigures[],
 ): SensitivityRow[] {
   const columns = axes.map((axis) => axisNumbers(points.map((point) => point.axes[axis] ?? '')));

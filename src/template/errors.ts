@@ -17,10 +17,10 @@ export class TemplateError extends Error {
 }
 
 /** An error that has no location yet. `render` adds that of the current action. */
-export class Failure extends Error {
+export class TemplateFailure extends Error {
   missing?: string;
 }
 
 export function fail(detail: string, missing?: string): never {
-  throw Object.assign(new Failure(detail), { missing });
+  throw Object.assign(new TemplateFailure(detail), { missing });
 }

@@ -2,7 +2,7 @@
 import { TemplateError } from './errors.ts';
 import { Lexer, type Token } from './lexer.ts';
 import { readFloat, readInt, unquote } from './literals.ts';
-import { DEPTH_MAX, type Place } from './runtime.ts';
+import { DEPTH_MAX, type TemplateLine } from './runtime.ts';
 import { type Branch, type Expression, isBlank, type Pipeline, type Statement } from './syntax.ts';
 import { float } from './values.ts';
 
@@ -10,7 +10,7 @@ export class Parser {
   /** The templates of `define` and `block`. */
   readonly definitions = new Map<string, Statement[]>();
   /** Each function that is called, with its first use. */
-  readonly calls = new Map<string, Place>();
+  readonly calls = new Map<string, TemplateLine>();
   private readonly tokens: Token[];
   private readonly file: string;
   private at = 0;
@@ -34,7 +34,7 @@ export class Parser {
     return this.tokens[this.at];
   }
 
-  private get place(): Place {
+  private get place(): TemplateLine {
     return { file: this.file, line: this.next.line };
   }
 
@@ -81,7 +81,7 @@ export class Parser {
     return body;
   }
 
-  private action(place: Place): Statement {
+  private action(place: TemplateLine): Statement {
     const kind = this.next.text;
     if (kind === 'if' || kind === 'with' || kind === 'range') return this.branch(kind, place);
     if (kind === 'break' || kind === 'continue') {
@@ -98,13 +98,13 @@ export class Parser {
     return { kind: 'template', name, pipeline, place };
   }
 
-  private end(place: Place): void {
+  private end(place: TemplateLine): void {
     if (this.next.kind === 'eof') this.fail('this block is not closed; add {{end}}', place.line);
     this.expect('end');
     this.expect('}}');
   }
 
-  private define(name: string, place: Place): void {
+  private define(name: string, place: TemplateLine): void {
     const { scope, loops } = this;
     this.scope = ['$'];
     this.loops = 0;
@@ -118,7 +118,7 @@ export class Parser {
     else if (!isBlank(body)) this.fail(`template "${name}" is defined twice`, place.line);
   }
 
-  private branch(kind: Branch['kind'], place: Place): Statement {
+  private branch(kind: Branch['kind'], place: TemplateLine): Statement {
     const outer = this.scope.length;
     const loop = kind === 'range' ? 1 : 0;
     this.at++;

@@ -14,7 +14,7 @@ export interface RenderOptions {
   readonly nowNs?: number;
 }
 
-export interface Place {
+export interface TemplateLine {
   readonly file: string;
   readonly line: number;
 }
@@ -29,14 +29,14 @@ const ITEMS_PER_STEP = 2;
 
 export class Runtime {
   options!: RenderOptions;
-  place!: Place;
+  place!: TemplateLine;
   /** The function that is running, for errors. */
   callee = '';
   output = '';
   depth = 0;
   private steps = 0;
 
-  begin(options: RenderOptions, place: Place): void {
+  begin(options: RenderOptions, place: TemplateLine): void {
     this.options = options;
     this.place = place;
     this.callee = '';

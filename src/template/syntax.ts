@@ -1,5 +1,5 @@
 /** The syntax tree of a template. A variable is a slot in its template's frame; `$` is slot 0. */
-import type { Place } from './runtime.ts';
+import type { TemplateLine } from './runtime.ts';
 
 /** A pipeline `a | f b` is stored as the call `f b a`. */
 export type Expression =
@@ -28,7 +28,7 @@ export interface Branch {
   readonly otherwise: readonly Statement[];
 }
 
-export type Statement = { readonly place: Place } & (
+export type Statement = { readonly place: TemplateLine } & (
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'action'; readonly pipeline: Pipeline }
   | { readonly kind: 'template'; readonly name: string; readonly pipeline?: Pipeline }

@@ -1,5 +1,5 @@
 /** Joins a file, its libraries and a tool's functions into a template. */
-import { Failure, TemplateError } from './errors.ts';
+import { TemplateError, TemplateFailure } from './errors.ts';
 import { builtinFunctions } from './functions/builtins.ts';
 import { clusterLoaderFunctions } from './functions/clusterloader2.ts';
 import { MUTATORS } from './functions/collections.ts';
@@ -59,7 +59,7 @@ export function parseTemplate(
         main(root, [root]);
         return rt.output;
       } catch (error) {
-        if (!(error instanceof Failure)) throw error;
+        if (!(error instanceof TemplateFailure)) throw error;
         const detail = rt.callee === '' ? error.message : `${rt.callee}: ${error.message}`;
         throw new TemplateError(rt.place.file, rt.place.line, detail, error.missing);
       }

@@ -10,7 +10,7 @@ export type PublishedColumn =
   | 'p90_ms'
   | 'p99_ms';
 
-export type Measured = Readonly<Partial<Record<PublishedColumn, number>>>;
+export type PublishedValues = Readonly<Partial<Record<PublishedColumn, number>>>;
 
 export interface PublishedHardware {
   readonly text: string;
@@ -41,7 +41,7 @@ export interface PublishedRow {
   readonly valueBytes: number;
   /** Distinct keys; etcd's benchmark tool writes one unless told otherwise. */
   readonly keySpace: number;
-  readonly measured: Measured;
+  readonly measured: PublishedValues;
   /** The constant fitted to this row, which therefore does not validate it; '' if none. */
   readonly sets: string;
   /** Likely reason why a figure is not close. */

@@ -11,7 +11,7 @@ import {
 } from '../run/index.ts';
 import { installRig } from './rig.ts';
 
-export interface Simulated extends EtcdRunCluster {
+export interface SimulatedEtcd extends EtcdRunCluster {
   readonly result: RunResult;
 }
 
@@ -37,7 +37,7 @@ export function advanceUntil(run: Run, done: () => boolean): void {
   }
 }
 
-export function simulateRun(scenario: Scenario, rigged = false): Simulated {
+export function simulateRun(scenario: Scenario, rigged = false): SimulatedEtcd {
   const { run, cluster } = openRun(scenario, rigged);
   return { ...cluster, result: runToEnd(run) };
 }

@@ -3,15 +3,20 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { nodeGroupsOf, readTrace, type Trace, type TraceOptions } from '../../src/import/index.ts';
+import {
+  nodeGroupsOf,
+  readTrace,
+  type Trace,
+  type TraceReadOptions,
+} from '../../src/import/index.ts';
 import { canonicalScenario, type Scenario } from '../../src/scenario/index.ts';
 
 const test = suite('import: traces');
 const root = new URL('../../', import.meta.url);
 
-const ALL: TraceOptions = { windowNs: null, timeScale: 1, scale: 1, arrivalsOnly: false };
+const ALL: TraceReadOptions = { windowNs: null, timeScale: 1, scale: 1, arrivalsOnly: false };
 
-function trace(text: string, options: Partial<TraceOptions> = {}, size = text.length): Trace {
+function trace(text: string, options: Partial<TraceReadOptions> = {}, size = text.length): Trace {
   const chunks: string[] = [];
   for (let i = 0; i < text.length; i += size) chunks.push(text.slice(i, i + size));
   return readTrace({ name: 'trace', chunks }, { ...ALL, ...options });

@@ -6,7 +6,7 @@ import { stringify } from 'csv-stringify/sync';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import { sortRuns, summarize } from '../../src/analyze/index.ts';
-import { type Cell, cellText, column, csvChunks } from '../../src/output/csv.ts';
+import { type CsvCell, cellText, column, csvChunks } from '../../src/output/csv.ts';
 import { csvFiles, csvText, manifest, type OutputInput, runsCsv } from '../../src/output/index.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { matchesGolden } from '../support/golden.ts';
@@ -175,9 +175,9 @@ test('any text round-trips through CSV, and chunks concatenate without losing ro
 
 test('the output matches csv-stringify when consecutive rows share cells', () => {
   const names = ['a', 'b', 'c'];
-  const columns = names.map((name, i) => column<Cell[]>(name, '', '', (row) => row[i]));
+  const columns = names.map((name, i) => column<CsvCell[]>(name, '', '', (row) => row[i]));
   const table = { file: 'x.csv', description: '', order: '', columns };
-  const cell = fc.constantFrom<Cell>('', '1', 'a,b', '"', '\r', '\n', 1, 0, -0, NaN, null, true);
+  const cell = fc.constantFrom<CsvCell>('', '1', 'a,b', '"', '\r', '\n', 1, 0, -0, NaN, null, true);
   fc.assert(
     fc.property(fc.array(fc.tuple(cell, cell, cell), { minLength: 100 }), (rows) => {
       const expected = stringify([names, ...rows.map((row) => row.map(cellText))]);

@@ -2,7 +2,7 @@ import * as assert from 'node:assert';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import {
-  type Expectation,
+  type ExpectationSyntax,
   formatUnit,
   type Parsed,
   parseExpectation,
@@ -18,7 +18,7 @@ function read<T>(parsed: Parsed<T>): T {
 }
 
 test('parses threshold expressions', () => {
-  const cases: readonly (readonly [string, Omit<Expectation, 'text'>])[] = [
+  const cases: readonly (readonly [string, Omit<ExpectationSyntax, 'text'>])[] = [
     [
       'p99 < 50ms',
       { aggregate: { kind: 'quantile', p: 0.99 }, operator: '<', value: 50e6, unit: 'ns' },

@@ -141,7 +141,7 @@ const NONE: Matching = { mutating: [], validating: [], again: [], converting: []
 /** No namespace can have this name. */
 const OTHER_NAMESPACES = '/';
 
-export interface Admission {
+export interface WebhookOutcome {
   ns: number;
   /** '' = admitted; else the name of the webhook that failed. */
   failed: string;
@@ -156,7 +156,7 @@ export class WebhookTable {
   readonly #conversions: number;
   /** By namespace. The namespaces that no webhook names share one entry. */
   readonly #known = new Map<string, Map<RequestKind, Matching>>();
-  readonly #admission: Admission = { ns: 0, failed: '', place: NO_PLACE, slowestNs: 0 };
+  readonly #admission: WebhookOutcome = { ns: 0, failed: '', place: NO_PLACE, slowestNs: 0 };
 
   constructor(ctx: ModelContext, instance: string, scenarios: readonly WebhookScenario[]) {
     const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
@@ -185,7 +185,7 @@ export class WebhookTable {
   }
 
   /** Draws the webhooks' total latency and outcome. The next call reuses the returned object. */
-  admit(request: Request, nowNs: number): Admission {
+  admit(request: Request, nowNs: number): WebhookOutcome {
     const { mutating, validating, again, converting } = this.#matching(request);
     const admission = this.#admission;
     admission.ns = 0;

@@ -51,7 +51,7 @@ export interface CollectorOptions {
   readonly account: Account;
 }
 
-export class GarbageCollector {
+export class GoCollector {
   /** Bytes that were allocated during the last cycle, and so count as live until the next one. */
   floatingBytes = 0;
   readonly #sim: Simulation;

@@ -15,7 +15,7 @@ import {
 import { NO_GENERATION } from '../request/request.ts';
 import { RequestAccounts } from '../request/request-accounts.ts';
 import type { ReplicaCpu } from '../storage/types.ts';
-import { GarbageCollector } from './garbage-collector.ts';
+import { GoCollector } from './garbage-collector.ts';
 
 /**
  * The wake-ups of one request, and of one Raft batch, come close together, so they cost this share
@@ -33,7 +33,7 @@ export class ServerProcess implements ReplicaCpu {
   readonly demand: ProcessDemand;
   readonly requestAccounts: RequestAccounts;
   readonly timers: IdleTimers;
-  readonly collector: GarbageCollector;
+  readonly collector: GoCollector;
   readonly #cpu: number;
   readonly #coldStart: ColdStart;
   readonly #backlogSaving: number;
@@ -65,7 +65,7 @@ export class ServerProcess implements ReplicaCpu {
     const { cpuWeight: weight, cpuQuotaCores: quotaCores } = o;
     this.#cpu = host.cpu.process(o.name, { weight, quotaCores, inOrder: true, demand });
     this.timers = new IdleTimers(sim, host.cpu, this.#cpu);
-    this.collector = new GarbageCollector(sim, constants, {
+    this.collector = new GoCollector(sim, constants, {
       cpu: host.cpu,
       process: this.#cpu,
       cores: Math.min(host.cpu.cores, quotaCores),

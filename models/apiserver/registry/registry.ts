@@ -49,7 +49,7 @@ export interface RegistryLinks extends RemovalLinks {
   readonly collectionWorkers: number;
 }
 
-export class Registry {
+export class ObjectRegistry {
   readonly #links: RegistryLinks;
   readonly #owner: RegistryOwner;
   readonly #removal: Removal;

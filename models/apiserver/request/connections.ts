@@ -30,7 +30,7 @@ export class ServerConnection implements ClassificationCache {
   mastersAsked: User | null = null;
 }
 
-export class Connections {
+export class ServerConnections {
   readonly #goaways: Stream | null;
   readonly #goawayChance: number;
   /** Indexed by connection number + OWN_MAX. Each dial gets a higher number. */

@@ -29,7 +29,7 @@ export interface GateOwner {
 
 export type GateDecision = 'run' | 'wait' | 'reject';
 
-export class Gate {
+export class FlowGate {
   readonly flowControl: FlowControl | null;
   readonly #inFlight: MaxInFlight;
   readonly #ctx: ModelContext;

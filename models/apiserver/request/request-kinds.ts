@@ -33,7 +33,7 @@ export const requestStages = [
 ] as const;
 export type RequestStage = (typeof requestStages)[number];
 
-export type Scope = 'resource' | 'namespace' | 'cluster' | '';
+export type ScopeLabel = 'resource' | 'namespace' | 'cluster' | '';
 
 /** Values of the `verb` label (endpoints/metrics/metrics.go `MonitorRequest`). */
 const VERBS: Readonly<Record<ApiCall['verb'], string>> = {
@@ -54,7 +54,7 @@ export class RequestKind {
   readonly verb: ApiCall['verb'];
   readonly info: ResourceInfo;
   readonly subresource: string;
-  readonly scope: Scope;
+  readonly scope: ScopeLabel;
   /** Whether the request counts as a mutating request in flight. */
   readonly mutating: boolean;
   /** Watches, logs, exec: no seat, no deadline, no SLI. */
@@ -73,7 +73,7 @@ export class RequestKind {
   readonly #labels: Readonly<Record<string, string>>;
   readonly #codes = new Map<number, readonly Counter[]>();
 
-  constructor(metrics: Metrics, instance: string, call: ApiCall, scope: Scope, index: number) {
+  constructor(metrics: Metrics, instance: string, call: ApiCall, scope: ScopeLabel, index: number) {
     this.index = index;
     this.verb = call.verb;
     this.info = resourceInfo(call.resource);
@@ -189,7 +189,7 @@ const SUBRESOURCE_INDEX: Readonly<Record<string, number>> = {
   tokenreviews: 15,
 };
 const SUBRESOURCES = Object.keys(SUBRESOURCE_INDEX).length;
-const SCOPES: readonly Scope[] = ['resource', 'namespace', 'cluster', ''];
+const SCOPES: readonly ScopeLabel[] = ['resource', 'namespace', 'cluster', ''];
 
 /** The request kinds of one server, created on first use. */
 export class RequestKinds {

@@ -18,13 +18,13 @@ import type { BootSequence } from '../process/boot-sequence.ts';
 import type { LoopbackInformers } from '../process/loopback-informers.ts';
 import type { ServerMemory } from '../process/server-memory.ts';
 import type { ServerProcess } from '../process/server-process.ts';
-import type { Registry } from '../registry/registry.ts';
+import type { ObjectRegistry } from '../registry/registry.ts';
 import { statusOf } from '../storage/status.ts';
 import type { StoreCode, StoreResult } from '../storage/types.ts';
 import type { Audit } from './audit.ts';
 import type { Authentication } from './authentication.ts';
 import { PROBE_CONNECTION, type ServerConnection } from './connections.ts';
-import type { Gate } from './flow-gate.ts';
+import type { FlowGate } from './flow-gate.ts';
 import type { MetricsServer } from './metrics-server.ts';
 import { NO_GENERATION, type Request, type RequestDriver, RequestPool } from './request.ts';
 import type { RequestKinds } from './request-kinds.ts';
@@ -48,8 +48,8 @@ export interface PathLinks {
   readonly webhooks: WebhookTable;
   readonly audit: Audit;
   readonly requestTimeoutNs: number;
-  readonly gate: Gate;
-  readonly registry: Registry;
+  readonly gate: FlowGate;
+  readonly registry: ObjectRegistry;
   readonly quota: QuotaAdmission;
   readonly metricsServer: MetricsServer;
   /** Serves an admitted watch request. */

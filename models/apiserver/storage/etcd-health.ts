@@ -11,7 +11,7 @@ const PERIOD_NS = 1e9;
 const TIMEOUT_NS = 2e9;
 const KEY_BYTES = '/registry/health'.length;
 
-export class EtcdHealth implements EtcdCall {
+export class EtcdHealthCheck implements EtcdCall {
   deadlineNs = Infinity;
   readonly json = false;
   readonly decoders = 1;

@@ -30,7 +30,7 @@ import { Compactor } from './compactor.ts';
 import { CpuTasks } from './cpu-tasks.ts';
 import { EtcdClient } from './etcd-client.ts';
 import { EtcdFeeds } from './etcd-feed.ts';
-import { EtcdHealth } from './etcd-health.ts';
+import { EtcdHealthCheck } from './etcd-health.ts';
 import { LeaseManager } from './lease-manager.ts';
 import type { ObjectStore } from './object-store.ts';
 import type { EtcdOperation } from './operations.ts';
@@ -81,7 +81,7 @@ interface Backend {
   readonly feeds: EtcdFeeds;
   readonly leases: LeaseManager;
   readonly compactor: Compactor;
-  readonly health: EtcdHealth;
+  readonly health: EtcdHealthCheck;
 }
 
 export class EtcdReplicaStorage implements ReplicaStorage {
@@ -135,7 +135,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       ),
       leases: new LeaseManager(client),
       compactor: new Compactor(store, client, this.#tasks, scenario.etcdCompactionIntervalNs),
-      health: new EtcdHealth(client, this.#tasks, () => this.#onChange()),
+      health: new EtcdHealthCheck(client, this.#tasks, () => this.#onChange()),
     };
   }
 

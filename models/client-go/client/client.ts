@@ -7,7 +7,7 @@ import {
 } from '../../../engine/core/index.ts';
 import type { ApiCall, ApiResult, User } from '../../../spec/objects/index.ts';
 import type { Dialer } from '../transport/dialer.ts';
-import type { WatchHandler } from '../transport/request.ts';
+import type { WatchReceiver } from '../transport/request.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { ApiClient, ClientOptions, ClientPopulation, PendingCall } from '../types.ts';
 import { ClientState } from './client-state.ts';
@@ -26,7 +26,7 @@ export interface OpenedWatch {
 /** The additional client methods that reflectors need. */
 export interface LibraryClient extends ApiClient {
   /** Opens a watch. `preloaded` means that it was already open when the run began. */
-  watch(call: ApiCall, handler: WatchHandler, preloaded: boolean): OpenedWatch;
+  watch(call: ApiCall, handler: WatchReceiver, preloaded: boolean): OpenedWatch;
   /** Whether it has a connection that accepts new streams. */
   readonly isConnected: boolean;
   /** See `ClientLibrary.replica`. */
@@ -118,7 +118,7 @@ export class Client implements LibraryClient {
     return pending;
   }
 
-  watch(call: ApiCall, watch: WatchHandler, preloaded: boolean): OpenedWatch {
+  watch(call: ApiCall, watch: WatchReceiver, preloaded: boolean): OpenedWatch {
     const to = { done: null, tag: 0, watch };
     return preloaded
       ? this.#transport.preload(this.#state, call, to)

@@ -30,7 +30,7 @@ import type { ClientLibrary } from '../library.ts';
 import { keyOf } from '../name-hash.ts';
 import type { ComponentProcess } from '../runtime/process.ts';
 import { isSuccess } from '../transport/local-results.ts';
-import type { WatchHandler } from '../transport/request.ts';
+import type { WatchReceiver } from '../transport/request.ts';
 import type {
   InformerOptions,
   Reflector,
@@ -67,7 +67,7 @@ export interface ReflectorParts {
   readonly informer?: number;
 }
 
-export class ListWatcher implements Reflector, WatchHandler {
+export class ListWatcher implements Reflector, WatchReceiver {
   readonly resource: ResourceName;
   gap: Reflector['gap'] = null;
   hasSynced = false;

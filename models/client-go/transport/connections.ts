@@ -7,13 +7,13 @@ import { Dialer, type DialerHost } from './dialer.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer } from './load-balancer.ts';
-import type { RequestPath } from './request-path.ts';
+import type { ClientPath } from './request-path.ts';
 import type { TransportEvents } from './transport-events.ts';
 
 /** The parts of a cohort have one seed, and differ in their turn by at least 1 / this. */
 const SERVERS_MAX = 64;
 
-export interface ConnectionOptions {
+export interface HttpConnectionOptions {
   readonly network: Network;
   readonly ports: readonly EndpointPort[];
   readonly tls: boolean;
@@ -23,7 +23,7 @@ export interface ConnectionOptions {
 
 export class Connections implements DialerHost, TransportEvents {
   readonly sim: ModelContext['sim'];
-  readonly path: RequestPath;
+  readonly path: ClientPath;
   readonly streamsMax: number;
   readonly dialTimeoutNs: number;
   readonly dialRoundTrips: number;
@@ -46,7 +46,7 @@ export class Connections implements DialerHost, TransportEvents {
   readonly #freeConnections: number[] = [];
   readonly #dialType: number;
 
-  constructor(ctx: ModelContext, o: ConnectionOptions, path: RequestPath) {
+  constructor(ctx: ModelContext, o: HttpConnectionOptions, path: ClientPath) {
     const { sim, constants } = ctx;
     const { ports, balancer } = o;
     this.sim = sim;

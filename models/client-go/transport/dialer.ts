@@ -22,7 +22,7 @@ import type { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer, NameState } from './load-balancer.ts';
 import type { ApiRequest } from './request.ts';
-import type { RequestPath } from './request-path.ts';
+import type { ClientPath } from './request-path.ts';
 
 /** 'Unresolved' means that the DNS lookup of the load balancer failed. */
 export type NotConnected = 'Refused' | 'Untrusted' | 'Unresolved';
@@ -43,7 +43,7 @@ export interface DialerHost {
   /** Calls `step(sequence)` of the dialer at that time. */
   later(dialer: Dialer, atNs: number, sequence: number): void;
   connect(dialer: Dialer, port: EndpointPort): HttpConnection;
-  readonly path: RequestPath;
+  readonly path: ClientPath;
 }
 
 /** client-go transport/cache.go: tlsHandshakeTimeout. */

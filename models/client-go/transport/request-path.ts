@@ -8,7 +8,7 @@ import type { ApiRequest } from './request.ts';
 /** How a connection was lost. Only watches distinguish the two: a reset looks like a normal end. */
 export type ConnectionLoss = 'Reset' | 'PingFailed';
 
-export interface RequestPath {
+export interface ClientPath {
   transmit(request: ApiRequest, connection: HttpConnection): void;
   isCurrent(request: ApiRequest): boolean;
   /** `isTimeout`: the dial or its handshake timed out, and was not rejected. */

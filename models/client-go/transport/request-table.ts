@@ -4,7 +4,7 @@ import { isServedFromMemory } from '../../../spec/objects/index.ts';
 import type { ApiRequest } from './request.ts';
 import { RequestCounts, type RequestEnd } from './request-counts.ts';
 
-export class RequestTable {
+export class ApiRequestTable {
   readonly ledger = new RequestCounts();
   readonly #requests: (ApiRequest | null)[] = [];
   readonly #generations: number[] = [];

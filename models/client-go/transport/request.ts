@@ -40,7 +40,7 @@ export type RequestState =
 const WINDOW_UPDATE_BYTES = 13;
 
 /** Callbacks of the client that opened a watch. */
-export interface WatchHandler {
+export interface WatchReceiver {
   /** Called when the watch is accepted or rejected. No callback follows a rejection. */
   onOpen(result: ApiResult): void;
   /** Called before `onEvents`; must eventually call `body.read`. By default, reads at once. */
@@ -51,7 +51,9 @@ export interface WatchHandler {
 }
 
 /** One watch message in transit: a batch of events, or the reason why the watch ended. */
-export type Batch = { readonly events: readonly WatchEvent[]; readonly bytes: number } | string;
+export type WatchBatch =
+  | { readonly events: readonly WatchEvent[]; readonly bytes: number }
+  | string;
 
 export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   call: ApiCall;
@@ -61,7 +63,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   readonly life: number;
   readonly done: ((result: ApiResult) => void) | null;
   readonly tag: number;
-  readonly watch: WatchHandler | null;
+  readonly watch: WatchReceiver | null;
   deadlineNs = Infinity;
   connection = -1;
   slot = -1;
@@ -79,7 +81,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   served: ServedWatch | null = null;
   result: ApiResult | null = null;
   /** Watch messages in transit; allocated on first use. */
-  batches: Batch[] | null = null;
+  batches: WatchBatch[] | null = null;
   /** Watch bytes sent but not yet read, per represented client. */
   #unreadBytes = 0;
   /** The client's host has failed, but the server has not noticed and keeps sending. */
@@ -106,7 +108,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     to: {
       readonly done: ((result: ApiResult) => void) | null;
       readonly tag: number;
-      readonly watch: WatchHandler | null;
+      readonly watch: WatchReceiver | null;
     },
   ) {
     this.#transport = transport;
@@ -189,7 +191,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   }
 
   /** Delivers a batch of events to the watch handler. */
-  hand(watch: WatchHandler, events: readonly WatchEvent[], bytes: number): void {
+  hand(watch: WatchReceiver, events: readonly WatchEvent[], bytes: number): void {
     checkOrder(this, events);
     if (watch.onBytes === undefined) this.read(bytes);
     else watch.onBytes(bytes, this);

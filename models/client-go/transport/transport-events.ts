@@ -1,7 +1,7 @@
 /** Defines what connections need from their transport. */
 import type { Simulation } from '../../../engine/core/index.ts';
 import type { HttpConnection } from './http-connection.ts';
-import type { RequestPath } from './request-path.ts';
+import type { ClientPath } from './request-path.ts';
 
 export interface TransportEvents {
   readonly sim: Simulation;
@@ -13,6 +13,6 @@ export interface TransportEvents {
   readonly deadType: number;
   readonly healType: number;
   readonly resetType: number;
-  readonly path: RequestPath;
+  readonly path: ClientPath;
   onReleased(connection: HttpConnection): void;
 }

@@ -23,7 +23,7 @@ import {
 } from '../../../spec/objects/index.ts';
 import type { ClientState } from '../client/client-state.ts';
 import { CallGroups } from './call-groups.ts';
-import { type ConnectionOptions, Connections } from './connections.ts';
+import { Connections, type HttpConnectionOptions } from './connections.ts';
 import { DeprecatedTransport } from './deprecated-transport.ts';
 import type { NotConnected } from './dialer.ts';
 import { EndpointPort } from './endpoint-port.ts';
@@ -31,10 +31,10 @@ import type { HttpConnection } from './http-connection.ts';
 import { LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
 import { isSuccess, type NoResponseReason, noResponse } from './local-results.ts';
 import { traceCall, traceEvents, traceResponse } from './message-tracing.ts';
-import { ApiRequest, type Batch, type WatchHandler } from './request.ts';
+import { ApiRequest, type WatchBatch, type WatchReceiver } from './request.ts';
 import type { RequestCounts } from './request-counts.ts';
-import type { ConnectionLoss, RequestPath } from './request-path.ts';
-import { RequestTable } from './request-table.ts';
+import type { ClientPath, ConnectionLoss } from './request-path.ts';
+import { ApiRequestTable } from './request-table.ts';
 import { Timeouts } from './timeouts.ts';
 import { hearBookmark } from './watch-order.ts';
 
@@ -43,7 +43,7 @@ const RETRIES_MAX = 10;
 /** After a reset, reads are tried again a second later (with_retry.go retryAfterResponse). */
 const RESET_RETRY_S = 1;
 
-export interface TransportOptions extends Omit<ConnectionOptions, 'ports' | 'balancer'> {
+export interface TransportOptions extends Omit<HttpConnectionOptions, 'ports' | 'balancer'> {
   readonly endpoints: readonly ApiEndpoint[];
   readonly loadBalancer: LoadBalancerOptions;
   readonly observer: ClusterObserver;
@@ -64,13 +64,13 @@ export type ResultListener = (
 export interface Receiver {
   readonly done: ((result: ApiResult) => void) | null;
   readonly tag: number;
-  readonly watch: WatchHandler | null;
+  readonly watch: WatchReceiver | null;
 }
 
-export class Transport extends DeprecatedTransport implements RequestPath {
+export class Transport extends DeprecatedTransport implements ClientPath {
   readonly sim: ModelContext['sim'];
   readonly windowType: number;
-  readonly #requests = new RequestTable();
+  readonly #requests = new ApiRequestTable();
   readonly ledger: RequestCounts = this.#requests.ledger;
   readonly connections: Connections;
   readonly #groups: CallGroups | null;
@@ -205,7 +205,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     connection.toClient(bytes, this.#answerType, r.slot, r.generation);
   }
 
-  stream(r: ApiRequest, batch: Batch): boolean {
+  stream(r: ApiRequest, batch: WatchBatch): boolean {
     const connection = r.http;
     if (connection === null || r.state === 'done') return r.isDeaf;
     if (r.batches === null) r.batches = [batch];

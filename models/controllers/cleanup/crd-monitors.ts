@@ -7,7 +7,7 @@
  */
 import { DISCOVERY } from '../../../spec/objects/index.ts';
 import { perform, type Steps, sendAll } from '../environment.ts';
-import type { Runtime } from '../runtime.ts';
+import type { ManagerRuntime } from '../runtime.ts';
 
 const SYNC_NS = 30e9;
 const LIST = {
@@ -18,7 +18,7 @@ const LIST = {
   wantItems: false,
 } as const;
 
-export function* monitorCrds(runtime: Runtime): Steps {
+export function* monitorCrds(runtime: ManagerRuntime): Steps {
   const { ctx, process, jitter } = runtime;
   const crds = runtime.informer('customresourcedefinitions');
   runtime.crdFactory.start(false);

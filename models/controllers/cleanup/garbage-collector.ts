@@ -22,13 +22,13 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   deleteCall,
   errorOf,
   getCall,
   patchCall,
   perform,
   type Steps,
-  type Sync,
   send,
   sendAll,
 } from '../environment.ts';
@@ -73,9 +73,9 @@ export class GarbageCollector implements Controller {
     }
   }
 
-  #queue(name: string, attempt: (node: GcNode) => Sync): NodeQueue {
+  #queue(name: string, attempt: (node: GcNode) => ControllerSync): NodeQueue {
     const nodes = new Map<string, GcNode>();
-    function* sync(key: string): Sync {
+    function* sync(key: string): ControllerSync {
       const node = nodes.get(key);
       if (node === undefined) return '';
       // Delete the entry first, because it may be added again during the attempt.
@@ -110,7 +110,7 @@ export class GarbageCollector implements Controller {
   }
 
   /** Processes one item of the delete queue (`attemptToDeleteWorker`). */
-  *#delete(node: GcNode): Sync {
+  *#delete(node: GcNode): ControllerSync {
     if (node.virtual && this.graph.get(node.uid) !== node) return '';
     const error = yield* this.#attempt(node);
     if (error !== '') return error;
@@ -119,7 +119,7 @@ export class GarbageCollector implements Controller {
   }
 
   /** Reads an object and deletes it if its owners are gone (`attemptToDeleteItem`). */
-  *#attempt(node: GcNode): Sync {
+  *#attempt(node: GcNode): ControllerSync {
     if (node.beingDeleted && !node.deletingDependents) return '';
     const result = yield* send(this.#client, getCall(node.resource, node.path));
     const error = errorOf(result);
@@ -157,7 +157,7 @@ export class GarbageCollector implements Controller {
     return owners;
   }
 
-  *#judge(node: GcNode, latest: KubeObject, owners: Owners): Sync {
+  *#judge(node: GcNode, latest: KubeObject, owners: Owners): ControllerSync {
     const { solid, dangling, waiting, error } = owners;
     if (error !== '') return error;
     if (solid.length > 0) {
@@ -184,14 +184,14 @@ export class GarbageCollector implements Controller {
     return yield* this.#remove(latest, foreground ? 'Foreground' : 'Background');
   }
 
-  *#remove(object: KubeObject, propagation: ApiCall['propagation']): Sync {
+  *#remove(object: KubeObject, propagation: ApiCall['propagation']): ControllerSync {
     const call: ApiCall = changed(deleteCall(object), { uid: object.meta.uid, propagation });
     const error = yield* perform(this.#client, call);
     return error === 'NotFound' ? '' : error;
   }
 
   /** Deletes blocking dependents, then removes the finalizer (`processDeletingDependentsItem`). */
-  *#finishForeground(node: GcNode): Sync {
+  *#finishForeground(node: GcNode): ControllerSync {
     const blocking = this.graph.blockingDependents(node);
     if (blocking.length === 0) return yield* this.#dropFinalizer(node, FINALIZER_FOREGROUND);
     for (const dependent of blocking) {
@@ -201,7 +201,7 @@ export class GarbageCollector implements Controller {
   }
 
   /** Removes the dependents' owner references, then the finalizer (`attemptToOrphanWorker`). */
-  *#orphan(node: GcNode): Sync {
+  *#orphan(node: GcNode): ControllerSync {
     const calls: ApiCall[] = [];
     for (const dependent of node.dependents?.values() ?? []) {
       calls.push({
@@ -220,7 +220,7 @@ export class GarbageCollector implements Controller {
   }
 
   /** `removeFinalizer` reads the object again. */
-  *#dropFinalizer(node: GcNode, finalizer: string): Sync {
+  *#dropFinalizer(node: GcNode, finalizer: string): ControllerSync {
     const latest = yield* send(this.#client, getCall(node.resource, node.path));
     if (errorOf(latest) === 'NotFound') return '';
     const { object } = latest;
@@ -236,7 +236,7 @@ export class GarbageCollector implements Controller {
   *#patchOwners(
     object: KubeObject,
     change: (owner: OwnerReference) => OwnerReference | null,
-  ): Sync {
+  ): ControllerSync {
     const call = patchCall(object, PATCH_BYTES, (current) => {
       const owners: OwnerReference[] = [];
       for (const owner of current.meta.owners) {

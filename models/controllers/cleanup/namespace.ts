@@ -32,12 +32,12 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   INDEX_NAMESPACE,
   perform,
   type Steps,
-  type Sync,
   send,
   statusCall,
   updateCall,
@@ -102,7 +102,7 @@ export class NamespaceController implements Controller {
     this.#namespaces.addHandlers({ onAdd: look, onUpdate: look });
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const cached = this.#namespaces.get(key);
     if (cached === undefined || !isBeingDeleted(cached)) return '';
     const read = yield* send(this.#client, getCall('namespaces', key));

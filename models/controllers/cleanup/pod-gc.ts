@@ -18,6 +18,7 @@ import type { ApiClient, Informer, WorkQueue } from '../../client-go/index.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   deleteCall,
   errorOf,
   getCall,
@@ -25,7 +26,6 @@ import {
   patchCall,
   perform,
   type Steps,
-  type Sync,
   send,
   sendAll,
 } from '../environment.ts';
@@ -60,7 +60,7 @@ export class PodGarbageCollector implements Controller {
   }
 
   // biome-ignore lint/correctness/useYield: a sync without a call.
-  *#ripen(node: string): Sync {
+  *#ripen(node: string): ControllerSync {
     this.#ripe.add(node);
     return '';
   }

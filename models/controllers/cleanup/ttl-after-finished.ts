@@ -11,11 +11,11 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   deleteCall,
   errorOf,
   getCall,
   perform,
-  type Sync,
   send,
 } from '../environment.ts';
 
@@ -50,7 +50,7 @@ export class TtlAfterFinishedController implements Controller {
     return job.status.finishedNs + job.spec.ttlAfterFinishedNs - this.#env.clock.wallNs();
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const job = this.#jobs.get(key);
     if (job === undefined || isBeingDeleted(job)) return '';
     const leftNs = this.#leftNs(job);

@@ -13,9 +13,9 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   patchCall,
-  type Sync,
   send,
 } from '../environment.ts';
 
@@ -55,7 +55,7 @@ export class NodeIpamController implements Controller {
     });
   }
 
-  *#sync(name: string): Sync {
+  *#sync(name: string): ControllerSync {
     const node = this.#nodes.get(name);
     if (node === undefined || isBeingDeleted(node) || node.spec.podCIDR !== '') return '';
     const number = this.#allocate();

@@ -28,12 +28,12 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   INDEX_NODE,
   perform,
   type Steps,
-  type Sync,
   send,
   statusCall,
 } from '../environment.ts';
@@ -289,7 +289,7 @@ export class NodeLifecycleController implements Controller {
     }
   }
 
-  *#taintNoSchedule(name: string): Sync {
+  *#taintNoSchedule(name: string): ControllerSync {
     const node = this.#nodes.get(name);
     const change = node === undefined ? null : scheduleTaintChange(node);
     if (node === undefined || change === null) return '';

@@ -11,11 +11,11 @@ import type { ApiClient } from '../../client-go/index.ts';
 import { type ConflictBackoff, retryOnConflict } from '../conflict-retry.ts';
 import {
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   patchCall,
   perform,
-  type Sync,
   send,
 } from '../environment.ts';
 
@@ -89,7 +89,7 @@ export function* swapTaints(
   node: Node,
   change: TaintChange,
   effect: TaintEffect,
-): Sync {
+): ControllerSync {
   const { nowNs } = sim;
   const patch = (edit: TaintEdit) =>
     retryOnConflict(TAINT_BACKOFF, jitter, (isFirst) => patchTaints(client, node, edit, isFirst));
@@ -112,7 +112,12 @@ export function* swapTaints(
 type TaintEdit = (taints: readonly Taint[]) => readonly Taint[] | null;
 
 /** One GET and conditional PATCH (`PatchNodeTaints`). The first GET uses the watch cache. */
-function* patchTaints(client: ApiClient, node: Node, edit: TaintEdit, isFirst: boolean): Sync {
+function* patchTaints(
+  client: ApiClient,
+  node: Node,
+  edit: TaintEdit,
+  isFirst: boolean,
+): ControllerSync {
   const get = getCall('nodes', node.meta.path);
   const result = yield* send(client, isFirst ? { ...get, consistency: 'any' } : get);
   if (errorOf(result) !== '') return errorOf(result);

@@ -11,9 +11,9 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   patchCall,
   perform,
-  type Sync,
 } from '../environment.ts';
 
 /** TTL by node count. The ranges overlap for hysteresis (`ttlBoundaries`). */
@@ -68,7 +68,7 @@ export class NodeTtlController implements Controller {
     return node.ttlS === STEPS[this.#step].ttlS;
   }
 
-  *#sync(name: string): Sync {
+  *#sync(name: string): ControllerSync {
     const node = this.#nodes.get(name);
     if (node === undefined || this.#isRight(node)) return '';
     const { ttlS } = STEPS[this.#step];

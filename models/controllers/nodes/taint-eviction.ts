@@ -19,6 +19,7 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   deleteCall,
   errorOf,
   getCall,
@@ -26,7 +27,6 @@ import {
   patchCall,
   perform,
   type Steps,
-  type Sync,
   send,
 } from '../environment.ts';
 
@@ -126,7 +126,7 @@ export class TaintEvictionController implements Controller {
   }
 
   // biome-ignore lint/correctness/useYield: a sync without a call.
-  *#fire(path: string): Sync {
+  *#fire(path: string): ControllerSync {
     const doom = this.#doomed.get(path);
     if (doom === undefined) return '';
     const restNs = doom.fireNs - this.#env.sim.nowNs;
@@ -153,7 +153,7 @@ export class TaintEvictionController implements Controller {
   }
 
   /** addConditionAndDeletePod: a GET, DisruptionTarget where it is not set yet, the DELETE. */
-  *#markAndDelete(path: string): Sync {
+  *#markAndDelete(path: string): ControllerSync {
     const found = yield* send(this.#client, getCall('pods', path));
     if (errorOf(found) !== '') return errorOf(found);
     const pod = found.object as Pod;

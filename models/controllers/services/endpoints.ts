@@ -22,10 +22,10 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   getCall,
   perform,
-  type Sync,
   updateCall,
 } from '../environment.ts';
 import { selectorScanNs } from '../scan-costs.ts';
@@ -83,7 +83,7 @@ export class EndpointsController implements Controller {
     this.#endpoints.addHandlers({ onDelete: (object) => this.#queue.add(object.meta.path) });
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const service = this.#services.get(key);
     const current = this.#endpoints.get(key);
     if (service === undefined) {

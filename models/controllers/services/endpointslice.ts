@@ -28,10 +28,10 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   deleteCall,
   errorOf,
-  type Sync,
   send,
   updateCall,
 } from '../environment.ts';
@@ -124,7 +124,7 @@ export class EndpointSliceController implements Controller {
     if (written !== 0) this.#queue.addAfter(slice.service, SLICE_CHANGE_DELAY_NS);
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const service = this.#services.get(key);
     if (service === undefined || isBeingDeleted(service)) {
       this.#written.delete(key);
@@ -175,7 +175,7 @@ export class EndpointSliceController implements Controller {
     slices: readonly EndpointSlice[],
     desired: Map<number, Endpoint>,
     triggerNs: number | undefined,
-  ): Sync {
+  ): ControllerSync {
     const { scenario, uids, sim } = this.#env;
     const changes = packSlices(slices, desired, scenario.maxEndpointsPerSlice);
     for (const endpoints of changes.create) {
@@ -197,7 +197,7 @@ export class EndpointSliceController implements Controller {
     return '';
   }
 
-  *#write(service: Service, call: ApiCall, uid: number): Sync {
+  *#write(service: Service, call: ApiCall, uid: number): ControllerSync {
     const result = yield* send(this.#client, call);
     const error = errorOf(result);
     if (error !== '') return error;

@@ -21,12 +21,12 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   deleteCall,
   INDEX_OWNER,
   perform,
   type Steps,
-  type Sync,
   statusCall,
   withStatus,
 } from '../environment.ts';
@@ -66,7 +66,7 @@ export class CronJobController implements Controller {
     this.#jobs.addHandlers({ onAdd: ofJob, onUpdate: ofJob, onDelete: ofJob });
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const cron = this.#crons.get(key);
     if (cron === undefined || isBeingDeleted(cron)) return '';
     const jobs = [...this.#jobs.byIndex(INDEX_OWNER, String(cron.meta.uid))];
@@ -145,7 +145,7 @@ export class CronJobController implements Controller {
   }
 
   /** Deletes finished Jobs beyond the history limits (`cleanupFinishedJobs`). */
-  *#cleanUp(cron: CronJob, jobs: readonly Job[]): Sync {
+  *#cleanUp(cron: CronJob, jobs: readonly Job[]): ControllerSync {
     const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cron.spec;
     const rows = [
       ['Complete', successfulJobsHistoryLimit],
@@ -165,7 +165,7 @@ export class CronJobController implements Controller {
     return '';
   }
 
-  *#writeStatus(cron: CronJob, lastScheduleNs: number, active: number): Sync {
+  *#writeStatus(cron: CronJob, lastScheduleNs: number, active: number): ControllerSync {
     const same =
       cron.status.active === active && Object.is(cron.status.lastScheduleNs, lastScheduleNs);
     if (same) return '';

@@ -24,11 +24,11 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   INDEX_OWNER,
   perform,
-  type Sync,
   send,
   statusCall,
   withStatus,
@@ -131,7 +131,7 @@ export class DaemonSetController implements Controller {
     }
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const set = this.#sets.get(key);
     if (set === undefined) {
       this.#expectations.forget(key);
@@ -226,7 +226,7 @@ export class DaemonSetController implements Controller {
   }
 
   /** Creates and deletes the planned pods (`syncNodes`). */
-  *#act(key: string, set: DaemonSet, plan: DaemonChanges): Sync {
+  *#act(key: string, set: DaemonSet, plan: DaemonChanges): ControllerSync {
     const { sim } = this.#env;
     const create = plan.create.slice(0, BURST);
     const remove = plan.remove.slice(0, BURST);
@@ -242,7 +242,7 @@ export class DaemonSetController implements Controller {
   }
 
   /** Writes the status if it changed, with one retry (`storeDaemonSetStatus`). */
-  *#writeStatus(set: DaemonSet, status: DaemonSet['status']): Sync {
+  *#writeStatus(set: DaemonSet, status: DaemonSet['status']): ControllerSync {
     const old = set.status;
     const same =
       old.observedGeneration === status.observedGeneration &&

@@ -20,10 +20,10 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   deleteCall,
   INDEX_OWNER,
   perform,
-  type Sync,
   statusCall,
   withStatus,
 } from '../environment.ts';
@@ -88,7 +88,7 @@ export class DeploymentController implements Controller {
     this.#queue.add(above.path);
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const deployment = this.#deployments.get(key);
     if (deployment === undefined) return '';
     const sets = [...this.#sets.byIndex(INDEX_OWNER, String(deployment.meta.uid))];
@@ -99,7 +99,7 @@ export class DeploymentController implements Controller {
     return yield* this.#writeStatus(rollout);
   }
 
-  *#act(rollout: Rollout): Sync {
+  *#act(rollout: Rollout): ControllerSync {
     const { deployment } = rollout;
     if (deployment.spec.paused || rollout.isScaling()) {
       const revised = yield* rollout.findNewSet(false);
@@ -113,7 +113,7 @@ export class DeploymentController implements Controller {
   }
 
   /** Each sync either scales up, scales down or cleans up (`rolloutRolling`). */
-  *#roll(rollout: Rollout): Sync {
+  *#roll(rollout: Rollout): ControllerSync {
     const found = yield* rollout.findNewSet(true);
     if (found !== '') return found;
     const up = yield* rollout.growNewSet();
@@ -124,7 +124,7 @@ export class DeploymentController implements Controller {
   }
 
   /** Scales old ReplicaSets to 0, waits for their pods, then scales up (`rolloutRecreate`). */
-  *#recreate(rollout: Rollout): Sync {
+  *#recreate(rollout: Rollout): ControllerSync {
     const revised = yield* rollout.findNewSet(false);
     if (revised !== '') return revised;
     const down = yield* rollout.removeOldReplicas();
@@ -156,7 +156,7 @@ export class DeploymentController implements Controller {
   }
 
   /** Deletes the oldest ReplicaSets beyond revisionHistoryLimit (`cleanupDeployment`). */
-  *#cleanUp(rollout: Rollout): Sync {
+  *#cleanUp(rollout: Rollout): ControllerSync {
     const { deployment } = rollout;
     const kept = rollout.old.filter((set) => !isBeingDeleted(set));
     const excess = kept.length - deployment.spec.revisionHistoryLimit;
@@ -173,7 +173,7 @@ export class DeploymentController implements Controller {
   }
 
   /** Writes the status if it changed (`syncRolloutStatus`). A conflict requeues the key. */
-  *#writeStatus(rollout: Rollout): Sync {
+  *#writeStatus(rollout: Rollout): ControllerSync {
     const { deployment } = rollout;
     const status = rollout.status();
     const old = deployment.status;

@@ -21,8 +21,8 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   perform,
-  type Sync,
   statusCall,
   withStatus,
 } from '../environment.ts';
@@ -61,7 +61,7 @@ export class DisruptionController implements Controller {
     this.#members.onChange((budget) => this.#queue.add(budget));
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const budget = this.#budgets.get(key);
     if (budget === undefined) return '';
     const pods = [...this.#members.of(key).values()];

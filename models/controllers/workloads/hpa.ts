@@ -24,12 +24,12 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   INDEX_NAMESPACE,
   patchCall,
   perform,
-  type Sync,
   send,
   statusCall,
   withStatus,
@@ -97,7 +97,7 @@ export class HorizontalController implements Controller {
     });
   }
 
-  *#pass(key: string): Sync {
+  *#pass(key: string): ControllerSync {
     const scaler = this.#scalers.get(key);
     if (scaler === undefined || isBeingDeleted(scaler)) return '';
     this.#queue.addAfter(key, this.#env.scenario.hpaSyncPeriodNs);
@@ -106,7 +106,7 @@ export class HorizontalController implements Controller {
     return '';
   }
 
-  *#reconcile(key: string, scaler: HorizontalPodAutoscaler): Sync {
+  *#reconcile(key: string, scaler: HorizontalPodAutoscaler): ControllerSync {
     const { target, minReplicas, maxReplicas } = scaler.spec;
     const scaleCall = { ...getCall(target.resource, target.path), subresource: 'scale' } as const;
     const scale = yield* send(this.#scaleClient, scaleCall);
@@ -160,7 +160,7 @@ export class HorizontalController implements Controller {
   *#writeStatus(
     scaler: HorizontalPodAutoscaler,
     change: Partial<HorizontalPodAutoscaler['status']>,
-  ): Sync {
+  ): ControllerSync {
     const next = withStatus(scaler, change);
     const same =
       next.status.currentReplicas === scaler.status.currentReplicas &&
@@ -170,7 +170,7 @@ export class HorizontalController implements Controller {
   }
 
   /** Queries metrics-server. If the query fails, the workload is not scaled. */
-  *#askMetrics(scaler: HorizontalPodAutoscaler, labelSelector: LabelSelector): Sync {
+  *#askMetrics(scaler: HorizontalPodAutoscaler, labelSelector: LabelSelector): ControllerSync {
     const usage = yield* send(this.#metricsClient, {
       verb: 'list',
       resource: 'pods',

@@ -23,11 +23,11 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   INDEX_OWNER,
   patchCall,
   type Steps,
-  type Sync,
   send,
   sendAll,
   statusCall,
@@ -144,14 +144,14 @@ export class JobController implements Controller {
   }
 
   /** Removes the finalizer from a pod whose Job is gone (`syncOrphanPod`). */
-  *#releaseOrphan(path: string): Sync {
+  *#releaseOrphan(path: string): ControllerSync {
     const pod = this.#env.pods.get(path);
     if (pod === undefined || !pod.meta.finalizers.includes(JOB_FINALIZER)) return '';
     const error = errorOf(yield* send(this.#client, releaseCall(pod)));
     return error === 'NotFound' ? '' : error;
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const job = this.#jobs.get(key);
     if (job === undefined) {
       this.#expectations.forget(key);
@@ -254,7 +254,7 @@ export class JobController implements Controller {
   }
 
   /** removeTrackingFinalizerFromPods of job_controller.go; returns the first error. */
-  *#release(pods: readonly Pod[]): Sync {
+  *#release(pods: readonly Pod[]): ControllerSync {
     for (const pod of pods) this.#released.add(pod.meta.uid);
     const results = yield* sendAll(this.#client, pods.map(releaseCall));
     let first = '';
@@ -337,14 +337,14 @@ export class JobController implements Controller {
   /**
    * Removes finalizers, then deletes the pods, so they do not count as failed (`deleteJobPods`).
    */
-  *#remove(key: string, job: Job, pods: readonly Pod[]): Sync {
+  *#remove(key: string, job: Job, pods: readonly Pod[]): ControllerSync {
     if (pods.length === 0) return '';
     yield* sendAll(this.#client, pods.map(releaseCall));
     return yield* this.#delete(key, job, pods);
   }
 
   /** Deletes pods. Those that keep their finalizer later count as failed (`deleteActivePods`). */
-  *#delete(key: string, job: Job, pods: readonly Pod[]): Sync {
+  *#delete(key: string, job: Job, pods: readonly Pod[]): ControllerSync {
     if (pods.length === 0) return '';
     const removed = pods.map((pod) => pod.meta.uid);
     this.#expectations.expectDeletions(key, removed, this.#env.sim.nowNs);
@@ -353,7 +353,7 @@ export class JobController implements Controller {
     );
   }
 
-  *#writeStatus(job: Job, latest: Job, status: Job['status']): Sync {
+  *#writeStatus(job: Job, latest: Job, status: Job['status']): ControllerSync {
     const old = latest.status;
     const same =
       old.startNs === status.startNs &&

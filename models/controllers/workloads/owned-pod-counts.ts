@@ -8,7 +8,7 @@ import { type ControllerEnvironment, INDEX_OWNER } from '../environment.ts';
 import { isTerminating } from './job-pods.ts';
 import { isActive } from './pod-ranking.ts';
 
-export interface PodCounts {
+export interface OwnerPodCounts {
   all: number;
   active: number;
   /** Active and ready. */
@@ -19,14 +19,14 @@ export interface PodCounts {
 export class OwnedPodCounts {
   readonly #pods: ControllerEnvironment['pods'];
   /** Counts by owner UID, tracked from the first call of `of`. */
-  readonly #counts = new Map<number, PodCounts>();
+  readonly #counts = new Map<number, OwnerPodCounts>();
 
   constructor(pods: ControllerEnvironment['pods']) {
     this.#pods = pods;
   }
 
   /** Returns a copy of an owner's pod counts, so that later events do not change it. */
-  of(ownerUid: number): PodCounts {
+  of(ownerUid: number): OwnerPodCounts {
     let counts = this.#counts.get(ownerUid);
     const key = String(ownerUid);
     // A delete event carries the pod's last state, not the cached one, so deletes cause a recount.
@@ -55,7 +55,7 @@ export class OwnedPodCounts {
   }
 }
 
-function add(counts: PodCounts, pod: Pod, step: number): void {
+function add(counts: OwnerPodCounts, pod: Pod, step: number): void {
   counts.all += step;
   if (isActive(pod)) {
     counts.active += step;

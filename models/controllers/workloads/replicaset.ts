@@ -20,18 +20,18 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   errorOf,
   getCall,
   INDEX_OWNER,
   type Steps,
-  type Sync,
   send,
   statusCall,
   withStatus,
 } from '../environment.ts';
 import { ownerScanNs } from '../scan-costs.ts';
 import { Expectations } from './expectations.ts';
-import { OwnedPodCounts, type PodCounts } from './owned-pod-counts.ts';
+import { OwnedPodCounts, type OwnerPodCounts } from './owned-pod-counts.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { isActive, isAvailable, nextAvailableInNs, podsToDelete } from './pod-ranking.ts';
 import { isSettled, terminatingOf } from './rolling-update.ts';
@@ -134,7 +134,7 @@ export class ReplicaSetController implements Controller {
     return this.#sets.get(owner.path)?.meta.uid === owner.uid ? owner.path : '';
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const set = this.#sets.get(key);
     if (set === undefined) {
       this.#expectations.forget(key);
@@ -170,7 +170,7 @@ export class ReplicaSetController implements Controller {
   }
 
   /** Creates or deletes pods to match spec.replicas (`manageReplicas`). */
-  *#manage(key: string, set: ReplicaSet, active: number): Sync {
+  *#manage(key: string, set: ReplicaSet, active: number): ControllerSync {
     const { sim, clock } = this.#env;
     const missing = Math.min(set.spec.replicas - active, BURST_REPLICAS);
     if (missing > 0) {
@@ -212,7 +212,11 @@ export class ReplicaSetController implements Controller {
   }
 
   /** calculateStatus of replica_set_utils.go. */
-  #statusOf(set: ReplicaSet, pods: PodCounts, timed: readonly Pod[] | null): ReplicaSet['status'] {
+  #statusOf(
+    set: ReplicaSet,
+    pods: OwnerPodCounts,
+    timed: readonly Pod[] | null,
+  ): ReplicaSet['status'] {
     const nowNs = this.#env.clock.wallNs();
     const available = timed?.filter((pod) => isAvailable(pod, set.spec.minReadyNs, nowNs));
     const counts =

@@ -19,10 +19,10 @@ import {
 import type { ApiClient, EventRecorder } from '../../client-go/index.ts';
 import {
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   errorOf,
   type Steps,
-  type Sync,
   send,
   statusCall,
   updateCall,
@@ -101,7 +101,7 @@ export class Rollout {
   }
 
   /** Updates the new ReplicaSet's revision, or creates it (`getNewReplicaSet`). */
-  *findNewSet(create: boolean): Sync {
+  *findNewSet(create: boolean): ControllerSync {
     let revision = 1;
     for (const set of this.old) revision = Math.max(revision, (set.rollout?.revision ?? 0) + 1);
     if (this.fresh !== null) {
@@ -117,7 +117,7 @@ export class Rollout {
     return create ? yield* this.#createSet(revision) : '';
   }
 
-  *#createSet(revision: number): Sync {
+  *#createSet(revision: number): ControllerSync {
     const { deployment } = this;
     const { template, minReadyNs } = deployment.spec;
     const { sim, uids } = this.#env;
@@ -199,7 +199,7 @@ export class Rollout {
   }
 
   /** scale(): the deployment's size was changed, in the middle of a rollout or not. */
-  *scale(): Sync {
+  *scale(): ControllerSync {
     const { spec } = this.deployment;
     const active = this.all().filter((set) => set.spec.replicas > 0);
     if (active.length <= 1) {

@@ -32,12 +32,12 @@ import { cost } from '../constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
+  type ControllerSync,
   createCall,
   deleteCall,
   INDEX_OWNER,
   perform,
   type Steps,
-  type Sync,
   siblingPath,
   statusCall,
   withStatus,
@@ -84,7 +84,7 @@ export class StatefulSetController implements Controller {
     env.pods.addHandlers({ onAdd: ofPod, onUpdate: ofPod, onDelete: ofPod });
   }
 
-  *#sync(key: string): Sync {
+  *#sync(key: string): ControllerSync {
     const set = this.#sets.get(key);
     if (set === undefined || isBeingDeleted(set)) return '';
     const { replicas, minReadyNs } = set.spec;
@@ -107,7 +107,11 @@ export class StatefulSetController implements Controller {
   }
 
   /** Creates, deletes and updates pods until it has to wait for one (`updateStatefulSet`). */
-  *#act(set: StatefulSet, pods: readonly (Pod | undefined)[], condemned: readonly Pod[]): Sync {
+  *#act(
+    set: StatefulSet,
+    pods: readonly (Pod | undefined)[],
+    condemned: readonly Pod[],
+  ): ControllerSync {
     const monotonic = set.spec.podManagementPolicy === 'OrderedReady';
     if (monotonic) {
       const ordinal = pods.findIndex((pod) => pod === undefined || !this.#isHealthy(set, pod));
@@ -124,7 +128,7 @@ export class StatefulSetController implements Controller {
   }
 
   /** Creates a missing pod or deletes a finished one (`processReplica`). */
-  *#replica(set: StatefulSet, ordinal: number, pod: Pod | undefined): Sync {
+  *#replica(set: StatefulSet, ordinal: number, pod: Pod | undefined): ControllerSync {
     if (pod === undefined) return yield* this.#create(set, ordinal);
     return isTerminal(pod) && !isBeingDeleted(pod) ? yield* this.#remove(set, pod) : '';
   }
@@ -133,10 +137,13 @@ export class StatefulSetController implements Controller {
    * Processes items in batches of 1, 2, 4, ... and stops after a batch with an error
    * (`slowStartBatch`). Items with no work (null) count towards the batch size.
    */
-  *#inBatches<T>(items: readonly T[], stepsOf: (item: T, index: number) => Sync | null): Sync {
+  *#inBatches<T>(
+    items: readonly T[],
+    stepsOf: (item: T, index: number) => ControllerSync | null,
+  ): ControllerSync {
     let error = '';
     let next = 0;
-    function* run(steps: Sync, group: WaitGroup): Steps {
+    function* run(steps: ControllerSync, group: WaitGroup): Steps {
       const own = yield* steps;
       error ||= own;
       group.done();
@@ -157,7 +164,7 @@ export class StatefulSetController implements Controller {
   }
 
   /** Deletes excess pods, highest ordinal first. Returns 'done' if none (`processCondemned`). */
-  *#scaleDown(set: StatefulSet, condemned: readonly Pod[], monotonic: boolean): Sync {
+  *#scaleDown(set: StatefulSet, condemned: readonly Pod[], monotonic: boolean): ControllerSync {
     if (condemned.length === 0) return 'done';
     const remove = (pod: Pod) => (isBeingDeleted(pod) ? null : this.#remove(set, pod));
     if (!monotonic) return yield* this.#inBatches(condemned, remove);
@@ -166,7 +173,7 @@ export class StatefulSetController implements Controller {
   }
 
   /** Rolling update: from the highest ordinal down to the partition, one at a time. */
-  *#rollOver(set: StatefulSet, pods: readonly (Pod | undefined)[]): Sync {
+  *#rollOver(set: StatefulSet, pods: readonly (Pod | undefined)[]): ControllerSync {
     for (let ordinal = pods.length - 1; ordinal >= set.spec.partition; ordinal--) {
       const pod = pods[ordinal];
       if (pod === undefined) return '';
@@ -183,7 +190,7 @@ export class StatefulSetController implements Controller {
   }
 
   /** Creates a pod's missing claims, then the pod (`CreateStatefulPod`). */
-  *#create(set: StatefulSet, ordinal: number): Sync {
+  *#create(set: StatefulSet, ordinal: number): ControllerSync {
     for (const claim of claimsOf(this.#env, set, ordinal)) {
       if (this.#claims.get(claim.meta.path) !== undefined) continue;
       const error = yield* perform(this.#client, createCall(claim));
@@ -202,7 +209,7 @@ export class StatefulSetController implements Controller {
     return error;
   }
 
-  *#remove(set: StatefulSet, pod: Pod): Sync {
+  *#remove(set: StatefulSet, pod: Pod): ControllerSync {
     const error = yield* perform(this.#client, { ...deleteCall(pod), uid: pod.meta.uid });
     this.#record(set, 'Delete', pod.meta.name, error);
     return error === 'NotFound' ? '' : error;
@@ -215,7 +222,7 @@ export class StatefulSetController implements Controller {
   }
 
   /** Writes the status, retrying conflicts on the cached version (`UpdateStatefulSetStatus`). */
-  *#writeStatus(set: StatefulSet, status: StatefulSet['status']): Sync {
+  *#writeStatus(set: StatefulSet, status: StatefulSet['status']): ControllerSync {
     const old = set.status;
     const same =
       old.observedGeneration === status.observedGeneration &&

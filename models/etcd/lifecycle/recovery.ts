@@ -63,7 +63,7 @@ export interface RecoveryLinks {
 /** etcdutl opens, checks and closes the file even if it is small. */
 const RESTORE_NS_MIN = 1e9;
 
-export class Recovery {
+export class DisasterRecovery {
   /** The most recent snapshot that an operator saved. */
   last: StoreSnapshot | null = null;
   readonly #shared: EtcdShared;

@@ -16,7 +16,7 @@ import {
   type MessagePool,
   type MessageType,
 } from './message.ts';
-import { Progress } from './progress.ts';
+import { PeerProgress } from './progress.ts';
 import { committedIndex, sizeOf, type VoteResult, voteResult } from './quorum.ts';
 import { ReadOnlyQueue } from './read-only.ts';
 import type { RaftState } from './ready.ts';
@@ -105,7 +105,7 @@ export class RaftCore {
   learners = 0;
   memberIds: readonly number[] = [];
   /** By id; null for ids outside of the configuration. */
-  readonly progress: (Progress | null)[] = [];
+  readonly progress: (PeerProgress | null)[] = [];
   /** Conf changes are refused while this index is not applied. */
   pendingConfIndex = 0;
 
@@ -364,7 +364,7 @@ export class RaftCore {
     return true;
   }
 
-  /** Applies a membership configuration, and adds or removes each member's `Progress`. */
+  /** Applies a membership configuration, and adds or removes each member's progress. */
   protected setMembers(voters: number, learners: number): void {
     assert((voters & learners) === 0, 'raft: a member is both voter and learner');
     this.voters = voters;
@@ -384,8 +384,8 @@ export class RaftCore {
   }
 
   /** confchange.go `initProgress`: considered active, so that check-quorum gives it a chance. */
-  private newProgress(learner: boolean): Progress {
-    const progress = new Progress(this.options.maxInflight, learner);
+  private newProgress(learner: boolean): PeerProgress {
+    const progress = new PeerProgress(this.options.maxInflight, learner);
     progress.next = Math.max(this.log.lastIndex, 1);
     progress.recentActive = true;
     return progress;

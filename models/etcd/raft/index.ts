@@ -18,6 +18,6 @@ export {
   MessagePool,
   type MessageType,
 } from './message.ts';
-export type { Progress, ProgressState } from './progress.ts';
+export type { PeerProgress, ProgressState } from './progress.ts';
 export { type ProposeResult, Raft } from './raft.ts';
 export { type RaftState, Ready } from './ready.ts';

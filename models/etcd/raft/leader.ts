@@ -7,7 +7,7 @@
 import { isConfChange } from './conf-change.ts';
 import { POSTPONED_READS_MAX, type RaftCore } from './core.ts';
 import { EMPTY_ENTRY, EMPTY_ENTRY_BYTES, type Message } from './message.ts';
-import type { Progress } from './progress.ts';
+import type { PeerProgress } from './progress.ts';
 import { voteResult } from './quorum.ts';
 
 /** Becomes leader, with an empty entry of the new term. */
@@ -83,7 +83,7 @@ export function broadcastHeartbeat(r: RaftCore, context: number): void {
   }
 }
 
-function isPaused(r: RaftCore, progress: Progress): boolean {
+function isPaused(r: RaftCore, progress: PeerProgress): boolean {
   if (progress.state === 'snapshot') return true;
   if (progress.state === 'replicate' && r.legacy) return progress.inflights.full;
   return progress.paused;
@@ -140,9 +140,9 @@ function appMessage(
 /**
  * Sends a MsgSnap at the applied index, because etcd replaces Raft's stored snapshot with its
  * current database (v3.6 server/etcdserver/snapshot_merge.go `createMergedSnapshotMessage`). The
- * follower's `Progress` keeps the index of the stored snapshot.
+ * follower's progress keeps the index of the stored snapshot.
  */
-function maybeSendSnapshot(r: RaftCore, to: number, progress: Progress): boolean {
+function maybeSendSnapshot(r: RaftCore, to: number, progress: PeerProgress): boolean {
   if (!progress.recentActive) return false;
   const message = r.send('snap', to);
   message.index = r.applied;
@@ -179,7 +179,7 @@ export function stepLeader(r: RaftCore, m: Message): void {
   }
 }
 
-function handleRejection(r: RaftCore, m: Message, progress: Progress): void {
+function handleRejection(r: RaftCore, m: Message, progress: PeerProgress): void {
   // Skip entries with a higher term than the follower has at its hint. They cannot match.
   let hint = m.rejectHint;
   if (m.logTerm > 0) hint = r.log.findConflictByTerm(m.rejectHint, m.logTerm);
@@ -188,7 +188,7 @@ function handleRejection(r: RaftCore, m: Message, progress: Progress): void {
   maybeSendAppend(r, m.from, true);
 }
 
-function handleAcknowledgement(r: RaftCore, m: Message, progress: Progress): void {
+function handleAcknowledgement(r: RaftCore, m: Message, progress: PeerProgress): void {
   const wasPaused = isPaused(r, progress);
   const news = progress.maybeUpdate(m.index);
   const probeAnswered = !r.legacy && progress.match === m.index && progress.state === 'probe';
@@ -214,12 +214,12 @@ function handleAcknowledgement(r: RaftCore, m: Message, progress: Progress): voi
   if (m.from === r.transferee && progress.match === r.log.lastIndex) r.send('timeoutNow', m.from);
 }
 
-function snapshotIsEnough(r: RaftCore, progress: Progress): boolean {
+function snapshotIsEnough(r: RaftCore, progress: PeerProgress): boolean {
   if (r.legacy) return progress.match >= progress.pendingSnapshot;
   return progress.match + 1 >= r.log.firstIndex;
 }
 
-function handleHeartbeatResponse(r: RaftCore, m: Message, progress: Progress): void {
+function handleHeartbeatResponse(r: RaftCore, m: Message, progress: PeerProgress): void {
   progress.recentActive = true;
   progress.paused = false;
   if (r.legacy && progress.state === 'replicate' && progress.inflights.full) {

@@ -54,7 +54,7 @@ export class Inflights {
   }
 }
 
-export class Progress {
+export class PeerProgress {
   /** Highest index known to match the leader's log. 0 <= match < next. */
   match = 0;
   /** Index of the next entry to send. */

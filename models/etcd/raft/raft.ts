@@ -37,7 +37,7 @@ import {
   stepLeader,
 } from './leader.ts';
 import type { Message } from './message.ts';
-import type { Progress } from './progress.ts';
+import type { PeerProgress } from './progress.ts';
 import type { RaftState, Ready } from './ready.ts';
 
 /** 'noLeader': etcd's node keeps the proposal waiting; 'dropped': ErrProposalDropped. */
@@ -331,7 +331,7 @@ export class Raft extends RaftCore {
   // --- Configuration, log and restart ----------------------------------------------------------
 
   /** Progress of a member, null for ids outside of the configuration. */
-  progressOf(id: number): Progress | null {
+  progressOf(id: number): PeerProgress | null {
     return this.progress[id] ?? null;
   }
 

@@ -57,7 +57,7 @@ export interface BackendLinks {
 }
 
 /** A compaction in progress, as a competitor for the lock. */
-export interface Compactor {
+export interface BackendCompactor {
   /** Entries that the apply worker gets through before a waiter has the lock. */
   appliesPerTurn(): number;
   /** Called when the lock is free, before the apply worker can take it. */
@@ -71,7 +71,7 @@ export class Backend {
   readonly #links: BackendLinks;
   /** Operations since the last commit; a commit without any does nothing. */
   pending = 0;
-  compactor: Compactor | null = null;
+  compactor: BackendCompactor | null = null;
   #pendingBytes = 0;
   #pendingLeaves = 0;
   /** The compaction batch in the pending transaction. */

@@ -7,7 +7,7 @@ import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { EtcdMember } from '../member.ts';
 import { Kind, NO_COMPARE } from '../proposals.ts';
 import type { EtcdShared } from '../shared.ts';
-import type { Compactor } from './backend.ts';
+import type { BackendCompactor } from './backend.ts';
 import { type Batch, batchesOf, withRest } from './compaction-batches.ts';
 import { type StorageSettings, storageSettings } from './settings.ts';
 
@@ -21,7 +21,7 @@ interface Job {
   beatNs: number;
 }
 
-export class Compaction implements Compactor {
+export class Compaction implements BackendCompactor {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
   readonly #settings: StorageSettings;

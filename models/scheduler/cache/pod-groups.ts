@@ -14,7 +14,7 @@ import {
   type PodAffinityTerm,
 } from '../../../spec/objects/index.ts';
 import { ByLabel, BySelector } from './label-indexes.ts';
-import { type PodSink, PodSource, type TopologyCounter } from './topology.ts';
+import { type PodCountSink, PodSource, type TopologyCounter } from './topology.ts';
 
 /** The number of bound or assumed pods in one namespace. */
 export interface NamespacePods {
@@ -76,7 +76,7 @@ interface PlacedPod {
 }
 
 /** The pods that a matcher selects, summed by weight over their groups. */
-class Selection implements PodSink {
+class Selection implements PodCountSink {
   readonly matcher: PodMatcher;
   readonly counters = new Set<TopologyCounter>();
   readonly #groups: PodGroup[] = [];

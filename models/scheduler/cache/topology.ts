@@ -40,12 +40,12 @@ export class TopologyColumn {
 }
 
 /** Receives every change in the number of a source's pods on a node. */
-export interface PodSink {
+export interface PodCountSink {
   add(row: number, pods: number, weight: number): void;
 }
 
 interface Subscription {
-  readonly sink: PodSink;
+  readonly sink: PodCountSink;
   /** The amount that each pod adds to the sink. */
   readonly weight: number;
 }
@@ -64,12 +64,12 @@ export class PodSource {
   }
 
   /** Passes the current and future pods to the sink. */
-  subscribe(sink: PodSink, weight: number): void {
+  subscribe(sink: PodCountSink, weight: number): void {
     this.#subscriptions.push({ sink, weight });
     for (const [row, count] of this.rows) sink.add(row, count, weight);
   }
 
-  unsubscribe(sink: PodSink): void {
+  unsubscribe(sink: PodCountSink): void {
     this.#subscriptions = this.#subscriptions.filter((s) => s.sink !== sink);
   }
 }
@@ -80,7 +80,7 @@ export interface RowSet {
 }
 
 /** Weighted pod count per topology domain, over the nodes that have the label. */
-export class TopologyCounter implements PodSink {
+export class TopologyCounter implements PodCountSink {
   readonly column: TopologyColumn;
   readonly #rows: RowSet;
   /** Per node row: 1 if its pods are counted. Null counts all nodes. */

@@ -30,7 +30,7 @@ import { type CycleCosts, CycleWork, FILTER, PRE_FILTER, PRE_SCORE, SCORE } from
 import { Decision } from './decision.ts';
 import { type ClassMemo, type PodClass, PodClasses } from './pod-class.ts';
 import { type PodShape, PodShapes } from './pod-shape.ts';
-import type { Profile } from './profile.ts';
+import type { SchedulingProfile } from './profile.ts';
 import {
   F_AFFINITY,
   F_DEVICES,
@@ -78,7 +78,7 @@ export interface Rotation {
 }
 
 export class Algorithm {
-  readonly profile: Profile;
+  readonly profile: SchedulingProfile;
   readonly reasons: Reasons;
   readonly decision = new Decision();
   readonly work: CycleWork;
@@ -110,7 +110,7 @@ export class Algorithm {
 
   constructor(
     cache: ClusterCache,
-    profile: Profile,
+    profile: SchedulingProfile,
     options: AlgorithmOptions,
     rotation: Rotation,
     ties: Stream,

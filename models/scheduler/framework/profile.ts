@@ -19,7 +19,7 @@ export const defaultWeights = {
 export type ScorePlugin = keyof typeof defaultWeights;
 export type Weights = Readonly<Record<ScorePlugin, number>>;
 
-export interface Profile {
+export interface SchedulingProfile {
   readonly schedulerName: string;
   /** Bitmask of the enabled filter plugins. */
   readonly filters: number;
@@ -33,7 +33,10 @@ export interface Profile {
   readonly gates: boolean;
 }
 
-export function profileOf(scenario: SchedulerProfileScenario, balanceByChange = false): Profile {
+export function profileOf(
+  scenario: SchedulerProfileScenario,
+  balanceByChange = false,
+): SchedulingProfile {
   const disabled = new Set(scenario.disabled);
   const all = disabled.has('*');
   let filters = 0;

@@ -16,7 +16,7 @@ import { FILTERS } from '../framework/verdict.ts';
 import { type ClusterEvent, FLUSH, type HintContext, mayHelp } from './events.ts';
 import { Heap, type HeapItem } from './heap.ts';
 
-export type QueueName = 'active' | 'backoff' | 'unschedulable' | 'gated';
+export type PodQueueName = 'active' | 'backoff' | 'unschedulable' | 'gated';
 
 export interface QueuedPod extends HeapItem {
   pod: Pod;
@@ -34,7 +34,7 @@ export interface QueuedPod extends HeapItem {
   isCounted: boolean;
   backoffUntilNs: number;
   /** The pod's current queue; 'none' while it is being scheduled or bound. */
-  queue: QueueName | 'none';
+  queue: PodQueueName | 'none';
   /** The pod's key in `#buckets` while it is unschedulable. */
   bucket: string;
   /** Index of the first cluster event after the pod was popped. */
@@ -45,7 +45,7 @@ export interface QueuedPod extends HeapItem {
   wasHeld: boolean;
 }
 
-export interface QueueOptions {
+export interface SchedulingQueueOptions {
   readonly initialBackoffNs: number;
   readonly maxBackoffNs: number;
   /** An idle scheduler takes pods before their back-off ends (1.33). */
@@ -63,7 +63,7 @@ const BACKOFF_WINDOW_NS = 1e9;
 const FLUSH_EVENT: ClusterEvent = { kinds: FLUSH, node: null, pod: null };
 
 export class SchedulingQueue {
-  readonly #options: QueueOptions;
+  readonly #options: SchedulingQueueOptions;
   readonly #pods = new Map<number, QueuedPod>();
   readonly #active = new Heap<QueuedPod>(isMoreUrgent);
   readonly #backoff = new Heap<QueuedPod>(endsEarlier);
@@ -80,7 +80,7 @@ export class SchedulingQueue {
   /** Number of pods examined for cluster events whose CPU time is not charged yet. */
   visited = 0;
 
-  constructor(options: QueueOptions) {
+  constructor(options: SchedulingQueueOptions) {
     this.#options = options;
   }
 

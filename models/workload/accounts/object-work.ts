@@ -19,7 +19,7 @@ import {
 } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import { BarePods } from '../health/bare-pods.ts';
-import { type PodGroup, PodHealth, type PodOwner } from '../health/pod-health.ts';
+import { PodHealth, type PodOwner, type ServingGroup } from '../health/pod-health.ts';
 import { isIdlePod } from '../idle-objects.ts';
 import type { Timeline } from '../timeline.ts';
 import { ObjectAccounts, stateAfter } from './accounts.ts';
@@ -73,7 +73,7 @@ export class ObjectWork {
   }
 
   /** The pods whose health is judged with this one; undefined once its workload is gone. */
-  groupOf(pod: Pod): PodGroup | undefined {
+  groupOf(pod: Pod): ServingGroup | undefined {
     const owner = this.#podOwnerOf(pod);
     return owner && this.health.groupOf(owner);
   }

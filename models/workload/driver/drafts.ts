@@ -22,7 +22,7 @@ import type {
   ManifestSource,
   ObjectDraft,
   ObjectPatch,
-  Selection,
+  ObjectSelection,
 } from '../../../spec/scenario/index.ts';
 import { idleObject } from '../idle-objects.ts';
 import { objectsOf } from '../objects.ts';
@@ -45,7 +45,11 @@ export function storedPath(kind: KindRef, namespace: string, name: string): stri
 }
 
 /** The fields of a call on a collection. */
-export function scopeOf({ kind, namespace = '', selector }: Selection): Omit<ApiCall, 'verb'> {
+export function scopeOf({
+  kind,
+  namespace = '',
+  selector,
+}: ObjectSelection): Omit<ApiCall, 'verb'> {
   const only = kind.kind.toLowerCase();
   return {
     resource: kind.resource,

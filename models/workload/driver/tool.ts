@@ -16,10 +16,10 @@ import type {
   ManifestSource,
   ObjectDraft,
   ObjectPatch,
+  ObjectSelection,
   PatchType,
   Rendered,
   Rendering,
-  Selection,
   TemplateUse,
 } from '../../../spec/scenario/index.ts';
 import {
@@ -184,7 +184,7 @@ export class Tool {
   /** A consistent list; null if it fails. It reads no page after one that `isEnough` accepts. */
   *list(
     client: Clientset,
-    selection: Selection,
+    selection: ObjectSelection,
     options: ListOptions = {},
   ): Task<KubeObject[] | null> {
     const { limit, retries, isEnough } = options;
@@ -208,7 +208,7 @@ export class Tool {
 
   watch<R extends ResourceName>(
     resource: R,
-    selection: Selection,
+    selection: ObjectSelection,
     encoding: Encoding = 'protobuf',
   ): Watch<R> {
     const factory = this.driver.world.library.informers(this.client, null);

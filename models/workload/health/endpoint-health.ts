@@ -5,11 +5,11 @@
  */
 import { HealthTrack, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import type { PodGroup } from './pod-health.ts';
+import type { ServingGroup } from './pod-health.ts';
 
 interface Stale {
   readonly sinceNs: number;
-  readonly group: PodGroup | undefined;
+  readonly group: ServingGroup | undefined;
   nodes: number;
 }
 
@@ -28,14 +28,14 @@ export class EndpointHealth {
   }
 
   /** Changes the number of nodes that route to a serving pod. */
-  routed(group: PodGroup | undefined, nodes: number): void {
+  routed(group: ServingGroup | undefined, nodes: number): void {
     this.#isUsed = true;
     this.#serving += nodes;
     if (group !== undefined) group.routed += nodes;
   }
 
   /** Sets the number of nodes that route to a pod that does not serve. */
-  stale(uid: number, nodes: number, group?: PodGroup): void {
+  stale(uid: number, nodes: number, group?: ServingGroup): void {
     const { nowNs } = this.#sim;
     const known = this.#stale.get(uid);
     if (known === undefined) {
@@ -52,7 +52,7 @@ export class EndpointHealth {
   #read(nowNs: number): void {
     let oldestNs = nowNs;
     let gone = 0;
-    const unreachable = new Set<PodGroup>();
+    const unreachable = new Set<ServingGroup>();
     for (const { sinceNs, group, nodes } of this.#stale.values()) {
       if (nowNs - sinceNs <= WORK_DEADLINE_NS) break;
       oldestNs = Math.min(oldestNs, sinceNs);

@@ -38,7 +38,7 @@ export interface PodOwner {
 /** `retired`: deleted with its node by the autoscaler, or ended by design. */
 export type StopCause = 'node' | 'exit' | 'deletion' | 'retired';
 
-export class PodGroup {
+export class ServingGroup {
   readonly owner: PodOwner;
   wanted = 0;
   serving = 0;
@@ -66,10 +66,10 @@ const SEARCH_PAUSE_NS = 1e6;
 export class PodHealth {
   readonly #sim: ModelContext['sim'];
   readonly #overdueOwners: (nowNs: number) => ReadonlySet<PodOwner | undefined>;
-  readonly #groups = new Map<PodOwner, PodGroup>();
+  readonly #groups = new Map<PodOwner, ServingGroup>();
   /** Groups with fewer serving pods than they want. */
-  readonly #short = new Set<PodGroup>();
-  readonly #everIll: PodGroup[] = [];
+  readonly #short = new Set<ServingGroup>();
+  readonly #everIll: ServingGroup[] = [];
   readonly #endingNamespaces = new Set<string>();
   readonly #all = new HealthTrack('pods', '');
   readonly #count = { healthy: 0, degraded: 0, outage: 0 };
@@ -88,10 +88,10 @@ export class PodHealth {
     metrics.health.add((window) => this.#records(window));
   }
 
-  groupOf(owner: PodOwner): PodGroup {
+  groupOf(owner: PodOwner): ServingGroup {
     let group = this.#groups.get(owner);
     if (group === undefined) {
-      group = new PodGroup(owner);
+      group = new ServingGroup(owner);
       this.#groups.set(owner, group);
     }
     return group;
@@ -119,7 +119,7 @@ export class PodHealth {
     this.#judge(group);
   }
 
-  started(group: PodGroup): void {
+  started(group: ServingGroup): void {
     group.serving++;
     group.hasServed = true;
     group.progressNs = this.#sim.nowNs;
@@ -127,7 +127,7 @@ export class PodHealth {
     this.#judge(group);
   }
 
-  stopped(group: PodGroup, cause: StopCause): void {
+  stopped(group: ServingGroup, cause: StopCause): void {
     const { owner } = group;
     group.serving--;
     // A pod that was deleted without a grace period stops after the API has dropped it.
@@ -139,7 +139,7 @@ export class PodHealth {
     this.#judge(group);
   }
 
-  #judge(group: PodGroup): void {
+  #judge(group: ServingGroup): void {
     const { serving, wanted } = group;
     if (serving >= Math.min(group.target, wanted)) group.target = 0;
     if (serving >= wanted) {
@@ -153,7 +153,7 @@ export class PodHealth {
     if (lacking > 0 || group.lacking > 0) this.#write(group, lacking);
   }
 
-  #write(group: PodGroup, lacking: number): void {
+  #write(group: ServingGroup, lacking: number): void {
     const { nowNs } = this.#sim;
     const { owner, serving, wanted } = group;
     if (group.track === null) {

@@ -22,7 +22,7 @@ export interface DiskRates {
   readonly bytesPerSecond: number;
 }
 
-export interface Disk extends DiskRates {
+export interface PlannedDisk extends DiskRates {
   readonly fsyncSeconds: number;
   readonly fsyncP99Seconds: number;
 }
@@ -40,7 +40,7 @@ export function memberDisks(
 }
 
 /** A disk between its stalls, and without burst credits. */
-export function diskFrom(disk: DiskScenario): Disk {
+export function diskFrom(disk: DiskScenario): PlannedDisk {
   const fsync = disk.fsync.kind === 'mixture' ? disk.fsync.body : disk.fsync;
   return {
     fsyncSeconds: mean(fsync) / NS_PER_S,

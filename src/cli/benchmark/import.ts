@@ -7,7 +7,7 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
 import { writeWithBackup } from '../replaceable.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { printedConfig } from '../results.ts';
 import { benchmarkError } from './error.ts';
 import type { TakesBenchmarks } from './flags.ts';
@@ -42,7 +42,7 @@ export function importBenchmark(
   files: readonly string[],
   { out, name, benchmarks, cluster, fromPrometheus, output }: BenchmarkImportOptions,
   io: Io,
-): Outcome {
+): CommandOutcome {
   if (files.length !== 1 || cluster || fromPrometheus || output === 'json') {
     throw benchmarkError(
       'the import of a benchmark takes one configuration, no other source, and no -o json',

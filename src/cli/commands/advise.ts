@@ -27,7 +27,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { loadOne, studyIn } from '../workbench/study.ts';
 
@@ -54,7 +54,7 @@ function adviseCommand(
   file: string,
   options: AdviseCommandOptions,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const load = { set: options.set, seed: options.seed, replications: options.seeds };
     const scenario = loadOne('advise', file, load, io);

@@ -18,7 +18,7 @@ import type { SourceOptions } from '../observed/load.ts';
 import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 export interface CalibrateCommandOptions extends SourceOptions {
   /**
@@ -63,7 +63,7 @@ async function calibrateCommand(
   files: readonly string[],
   options: CalibrateCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   if (options.fromPrometheus !== undefined) {
     const { importCommand } = await import('./import.ts');
     const out = options.out ?? `${options.name ?? 'cluster'}.yaml`;

@@ -36,7 +36,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
@@ -46,12 +46,12 @@ import {
   planOptions,
   withPlanFlags,
 } from '../workbench/plan-flags.ts';
-import { type StudyOptions, scenarioReader, studyIn } from '../workbench/study.ts';
+import { scenarioReader, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface CapacityCommandOptions
   extends TakesBenchmarks,
     Omit<CapacityQuery, 'vary'>,
-    StudyOptions,
+    WorkbenchOptions,
     ExtraOutputs,
     PlanFlags {
   readonly vary?: string;
@@ -87,7 +87,11 @@ async function resultsOf(
   return { name, points, modelRevision: MODEL_REVISION, version: VERSION, command };
 }
 
-function capacityCommand(file: string, options: CapacityCommandOptions, io: Io): Promise<Outcome> {
+function capacityCommand(
+  file: string,
+  options: CapacityCommandOptions,
+  io: Io,
+): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const search = { ...planOptions(options, study), tier: options.tier };
     const read = scenarioReader('capacity', file, options, io);

@@ -21,7 +21,7 @@ import {
   setOption,
   withExecutor,
 } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { readResults } from '../workbench/result-set.ts';
 
 export interface CompareClusterOptions extends SourceOptions {
@@ -45,7 +45,7 @@ async function compareClusterCommand(
   sources: readonly string[],
   options: CompareClusterOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const observation = await loadObservation(sources, options, io);
   if (observation === null) return EXIT.invalidScenario;
   const runs = await runsOf(scenario, options, io);

@@ -44,12 +44,12 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { allOf, readSetting, resultsOf, simulatePoints } from '../workbench/result-set.ts';
-import { Interrupted, type StudyOptions, studyIn } from '../workbench/study.ts';
+import { Interrupted, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
-export interface CompareCommandOptions extends TakesBenchmarks, StudyOptions, ExtraOutputs {
+export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {
   readonly metric: readonly string[];
   readonly set: readonly string[];
   readonly gate: readonly string[];
@@ -109,7 +109,7 @@ async function compareCommand(
   names: readonly string[],
   options: CompareCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   if (names.length < 2) {
     throw new UserError({
       code: 'WT8037',
@@ -169,7 +169,7 @@ async function tell(
   compared: readonly Compared[],
   options: CompareCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   tellRevisions(sets, io);
   reportSizes(sets, io);
   const warmUps = new WarmUps();

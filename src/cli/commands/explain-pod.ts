@@ -20,7 +20,7 @@ import { nearestName } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 type PodRow = Readonly<Record<string, string>>;
 
@@ -56,7 +56,7 @@ async function explainPodCommand(
   pod: string,
   options: ExplainPodOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const file = join(folder, 'pods.csv');
   if (existsSync(folder) && !existsSync(file)) {
     throw new UserError({

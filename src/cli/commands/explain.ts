@@ -6,7 +6,7 @@ import { explain } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 /** Generic explanations, by code prefix, for errors whose message already has the details. */
 const FAMILIES: readonly (readonly [string, string])[] = [
@@ -33,7 +33,7 @@ function codeText(code: string): string {
   return family === undefined ? '' : `${code}  ${family[1]}`;
 }
 
-function explainCommand(given: string, io: Io): Outcome {
+function explainCommand(given: string, io: Io): CommandOutcome {
   const path = /^wt\d{4}$/i.test(given) ? given.toUpperCase() : given;
   const text = codeText(path);
   if (text !== '') return { raw: `${text}\n` };

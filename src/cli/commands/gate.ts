@@ -42,7 +42,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { withRendering } from '../render-options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { Interrupted, InvalidScenario } from '../workbench/study.ts';
 
 export interface GateCommandOptions
@@ -183,7 +183,7 @@ async function gateCommand(
   paths: readonly string[],
   given: GateCommandOptions,
   plain: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const log = new ErrorLog(
     plain,
     [...paths, ...given.baseline, ...given.over, given.executor ?? ''],

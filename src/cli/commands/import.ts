@@ -38,7 +38,7 @@ import { durationNs, examples, type Finish } from '../options.ts';
 import { withRendering } from '../render-options.ts';
 import { type RenderedFlags, renderedInputs } from '../rendered-inputs.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 export interface ImportCommandOptions extends TakesBenchmarks, SourceOptions, RenderedFlags {
   readonly out: string;
@@ -175,7 +175,7 @@ export async function importCommand(
   files: readonly string[],
   options: ImportCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const { out, fromPrometheus = [] } = options;
   if (out !== '-') refuseOtherFiles(out, 'Scenario');
   if (isBenchmarkImport(files, options)) return importBenchmark(files, options, io);

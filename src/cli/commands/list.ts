@@ -7,12 +7,12 @@ import { section, span, table } from '../../output/index.ts';
 import { exampleFiles, experimentFile, experimentNames } from '../bundled.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import { type Entry, faultKinds, workloadKinds } from '../library.ts';
+import { faultKinds, type LibraryEntry, workloadKinds } from '../library.ts';
 import { metricCatalog } from '../metric-catalog.ts';
 import { examples, type Finish } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
-const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => Entry[] }>> = {
+const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => LibraryEntry[] }>> = {
   experiments: {
     title: 'Experiments: wavetank run NAME',
     entries: experiments,
@@ -33,7 +33,7 @@ const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => En
   },
 };
 
-function experiments(io: Io): Entry[] {
+function experiments(io: Io): LibraryEntry[] {
   return experimentNames(io.packageRoot).map((name) => {
     const file = experimentFile(io.packageRoot, name);
     const question = existsSync(file)
@@ -44,7 +44,7 @@ function experiments(io: Io): Entry[] {
 }
 
 /** Each example is described by the first sentence of its opening comment. */
-function exampleEntries(io: Io): Entry[] {
+function exampleEntries(io: Io): LibraryEntry[] {
   return [...exampleFiles(io.packageRoot)].map(([name, file]) => {
     const comment = /^(#.*\n)*/.exec(readFileSync(file, 'utf8'))?.[0] ?? '';
     const text = comment.replace(/^# ?/gm, '').replaceAll('\n', ' ');
@@ -52,7 +52,7 @@ function exampleEntries(io: Io): Entry[] {
   });
 }
 
-function profiles(): Entry[] {
+function profiles(): LibraryEntry[] {
   return namedProfiles.map((profile) => {
     const { fsync } = profile;
     // Rare stalls affect neither p50 nor p99, so the text mentions them separately.
@@ -64,7 +64,7 @@ function profiles(): Entry[] {
   });
 }
 
-function listCommand(what: string, io: Io): Outcome {
+function listCommand(what: string, io: Io): CommandOutcome {
   if (what !== '' && !Object.hasOwn(SECTIONS, what)) {
     io.err(`cannot list '${what}': unknown category\n`);
     io.err(`  expected: one of ${Object.keys(SECTIONS).join(', ')}\n`);

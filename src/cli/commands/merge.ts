@@ -18,7 +18,7 @@ import {
   withPlaces,
 } from '../options.ts';
 import { ProgressDisplay } from '../progress.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore, isSameOrigin, type Origin, THIS_VERSION } from '../workbench/run-store.ts';
 import { missingRuns, type StoredShard, storedKeys } from '../workbench/shard-runs.ts';
@@ -93,7 +93,7 @@ async function mergeCommand(
   folders: readonly string[],
   options: MergeCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   checkFileNames(options.files ?? []);
   const shards = readShards(folders);
   const [first] = shards;

@@ -8,9 +8,10 @@ import {
   changesOf,
   EXPLAINED_MIN,
   type FaultCandidate,
-  type Fit,
   findIncident,
   type Incident,
+  type IncidentFit,
+  type IncidentTimeline,
   type ObservedChange,
   observedTimeline,
   Postmortem,
@@ -18,7 +19,6 @@ import {
   type Schedule,
   type SizedCandidate,
   scheduleOf,
-  type Timeline,
 } from '../../observed/index.ts';
 import {
   type Answer,
@@ -45,7 +45,7 @@ import { runFit } from '../observed/run-fit.ts';
 import { unixSeconds, withSource } from '../observed/source-options.ts';
 import { examples, type Finish, seedText, setOption, withExecutor } from '../options.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 export interface PostmortemOptions extends SourceOptions {
   readonly fromPrometheus: readonly string[];
@@ -76,7 +76,7 @@ async function postmortemCommand(
   given: string | undefined,
   options: PostmortemOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   if (given === undefined) refuseOtherFiles(options.out, 'Scenario');
   const observation = await loadObservation(
     options.fromPrometheus,
@@ -104,7 +104,7 @@ async function postmortemCommand(
       to: clock(observation.from + incident.to),
     };
     const when = `${times.from} to ${times.to}, ${Math.round(incident.to - incident.from)} s`;
-    const repeat = (fit: Fit): string =>
+    const repeat = (fit: IncidentFit): string =>
       quoteCommand(['run', file, ...simulator.settings(fit).flatMap((setting) => ['-s', setting])]);
     return {
       code: CODES[found.verdict],
@@ -119,7 +119,7 @@ async function postmortemCommand(
 }
 
 /** Requires two steps of data before the incident, to serve as the baseline. */
-function checkTimeBefore({ from }: Incident, { stepSeconds }: Timeline): void {
+function checkTimeBefore({ from }: Incident, { stepSeconds }: IncidentTimeline): void {
   if (from >= 2 * stepSeconds) return;
   throw new UserError({
     code: 'WT8061',
@@ -259,7 +259,7 @@ function candidatesIn({
   }));
 }
 
-function findingOf({ ranking, verdict }: Postmortem, repeat: (fit: Fit) => string): Answer {
+function findingOf({ ranking, verdict }: Postmortem, repeat: (fit: IncidentFit) => string): Answer {
   const best = ranking.at(0);
   if (best === undefined)
     return {
@@ -288,7 +288,11 @@ function findingOf({ ranking, verdict }: Postmortem, repeat: (fit: Fit) => strin
   };
 }
 
-function postmortemAnswer(found: Postmortem, when: string, repeat: (fit: Fit) => string): Answer {
+function postmortemAnswer(
+  found: Postmortem,
+  when: string,
+  repeat: (fit: IncidentFit) => string,
+): Answer {
   const rows = candidatesIn(found)
     .slice(0, RANKED)
     .map(({ fault, magnitude, explained }) => [
@@ -304,7 +308,10 @@ function postmortemAnswer(found: Postmortem, when: string, repeat: (fit: Fit) =>
 }
 
 /** Tabulates the metrics that changed in the incident or in the best-fitting simulation. */
-function changesTable(observed: ReadonlyMap<string, ObservedChange>, best: Fit | undefined): Block {
+function changesTable(
+  observed: ReadonlyMap<string, ObservedChange>,
+  best: IncidentFit | undefined,
+): Block {
   const shown = [...observed.values()].filter(({ key, logDuring }) => {
     const simulated = best?.changes.get(key)?.logDuring ?? 0;
     return Math.abs(logDuring) > SHOWN_LOG || Math.abs(simulated) > SHOWN_LOG;

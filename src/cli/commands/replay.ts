@@ -29,7 +29,7 @@ import { type Loaded, loadScenario, printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
 import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
 import { LONG_TAIL_NS, needsLongTail, replayOutcome, SHORT_TAIL_NS } from '../replay-outcome.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { checkFileNames, type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
 
 export interface ReplayCommandOptions extends RunCommandOptions {
@@ -63,7 +63,7 @@ async function replayCommand(
   given: string | undefined,
   options: ReplayCommandOptions,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   checkFileNames(options.files ?? []);
   const files = filesOf(given, options);
   const [input] = inputsOf([files.trace], READING, io);

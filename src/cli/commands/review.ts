@@ -18,11 +18,11 @@ import {
   withExecutor,
 } from '../options.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { loadOne, type StudyOptions, studyIn } from '../workbench/study.ts';
+import { loadOne, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
-export interface ReviewCommandOptions extends StudyOptions {
+export interface ReviewCommandOptions extends WorkbenchOptions {
   readonly set: readonly string[];
   readonly seed?: string;
   /** Time until a lasting failure is repaired, in ns. */
@@ -35,7 +35,11 @@ function lastOfEach(set: readonly string[]): string[] {
   return set.filter((text, i) => !set.slice(i + 1).some((later) => pathOf(later) === pathOf(text)));
 }
 
-function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Promise<Outcome> {
+function reviewCommand(
+  file: string,
+  options: ReviewCommandOptions,
+  io: Io,
+): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const seed = options.seed === undefined ? [] : ['--seed', options.seed];
     const settings = (set: readonly string[]) =>

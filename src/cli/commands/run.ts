@@ -41,7 +41,7 @@ import {
   withUntil,
 } from '../options.ts';
 import { leaderLines } from '../other-leaders.ts';
-import type { Outcome, OutputFormat, Reply } from '../reply.ts';
+import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
 import { withTrial } from '../reruns.ts';
 import {
   conclusionOf,
@@ -214,7 +214,7 @@ async function runCommand(
   file: string | undefined,
   options: RunCommandOptions,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   if (file === undefined) return withoutFile(io);
   checkFileNames(options.files ?? []);
   const loaded = loadScenario(file, options, io);

@@ -39,7 +39,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
@@ -49,9 +49,9 @@ import {
   planOptions,
   withPlanFlags,
 } from '../workbench/plan-flags.ts';
-import { type StudyOptions, scenarioReader, studyIn } from '../workbench/study.ts';
+import { scenarioReader, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
-export interface SizeCommandOptions extends StudyOptions, PlanFlags, ExtraOutputs {
+export interface SizeCommandOptions extends WorkbenchOptions, PlanFlags, ExtraOutputs {
   /** Total node counts to grow to. Without a file, they apply to a production profile. */
   readonly nodes?: readonly number[];
   readonly pods?: PodCount;
@@ -88,7 +88,7 @@ function sizeCommand(
   file: string | undefined,
   options: SizeCommandOptions,
   io: Io,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false) {
     throw new UserError({
       code: 'WT8041',

@@ -29,7 +29,7 @@ import {
   withPlaces,
   withUntil,
 } from '../options.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { withTrial } from '../reruns.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
@@ -81,7 +81,7 @@ function tellReused(reused: number, runs: number, io: Io): void {
 async function simulate(
   { file, loaded, folder, options, signal }: Job,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const store = new DirectoryStore(folder);
   const plans = plansOf(loaded);
   const shared = { ...options, label: loaded.name, store, keepGoing: true };
@@ -118,7 +118,7 @@ async function simulate(
   return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
 }
 
-async function simulateShard(job: Job, shard: Shard, io: Io): Promise<Outcome> {
+async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOutcome> {
   const { file, loaded, folder, options, signal } = job;
   const all = plansOf(loaded);
   const keys = keysOf(all);
@@ -145,7 +145,7 @@ async function sweepCommand(
   file: string,
   options: SweepCommandOptions,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   checkFileNames(options.files ?? []);
   const loaded = loadSweep(file, options, io);
   if (loaded === null) return EXIT.invalidScenario;

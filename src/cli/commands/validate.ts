@@ -16,7 +16,7 @@ import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import { parseFile, printProblems, type Source } from '../load.ts';
+import { type LoadedSource, parseFile, printProblems } from '../load.ts';
 import { type CatalogEntry, metricCatalog } from '../metric-catalog.ts';
 import { examples, type Finish, setOption } from '../options.ts';
 import { podsThatDoNotFit, unknownMetrics } from '../plausibility.ts';
@@ -54,7 +54,7 @@ function withoutEffect(scenarios: readonly Scenario[]): RunWarning[] {
 /** Runs the plausibility checks, reporting each finding once for all points of an experiment. */
 function implausible(
   scenarios: readonly Scenario[],
-  read: Source,
+  read: LoadedSource,
   file: string,
   catalog: Catalog,
 ): Problem[] {

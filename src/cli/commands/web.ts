@@ -9,7 +9,7 @@ import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
 import { writeStudyFile } from '../replaceable.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
 /** The page stores the scenario in its URL, which browsers limit to 2 MB. */
@@ -52,7 +52,7 @@ export async function webCommand(
   file: string | undefined,
   options: WebCommandOptions,
   io: CommandIo,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const html = pageText(file, io);
   if (options.out !== undefined) {
     writeStudyFile(options.out, 'page', html);

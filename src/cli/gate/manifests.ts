@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { UserError } from '../../host/index.ts';
 import {
   isInside,
-  type RenderOptions,
+  type RenderToolOptions,
   type RepositoryChange,
   type RepositoryReadOptions,
   readChange,
@@ -16,7 +16,7 @@ import { InvalidScenario } from '../workbench/study.ts';
 import { type ReportFlags, reportFiles } from './reports.ts';
 import type { ManifestSide, Side } from './sides.ts';
 
-export interface RepositoryFlags extends RenderOptions, ReportFlags {
+export interface RepositoryFlags extends RenderToolOptions, ReportFlags {
   readonly exclude: readonly string[];
   readonly out?: string;
   readonly over: readonly string[];

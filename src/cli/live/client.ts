@@ -27,7 +27,7 @@ const GIVEN_UP_MAX = 3;
 const PAUSE_MS = { min: 250, max: 5000 };
 const SLOW_RESPONSE_MS = 5000;
 
-export interface Request<T> {
+export interface LiveRequest<T> {
   /** For messages. */
   readonly name: string;
   /** Is called for each attempt. */
@@ -45,7 +45,7 @@ export function parsed<T>(text: string): { value: T } | Failure {
   }
 }
 
-const VERSION: Request<{ value: unknown }> = {
+const VERSION: LiveRequest<{ value: unknown }> = {
   name: '/version',
   path: () => '/version',
   read: parsed,
@@ -73,7 +73,7 @@ export class LiveClient {
     throw unreadable('/version', result);
   }
 
-  async get<T extends { value: unknown }>(request: Request<T>): Promise<T | Failure> {
+  async get<T extends { value: unknown }>(request: LiveRequest<T>): Promise<T | Failure> {
     if (this.#lost !== undefined) return this.#lost;
     const result = await this.#retried(request, ATTEMPTS);
     if ('value' in result) this.#givenUp = 0;
@@ -92,7 +92,7 @@ export class LiveClient {
   }
 
   async #retried<T extends { value: unknown }>(
-    { name, path, read, onSlow }: Request<T>,
+    { name, path, read, onSlow }: LiveRequest<T>,
     attempts: typeof ATTEMPTS,
   ): Promise<T | Failure> {
     const io = this.#io;

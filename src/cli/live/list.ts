@@ -17,7 +17,7 @@ export interface Item {
   };
 }
 
-export interface Page {
+export interface ListPage {
   readonly kind?: string;
   readonly apiVersion?: string;
   readonly metadata?: { readonly continue?: string };
@@ -30,7 +30,7 @@ export interface ListRequest<T> {
   readonly pageItems: number;
   readonly labelSelector?: string;
   /** Reduces a page, so that only one whole page is in memory at a time. */
-  readonly keep: (page: Page) => T;
+  readonly keep: (page: ListPage) => T;
 }
 
 export interface List<T> {
@@ -68,8 +68,8 @@ class PageSize {
   }
 }
 
-function pageOf(text: string): { value: Page } | Failure {
-  const page = parsed<Page>(text);
+function pageOf(text: string): { value: ListPage } | Failure {
+  const page = parsed<ListPage>(text);
   if (!('value' in page)) return page;
   const { kind, items } = page.value;
   const isList = kind !== 'Status' && Array.isArray(items ?? []);

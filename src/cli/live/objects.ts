@@ -5,7 +5,7 @@ import { printable } from '../../scenario/index.ts';
 import type { Io } from '../io.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { LiveClient } from './client.ts';
-import { type Item, type List, listAll, type Page } from './list.ts';
+import { type Item, type List, type ListPage, listAll } from './list.ts';
 import { POLICY_BINDINGS, RESOURCES, type Resource } from './resources.ts';
 import type { Capture, CapturedPage, Listed } from './saved.ts';
 
@@ -34,7 +34,7 @@ const nameOf = ({ plural, group, isCustom }: Resource): string =>
 async function listResource(client: LiveClient, resource: Resource, onPage: () => void) {
   const { group, versions, plural, isCustom } = resource;
   const name = nameOf(resource);
-  const keep = (page: Page): KeptPage => {
+  const keep = (page: ListPage): KeptPage => {
     onPage();
     const gzip = gzipSync(publicList(page), { level: 1 });
     const defined = name === 'customresourcedefinitions' ? page.items?.flatMap(definedBy) : [];

@@ -76,7 +76,7 @@ function checkToken(token: string, from: string): void {
   });
 }
 
-export interface Credentials {
+export interface HttpCredentials {
   /** The Authorization header, or ''. */
   readonly authorization: string;
   /** What a server may repeat in an error, and no message may contain. */
@@ -84,7 +84,7 @@ export interface Credentials {
 }
 
 /** From the token file, else the environment, else the URL. */
-export function credentialsOf(address: string, tokenFile: string | undefined): Credentials {
+export function credentialsOf(address: string, tokenFile: string | undefined): HttpCredentials {
   const { env } = process;
   const options = { bytesMax: TOKEN_BYTES_MAX, what: 'token' };
   const token =

@@ -17,7 +17,7 @@ export interface RangeOptions extends ServerOptions {
   readonly labels: Readonly<Record<string, readonly string[]>>;
 }
 
-export interface Range {
+export interface RangeResponse {
   /** A JSON array of responses. */
   readonly text: string;
   /** If no series matched: the values of the filters' labels, or else the labels that exist. */
@@ -29,7 +29,11 @@ const QUERIES_AT_ONCE = 4;
 const COARSER = 4;
 const STEPS_MIN = 4;
 
-export async function fetchRange(address: string, options: RangeOptions, io: Io): Promise<Range> {
+export async function fetchRange(
+  address: string,
+  options: RangeOptions,
+  io: Io,
+): Promise<RangeResponse> {
   const server = new Server(address, options, io);
   try {
     const { names, warnings } = await metricNames(server, options);

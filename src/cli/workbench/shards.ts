@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { hashText } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
 import { contentKey, MODEL_REVISION, type RunPlan, VERSION } from '../../run/index.ts';
-import type { Source } from '../load.ts';
+import type { LoadedSource } from '../load.ts';
 import { writeStudyFile } from '../replaceable.ts';
 import { type SweepPlan, sweepCommandLine } from './sweep-plan.ts';
 
@@ -27,7 +27,7 @@ export interface ShardFile {
   readonly runs: string;
   readonly file: string;
   readonly plan: SweepPlan;
-  readonly source: Source;
+  readonly source: LoadedSource;
 }
 
 const KIND = 'wavetank/shard/v1';

@@ -1,7 +1,7 @@
 /** Sequential stopping: replications are added until an interval is narrow enough. */
 import { estimate, figureValues, sortRuns } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { type Figure, figuresOf } from '../../study/index.ts';
+import { figuresOf, type SensitivityFigure } from '../../study/index.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
@@ -43,7 +43,11 @@ export interface Decided {
   readonly text: string;
 }
 
-function isNarrow(figure: Figure, runs: readonly RunResult[], relative: number): boolean {
+function isNarrow(
+  figure: SensitivityFigure,
+  runs: readonly RunResult[],
+  relative: number,
+): boolean {
   const e = estimate(figureValues(figure.metric, figure.word, runs).values);
   if (e === null || e.low === null || e.high === null) return false;
   return (e.high - e.low) / 2 <= relative * Math.abs(e.mean);

@@ -11,7 +11,7 @@ import type { ExtraOutputs } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
 import { type LoadOptions, loadScenario } from '../load.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
-import type { Outcome } from '../reply.ts';
+import type { CommandOutcome } from '../reply.ts';
 import { simulatePoints } from './result-set.ts';
 import { DirectoryStore } from './run-store.ts';
 
@@ -23,7 +23,7 @@ export interface CommandStudy extends Study, Omit<ExecuteOptions, 'label'> {
   readonly signal: AbortSignal;
 }
 
-export interface StudyOptions {
+export interface WorkbenchOptions {
   /** Directory for the output files and the stored runs. */
   readonly out: string;
   readonly jobs?: number;
@@ -32,10 +32,10 @@ export interface StudyOptions {
 
 /** Runs a study and returns its reply, or an exit code if it is interrupted or invalid. */
 export async function studyIn(
-  { out, jobs, executor, exports }: StudyOptions & ExtraOutputs,
+  { out, jobs, executor, exports }: WorkbenchOptions & ExtraOutputs,
   io: Io,
-  body: (study: CommandStudy) => Promise<Outcome>,
-): Promise<Outcome> {
+  body: (study: CommandStudy) => Promise<CommandOutcome>,
+): Promise<CommandOutcome> {
   await checkExports(out, exports);
   const unlock = lockDirectory(out);
   const interrupts = io.interrupts(() => undefined);

@@ -4,7 +4,7 @@ import { UserError } from '../../host/index.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { flagsOf, quoteCommand } from '../errors.ts';
 import type { Io } from '../io.ts';
-import { type Loaded, loadScenario, type Source } from '../load.ts';
+import { type Loaded, type LoadedSource, loadScenario } from '../load.ts';
 
 export interface Sample {
   readonly kind: 'lhs' | 'sobol';
@@ -42,7 +42,12 @@ function sampler({ kind, points }: Sample, seed: string) {
 }
 
 /** Loads a sweep. Prints the errors and returns null if the file is invalid. */
-export function loadSweep(file: string, plan: SweepPlan, io: Io, source?: Source): Loaded | null {
+export function loadSweep(
+  file: string,
+  plan: SweepPlan,
+  io: Io,
+  source?: LoadedSource,
+): Loaded | null {
   const { seed, seeds, antithetic, quick, benchmarks } = plan;
   const sample = plan.sample && sampler(plan.sample, seed ?? 'sample');
   const sweep = { axes: plan.set, sample };

@@ -22,10 +22,10 @@ import {
 import { contentKey, type RunPlan, type RunResult } from '../../run/index.ts';
 import { asRun } from '../../scenario/index.ts';
 import {
-  type Figure,
   figuresOf,
   meanFigure,
   type PointFigures,
+  type SensitivityFigure,
   sensitivityRows,
   sparseFigure,
   WarmUps,
@@ -96,7 +96,11 @@ interface Digest {
   readonly texts: readonly string[];
 }
 
-function figureText(figure: Figure, value: number | null, runs: readonly RunResult[]): string {
+function figureText(
+  figure: SensitivityFigure,
+  value: number | null,
+  runs: readonly RunResult[],
+): string {
   const estimate = value === null ? sparseFigure(figure, runs) : null;
   return `${estimate === null ? '' : '≈ '}${formatValue(value ?? estimate, unitOf(figure))}`;
 }
@@ -239,7 +243,7 @@ function wholeSummary(
   };
 }
 
-function unitOf({ metric, word }: Figure): 's' | 'bytes' | '1' | '1/s' | 'ratio' {
+function unitOf({ metric, word }: SensitivityFigure): 's' | 'bytes' | '1' | '1/s' | 'ratio' {
   if (word === 'availability') return 'ratio';
   if (word === 'rate') return '1/s';
   if (word === 'count') return '1';

@@ -18,13 +18,17 @@ export interface Member {
   readonly modelRevision: number;
 }
 
-export type RunPosition = readonly [nowNs: number, eventCount: number, reported?: ReportedProgress];
+export type WorkerPosition = readonly [
+  nowNs: number,
+  eventCount: number,
+  reported?: ReportedProgress,
+];
 
 export interface WorkerMember extends Member {
   /** Number of parallel runs. */
   readonly jobs: number;
   /** Progress of each active run, by run key. */
-  readonly runs: Readonly<Record<string, RunPosition>>;
+  readonly runs: Readonly<Record<string, WorkerPosition>>;
 }
 
 export function self(id: string): Member {

@@ -19,10 +19,10 @@ import {
   isOurs,
   type Member,
   Registry,
-  type RunPosition,
   self,
   versionText,
   type WorkerMember,
+  type WorkerPosition,
 } from './registry.ts';
 
 export interface ServeOptions {
@@ -56,7 +56,7 @@ class Server {
   readonly #sweeps: Registry<Member>;
   readonly #workers: Registry<WorkerMember>;
   readonly #active = new Set<Active>();
-  readonly #runs = new Map<string, RunPosition>();
+  readonly #runs = new Map<string, WorkerPosition>();
   readonly #told = new Set<string>();
   #done = 0;
 

@@ -7,7 +7,7 @@ import { firstWorker } from './cluster.ts';
 import { itemsAt, setKey } from './layers.ts';
 import { replacementSeconds } from './pace.ts';
 
-export interface Drain {
+export interface BudgetDrain {
   /** The keys of the budget and of a workload that it protects. */
   readonly budget: string;
   readonly workload: string;
@@ -28,7 +28,11 @@ function protects(budget: JsonMap, set: JsonMap): boolean {
 }
 
 /** A workload in `rolling` is left out, because its rollout would share the budget. */
-export function drainsOf(before: JsonMap, after: JsonMap, rolling: readonly string[]): Drain[] {
+export function drainsOf(
+  before: JsonMap,
+  after: JsonMap,
+  rolling: readonly string[],
+): BudgetDrain[] {
   const known = new Set(itemsAt(before, 'objects').map(keyOf));
   const sets = itemsAt(after, 'objects');
   const first = firstWorker(after);
@@ -47,7 +51,11 @@ export function drainsOf(before: JsonMap, after: JsonMap, rolling: readonly stri
 }
 
 /** The objects with a pod of each workload on its node, and the faults that drain those. */
-export function draining(objects: readonly JsonMap[], drains: readonly Drain[], start: string) {
+export function draining(
+  objects: readonly JsonMap[],
+  drains: readonly BudgetDrain[],
+  start: string,
+) {
   const placed = objects.map((set) => {
     const drain = drains.find(({ workload }) => workload === setKey(set));
     return drain && set.nodes === undefined ? { ...set, nodes: [drain.node] } : set;

@@ -3,7 +3,7 @@ import { parseUnit, type Scenario } from '../../scenario/index.ts';
 import { type JsonMap, listOf, textOf } from '../kubernetes/json.ts';
 import type { MatchingCalls } from './calls.ts';
 import { workersOf } from './cluster.ts';
-import type { Drain } from './drains.ts';
+import type { BudgetDrain } from './drains.ts';
 import { itemsAt, layered, withKubernetes } from './layers.ts';
 
 export interface AppliedWorkload {
@@ -32,7 +32,7 @@ export interface Exercise {
   /** Adds the exercise to one side's scenario. */
   apply(scenario: JsonMap): JsonMap;
   readonly workloads: readonly AppliedWorkload[];
-  readonly drains?: readonly Drain[];
+  readonly drains?: readonly BudgetDrain[];
   /** The webhooks and FlowSchemas that get calls, or the webhooks that fail. */
   readonly rules: readonly MatchingCalls[];
   /** Shorter runs that come first. One that decides takes the place of the exercise. */

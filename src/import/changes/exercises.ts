@@ -16,7 +16,7 @@ import {
 } from './exercise.ts';
 import { hostFailures, webhookFailures } from './failures.ts';
 import { itemsAt, layered, setKey, withKubernetes } from './layers.ts';
-import { differsBeyond, type Reach, reachOf } from './reach.ts';
+import { type ChangeExtent, differsBeyond, reachOf } from './reach.ts';
 import { controllerQps, Rollouts } from './rollouts.ts';
 import { changedSets, isSmallJob } from './sets.ts';
 import type { ManifestChange, Proposal } from './types.ts';
@@ -119,7 +119,7 @@ function hasOwnLimits(scenario: JsonMap): boolean {
 /** It is enough for a change that cannot slow down other work, and it shows a lack of room. */
 function steadyPreviews(
   proposal: Proposal,
-  reach: Reach,
+  reach: ChangeExtent,
   after: JsonMap,
   source: ScenarioSource,
 ): Preview[] {

@@ -12,7 +12,7 @@ import { changedSets, FEW_PODS, isSmallJob, kindOf, podsOf, type SetChange } fro
  * - `growth`: many pods are added.
  * - `cluster`: anything else.
  */
-export type Reach = 'images' | 'workloads' | 'growth' | 'cluster';
+export type ChangeExtent = 'images' | 'workloads' | 'growth' | 'cluster';
 
 /** A template of manifests has only these. Other fields can make a pod exit or restart. */
 const PLAIN_FIELDS = ['labels', 'spec', 'size'];
@@ -50,7 +50,7 @@ export function differsBeyond(lists: readonly string[], before: JsonMap, after: 
   return keyOf(withKubernetes(before, empty)) !== keyOf(withKubernetes(after, empty));
 }
 
-export function reachOf(before: JsonMap, after: JsonMap): Reach {
+export function reachOf(before: JsonMap, after: JsonMap): ChangeExtent {
   const changed = changedSets(before, after).filter(
     (one) => !one.after?.template || withoutImages(one.before) !== withoutImages(one.after),
   );

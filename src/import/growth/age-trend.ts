@@ -3,7 +3,7 @@
  * that is kept for a week looks like one that began to grow a week ago. The age of the cluster or
  * of the CRD decides between the two, and the confidence says how well.
  */
-import { DAY_S, dailyText, HOUR_S, spanText, type Trend, WEEK_S } from './trend.ts';
+import { DAY_S, dailyText, type GrowthTrend, HOUR_S, spanText, WEEK_S } from './trend.ts';
 
 /** Fewer objects show no trend. */
 export const OBJECTS_MIN = 30;
@@ -63,7 +63,7 @@ export function ageTrend(
   ages: readonly number[],
   kindSeconds: number,
   isKept: boolean,
-): Trend | null {
+): GrowthTrend | null {
   const steady = steadyOf(ages);
   if (steady === null) return null;
   const { seconds, rates, endsInBurst } = steady;
@@ -71,7 +71,7 @@ export function ageTrend(
   const perSecond = (newer + older) / 2;
   const seen = `creation times of ${spanText(seconds)}`;
   const isCovered = seconds >= DAY_S && seconds >= COVERED_SHARE_MIN * kindSeconds;
-  const unsure = (rate: number, doubt: string): Trend => ({
+  const unsure = (rate: number, doubt: string): GrowthTrend => ({
     perSecond: rate,
     confidence: 'low',
     evidence: `${seen}; ${doubt}`,

@@ -1,6 +1,6 @@
 /** Estimates growth from the number of stored objects over time. */
 import type { MetricSeries } from '../prometheus/series.ts';
-import { DAY_S, dailyText, spanText, type Trend } from './trend.ts';
+import { DAY_S, dailyText, type GrowthTrend, spanText } from './trend.ts';
 
 const PARTS = 4;
 /** An API server counts once a minute. */
@@ -18,7 +18,7 @@ const RECORD_RATIO = 1.1;
  * single step looks like growth. `series` are the API servers' counts of one kind. Returns null if
  * they are too short or too sparse.
  */
-export function countTrend(series: readonly MetricSeries[]): Trend | null {
+export function countTrend(series: readonly MetricSeries[]): GrowthTrend | null {
   // An API server reports -1 while it cannot count.
   const points = series
     .flatMap(({ times, values }) => times.map((time, i) => ({ time, count: values[i] })))

@@ -7,7 +7,7 @@ import { setNameOf } from '../kubernetes/other-objects.ts';
 import { controllerOf, hasEnded, type NamedObject, pathKey } from '../kubernetes/workloads.ts';
 import { timestampNs } from '../timestamp.ts';
 import { ageTrend, OBJECTS_MIN } from './age-trend.ts';
-import { FOLLOWS_CLUSTER, type KindGrowth, spanText, type Trend } from './trend.ts';
+import { FOLLOWS_CLUSTER, type GrowthTrend, type KindGrowth, spanText } from './trend.ts';
 
 /** An object that one of these owns is deleted with it. */
 const REPLACED_OWNERS = ['Pod', 'Node', 'ReplicaSet', 'CronJob'];
@@ -86,7 +86,7 @@ export class CreationTimes {
       return trend === null ? [] : [{ name, resource, bytes, ...trend }];
     }
     const finished = { name: `finished-${resource}`, resource, bytes, stored: all.length };
-    const once: Trend = { perSecond: 0, confidence: 'low', evidence: 'no steady creation' };
+    const once: GrowthTrend = { perSecond: 0, confidence: 'low', evidence: 'no steady creation' };
     if (ttl === Infinity) return [{ ...finished, ...(trend ?? once) }];
     const lifetimeSeconds = Math.max(1, ttl);
     const span = ages[ages.length - 1];

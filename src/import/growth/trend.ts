@@ -14,7 +14,7 @@ export const FOLLOWS_CLUSTER = `nodes csinodes leases events deployments replica
 /** In ascending order. */
 export const CONFIDENCES = ['low', 'medium', 'high'] as const;
 
-export interface Trend {
+export interface GrowthTrend {
   /** Objects added per second; 0 if their number is level. */
   readonly perSecond: number;
   /** Present if the objects expire. */
@@ -26,7 +26,7 @@ export interface Trend {
   readonly evidence: string;
 }
 
-export interface KindGrowth extends Trend {
+export interface KindGrowth extends GrowthTrend {
   readonly name: string;
   readonly resource: string;
   /** The mean size of an object, if it is known. */

@@ -10,21 +10,21 @@ import {
 } from '../../../spec/objects/index.ts';
 import { at, type Json, listOf, textOf, textsOf } from './json.ts';
 import { type OtherObject, SELECTS_NOTHING } from './other-objects.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 import type { WorkloadIndex } from './workload-index.ts';
-import type { Workload } from './workloads.ts';
+import type { ImportedWorkload } from './workloads.ts';
 
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
 
 export function withLabelsAsSelectors(
   others: readonly OtherObject[],
   index: WorkloadIndex,
-  tally: Tally,
+  tally: ImportTally,
 ): readonly OtherObject[] {
   return others.flatMap((other) => {
     if (other.kind !== 'PodDisruptionBudget') return [other];
     const { kind, name, namespace, place, fields } = other;
-    const having = (labels: Labels): Workload[] => [...index.having(namespace, labels)];
+    const having = (labels: Labels): ImportedWorkload[] => [...index.having(namespace, labels)];
     const selector = labelsFor(fields?.selector, having);
     // In a scenario, an empty selector would select the workload with the budget's name.
     const isAnother =
@@ -41,7 +41,7 @@ export function withLabelsAsSelectors(
 /** Returns matchLabels that select the same pods as the selector, or null if none do. */
 function labelsFor(
   selector: Json | undefined,
-  having: (labels: Labels) => Workload[],
+  having: (labels: Labels) => ImportedWorkload[],
 ): Labels | null {
   const wanted = textsOf(at(selector, 'matchLabels'));
   const requirements = listOf(at(selector, 'matchExpressions')).map(requirementOf);

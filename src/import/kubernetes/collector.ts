@@ -24,7 +24,7 @@ import { PriorityClasses } from './priority-classes.ts';
 import { ProviderEvidence } from './provider.ts';
 import { StorageCollector } from './storage.ts';
 import { storedBytes } from './stored-size.ts';
-import { Tally } from './tally.ts';
+import { ImportTally } from './tally.ts';
 import {
   controllerOf,
   type NamedObject,
@@ -67,7 +67,7 @@ export const CONFIG_MAPS: Readonly<Record<string, string>> = {
 };
 
 export class Collector implements DumpSink {
-  readonly tally = new Tally();
+  readonly tally = new ImportTally();
   readonly configuration = new Configuration();
   readonly #hostFiles = new HostFiles(this.configuration);
   readonly nodes = new NodeCollector(this.tally);

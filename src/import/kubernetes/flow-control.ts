@@ -4,7 +4,7 @@ import { resourceInfos } from '../../../spec/objects/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 
 /** Annotation of the objects that the API server maintains (pkg/apis/flowcontrol/bootstrap). */
 const BOOTSTRAP = 'apf.kubernetes.io/autoupdate-spec';
@@ -18,7 +18,10 @@ function isExempt(level: JsonMap): boolean {
   return at(level, 'spec', 'type') === 'Exempt';
 }
 
-export function priorityLevelsOf(values: readonly JsonMap[], tally: Tally): readonly JsonMap[] {
+export function priorityLevelsOf(
+  values: readonly JsonMap[],
+  tally: ImportTally,
+): readonly JsonMap[] {
   const kind = 'PriorityLevelConfiguration';
   return values.flatMap((value) => {
     const limited = at(value, 'spec', 'limited');
@@ -47,7 +50,7 @@ export function priorityLevelsOf(values: readonly JsonMap[], tally: Tally): read
 export function flowSchemasOf(
   values: readonly JsonMap[],
   levels: readonly JsonMap[],
-  tally: Tally,
+  tally: ImportTally,
 ): readonly JsonMap[] {
   const exempt = levels.filter(isExempt).map((level) => at(level, 'metadata', 'name'));
   return values.flatMap((value) => {

@@ -13,8 +13,8 @@ import { ETCD_SETTINGS, etcdObjectOfMap, membersOfText } from './etcd-settings.t
 import { applyInstaller, INSTALLER_KINDS } from './installers.ts';
 import { type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import { isK3sConfiguration, K3sOptions } from './k3s.ts';
-import { type Service, servicesOf, type UnitFile, unitFilesOf } from './systemd.ts';
-import type { NoteTaker, Tally } from './tally.ts';
+import { type SystemdService, servicesOf, type UnitFile, unitFilesOf } from './systemd.ts';
+import type { ImportTally, NoteTaker } from './tally.ts';
 
 const UNIT = 'systemd unit';
 const K3S = 'k3s or RKE2 configuration';
@@ -74,7 +74,7 @@ export class HostFiles {
     }
   }
 
-  finish(tally: Tally): void {
+  finish(tally: ImportTally): void {
     const note = tally.noteAt(NOWHERE, '');
     const k3s = new K3sOptions();
     const files = this.#k3sFiles
@@ -86,7 +86,11 @@ export class HostFiles {
     for (const file of this.#etcdFiles.splice(0)) this.#configuration.etcdSettings(file, note);
   }
 
-  #apply({ program, args, variables, hasUnit }: Service, k3s: K3sOptions, note: NoteTaker): void {
+  #apply(
+    { program, args, variables, hasUnit }: SystemdService,
+    k3s: K3sOptions,
+    note: NoteTaker,
+  ): void {
     // Skip flags whose value is an unresolved variable. They have already been reported.
     const entries = flagEntries(args).filter(([, value]) => !value.startsWith('$'));
     if (program === 'k3s' || program === 'rke2') {

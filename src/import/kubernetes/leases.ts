@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { formatUnit } from '../../scenario/index.ts';
 import { timestampNs } from '../timestamp.ts';
 import { at, compact, type JsonMap, numberOf, textOf } from './json.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 import type { NamedObject } from './workloads.ts';
 
 const KIND = 'Lease';
@@ -25,12 +25,12 @@ interface HeldLease {
 }
 
 export class LeaseCollector {
-  readonly #tally: Tally;
+  readonly #tally: ImportTally;
   readonly #held: HeldLease[] = [];
   /** The last renewal of any Lease, which stands for the time of the dump. */
   #latestS = Number.NEGATIVE_INFINITY;
 
-  constructor(tally: Tally) {
+  constructor(tally: ImportTally) {
     this.#tally = tally;
   }
 

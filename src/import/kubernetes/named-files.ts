@@ -3,7 +3,7 @@
 import { NOWHERE } from '../diagnostics.ts';
 import type { ComponentKey, Configuration } from './configuration.ts';
 import { unread } from './omissions.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 
 /** Flags that kube-scheduler ignores with --config (its app/options/options.go `ApplyTo`). */
 const RATE_FLAGS = ['kube-api-qps', 'kube-api-burst'];
@@ -22,7 +22,7 @@ export function auditOf(configuration: Configuration): string | undefined {
 
 export function schedulerFlagsOf(
   configuration: Configuration,
-  tally: Tally,
+  tally: ImportTally,
 ): Record<string, string> {
   const hasFile = configuration.isGiven('kube-scheduler', 'config');
   const flags: Record<string, string> = {};
@@ -34,7 +34,7 @@ export function schedulerFlagsOf(
   return flags;
 }
 
-export function noteUnreadFiles(configuration: Configuration, tally: Tally): void {
+export function noteUnreadFiles(configuration: Configuration, tally: ImportTally): void {
   const miss = (key: ComponentKey, flag: string, hint: string) => {
     if (!configuration.isGiven(key, flag)) return;
     const omission = unread(`the file of --${flag}`, key);

@@ -16,7 +16,7 @@ import {
 } from './json.ts';
 import { CONTROL_PLANE } from './provider.ts';
 import { storedBytes } from './stored-size.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 
 const BEFORE_TOPOLOGY = 'failure-domain.beta.kubernetes.io/';
 /** Taints that are not imported, because the node lifecycle controller manages them. */
@@ -56,9 +56,9 @@ export class NodeCollector {
   readonly #volumeLimits = new Map<string, JsonMap>();
   #minor = -1;
   readonly #controlPlane: { cpuMilli: number; memoryBytes: number }[] = [];
-  readonly #tally: Tally;
+  readonly #tally: ImportTally;
 
-  constructor(tally: Tally) {
+  constructor(tally: ImportTally) {
     this.#tally = tally;
   }
 

@@ -3,7 +3,7 @@ import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts'
 import type { KindGrowth } from '../growth/trend.ts';
 import { listed } from '../listed.ts';
 import { setNameOf } from './other-objects.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 
 /** A part of the cluster that the scenario lacks. */
 export interface Omission {
@@ -42,7 +42,7 @@ export function partlyRead(what: string): Omission {
   return { kind: 'partial-input', what, affects: COMPONENTS };
 }
 
-function ofCounts({ kinds, lost }: Tally, growth: readonly KindGrowth[]): Omission[] {
+function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): Omission[] {
   const counts = kinds.map((one) => ({ refused: 0, unstored: 0, ...one, ...lost.get(one.kind) }));
   const omissions = counts.flatMap(({ kind, read, refused }): Omission[] => {
     const matters = OF_THE_SIZE.test(kind) && refused >= REFUSED_SHARE_MIN * read;
@@ -71,7 +71,7 @@ function ofCounts({ kinds, lost }: Tally, growth: readonly KindGrowth[]): Omissi
 }
 
 /** Call it after the last object has been counted. */
-export function recordOmissions(tally: Tally, growth: readonly KindGrowth[]): void {
+export function recordOmissions(tally: ImportTally, growth: readonly KindGrowth[]): void {
   const all = [...tally.omissions, ...ofCounts(tally, growth)];
   for (const kind of new Set(all.map((one) => one.kind))) {
     const own = all.filter((one) => one.kind === kind);

@@ -22,8 +22,8 @@ import {
 } from './json.ts';
 import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
 import { quotaFields } from './quotas.ts';
-import type { NoteTaker, Tally } from './tally.ts';
-import { type NamedObject, pathKey, type Workload } from './workloads.ts';
+import type { ImportTally, NoteTaker } from './tally.ts';
+import { type ImportedWorkload, type NamedObject, pathKey } from './workloads.ts';
 
 export interface OtherObject {
   readonly kind: string;
@@ -136,7 +136,7 @@ function autoscalerFields({ spec, status }: JsonMap): JsonMap {
 }
 
 /** Returns the total CPU use of an autoscaled workload, which its replicas share. */
-function demandOf({ spec, fields }: Workload, usedPercent: number): string {
+function demandOf({ spec, fields }: ImportedWorkload, usedPercent: number): string {
   const { containers } = readPodSpec(spec, {}).spec;
   const milli = containers.reduce((sum, { requests }) => sum + requests.cpuMilli, 0);
   return formatUnit('cpu', Math.floor((numberOf(fields.replicas, 1) * milli * usedPercent) / 100));
@@ -164,7 +164,7 @@ export interface OtherObjects {
 const MOUNTED_MAX = 20_000;
 
 /** Finds mounted Secrets and ConfigMaps. Kubelets read them by name, so they are not merged. */
-function mountedKeys(workloads: Iterable<Workload>): Set<string> {
+function mountedKeys(workloads: Iterable<ImportedWorkload>): Set<string> {
   const keys = new Set<string>();
   for (const { namespace, spec } of workloads) {
     for (const volume of listOf(spec.volumes)) {
@@ -183,9 +183,9 @@ export const setNameOf = (kind: string): string => kind.toLowerCase().replace(/\
 /** Groups non-workload objects into object sets. `workloads` resolves autoscaler targets. */
 export function otherSets(
   others: readonly OtherObject[],
-  workloads: ReadonlyMap<string, Workload>,
+  workloads: ReadonlyMap<string, ImportedWorkload>,
   crds: ReadonlySet<string>,
-  tally: Tally,
+  tally: ImportTally,
 ): readonly JsonMap[] {
   const buckets = new Map<string, Bucket>();
   const mounted = mountedKeys(workloads.values());
@@ -232,7 +232,7 @@ export function otherSets(
 }
 
 /** Returns an object's kind in the scenario. An unsupported kind counts as skipped and gives ''. */
-function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally): string {
+function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: ImportTally): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
   if (other.group === '' && !crds.has(other.kind)) {
     tally.unstored(other.kind, 'no modelled component reads this kind');
@@ -248,8 +248,8 @@ function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally):
 
 function isLeftOut(
   other: OtherObject,
-  workloads: ReadonlyMap<string, Workload>,
-  tally: Tally,
+  workloads: ReadonlyMap<string, ImportedWorkload>,
+  tally: ImportTally,
 ): boolean {
   if (other.kind === 'PriorityClass' && other.name.startsWith('system-')) {
     tally.skipped(other.kind, 'every cluster has it');

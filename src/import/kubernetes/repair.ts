@@ -13,7 +13,7 @@ import {
 import { NOWHERE } from '../diagnostics.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
 import type { Omission } from './omissions.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 import { pathKey } from './workloads.ts';
 
 const REPAIRS_MAX = 20;
@@ -27,7 +27,11 @@ export interface ValidScenario {
   readonly value: Json;
 }
 
-export function repaired(value: JsonMap, tally: Tally, isDataOnly = false): ValidScenario | null {
+export function repaired(
+  value: JsonMap,
+  tally: ImportTally,
+  isDataOnly = false,
+): ValidScenario | null {
   if (isDataOnly && parseScenarioData(value, { file: 'the scenario' }).problems.length === 0)
     return { yaml: null, value };
   let current: Json = value;

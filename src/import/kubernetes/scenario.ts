@@ -25,9 +25,9 @@ import { unmodelled } from './omissions.ts';
 import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './other-objects.ts';
 import { withNodeNames } from './pod-spec.ts';
 import { repaired, type ValidScenario } from './repair.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 import { WorkloadIndex } from './workload-index.ts';
-import { pathKey, type Workload } from './workloads.ts';
+import { type ImportedWorkload, pathKey } from './workloads.ts';
 
 export interface ScenarioOptions {
   /** The caller needs no YAML, which takes longer than the rest of an import. */
@@ -110,7 +110,11 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
   return repaired(value, tally, options.isDataOnly);
 }
 
-function versionOf(of: 'Kubernetes' | 'etcd', real: string, tally: Tally): string | undefined {
+function versionOf(
+  of: 'Kubernetes' | 'etcd',
+  real: string,
+  tally: ImportTally,
+): string | undefined {
   const version = nearestVersion(of, real);
   if (version?.assumed) {
     tally.assumptions.set(`${of.toLowerCase()}.version`, version.assumed);
@@ -144,7 +148,7 @@ function crdsOf({ crds, tally }: Collector): readonly JsonMap[] {
 function noteIdleSelectors(
   index: WorkloadIndex,
   others: readonly OtherObject[],
-  tally: Tally,
+  tally: ImportTally,
 ): void {
   for (const { kind, name, namespace, fields, place } of others) {
     const labels = textsOf(fields?.selector);
@@ -179,7 +183,7 @@ function noteIdleSettings({ configuration, tally }: Collector, nodes: number): v
   }
 }
 
-function noteMissingSchedulers(roots: readonly Workload[], collector: Collector): void {
+function noteMissingSchedulers(roots: readonly ImportedWorkload[], collector: Collector): void {
   const nameIn = (value: Json) => textOf(at(value, 'schedulerName'), 'default-scheduler');
   const known = listOf(collector.configuration.scheduler.profiles ?? [{}]).map(nameIn);
   for (const { spec, place, key } of roots) {
@@ -229,14 +233,14 @@ function controlPlaneOf(
 
 /** Workloads that differ only in name and pod placement, merged into one object set. */
 interface Merged {
-  readonly first: Workload;
+  readonly first: ImportedWorkload;
   readonly set: JsonMap;
   readonly replicas: number;
-  readonly all: Workload[];
+  readonly all: ImportedWorkload[];
 }
 
 function workloadSets(
-  roots: readonly Workload[],
+  roots: readonly ImportedWorkload[],
   nodes: ReadonlySet<string>,
   { others, tally }: Collector,
 ): readonly JsonMap[] {
@@ -275,7 +279,7 @@ function workloadSets(
 }
 
 /** Returns a merge key that separates workloads with Pending pods, so others keep their nodes. */
-function apartAs({ key, kind, pending, nodes }: Workload): string {
+function apartAs({ key, kind, pending, nodes }: ImportedWorkload): string {
   if (kind === 'Pod' || pending === 0) return '';
   return nodes.length === 0 ? 'pending' : key;
 }
@@ -307,10 +311,10 @@ function withOwnNames(sets: readonly JsonMap[]): readonly JsonMap[] {
  * dump and the total is within PLACEMENTS_MAX.
  */
 function placements(
-  roots: readonly Workload[],
+  roots: readonly ImportedWorkload[],
   nodes: ReadonlySet<string>,
-  tally: Tally,
-): (root: Workload) => boolean {
+  tally: ImportTally,
+): (root: ImportedWorkload) => boolean {
   const total = roots.reduce((sum, root) => sum + root.nodes.length, 0);
   if (total > PLACEMENTS_MAX) {
     const reason =
@@ -330,7 +334,7 @@ function placements(
 
 function setOf(
   { first, set, replicas, all }: Merged,
-  placed: (root: Workload) => boolean,
+  placed: (root: ImportedWorkload) => boolean,
 ): JsonMap {
   const copies = first.kind === 'Pod' ? replicas * all.length : all.length;
   const pods = all.reduce((sum, { pods }) => sum + pods, 0);
@@ -338,7 +342,7 @@ function setOf(
   const bytes = all.reduce((sum, { bytes }) => sum + bytes, 0);
   const size = pods === 0 ? POD_BYTES : Math.max(500, Math.round(podBytes / pods));
   // `nodes` is one flat list, so it works for several copies only if their pod counts are equal.
-  const isWhole = ({ pending, nodes }: Workload) =>
+  const isWhole = ({ pending, nodes }: ImportedWorkload) =>
     first.kind === 'Pod' ||
     all.length === 1 ||
     (pending === 0 && nodes.length === first.nodes.length);
@@ -366,7 +370,7 @@ function setOf(
 }
 
 /** Counts Pending pods, up to `replicas` minus the scheduled pods. Rollouts can have extra pods. */
-function pendingOf({ kind, fields, nodes, pending }: Workload): number {
+function pendingOf({ kind, fields, nodes, pending }: ImportedWorkload): number {
   if (kind === 'Pod') return pending;
   return Math.max(0, Math.min(pending, numberOf(fields.replicas, 0) - nodes.length));
 }

@@ -6,7 +6,7 @@ import { formatUnit, parseQuantity, unitsOf } from '../../scenario/index.ts';
 import { at, compact, type Json, type JsonMap, listOf, textOf } from './json.ts';
 import type { OtherObject } from './other-objects.ts';
 import { labelsOfTerms, termsWithNodeNames } from './pod-spec.ts';
-import type { Tally } from './tally.ts';
+import type { ImportTally } from './tally.ts';
 
 const IS_DEFAULT = [
   'storageclass.kubernetes.io/is-default-class',
@@ -46,7 +46,7 @@ export class StorageCollector {
   finish(
     others: readonly OtherObject[],
     nameOfHost: ReadonlyMap<string, string>,
-    tally: Tally,
+    tally: ImportTally,
   ): OtherObject[] {
     const affinityOf = (volume: string) =>
       termsWithNodeNames(this.#terms.get(volume) ?? null, nameOfHost);

@@ -23,7 +23,7 @@ export type UnitFile = {
   readonly environmentFiles: readonly string[];
 };
 
-export interface Service {
+export interface SystemdService {
   readonly program: string;
   readonly args: readonly string[];
   readonly variables: Variables;
@@ -54,7 +54,7 @@ function assignmentsOf(words: readonly string[]): Variables {
 }
 
 /** Finds the program behind wrappers such as `sh -c`, `nice` and `docker run --name etcd`. */
-function commandOf(text: string): Omit<Service, 'hasUnit'> {
+function commandOf(text: string): Omit<SystemdService, 'hasUnit'> {
   const outer = wordsOf(text);
   const words =
     /(^|\/)(ba)?sh$/.test(outer[0] ?? '') && outer[1] === '-c' ? wordsOf(outer[2] ?? '') : outer;
@@ -108,7 +108,7 @@ export function unitFilesOf(written: string, path: string): UnitFile[] | null {
     .map((part) => unitFileOf(part, /^# (\/\S+)/.exec(part)?.[1] ?? path));
 }
 
-export function servicesOf(files: readonly UnitFile[], note: NoteTaker): Service[] {
+export function servicesOf(files: readonly UnitFile[], note: NoteTaker): SystemdService[] {
   return [...new Set(files.map(({ program }) => program))].filter(Boolean).flatMap((program) => {
     const own = files.filter((file) => file.program === program || file.program === '');
     const additions = [
@@ -135,7 +135,7 @@ function isOwnWord(reference: string, command: string): boolean {
   });
 }
 
-function serviceOf(program: string, layers: readonly UnitFile[], note: NoteTaker): Service {
+function serviceOf(program: string, layers: readonly UnitFile[], note: NoteTaker): SystemdService {
   // The Go settings in another program's environment file are not meant for this one.
   const variables = new Map(
     layers.flatMap((layer) =>

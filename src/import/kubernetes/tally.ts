@@ -38,7 +38,7 @@ interface Counting {
   skipped: Map<string, number>;
 }
 
-export class Tally extends Diagnostics {
+export class ImportTally extends Diagnostics {
   /** Kinds that were taken as custom resources. */
   readonly customKinds = new Set<string>();
   /** By kind: objects that are invalid, and valid ones that the scenario does not store. */

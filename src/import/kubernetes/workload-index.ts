@@ -1,12 +1,12 @@
 /** Finds the workloads that a selector matches, without a look at each workload of the cluster. */
 import type { Labels } from '../../../spec/objects/index.ts';
-import type { Workload } from './workloads.ts';
+import type { ImportedWorkload } from './workloads.ts';
 
 export class WorkloadIndex {
   /** By namespace, and by namespace and label. */
-  readonly #lists = new Map<string, Workload[]>();
+  readonly #lists = new Map<string, ImportedWorkload[]>();
 
-  constructor(roots: readonly Workload[]) {
+  constructor(roots: readonly ImportedWorkload[]) {
     for (const root of roots) {
       for (const key of keysOf(root.namespace, root.labels)) {
         if (this.#lists.get(key)?.push(root) === undefined) this.#lists.set(key, [root]);
@@ -15,7 +15,7 @@ export class WorkloadIndex {
   }
 
   /** The workloads of a namespace whose pods have all the labels. */
-  *having(namespace: string, labels: Labels): Generator<Workload> {
+  *having(namespace: string, labels: Labels): Generator<ImportedWorkload> {
     const fewest = keysOf(namespace, labels)
       .map((key) => this.#lists.get(key) ?? [])
       .reduce((a, b) => (b.length < a.length ? b : a));

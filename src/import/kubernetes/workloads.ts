@@ -24,7 +24,7 @@ import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, isAlike, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
 import { daemonSpecOf, manifestNameOf } from './static-pods.ts';
-import type { NoteTaker, Tally } from './tally.ts';
+import type { ImportTally, NoteTaker } from './tally.ts';
 import { fieldsLeftOut, fieldsOf } from './workload-fields.ts';
 
 /** Builds an object's key from its kind, namespace and name. */
@@ -56,7 +56,7 @@ export function controllerOf(value: JsonMap): Owner | null {
   return null;
 }
 
-export interface Workload {
+export interface ImportedWorkload {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -83,7 +83,7 @@ interface FirstPod {
   readonly object: NamedObject;
   readonly owner: Owner;
   /** The workload built from this pod, or null if its spec is invalid. */
-  made?: Workload | null;
+  made?: ImportedWorkload | null;
 }
 
 interface PodRow {
@@ -100,8 +100,8 @@ interface PodRow {
 }
 
 export class WorkloadCollector {
-  readonly #tally: Tally;
-  readonly #workloads = new Map<string, Workload>();
+  readonly #tally: ImportTally;
+  readonly #workloads = new Map<string, ImportedWorkload>();
   readonly #pods: PodRow[] = [];
   /** The representative pod of each owner and spec. */
   readonly #firsts = new Map<string, FirstPod>();
@@ -115,13 +115,13 @@ export class WorkloadCollector {
   /** Node label keys that pod specs refer to. */
   readonly asked = new Set<string>();
 
-  constructor(tally: Tally, priorities: PriorityClasses, limits: LimitRanges) {
+  constructor(tally: ImportTally, priorities: PriorityClasses, limits: LimitRanges) {
     this.#tally = tally;
     this.#limits = limits;
     this.#priorities = priorities;
   }
 
-  get(key: string): Workload | undefined {
+  get(key: string): ImportedWorkload | undefined {
     return this.#workloads.get(key);
   }
 
@@ -187,8 +187,8 @@ export class WorkloadCollector {
   }
 
   /** Returns the top-level workloads, each with the nodes of its pods. */
-  finish(nodes: ReadonlySet<string>): readonly Workload[] {
-    const podsOf = new Map<Workload, Admitted[]>();
+  finish(nodes: ReadonlySet<string>): readonly ImportedWorkload[] {
+    const podsOf = new Map<ImportedWorkload, Admitted[]>();
     for (const row of this.#pods) {
       const { admitted, node, ordinal, bytes } = row;
       const workload = this.#workloadOf(row);
@@ -201,7 +201,7 @@ export class WorkloadCollector {
       root.podBytes += bytes;
       if (podsOf.get(root)?.push(admitted) === undefined) podsOf.set(root, [admitted]);
     }
-    const roots: Workload[] = [];
+    const roots: ImportedWorkload[] = [];
     for (const workload of this.#workloads.values()) {
       if (this.#rootOf(workload) === workload)
         roots.push(this.#withPods(workload, podsOf.get(workload)));
@@ -234,7 +234,7 @@ export class WorkloadCollector {
   }
 
   /** Returns a pod's workload. Returns null after counting the pod as skipped. */
-  #workloadOf({ owner, deployment, first }: PodRow): Workload | null {
+  #workloadOf({ owner, deployment, first }: PodRow): ImportedWorkload | null {
     // An owner that is itself a pod, such as a Spark driver, is not a template for its pods.
     const known = this.#workloads.get(owner) ?? this.#workloads.get(deployment);
     if (known !== undefined && kindIs(first.owner.kind, 'workload')) return known;
@@ -249,7 +249,7 @@ export class WorkloadCollector {
     return first.made;
   }
 
-  #withPods(workload: Workload, pods: readonly Admitted[] = []): Workload {
+  #withPods(workload: ImportedWorkload, pods: readonly Admitted[] = []): ImportedWorkload {
     const spec = asAdmitted(workload.spec, pods);
     if (spec === null) return workload;
     const reason =
@@ -259,7 +259,7 @@ export class WorkloadCollector {
   }
 
   /** Follows owner references to the top-level workload. On a cycle, returns `workload`. */
-  #rootOf(workload: Workload): Workload {
+  #rootOf(workload: ImportedWorkload): ImportedWorkload {
     const seen = new Set([workload.key]);
     let root = workload;
     // A CronJob does not recreate its existing Jobs, so they are imported as standalone Jobs.
@@ -294,7 +294,7 @@ export class WorkloadCollector {
 
   readonly #circles = new Set<string>();
 
-  #make(kind: string, object: NamedObject): Workload | null {
+  #make(kind: string, object: NamedObject): ImportedWorkload | null {
     const { value, name, namespace, place, bytes } = object;
     const full = namespace === '' ? name : `${namespace}/${name}`;
     const template = podTemplateOf(kind, value);
@@ -382,7 +382,7 @@ function deploymentOf({ value, namespace }: NamedObject, owner: Owner): string {
 /**
  * Records a pod's node. StatefulSet pods go by ordinal ('' in gaps), to stay with their volumes.
  */
-function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: number): void {
+function addNode({ kind, fields, nodes }: ImportedWorkload, node: string, ordinal: number): void {
   if (kind === 'StatefulSet' && ordinal < numberOf(fields.replicas, 0)) {
     while (nodes.length < ordinal) nodes.push('');
     nodes[ordinal] = node;

@@ -20,7 +20,7 @@ const KINDS_MAX = 8;
 const ELSEWHERE =
   /^(WATCH|CONNECT)|^POST (pods|replicasets|deployments|jobs|pods\/binding)$|^DELETE pods$/;
 
-export interface CallGroup extends Call {
+export interface ObservedCallGroup extends Call {
   /** Requests per second. */
   readonly rate: number;
   /** The scope of a LIST; '' for other verbs. */
@@ -40,7 +40,7 @@ interface Observed {
 
 const rateOf = (some: readonly Observed[]): number => sumOf(some, ({ rate }) => rate);
 
-export const isWorthALoad = ({ verb, rate }: Pick<CallGroup, 'verb' | 'rate'>): boolean =>
+export const isWorthALoad = ({ verb, rate }: Pick<ObservedCallGroup, 'verb' | 'rate'>): boolean =>
   verb !== '' && rate > (/^(list|openapi|scrape)/.test(verb) ? HEAVY_RATE_MIN : RATE_MIN);
 
 /** Maps a real custom resource to its object sets, which a dump names after the kind. */
@@ -60,7 +60,7 @@ function split(
   all: readonly Observed[],
   share: number,
   setOf: (labels: ScrapedLabels) => string,
-): CallGroup[] {
+): ObservedCallGroup[] {
   const { call, labels } = all[0];
   const isList = call.verb === 'list';
   const isWorth = (some: readonly Observed[]): boolean =>
@@ -89,7 +89,11 @@ function split(
 }
 
 /** Returns the groups, LISTs first and then by falling rate. */
-export function callGroups(draft: Draft, { ask, scale }: Servers, own: ComponentLoad): CallGroup[] {
+export function callGroups(
+  draft: Draft,
+  { ask, scale }: Servers,
+  own: ComponentLoad,
+): ObservedCallGroup[] {
   const observed = ask
     .series(REQUESTS)
     .map((one) => ({

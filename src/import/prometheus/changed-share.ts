@@ -2,7 +2,7 @@
  * Infers how many updates, patches and applies change their object. The others do not reach etcd,
  * so they cause no watch event.
  */
-import type { CallGroup } from './call-groups.ts';
+import type { ObservedCallGroup } from './call-groups.ts';
 import { REQUESTS, type Servers } from './calls.ts';
 import { isWrite } from './opaque-store.ts';
 import type { Match, ResourceQuestions } from './questions.ts';
@@ -40,7 +40,7 @@ export function changeRate(
  * Returns null if the metrics do not show it. Applies get the unchanged requests first, because
  * GitOps tools repeat them on a timer.
  */
-export function changedShare(servers: Servers, group: CallGroup): number | null {
+export function changedShare(servers: Servers, group: ObservedCallGroup): number | null {
   const { ask, scale } = servers;
   const isOwn = (labels: ScrapedLabels): boolean => group.resources.has(resourceKey(labels));
   const changes = changeRate(servers, isOwn);

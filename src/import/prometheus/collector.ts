@@ -14,7 +14,7 @@ interface Gathered {
   readonly points: (readonly [time: number, value: number])[];
 }
 
-export class Collector {
+export class SeriesCollector {
   readonly #series = new Map<string, Gathered>();
   #points = 0;
 

@@ -2,7 +2,7 @@
 import type { YamlValue } from '../../scenario/index.ts';
 import { numberOf } from '../kubernetes/json.ts';
 import { significant } from '../units.ts';
-import type { CallGroup } from './call-groups.ts';
+import type { ObservedCallGroup } from './call-groups.ts';
 import { callKey, REQUESTS, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { objectCounts, peakCount } from './objects.ts';
@@ -40,7 +40,7 @@ function listedKindSize({ ask }: Servers, isListed: Match): number {
 function objectsInScope(
   draft: Draft,
   { ask }: Servers,
-  { resource, scope, only }: CallGroup,
+  { resource, scope, only }: ObservedCallGroup,
 ): number {
   const counts = objectCounts(ask);
   const sets = setsOf(draft, resource).filter(({ name }) => name === only);
@@ -51,7 +51,7 @@ function objectsInScope(
   return scope === 'cluster' ? objects : objects / namespaces;
 }
 
-export function listFields(draft: Draft, servers: Servers, group: CallGroup): ListFields {
+export function listFields(draft: Draft, servers: Servers, group: ObservedCallGroup): ListFields {
   const { ask } = servers;
   const { key, resource, scope, resources, only } = group;
   const isListed =

@@ -3,7 +3,7 @@
 import { jsonStart, plainText } from '../../scenario/index.ts';
 import { Diagnostics } from '../diagnostics.ts';
 import { withCacheLists } from './cache-lists.ts';
-import { Collector, POINTS_MAX } from './collector.ts';
+import { POINTS_MAX, SeriesCollector } from './collector.ts';
 import { byProcess } from './identity.ts';
 import { isCounter } from './names.ts';
 import { withoutDuplicates, withoutOtherServers } from './processes.ts';
@@ -35,7 +35,7 @@ export function observe(
     notes.fail(excess.name, excess.reason, FEWER_SERIES);
     return { observation: null, notes };
   }
-  const collector = new Collector();
+  const collector = new SeriesCollector();
   const texts: TextInput[] = [];
   for (const input of inputs) {
     const { name } = input;

@@ -2,7 +2,7 @@
  * Parses Prometheus HTTP API responses: `query_range`, or `query` of an instant or a range
  * selector. https://prometheus.io/docs/prometheus/latest/querying/api/
  */
-import type { Collector } from './collector.ts';
+import type { SeriesCollector } from './collector.ts';
 import { publicLabels } from './public-metrics.ts';
 
 type Point = readonly [time: number, value: string];
@@ -23,7 +23,7 @@ interface Answer {
 /** Reads one response, an array of responses, or JSON lines. Returns an error message or null. */
 export function readAnswers(
   text: string,
-  collector: Collector,
+  collector: SeriesCollector,
   warn: (warning: string) => void,
 ): string | null {
   let answers: Answer[];
@@ -51,7 +51,7 @@ function parsed(text: string): Answer[] {
   }
 }
 
-function readAnswer(answer: Answer, collector: Collector): string | null {
+function readAnswer(answer: Answer, collector: SeriesCollector): string | null {
   if (answer?.status === 'error') return `Prometheus returned: ${answer.error ?? 'an error'}`;
   const { resultType, result } = answer?.data ?? {};
   if (!Array.isArray(result)) return 'the JSON is not a Prometheus query response';

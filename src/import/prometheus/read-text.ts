@@ -6,7 +6,7 @@
 import type { Diagnostics } from '../diagnostics.ts';
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../process-times.ts';
 import { type PrometheusSample, parsePrometheus } from '../prometheus-text.ts';
-import type { Collector } from './collector.ts';
+import type { SeriesCollector } from './collector.ts';
 import { componentsOf } from './components.ts';
 import { isSameStart } from './identity.ts';
 import { knownText, scrapeLines } from './lines.ts';
@@ -50,7 +50,7 @@ interface Process {
 export function readTexts(
   inputs: readonly TextInput[],
   elapsedSeconds: number | undefined,
-  collector: Collector,
+  collector: SeriesCollector,
   notes: Diagnostics,
 ): void {
   const processes: Process[] = [];
@@ -164,7 +164,7 @@ function spanOf(
 function addProcess(
   { name, scrapes: all }: Process,
   { elapsedSeconds, endSeconds }: { elapsedSeconds: number | undefined; endSeconds: number },
-  collector: Collector,
+  collector: SeriesCollector,
   notes: Diagnostics,
 ): void {
   // Sort by time, because a shell glob puts after.txt ahead of before.txt.

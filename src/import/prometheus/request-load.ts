@@ -3,7 +3,7 @@
 import { printable, type YamlValue } from '../../scenario/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { significant } from '../units.ts';
-import { type CallGroup, callGroups, isWorthALoad } from './call-groups.ts';
+import { callGroups, isWorthALoad, type ObservedCallGroup } from './call-groups.ts';
 import { type ComponentLoad, callKey, callRate, REQUESTS, type Servers } from './calls.ts';
 import { changedShare } from './changed-share.ts';
 import type { Draft } from './draft.ts';
@@ -39,7 +39,7 @@ interface Assumed {
 const percent = (share: number): string => `${significant(100 * share)}%`;
 
 /** Whether the load belongs to an operator rather than to its objects. */
-function isFixed(draft: Draft, { ask }: Servers, group: CallGroup): boolean {
+function isFixed(draft: Draft, { ask }: Servers, group: ObservedCallGroup): boolean {
   const { verb, resource, scope, rate } = group;
   if (OF_CLIENTS.includes(verb) || scope === 'cluster') return true;
   if (resource !== 'leases') return false;
@@ -49,13 +49,13 @@ function isFixed(draft: Draft, { ask }: Servers, group: CallGroup): boolean {
 }
 
 /** OpenAPI v2 is usually sent compressed, so its size is left to the model. */
-function responseSize({ ask }: Servers, { key, verb }: CallGroup): Fields {
+function responseSize({ ask }: Servers, { key, verb }: ObservedCallGroup): Fields {
   if (verb !== 'discovery' && verb !== 'openapi-v3') return {};
   const bytes = ask.mean('apiserver_response_sizes', (labels) => callKey(labels) === key);
   return bytes === null ? {} : { size: `${Math.max(1, Math.round(bytes))}B` };
 }
 
-function bodySize(draft: Draft, { ask }: Servers, group: CallGroup): Fields {
+function bodySize(draft: Draft, { ask }: Servers, group: ObservedCallGroup): Fields {
   const { verb, resource, resources, only } = group;
   if (verb !== 'apply' && (resource !== 'customresources' || verb === 'patch')) return {};
   // Applies are recorded as patches, so a mean with small patches in it is too low.
@@ -73,7 +73,7 @@ function bodySize(draft: Draft, { ask }: Servers, group: CallGroup): Fields {
 function fieldsOf(
   draft: Draft,
   servers: Servers,
-  group: CallGroup,
+  group: ObservedCallGroup,
   name: string,
   assumed: Assumed,
 ): Fields {
@@ -96,7 +96,7 @@ function fieldsOf(
   };
 }
 
-function nameOf(group: CallGroup, all: readonly CallGroup[]): string {
+function nameOf(group: ObservedCallGroup, all: readonly ObservedCallGroup[]): string {
   const { key, verb, resource, only, scope, isStatus, dryRun } = group;
   const hasScopes = all.some((one) => one.key === key && one.only === only && one.scope !== scope);
   return [verb, only || resource, isStatus && 'status', dryRun && 'dry-run', hasScopes && scope]
@@ -107,7 +107,7 @@ function nameOf(group: CallGroup, all: readonly CallGroup[]): string {
 /** Names the requests that have no load, with their share of all requests. */
 function omittedText(
   { ask, scale }: Servers,
-  omitted: readonly CallGroup[],
+  omitted: readonly ObservedCallGroup[],
   notes: Diagnostics,
 ): string[] {
   const all = scale * (ask.rate(REQUESTS, ({ verb }) => !/WATCH|CONNECT/.test(verb)) ?? 0);

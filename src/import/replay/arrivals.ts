@@ -9,8 +9,8 @@ import {
   type TracePod,
 } from '../../scenario/index.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
-import type { Tally } from '../kubernetes/tally.ts';
-import type { Arrival, TraceOptions } from './types.ts';
+import type { ImportTally } from '../kubernetes/tally.ts';
+import type { TraceArrival, TraceReadOptions } from './types.ts';
 
 /** The image of all replayed pods. It is preloaded on every node. */
 export const TRACE_IMAGE = 'trace:1';
@@ -25,27 +25,27 @@ const MEMORY_USE = 0.8;
 const POD_NAME = /^(?=.{1,253}$)[a-z\d]([-a-z\d]*[a-z\d])?(\.[a-z\d]([-a-z\d]*[a-z\d])?)*$/;
 const NAMESPACE = /^[a-z\d]([-a-z\d]{0,61}[a-z\d])?$/;
 
-const pathOf = ({ namespace, name }: Arrival) => `${namespace}/${name}`;
+const pathOf = ({ namespace, name }: TraceArrival) => `${namespace}/${name}`;
 
 interface Kept {
-  readonly arrival: Arrival;
+  readonly arrival: TraceArrival;
   readonly place: Place;
 }
 
 export class Arrivals {
-  readonly #tally: Tally;
-  readonly #options: TraceOptions;
+  readonly #tally: ImportTally;
+  readonly #options: TraceReadOptions;
   /** Caches parsed PodSpecs. Parsing is slow, and a trace has few distinct specs. */
   readonly #specs = new Map<string, ReturnType<typeof readPodSpec>>();
   readonly #templates = new Map<string, PodTemplateScenario | string>();
   readonly #kept: Kept[] = [];
 
-  constructor(tally: Tally, options: TraceOptions) {
+  constructor(tally: ImportTally, options: TraceReadOptions) {
     this.#tally = tally;
     this.#options = options;
   }
 
-  add(arrival: Arrival, place: Place): void {
+  add(arrival: TraceArrival, place: Place): void {
     const reason = 'an invalid object name';
     if (!POD_NAME.test(arrival.name)) {
       const expected = 'a pod name has up to 253 characters: a-z, 0-9, and - or . between them';
@@ -108,13 +108,13 @@ export class Arrivals {
     return pods;
   }
 
-  #durationOf({ durationNs }: Arrival): number {
+  #durationOf({ durationNs }: TraceArrival): number {
     if (this.#options.arrivalsOnly) return Number.POSITIVE_INFINITY;
     return Math.max(1, Math.round(durationNs / this.#options.timeScale));
   }
 
   /** Returns the pod template of an arrival, or an error message. */
-  #templateOf(arrival: Arrival): PodTemplateScenario | string {
+  #templateOf(arrival: TraceArrival): PodTemplateScenario | string {
     const runsForNs = this.#durationOf(arrival);
     const specKey = JSON.stringify(arrival.spec);
     const key = `${specKey}${JSON.stringify(arrival.labels)}${runsForNs}`;

@@ -6,7 +6,7 @@ import type { ImportInput, ObjectSink } from '../kubernetes/documents.ts';
 import { type JsonMap, listOf } from '../kubernetes/json.ts';
 import { JsonObjects } from '../kubernetes/read-json.ts';
 import { YamlObjects } from '../kubernetes/read-yaml.ts';
-import type { Tally } from '../kubernetes/tally.ts';
+import type { ImportTally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import type { AuditLog } from './audit.ts';
 import { LISTS, mapIn } from './audit-wrappers.ts';
@@ -17,7 +17,11 @@ export function isJsonLines([first, second = '']: readonly string[]): boolean {
   return !/^\s*\[\s*$/.test(first) && (recordIn(first) ?? recordIn(second)) !== null;
 }
 
-export function readAuditLines({ name, chunks }: ImportInput, log: AuditLog, tally: Tally): void {
+export function readAuditLines(
+  { name, chunks }: ImportInput,
+  log: AuditLog,
+  tally: ImportTally,
+): void {
   let line = 0;
   for (const text of linesOfChunks(chunks)) {
     const place = { file: name, index: 0, line: ++line };
@@ -42,7 +46,7 @@ export function readAuditDocuments(
   { name, chunks }: ImportInput,
   syntax: 'json' | 'yaml',
   log: AuditLog,
-  tally: Tally,
+  tally: ImportTally,
 ): void {
   const sink: ObjectSink = {
     object: (value, place) => {

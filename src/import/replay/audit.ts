@@ -15,14 +15,14 @@ import type { KubernetesScenario, LoadScenario, RateInterval } from '../../scena
 import { NOWHERE, type Place } from '../diagnostics.ts';
 import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
 import { isBuiltInGroup } from '../kubernetes/kinds.ts';
-import type { Tally } from '../kubernetes/tally.ts';
+import type { ImportTally } from '../kubernetes/tally.ts';
 import { timestampNs } from '../timestamp.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { documentOf, reviewOf } from './audit-routes.ts';
 import { isComponentLoad, whySkipped } from './audit-skipped.ts';
 import { isOfCloudLogging, unwrapped } from './audit-wrappers.ts';
 import { rateIntervalsOf } from './rate-intervals.ts';
-import type { TraceOptions } from './types.ts';
+import type { TraceReadOptions } from './types.ts';
 import { UpdatedObjects } from './updated-objects.ts';
 
 type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
@@ -101,8 +101,8 @@ interface Line {
 
 export class AuditLog {
   readonly updated = new UpdatedObjects();
-  readonly #tally: Tally;
-  readonly #options: TraceOptions;
+  readonly #tally: ImportTally;
+  readonly #options: TraceReadOptions;
   readonly #kinds = new Map<string, Counted>();
   readonly #lines: Line[] = [];
   /** User and resource pairs that have a watch with a ResponseStarted event. */
@@ -117,7 +117,7 @@ export class AuditLog {
   /** Rounding remainder of scaled call counts. Carrying it over keeps the total correct. */
   #owed = 0;
 
-  constructor(tally: Tally, options: TraceOptions) {
+  constructor(tally: ImportTally, options: TraceReadOptions) {
     this.#tally = tally;
     this.#options = options;
   }

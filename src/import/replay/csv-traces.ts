@@ -6,12 +6,12 @@
 
 import { parseQuantity, parseUnit } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
-import type { Tally } from '../kubernetes/tally.ts';
+import type { ImportTally } from '../kubernetes/tally.ts';
 import { epochUnitOf, timestampNs } from '../timestamp.ts';
 import { nsPer } from '../units.ts';
 import { type Arrivals, TRACE_IMAGE, TRACE_KIND } from './arrivals.ts';
 import type { TraceRow } from './rows.ts';
-import type { Arrival } from './types.ts';
+import type { TraceArrival } from './types.ts';
 
 const S = 1e9;
 export const GPU = 'alibabacloud.com/gpu-milli';
@@ -29,7 +29,12 @@ export function isOwnCsv(columns: readonly string[]): boolean {
 }
 
 /** Adds one row of an openb trace. An invalid row is reported with its line number. */
-export function addOpenb(row: TraceRow, place: Place, arrivals: Arrivals, tally: Tally): void {
+export function addOpenb(
+  row: TraceRow,
+  place: Place,
+  arrivals: Arrivals,
+  tally: ImportTally,
+): void {
   const number = (name: string) => Number(row[name] === '' ? Number.NaN : row[name]);
   const cpu = number('cpu_milli');
   const memory = number('memory_mib');
@@ -91,7 +96,12 @@ export function unknownColumns(columns: readonly string[]): string[] {
   return columns.filter((name) => name !== '' && !KNOWN.includes(name) && !name.includes('/'));
 }
 
-export function addNativeRow(row: TraceRow, place: Place, arrivals: Arrivals, tally: Tally): void {
+export function addNativeRow(
+  row: TraceRow,
+  place: Place,
+  arrivals: Arrivals,
+  tally: ImportTally,
+): void {
   const refuse = (reason: string, detail: string) =>
     tally.refuse(TRACE_KIND, reason, place, row.name ?? '', detail);
   const stampNs = timestampNs(row.time ?? '');
@@ -139,7 +149,7 @@ export function addNativeRow(row: TraceRow, place: Place, arrivals: Arrivals, ta
     return;
   }
   const name = (row.name ?? '') === '' ? `pod-${place.line}` : row.name;
-  const arrival: Arrival = {
+  const arrival: TraceArrival = {
     atNs,
     name,
     namespace: (row.namespace ?? '') === '' ? 'default' : row.namespace,
@@ -158,7 +168,7 @@ export function addNativeRow(row: TraceRow, place: Place, arrivals: Arrivals, ta
 const UNIT_NAMES = { ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds' } as const;
 
 /** Bare numbers under `time` are seconds, unless they can only be a date in a smaller unit. */
-function epochNs(row: TraceRow, place: Place, tally: Tally): number | null {
+function epochNs(row: TraceRow, place: Place, tally: ImportTally): number | null {
   const unit = epochUnitOf(Number(row.time));
   if (unit === null) return null;
   const reason = `the times look like ${UNIT_NAMES[unit]} since 1970, and are read as such`;

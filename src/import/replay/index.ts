@@ -3,20 +3,20 @@
 import { jsonStart, type LoadScenario } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
 import type { ImportInput } from '../kubernetes/documents.ts';
-import { Tally } from '../kubernetes/tally.ts';
+import { ImportTally } from '../kubernetes/tally.ts';
 import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
 import { isAuditYaml, isJsonLines, readAuditDocuments, readAuditLines } from './audit-file.ts';
 import { addNativeRow, addOpenb, isOpenb, isOwnCsv, unknownColumns } from './csv-traces.ts';
 import { LINE_END } from './lines.ts';
 import { HEADER_LINES_MAX, headerOf, readRows } from './rows.ts';
-import type { Trace, TraceOptions } from './types.ts';
+import type { Trace, TraceReadOptions } from './types.ts';
 
 export { TRACE_IMAGE } from './arrivals.ts';
 export { withHashedSubjects } from './audit.ts';
 export { linesOfChunks } from './lines.ts';
 export { nodeGroupsOf } from './node-list.ts';
-export type { Trace, TraceCounts, TraceOptions } from './types.ts';
+export type { Trace, TraceCounts, TraceReadOptions } from './types.ts';
 
 /** Read-ahead limit for format detection. It fits two audit events with their bodies. */
 const HEAD_CHARS_MAX = 16 * 1024 * 1024;
@@ -25,8 +25,8 @@ const HEAD_CHARS_MAX = 16 * 1024 * 1024;
 const HEADER_LIKE = /^[\w "().-]{0,30}([,;\t|][\w "().-]{0,30})+$/;
 
 /** Detects a trace's format and parses it. An unknown format gives an empty trace with an error. */
-export function readTrace(input: ImportInput, options: TraceOptions): Trace {
-  const tally = new Tally();
+export function readTrace(input: ImportInput, options: TraceReadOptions): Trace {
+  const tally = new ImportTally();
   const chunks = input.chunks[Symbol.iterator]();
   const head = headOf(chunks);
   const all = withHead(head, chunks);
@@ -76,9 +76,9 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
 function readAudit(
   input: ImportInput,
   syntax: 'lines' | 'json' | 'yaml',
-  options: TraceOptions,
+  options: TraceReadOptions,
 ): Trace {
-  const tally = new Tally();
+  const tally = new ImportTally();
   const log = new AuditLog(tally, options);
   if (syntax === 'lines') readAuditLines(input, log, tally);
   else readAuditDocuments(input, syntax, log, tally);
@@ -86,13 +86,13 @@ function readAudit(
 }
 
 /** Reads a YAML audit log, or one preceded by text such as a prompt. Otherwise reports an error. */
-function readWithoutHeader(input: ImportInput, head: string, options: TraceOptions): Trace {
+function readWithoutHeader(input: ImportInput, head: string, options: TraceReadOptions): Trace {
   if (isAuditYaml(head)) return readAudit(input, 'yaml', options);
   const start = jsonStart(head);
   if (start >= 0 && isJsonLines(head.slice(start).split(LINE_END, 1))) {
     return readAudit(input, 'lines', options);
   }
-  const tally = new Tally();
+  const tally = new ImportTally();
   const first = head.trimStart().slice(0, 80).split(LINE_END, 1)[0];
   const detail =
     first === ''
@@ -128,7 +128,7 @@ function traceOf(
   pods: Trace['pods'],
   loads: readonly LoadScenario[],
   spanNs: number,
-  tally: Tally,
+  tally: ImportTally,
 ): Trace {
   const [rows] = tally.kinds;
   const counts = { rows: rows?.read ?? 0, used: rows?.used ?? 0, skipped: rows?.skipped ?? [] };

@@ -3,7 +3,7 @@
 import type { LoadScenario, TracePod } from '../../scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 
-export interface TraceOptions {
+export interface TraceReadOptions {
   /** The time range to replay, in ns from the start of the trace. Null replays all of it. */
   readonly windowNs: readonly [number, number] | null;
   /** Replay speed: 2 is twice as fast as recorded. */
@@ -35,7 +35,7 @@ export interface Trace {
 }
 
 /** One trace row: the arrival of one pod, or of several identical pods. */
-export interface Arrival {
+export interface TraceArrival {
   /** Arrival time in ns, with the trace's own origin. */
   readonly atNs: number;
   readonly name: string;

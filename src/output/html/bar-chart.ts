@@ -3,7 +3,7 @@ import { type FormatUnit, formatValue } from '../format.ts';
 import { legend, MARKS, shorten } from './marks.ts';
 import { el, fragment, type Markup } from './markup.ts';
 import type { Picture } from './picture.ts';
-import { linearScale, type Scale } from './scale.ts';
+import { type AxisScale, linearScale } from './scale.ts';
 
 export interface Bar {
   readonly name: string;
@@ -74,7 +74,7 @@ function sum(values: readonly number[]): number {
 
 function axis(
   chart: BarChart,
-  scale: Scale,
+  scale: AxisScale,
   xOf: (value: number) => number,
   bottom: number,
 ): Markup {

@@ -21,7 +21,7 @@ interface Period {
   readonly state: 'injected' | 'running' | 'failed' | 'healthy' | 'degraded' | 'outage';
 }
 
-export interface Lane {
+export interface CourseLane {
   readonly group: 'fault' | 'step' | 'health';
   readonly label: string;
   readonly periods: readonly Period[];
@@ -35,7 +35,7 @@ const BAR_WIDTH_MIN = 3;
 /** A latency that spans more than this factor gets a logarithmic axis. */
 const LINEAR_RANGE_MAX = 50;
 
-function capped(lanes: readonly Lane[], noun: string): readonly Lane[] {
+function capped(lanes: readonly CourseLane[], noun: string): readonly CourseLane[] {
   if (lanes.length <= LANES_MAX) return lanes;
   const rest = lanes.slice(LANES_MAX - 1);
   const label = counted(rest.length, `more ${noun}`);
@@ -43,12 +43,12 @@ function capped(lanes: readonly Lane[], noun: string): readonly Lane[] {
   return [...lanes.slice(0, LANES_MAX - 1), { ...rest[0], label, periods }];
 }
 
-function faultLanes({ metrics }: RunResult, { diagnosis }: PointSummary): Lane[] {
-  const isCause = ({ label }: Lane): number =>
+function faultLanes({ metrics }: RunResult, { diagnosis }: PointSummary): CourseLane[] {
+  const isCause = ({ label }: CourseLane): number =>
     Number(diagnosis?.causes.some((one) => one.kind === 'fault' && one.name === label) ?? false);
   return groupsBy(faultSpans(metrics.events), ({ label }) => label)
     .map(
-      (spans): Lane => ({
+      (spans): CourseLane => ({
         group: 'fault',
         label: spans[0].label,
         periods: spans.map(({ from, to }) => ({ from, to, state: 'injected' })),
@@ -58,16 +58,16 @@ function faultLanes({ metrics }: RunResult, { diagnosis }: PointSummary): Lane[]
 }
 
 /** In the order of time. If there are too many, the failed and the longest ones come first. */
-function stepLanes({ benchmark, simulatedNs }: RunResult): Lane[] {
+function stepLanes({ benchmark, simulatedNs }: RunResult): CourseLane[] {
   const lanes = (benchmark?.steps ?? [])
     .filter(({ skipped }) => skipped === undefined)
-    .map(({ name, startNs, endNs, errors }): Lane => {
+    .map(({ name, startNs, endNs, errors }): CourseLane => {
       const to = (Number.isNaN(endNs) ? simulatedNs : endNs) / NS_PER_S;
       const state = errors.length > 0 ? 'failed' : 'running';
       const label = state === 'failed' ? `failed: ${name}` : name;
       return { group: 'step', label, periods: [{ from: startNs / NS_PER_S, to, state }] };
     });
-  const weight = ({ periods: [{ from, to, state }] }: Lane): number =>
+  const weight = ({ periods: [{ from, to, state }] }: CourseLane): number =>
     to - from + (state === 'failed' ? simulatedNs / NS_PER_S : 0);
   return lanes.length > LANES_MAX ? lanes.sort((a, b) => weight(b) - weight(a)) : lanes;
 }
@@ -79,14 +79,14 @@ function periodsOf(state: Period['state'], edgesNs: readonly number[] = []): Per
   );
 }
 
-function healthLanes({ health = [], simulatedNs }: RunResult, point: PointSummary): Lane[] {
+function healthLanes({ health = [], simulatedNs }: RunResult, point: PointSummary): CourseLane[] {
   const ill = illHealth(point);
   // A green lane would contradict a threshold that misses.
   const isWell = ill.length === 0 && point.thresholds.every(({ verdict }) => verdict === 'pass');
   if (isWell && health.length > 0) {
     return [{ group: 'health', label: 'healthy', periods: periodsOf('healthy', [0, simulatedNs]) }];
   }
-  return ill.flatMap(({ kind, subject }): Lane[] => {
+  return ill.flatMap(({ kind, subject }): CourseLane[] => {
     const own = health.find((one) => one.kind === kind && one.subject === subject);
     if (own === undefined || own.sinceNs === null) return [];
     const signal = { ...own, runsAffected: 1 };
@@ -96,7 +96,7 @@ function healthLanes({ health = [], simulatedNs }: RunResult, point: PointSummar
   });
 }
 
-export function lanesOf(run: RunResult, point: PointSummary): Lane[] {
+export function lanesOf(run: RunResult, point: PointSummary): CourseLane[] {
   return [
     ...capped(faultLanes(run, point), 'fault'),
     ...capped(stepLanes(run), 'step'),
@@ -109,7 +109,7 @@ function periodText({ from, to, state }: Period): string {
   return to > from ? `${state} from ${start} to ${formatSeconds(to)}` : `${state} at ${start}`;
 }
 
-function laneMarkup({ group, label, periods }: Lane, row: number, seconds: number): Markup {
+function laneMarkup({ group, label, periods }: CourseLane, row: number, seconds: number): Markup {
   const width = WIDTH - LEFT - RIGHT;
   const xOf = (at: number): number => LEFT + Math.min(1, at / (seconds || 1)) * width;
   const y = row * LANE_HEIGHT + 12;

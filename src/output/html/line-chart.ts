@@ -4,7 +4,7 @@ import { plot } from '../plot.ts';
 import { legend, MARKS, marker } from './marks.ts';
 import { type Child, el, fragment, type Markup } from './markup.ts';
 import type { Picture } from './picture.ts';
-import { linearScale, logScale, type Scale } from './scale.ts';
+import { type AxisScale, linearScale, logScale } from './scale.ts';
 
 export interface ChartPoint {
   readonly x: number;
@@ -101,7 +101,7 @@ const PLOT_COLUMNS = 60;
 interface Frame {
   readonly xOf: (value: number) => number;
   readonly yOf: (value: number) => number;
-  readonly y: Scale;
+  readonly y: AxisScale;
 }
 
 export function lineChart(chart: LineChart): Picture {

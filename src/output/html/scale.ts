@@ -3,7 +3,7 @@ import { assert, log } from '../../../engine/core/index.ts';
 
 export type ScaleKind = 'linear' | 'log';
 
-export interface Scale {
+export interface AxisScale {
   readonly kind: ScaleKind;
   readonly min: number;
   readonly max: number;
@@ -15,7 +15,7 @@ export interface Scale {
 const TICKS_ABOUT = 5;
 
 /** Returns a linear scale with round bounds that covers zero and all values. */
-export function linearScale(values: readonly number[]): Scale {
+export function linearScale(values: readonly number[]): AxisScale {
   const largest = values.reduce((a, b) => Math.max(a, b), 0);
   const smallest = values.reduce((a, b) => Math.min(a, b), 0);
   const step = roundStep((largest - smallest || 1) / TICKS_ABOUT);
@@ -45,7 +45,7 @@ function powerBelow(size: number): number {
 /**
  * Returns a log scale over the positive values. Ticks are at 1, 2 and 5, or only decades if many.
  */
-export function logScale(values: readonly number[]): Scale {
+export function logScale(values: readonly number[]): AxisScale {
   const known = values.filter((value) => value > 0);
   assert(known.length > 0, 'a logarithmic scale needs a value above zero');
   const smallest = known.reduce((a, b) => Math.min(a, b), Infinity);

@@ -2,7 +2,7 @@
  * Renders text columns without borders. cli-table3 is not used because its colours need Node's `os`
  * and `util`, and no borders or wrapping are needed here.
  */
-import type { Column } from '../answer.ts';
+import type { TableColumn } from '../answer.ts';
 
 export type Paint = (text: string) => string;
 
@@ -13,7 +13,7 @@ const GAP = '  ';
 
 /** Renders a table as lines without trailing spaces. `head` colours the header. */
 export function textTable(
-  columns: readonly Column[],
+  columns: readonly TableColumn[],
   rows: readonly (readonly TextCell[])[],
   head: Paint,
   indent = '  ',
@@ -49,7 +49,7 @@ function lengthOf(text: string): number {
   return length;
 }
 
-function padded(cell: TextCell, width: number, align: Column['align'], last: boolean): string {
+function padded(cell: TextCell, width: number, align: TableColumn['align'], last: boolean): string {
   const text = plain(cell);
   const space = ' '.repeat(Math.max(0, width - lengthOf(text)));
   const painted = typeof cell === 'string' || text === '' ? text : cell.paint(text);

@@ -5,7 +5,7 @@ import type {
   StudiedPeriod,
   StudiedWindow,
 } from '../../analyze/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { axesText, type PointRowKey, pointColumns, type RunRowKey, runColumns } from './shared.ts';
 import type { JudgedPoint } from './thresholds.ts';
 
@@ -24,7 +24,7 @@ interface PeriodRow extends RunRowKey {
   readonly lengthNs: number;
 }
 
-export const availabilityTable: Table<PeriodRow> = {
+export const availabilityTable: ResultTable<PeriodRow> = {
   file: 'availability.csv',
   description:
     'One row per sampled period and service. Written only if the scenario sets `availability`.',
@@ -78,7 +78,7 @@ interface EstimateRow extends PointRowKey {
   readonly e: AvailabilityEstimate;
 }
 
-export const availabilityEstimatesTable: Table<EstimateRow> = {
+export const availabilityEstimatesTable: ResultTable<EstimateRow> = {
   file: 'availability-estimates.csv',
   description:
     'Availability across replications, with 95 % intervals. Written only if the scenario ' +
@@ -131,7 +131,7 @@ interface WindowRow extends RunRowKey {
   readonly window: StudiedWindow;
 }
 
-export const windowsTable: Table<WindowRow> = {
+export const windowsTable: ResultTable<WindowRow> = {
   file: 'windows.csv',
   description:
     'One row per simulated window of a period. Written only if the scenario sets `availability`.',

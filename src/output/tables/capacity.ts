@@ -1,8 +1,8 @@
 /** capacity.csv: the capacity at each value of the second parameter, with both of its intervals. */
 import type { CapacityRow } from '../../plan/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 
-export const capacityTable: Table<CapacityRow> = {
+export const capacityTable: ResultTable<CapacityRow> = {
   file: 'capacity.csv',
   description:
     'Written by `wavetank capacity`: the largest parameter value at which all thresholds ' +

@@ -5,32 +5,32 @@ import type {
   PairedComparison,
   StageComparison,
 } from '../../analyze/index.ts';
-import { type CsvColumn, column, type Table } from '../csv.ts';
+import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 
-export interface ComparedRow {
+export interface PairedRow {
   readonly against: string;
   readonly axes: string;
   readonly paired: PairedComparison;
 }
-export interface MetricComparisonRow extends MetricComparison, ComparedRow {
+export interface MetricComparisonRow extends MetricComparison, PairedRow {
   /** Smallest and largest difference over samples of the constants; null without any. */
   readonly underConstants: { readonly low: number; readonly high: number } | null;
 }
 export type ComparedDiagnosis = ChangeDiagnosis &
-  Pick<ComparedRow, 'against' | 'axes'> & {
+  Pick<PairedRow, 'against' | 'axes'> & {
     /** The number of runs on each side. */
     readonly runs?: number;
   };
-export type StageComparisonRow = StageComparison & ComparedRow;
+export type StageComparisonRow = StageComparison & PairedRow;
 
-function sides<Row extends ComparedRow>(): CsvColumn<Row>[] {
+function sides<Row extends PairedRow>(): CsvColumn<Row>[] {
   return [
     column('against', '', 'The setting that is compared with the first one.', (r) => r.against),
     column('axes', '', 'Axes of the point; empty for a single scenario.', (r) => r.axes),
   ];
 }
 
-function figures<Row extends ComparedRow>(): CsvColumn<Row>[] {
+function figures<Row extends PairedRow>(): CsvColumn<Row>[] {
   return [
     column('pairs', '', 'Seeds with a value on both sides.', (r) => r.paired.pairs),
     column('before', 'unit', 'Mean of the first setting.', (r) => r.paired.before.mean),
@@ -49,7 +49,7 @@ function figures<Row extends ComparedRow>(): CsvColumn<Row>[] {
   ];
 }
 
-export const comparisonTable: Table<MetricComparisonRow> = {
+export const comparisonTable: ResultTable<MetricComparisonRow> = {
   file: 'comparison.csv',
   description:
     'Written by `wavetank compare`: each statistic of each metric that both settings have, ' +
@@ -77,7 +77,7 @@ export const comparisonTable: Table<MetricComparisonRow> = {
   ],
 };
 
-export const stageComparisonTable: Table<StageComparisonRow> = {
+export const stageComparisonTable: ResultTable<StageComparisonRow> = {
   file: 'stage-comparison.csv',
   description:
     'Written by `wavetank compare`: seconds per request in each stage. Skipped stages count ' +

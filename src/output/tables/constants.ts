@@ -1,6 +1,6 @@
 /** constants.csv: every model constant and its source. */
 import { type ConstantEntry, compareText } from '../../../engine/core/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import type { OutputInput } from './shared.ts';
 
 interface Row {
@@ -10,7 +10,7 @@ interface Row {
   readonly overridden: boolean;
 }
 
-export const constantsTable: Table<Row> = {
+export const constantsTable: ResultTable<Row> = {
   file: 'constants.csv',
   description: 'Every model constant used, with its range and source.',
   order: 'name, point',

@@ -1,6 +1,6 @@
 /** demand.csv: the CPU and memory use of each control-plane replica, by cause. */
 import type { CauseDemand } from '../../run/result.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey, CauseDemand {
@@ -9,7 +9,7 @@ interface Row extends RunRowKey, CauseDemand {
   readonly resource: 'cpu' | 'memory';
 }
 
-export const demandTable: Table<Row> = {
+export const demandTable: ResultTable<Row> = {
   file: 'demand.csv',
   description:
     'CPU and memory of each control-plane replica, by cause. The rows of a replica sum to the ' +

@@ -1,6 +1,6 @@
 /** estimates.csv: each statistic of each metric over a point's replications, with its interval. */
 import type { Estimate, FigureName, MetricSummary } from '../../analyze/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { axesText, type OutputInput, type PointRowKey, pointColumns } from './shared.ts';
 
 interface Row extends PointRowKey {
@@ -16,7 +16,7 @@ const FIGURES: Readonly<Record<MetricSummary['kind'], readonly FigureName[]>> = 
   tally: ['count', 'max', 'mean', 'p50', 'p90', 'p99', 'p999', 'rate'],
 };
 
-export const estimatesTable: Table<Row> = {
+export const estimatesTable: ResultTable<Row> = {
   file: 'estimates.csv',
   description:
     'Mean and 95 % Student interval of each statistic across the replications of a point, ' +

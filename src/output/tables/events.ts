@@ -1,14 +1,14 @@
 /** events.csv: one row per event, such as elections, faults, crashes and alarms. */
 import { compareText } from '../../../engine/core/index.ts';
 import type { EventRow } from '../../../engine/metrics/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
   readonly event: EventRow;
 }
 
-export const eventsTable: Table<Row> = {
+export const eventsTable: ResultTable<Row> = {
   file: 'events.csv',
   description: 'Notable events in each run: faults, elections, crashes, restarts, alarms.',
   order: 'point, replication, time, kind, subject',

@@ -4,7 +4,7 @@ import { compareText } from '../../../engine/core/index.ts';
 import { binEdges, mergeHistograms, type TallyResult } from '../../../engine/metrics/index.ts';
 import { labelText, scaleOf, selectSegments } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 /** Fields that all rows of one metric and run share, as there are hundreds of thousands of rows. */
@@ -25,7 +25,7 @@ interface Row extends RunRowKey {
 /** Omitted metrics, whose bins would dominate the file. metrics.csv has their percentiles. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];
 
-export const histogramsTable: Table<Row> = {
+export const histogramsTable: ResultTable<Row> = {
   file: 'histograms.csv',
   description:
     'Histograms over the whole measured time. `fine`: non-empty bins 0.8 % wide, lower <= ' +

@@ -9,7 +9,7 @@ import {
 } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { type CsvColumn, column, seconds, type Table } from '../csv.ts';
+import { type CsvColumn, column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
@@ -22,7 +22,7 @@ function figure(name: FigureName, header: string, unit: string, text: string): C
   return column(header, unit, text, (r) => r.metric[name]);
 }
 
-export const metricsTable: Table<Row> = {
+export const metricsTable: ResultTable<Row> = {
   file: 'metrics.csv',
   description:
     'Every metric of every run, for the whole measured time (`all`) and for each threshold ' +

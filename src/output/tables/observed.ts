@@ -1,5 +1,5 @@
 /** Writes the comparison of simulated and observed metrics as CSV. */
-import { column, csvChunks, type Table } from '../csv.ts';
+import { column, csvChunks, type ResultTable } from '../csv.ts';
 
 export interface ObservedRow {
   readonly name: string;
@@ -12,7 +12,7 @@ export interface ObservedRow {
   readonly leftOut: string;
 }
 
-const observedTable: Table<ObservedRow> = {
+const observedTable: ResultTable<ObservedRow> = {
   file: 'observed.csv',
   description: 'Printed by `wavetank compare-cluster -o csv`.',
   order: 'metric, labels, figure',

@@ -1,13 +1,13 @@
 /** outages.csv: each fault as the clients saw it. */
 import { logfmt, type PointOutage } from '../../analyze/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
   readonly outage: PointOutage;
 }
 
-export const outagesTable: Table<Row> = {
+export const outagesTable: ResultTable<Row> = {
   file: 'outages.csv',
   description:
     'The effect of each fault on clients: detection time, outage length and failed requests.',

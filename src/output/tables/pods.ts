@@ -1,7 +1,7 @@
 /** pods.csv: the start-up stages of a run's pods (only the newest, if there are many). */
 import { podStages } from '../../../spec/objects/index.ts';
 import type { PodReport } from '../../run/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
@@ -29,7 +29,7 @@ const WORDS: Readonly<Record<(typeof podStages)[number], string>> = {
 /** Separates the items in the `removed` and `top` columns. */
 export const PART_SEPARATOR = '; ';
 
-export const podsTable: Table<Row> = {
+export const podsTable: ResultTable<Row> = {
   file: 'pods.csv',
   description:
     'Pods created during a run or Pending at its start: the time of each stage, and the last ' +

@@ -1,7 +1,7 @@
 /** resources.csv: every queueing resource of every run, for the ranking of bottlenecks. */
 import { compareText } from '../../../engine/core/index.ts';
 import type { ResourceResult } from '../../../engine/metrics/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
@@ -9,7 +9,7 @@ interface Row extends RunRowKey {
   readonly waitShare: number;
 }
 
-export const resourcesTable: Table<Row> = {
+export const resourcesTable: ResultTable<Row> = {
   file: 'resources.csv',
   description:
     'Utilization and queueing of every resource over the measured time. The busiest one ' +

@@ -9,13 +9,20 @@ import {
   selectSegments,
 } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { type Cell, type CsvColumn, column, csvChunks, seconds, type Table } from '../csv.ts';
+import {
+  type CsvCell,
+  type CsvColumn,
+  column,
+  csvChunks,
+  type ResultTable,
+  seconds,
+} from '../csv.ts';
 import { figureName } from './estimates.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
   readonly run: RunResult;
-  readonly values: ReadonlyMap<string, Cell>;
+  readonly values: ReadonlyMap<string, CsvCell>;
 }
 
 const FIGURES: Readonly<Record<MetricKind, readonly FigureName[]>> = {
@@ -51,7 +58,7 @@ export const runsKeyColumns: readonly CsvColumn<Row>[] = [
 ];
 
 /** The fixed columns, as the reference documents them. `runsTableOf` adds axes and metrics. */
-export const runsTable: Table<Row> = {
+export const runsTable: ResultTable<Row> = {
   file: 'runs.csv',
   description:
     'One wide row per run, for plotting. It has the key columns below, one column per axis, ' +
@@ -63,7 +70,7 @@ export const runsTable: Table<Row> = {
 };
 
 /** The table with the union of all axes and metrics as columns. */
-export function runsTableOf(input: OutputInput): { table: Table<Row>; rows: Row[] } {
+export function runsTableOf(input: OutputInput): { table: ResultTable<Row>; rows: Row[] } {
   const rows = input.results.map(rowOf);
   const names = new Set<string>();
   for (const { values } of rows) for (const name of values.keys()) names.add(name);
@@ -95,7 +102,7 @@ function* rowsOf(runs: Iterable<RunResult>): Generator<Row> {
 function runsTableWith(
   names: ReadonlySet<string>,
   input: Omit<OutputInput, 'results'>,
-): Table<Row> {
+): ResultTable<Row> {
   const axes = [...input.summary.axes].sort(compareText);
   const columns = [
     ...runsKeyColumns,
@@ -109,8 +116,8 @@ function runsTableWith(
   return { ...runsTable, columns };
 }
 
-function valuesOf(run: RunResult): Map<string, Cell> {
-  const values = new Map<string, Cell>();
+function valuesOf(run: RunResult): Map<string, CsvCell> {
+  const values = new Map<string, CsvCell>();
   for (const row of metricRows(run.metrics, selectSegments(run.metrics.segments))) {
     if (row.name.startsWith(LEFT_OUT)) continue;
     for (const figure of FIGURES[row.kind]) {

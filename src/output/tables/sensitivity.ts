@@ -1,6 +1,6 @@
 /** sensitivity.csv: how much each axis of a sweep affects each result. */
 import type { Interval, Sensitivity } from '../../analyze/index.ts';
-import { type CsvColumn, column, csvChunks, type Table } from '../csv.ts';
+import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
 
 export interface SensitivityRow extends Sensitivity {
   readonly metric: string;
@@ -18,7 +18,7 @@ function interval(of: Of, name: string, text: string): CsvColumn<SensitivityRow>
   ];
 }
 
-export const sensitivityTable: Table<SensitivityRow> = {
+export const sensitivityTable: ResultTable<SensitivityRow> = {
   file: 'sensitivity.csv',
   description:
     'Written by `wavetank sweep`: the effect of each axis on each statistic, using the mean ' +

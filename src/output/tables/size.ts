@@ -1,7 +1,7 @@
 /** size.csv: every host size that `wavetank size` simulated. */
 import type { CapacityVerdict } from '../../analyze/index.ts';
 import type { SizeRow } from '../../plan/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 
 export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {
   good: 'pass',
@@ -9,7 +9,7 @@ export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {
   undecided: 'inconclusive',
 };
 
-export const sizeTable: Table<SizeRow> = {
+export const sizeTable: ResultTable<SizeRow> = {
   file: 'size.csv',
   description:
     'Written by `wavetank size`: every host size that was simulated, with one host down.',

@@ -1,13 +1,13 @@
 /** stages.csv: request latency by stage, pooled over the replications of a point. */
 import type { StageRow } from '../../analyze/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { axesText, type OutputInput, type PointRowKey, pointColumns } from './shared.ts';
 
 interface Row extends PointRowKey {
   readonly stage: StageRow;
 }
 
-export const stagesTable: Table<Row> = {
+export const stagesTable: ResultTable<Row> = {
   file: 'stages.csv',
   description:
     'Latency by request stage, for all requests and for the tail, pooled over the ' +

@@ -3,7 +3,7 @@
 import { componentCauses, figureValues } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
-import { type CsvColumn, column, type Table } from '../csv.ts';
+import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import { axisColumns, componentWord, type OutputInput, runColumns } from './shared.ts';
 
 const UNITS: Readonly<Record<string, readonly [unit: string, factor: number]>> = {
@@ -82,7 +82,7 @@ const figureColumns: CsvColumn<RunResult>[] = [
   ...COMPONENTS.flatMap(useColumns),
 ];
 
-export const summaryTable: Table<RunResult> = {
+export const summaryTable: ResultTable<RunResult> = {
   file: 'summary.csv',
   description:
     'One row per run with the headline figures, and one column for each axis of a sweep. A cell is empty if the scenario lacks the component, or if fewer than 30 samples lie beyond the percentile.',
@@ -90,7 +90,7 @@ export const summaryTable: Table<RunResult> = {
   columns: [...keyColumns, ...figureColumns],
 };
 
-export function summaryTableOf(input: OutputInput): Table<RunResult> {
+export function summaryTableOf(input: OutputInput): ResultTable<RunResult> {
   const axes = axisColumns<RunResult>(input);
   return { ...summaryTable, columns: [...keyColumns, ...axes, ...figureColumns] };
 }

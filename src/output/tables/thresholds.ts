@@ -1,13 +1,13 @@
 /** thresholds.csv: expected and actual values, one row per threshold and point. */
 import type { PointSummary, ThresholdResult } from '../../analyze/index.ts';
-import { column, seconds, type Table } from '../csv.ts';
+import { column, type ResultTable, seconds } from '../csv.ts';
 import { axesText, type PointRowKey, pointColumns } from './shared.ts';
 
 interface Row extends PointRowKey {
   readonly threshold: ThresholdResult;
 }
 
-export const thresholdsTable: Table<Row> = {
+export const thresholdsTable: ResultTable<Row> = {
   file: 'thresholds.csv',
   description:
     'The limit, measured value and verdict of each threshold, across the replications of a point.',

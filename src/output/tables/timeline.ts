@@ -9,7 +9,7 @@ import {
   OPERATIONS,
   type Operation,
 } from '../../scenario/index.ts';
-import { type CsvColumn, column, type Table } from '../csv.ts';
+import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import {
   axisColumns,
   componentWord,
@@ -200,7 +200,7 @@ const figureColumns: CsvColumn<Row>[] = [
   ),
 ];
 
-export const timelineTable: Table<Row> = {
+export const timelineTable: ResultTable<Row> = {
   file: 'timeline.csv',
   description:
     'One row per run and `seriesInterval`, ready to plot, with one column for each axis of a ' +
@@ -213,7 +213,7 @@ export const timelineTable: Table<Row> = {
   columns: [...runColumns<Row>(), ...figureColumns],
 };
 
-export function timelineTableOf(input: OutputInput): Table<Row> {
+export function timelineTableOf(input: OutputInput): ResultTable<Row> {
   const columns = [...runColumns<Row>(), ...axisColumns<Row>(input), ...figureColumns];
   return { ...timelineTable, columns };
 }

@@ -4,7 +4,7 @@ import { compareText } from '../../../engine/core/index.ts';
 import type { SeriesResult } from '../../../engine/metrics/index.ts';
 import { type ExportedUnit, labelText, scaleOf, unitOfName } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 interface Row extends RunRowKey {
@@ -19,7 +19,7 @@ interface Row extends RunRowKey {
 /** Prefixes of omitted metrics. resources.csv and stages.csv summarize them. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];
 
-export const timeseriesTable: Table<Row> = {
+export const timeseriesTable: ResultTable<Row> = {
   file: 'timeseries.csv',
   description:
     'Each metric over simulated time, including warm-up, in steps of `seriesInterval`. Omits ' +

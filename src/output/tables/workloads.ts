@@ -1,6 +1,6 @@
 /** workloads.csv: the request rate of each workload while it was active. */
 import { type ActiveRate, activeRates } from '../../analyze/index.ts';
-import { column, type Table } from '../csv.ts';
+import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 
 type Row = RunRowKey & ActiveRate;
@@ -8,7 +8,7 @@ type Row = RunRowKey & ActiveRate;
 const per = (count: number, seconds: number): number | null =>
   seconds > 0 ? count / seconds : null;
 
-export const workloadsTable: Table<Row> = {
+export const workloadsTable: ResultTable<Row> = {
   file: 'workloads.csv',
   description: 'The request rate of each etcd workload and each Kubernetes load.',
   order: 'point, replication, then as in the scenario',

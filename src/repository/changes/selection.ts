@@ -2,11 +2,11 @@
 import { holdsObjects } from '../files/kinds.ts';
 import { baseOf, isWithin, matcher, parentOf, restOf } from '../files/paths.ts';
 import { type Repository, Tree, type TreeFile } from '../files/tree.ts';
-import { type RenderOptions, Tools } from '../render/tools.ts';
+import { type RenderToolOptions, Tools } from '../render/tools.ts';
 import { Deployed } from '../roots/deployed.ts';
 import { Reach } from './reach.ts';
 
-export interface RepositoryReadOptions extends RenderOptions {
+export interface RepositoryReadOptions extends RenderToolOptions {
   /** Globs of files and directories. */
   readonly exclude?: readonly string[];
   /** The clusters that the user has named. A directory of such a name is that cluster. */

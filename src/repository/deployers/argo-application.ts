@@ -28,7 +28,7 @@ import {
   yamlValue,
 } from '../render/recipe.ts';
 import { ELSEWHERE } from './flux-sources.ts';
-import { type Context, isOwnUrl, type Target } from './target.ts';
+import { type DeployContext, type DeployTarget, isOwnUrl } from './target.ts';
 
 export const IN_CLUSTER = { name: 'in-cluster', server: 'https://kubernetes.default.svc' };
 
@@ -46,7 +46,7 @@ function destinationOf(destination: Json | undefined): string | undefined {
 }
 
 function valuesFileOf(
-  context: Context,
+  context: DeployContext,
   { sources }: Application,
   chart: Release['chart'],
   file: string,
@@ -66,7 +66,7 @@ function valuesFileOf(
 }
 
 function chartRecipe(
-  context: Context,
+  context: DeployContext,
   application: Application,
   chart: Release['chart'],
   helm: JsonMap,
@@ -143,7 +143,7 @@ function editsOf(kustomize: JsonMap): JsonMap {
   });
 }
 
-function directoryRecipe({ tree }: Context, directory: string, options: JsonMap): Recipe {
+function directoryRecipe({ tree }: DeployContext, directory: string, options: JsonMap): Recipe {
   const isIncluded = matcher(textOf(options.include) || '**', true);
   const isExcluded = matcher(textOf(options.exclude), true);
   const paths = tree.below(directory).filter((path) => {
@@ -166,7 +166,7 @@ function directoryRecipe({ tree }: Context, directory: string, options: JsonMap)
 }
 
 function localRecipe(
-  context: Context,
+  context: DeployContext,
   application: Application,
   directory: string,
   source: JsonMap,
@@ -188,7 +188,7 @@ function localRecipe(
   return directoryRecipe(context, directory, mapOf(source.directory));
 }
 
-function sourceRecipe(context: Context, application: Application, source: JsonMap): Recipe {
+function sourceRecipe(context: DeployContext, application: Application, source: JsonMap): Recipe {
   const { tree } = context;
   const [url, version, name] = [source.repoURL, source.targetRevision, source.chart].map((one) =>
     textOf(one),
@@ -218,7 +218,7 @@ function sourceRecipe(context: Context, application: Application, source: JsonMa
   );
 }
 
-export function argoApplication({ name, value }: Manifest): Target[] {
+export function argoApplication({ name, value }: Manifest): DeployTarget[] {
   const { source, sources: several, sourceHydrator, destination } = mapOf(at(value, 'spec'));
   const given =
     listOf(several).length > 0 ? listOf(several) : [source ?? at(sourceHydrator, 'drySource')];

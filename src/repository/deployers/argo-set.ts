@@ -18,7 +18,7 @@ import { merged, type Recipe, yamlValue } from '../render/recipe.ts';
 import { IN_CLUSTER } from './argo-application.ts';
 import { type Fill, fillPlain, flattened, goFill } from './argo-templates.ts';
 import { dataOf, ELSEWHERE } from './flux-sources.ts';
-import { type Context, isOwnUrl, type Target } from './target.ts';
+import { type DeployContext, type DeployTarget, isOwnUrl } from './target.ts';
 
 const APPLICATIONS_MAX = 5000;
 const SECRET_TYPE = 'argocd.argoproj.io/secret-type';
@@ -49,10 +49,10 @@ function isSelected(selector: Json | undefined, labels: Json | undefined): boole
 class Generators {
   readonly inputs = new Set<string>();
   readonly fill: Fill;
-  readonly #context: Context;
+  readonly #context: DeployContext;
   readonly #isGo: boolean;
 
-  constructor(context: Context, isGo: boolean) {
+  constructor(context: DeployContext, isGo: boolean) {
     this.#context = context;
     this.#isGo = isGo;
     this.fill = isGo ? goFill(context.tools) : fillPlain;
@@ -197,14 +197,14 @@ function applicationsOf(spec: JsonMap, generator: Json, generators: Generators):
     );
 }
 
-export function applicationSet({ value, namespace }: Manifest): Target[] {
+export function applicationSet({ value, namespace }: Manifest): DeployTarget[] {
   const spec = mapOf(at(value, 'spec'));
   const frame = {
     apiVersion: 'argoproj.io/v1alpha1',
     kind: 'Application',
     metadata: { namespace },
   };
-  const recipe = (context: Context): Recipe => {
+  const recipe = (context: DeployContext): Recipe => {
     const generators = new Generators(context, spec.goTemplate === true);
     const results = listOf(spec.generators).map((one) =>
       attempt(() => applicationsOf(spec, one, generators)),

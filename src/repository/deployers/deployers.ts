@@ -3,9 +3,9 @@ import { at, type Manifest, textOf } from '../../import/index.ts';
 import { argoApplication } from './argo-application.ts';
 import { applicationSet } from './argo-set.ts';
 import { fluxKustomization, helmRelease } from './flux.ts';
-import type { Target } from './target.ts';
+import type { DeployTarget } from './target.ts';
 
-const READERS: ReadonlyMap<string, (one: Manifest) => Target[]> = new Map([
+const READERS: ReadonlyMap<string, (one: Manifest) => DeployTarget[]> = new Map([
   ['kustomize.toolkit.fluxcd.io Kustomization', fluxKustomization],
   ['helm.toolkit.fluxcd.io HelmRelease', helmRelease],
   ['argoproj.io Application', argoApplication],
@@ -18,7 +18,7 @@ export const DEPLOYS =
 export const RELEASES = /helm\.toolkit\.fluxcd\.io\/v\d/;
 
 /** An object with a UID is from the dump of a cluster, which also has what it deployed. */
-export function targetsOf(one: Manifest): Target[] {
+export function targetsOf(one: Manifest): DeployTarget[] {
   const [group] = textOf(at(one.value, 'apiVersion')).split('/');
   return at(one.value, 'metadata', 'uid') ? [] : (READERS.get(`${group} ${one.kind}`)?.(one) ?? []);
 }

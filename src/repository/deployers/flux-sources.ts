@@ -11,7 +11,7 @@ import {
 import { fromTop, isWithin, restOf } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { missing } from '../render/recipe.ts';
-import { type Context, isOwnUrl } from './target.ts';
+import { type DeployContext, isOwnUrl } from './target.ts';
 
 export const ELSEWHERE = new Obstacle(
   'unsupported',
@@ -19,7 +19,7 @@ export const ELSEWHERE = new Obstacle(
 );
 
 export function referred(
-  context: Context,
+  context: DeployContext,
   owner: Manifest,
   reference: Json | undefined,
 ): Manifest | undefined {
@@ -41,7 +41,12 @@ export function dataOf({ kind, value }: Manifest): [string, string | null][] {
 }
 
 /** Maps a path in the artifact of an ArtifactGenerator back to where it is copied from. */
-function copiedFrom(context: Context, generator: Manifest, name: string, path: string): string {
+function copiedFrom(
+  context: DeployContext,
+  generator: Manifest,
+  name: string,
+  path: string,
+): string {
   const listAt = (key: string): readonly Json[] => listOf(at(generator.value, 'spec', key));
   const copies = listOf(
     at(
@@ -62,7 +67,7 @@ function copiedFrom(context: Context, generator: Manifest, name: string, path: s
 
 /** The path in this repository. Bootstrap names its source `flux-system`, and may not commit it. */
 export function pathInSource(
-  context: Context,
+  context: DeployContext,
   owner: Manifest,
   reference: Json | undefined,
   written: string,

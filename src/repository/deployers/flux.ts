@@ -19,7 +19,7 @@ import { kustomizeRecipe, postRendered } from '../render/kustomize.ts';
 import { merged, type Recipe, yamlValue } from '../render/recipe.ts';
 import { dataOf, pathInSource, referred } from './flux-sources.ts';
 import { substituted } from './substitute.ts';
-import type { Context, Target } from './target.ts';
+import type { DeployContext, DeployTarget } from './target.ts';
 
 const RELEASE_NAME_CHARS_MAX = 53;
 
@@ -42,13 +42,13 @@ function patchEdits(spec: JsonMap): JsonMap {
   return compact({ patches, images: spec.images });
 }
 
-function noteUnread(context: Context, field: string, reference: Json): void {
+function noteUnread(context: DeployContext, field: string, reference: Json): void {
   const name = `${textOf(at(reference, 'kind'))} ${textOf(at(reference, 'name'))}`;
   const assumption = `The ${name} is encrypted or not in the repository, and changes nothing.`;
   context.unknown({ [field]: { [name]: reference } }, assumption);
 }
 
-function withVariables(context: Context, owner: Manifest, recipe: Recipe): Recipe {
+function withVariables(context: DeployContext, owner: Manifest, recipe: Recipe): Recipe {
   const { postBuild } = specOf(owner);
   if (!postBuild) return recipe;
   const texts = [
@@ -79,9 +79,9 @@ function withVariables(context: Context, owner: Manifest, recipe: Recipe): Recip
   };
 }
 
-export function fluxKustomization(owner: Manifest): Target[] {
+export function fluxKustomization(owner: Manifest): DeployTarget[] {
   const spec = specOf(owner);
-  const recipe = (context: Context): Recipe => {
+  const recipe = (context: DeployContext): Recipe => {
     const directory = pathInSource(context, owner, spec.sourceRef, textOf(spec.path));
     const { targetNamespace: namespace, namePrefix, nameSuffix, suspend, commonMetadata } = spec;
     context.unknown({ suspend: suspend === true, commonMetadata });
@@ -91,11 +91,11 @@ export function fluxKustomization(owner: Manifest): Target[] {
     const edits = compact({ ...patchEdits(spec), namespace, namePrefix, nameSuffix, components });
     return kustomizeRecipe(context, directory, edits);
   };
-  const complete: Target['complete'] = (context, made) => withVariables(context, owner, made);
+  const complete: DeployTarget['complete'] = (context, made) => withVariables(context, owner, made);
   return [{ destination: destinationOf(spec), recipe, complete }];
 }
 
-function sourceOf(context: Context, owner: Manifest, reference: Json | undefined): Manifest {
+function sourceOf(context: DeployContext, owner: Manifest, reference: Json | undefined): Manifest {
   const source = referred(context, owner, reference);
   if (source !== undefined) return source;
   const message =
@@ -103,7 +103,10 @@ function sourceOf(context: Context, owner: Manifest, reference: Json | undefined
   throw new Obstacle('unsupported', message);
 }
 
-function chartOf(context: Context, release: Manifest): Pick<Release, 'chart' | 'valuesFiles'> {
+function chartOf(
+  context: DeployContext,
+  release: Manifest,
+): Pick<Release, 'chart' | 'valuesFiles'> {
   const { chartRef, chart } = specOf(release);
   if (at(chartRef, 'kind') === 'ExternalArtifact')
     return { chart: pathInSource(context, release, chartRef, '') };
@@ -128,7 +131,7 @@ function chartOf(context: Context, release: Manifest): Pick<Release, 'chart' | '
 }
 
 /** Inline values win over `valuesFrom`, except over an entry with a `targetPath`. */
-function valuesOf(context: Context, owner: Manifest): Pick<Release, 'values' | 'set'> {
+function valuesOf(context: DeployContext, owner: Manifest): Pick<Release, 'values' | 'set'> {
   const spec = specOf(owner);
   const layers: JsonMap[] = [];
   const set = new Map<string, string>();
@@ -155,9 +158,9 @@ function releaseNameOf(owner: Manifest): string {
   return `${name.slice(0, 40)}-${createHash('sha256').update(name).digest('hex').slice(0, 12)}`;
 }
 
-export function helmRelease(owner: Manifest): Target[] {
+export function helmRelease(owner: Manifest): DeployTarget[] {
   const spec = specOf(owner);
-  const recipe = (context: Context): Recipe => {
+  const recipe = (context: DeployContext): Recipe => {
     context.unknown({ suspend: spec.suspend === true });
     const release = {
       ...valuesOf(context, owner),

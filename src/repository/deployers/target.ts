@@ -2,7 +2,7 @@
 import type { JsonMap, Manifest } from '../../import/index.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
-export interface Context extends Workspace {
+export interface DeployContext extends Workspace {
   readonly remotes: readonly string[];
   /** Another object of the same cluster. */
   find(kind: string, namespace: string, name: string): Manifest | undefined;
@@ -10,12 +10,12 @@ export interface Context extends Workspace {
   unknown(settings: JsonMap, assumption?: string): void;
 }
 
-export interface Target {
+export interface DeployTarget {
   /** The cluster, if it is not the one that has the deploying object. */
   readonly destination?: string;
-  recipe(context: Context): Recipe;
+  recipe(context: DeployContext): Recipe;
   /** A last step, which needs objects that other targets may deploy. It reads no more files. */
-  complete?(context: Context, recipe: Recipe): Recipe;
+  complete?(context: DeployContext, recipe: Recipe): Recipe;
 }
 
 const isHosted = (url: string): boolean => /^(?!file:)(\w+:\/\/|[\w.-]+@)/.test(url);
@@ -30,7 +30,11 @@ const addressOf = (url: string): string[] =>
  * Whether a git URL means this repository. A fork has another owner, and a copy has no remote. For
  * those, the path must exist here.
  */
-export function isOwnUrl({ remotes, tree }: Context, url: string, path: string | null): boolean {
+export function isOwnUrl(
+  { remotes, tree }: DeployContext,
+  url: string,
+  path: string | null,
+): boolean {
   const known = remotes.filter(isHosted).map(addressOf);
   const [owner, name] = addressOf(url);
   if (known.some((one) => one[0] === owner && one[1] === name)) return true;

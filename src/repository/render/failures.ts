@@ -3,7 +3,7 @@
  * words are copied. It only selects one of our phrases, a file that we gave it, and a line.
  */
 import { Obstacle } from '../obstacle.ts';
-import type { Staged, Tool } from './tools.ts';
+import type { RenderTool, Staged } from './tools.ts';
 
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/execution error/, 'a `required` or `fail` of the chart stops it'],
@@ -26,7 +26,7 @@ const FETCH_PHRASES: typeof PHRASES = [
 ];
 
 /** Helm prints the name of a chart in place of its directory. */
-function placeOf(tool: Tool, message: string, files: ReadonlyMap<string, Staged>): string {
+function placeOf(tool: RenderTool, message: string, files: ReadonlyMap<string, Staged>): string {
   const named = [...files]
     .map(([name, { path }]) => ({ path, end: name.slice(name.indexOf('/') + 1) }))
     .filter(({ path, end }) => path !== undefined && message.includes(end))
@@ -37,7 +37,7 @@ function placeOf(tool: Tool, message: string, files: ReadonlyMap<string, Staged>
 }
 
 export function failureOf(
-  tool: Tool,
+  tool: RenderTool,
   message: string,
   files: ReadonlyMap<string, Staged>,
   isFetch: boolean,

@@ -14,7 +14,7 @@ import { ChartCache } from './chart-cache.ts';
 import { failureOf } from './failures.ts';
 import { yamlValue } from './recipe.ts';
 
-export interface RenderOptions {
+export interface RenderToolOptions {
   readonly fetchCharts?: boolean;
   readonly chartCache?: string;
   /** For one run of a tool, in ns. */
@@ -27,7 +27,7 @@ export interface Staged {
   readonly path?: string;
 }
 
-export type Tool = 'helm' | 'kustomize';
+export type RenderTool = 'helm' | 'kustomize';
 
 export const RENDER_TIMEOUT_NS = 30e9;
 /** All runs together may take this many timeouts, and print this many of the largest output. */
@@ -50,7 +50,7 @@ export class Tools {
   #leftMs: number;
   #leftBytes = RUNS_AT_THE_LIMIT.output * OUTPUT_MIB_MAX * 2 ** 20;
 
-  constructor(options: RenderOptions, workTree?: string) {
+  constructor(options: RenderToolOptions, workTree?: string) {
     this.#path = trustedPath(workTree);
     this.#timeoutMs = Math.max(1, Math.round((options.renderTimeout ?? RENDER_TIMEOUT_NS) / 1e6));
     this.#leftMs = RUNS_AT_THE_LIMIT.time * this.#timeoutMs;
@@ -58,7 +58,7 @@ export class Tools {
   }
 
   /** Returns the standard output. */
-  run(tool: Tool, words: readonly string[], files: ReadonlyMap<string, Staged>): string {
+  run(tool: RenderTool, words: readonly string[], files: ReadonlyMap<string, Staged>): string {
     const [program, ...command] = this.#commandOf(tool);
     if (this.#leftMs <= 0 || this.#leftBytes <= 0) {
       throw new Obstacle('tool', 'all renderings together are over their limit. Use --exclude');
@@ -105,7 +105,7 @@ export class Tools {
     });
   }
 
-  #commandOf(tool: Tool): string[] {
+  #commandOf(tool: RenderTool): string[] {
     const own = findProgram(tool, this.#path);
     if (own !== undefined) return tool === 'helm' ? [own] : [own, 'build'];
     const kubectl = tool === 'kustomize' ? findProgram('kubectl', this.#path) : undefined;
@@ -130,7 +130,7 @@ export class Tools {
     };
   }
 
-  #stopped(tool: Tool, code: string): Obstacle {
+  #stopped(tool: RenderTool, code: string): Obstacle {
     if (code === 'ENOBUFS') return unsupported(`${tool} printed more than ${OUTPUT_MIB_MAX} MiB`);
     if (code !== 'ETIMEDOUT') return new Obstacle('tool', `cannot run ${tool} (${code})`);
     const seconds = this.#timeoutMs / 1000;

@@ -3,13 +3,13 @@
 import { at, type JsonMap, keyOf, type Manifest, mapOf, pathKey } from '../../import/index.ts';
 import { cached } from '../cached.ts';
 import { targetsOf } from '../deployers/deployers.ts';
-import type { Context, Target } from '../deployers/target.ts';
+import type { DeployContext, DeployTarget } from '../deployers/target.ts';
 import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle } from '../obstacle.ts';
 import { blocked, merged, type Recipe, type Workspace } from '../render/recipe.ts';
 import type { Entry } from './entries.ts';
 
-export type Rendering = readonly Manifest[] | Obstacle;
+export type RootRendering = readonly Manifest[] | Obstacle;
 
 /** An object, with the root that renders it if there is one. */
 export interface Found {
@@ -20,7 +20,7 @@ export interface Found {
 export interface Surroundings extends Workspace {
   readonly remotes: readonly string[];
   /** Both sides share it, so that equal inputs are rendered once. */
-  readonly renderings: Map<string, Rendering>;
+  readonly renderings: Map<string, RootRendering>;
   find(from: Root, kind: string, namespace: string, name: string): Found | undefined;
 }
 
@@ -40,7 +40,7 @@ export class Root {
   /** True while its recipe looks for other objects, which it then cannot provide itself. */
   isBusy = false;
   readonly #around: Surroundings;
-  readonly #target: Target;
+  readonly #target: DeployTarget;
   #draft: Recipe | undefined;
   #recipe: Recipe | undefined;
   #key: string | undefined;
@@ -48,7 +48,7 @@ export class Root {
   constructor(
     around: Surroundings,
     entry: Entry,
-    deployed?: { by: Required<Found>; target: Target; index: number },
+    deployed?: { by: Required<Found>; target: DeployTarget; index: number },
   ) {
     const { by, target, index } = deployed ?? {};
     this.#around = around;
@@ -97,7 +97,7 @@ export class Root {
   }
 
   /** The second rendering shows which values are random. */
-  render(turn: 1 | 2 = 1): Rendering {
+  render(turn: 1 | 2 = 1): RootRendering {
     const { run, omitted, isVolatile } = this.recipe;
     const result = cached(this.#around.renderings, `${isVolatile ? turn : 1}${this.key}`, () =>
       attempt(run),
@@ -131,14 +131,14 @@ export class Root {
     );
   }
 
-  #made(make: (context: Context) => Recipe): Recipe {
+  #made(make: (context: DeployContext) => Recipe): Recipe {
     const { tree, tools, remotes } = this.#around;
-    const find: Context['find'] = (kind, namespace, name) => {
+    const find: DeployContext['find'] = (kind, namespace, name) => {
       const found = this.#around.find(this, kind, namespace, name);
       if (found !== undefined) this.referents.push(found);
       return found?.object;
     };
-    const unknown: Context['unknown'] = (settings, assumption) => {
+    const unknown: DeployContext['unknown'] = (settings, assumption) => {
       this.unknown = merged(this.unknown, settings);
       if (assumption !== undefined) this.assumptions.add(assumption);
     };

@@ -28,14 +28,14 @@ import {
   Agent,
   ClusterHealth,
   LifecycleLog,
-  Load,
+  LoadSteps,
   type LoadWorld,
   loadHost,
   ObjectWork,
   PodWatcher,
   podFinalizers,
+  RunningLoad,
   resourceOf,
-  Steps,
   startReadyzPoller,
   Timeline,
 } from '../../../models/workload/index.ts';
@@ -126,7 +126,7 @@ export function buildKubernetes(
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
-  const steps = new Steps(ctx, kubernetes.load, drainSteps(scenario));
+  const steps = new LoadSteps(ctx, kubernetes.load, drainSteps(scenario));
   const loads = base.createLoads(agents, steps, scenario);
   const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
   const finalizers = podFinalizers(kubernetes, base.library, base.apiAddresses);
@@ -509,7 +509,7 @@ class Base {
     for (const object of objects) this.#store.preload(object);
   }
 
-  createLoads(agents: readonly Agent[], steps: Steps, { hosts }: Scenario): Load[] {
+  createLoads(agents: readonly Agent[], steps: LoadSteps, { hosts }: Scenario): RunningLoad[] {
     const { load, objects, apiServer } = this.kubernetes;
     const creates = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
     // A benchmark tool runs on a machine of its own that is like a control-plane host.
@@ -539,7 +539,7 @@ class Base {
         timeoutNs: Infinity,
         servers: this.apiAddresses,
       };
-      return new Load(this.#ctx, entry, client, world);
+      return new RunningLoad(this.#ctx, entry, client, world);
     });
   }
 

@@ -2,7 +2,7 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import type { EtcdCluster } from '../../../models/etcd/index.ts';
-import type { Load } from '../../../models/workload/index.ts';
+import type { RunningLoad } from '../../../models/workload/index.ts';
 import {
   claimPaths,
   controllerOf,
@@ -44,7 +44,7 @@ function finalizerWarnings(etcd: EtcdCluster): RunWarning[] {
 
 export function unfinishedWarnings(
   etcd: EtcdCluster,
-  loads: readonly Load[],
+  loads: readonly RunningLoad[],
   nowNs: number,
 ): RunWarning[] {
   return [

@@ -4,7 +4,7 @@ import type {
   CallCheck,
   LoaderCall,
   LoaderCallOf,
-  Selection,
+  ObjectSelection,
 } from '../../../spec/scenario/index.ts';
 import { Settings } from './settings.ts';
 import type { Survey } from './survey.ts';
@@ -28,7 +28,7 @@ const CONTROLLERS = /^(Deployment|Replica(Set|tionController)|StatefulSet|Daemon
 /** Methods that need no `start`. */
 const STATELESS = /^(Sleep|Timer|WaitFor(RunningPods|BoundPVCs|AvailablePVs))$/;
 
-function selectionOf({ start, survey, identifier }: Call, kind: string): Selection {
+function selectionOf({ start, survey, identifier }: Call, kind: string): ObjectSelection {
   if (start.text('fieldSelector', '') !== '') {
     survey.skip('field', `fieldSelector of ${identifier}`, 'not modelled', true);
   }

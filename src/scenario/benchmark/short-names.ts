@@ -1,5 +1,5 @@
 /** With a benchmark, `-s NAME=VALUE` sets one of its variables, and `-s nodes=N` the node count. */
-import { entryOf, type MapNode, type Node } from '../document.ts';
+import { type DocumentNode, entryOf, type MapNode } from '../document.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
 
 export const NODES_NAME = /^[Nn]odes$/;
@@ -8,7 +8,7 @@ export function isShortName(path: string): boolean {
   return /^\w+$/.test(path) && !Object.hasOwn(scenarioGroup.fields, path);
 }
 
-function childOf(node: Node | undefined, key: string): Node | undefined {
+function childOf(node: DocumentNode | undefined, key: string): DocumentNode | undefined {
   return node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
 }
 

@@ -2,16 +2,16 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { parseUnit } from '../../../spec/units/index.ts';
-import { entryOf, type Node } from '../document.ts';
+import { type DocumentNode, entryOf } from '../document.ts';
 import { isOpenEnded } from '../open-ended.ts';
 
 const LOAD_SETTING = /^kubernetes\.(objects|load)(\b.*\.(copies|replicas|pods|rate|clients))?$/;
 
-function child(node: Node | undefined, key: string): Node | undefined {
+function child(node: DocumentNode | undefined, key: string): DocumentNode | undefined {
   return node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
 }
 
-function nodesIn(root: Node): number {
+function nodesIn(root: DocumentNode): number {
   const groups = child(child(root, 'kubernetes'), 'nodeGroups');
   const counts = groups?.kind === 'list' ? groups.items.map((group) => child(group, 'count')) : [];
   return counts.reduce((sum, count) => {
@@ -28,8 +28,8 @@ export function hasProduction(kubernetes: Scenario['kubernetes']): boolean {
 /** `file` and `changed` are the scenario's tree before and after the settings. */
 export function withAddedNodes(
   scenario: Scenario,
-  file: Node,
-  changed: Node,
+  file: DocumentNode,
+  changed: DocumentNode,
   settings: readonly { readonly path: string }[],
 ): Scenario {
   const { kubernetes } = scenario;

@@ -5,9 +5,9 @@
 
 import type { ProblemCode } from '../codes.ts';
 import { describeNode, headSpan } from '../descriptions.ts';
-import { entryOf, type Node } from '../document.ts';
+import { type DocumentNode, entryOf } from '../document.ts';
 import { nearestName } from '../nearest.ts';
-import type { ProblemDetails, Span } from '../problem.ts';
+import type { ProblemDetails, SourceSpan } from '../problem.ts';
 import { isManifestTrue, MANIFEST_BOOLEAN } from './booleans.ts';
 import { parseQuantity } from './quantity.ts';
 
@@ -16,7 +16,7 @@ const NAMES_SHOWN = 14;
 export type CursorProblem = (
   code: ProblemCode,
   path: string,
-  span: Span | null,
+  span: SourceSpan | null,
   message: string,
   details?: ProblemDetails,
 ) => void;
@@ -24,15 +24,15 @@ export type CursorProblem = (
 /** A position in a YAML tree. A null value counts as absent, as in Kubernetes. */
 export class Cursor {
   readonly path: string;
-  readonly #node: Node | undefined;
-  readonly #span: Span | null;
+  readonly #node: DocumentNode | undefined;
+  readonly #span: SourceSpan | null;
   readonly #problem: CursorProblem;
 
   constructor(
-    node: Node | undefined,
+    node: DocumentNode | undefined,
     path: string,
     problem: CursorProblem,
-    span: Span | null = null,
+    span: SourceSpan | null = null,
   ) {
     this.#node = node?.kind === 'scalar' && node.isNull && !node.quoted ? undefined : node;
     this.path = path;

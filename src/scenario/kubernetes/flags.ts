@@ -7,22 +7,14 @@
 
 import { minorVersion } from '../../../spec/objects/index.ts';
 import { parseGoDuration } from '../../../spec/units/index.ts';
-import type { ProblemCode } from '../codes.ts';
+import type { FlagProblem } from '../extra-args.ts';
 import { nearestName } from '../nearest.ts';
-import type { ProblemDetails } from '../problem.ts';
 
 export type ComponentName =
   | 'kube-apiserver'
   | 'kube-controller-manager'
   | 'kube-scheduler'
   | 'cloud-controller-manager';
-
-export type FlagProblem = (
-  flag: string,
-  code: ProblemCode,
-  message: string,
-  details?: ProblemDetails,
-) => void;
 
 const common = `allow-metric-labels allow-metric-labels-manifest authentication-kubeconfig
   authentication-skip-lookup authentication-token-webhook-cache-ttl

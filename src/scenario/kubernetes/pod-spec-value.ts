@@ -1,14 +1,14 @@
 /** Validates a PodSpec given as a value instead of text, and computes its requests. */
 
 import { IDLE_BEHAVIOUR, type PodSpec } from '../../../spec/objects/index.ts';
-import type { MapEntry, Node } from '../document.ts';
+import type { DocumentNode, MapEntry } from '../document.ts';
 import { Cursor } from './cursor.ts';
 import { podSpecOf } from './pod-spec.ts';
 import { imageOf } from './pods.ts';
 
 const NOWHERE = { source: { file: '', text: '' }, start: 0, end: 0 };
 
-function nodeOf(value: unknown): Node {
+function nodeOf(value: unknown): DocumentNode {
   if (Array.isArray(value)) return { kind: 'list', items: value.map(nodeOf), span: NOWHERE };
   if (typeof value === 'object' && value !== null) {
     const entries = Object.entries(value).map(

@@ -9,14 +9,14 @@ import {
   formatShare,
   healthClause,
 } from '../../output/index.ts';
-import type { Comparison } from './comparisons.ts';
+import type { ChangeComparison } from './comparisons.ts';
 import { failsHost } from './exercise-checks.ts';
 
 /** Two elections with the same settings can differ by nearly this much. */
 const CHANCE = { factor: 1.5, seconds: 2 };
 
 /** Undefined unless both sides have the harm. */
-function sharedClause(change: CheckedChange, { trial }: Comparison): string | undefined {
+function sharedClause(change: CheckedChange, { trial }: ChangeComparison): string | undefined {
   const { facts, before, after } = change;
   if (!before || !after) return undefined;
   if (facts?.kind === 'health' && facts.measure !== 'spare') {
@@ -43,7 +43,7 @@ function isSlower({ before, after }: CheckedChange): boolean {
 }
 
 /** At most one sentence of each sort for an exercise, because one harm shows in many checks. */
-export function cautionsOf(comparison: Comparison): string[] {
+export function cautionsOf(comparison: ChangeComparison): string[] {
   const { trial, changes, occasional = [], foreseen = [] } = comparison;
   const when = CIRCUMSTANCES[`exercise=${trial.exercise.kind}`];
   const passed = changes.filter(({ verdict }) => verdict === 'pass');

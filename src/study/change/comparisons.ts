@@ -16,7 +16,7 @@ import {
   type ExerciseChecks,
   failsHost,
 } from './exercise-checks.ts';
-import { ABOUT, type Side } from './side-checks.ts';
+import { ABOUT, type SimulatedSide } from './side-checks.ts';
 
 export interface ChangeStudy extends ScenarioSource {
   /** It must not simulate a run twice: the baseline is asked for often. */
@@ -31,11 +31,11 @@ export interface ComparisonPlan {
   readonly seeds: number;
 }
 
-export interface Comparison extends ExerciseChecks {
+export interface ChangeComparison extends ExerciseChecks {
   readonly trial: ComparisonPlan;
   /** Absent if the change shows no harm at all, so that the baseline did not have to run. */
-  readonly before?: Side;
-  readonly after: Side;
+  readonly before?: SimulatedSide;
+  readonly after: SimulatedSide;
 }
 
 function showsNoHarm({ thresholds, inherited, changes }: ExerciseChecks): boolean {
@@ -57,7 +57,7 @@ export class Comparisons {
     this.#options = options;
   }
 
-  async of(trial: ComparisonPlan): Promise<Comparison> {
+  async of(trial: ComparisonPlan): Promise<ChangeComparison> {
     const { exercise, applied } = trial;
     if (!comparesFigures(exercise) && !failsHost(exercise)) {
       const alone = await this.alone(trial);
@@ -68,7 +68,7 @@ export class Comparisons {
   }
 
   /** Runs only the change. Undefined if it shows harm, which the baseline may have too. */
-  async alone(trial: ComparisonPlan): Promise<Comparison | undefined> {
+  async alone(trial: ComparisonPlan): Promise<ChangeComparison | undefined> {
     const [after] = await this.#sides(trial, [trial.applied]);
     const checks = checkExercise(trial.exercise, after, after, this.#options);
     if (!showsNoHarm(checks)) return undefined;
@@ -79,14 +79,16 @@ export class Comparisons {
   async #sides(
     { exercise, bounded, seeds }: ComparisonPlan,
     versions: readonly ComparisonPlan['applied'][],
-  ): Promise<Side[]> {
+  ): Promise<SimulatedSide[]> {
     const values = versions.map((changes) => ({
       ...exercise.apply(this.#proposal.scenarioWith(changes, bounded)),
       replications: seeds,
     }));
     const scenarios = values.map((value) => this.#study.read(value, exercise.kind === 'standard'));
     const all = await this.#study.simulate(scenarios, `gate, ${exercise.kind}`);
-    const axes: Side['axes'] = comparesFigures(exercise) ? {} : { exercise: exercise.kind };
+    const axes: SimulatedSide['axes'] = comparesFigures(exercise)
+      ? {}
+      : { exercise: exercise.kind };
     return scenarios.map((scenario, i) => {
       const runs = all[i].map((run) => ({ ...run, point: 0 }));
       const [point] = summarize(runs, [{ scenario, axes }], ABOUT).points;
@@ -95,7 +97,10 @@ export class Comparisons {
   }
 }
 
-export function checksOf({ thresholds, changes }: Comparison): { name: string; verdict: string }[] {
+export function checksOf({
+  thresholds,
+  changes,
+}: ChangeComparison): { name: string; verdict: string }[] {
   return [
     ...thresholds.map(({ threshold: { metric, expect, verdict } }) => ({
       name: `${metric} ${expect}`,
@@ -105,7 +110,7 @@ export function checksOf({ thresholds, changes }: Comparison): { name: string; v
   ];
 }
 
-export const fails = (comparison: Comparison): boolean =>
+export const fails = (comparison: ChangeComparison): boolean =>
   checksOf(comparison).some(({ verdict }) => verdict === 'fail');
-export const passes = (comparison: Comparison): boolean =>
+export const passes = (comparison: ChangeComparison): boolean =>
   checksOf(comparison).every(({ verdict }) => verdict === 'pass');

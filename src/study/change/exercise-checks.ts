@@ -4,7 +4,7 @@ import type { Exercise } from '../../import/index.ts';
 import type { CheckedChange } from '../../output/index.ts';
 import type { GateOptions } from '../baseline.ts';
 import { stuckPods } from './queued-pods.ts';
-import { checkSides, type Side, type SideChecks } from './side-checks.ts';
+import { checkSides, type SideChecks, type SimulatedSide } from './side-checks.ts';
 
 type Kind = Exercise['kind'];
 
@@ -56,8 +56,8 @@ function withSlack(options: GateOptions, seconds: number): GateOptions {
 
 function failureChanges(
   kind: Kind,
-  before: Side,
-  after: Side,
+  before: SimulatedSide,
+  after: SimulatedSide,
   options: GateOptions,
 ): CheckedChange[] {
   return (SIGNALS[kind] ?? []).flatMap(([signals, seconds]) =>
@@ -73,7 +73,7 @@ function signalOf({ facts }: CheckedChange): string {
   return facts?.kind === 'health' ? `${facts.signal.kind} ${facts.signal.subject}` : '';
 }
 
-function spareHosts({ runs: [{ health = [] }] }: Side): number | undefined {
+function spareHosts({ runs: [{ health = [] }] }: SimulatedSide): number | undefined {
   return health.find(({ kind, subject }) => kind === 'redundancy' && subject === 'hosts')?.wanted;
 }
 
@@ -84,7 +84,12 @@ export interface ExerciseChecks extends SideChecks {
   readonly foreseen?: readonly CheckedChange[];
 }
 
-function hostFailureChecks(kind: Kind, before: Side, after: Side, options: GateOptions) {
+function hostFailureChecks(
+  kind: Kind,
+  before: SimulatedSide,
+  after: SimulatedSide,
+  options: GateOptions,
+) {
   const all = failureChanges(kind, before, after, options);
   const good = all.filter(({ verdict }) => verdict === 'pass');
   const bad = all.filter(({ verdict }) => verdict !== 'pass');
@@ -103,8 +108,8 @@ function hostFailureChecks(kind: Kind, before: Side, after: Side, options: GateO
 
 export function checkExercise(
   exercise: Exercise,
-  before: Side,
-  after: Side,
+  before: SimulatedSide,
+  after: SimulatedSide,
   options: GateOptions,
 ): ExerciseChecks {
   const { kind } = exercise;

@@ -12,8 +12,8 @@ import { drainSteps, totalNodes } from '../../scenario/index.ts';
 import { type Blame, blame } from '../../trial/index.ts';
 import type { GateOptions } from '../baseline.ts';
 import {
+  type ChangeComparison,
   type ChangeStudy,
-  type Comparison,
   type ComparisonPlan,
   Comparisons,
   checksOf,
@@ -22,7 +22,7 @@ import {
 } from './comparisons.ts';
 import { comparesFigures, failsHost } from './exercise-checks.ts';
 import { boundClient, isAmong, nodesIn, proposalReport, stepSeconds, summaryOf } from './report.ts';
-import type { Side } from './side-checks.ts';
+import type { SimulatedSide } from './side-checks.ts';
 
 export type { ChangeStudy } from './comparisons.ts';
 
@@ -34,7 +34,7 @@ export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'toleranc
 export interface JudgedProposal {
   readonly report: CheckReport;
   /** The runs of the standard load, or of the steady cluster; absent if nothing was simulated. */
-  readonly standard?: { readonly before: Side; readonly after: Side };
+  readonly standard?: { readonly before: SimulatedSide; readonly after: SimulatedSide };
 }
 
 /** In a larger cluster, one run has enough samples, and takes long. */
@@ -45,14 +45,14 @@ const CLEAR_FACTOR = 1.5;
 const RERUNS_MAX = 12;
 
 /** The result of one exercise, and the reason if its harm is no proof. */
-type Finding = [Comparison, Doubt?];
+type Finding = [ChangeComparison, Doubt?];
 type Accused = Pick<Blame<ManifestChange>, 'guilty' | 'undecided'>;
 type Guilt = Map<ManifestChange, 'guilty' | 'suspect'>;
 
 const isProof = ([comparison, doubt]: Finding): boolean => fails(comparison) && !doubt;
 
 /** Whether another run of a large cluster could differ: only a latency fails, and not by far. */
-function mayBeChance({ changes, inherited }: Comparison): boolean {
+function mayBeChance({ changes, inherited }: ChangeComparison): boolean {
   const failed = changes.filter(({ verdict }) => verdict === 'fail');
   if (failed.length === 0) return inherited.length === 0;
   return failed.every(
@@ -63,7 +63,7 @@ function mayBeChance({ changes, inherited }: Comparison): boolean {
 }
 
 /** The harm that is no proof becomes inconclusive. */
-function doubted(comparison: Comparison): Comparison {
+function doubted(comparison: ChangeComparison): ChangeComparison {
   const open = <T extends { verdict: string }>(check: T): T =>
     check.verdict === 'fail' ? { ...check, verdict: 'inconclusive' } : check;
   const { thresholds, changes } = comparison;
@@ -86,7 +86,7 @@ function isSevere(change: CheckedChange): boolean {
   return facts?.kind === 'health' ? facts.measure === 'outage' : facts?.kind === 'work';
 }
 
-function hasFinished({ trial, after }: Comparison): boolean {
+function hasFinished({ trial, after }: ChangeComparison): boolean {
   const steps = [
     ...trial.exercise.workloads.map(({ load }) => load),
     ...drainSteps(after.scenario).keys(),
@@ -94,7 +94,7 @@ function hasFinished({ trial, after }: Comparison): boolean {
   return steps.every((step) => stepSeconds(step, after) !== undefined);
 }
 
-function lacksRoom({ before, after, changes }: Comparison): boolean {
+function lacksRoom({ before, after, changes }: ChangeComparison): boolean {
   if (before === undefined) return false;
   const preempted = (after.point.pods?.victims ?? 0) > (before.point.pods?.victims ?? 0);
   return (
@@ -122,7 +122,7 @@ class Judge {
   async #previewed(
     { exercise, passDecides }: Preview,
     applied: readonly ManifestChange[],
-  ): Promise<Comparison | undefined> {
+  ): Promise<ChangeComparison | undefined> {
     const trial = { exercise, applied, bounded: [], seeds: this.#seeds ?? 1 };
     if (!comparesFigures(exercise)) {
       const found = await this.#comparisons.alone(trial);
@@ -140,13 +140,16 @@ class Judge {
   }
 
   /** Adds time and paired runs while a result may be chance. After a failure, it adds no runs. */
-  async #settled(trial: Omit<ComparisonPlan, 'seeds'>, isDecided: boolean): Promise<Comparison> {
+  async #settled(
+    trial: Omit<ComparisonPlan, 'seeds'>,
+    isDecided: boolean,
+  ): Promise<ChangeComparison> {
     const { exercise, applied } = trial;
     for (const preview of exercise.previews ?? []) {
       const found = await this.#previewed(preview, applied);
       if (found !== undefined) return found;
     }
-    const withSeeds = (seeds: number): Promise<Comparison> =>
+    const withSeeds = (seeds: number): Promise<ChangeComparison> =>
       this.#comparisons.of({ ...trial, seeds });
     if (this.#seeds !== undefined) return withSeeds(this.#seeds);
     const own = this.#study.read(this.#proposal.scenarioWith([]));
@@ -196,11 +199,11 @@ class Judge {
    * leaving one out does not help, so those are then tried alone.
    */
   async #blame<Suspect>(
-    harm: Comparison,
+    harm: ChangeComparison,
     suspects: readonly Suspect[],
     trialWith: (kept: readonly Suspect[]) => Partial<ComparisonPlan>,
   ): Promise<Blame<Suspect>> {
-    const failing = (comparison: Comparison): string[] =>
+    const failing = (comparison: ChangeComparison): string[] =>
       checksOf(comparison).flatMap(({ name, verdict }) => (verdict === 'fail' ? name : []));
     const names = failing(harm);
     const remaining = async (kept: readonly Suspect[]): Promise<number | null> => {

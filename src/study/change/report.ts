@@ -26,9 +26,9 @@ import {
 } from '../../output/index.ts';
 import { printable, totalNodes } from '../../scenario/index.ts';
 import { cautionsOf } from './cautions.ts';
-import { type Comparison, fails } from './comparisons.ts';
+import { type ChangeComparison, fails } from './comparisons.ts';
 import { comparesFigures, failsHost } from './exercise-checks.ts';
-import { ABOUT, type Side } from './side-checks.ts';
+import { ABOUT, type SimulatedSide } from './side-checks.ts';
 
 type Rule = Exercise['rules'][number];
 
@@ -53,11 +53,11 @@ const FAILURES: Partial<Record<Exercise['kind'], string>> = {
 /** Of the workloads that one change restarts, this many are named. */
 const ROLLOUTS_MAX = 3;
 
-export const nodesIn = ({ after }: Comparison): number =>
+export const nodesIn = ({ after }: ChangeComparison): number =>
   totalNodes(after.scenario.kubernetes?.nodeGroups ?? []);
 
 /** The duration of a step in the first run; undefined unless it finished in every run. */
-export function stepSeconds(step: string, { runs }: Side): number | undefined {
+export function stepSeconds(step: string, { runs }: SimulatedSide): number | undefined {
   const { values } = figureValues(stepSelector(step), 'mean', runs);
   return values.includes(null) ? undefined : (values[0] ?? undefined);
 }
@@ -90,7 +90,7 @@ export function isAmong({ name }: Rule, names: readonly string[]): boolean {
   return names.includes(name) || names.includes(name.replace(/-\d+$/, ''));
 }
 
-function rulesOf({ object, names }: ManifestChange, { trial }: Comparison): Rule[] {
+function rulesOf({ object, names }: ManifestChange, { trial }: ChangeComparison): Rule[] {
   const [kind] = object.split(' ');
   return trial.exercise.rules.filter((rule) => {
     if (kind === '') return true;
@@ -99,7 +99,7 @@ function rulesOf({ object, names }: ManifestChange, { trial }: Comparison): Rule
   });
 }
 
-function exercisedBy(change: ManifestChange, comparison: Comparison): string[] {
+function exercisedBy(change: ManifestChange, comparison: ChangeComparison): string[] {
   const { trial, after } = comparison;
   const rules = rulesOf(change, comparison);
   const failure = FAILURES[trial.exercise.kind];
@@ -120,7 +120,7 @@ function exercisedBy(change: ManifestChange, comparison: Comparison): string[] {
 }
 
 /** The runs that try the whole cluster with the change in it, and not the change by name. */
-function generalWays(own: readonly Comparison[]): string[] {
+function generalWays(own: readonly ChangeComparison[]): string[] {
   const exercises = own.map(({ trial }) => trial.exercise);
   const isLoaded = exercises.some(({ kind }) => kind === 'standard');
   const failures = exercises.filter(failsHost).flatMap(({ kind }) => FAILURES[kind] ?? []);
@@ -132,7 +132,7 @@ function inWords(ways: readonly string[]): string {
 }
 
 /** The components, agents and users of loads that got a response of 429. */
-function throttled({ point, scenario }: Side): string[] {
+function throttled({ point, scenario }: SimulatedSide): string[] {
   // An eviction that a disruption budget refuses also gets 429.
   const isRefusing = point.metrics.some(
     ({ name, estimates }) => name === REJECTIONS && estimates.count?.mean,
@@ -150,7 +150,10 @@ function located({ change, text }: Remark): LocatedRemark {
   return { file, line, object, text };
 }
 
-function untested(changes: readonly JudgedChange[], all: readonly Comparison[]): LocatedRemark[] {
+function untested(
+  changes: readonly JudgedChange[],
+  all: readonly ChangeComparison[],
+): LocatedRemark[] {
   const flags = all.flatMap(({ after: { scenario } }) => [
     ...scenario.etcd.flagsWithoutEffect,
     ...(scenario.kubernetes?.flagsWithoutEffect ?? []),
@@ -186,7 +189,7 @@ function untested(changes: readonly JudgedChange[], all: readonly Comparison[]):
 function untriedSettings(
   proposal: Proposal,
   source: ScenarioSource,
-  [first]: readonly Comparison[],
+  [first]: readonly ChangeComparison[],
 ): LocatedRemark[] {
   if (first?.trial.exercise.kind !== 'standard' || first.after.scenario.faults.length > 0)
     return [];
@@ -197,7 +200,7 @@ function untriedSettings(
     : [];
 }
 
-function unfinishedOf(all: readonly Comparison[]): string[] {
+function unfinishedOf(all: readonly ChangeComparison[]): string[] {
   const keys = all
     .filter((one) => !fails(one))
     .flatMap(({ trial, after }) =>
@@ -208,7 +211,7 @@ function unfinishedOf(all: readonly Comparison[]): string[] {
   return keys.length > 0 ? [`The run ended before the rollout of ${listed(keys)} did.`] : [];
 }
 
-function shrinkingOf(all: readonly Comparison[]): string[] {
+function shrinkingOf(all: readonly ChangeComparison[]): string[] {
   const smaller = all.find(
     (one) => one.trial.exercise.kind in FAILURES && nodesIn(one) < nodesIn(all[0]),
   );
@@ -234,7 +237,7 @@ function assumptionsOf({ assumptions, clients }: Proposal, rules: readonly Rule[
 }
 
 /** The changed side of each exercise, from which the answer takes its causes. */
-export function summaryOf(all: readonly Comparison[]): Summary {
+export function summaryOf(all: readonly ChangeComparison[]): Summary {
   // Of two runs with the same axes, the later one has the standard load, and so the diagnosis.
   const shown = all.filter((_, i) => !all[i + 1] || !comparesFigures(all[i + 1].trial.exercise));
   const runs = shown.flatMap(({ after }, point) => after.runs.map((run) => ({ ...run, point })));
@@ -255,7 +258,7 @@ export function summaryOf(all: readonly Comparison[]): Summary {
 export function proposalReport(
   proposal: Proposal,
   source: ScenarioSource,
-  all: readonly Comparison[],
+  all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
 ): Omit<ProposalReport, 'nodes' | 'reruns'> {
   const described = proposal.changes.map((change) => {

@@ -7,7 +7,7 @@ import { checkedDurations, type GateOptions, gatedChanges } from '../baseline.ts
 import { changeLimits } from '../change-limits.ts';
 import type { ResultPoint } from '../result-set.ts';
 
-export interface Side extends ResultPoint {
+export interface SimulatedSide extends ResultPoint {
   readonly point: PointSummary;
 }
 
@@ -23,7 +23,11 @@ export const ABOUT = { version: VERSION, modelRevision: MODEL_REVISION, command:
 
 const STEP_SLACKS = new Map(STANDARD_STEPS.map((name) => [name, 5]));
 
-export function checkSides(before: Side, after: Side, given: GateOptions): SideChecks {
+export function checkSides(
+  before: SimulatedSide,
+  after: SimulatedSide,
+  given: GateOptions,
+): SideChecks {
   const limits = changeLimits({ stepSlackSeconds: STEP_SLACKS, requiresLatencies: true, ...given });
   const changes = judgeSides(before, after, limits);
   const failedBefore = changes.flatMap((one) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { KubectlLoad } from '../../../models/workload/kubectl-load.ts';
-import { Steps } from '../../../models/workload/steps.ts';
+import { LoadSteps } from '../../../models/workload/steps.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import { ADMIN, fakeCluster } from '../../support/fake-cluster.ts';
 
@@ -26,7 +26,7 @@ function running(command: string, changes: Partial<Command> = {}) {
   const client = c.library.client(c.clientOptions('load/get'));
   const times: number[] = [];
   new KubectlLoad(c.ctx, load, client, {
-    steps: new Steps(c.ctx, [load]),
+    steps: new LoadSteps(c.ctx, [load]),
     library: c.library,
   }).start(0);
   const { handle } = c.endpoint;

@@ -79,7 +79,7 @@ const OPERATIONS: Readonly<Record<Instance['operation'], Operation>> = {
   },
 };
 
-export class Phases {
+export class LoaderPhases {
   readonly #framework: Framework;
   /** The number of objects, by namespace, kind and base name. */
   readonly #counts = new Map<string, number>();

@@ -10,7 +10,7 @@ import type { StepReport } from '../report.ts';
 import { builtIn, type Tool } from '../tool.ts';
 import { type Framework, frameworkOf, POLL_NS, RETRIES } from './framework.ts';
 import { Measurements } from './measurements.ts';
-import { Phases } from './phases.ts';
+import { LoaderPhases } from './phases.ts';
 
 const CLEANUP = 'delete namespaces';
 
@@ -56,7 +56,7 @@ function* deleteNamespace(
 export function* runClusterLoader(tool: Tool, plan: LoaderPlan): Process {
   const { driver, log } = tool;
   const framework = frameworkOf(tool, plan.nodes);
-  const [phases, measurements] = [new Phases(framework), new Measurements(framework)];
+  const [phases, measurements] = [new LoaderPhases(framework), new Measurements(framework)];
   const weights = plan.steps.map(({ phases: all }) =>
     all.reduce((sum, { namespaces, bundle }) => sum + namespaces.length * bundle.length, 1),
   );

@@ -1,7 +1,7 @@
 /** How kube-burner deletes what a job has created. */
 import type { Process } from '../../../../engine/core/index.ts';
 import type { Labels } from '../../../../spec/objects/index.ts';
-import type { BurnerObject, Selection } from '../../../../spec/scenario/index.ts';
+import type { BurnerObject, ObjectSelection } from '../../../../spec/scenario/index.ts';
 import { isSuccess } from '../../../client-go/index.ts';
 import { scopeOf } from '../drafts.ts';
 import { statusOf } from '../driver.ts';
@@ -9,7 +9,7 @@ import { builtIn } from '../tool.ts';
 import { type Executor, LABEL, select } from './executor.ts';
 import { waitForDeletion } from './waits.ts';
 
-export function* deleteCollection(ex: Executor, selection: Selection): Process {
+export function* deleteCollection(ex: Executor, selection: ObjectSelection): Process {
   yield* ex.tool.call(ex.dynamic, {
     verb: 'deletecollection',
     ...scopeOf(selection),
@@ -37,7 +37,11 @@ export function* deleteNamespaces(ex: Executor, labels: Labels): Process {
 }
 
 /** Deletes each collection, and then waits for the namespaced ones. */
-function* deleteCollections(ex: Executor, selections: readonly Selection[], waits = true): Process {
+function* deleteCollections(
+  ex: Executor,
+  selections: readonly ObjectSelection[],
+  waits = true,
+): Process {
   for (const selection of selections) yield* deleteCollection(ex, selection);
   for (const selection of waits ? selections : []) {
     if (selection.kind.isNamespaced) yield* waitForDeletion(ex, ex.dynamic, selection);
@@ -49,7 +53,7 @@ function collectionsOf(
   object: BurnerObject,
   labels: Labels,
   others: Iterable<string>,
-): Selection[] {
+): ObjectSelection[] {
   const namespaces = object.kind.isNamespaced ? (ex.namedNamespaces.get(object) ?? others) : [''];
   return [...namespaces].map((namespace) => select(object.kind, labels, namespace));
 }

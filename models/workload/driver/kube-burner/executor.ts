@@ -6,7 +6,7 @@ import type {
   BurnerObject,
   BurnerPlan,
   KindRef,
-  Selection,
+  ObjectSelection,
   TemplateUse,
 } from '../../../../spec/scenario/index.ts';
 import { Limiter } from '../limiter.ts';
@@ -24,7 +24,7 @@ export const LABEL = {
   churn: 'kube-burner.io/churn-delete',
 } as const;
 
-export function select(kind: KindRef, labels: Labels, namespace = ''): Selection {
+export function select(kind: KindRef, labels: Labels, namespace = ''): ObjectSelection {
   return { kind, selector: selectorOf(labels), namespace };
 }
 

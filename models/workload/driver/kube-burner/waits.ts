@@ -1,7 +1,7 @@
 /** kube-burner's waits, which list the objects once a second (pkg/burner/waiters.go). */
 import { NS_PER_S, type Process } from '../../../../engine/core/index.ts';
 import type { Job, KubeObject, ObjectOf, ResourceWith } from '../../../../spec/objects/index.ts';
-import type { BurnerObject, Selection } from '../../../../spec/scenario/index.ts';
+import type { BurnerObject, ObjectSelection } from '../../../../spec/scenario/index.ts';
 import type { Task } from '../driver.ts';
 import type { Clientset } from '../tool.ts';
 import { type Executor, LABEL, select } from './executor.ts';
@@ -44,7 +44,7 @@ interface Wait {
   pending(): Task<readonly KubeObject[] | null>;
 }
 
-function* waitUntil(ex: Executor, { kind }: Selection, wait: Wait): Process {
+function* waitUntil(ex: Executor, { kind }: ObjectSelection, wait: Wait): Process {
   const { tool } = ex;
   let seen = '';
   let obstacle = `no list of ${kind.kind} objects succeeded`;
@@ -70,14 +70,14 @@ function* waitUntil(ex: Executor, { kind }: Selection, wait: Wait): Process {
 export function waitForDeletion(
   ex: Executor,
   client: Clientset,
-  selection: Selection,
+  selection: ObjectSelection,
   intervalNs = NS_PER_S,
 ): Process {
   const pending: Wait['pending'] = () => ex.tool.list(client, selection);
   return waitUntil(ex, selection, { state: 'deleted', intervalNs, timeoutNs: Infinity, pending });
 }
 
-function waitForReadiness(ex: Executor, selection: Selection): Process {
+function waitForReadiness(ex: Executor, selection: ObjectSelection): Process {
   const { resource } = selection.kind;
   const isTyped = resource === 'pods' || resource === 'persistentvolumeclaims';
   const limiter = isTyped || resource === 'jobs' ? ex.limiter : ex.waitLimiter;

@@ -5,7 +5,7 @@ import type { Configuration } from '../configuration.ts';
 import { at, type JsonMap, textOf } from '../json.ts';
 import { groupOf } from '../kinds.ts';
 import { STORED_BYTES } from '../stored-size.ts';
-import type { Tally } from '../tally.ts';
+import type { ImportTally } from '../tally.ts';
 import type { NamedObject } from '../workloads.ts';
 import { ClusterApi, isControlPlane } from './cluster-api.ts';
 import { readEksctl } from './eksctl.ts';
@@ -47,10 +47,10 @@ function isFromServer({ value }: Held): boolean {
 export class DeclaredClusters {
   machines: readonly MachineGroup[] = [];
   readonly #held: Held[] = [];
-  readonly #tally: Tally;
+  readonly #tally: ImportTally;
   readonly #configuration: Configuration;
 
-  constructor(tally: Tally, configuration: Configuration) {
+  constructor(tally: ImportTally, configuration: Configuration) {
     this.#tally = tally;
     this.#configuration = configuration;
   }

@@ -4,7 +4,7 @@ import { kubeletOf } from '../configuration.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, textOf } from '../json.ts';
 import type { NodesFound } from '../nodes.ts';
 import { unmodelled } from '../omissions.ts';
-import type { NoteTaker, Tally } from '../tally.ts';
+import type { ImportTally, NoteTaker } from '../tally.ts';
 import { type MachineSize, sizeOfMachineType } from './machine-types.ts';
 import { unreadPart } from './settings.ts';
 
@@ -82,7 +82,7 @@ export function withMachines(
   nodes: NodesFound,
   groups: readonly MachineGroup[],
   { kubelet, kubeProxy }: { readonly kubelet: JsonMap; readonly kubeProxy: JsonMap },
-  tally: Tally,
+  tally: ImportTally,
 ): NodesFound {
   const workers = groups.filter(({ isControlPlane }) => !isControlPlane);
   const hosts = nodes.controlPlane.length > 0 ? [] : groups.filter((one) => one.isControlPlane);
