@@ -16,14 +16,13 @@ export interface Step {
   readonly fingerprint?: () => string;
 }
 
-/** Tests that write a table or a snapshot if WAVETANK_UPDATE is set. */
-function writingTests(root: string): string[] {
+/** Tests with these write a table or a snapshot if WAVETANK_UPDATE is set. */
+const WRITES = /support\/(accuracy-table|page-part|golden)|env\.WAVETANK_UPDATE/;
+const RECORDS_WORDING = /support\/wording/;
+
+function testsWith(pattern: RegExp, root: string): string[] {
   return filesBelow(join(root, 'tests'), /\.test\.ts$/)
-    .filter((path) =>
-      /support\/(accuracy-table|page-part|golden)|env\.WAVETANK_UPDATE/.test(
-        readFileSync(path, 'utf8'),
-      ),
-    )
+    .filter((path) => pattern.test(readFileSync(path, 'utf8')))
     .map((path) => relative(root, path));
 }
 
@@ -58,7 +57,7 @@ export function stepsOf(root: string): Step[] {
   const quick = (slow: Step): Step => ({ ...slow, isSlow: false });
   const names = experimentNames(root);
   const experiments = names.map((name) => `experiments/${name}/experiment.yaml`);
-  const writers = writingTests(root);
+  const writers = testsWith(WRITES, root);
   const measured = writers.filter((path) => /observed|footprint|scheduler-perf/.test(path));
   const snapshots = writers.filter((path) => !measured.includes(path));
   const measurements = [
@@ -94,6 +93,7 @@ export function stepsOf(root: string): Step[] {
     table('sizing', 'compare'),
     table('own-cluster', 'forecast'),
     ...['claims', 'symptoms', 'index', 'accuracy'].map(page),
+    tests('wording', testsWith(RECORDS_WORDING, root), ['examples', 'tests/testdata']),
     quick(tests('snapshots', snapshots, ['README.md', 'docs', 'examples', 'tests/testdata'])),
   ];
 }

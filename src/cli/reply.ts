@@ -1,4 +1,6 @@
 /** What a command returns, and the one place that prints it. */
+
+import type { Summary } from '../analyze/index.ts';
 import {
   type Answer,
   type CheckReport,
@@ -6,6 +8,7 @@ import {
   markdownText,
   screenText,
 } from '../output/index.ts';
+import type { RunWarning } from '../run/index.ts';
 import type { Streams } from './io.ts';
 
 export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
@@ -24,6 +27,10 @@ export interface Reply {
   readonly csv?: () => string;
   /** What `gate` found. It has no JSON form. */
   readonly report?: CheckReport;
+  /** What `sweep` found. It has no JSON form. */
+  readonly summary?: Summary;
+  /** What `validate` warns of. It has no JSON form. */
+  readonly warnings?: readonly RunWarning[];
   /** What --plot adds. */
   readonly plot?: string;
   /** Raw text that follows everything else. */

@@ -1,8 +1,13 @@
 /** The typed answer of a `call`, for tests whose subject is not the wording. */
-import type { PointSummary, Summary } from '../../src/analyze/index.ts';
+import type { Diagnosis, Note, PointSummary, Summary } from '../../src/analyze/index.ts';
+import type { Advice } from '../../src/output/advice.ts';
 import { type GateCheck, gateChecks } from '../../src/output/gate/checks.ts';
 import type { ProposalReport } from '../../src/output/gate/proposal-report.ts';
 import type { CheckReport, ComparisonFindings } from '../../src/output/index.ts';
+import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
+import type { SizeFindings } from '../../src/output/plan/size-details.ts';
+import type { ReviewFindings } from '../../src/output/review.ts';
+import type { RunWarning } from '../../src/run/index.ts';
 import { type Printed, replyOf } from './support.ts';
 
 function present<T>(value: T | undefined, { out, err }: Printed): T {
@@ -15,7 +20,8 @@ export function jsonOf<T>(printed: Printed): T {
   return JSON.parse(present(replyOf(printed).json, printed)());
 }
 
-export const pointOf = (printed: Printed): PointSummary => jsonOf<Summary>(printed).points[0];
+export const summaryOf = (printed: Printed): Summary => replyOf(printed).summary ?? jsonOf(printed);
+export const pointOf = (printed: Printed): PointSummary => summaryOf(printed).points[0];
 export const comparisonOf = (printed: Printed): ComparisonFindings => jsonOf(printed);
 export const reportOf = (printed: Printed): CheckReport =>
   present(replyOf(printed).report, printed);
@@ -37,4 +43,23 @@ export function stageShares(printed: Printed, name: string): number[] {
   return comparisonOf(printed).stages.flatMap(({ stage, shareOfChange }) =>
     stage === name ? (shareOfChange ?? []) : [],
   );
+}
+
+export const diagnosisOf = (printed: Printed): Diagnosis =>
+  present(pointOf(printed).diagnosis, printed);
+export const notesOf = (printed: Printed): readonly Note[] =>
+  present(summaryOf(printed).notes, printed);
+export const sizeOf = (printed: Printed): SizeFindings => jsonOf(printed);
+export const reviewOf = (printed: Printed): ReviewFindings => jsonOf(printed);
+export const adviceOf = (printed: Printed): Advice => jsonOf(printed);
+export const capacityOf = (printed: Printed): CapacityFindings['answers'][number] =>
+  jsonOf<CapacityFindings>(printed).answers[0];
+
+/** What `validate` warns of. */
+export const warningsOf = (printed: Printed): readonly RunWarning[] =>
+  present(replyOf(printed).warnings, printed);
+
+/** The exit code, then the code of each error. */
+export function errorsOf({ code, err }: Printed): (number | string)[] {
+  return [code, ...(err.match(/\bWT\d{4}\b/g) ?? [])];
 }

@@ -6,10 +6,15 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import { causesOfChange, type Effect, summarize } from '../../src/analyze/index.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
+import { openingText, verdictText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
+import { adviceOf, diagnosisOf } from '../cli/typed-answers.ts';
+import { above, assertShape, between, including, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';
 
 const test = suite('diagnosis: causes');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const caseFile = (name: string) => fileURLToPath(new URL(`cases/${name}.yaml`, import.meta.url));
 const etcd = (...set: string[]) => simulate(etcdCluster(picker('causes')), set);
@@ -17,28 +22,34 @@ const kubernetes = (...set: string[]) => simulate(kubernetesCluster(picker('caus
 const kinds = ({ diagnosis }: ReturnType<typeof simulate>) =>
   diagnosis.causes.map(({ kind }) => kind);
 
-/** The first six lines of a failing run, as one line. */
-async function opening(name: string): Promise<string> {
-  const { code, out } = await call([
-    'run',
-    caseFile(name),
-    '--minimal',
-    '--out',
-    join(folder, name),
-  ]);
-  assert.equal(code, 99);
-  return out.split('\n').slice(0, 6).join(' ').replace(/\s+/g, ' ');
+async function failingRun(name: string) {
+  const printed = await call(['run', caseFile(name), '--minimal', '--out', join(folder, name)]);
+  assert.equal(printed.code, 99);
+  record(openingText(printed));
+  return diagnosisOf(printed);
 }
 
 test.after(remove);
 
 test('a starved priority level is named with its holder, its webhook and its remedy', async () => {
-  const text = await opening('apf-starved');
+  const { causes, room, trial } = await failingRun('apf-starved');
   // 40 clients share 3 seats that each take 0.5 s: 37 / 3 x 0.5 s = 6.2 s.
-  assert.match(text, /wait (5\.[7-9]|6\.[0-4])\d s for a seat in the priority level "tenants"/);
-  assert.match(text, /"noisy" holds the seats while it waits \d+ ms for the webhook "policy"/);
-  assert.match(text, /Try: raise nominalConcurrencyShares of "tenants"/);
-  assert.doesNotMatch(text, /Bottleneck|CPU/);
+  assertShape(causes[0], {
+    path: [
+      {
+        kind: 'priority-level',
+        name: 'tenants',
+        seconds: between(5.7, 6.5),
+        consumer: { client: 'load/noisy' },
+      },
+      { kind: 'webhook', name: 'policy', seconds: between(0.4, 0.6) },
+    ],
+  });
+  assertShape(trial?.remedy?.remedies[0], {
+    set: ['kubernetes.kubeAPIServer.priorityLevels.tenants.shares=30'],
+  });
+  assert.equal(room, null);
+  assertShape(causes, lacking({ kind: 'cpu' }));
 });
 
 test('a load that shares the seats of a noisy one is named too', () => {
@@ -48,14 +59,26 @@ test('a load that shares the seats of a noisy one is named too', () => {
     'etcd.members=1',
     'kubernetes.controlPlane.replicas=1',
   ]);
-  assert.match(causeText(diagnosis), /^requests of "(noisy" and "quiet|quiet" and "noisy)" wait/);
+  const [cause] = diagnosis.causes;
+  assert.ok('path' in cause);
+  assert.deepEqual([cause.work?.load, ...cause.bystanders!].sort(), ['noisy', 'quiet']);
+  record(causeText(diagnosis));
 });
 
 test('a full database is named with the time without writes, and a useless quota is dropped', async () => {
-  const text = await opening('quota');
-  assert.match(text, /no writes for 20\.0 s/);
+  const { health, causes, trial } = await failingRun('quota');
+  assertShape(health[0], {
+    kind: 'etcd',
+    reason: 'noSpace',
+    state: 'outage',
+    durationNs: between(19.95e9, 20.05e9),
+  });
+  assertShape(causes[0], { kind: 'fault', name: 'full' });
   // The fault fills any quota.
-  assert.match(text, /NOSPACE.*Cause: the fault "full".*No help: etcd --quota-backend-bytes/);
+  assertShape(trial, {
+    remedy: null,
+    dropped: including({ remedy: { real: [{ name: 'quota-backend-bytes' }] } }),
+  });
 });
 
 test('OOM kills are counted, and blamed on the lists of the agent', () => {
@@ -68,17 +91,26 @@ test('OOM kills are counted, and blamed on the lists of the agent', () => {
     'kubernetes.objects.web={kind: Deployment, name: web, copies: 30, replicas: 60, template: {size: 20KB, cpu: 10m}}',
     'kubernetes.agents=[{name: telemetry, kind: daemon, lists: [pods], restartAt: 5s}]',
   );
-  assert.match(causeText(diagnosis), /OOM-killed.*The largest use was the lists of "telemetry"/);
+  assertShape(
+    diagnosis.causes.find(({ kind }) => kind === 'host-memory'),
+    {
+      effect: 'stop',
+      count: above(0),
+      consumer: { client: 'telemetry', use: 'lists' },
+    },
+  );
+  record(causeText(diagnosis));
 });
 
 test('two faults at the same time are both named', () => {
   const { diagnosis } = etcd(
     'faults=[{name: one, at: 3s, kill: etcd/0, for: 1h}, {name: two, at: 3s, kill: etcd/1, for: 1h}]',
   );
-  assert.match(
-    causeText(diagnosis),
-    /"one" killed etcd\/0 at 3\.00 s.*"two" killed etcd\/1 at 3\.00 s/,
-  );
+  assertShape(diagnosis.causes, [
+    { name: 'one', action: 'kill', target: 'etcd/0', atNs: 3e9 },
+    { name: 'two', action: 'kill', target: 'etcd/1', atNs: 3e9 },
+  ]);
+  record(causeText(diagnosis));
 });
 
 test('a fault that kills nodes is named with their number', () => {
@@ -87,7 +119,8 @@ test('a fault that kills nodes is named with their number', () => {
     'horizon=12s',
     'faults=[{name: cut, at: 3s, kill: nodes/worker}]',
   );
-  assert.match(causeText(diagnosis), /^the fault "cut" killed 4 of 4 nodes/);
+  assertShape(diagnosis.causes[0], { kind: 'fault', name: 'cut', nodes: { killed: 4, of: 4 } });
+  record(causeText(diagnosis));
 });
 
 test('a harmless fault is not blamed for work that missed before it', () => {
@@ -126,10 +159,8 @@ test('a missed p99 is blamed on rare stalls, although the network takes most of 
 test('two limits with about equal shares are reported as mixed evidence', () => {
   const { diagnosis } = etcd('etcd.members=1', 'etcd.disk.fsync=15ms', 'network.clientRtt=25ms');
   assert.deepEqual(diagnosis.causes.map(({ kind }) => kind).sort(), ['client-latency', 'fsync']);
-  assert.match(
-    causeText(diagnosis),
-    /^the evidence is mixed: .*\(\d+\.\d %\) and for .*\(\d+\.\d %\)/,
-  );
+  assertShape(diagnosis.causes, [{ share: between(0.3, 0.7) }, { share: between(0.3, 0.7) }]);
+  record(causeText(diagnosis));
 });
 
 test('pods that wait for their own readiness are not blamed on the cluster', () => {
@@ -145,7 +176,13 @@ test('a missed limit on memory names its largest use', () => {
     'kubernetes.crds=[{name: many, count: 300}]',
     `thresholds=[{metric: 'process_resident_memory_bytes{component="kube-apiserver"}', expect: max < 500MB}]`,
   );
-  assert.match(causeText(diagnosis), /% of the memory of kube-apiserver is for CRDs/);
+  assertShape(diagnosis.causes[0], {
+    kind: 'use',
+    name: 'kube-apiserver',
+    resource: 'memory',
+    consumer: { use: 'CRDs' },
+  });
+  record(causeText(diagnosis));
 });
 
 test('workers that are nearly all busy are the room that is left, with their flag', () => {
@@ -158,7 +195,7 @@ test('workers that are nearly all busy are the room that is left, with their fla
     [diagnosis.causes, diagnosis.room?.kind, diagnosis.room?.name],
     [[], 'workers', 'job'],
   );
-  assert.match(diagnosis.room!.remedy!.setting, /--concurrent-job-syncs/);
+  assertShape(diagnosis.room?.remedy?.real, [{ name: 'concurrent-job-syncs' }]);
 });
 
 test('a change that misses nothing is blamed on the wait that grew', () => {
@@ -178,10 +215,8 @@ test('advise tries the remedy first, and ranks it with the other changes', async
   const out = join(folder, 'advice');
   const flags = ['-s', 'horizon=2s', '--seeds', '2', '--uncertainty', '0', '--out', out];
   const printed = await call(['advise', caseFile('far-members'), ...flags]);
-  assert.match(
-    printed.out,
-    /^Try first: lower the round trip between etcd members.*nothing\s+misses/s,
-  );
+  record(verdictText(printed));
+  assertShape(adviceOf(printed).remedy, { after: { verdict: 'pass', causes: [] } });
   const { remedy, goals } = JSON.parse(readFileSync(join(out, 'advice.json'), 'utf8'));
   assert.deepEqual(remedy.remedies[0].set, ['network.peerRtt=1ms']);
   const effect = goals[0].effects.find(
@@ -202,5 +237,7 @@ test('a remedy can name a host whether or not the scenario lists it', () => {
     [[2, 8 * 1024 * 1024 * 1024]],
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,9 +3,14 @@ import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import type { Diagnosis, Summary } from '../../src/analyze/index.ts';
+import { openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { diagnosisOf, errorsOf, reviewOf } from '../cli/typed-answers.ts';
+import { above, assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('diagnosis: recovery');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 
@@ -16,15 +21,7 @@ let calls = 0;
 
 async function wavetank(command: string, set: readonly string[], ...more: string[]) {
   const flags = set.map((text) => `--set=${text}`);
-  const printed = await call([
-    command,
-    FILE,
-    ...flags,
-    ...more,
-    '--out',
-    join(folder, `${calls++}`),
-  ]);
-  return { ...printed, text: (printed.out + printed.err).replace(/\s+/g, ' ') };
+  return call([command, FILE, ...flags, ...more, '--out', join(folder, `${calls++}`)]);
 }
 
 async function summary(set: readonly string[], tries = '--no-try'): Promise<Summary> {
@@ -82,14 +79,20 @@ for (const [kind, set] of Object.entries(LOOPS)) {
 }
 
 test('the first screen has the collapse and its loop, or the time of the recovery', async () => {
-  const { text } = await wavetank('run', [], '--no-try');
-  assert.match(text, /^No thresholds are set, but the cluster does not recover by itself/);
-  assert.match(text, /A retry storm sustains the overload: calls of "write" time out/);
+  const stormy = await wavetank('run', [], '--no-try');
+  assertShape(diagnosisOf(stormy), {
+    verdict: null,
+    recovery: {
+      state: 'collapsed',
+      loops: including({ kind: 'retries', after: 'timeout', clients: ['load/write'] }),
+    },
+  });
   const cured = await wavetank('run', [`${WRITE}.client.retries=1`], '--no-try');
-  assert.match(
-    cured.text,
-    /Recovery: requests succeed again \S+ m?s after the fault "stall" ended/,
-  );
+  assertShape(diagnosisOf(cured).recovery, {
+    state: 'recovered',
+    trigger: { kind: 'fault', name: 'stall' },
+  });
+  record(openingText(stormy), openingText(cured));
 });
 
 const STATES = {
@@ -140,16 +143,21 @@ test('capacity finds a limit of recovery below the steady limit, which `run` con
   );
   assert.equal(recovery.atBad.state, 'collapsed');
   const unknown = await wavetank('capacity', [], ...vary, '--recovers-from', 'stal');
-  assert.match(unknown.text, /no fault "stal".*name one of: stall/);
+  assert.deepEqual(errorsOf(unknown), [2, 'WT8041']);
+  record(unknown.err);
 });
 
 test('review tries a stall and a herd, and counts failed API calls as downtime', async () => {
-  const { text } = await wavetank('review', ['kubernetes.agents=[{ name: logs, lists: [pods] }]']);
-  assert.match(
-    text,
-    /^\d single points of failure\. The cluster does not recover after etcd stalls/,
-  );
-  assert.match(text, /all agents restart at once: no request fails/);
+  const printed = await wavetank('review', ['kubernetes.agents=[{ name: logs, lists: [pods] }]']);
+  assertShape(reviewOf(printed), {
+    faults: including({ fault: { single: true }, cost: { lostAtEnd: above(0.5) } }),
+    recoveries: [
+      { recovery: { trigger: { name: 'stall' }, state: 'collapsed' } },
+      { recovery: { trigger: { name: 'crash' }, state: 'recovered' } },
+      { recovery: { trigger: { kind: 'restart' }, state: 'unharmed' } },
+    ],
+  });
+  record(openingText(printed));
 });
 
 test('the estimated peak of a restart has the memory of the lists that a run shows', async () => {
@@ -169,5 +177,7 @@ test('the estimated peak of a restart has the memory of the lists that a run sho
   // The planner's margin on memory is 1.33.
   assert.ok(1.33 * (await peak('estimate')) > (await peak('simulate')));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

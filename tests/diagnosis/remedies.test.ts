@@ -6,9 +6,12 @@ import { type LimitKind, type Remedy, settingWarnings } from '../../src/analyze/
 import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { TEXT } from '../plan/constructed.ts';
+import { assertShape, including, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { allRemedies } from './all-remedies.ts';
 
 const test = suite('diagnosis: remedies of all limits');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const read = (...set: string[]) => readScenario(TEXT, {}, set);
 const codes = (...set: string[]) => settingWarnings(read(...set)).map(({ code }) => code);
 
@@ -31,18 +34,29 @@ for (const version of ['1.28', '1.37']) {
       assert.deepEqual(refused, [], remedy.setting);
       const isReal = /\.(extraArgs|config|kubelet|kubeProxy)\./.test(remedy.set[0]);
       if (isReal) assert.notEqual(remedy.real, undefined, remedy.setting);
-      if (isReal) assert.match(followUpTexts(remedy).join(' '), /Restart/);
+      if (isReal) assert.ok(remedy.steps?.length, remedy.setting);
     }
+    record(...new Set(all.flatMap(({ remedy }) => followUpTexts(remedy))));
   });
 }
 
 for (const provider of ['eks', 'gke', 'aks']) {
   test(`no remedy on ${provider} names a flag, a host or a disk of the control plane`, () => {
     const all = allRemedies(`kubernetes.provider=${provider}`).filter((one) => !one.isPlanned);
-    const texts = all.map(({ remedy }) => changeText(remedy)).join('\n');
-    assert.doesNotMatch(texts, /--|etcd|control-plane|kube-scheduler|kube-apiserver/);
-    assert.match(texts, /lower the pod rate of "churn"/);
-    assert.equal(/kubeAPIQPS/.test(texts), provider === 'eks');
+    const real = all.flatMap(({ remedy }) => remedy.real ?? []);
+    assertShape(real, lacking({ place: 'flag' }));
+    assert.equal(
+      real.some(({ name }) => name === 'kubeAPIQPS'),
+      provider === 'eks',
+    );
+    const set = all.flatMap(({ remedy }) => remedy.set);
+    // A tier is simulated by flags, so only the names of the settings show what to change.
+    assert.doesNotMatch(
+      all.map(({ remedy }) => remedy.setting).join(),
+      /--|etcd|control-plane|kube-scheduler|kube-apiserver/,
+    );
+    assertShape(set, including('kubernetes.load.churn.churn.pods=4/s'));
+    record(...all.map(({ remedy }) => changeText(remedy)));
   });
 }
 
@@ -99,14 +113,23 @@ test('kube-proxy is told to use nftables only where that needs no alpha gate', (
 test('enabling a controller keeps those that are off by default', () => {
   const flag = 'kubernetes.kubeControllerManager.extraArgs.controllers="*,tokencleaner,-job"';
   const [remedy] = advised('disabled-controller', 'job-controller', [flag]);
-  assert.equal(changeText(remedy), "set kube-controller-manager --controllers='*,tokencleaner'");
+  assertShape(remedy.real, [
+    { component: 'kube-controller-manager', name: 'controllers', value: '*,tokencleaner' },
+  ]);
+  record(changeText(remedy));
 });
 
 test('the steps follow the installation: k3s, and etcd with a configuration file', () => {
   const steps = (set: string) =>
     followUpTexts(advised('etcd-request-size', '', [set])[0]).join(' ');
-  assert.match(steps('kubernetes.controlPlane.distribution=k3s'), /etcd-arg\. Restart k3s/);
-  assert.match(steps('etcd.extraArgs.config-file=/etc/etcd.yaml'), /configuration file of etcd/);
+  const all = [
+    'kubernetes.controlPlane.distribution=k3s',
+    'etcd.extraArgs.config-file=/etc/etcd.yaml',
+    'seed=1',
+  ].map(steps);
+  assert.equal(new Set(all).size, 3);
+  assert.match(all[0], /etcd-arg/);
+  record(...all);
 });
 
 test('a scheduler with --config ignores --kube-api-qps, with a warning', () => {
@@ -122,5 +145,7 @@ test('a gate that the version does not know gets a warning', () => {
   assert.deepEqual(codes(gate, 'kubernetes.version=1.33'), ['not-in-version']);
   assert.deepEqual(codes(gate, 'kubernetes.version=1.34'), []);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -6,17 +6,21 @@ import { suite } from 'uvu';
 import { podStages } from '../../spec/objects/index.ts';
 import { type Remedy, remediesOf } from '../../src/analyze/index.ts';
 import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
+import { verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { notesOf, sizeOf, warningsOf } from '../cli/typed-answers.ts';
+import { above, assertShape, including, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { simulate } from './clusters.ts';
 
 const test = suite('diagnosis: remedies that a user can follow');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const fileOf = (name: string): string => join(ROOT, 'tests/testdata/advice', `${name}.yaml`);
 const run = (name: string, set: readonly string[] = []) =>
   simulate(readFileSync(fileOf(name), 'utf8'), set);
 const remedies = (name: string, ...set: string[]): Remedy[] =>
   remediesOf(run(name, set).diagnosis.causes);
-const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
 function assertCures(name: string, set: readonly string[]): void {
   const { verdict, causes } = run(name, set).diagnosis;
@@ -39,10 +43,15 @@ test('a list storm is paged before memory is bought for it, whichever process is
 
 test('a longer lease is printed with both flags and both leaders, who then keep their leases', () => {
   const lease = remedies('fsync-lease-chain').find(({ real }) => real !== undefined)!;
-  assert.match(
-    changeText(lease),
-    /^set kube-\S+ --leader-elect-renew-deadline=40s --leader-elect-lease-duration=60s, and the same for kube-/,
-  );
+  for (const component of ['kube-controller-manager', 'kube-scheduler'] as const)
+    assertShape(
+      lease.real,
+      including(
+        { component, name: 'leader-elect-renew-deadline', value: '40s' },
+        { component, name: 'leader-elect-lease-duration', value: '60s' },
+      ),
+    );
+  record(changeText(lease));
   for (const name of ['fsync-lease-chain', 'disk-stall']) {
     const { runs } = run(name, [...lease.set, 'replications=1']);
     assert.deepEqual(runs[0].metrics.waits?.stops ?? [], [], name);
@@ -51,40 +60,57 @@ test('a longer lease is printed with both flags and both leaders, who then keep 
 
 test('a full database needs a larger quota, a restart and a disarmed alarm', () => {
   const [quota] = remedies('nospace');
-  assert.match(changeText(quota), /^set etcd --quota-backend-bytes=2147483648 /);
-  assert.match(followUpTexts(quota).join(' '), /^Restart etcd.*`etcdctl alarm disarm`/);
+  assertShape(quota.real, [
+    { component: 'etcd', name: 'quota-backend-bytes', value: '2147483648' },
+  ]);
+  assert.match(quota.steps!.join(), /`etcdctl alarm disarm`/);
+  record(changeText(quota), ...followUpTexts(quota));
   assertCures('nospace', quota.set);
 });
 
 test('a scheduler with --config gets clientConnection, also in a plan', async () => {
   const [rate] = remedies('scheduler-config');
-  assert.equal(
-    changeText(rate),
-    'raise clientConnection.qps of kube-scheduler from 5 to 50, with clientConnection.burst: 100',
-  );
+  const qps = {
+    component: 'kube-scheduler',
+    place: 'config',
+    name: 'clientConnection.qps',
+  } as const;
+  assertShape(rate, {
+    from: 5,
+    to: 50,
+    real: [qps, { name: 'clientConnection.burst', value: '100' }],
+  });
+  record(changeText(rate));
   assertCures('scheduler-config', rate.set);
-  const { out } = await call(['size', fileOf('scheduler-config'), '--out', join(folder, 'size')]);
-  assert.match(oneLine(out), /clientConnection\.qps of kube-scheduler from 5 to \d+/);
-  assert.doesNotMatch(out, /kube-scheduler --kube-api-qps/);
+  const { plan } = sizeOf(
+    await call(['size', fileOf('scheduler-config'), '--out', join(folder, 'size')]),
+  );
+  const ofScheduler = plan?.settings?.filter(
+    ({ real }) => real?.[0].component === 'kube-scheduler',
+  );
+  assertShape(ofScheduler, [{ from: 5, to: above(5), real: including(qps) }]);
 });
 
 test('1.30 is not told to set the workers of the DaemonSet controller, but 1.32 is', () => {
   const all = remedies('daemonsets-1.30');
-  assert.doesNotMatch(all.map(changeText).join(), /concurrent-daemonset-syncs/);
-  assert.match(changeText(all[0]), /latency of the webhook "policy"/);
+  assertShape(all, lacking({ real: including({ name: 'concurrent-daemonset-syncs' }) }));
+  assert.deepEqual(all[0].set, ['kubernetes.kubeAPIServer.webhooks.policy.latency=10ms']);
   // With a fast webhook, all 240 pods reach the three nodes at once.
   const { causes } = run('daemonsets-1.30', all[0].set).diagnosis;
   assert.equal(causes[0].kind, 'runtime-slots');
   const [workers] = remedies('daemonsets-1.30', 'kubernetes.version=1.32');
-  assert.match(changeText(workers), /--concurrent-daemonset-syncs=20/);
+  assertShape(workers.real, [{ name: 'concurrent-daemonset-syncs', value: '20' }]);
 });
 
 test('validate and run warn of the flags and the mode that 1.28 lacks', async () => {
   const file = fileOf('too-new-for-1.28');
   for (const args of [['validate'], ['run', '--minimal', '--out', join(folder, 'new')]]) {
-    const { code, out } = await call([...args, file]);
-    assert.equal(code, 0);
-    assert.match(oneLine(out), /1\.28 lacks .*daemonset-syncs.*resourceclaim-syncs.*nftables/);
+    const printed = await call([...args, file]);
+    assert.equal(printed.code, 0);
+    const notes = args[0] === 'run' ? notesOf(printed) : warningsOf(printed);
+    const { message } = notes.find(({ code }) => code === 'not-in-version')!;
+    assert.match(message, /daemonset-syncs.*resourceclaim-syncs.*nftables/);
+    record(verdictText(printed), message);
   }
 });
 
@@ -92,15 +118,18 @@ test('EventedPLEG comes last, with its caveat', () => {
   const all = remedies('pleg');
   assert.deepEqual(all[0].set, ['kubernetes.version=1.36']);
   assertCures('pleg', all[0].set);
-  assert.match(changeText(all.at(-1)!), /EventedPLEG/);
-  assert.match(followUpTexts(all.at(-1)!).at(-1)!, /alpha.*static pods/);
+  const { set, caveat } = all.at(-1)!;
+  assert.deepEqual(set, ['kubernetes.nodeGroups.worker.kubelet.eventedPLEG=true']);
+  assert.ok(caveat);
+  record(...followUpTexts(all.at(-1)!));
 });
 
 test('on EKS, the load is paced or the tier is raised, and no flag is named', () => {
   const all = remedies('eks-burst');
-  assert.doesNotMatch(all.map(changeText).join(), /--/);
-  assert.equal(changeText(all[0]), 'lower the pod rate of "churn" from 30/s to 15/s');
-  assert.equal(changeText(all.at(-1)!), 'change the EKS tier to XL');
+  assertShape(all, lacking({ real: including({ place: 'flag' }) }));
+  assertShape(all[0], { from: 30, to: 15, set: ['kubernetes.load.churn.churn.pods=15/s'] });
+  assert.equal(all.at(-1)!.to, 'XL');
+  record(...all.map(changeText));
   for (const { set } of [all[0], all.at(-1)!]) assertCures('eks-burst', set);
 });
 
@@ -113,5 +142,7 @@ test('pods that wait for the autoscaler are healthy with every seed, and have a 
     assert.ok(pods.every(({ stagesNs }) => stagesNs[podStages.indexOf('queued')] !== null));
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

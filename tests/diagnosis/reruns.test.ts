@@ -3,24 +3,28 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { type PointSummary, shrinkages } from '../../src/analyze/index.ts';
+import { leadingMiss, type PointSummary, shrinkages } from '../../src/analyze/index.ts';
+import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
+import { causeText } from '../../src/output/diagnosis/cause-text.ts';
 import { runToEnd, startRun } from '../../src/run/index.ts';
 import { explain } from '../../src/trial/index.ts';
+import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { comparisonOf, diagnosisOf, pointOf, reportOf, summaryOf } from '../cli/typed-answers.ts';
+import { above, assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { etcdCluster, picker, simulate } from './clusters.ts';
 
 const test = suite('diagnosis: reruns');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const fileOf = (name: string) => join(ROOT, 'tests/testdata/advice', `${name}.yaml`);
-const flat = (text: string) => text.replace(/\s+/g, ' ');
 let directories = 0;
 
 async function run(name: string, ...flags: string[]) {
   const out = join(folder, `${directories++}`);
   const printed = await call(['run', fileOf(name), '--out', out, ...flags]);
-  const text = flat(printed.out);
-  const cause = /Cause: (.*?) (Try|No help|Not tried):/.exec(text)?.[1] ?? '';
-  return { ...printed, directory: out, text, cause };
+  return Object.assign(printed, { directory: out });
 }
 
 test.after(remove);
@@ -75,27 +79,31 @@ test("a host's clock is the cause, and not the full nodes that follow from it", 
 });
 
 test('a ResourceQuota that slows a rollout is named by run and by compare', async () => {
-  assert.match(
-    (await run('quota-rollout')).cause,
-    /^pods are refused by the ResourceQuota "team\/q"\.$/,
-  );
+  const quota = { kind: 'resource-quota', name: 'team/q' } as const;
+  const { causes } = await diagnosed('quota-rollout');
+  assertShape(causes, [{ ...quota, effect: 'refusal', work: { kind: 'pods' } }]);
   const file = fileOf('quota-rollout');
   const larger = `${file}@kubernetes.objects.1.hard.pods=60`;
   const flags = ['--seeds', '2', '--uncertainty', '0', '--out', join(folder, 'compare')];
-  assert.match(
-    flat((await call(['compare', larger, file, ...flags])).out),
-    /Cause: [^:]*ResourceQuota/,
-  );
+  const compared = await call(['compare', larger, file, ...flags]);
+  assertShape(comparisonOf(compared).diagnosis, [{ after: { causes: [quota] } }]);
+  record(openingText(compared));
 });
 
 test('a namespace waits for one fsync for each of its objects', async () => {
-  const { cause } = await run('namespace-delete');
-  assert.match(cause, /fsync .* for each of about 500 etcd requests in turn/);
+  const { causes } = await diagnosed('namespace-delete');
+  assertShape(causes[0], { path: including({ kind: 'fsync', turns: between(450, 550) }) });
+  record(causeText({ causes }));
 });
 
 test('the spread plugin leads, as a higher rate limit alone only moves the wait', async () => {
-  const { cause } = await run('spread-one-namespace', '--replications', '1', '--minimal');
-  assert.match(cause, /^pods wait \S+ s for the scheduler.*PodTopologySpread/);
+  const { causes } = await diagnosed('spread-one-namespace', '--replications', '1', '--minimal');
+  assertShape(causes[0], {
+    kind: 'scheduling-cycle',
+    work: { kind: 'pods' },
+    consumer: { use: 'PodTopologySpread' },
+  });
+  record(causeText({ causes }));
 });
 
 test('a stalled disk gets longer leases, and no advice to buy a disk', async () => {
@@ -114,12 +122,24 @@ test('a remedy that is not needed is not offered', async () => {
 });
 
 test('the first line has the value that is furthest beyond its limit', async () => {
-  const first = async (name: string) => (await run(name, '--no-try')).out.split('\n')[0];
-  assert.match(await first('fsync-two-followers'), /p99 of etcd latency \(put\) is ≈ 1\d\d ms/);
-  assert.match(
-    await first('etcd-cpu-limit'),
-    /p99 of API latency: writes of one object is ≈ [12]\d\.\d s/,
-  );
+  const first = async (name: string) => {
+    const printed = await run(name, '--no-try');
+    record(verdictText(printed));
+    const miss = leadingMiss(pointOf(printed))!;
+    return [miss.metric.split('{')[0], miss.statistic, miss.limit, estimateOf(miss)];
+  };
+  assertShape(await first('fsync-two-followers'), [
+    'wavetank_client_request_duration_seconds',
+    'p99',
+    0.05,
+    between(0.1, 0.2),
+  ]);
+  assertShape(await first('etcd-cpu-limit'), [
+    'apiserver_request_sli_duration_seconds',
+    'p99',
+    1,
+    between(10, 30),
+  ]);
 });
 
 test('an outcome that never occurred counts as zero, but a mistyped label does not', async () => {
@@ -141,34 +161,41 @@ test('the reruns change no result file and no exit code, and the verdict appears
   const files = ({ directory }: typeof on) =>
     JSON.parse(readFileSync(join(directory, 'manifest.json'), 'utf8')).files;
   assert.deepEqual(files(on), files(off));
-  assert.equal(on.out.match(/Fail \(exit 99\)/g)?.length, 1);
-  assert.match(
-    on.text,
-    /Tried: with it, p50 of etcd latency \S+ ms → \S+ ms, and all thresholds pass/,
-  );
-  assert.match(off.text, /Not tried: npx wavetank run \S+ --try/);
+  assert.equal(on.out.split(verdictText(on).slice(0, 40)).length, 2);
+  assertShape(diagnosisOf(on).trial?.remedy, {
+    effect: { measure: { statistic: 'p50' }, before: above(0.08), after: between(0, 0.05) },
+    after: { verdict: 'pass' },
+  });
+  assert.equal(diagnosisOf(off).trial, undefined);
+  record(openingText(on), openingText(off));
 });
 
 test('results without reruns name the command that tries them', async () => {
   const { directory } = await run('far-members', '--no-try');
-  assert.match(
-    flat((await call(['gate', directory])).out),
-    /Not tried: npx wavetank run \S+ --try/,
-  );
+  const gated = await call(['gate', directory]);
+  assertShape(reportOf(gated).summary?.points, [{ diagnosis: { trial: undefined } }]);
+  assert.match(answerText(gated), /far-members\.yaml --try/);
 });
 
 test('a sweep tries its worst point only with --try', async () => {
   const argv = ['sweep', fileOf('far-members'), '-s', 'network.peerRtt=1ms,80ms', '--seeds', '1'];
   const out = ['--out', join(folder, 'sweep')];
-  assert.match(flat((await call([...argv, ...out])).out), /Not tried: npx wavetank sweep .* --try/);
-  assert.match(flat((await call([...argv, ...out, '--try'])).out), /Tried: with it/);
+  const tried = async (...flags: string[]) => {
+    const printed = await call([...argv, ...out, ...flags]);
+    record(openingText(printed));
+    return summaryOf(printed).points.map(
+      ({ diagnosis }) => diagnosis?.trial?.remedy?.after.verdict,
+    );
+  };
+  assert.deepEqual(await tried(), [undefined, undefined]);
+  assert.deepEqual(await tried('--try'), [undefined, 'pass']);
 });
 
 test('JSON has the causes of the screen, and the verdict goes to standard error first', async () => {
-  const { out, err } = await run('clock-join', '-o', 'json');
-  const { causes, trial } = JSON.parse(out).points[0].diagnosis;
+  const printed = await run('clock-join', '-o', 'json');
+  const { causes, trial } = JSON.parse(printed.out).points[0].diagnosis;
   assert.deepEqual([causes.length, causes[0].kind, trial.reruns], [1, 'clock', 2]);
-  assert.match(err, /Fail \(exit 99\)/);
+  assert.ok(printed.err.includes(verdictText(printed).slice(0, 40)), printed.err);
 });
 
 async function rerunsOf(set: string[], budget: number) {
@@ -211,5 +238,7 @@ test('a small move counts only if the control run moved much less', () => {
     shrinkages(before, after, control && [before, control]).map(({ isClear }) => isClear);
   assert.deepEqual([clear(), clear(at('40.1ms')), clear(at('32ms'))], [[false], [true], [false]]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -95,7 +95,7 @@ function validateFile(
     const kind = full.composed ? 'benchmark' : 'scenario';
     const valid = `valid ${points === undefined ? kind : `experiment with ${points} points`}`;
     const warnings = withoutEffect(scenarios);
-    return { answers: [validAnswer(file, valid, warnings)] };
+    return { answers: [validAnswer(file, valid, warnings)], warnings };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { code: reportError(error, ['validate', file], io) };
@@ -113,6 +113,7 @@ function validateCommand(files: readonly string[], options: ValidateCommandOptio
   return {
     code: Math.max(...replies.map(({ code = EXIT.good }) => code)),
     answers: replies.flatMap(({ answers = [] }) => answers),
+    warnings: replies.flatMap(({ warnings = [] }) => warnings),
   };
 }
 

@@ -209,6 +209,7 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
     runsOf: (point) => points.runs(point),
     replyTo: (tried) => ({
       code: tried.exitStatus,
+      summary: tried,
       answers: [sweepAnswer(tried, columns, rows, { folder, files: names })],
     }),
   };

@@ -1,0 +1,39 @@
+/** The text of a `call` for a snapshot. It is not wrapped, so long paths change nothing. */
+import type { Answer, Part } from '../../src/output/answer.ts';
+import { type Printed, replyOf } from './support.ts';
+
+function linesOf(part: Part): readonly string[] {
+  switch (part.kind) {
+    case 'fitted':
+      return part.blocksOf(Infinity).flatMap(linesOf);
+    case 'paragraphs':
+      return part.texts.map((text) => (part.label === '' ? text : `${part.label}: ${text}`));
+    case 'table':
+      return part.rows.map((row) =>
+        row
+          .map(({ text }) => text)
+          .join(' | ')
+          .trimEnd(),
+      );
+    case 'lines':
+      return part.lines.map((line) => line.map(({ text }) => text).join(''));
+    case 'verbatim':
+      return part.lines;
+  }
+}
+
+function textOf(printed: Printed, partsOf: (answer: Answer) => readonly Part[]): string {
+  const { answers } = replyOf(printed);
+  if (answers === undefined) throw new Error(`the command gave no answer:\n${printed.err}`);
+  return answers.flatMap((one) => [one.verdict.text, ...partsOf(one).flatMap(linesOf)]).join('\n');
+}
+
+export const verdictText = (printed: Printed): string => textOf(printed, () => []);
+
+/** The verdict, the cause and the remedy. */
+export const openingText = (printed: Printed): string =>
+  textOf(printed, ({ diagnosis = [] }) => diagnosis);
+
+/** All but the notes and the details. */
+export const answerText = (printed: Printed): string =>
+  textOf(printed, ({ diagnosis = [], blocks = [] }) => [...diagnosis, ...blocks]);
