@@ -1,4 +1,6 @@
 /** Selects the controllers to run: all except those that the scenario disables. */
+
+import { type ControllerName, controllerNames } from '../../spec/objects/index.ts';
 import { AttachDetachController } from './attach-detach.ts';
 import { GarbageCollector } from './cleanup/garbage-collector.ts';
 import { NamespaceController } from './cleanup/namespace.ts';
@@ -41,50 +43,38 @@ interface Parts {
 
 type Start = (env: ControllerEnvironment, parts: Parts) => object;
 
-/** Names as in --controllers (kubernetes/cmd/kube-controller-manager/names), and their order. */
-const STARTS: readonly (readonly [string, Start])[] = [
-  ['endpoints-controller', (env, parts) => new EndpointsController(env, parts.services())],
-  ['endpointslice-controller', (env, parts) => new EndpointSliceController(env, parts.services())],
-  [
-    'replicationcontroller-controller',
-    (env) => new ReplicaSetController(env, 'replicationcontrollers'),
-  ],
-  ['pod-garbage-collector-controller', (env) => new PodGarbageCollector(env)],
-  ['resourcequota-controller', (env) => new ResourceQuotaController(env)],
-  ['namespace-controller', (env) => new NamespaceController(env)],
-  ['serviceaccount-controller', (env) => new NamespacePublisher(env, 'serviceaccounts')],
-  ['garbage-collector-controller', (env) => new GarbageCollector(env)],
-  ['daemonset-controller', (env) => new DaemonSetController(env)],
-  ['job-controller', (env) => new JobController(env)],
-  ['deployment-controller', (env) => new DeploymentController(env)],
-  ['replicaset-controller', (env) => new ReplicaSetController(env, 'replicasets')],
-  [
-    'horizontal-pod-autoscaler-controller',
-    (env, parts) => new HorizontalController(env, parts.hooks.cpuUsage),
-  ],
-  ['disruption-controller', (env) => new DisruptionController(env)],
-  ['statefulset-controller', (env) => new StatefulSetController(env)],
-  ['cronjob-controller', (env) => new CronJobController(env)],
-  ['ttl-controller', (env) => new NodeTtlController(env)],
-  ['node-ipam-controller', (env) => new NodeIpamController(env)],
-  ['node-lifecycle-controller', (env) => new NodeLifecycleController(env)],
-  ['taint-eviction-controller', (env) => new TaintEvictionController(env)],
-  [
-    'persistentvolume-binder-controller',
-    (env, parts) => new PersistentVolumeController(env, parts.hooks.provisioner ?? null),
-  ],
-  ['persistentvolume-attach-detach-controller', (env) => new AttachDetachController(env)],
-  ['resourceclaim-controller', (env) => new ResourceClaimController(env)],
-  ['ttl-after-finished-controller', (env) => new TtlAfterFinishedController(env)],
-  ['root-ca-certificate-publisher-controller', (env) => new NamespacePublisher(env, 'configmaps')],
-];
+const STARTS: Readonly<Record<ControllerName, Start>> = {
+  'endpoints-controller': (env, parts) => new EndpointsController(env, parts.services()),
+  'endpointslice-controller': (env, parts) => new EndpointSliceController(env, parts.services()),
+  'replicationcontroller-controller': (env) =>
+    new ReplicaSetController(env, 'replicationcontrollers'),
+  'pod-garbage-collector-controller': (env) => new PodGarbageCollector(env),
+  'resourcequota-controller': (env) => new ResourceQuotaController(env),
+  'namespace-controller': (env) => new NamespaceController(env),
+  'serviceaccount-controller': (env) => new NamespacePublisher(env, 'serviceaccounts'),
+  'garbage-collector-controller': (env) => new GarbageCollector(env),
+  'daemonset-controller': (env) => new DaemonSetController(env),
+  'job-controller': (env) => new JobController(env),
+  'deployment-controller': (env) => new DeploymentController(env),
+  'replicaset-controller': (env) => new ReplicaSetController(env, 'replicasets'),
+  'horizontal-pod-autoscaler-controller': (env, parts) =>
+    new HorizontalController(env, parts.hooks.cpuUsage),
+  'disruption-controller': (env) => new DisruptionController(env),
+  'statefulset-controller': (env) => new StatefulSetController(env),
+  'cronjob-controller': (env) => new CronJobController(env),
+  'ttl-controller': (env) => new NodeTtlController(env),
+  'node-ipam-controller': (env) => new NodeIpamController(env),
+  'node-lifecycle-controller': (env) => new NodeLifecycleController(env),
+  'taint-eviction-controller': (env) => new TaintEvictionController(env),
+  'persistentvolume-binder-controller': (env, parts) =>
+    new PersistentVolumeController(env, parts.hooks.provisioner ?? null),
+  'persistentvolume-attach-detach-controller': (env) => new AttachDetachController(env),
+  'resourceclaim-controller': (env) => new ResourceClaimController(env),
+  'ttl-after-finished-controller': (env) => new TtlAfterFinishedController(env),
+  'root-ca-certificate-publisher-controller': (env) => new NamespacePublisher(env, 'configmaps'),
+};
 
-/** Returns the full controller names. Scenarios may omit the '-controller' suffix. */
-export function controllerNames(): string[] {
-  return STARTS.map(([name]) => name);
-}
-
-export function isEnabled(disabledControllers: readonly string[], name: string): boolean {
+function isEnabled(disabledControllers: readonly string[], name: string): boolean {
   return !disabledControllers.some((disabled) => fullName(disabled) === name);
 }
 
@@ -96,11 +86,12 @@ export function startControllers(env: ControllerEnvironment, hooks: ControllerHo
   };
   const parts: Parts = { hooks, services };
   const { disabledControllers } = env.scenario;
-  for (const [name, start] of STARTS) {
-    if (isEnabled(disabledControllers, name)) start(env, parts);
+  for (const name of controllerNames) {
+    if (isEnabled(disabledControllers, name)) STARTS[name](env, parts);
   }
 }
 
+/** Scenarios may omit the suffix. */
 function fullName(name: string): string {
   return name.endsWith('-controller') ? name : `${name}-controller`;
 }

@@ -4,6 +4,7 @@ export * from './build.ts';
 export * from './bundles.ts';
 export * from './changes.ts';
 export * from './claims.ts';
+export * from './controller-names.ts';
 export * from './defaults.ts';
 export * from './images.ts';
 export * from './kinds.ts';

@@ -5,6 +5,7 @@
  * Names follow kubernetes/api. The sizes of Pod, Node, Lease and EndpointSlice are from KEP-589,
  * KEP-752 and kubernetes#138327. The others are estimates.
  */
+import type { ControllerName } from './controller-names.ts';
 
 export type KindTrait =
   | 'clusterScoped'
@@ -28,6 +29,8 @@ export type KindTrait =
   | 'replicated'
   /** Its pods are replaced when its template changes. */
   | 'rolling'
+  /** A pod has a fixed name or node, so its successor waits until it is gone. */
+  | 'fixedSlots'
   /** Its pods run to completion. */
   | 'batch'
   /** The scheduler spreads its pods by default (plugins/helper/spread.go `DefaultSelector`). */
@@ -48,6 +51,12 @@ export interface KindDeclaration {
   readonly traits: readonly KindTrait[];
 }
 
+/** A kind that is acted on names its controller. Null: only other components act on it. */
+type Controlled =
+  | { readonly controller: ControllerName }
+  | { readonly controller: null; readonly traits: readonly Exclude<KindTrait, 'workload'>[] }
+  | { readonly traits: readonly Exclude<KindTrait, 'actedOn' | 'workload'>[] };
+
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** By resource. Caches and informers start in this order, so it affects simulated results. */
@@ -57,6 +66,7 @@ const KINDS = {
     short: 'po',
     bytes: 5000,
     index: 'spec.nodeName',
+    controller: null,
     traits: ['declarable', 'actedOn', 'fixedSpec', 'awaited'],
   },
   nodes: {
@@ -64,6 +74,7 @@ const KINDS = {
     short: 'no',
     bytes: 15_000,
     index: 'metadata.name',
+    controller: 'node-lifecycle-controller',
     traits: ['clusterScoped', 'actedOn', 'backed'],
   },
   leases: {
@@ -78,6 +89,7 @@ const KINDS = {
     kind: 'Namespace',
     short: 'ns',
     bytes: 600,
+    controller: 'namespace-controller',
     traits: ['clusterScoped', 'declarable', 'actedOn'],
   },
   serviceaccounts: { kind: 'ServiceAccount', short: 'sa', bytes: 500, traits: ['declarable'] },
@@ -89,12 +101,19 @@ const KINDS = {
     traits: ['text', 'declarable'],
   },
   secrets: { kind: 'Secret', bytes: 3000, index: 'metadata.name', traits: ['text', 'declarable'] },
-  services: { kind: 'Service', short: 'svc', bytes: 1500, traits: ['declarable', 'actedOn'] },
+  services: {
+    kind: 'Service',
+    short: 'svc',
+    bytes: 1500,
+    controller: 'endpoints-controller',
+    traits: ['declarable', 'actedOn'],
+  },
   endpoints: { kind: 'Endpoints', short: 'ep', bytes: 1000, traits: [] },
   endpointslices: {
     kind: 'EndpointSlice',
     group: 'discovery.k8s.io',
     bytes: 1000,
+    controller: 'endpointslice-controller',
     traits: ['actedOn'],
   },
   deployments: {
@@ -102,6 +121,7 @@ const KINDS = {
     group: 'apps',
     short: 'deploy',
     bytes: 3000,
+    controller: 'deployment-controller',
     traits: ['declarable', 'actedOn', 'workload', 'replicated', 'rolling', 'awaited'],
   },
   replicasets: {
@@ -109,12 +129,14 @@ const KINDS = {
     group: 'apps',
     short: 'rs',
     bytes: 2500,
+    controller: 'replicaset-controller',
     traits: ['declarable', 'actedOn', 'workload', 'replicated', 'spreads', 'awaited'],
   },
   replicationcontrollers: {
     kind: 'ReplicationController',
     short: 'rc',
     bytes: 2500,
+    controller: 'replicationcontroller-controller',
     traits: ['actedOn', 'workload', 'replicated', 'spreads'],
   },
   statefulsets: {
@@ -122,19 +144,31 @@ const KINDS = {
     group: 'apps',
     short: 'sts',
     bytes: 3000,
-    traits: ['declarable', 'actedOn', 'workload', 'replicated', 'rolling', 'spreads', 'awaited'],
+    controller: 'statefulset-controller',
+    traits: [
+      'declarable',
+      'actedOn',
+      'workload',
+      'replicated',
+      'rolling',
+      'fixedSlots',
+      'spreads',
+      'awaited',
+    ],
   },
   daemonsets: {
     kind: 'DaemonSet',
     group: 'apps',
     short: 'ds',
     bytes: 3000,
-    traits: ['declarable', 'actedOn', 'fixedCount', 'workload', 'rolling', 'awaited'],
+    controller: 'daemonset-controller',
+    traits: ['declarable', 'actedOn', 'fixedCount', 'workload', 'rolling', 'fixedSlots', 'awaited'],
   },
   jobs: {
     kind: 'Job',
     group: 'batch',
     bytes: 2500,
+    controller: 'job-controller',
     traits: ['declarable', 'actedOn', 'workload', 'batch', 'awaited'],
   },
   cronjobs: {
@@ -142,6 +176,7 @@ const KINDS = {
     group: 'batch',
     short: 'cj',
     bytes: 2500,
+    controller: 'cronjob-controller',
     traits: ['declarable', 'actedOn', 'workload', 'batch'],
   },
   horizontalpodautoscalers: {
@@ -149,6 +184,7 @@ const KINDS = {
     group: 'autoscaling',
     short: 'hpa',
     bytes: 2000,
+    controller: 'horizontal-pod-autoscaler-controller',
     traits: ['declarable', 'actedOn'],
   },
   poddisruptionbudgets: {
@@ -156,6 +192,7 @@ const KINDS = {
     group: 'policy',
     short: 'pdb',
     bytes: 1000,
+    controller: 'disruption-controller',
     traits: ['declarable', 'actedOn'],
   },
   priorityclasses: {
@@ -169,6 +206,7 @@ const KINDS = {
     kind: 'ResourceQuota',
     short: 'quota',
     bytes: 1000,
+    controller: 'resourcequota-controller',
     traits: ['declarable', 'actedOn'],
   },
   limitranges: { kind: 'LimitRange', short: 'limits', bytes: 600, traits: ['declarable'] },
@@ -176,12 +214,14 @@ const KINDS = {
     kind: 'PersistentVolume',
     short: 'pv',
     bytes: 2000,
+    controller: 'persistentvolume-binder-controller',
     traits: ['clusterScoped', 'declarable', 'actedOn', 'fixedSpec'],
   },
   persistentvolumeclaims: {
     kind: 'PersistentVolumeClaim',
     short: 'pvc',
     bytes: 1500,
+    controller: 'persistentvolume-binder-controller',
     traits: ['declarable', 'actedOn', 'fixedSpec', 'awaited'],
   },
   storageclasses: {
@@ -189,12 +229,14 @@ const KINDS = {
     group: 'storage.k8s.io',
     short: 'sc',
     bytes: 600,
+    controller: 'persistentvolume-binder-controller',
     traits: ['clusterScoped', 'declarable', 'actedOn', 'fixedCount'],
   },
   volumeattachments: {
     kind: 'VolumeAttachment',
     group: 'storage.k8s.io',
     bytes: 1000,
+    controller: 'persistentvolume-attach-detach-controller',
     traits: ['clusterScoped', 'actedOn', 'backed'],
   },
   csinodes: { kind: 'CSINode', group: 'storage.k8s.io', bytes: 600, traits: ['clusterScoped'] },
@@ -230,6 +272,7 @@ const KINDS = {
     kind: 'ResourceClaim',
     group: 'resource.k8s.io',
     bytes: 1500,
+    controller: 'resourceclaim-controller',
     traits: ['actedOn'],
   },
   roles: { kind: 'Role', group: RBAC, bytes: 800, traits: ['declarable'] },
@@ -258,7 +301,7 @@ const KINDS = {
     bytes: 22_000,
     traits: ['clusterScoped', 'json', 'declarable', 'fixedCount', 'awaited'],
   },
-} as const satisfies Record<string, KindDeclaration>;
+} as const satisfies Record<string, KindDeclaration & Controlled>;
 
 type Kinds = typeof KINDS;
 export type ResourceName = keyof Kinds;
@@ -273,6 +316,14 @@ export type KindWith<T extends KindTrait> = Kinds[ResourceWith<T>]['kind'];
 /** For the default of a switch that needs a case for each kind with the traits. */
 export type ResourceWithout<T extends KindTrait> = Exclude<ResourceName, ResourceWith<T>>;
 export type KindWithout<T extends KindTrait> = Exclude<KindName, KindWith<T>>;
+
+/** A table that can have any resource, and must have those with the traits. */
+export type ByResource<T extends KindTrait, Value> = Readonly<
+  Partial<Record<ResourceName, Value>> & Record<ResourceWith<T>, Value>
+>;
+
+/** For `list satisfies Covers<...>`: the compiler names each needed kind that the list lacks. */
+export type Covers<Needed extends string, Listed> = Record<Exclude<Needed, Listed>, never>;
 
 // `Object.keys` forgets the type of the keys.
 export const resourceNames = Object.keys(KINDS) as readonly ResourceName[];

@@ -1,6 +1,6 @@
 /** The conditions of `kubectl wait --for` that the model's objects can answer. */
 import type { Deployment, Job, KubeObject, Node, Pod } from './index.ts';
-import type { ResourceName } from './kinds.ts';
+import type { ByResource, ResourceName } from './kinds.ts';
 import { isDeploymentAvailable } from './rollout-status.ts';
 
 /** `object` is null if it does not exist. */
@@ -25,7 +25,7 @@ const CONDITIONS: Readonly<Partial<Record<ResourceName, Conditions>>> = {
 
 const REPLICAS = ['replicas', 'readyReplicas', 'availableReplicas'];
 /** The fields of `status` that the model keeps under their real names. */
-const STATUS_FIELDS: Readonly<Partial<Record<ResourceName, readonly string[]>>> = {
+const STATUS_FIELDS: ByResource<'declarable' | 'replicated', readonly string[]> = {
   pods: ['phase'],
   persistentvolumeclaims: ['phase'],
   namespaces: ['phase'],

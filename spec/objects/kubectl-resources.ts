@@ -1,8 +1,14 @@
 /** Resolves the names that kubectl accepts for resources. */
-import { declarationOf, type ResourceName, resourceNames } from './kinds.ts';
+import {
+  type Covers,
+  declarationOf,
+  type ResourceName,
+  type ResourceWith,
+  resourceNames,
+} from './kinds.ts';
 
 /** `kubectl get all`: category "all" of the built-in resources. */
-export const ALL: readonly ResourceName[] = [
+const IN_ALL = [
   'pods',
   'replicationcontrollers',
   'services',
@@ -13,7 +19,9 @@ export const ALL: readonly ResourceName[] = [
   'horizontalpodautoscalers',
   'cronjobs',
   'jobs',
-];
+] as const;
+IN_ALL satisfies Covers<ResourceWith<'workload'>, (typeof IN_ALL)[number]>;
+export const ALL: readonly ResourceName[] = IN_ALL;
 
 /** An optional version and a built-in API group. Other groups may reuse a name such as `nodes`. */
 const BUILT_IN = /^(v\d\w*\.?)?(apps|batch|autoscaling|policy|(?!metrics)[a-z.]+\.k8s\.io)?$/;

@@ -1,6 +1,6 @@
 /** Reads from a workload's status whether its pods are rolled out and available. */
 import type { Deployment, IntOrFraction, KubeObject, ObjectOf } from './index.ts';
-import type { ResourceWith } from './kinds.ts';
+import type { ResourceWith, ResourceWithout } from './kinds.ts';
 
 /** Resolves a number or a percentage of `total` (`intstr.GetScaledValueFromIntOrPercent`). */
 export function scaled(value: IntOrFraction, total: number, roundUp: boolean): number {
@@ -38,6 +38,7 @@ export function isRolloutComplete(object: KubeObject): boolean {
     const toUpdate = spec.strategy === 'OnDelete' ? 0 : replicas - spec.partition;
     return status.readyReplicas >= replicas && (status.updatedReplicas ?? 0) >= toUpdate;
   }
+  workload.resource satisfies ResourceWithout<'rolling'> | 'deployments';
   const { status } = workload;
   const updated = 'updatedReplicas' in status ? status.updatedReplicas : replicas;
   return [status.replicas, updated, status.availableReplicas].every((count) => count === replicas);

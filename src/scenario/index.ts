@@ -20,8 +20,9 @@ import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
 export { kindRefOf } from './benchmark/kinds.ts';
 export { BenchmarkError } from './benchmark/settings.ts';
-export { documentsOf, TemplateFiles, toolOf } from './benchmark/template-files.ts';
+export { documentsOf, TemplateFiles } from './benchmark/template-files.ts';
 export { benchmarkFigureName, benchmarkOf } from './benchmark/thresholds.ts';
+export { toolOf } from './benchmark/tools.ts';
 export { IDEAL_CLOCK } from './build.ts';
 export { hasProduction } from './kubernetes/added-nodes.ts';
 export { readObjectSet } from './kubernetes/object-set-value.ts';

@@ -10,8 +10,12 @@ import { compileBody, type Execute, type Program } from './statements.ts';
 import { isBlank } from './syntax.ts';
 import { deepCopy } from './values.ts';
 
-/** Selects the functions. */
-export type Dialect = 'kube-burner' | 'clusterloader2';
+const TOOL_FUNCTIONS = {
+  'kube-burner': kubeBurnerFunctions,
+  clusterloader2: clusterLoaderFunctions,
+};
+
+export type Dialect = keyof typeof TOOL_FUNCTIONS;
 
 export interface Template {
   /** Takes JSON values, and does not change them. Throws a `TemplateError`. */
@@ -26,8 +30,7 @@ export function parseTemplate(
   libraries: readonly { readonly file: string; readonly text: string }[] = [],
 ): Template {
   const rt = new Runtime();
-  const added = dialect === 'kube-burner' ? kubeBurnerFunctions(rt) : clusterLoaderFunctions(rt);
-  const functions = { ...builtinFunctions(rt), ...added };
+  const functions = { ...builtinFunctions(rt), ...TOOL_FUNCTIONS[dialect](rt) };
   const program: Program = { rt, functions, templates: new Map() };
   let mutates = false;
   const compile = (parser: Parser): Execute => {

@@ -18,7 +18,14 @@ test('the plural, the kind and the short name each mean one resource', () => {
 });
 
 test('only workloads have the traits of workloads, and controllers act on all of them', () => {
-  for (const trait of ['workload', 'replicated', 'rolling', 'batch', 'spreads'] as const) {
+  for (const trait of [
+    'workload',
+    'replicated',
+    'rolling',
+    'fixedSlots',
+    'batch',
+    'spreads',
+  ] as const) {
     assert.deepEqual(resourcesWith(trait), resourcesWith(trait, 'workload', 'actedOn'));
   }
 });

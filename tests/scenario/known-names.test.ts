@@ -1,9 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { controllerNames } from '../../models/controllers/index.ts';
 import { defaultWeights } from '../../models/scheduler/framework/profile.ts';
 import { filterNames } from '../../models/scheduler/framework/verdict.ts';
-import { controllerAliases } from '../../src/scenario/kubernetes/controller-names.ts';
 import { type ComponentName, FlagReader } from '../../src/scenario/kubernetes/flags.ts';
 import {
   schedulerPlugins,
@@ -11,10 +9,6 @@ import {
 } from '../../src/scenario/kubernetes/scheduler-profiles.ts';
 
 const test = suite('names that scenarios know');
-
-test('the scenario schema lists the same controllers as the controller manager model', () => {
-  assert.deepEqual(Object.keys(controllerAliases), controllerNames());
-});
 
 test('the scenario schema lists the same plugins as the scheduler model', () => {
   assert.deepEqual(scorePlugins, Object.keys(defaultWeights));

@@ -10,16 +10,16 @@
  */
 import type { Constants } from '../../../engine/core/index.ts';
 import {
+  type ByResource,
   decodedBytes,
   type Encoding,
   type ResourceInfo,
-  type ResourceName,
 } from '../../../spec/objects/index.ts';
 import { Encoder } from '../request/encoder.ts';
 import type { StoreResult } from '../storage/types.ts';
 
 /** Sizes of the Go structs in k8s.io/api 1.34. */
-const STRUCT_BYTES: Readonly<Partial<Record<ResourceName, number>>> = {
+const STRUCT_BYTES: ByResource<'declarable' | 'workload', number> = {
   cronjobs: 1520,
   jobs: 1280,
   statefulsets: 1280,

@@ -14,6 +14,8 @@ import {
   isTerminal,
   type Pod,
   type PodDisruptionBudget,
+  resourceIs,
+  resourcesWith,
   scaled,
 } from '../../../spec/objects/index.ts';
 import type { ApiClient, Informer, WorkQueue } from '../../client-go/index.ts';
@@ -45,8 +47,8 @@ export class DisruptionController implements Controller {
     this.#client = env.client(this.name);
     this.#budgets = env.informer('poddisruptionbudgets');
     this.#members = new SelectedPods(env, this.#budgets);
-    for (const resource of ['replicasets', 'replicationcontrollers', 'statefulsets'] as const) {
-      env.informer(resource);
+    for (const resource of resourcesWith('replicated')) {
+      if (resource !== 'deployments') env.informer(resource);
     }
     env.informer('deployments');
     this.#queue = env.queue({
@@ -85,14 +87,10 @@ export class DisruptionController implements Controller {
     const owner = controllerOf(pod);
     if (owner === null) return null;
     const { resource, path } = owner;
-    if (resource === 'statefulsets') {
-      const set = this.#env.informer('statefulsets').get(path);
-      return set === undefined ? null : { uid: set.meta.uid, replicas: set.spec.replicas };
-    }
-    if (resource !== 'replicasets' && resource !== 'replicationcontrollers') return null;
+    if (!resourceIs(resource, 'replicated') || resource === 'deployments') return null;
     const set = this.#env.informer(resource).get(path);
     if (set === undefined) return null;
-    const above = controllerOf(set);
+    const above = resource === 'replicasets' ? controllerOf(set) : null;
     const deployment =
       above === null ? undefined : this.#env.informer('deployments').get(above.path);
     const top = deployment ?? set;

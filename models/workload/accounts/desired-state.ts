@@ -6,6 +6,7 @@ import {
   type KubeObject,
   type ObjectOf,
   type ResourceWith,
+  type ResourceWithout,
   resourcesWith,
 } from '../../../spec/objects/index.ts';
 
@@ -73,9 +74,12 @@ export function isRolledOut(object: Workload): boolean {
     const { strategy, replicas, partition } = object.spec;
     return strategy === 'OnDelete' || (object.status.updatedReplicas ?? 0) >= replicas - partition;
   }
-  if (object.resource !== 'daemonsets') return true;
-  const { updated = 0, desired } = object.status;
-  return object.spec.strategy === 'OnDelete' || updated >= desired;
+  if (object.resource === 'daemonsets') {
+    const { updated = 0, desired } = object.status;
+    return object.spec.strategy === 'OnDelete' || updated >= desired;
+  }
+  object.resource satisfies ResourceWithout<'rolling'>;
+  return true;
 }
 
 /** The scheduled times up to now for which a CronJob has no Job yet. */

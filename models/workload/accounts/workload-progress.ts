@@ -3,7 +3,7 @@
  * still owes: pods to create or delete, a rollout, or the end of a Job.
  */
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
-import { isBeingDeleted, isTerminal, type Pod } from '../../../spec/objects/index.ts';
+import { isBeingDeleted, isTerminal, type Pod, resourceIs } from '../../../spec/objects/index.ts';
 import type { PodOwner } from '../health/pod-health.ts';
 import { type ObjectAccounts, stateAfter } from './accounts.ts';
 import { isPaced, isRolledOut, pauseNs, type Workload, wantedPods } from './desired-state.ts';
@@ -169,7 +169,7 @@ export class WorkloadProgress implements PodOwner {
 
   #owedForNs(sinceNs: number, nowNs: number, hasOverduePod: boolean): number {
     const { resource } = this.#object;
-    const replacesInPlace = resource === 'statefulsets' || resource === 'daemonsets';
+    const replacesInPlace = resourceIs(resource, 'fixedSlots');
     const waits =
       isPaced(this.#object, this.#rollouts > 0) || (replacesInPlace && this.#terminating > 0);
     return Math.min(nowNs - sinceNs, waits ? this.#stalledNs(nowNs, hasOverduePod) : Infinity);

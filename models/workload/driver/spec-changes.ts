@@ -4,6 +4,7 @@ import {
   type Deployment,
   type Job,
   type KubeObject,
+  kindIs,
   withSpec,
 } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../../../spec/scenario/index.ts';
@@ -21,7 +22,7 @@ function specChange(change: (spec: Spec) => Partial<Spec>): Mutation {
 }
 
 export function scaledTo(replicas: number, kind: ObjectSetScenario['kind']): Mutation {
-  return specChange(() => (kind === 'Job' ? { parallelism: replicas } : { replicas }));
+  return specChange(() => (kindIs(kind, 'batch') ? { parallelism: replicas } : { replicas }));
 }
 
 /** Returns a ten-character hash like pod-template-hash, used in pod names. */

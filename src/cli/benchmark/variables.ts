@@ -44,6 +44,7 @@ export function variablesFor(
       throw benchmarkError('--testoverrides does not apply to kube-burner', 'Use --user-data.');
     return { ...env, ...(userData !== undefined && readValues(userData)) };
   }
+  tool satisfies 'clusterloader2';
   if (userData !== undefined)
     throw benchmarkError('--user-data does not apply to ClusterLoader2', 'Use --testoverrides.');
   const values = new Map(testoverrides.flatMap((file) => Object.entries(readValues(file))));

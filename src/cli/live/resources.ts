@@ -1,33 +1,40 @@
 /** What a capture reads, and from that the least RBAC role for it. */
+import type { Covers, ResourceWith } from '../../../spec/objects/index.ts';
 
+const BINDINGS = ['validatingadmissionpolicybindings', 'mutatingadmissionpolicybindings'] as const;
 /** Only a binding puts a policy into effect. Older servers do not have these resources. */
-export const POLICY_BINDINGS: readonly string[] = [
-  'validatingadmissionpolicybindings',
-  'mutatingadmissionpolicybindings',
-];
+export const POLICY_BINDINGS: readonly string[] = BINDINGS;
 
 /** Resources by API group. Of several versions, the first one that the server has is used. */
-const BUILT_IN: readonly (readonly [group: string, versions: string, names: string])[] = [
-  ['', 'v1', 'nodes namespaces pods services configmaps secrets'],
-  ['', 'v1', 'limitranges resourcequotas replicationcontrollers'],
-  ['', 'v1', 'persistentvolumes persistentvolumeclaims'],
-  ['apps', 'v1', 'deployments replicasets statefulsets daemonsets'],
-  ['batch', 'v1', 'jobs cronjobs'],
-  ['autoscaling', 'v2 v1', 'horizontalpodautoscalers'],
-  ['policy', 'v1', 'poddisruptionbudgets'],
-  ['coordination.k8s.io', 'v1', 'leases'],
-  ['networking.k8s.io', 'v1', 'ingresses networkpolicies'],
-  ['storage.k8s.io', 'v1', 'storageclasses csinodes'],
-  ['scheduling.k8s.io', 'v1', 'priorityclasses'],
-  ['flowcontrol.apiserver.k8s.io', 'v1 v1beta3 v1beta2', 'flowschemas prioritylevelconfigurations'],
+const BUILT_IN = [
+  ['', 'v1', ['nodes', 'namespaces', 'pods', 'services', 'configmaps', 'secrets']],
+  ['', 'v1', ['limitranges', 'resourcequotas', 'replicationcontrollers']],
+  ['', 'v1', ['persistentvolumes', 'persistentvolumeclaims']],
+  ['apps', 'v1', ['deployments', 'replicasets', 'statefulsets', 'daemonsets']],
+  ['batch', 'v1', ['jobs', 'cronjobs']],
+  ['autoscaling', 'v2 v1', ['horizontalpodautoscalers']],
+  ['policy', 'v1', ['poddisruptionbudgets']],
+  ['coordination.k8s.io', 'v1', ['leases']],
+  ['networking.k8s.io', 'v1', ['ingresses', 'networkpolicies']],
+  ['storage.k8s.io', 'v1', ['storageclasses', 'csinodes']],
+  ['scheduling.k8s.io', 'v1', ['priorityclasses']],
+  [
+    'flowcontrol.apiserver.k8s.io',
+    'v1 v1beta3 v1beta2',
+    ['flowschemas', 'prioritylevelconfigurations'],
+  ],
   [
     'admissionregistration.k8s.io',
     'v1',
-    'mutatingwebhookconfigurations validatingwebhookconfigurations',
+    ['mutatingwebhookconfigurations', 'validatingwebhookconfigurations'],
   ],
-  ['admissionregistration.k8s.io', 'v1 v1beta1 v1alpha1', POLICY_BINDINGS.join(' ')],
-  ['apiextensions.k8s.io', 'v1', 'customresourcedefinitions'],
-];
+  ['admissionregistration.k8s.io', 'v1 v1beta1 v1alpha1', BINDINGS],
+  ['apiextensions.k8s.io', 'v1', ['customresourcedefinitions']],
+] as const;
+BUILT_IN satisfies Covers<
+  ResourceWith<'declarable' | 'actedOn'>,
+  (typeof BUILT_IN)[number][2][number]
+>;
 
 export interface Resource {
   readonly group: string;
@@ -37,7 +44,7 @@ export interface Resource {
 }
 
 export const RESOURCES: readonly Resource[] = BUILT_IN.flatMap(([group, versions, names]) =>
-  names.split(' ').map((plural) => ({ group, versions: versions.split(' '), plural })),
+  names.map((plural) => ({ group, versions: versions.split(' '), plural })),
 );
 
 /** EKS serves the metrics of two hidden components through this API group. */
@@ -61,7 +68,7 @@ export function roleYaml(): string {
     'metadata: { name: wavetank-import }',
     'rules:',
     '- { verbs: [get], nonResourceURLs: [/metrics, /version] }',
-    ...BUILT_IN.map(([group, , names]) => rule(group, names.split(' '), 'list')),
+    ...BUILT_IN.map(([group, , names]) => rule(group, names, 'list')),
     '# Custom resources: name the API groups of your CRDs.',
     rule('example.com', ['"*"'], 'list'),
     '# Only on EKS.',

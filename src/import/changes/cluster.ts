@@ -1,5 +1,6 @@
 /** Chooses the cluster on which a change is judged, and fills in what nobody has stated. */
 
+import { kindIs } from '../../../spec/objects/index.ts';
 import { grownCounts, milliOf, parseQuantity, workerGroups } from '../../scenario/index.ts';
 import {
   at,
@@ -93,7 +94,7 @@ function requestOf(set: JsonMap, resource: string): number {
 
 /** The baseline runs today, so its cluster has room for it. */
 function nodesFor(baseline: JsonMap): number {
-  const sets = itemsAt(baseline, 'objects').filter((set) => !kindOf(set).endsWith('Job'));
+  const sets = itemsAt(baseline, 'objects').filter((set) => !kindIs(kindOf(set), 'batch'));
   const needed = Object.entries(NODE_ROOM).map(([resource, room]) => {
     const shares = sets.map((set) => podsOf(set, 0) * Math.min(1, requestOf(set, resource) / room));
     return Math.ceil(shares.reduce((sum, share) => sum + share, 0) / FILL_MAX);

@@ -32,7 +32,7 @@ export function replacementSeconds(set: JsonMap): number {
 
 /** The longest time between two bindings while it makes progress. A large Job crowds others out. */
 export function turnSeconds(set: JsonMap): number {
-  if (!kindOf(set).endsWith('Job')) return 2 * replacementSeconds(set);
+  if (!kindIs(kindOf(set), 'batch')) return 2 * replacementSeconds(set);
   return isSmallJob({ ...set, kind: 'Job' }) ? 2 * (replacementSeconds(set) + JOB_SECONDS) : 0;
 }
 
@@ -46,10 +46,9 @@ export function pacedSeconds(set: JsonMap, nodes: number, isReplaced: boolean): 
   const [kind, each] = [kindOf(set), replacementSeconds(set)];
   const pods = kind === 'DaemonSet' ? nodes : numberOf(set.replicas, 1);
   if (kindIs(kind, 'batch')) return each + JOB_SECONDS;
-  // A pod of these kinds stops before its successor starts.
-  if (kind === 'StatefulSet') return pods * (each + START_SECONDS);
-  if (!isReplaced) return each;
-  if (kind === 'DaemonSet') return pods * (each + START_SECONDS);
+  // Only a StatefulSet also creates its first pods one by one.
+  if (!isReplaced && kind !== 'StatefulSet') return each;
+  if (kindIs(kind, 'fixedSlots')) return pods * (each + START_SECONDS);
   const atOnce =
     podsIn(textOf(set.maxSurge, '25%'), pods, Math.ceil) +
     podsIn(textOf(set.maxUnavailable, '25%'), pods, Math.floor);

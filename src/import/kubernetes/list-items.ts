@@ -2,10 +2,12 @@
  * Finds the kinds of a list's items. The API names the kind only in the list, and client libraries
  * drop it there too.
  */
+
+import type { Covers, KindWith } from '../../../spec/objects/index.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
 
 /** Each kind with its API version, and dotted paths of which an object has all. The first wins. */
-const SHAPES: readonly (readonly [kind: string, apiVersion: string, ...paths: string[]])[] = [
+const SHAPES = [
   ['CustomResourceDefinition', 'apiextensions.k8s.io/v1', 'spec.group', 'spec.names.plural'],
   ['Node', 'v1', 'status.nodeInfo'],
   ['Node', 'v1', 'status.capacity.cpu'],
@@ -31,7 +33,8 @@ const SHAPES: readonly (readonly [kind: string, apiVersion: string, ...paths: st
   ['Namespace', 'v1', 'spec.finalizers', 'status.phase'],
   ['Secret', 'v1', 'data', 'type'],
   ['ConfigMap', 'v1', 'data'],
-];
+] as const;
+SHAPES satisfies Covers<KindWith<'declarable' | 'actedOn'>, (typeof SHAPES)[number][0]>;
 
 /** Gives an item without a kind the kind of its list, such as PodList. */
 export function asItemOf(list: Json, item: Json): Json {

@@ -1,4 +1,6 @@
 /** Turns what the import of a dump left out into gaps, with one sentence for each kind of gap. */
+
+import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import { listed } from '../listed.ts';
@@ -20,7 +22,12 @@ const LEADS: Readonly<Record<Omission['kind'], string>> = {
   'not-modelled': 'The scenario leaves out',
 };
 /** Kinds that decide the size of a cluster. */
-const OF_THE_SIZE = /^(Node|Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|\(no kind\))$/;
+const OF_THE_SIZE = [
+  'Node',
+  'Pod',
+  '(no kind)',
+  ...kindsWith('workload').filter((kind) => !kindIs(kind, 'batch')),
+];
 /** A smaller share of one kind is within the narrow margin of a plan. */
 const REFUSED_SHARE_MIN = 0.05;
 const UNSTORED_SHARE_MIN = 0.1;
@@ -45,7 +52,7 @@ export function partlyRead(what: string): Omission {
 function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): Omission[] {
   const counts = kinds.map((one) => ({ refused: 0, unstored: 0, ...one, ...lost.get(one.kind) }));
   const omissions = counts.flatMap(({ kind, read, refused }): Omission[] => {
-    const matters = OF_THE_SIZE.test(kind) && refused >= REFUSED_SHARE_MIN * read;
+    const matters = OF_THE_SIZE.includes(kind) && refused >= REFUSED_SHARE_MIN * read;
     const what = `${refused} of ${read} ${kind}`;
     return refused > 0
       ? [{ kind: 'skipped-objects', what, affects: matters ? COMPONENTS : [] }]

@@ -23,16 +23,16 @@ export function setsOf(draft: Draft, resource: string): JsonMap[] {
 export const copiesOf = (set: JsonMap): number => numberOf(set.copies, 1);
 export const replicasOf = (set: JsonMap): number => copiesOf(set) * numberOf(set.replicas, 1);
 
-export function podsOf(draft: Draft): number {
-  const owners = [...resourcesWith('declarable', 'replicated'), 'pods'];
-  const daemons = sumOf(setsOf(draft, 'daemonsets'), copiesOf) * nodesOf(draft);
-  return (
-    daemons +
-    sumOf(
-      owners.flatMap((resource) => setsOf(draft, resource)),
-      replicasOf,
-    )
+/** The sets whose pods `replicasOf` counts. */
+export function replicatedSets(draft: Draft): JsonMap[] {
+  return [...resourcesWith('declarable', 'replicated'), 'pods'].flatMap((one) =>
+    setsOf(draft, one),
   );
+}
+
+export function podsOf(draft: Draft): number {
+  const daemons = sumOf(setsOf(draft, 'daemonsets'), copiesOf) * nodesOf(draft);
+  return daemons + sumOf(replicatedSets(draft), replicasOf);
 }
 
 /** A field with a unit, as ns or bytes. */

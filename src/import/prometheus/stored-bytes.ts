@@ -4,7 +4,7 @@ import { at } from '../kubernetes/json.ts';
 import type { Draft } from './draft.ts';
 import { observedBytes } from './objects.ts';
 import type { Questions } from './questions.ts';
-import { amountOf, copiesOf, replicasOf, setsOf, sumOf } from './sets.ts';
+import { amountOf, copiesOf, replicasOf, replicatedSets, setsOf, sumOf } from './sets.ts';
 
 export function typicalBytes(resource: string): number {
   return resourceInfos.find(({ name }) => name === resource)?.typicalBytes ?? 1;
@@ -19,9 +19,10 @@ export function knownBytes(
 ): number | null {
   const sized = (
     resource === 'pods'
-      ? ['deployments', 'statefulsets', 'pods']
-          .flatMap((owner) => setsOf(draft, owner))
-          .map((set) => ({ count: replicasOf(set), size: at(set, 'template', 'size') }))
+      ? replicatedSets(draft).map((set) => ({
+          count: replicasOf(set),
+          size: at(set, 'template', 'size'),
+        }))
       : setsOf(draft, resource)
           .filter(({ name }) => only === '' || name === only)
           .map((set) => ({ count: copiesOf(set), size: set.size }))

@@ -6,7 +6,6 @@ import type { RunningLoad } from '../../../models/workload/index.ts';
 import {
   claimPaths,
   controllerOf,
-  type Deployment,
   isBeingDeleted,
   isShared,
   isTerminal,
@@ -14,6 +13,8 @@ import {
   type ObjectOf,
   type Pod,
   type ResourceName,
+  type ResourceWith,
+  resourcesWith,
 } from '../../../spec/objects/index.ts';
 import { covers } from '../checks/budget-check.ts';
 import type { RunWarning } from '../result.ts';
@@ -240,7 +241,7 @@ function blockedNodes(etcd: EtcdCluster): string[] {
 }
 
 /**
- * Counts the desired pods of Deployments, ReplicaSets and StatefulSets that do not exist, because
+ * Counts the desired pods of workloads with `spec.replicas` that do not exist, because
  * the controller is behind or the API rejected them. Excludes DaemonSets, and Jobs, which may run
  * fewer pods than their parallelism.
  */
@@ -256,15 +257,16 @@ export function podsNotCreated(etcd: EtcdCluster): number {
     if (!isBeingDeleted(pod) && !isTerminal(pod)) add(pod, 1);
   }
   let missing = 0;
-  const miss = (object: KubeObject) => {
+  const miss = (object: ObjectOf<ResourceWith<'replicated'>>) => {
     if (isBeingDeleted(object)) return;
-    // All three kinds have `spec.replicas`.
-    const { replicas } = (object as Deployment).spec;
+    const { replicas } = object.spec;
     missing += Math.max(0, replicas - (active.get(object.meta.uid) ?? 0));
   };
   for (const set of all('replicasets')) {
     if (!add(set, active.get(set.meta.uid) ?? 0)) miss(set);
   }
-  for (const object of [...all('deployments'), ...all('statefulsets')]) miss(object);
+  for (const resource of resourcesWith('declarable', 'replicated')) {
+    if (resource !== 'replicasets') for (const object of all(resource)) miss(object);
+  }
   return missing;
 }

@@ -24,6 +24,7 @@ type Own<M extends Method> = Omit<LoaderCallOf<M>, 'method' | 'identifier' | 'ac
 
 /** Methods without a model that fail a test only with `enableViolations`, or never. */
 const REPORTS = /Prometheus|Profile$|^(Scheduling|Etcd)Metrics$|^MetricsForE2E$/;
+/** The kinds that the tool's WaitForControlledPodsRunning knows. */
 const CONTROLLERS = /^(Deployment|Replica(Set|tionController)|StatefulSet|DaemonSet|Job)$/;
 /** Methods that need no `start`. */
 const STATELESS = /^(Sleep|Timer|WaitFor(RunningPods|BoundPVCs|AvailablePVs))$/;

@@ -1,6 +1,7 @@
 /** Replaces what looks like a credential by filler of the same size, so objects keep their size. */
 import type { WrittenValue } from '../../../spec/scenario/index.ts';
 import { CONTROL } from '../saved-text.ts';
+import { mapLeaves } from './map-leaves.ts';
 import { isShortName } from './short-names.ts';
 
 export const ACTION = /\{\{(?:[^{}]|\{(?!\{)|\}(?!\})){0,20000}\}\}/g;
@@ -123,22 +124,6 @@ export function withoutCredentials(given: string): string {
     .replace(BEARER, crossedOut)
     .replace(PRIVATE_KEY, crossedOut)
     .replace(/\0+/g, (mask, at) => text.slice(at, at + mask.length));
-}
-
-type Leaf = string | number | boolean | null | undefined;
-
-export function mapLeaves<T>(
-  value: T,
-  change: (leaf: Leaf, path: readonly string[]) => Leaf,
-  path: readonly string[] = [],
-): T {
-  if (typeof value !== 'object' || value === null) return change(value as Leaf, path) as T;
-  if (Array.isArray(value)) return value.map((item) => mapLeaves(item, change, path)) as T;
-  const entries = Object.entries(value).map(([key, item]) => [
-    key,
-    mapLeaves(item, change, [...path, key]),
-  ]);
-  return Object.fromEntries(entries);
 }
 
 export function withoutCredentialValues<T extends WrittenValue | object>(values: T): T {

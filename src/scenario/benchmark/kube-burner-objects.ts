@@ -1,5 +1,5 @@
 /** Reads the objects of a kube-burner job. */
-import type { Labels, ResourceName, ResourceWith } from '../../../spec/objects/index.ts';
+import type { ByResource, Labels } from '../../../spec/objects/index.ts';
 import type {
   BurnerJob,
   BurnerObject,
@@ -24,7 +24,7 @@ const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
   'application/apply-patch+yaml': 'apply',
 };
 /** The kinds with a status in the model, and the words of a custom wait that ask for the same. */
-const AWAITED: Readonly<Partial<Record<ResourceName, RegExp>>> = {
+const AWAITED: ByResource<'awaited', RegExp> = {
   pods: /\b(Ready|ContainersReady|Running)\b/,
   deployments: /\bAvailable\b|(ready|available)Replicas/,
   replicasets: /(ready|available)Replicas/,
@@ -33,7 +33,7 @@ const AWAITED: Readonly<Partial<Record<ResourceName, RegExp>>> = {
   jobs: /\bComplete\b/,
   persistentvolumeclaims: /\bBound\b/,
   customresourcedefinitions: /\bEstablished\b/,
-} satisfies Record<ResourceWith<'awaited'>, RegExp>;
+};
 /** The other kinds that the tool waits for (pkg/burner/waiters.go). */
 const AWAITED_OTHERS =
   /^(Build(Config)?|VirtualMachine(Instance(ReplicaSet)?)?|Data(Volume|Source)|VolumeSnapshot)$/;

@@ -8,9 +8,11 @@ import type {
   TemplateValues,
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
-import { ACTION, fillerOf, mapLeaves } from './credentials.ts';
+import { ACTION, fillerOf } from './credentials.ts';
 import { kindRefOf } from './kinds.ts';
+import { mapLeaves } from './map-leaves.ts';
 import { BenchmarkError } from './settings.ts';
+import { TOOL_RULES } from './tools.ts';
 
 export interface Inputs {
   readonly variables: TemplateValues;
@@ -51,8 +53,7 @@ function fingerprintOf({ benchmark, samples }: Reading): string {
 /** The fields and quoted words in a benchmark's actions. */
 export function namesIn({ files, config, plan }: BenchmarkScenario): Set<string> {
   const names = Object.entries(files).flatMap(([path, text]) => {
-    // In kube-burner, the fields of other templates are those of `inputVars`.
-    const hasFields = path === config || plan.tool === 'clusterloader2';
+    const hasFields = path === config || TOOL_RULES[plan.tool].sharesVariables;
     const actions = (text.match(ACTION) ?? []).filter((one) => hasFields || one.includes('env'));
     return actions.flatMap((action) => action.match(/(?<=["`])[\w.-]+|(?<=[.${])\w+/g) ?? []);
   });

@@ -3,6 +3,7 @@ import { compareText, hashText } from '../../../engine/core/index.ts';
 import type {
   BenchmarkScenario,
   BenchmarkTool,
+  TemplateUse,
   TemplateValues,
 } from '../../../spec/scenario/index.ts';
 import type { FileReader } from '../distribution.ts';
@@ -15,7 +16,8 @@ import { withOcpFlags } from './kube-burner-ocp.ts';
 import { type Inputs, type Reading, withNeededInputs } from './needed-inputs.ts';
 import { BenchmarkError } from './settings.ts';
 import { Survey } from './survey.ts';
-import { TemplateFiles, toolOf } from './template-files.ts';
+import { TemplateFiles } from './template-files.ts';
+import { toolOf } from './tools.ts';
 
 export interface BenchmarkContext {
   /** Worker nodes, after `grow`. */
@@ -29,15 +31,30 @@ function uuidOf(seed: string): string {
   return digits.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
 }
 
-function variablesOf(
-  tool: BenchmarkTool,
-  text: string,
-  given: TemplateValues,
-  { nodes, seed }: BenchmarkContext,
-): Pick<BenchmarkScenario, 'variables' | 'defaulted'> {
-  if (tool === 'kube-burner') return withOcpFlags(text, { ...given, UUID: uuidOf(seed) });
-  return { variables: { ImageRegistry: 'registry.k8s.io', ...given, Nodes: nodes }, defaulted: [] };
+interface ToolReader {
+  /** Adds the variables that the tool sets itself. */
+  variables(
+    text: string,
+    given: TemplateValues,
+    context: BenchmarkContext,
+  ): Pick<BenchmarkScenario, 'variables' | 'defaulted'>;
+  plan(config: TemplateUse, survey: Survey, context: BenchmarkContext): BenchmarkScenario['plan'];
 }
+
+const READERS: Readonly<Record<BenchmarkTool, ToolReader>> = {
+  'kube-burner': {
+    variables: (text, given, { seed }) => withOcpFlags(text, { ...given, UUID: uuidOf(seed) }),
+    plan: (config, survey, { seed }) => burnerPlanOf(survey.settings(config), uuidOf(seed), survey),
+  },
+  clusterloader2: {
+    variables: (_, given, { nodes }) => ({
+      variables: { ImageRegistry: 'registry.k8s.io', ...given, Nodes: nodes },
+      defaulted: [],
+    }),
+    plan: (config, survey, { nodes }) =>
+      loaderPlanOf(survey.settings({ ...config, missingKey: 'default' }), nodes, survey),
+  },
+};
 
 /** Throws a `BenchmarkError` for the first mistake. */
 export function readBenchmark(
@@ -79,15 +96,11 @@ function readWith(
     const hint = 'kube-burner needs `jobs`, and ClusterLoader2 needs `steps`';
     throw new BenchmarkError(`${config} is not the configuration of a benchmark`, hint);
   }
-  const { variables, defaulted } = variablesOf(tool, read.text, inputs.variables, context);
+  const { variables, defaulted } = READERS[tool].variables(read.text, inputs.variables, context);
   const files = new TemplateFiles(tool, config, reader, variables);
   const survey = new Survey(files, context.seed);
-  const use = { file: config, values: variables };
   const missingKey = value.allowMissing ? 'zero' : 'error';
-  const plan =
-    tool === 'kube-burner'
-      ? burnerPlanOf(survey.settings({ ...use, missingKey }), uuidOf(context.seed), survey)
-      : loaderPlanOf(survey.settings({ ...use, missingKey: 'default' }), context.nodes, survey);
+  const plan = READERS[tool].plan({ file: config, values: variables, missingKey }, survey, context);
   const benchmark = {
     config,
     given: inputs.variables,

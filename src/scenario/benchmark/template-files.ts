@@ -9,17 +9,7 @@ import { parseTemplate, type Template, TemplateError } from '../../template/inde
 import type { FileReader } from '../distribution.ts';
 import { parseManifest } from '../kubernetes/parse-manifest.ts';
 import { BenchmarkError } from './settings.ts';
-
-/** Which tool a configuration is for; null for any other text. */
-export function toolOf(text: string): BenchmarkTool | null {
-  const has = (field: string): boolean =>
-    new RegExp(`(^|\\}\\})\ufeff?["']?${field}["']? *:|^\\s*\\{[^{].*?"${field}"\\s*:`, 'ms').test(
-      text,
-    );
-  if (/^\ufeff?apiVersion *:|wavetank\/v\d/m.test(text)) return null;
-  if (has('jobs')) return 'kube-burner';
-  return has('steps') ? 'clusterloader2' : null;
-}
+import { TOOL_RULES } from './tools.ts';
 
 /** Resolves `.` and `..`, so that a file has one name. */
 function normalized(path: string): string {
@@ -50,13 +40,13 @@ export class TemplateFiles {
     this.#variables = variables;
   }
 
-  /** The path of a file that the benchmark names. For ClusterLoader2, `/` is its directory. */
+  /** The path of a file that the benchmark names. */
   pathOf(name: string): string {
     if (/^https?:\/\//.test(name)) {
       const hint = 'download the file, and name it by its path';
       throw new BenchmarkError('a template is a URL, and the simulator uses no network', hint);
     }
-    const isAbsolute = this.#tool === 'kube-burner' && name.startsWith('/');
+    const isAbsolute = TOOL_RULES[this.#tool].hasAbsolutePaths && name.startsWith('/');
     return normalized(isAbsolute ? name : `${this.#directory || '.'}/${name}`);
   }
 
@@ -70,7 +60,6 @@ export class TemplateFiles {
     return read.text;
   }
 
-  /** Every template of ClusterLoader2 sees the variables. In kube-burner, only `env` has them. */
   render({ file, values, missingKey }: TemplateUse, random: () => number, nowNs = 0): string {
     const env = this.#variables;
     const readFile = (name: string): string => {
@@ -79,7 +68,7 @@ export class TemplateFiles {
       return this.text(path);
     };
     try {
-      const data = this.#tool === 'clusterloader2' ? { ...env, ...values } : values;
+      const data = TOOL_RULES[this.#tool].sharesVariables ? { ...env, ...values } : values;
       return this.#template(file).render(data, { missingKey, random, readFile, env, nowNs });
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;

@@ -21,9 +21,9 @@ import { cloudGroup, type KubernetesValue, type WebhookValue } from '../fields/k
 import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
-import { disabledControllersOf } from './controller-names.ts';
 import { totalNodes } from './counts.ts';
 import { installedCrdsOf } from './crds.ts';
+import { disabledControllersOf } from './disabled-controllers.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
 import { grown } from './grow.ts';
 import { grownCounts, workerGroups } from './grow-nodes.ts';

@@ -8,11 +8,22 @@ import {
   objectSetGroup,
 } from '../fields/kubernetes-objects.ts';
 import { groupNode } from '../print-fields.ts';
+import { SURGING } from './update-strategy.ts';
 
 export const WITH_PODS: readonly string[] = kindsWithPods;
 const JOBS = kindsWith('batch');
 const VOLUMES = ['PersistentVolume', 'PersistentVolumeClaim'];
 const AUTOSCALER = ['HorizontalPodAutoscaler'];
+
+type OfEveryKind =
+  | 'kind'
+  | 'name'
+  | 'copies'
+  | 'namespace'
+  | 'namespaces'
+  | 'size'
+  | 'labels'
+  | 'selector';
 
 export const kindsOfField: Readonly<Record<string, readonly string[] | undefined>> = {
   replicas: [...kindsWith('declarable', 'replicated'), ...JOBS, ...AUTOSCALER],
@@ -30,8 +41,8 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   hard: ['ResourceQuota'],
   value: ['PriorityClass'],
   strategy: kindsWith('rolling'),
-  maxSurge: ['Deployment', 'DaemonSet'],
-  maxUnavailable: ['Deployment', 'DaemonSet', 'PodDisruptionBudget'],
+  maxSurge: SURGING,
+  maxUnavailable: [...SURGING, 'PodDisruptionBudget'],
   minAvailable: ['PodDisruptionBudget'],
   podManagementPolicy: ['StatefulSet'],
   completions: JOBS,
@@ -54,7 +65,7 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   maxReplicas: AUTOSCALER,
   targetCpuUtilization: AUTOSCALER,
   cpuDemand: AUTOSCALER,
-} satisfies Partial<Record<keyof ObjectSetValue, readonly string[]>>;
+} satisfies Record<Exclude<keyof ObjectSetValue, OfEveryKind>, readonly string[]>;
 
 /** Rejects fields that do not apply to the kind. Defaults pass: printed scenarios include them. */
 export function checkKindFields(value: ObjectSetValue, path: string, checker: Checker): void {

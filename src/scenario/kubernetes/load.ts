@@ -160,7 +160,7 @@ export function benchmarkLoadOf(
   try {
     const benchmark = readBenchmark(value.benchmark, context, checker.reader.options);
     const { plan } = benchmark;
-    const timeoutNs = plan.tool === 'kube-burner' ? plan.requestTimeoutNs : Infinity;
+    const timeoutNs = 'requestTimeoutNs' in plan ? plan.requestTimeoutNs : Infinity;
     // The tool's program has its own retries.
     const backoff = { firstNs: 0, maxNs: 0, jitter: 0 };
     const client = { timeoutNs, retries: 0, backoff, connections: Infinity };

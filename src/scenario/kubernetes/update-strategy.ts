@@ -1,7 +1,27 @@
 /** Converts a workload's update strategy to model input. Defaults depend on its kind. */
-import { type IntOrFraction, kindIs } from '../../../spec/objects/index.ts';
+import {
+  type IntOrFraction,
+  type KindWith,
+  kindIs,
+  kindsWith,
+} from '../../../spec/objects/index.ts';
 import type { Checker } from '../checker.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';
+
+interface Strategies {
+  /** The strategy beside RollingUpdate. */
+  readonly other: ObjectSetValue['strategy'];
+  /** Whether it has maxSurge and maxUnavailable. */
+  readonly surges: boolean;
+}
+
+const STRATEGIES: Readonly<Record<KindWith<'rolling'>, Strategies>> = {
+  Deployment: { other: 'Recreate', surges: true },
+  StatefulSet: { other: 'OnDelete', surges: false },
+  DaemonSet: { other: 'OnDelete', surges: true },
+};
+
+export const SURGING = kindsWith('rolling').filter((kind) => STRATEGIES[kind].surges);
 
 /** Parses a count or a percentage, such as '2' or '25%'. */
 export function intOrFraction(text: string, path: string, checker: Checker): IntOrFraction {
@@ -20,9 +40,8 @@ export function intOrFraction(text: string, path: string, checker: Checker): Int
 export function updateStrategyOf(value: ObjectSetValue, path: string, checker: Checker) {
   const { kind, strategy } = value;
   const isDaemon = kind === 'DaemonSet';
-  const other = kind === 'Deployment' ? 'Recreate' : 'OnDelete';
-  const hasStrategy = kindIs(kind, 'rolling');
-  if (hasStrategy && strategy !== 'RollingUpdate' && strategy !== other) {
+  const other = kindIs(kind, 'rolling') ? STRATEGIES[kind].other : null;
+  if (other !== null && strategy !== 'RollingUpdate' && strategy !== other) {
     checker.at(`${path}.strategy`, 'WT1018', `a ${kind} has no strategy ${strategy}`, {
       expected: `RollingUpdate or ${other}`,
     });

@@ -90,6 +90,7 @@ export class DeclaredClusters {
     if (tool === 'eksctl') this.machines = readEksctl(own[0], this.#configuration);
     else if (tool === 'kOps') this.machines = readKops(own, this.#configuration);
     else {
+      tool satisfies 'Cluster API';
       const cluster = new ClusterApi(own, this.#configuration);
       this.machines = cluster.read();
       used = cluster.used;

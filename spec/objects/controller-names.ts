@@ -1,8 +1,7 @@
-/** --controllers: which of the modelled controllers do not run. */
-import type { FlagReader } from './flags.ts';
+/** The modelled controllers of kube-controller-manager, by their names in --controllers. */
 
 /** Maps controllers to their pre-1.28 names, still accepted (cmd/kube-controller-manager/names). */
-export const controllerAliases: Readonly<Record<string, string>> = {
+export const controllerAliases = {
   'endpoints-controller': 'endpoint',
   'endpointslice-controller': 'endpointslice',
   'replicationcontroller-controller': 'replicationcontroller',
@@ -28,24 +27,10 @@ export const controllerAliases: Readonly<Record<string, string>> = {
   'resourceclaim-controller': 'resource-claim-controller',
   'ttl-after-finished-controller': 'ttl-after-finished',
   'root-ca-certificate-publisher-controller': 'root-ca-cert-publisher',
-};
+} as const;
 
-/**
- * Parses --controllers. The first entry that names a controller decides. Unlisted controllers run
- * only if the list has `*` (controller-manager app/helper.go `IsControllerEnabled`).
- */
-export function disabledControllersOf(flags: FlagReader): string[] {
-  const words = flags.text('controllers', '*').split(',');
-  const names = Object.keys(controllerAliases);
-  const means = (word: string, name: string) =>
-    [name, controllerAliases[name], name.replace(/-controller$/, '')].includes(
-      word.replace(/^-/, ''),
-    );
-  for (const word of words) {
-    if (!word.startsWith('-') || names.some((name) => means(word, name))) continue;
-    flags.withoutEffect.push(`${flags.component} controllers=${word}`);
-  }
-  return names.filter(
-    (name) => words.find((word) => means(word, name))?.startsWith('-') ?? !words.includes('*'),
-  );
-}
+export type ControllerName = keyof typeof controllerAliases;
+
+// `Object.keys` forgets the type of the keys.
+/** In the order in which they start, which affects simulated results. */
+export const controllerNames = Object.keys(controllerAliases) as readonly ControllerName[];
