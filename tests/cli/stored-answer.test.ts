@@ -110,4 +110,28 @@ test('the picture shows when a fault acted and when etcd had its outage', async 
   assert.ok(outage.from > 1.9 && outage.from < 3 && outage.to >= 5, JSON.stringify(outage));
 });
 
+test('a lane that joins several steps draws a failed one on top', () => {
+  const { results, summary } = stored('near');
+  const steps = [1, 1, 1, 1, 0].map((errors, i) => ({
+    name: `${i}`,
+    startNs: 0,
+    endNs: 1e9,
+    errors: Array(errors).fill('timeout'),
+  }));
+  const benchmark = {
+    steps,
+    durations: [],
+    podLatencies: [],
+    summaries: [],
+    skipped: [],
+    abort: '',
+  };
+  const lanes = lanesOf({ ...results[0], benchmark }, summary.points[0]);
+  const { periods } = lanes.findLast(({ group }) => group === 'step')!;
+  assert.deepEqual(
+    periods.map(({ state }) => state),
+    ['running', 'failed'],
+  );
+});
+
 test.run();

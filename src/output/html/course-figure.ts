@@ -103,7 +103,7 @@ function figureIn({ metrics }: RunResult, wanted: Wanted | ThresholdResult): Cou
   );
   return figure(
     rates.map((all, i) => (good?.[i] ?? 0) / all),
-    { statistic: 'share that succeeded' },
+    {},
   );
 }
 

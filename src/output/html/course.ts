@@ -39,7 +39,9 @@ function capped(lanes: readonly CourseLane[], noun: string): readonly CourseLane
   if (lanes.length <= LANES_MAX) return lanes;
   const rest = lanes.slice(LANES_MAX - 1);
   const label = counted(rest.length, `more ${noun}`);
-  const periods = rest.flatMap((lane) => lane.periods);
+  // Later periods are drawn on top, and must not hide a failure.
+  const isBad = ({ state }: Period): number => Number(state === 'outage' || state === 'failed');
+  const periods = rest.flatMap((lane) => lane.periods).sort((a, b) => isBad(a) - isBad(b));
   return [...lanes.slice(0, LANES_MAX - 1), { ...rest[0], label, periods }];
 }
 
@@ -144,11 +146,16 @@ function figureChart({ name, summary, runs }: ReportPoint): Picture {
   const isWide = unit === 's' && values[values.length - 1] > LINEAR_RANGE_MAX * values[0];
   const which = [name, runs.length > 1 && `replication ${run.replication}`].filter(Boolean);
   const interval = formatSeconds(run.metrics.seriesIntervalNs / NS_PER_S);
+  const events = leaderEvents(run.metrics.events);
+  const notes = [
+    figure && `${figure.statistic} in each ${interval}`,
+    events.length > 0 && 'dotted: new leader',
+  ];
   return lineChart({
     id: slug(`course ${name}`),
     title: which.length === 0 ? 'What happened' : `What happened (${which.join(', ')})`,
     x: {
-      label: 'simulated time',
+      label: 'time',
       kind: 'linear',
       unit: 's',
       from: 0,
@@ -160,9 +167,9 @@ function figureChart({ name, summary, runs }: ReportPoint): Picture {
       kind: isWide ? 'log' : 'linear',
     },
     series: figure ? [{ name: figure.name, points }] : [],
-    note: figure ? `${figure.statistic} in each ${interval}` : '',
+    note: notes.filter(Boolean).join('; '),
     limits,
-    events: leaderEvents(run.metrics.events),
+    events,
     dense: true,
     marksLonePoints: true,
     keyless: true,
