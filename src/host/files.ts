@@ -159,6 +159,16 @@ function joined(pieces: Iterable<Buffer>, path: string, options: FileReadOptions
   return Buffer.concat(chunks);
 }
 
+/** For a file that may be empty. */
+export function orEmpty(read: () => string): string {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UserError && error.code === 'WT8006') return '';
+    throw error;
+  }
+}
+
 function decode(path: string, bytes: Buffer, what: string): string {
   if (bytes.length === 0) {
     throw new UserError({

@@ -12,6 +12,7 @@ export {
   DATA_BYTES_MAX,
   type FileReadOptions,
   type OutputFile,
+  orEmpty,
   readTextChunks,
   readTextFile,
   SCENARIO_BYTES_MAX,

@@ -213,4 +213,29 @@ test("a scenario's own steps patch and read each object of a set", () => {
   assert.equal([r.exit, r.calls('patch', 'secrets'), r.calls('get', 'secrets')], [0, 6, 6]);
 });
 
+test('a misspelt action is an error, because the threshold would not be checked', () => {
+  const codes = (action: string) =>
+    parse(
+      config(['start', action].map((one) => measure('PodStartupLatency', `action: ${one}`))),
+    ).problems.map(({ code }) => code);
+  assert.equal(['gather', 'gahter', 'stop', '""'].map(codes), [
+    [],
+    ['WT1114'],
+    ['WT1114'],
+    ['WT1114'],
+  ]);
+});
+
+test('an empty range of namespaces is an error, because the phase would create nothing', () => {
+  const codes = (range: string) =>
+    parse(config([phase('map.yml', 1).replace('min: 1, max: 2', range)])).problems.map(
+      ({ code }) => code,
+    );
+  assert.equal(['min: 2, max: 2', 'min: 2, max: 1', 'min: 1'].map(codes), [
+    [],
+    ['WT1114'],
+    ['WT1114'],
+  ]);
+});
+
 test.run();

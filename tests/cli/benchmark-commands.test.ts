@@ -109,6 +109,11 @@ test('variables have the precedence and the types of their tool', () => {
   assert.throws(() => variablesFor('clusterloader2', flags, { CL2_B: '2' }), /CL2_B has one value/);
 });
 
+test('an empty file of variables sets none', () => {
+  const flags = { testoverrides: [write('empty.yml', '')] };
+  assert.deepEqual(variablesFor('clusterloader2', flags, { CL2_A: '1' }), { CL2_A: 1 });
+});
+
 test('no password reaches a file or a message', async () => {
   const flags = [...OVER, '--user-data', USER_DATA, '--allow-skipped'];
   const set = ['-s', 'DB_PASSWORD=hunter2p'];

@@ -31,7 +31,6 @@ export const requestStages = [
   'aggregated',
   'encode',
 ] as const;
-export type RequestStage = (typeof requestStages)[number];
 
 export type ScopeLabel = 'resource' | 'namespace' | 'cluster' | '';
 

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { readTextFile, SCENARIO_BYTES_MAX, UserError } from '../../host/index.ts';
+import { orEmpty, readTextFile, SCENARIO_BYTES_MAX, UserError } from '../../host/index.ts';
 import type { FileReader } from '../../scenario/index.ts';
 
 /** A source archive has no .git, so the nearest directory with one of these is its root. */
@@ -39,10 +39,11 @@ export function readBenchmarkFile(
     };
   }
   try {
-    return { text: readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'template' }) };
+    return {
+      text: orEmpty(() => readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'template' })),
+    };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    const isEmpty = error.code === 'WT8006';
-    return isEmpty ? { text: '' } : { error: error.message };
+    return { error: error.message };
   }
 }

@@ -1,5 +1,5 @@
 /** Collects a benchmark's variables with the precedence and the types that its tool gives them. */
-import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/index.ts';
+import { orEmpty, readTextFile, SCENARIO_BYTES_MAX } from '../../host/index.ts';
 import {
   type BenchmarkTool,
   parseManifest,
@@ -14,7 +14,9 @@ export interface VariableFlags {
 }
 
 function readValues(file: string): TemplateValues {
-  const text = readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'file of variables' });
+  const text = orEmpty(() =>
+    readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'file of variables' }),
+  );
   const { value, error } = parseManifest(plainYaml(text));
   const values = value ?? {};
   if (error === undefined && typeof values === 'object' && !Array.isArray(values))

@@ -6,6 +6,7 @@ import {
   entriesOf,
   filesBelow,
   isDirectory,
+  orEmpty,
   readTextFile,
   textOfBytes,
   UserError,
@@ -68,16 +69,6 @@ function holdsOtherFiles(directory: string): boolean {
   });
 }
 
-/** A change can empty a file to remove its objects, and a baseline can render nothing. */
-function orEmpty(read: () => string): string {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UserError && error.code === 'WT8006') return '';
-    throw error;
-  }
-}
-
 function readPath(name: string, { packageRoot }: Io, isVersioned: boolean, isAlone: boolean): Side {
   const isKnown =
     name === '-' ||
@@ -91,6 +82,7 @@ function readPath(name: string, { packageRoot }: Io, isVersioned: boolean, isAlo
     return isResults ? { kind: 'results', name } : { kind: 'manifests', name, paths: [{ name }] };
   }
   const file = findScenario(name, packageRoot);
+  // A change can empty a file to remove its objects, and a baseline can render nothing.
   const text = orEmpty(() => readTextFile(file, READ));
   if (isScenario(text) || (isAlone && toolOf(text) !== null))
     return { kind: 'scenario', name: file, text, reader: readerBeside(file) };

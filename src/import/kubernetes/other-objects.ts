@@ -156,10 +156,6 @@ interface Bucket {
   bytes: number;
 }
 
-export interface OtherObjects {
-  readonly sets: readonly JsonMap[];
-}
-
 /** Limit on individually listed Secrets and ConfigMaps, to keep the scenario file small. */
 const MOUNTED_MAX = 20_000;
 

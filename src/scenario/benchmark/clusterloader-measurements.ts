@@ -26,8 +26,27 @@ type Own<M extends Method> = Omit<LoaderCallOf<M>, 'method' | 'identifier' | 'ac
 const REPORTS = /Prometheus|Profile$|^(Scheduling|Etcd)Metrics$|^MetricsForE2E$/;
 /** The kinds that the tool's WaitForControlledPodsRunning knows. */
 const CONTROLLERS = /^(Deployment|Replica(Set|tionController)|StatefulSet|DaemonSet|Job)$/;
-/** Methods that need no `start`. */
-const STATELESS = /^(Sleep|Timer|WaitFor(RunningPods|BoundPVCs|AvailablePVs))$/;
+const USUAL = ['start', 'gather'];
+/** Null if the method takes no action. The tool fails on an unknown action. */
+const ACTIONS: Readonly<Record<Method, readonly string[] | null>> = {
+  Sleep: null,
+  WaitForRunningPods: null,
+  WaitForBoundPVCs: null,
+  WaitForAvailablePVs: null,
+  Timer: [...USUAL, 'stop'],
+  WaitForControlledPodsRunning: [...USUAL, 'stop'],
+  APIAvailability: [...USUAL, 'pause', 'unpause'],
+  WaitForFinishedJobs: USUAL,
+  JobLifecycleLatency: USUAL,
+  PodStartupLatency: USUAL,
+  SchedulingThroughput: USUAL,
+  APIResponsivenessPrometheus: USUAL,
+  NetworkProgrammingLatency: USUAL,
+};
+
+function isModelled(method: string): method is Method {
+  return Object.hasOwn(ACTIONS, method);
+}
 
 function selectionOf({ start, survey, identifier }: Call, kind: string): ObjectSelection {
   if (start.text('fieldSelector', '') !== '') {
@@ -164,10 +183,12 @@ export class MeasurementReader {
     const survey = this.#survey;
     const action = params.text('action', '');
     const key = `${method} ${identifier}`;
-    if (action === 'start' || STATELESS.test(method)) this.#starts.set(key, params);
+    const actions = isModelled(method) ? ACTIONS[method] : null;
+    if (actions !== null) params.choice('action', actions);
+    if (action === 'start' || actions === null || method === 'Timer') this.#starts.set(key, params);
     const start = this.#starts.get(key);
     const kind = method === 'WaitForControlledPodsRunning' ? start?.text('kind') : undefined;
-    if (!Object.hasOwn(READERS, method) || (kind !== undefined && !CONTROLLERS.test(kind))) {
+    if (!isModelled(method) || (kind !== undefined && !CONTROLLERS.test(kind))) {
       const reason = `${kind ?? method} is not modelled`;
       const isCheck = params.boolean('enableViolations') || !REPORTS.test(method);
       survey.skip('measurement', identifier || method, reason, isCheck);
@@ -175,7 +196,7 @@ export class MeasurementReader {
     }
     if (start === undefined)
       return params.wrong('action', `needs an earlier start of ${identifier}`);
-    const own = READERS[method as Method]({
+    const own = READERS[method]({
       identifier,
       isGather: action === 'gather',
       params,

@@ -116,11 +116,8 @@ class StepReader {
 
   #namespacesOf(phase: Settings): string[] {
     const range = phase.group('namespaceRange');
-    const names = numbered(
-      range.text('basename', this.#prefix),
-      range.count('min', 0),
-      range.count('max', 0),
-    );
+    const min = range.count('min', 0);
+    const names = numbered(range.text('basename', this.#prefix), min, range.count('max', 0, min));
     if (phase.has('namespaceList')) return phase.items('namespaceList').map(String);
     return phase.has('namespaceRange') ? names : [''];
   }

@@ -5,21 +5,11 @@ import type {
   TemplateValues,
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
-import { parseTemplate, type Template, TemplateError } from '../../template/index.ts';
+import { cleanPath, parseTemplate, type Template, TemplateError } from '../../template/index.ts';
 import type { FileReader } from '../distribution.ts';
 import { parseManifest } from '../kubernetes/parse-manifest.ts';
 import { BenchmarkError } from './settings.ts';
 import { TOOL_RULES } from './tools.ts';
-
-/** Resolves `.` and `..`, so that a file has one name. */
-function normalized(path: string): string {
-  const parts: string[] = [];
-  for (const part of path.split('/')) {
-    if (part === '..' && (parts.at(-1) ?? '..') !== '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `${path.startsWith('/') ? '/' : ''}${parts.join('/')}`;
-}
 
 export class TemplateFiles {
   /** The files that were read, by path. */
@@ -47,7 +37,7 @@ export class TemplateFiles {
       throw new BenchmarkError('a template is a URL, and the simulator uses no network', hint);
     }
     const isAbsolute = TOOL_RULES[this.#tool].hasAbsolutePaths && name.startsWith('/');
-    return normalized(isAbsolute ? name : `${this.#directory || '.'}/${name}`);
+    return cleanPath(isAbsolute ? name : `${this.#directory || '.'}/${name}`);
   }
 
   text(path: string): string {

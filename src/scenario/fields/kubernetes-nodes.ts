@@ -356,5 +356,4 @@ export const nodeGroupGroup: Group<typeof nodeGroupFields> = {
 };
 
 export type NodeGroupValue = ValueOf<typeof nodeGroupFields>;
-export type TaintValue = ValueOf<typeof taintFields>;
 export type ImageValue = ValueOf<typeof imageFields>;

@@ -194,7 +194,6 @@ export const baseGroup: Group<typeof baseFields> = {
 };
 
 export type BaseValue = ValueOf<typeof baseFields>;
-export type ScenarioValue = ValueOf<typeof scenarioFields>;
 export type ThresholdValue = ValueOf<typeof thresholdFields>;
 export type MetadataValue = ValueOf<typeof metadataFields>;
 export { headFields };

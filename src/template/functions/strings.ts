@@ -44,7 +44,8 @@ function joinWords(text: string, separator: string): string {
     .toLowerCase();
 }
 
-function cleanPath(path: string): string {
+/** Go's path.Clean, which resolves `.` and `..`. */
+export function cleanPath(path: string): string {
   const root = path.startsWith('/') ? '/' : '';
   const parts: string[] = [];
   for (const part of path.split('/')) {
