@@ -9,7 +9,8 @@ export type * from './benchmark-kube-burner.ts';
 export type * from './benchmark-objects.ts';
 
 export type TemplateValues = Readonly<Record<string, WrittenValue | undefined>>;
-export type BenchmarkTool = (BurnerPlan | LoaderPlan)['tool'];
+export type BenchmarkPlan = BurnerPlan | LoaderPlan;
+export type BenchmarkTool = BenchmarkPlan['tool'];
 
 export interface BenchmarkScenario {
   /** The path of the configuration. Templates are relative to its directory. */
@@ -22,7 +23,7 @@ export interface BenchmarkScenario {
   readonly variables: TemplateValues;
   /** Templates that only define others. */
   readonly libraries: readonly string[];
-  readonly plan: BurnerPlan | LoaderPlan;
+  readonly plan: BenchmarkPlan;
   /** The resources that it creates. */
   readonly resources: readonly ResourceName[];
   /** The pause images that it uses. Every node has one. */

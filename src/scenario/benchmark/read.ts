@@ -1,6 +1,7 @@
 /** Reads the files of a `benchmark` load into a plan. */
 import { compareText, hashText } from '../../../engine/core/index.ts';
 import type {
+  BenchmarkPlan,
   BenchmarkScenario,
   BenchmarkTool,
   TemplateUse,
@@ -38,7 +39,7 @@ interface ToolReader {
     given: TemplateValues,
     context: BenchmarkContext,
   ): Pick<BenchmarkScenario, 'variables' | 'defaulted'>;
-  plan(config: TemplateUse, survey: Survey, context: BenchmarkContext): BenchmarkScenario['plan'];
+  plan(config: TemplateUse, survey: Survey, context: BenchmarkContext): BenchmarkPlan;
 }
 
 const READERS: Readonly<Record<BenchmarkTool, ToolReader>> = {
