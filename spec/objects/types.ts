@@ -5,9 +5,11 @@
  * Field names follow kubernetes/api, and units are ns, bytes and millicores. Fields that no
  * modelled component reads are omitted, but count in `bytes`.
  */
+
+import type { Labels } from '../../engine/metrics/index.ts';
 import type { ResourceName } from './kinds.ts';
 
-export type Labels = Readonly<Record<string, string>>;
+export type { Labels };
 
 export interface OwnerReference {
   readonly resource: ResourceName;

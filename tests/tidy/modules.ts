@@ -119,6 +119,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   'spec/objects': {
     what: 'objects of the Kubernetes API, calls and watch events',
     code: ['engine/core', 'spec/units'],
+    types: ['engine/metrics'],
   },
   'models/apiserver': {
     what: 'kube-apiserver: request path, priority and fairness, storage, watch cache',
@@ -281,6 +282,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
       'src/study',
       'src/host',
     ],
+    types: ['spec/objects'],
     node: true,
   },
   'src/compat': { ...LIBRARY, what: 'undocumented exports of the library' },

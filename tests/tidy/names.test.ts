@@ -6,13 +6,8 @@ import { assertNone, type Finding, LAYERS, paths, read } from './sources.ts';
 
 const test = suite('tidy: names');
 
-/** The words of docs/dev/architecture.md. Each has one meaning. */
-const TERMS =
-  'Answer Cause Diagnosis Note Remedy Reply RunResult Scenario Simulation Summary Trial Verdict'.split(
-    ' ',
-  );
-/** A model takes its names from the real component, so another name can occur twice. */
-const MEANINGS_MAX = 2;
+/** The planner has a second type with each of these names. Add no others. */
+const USED_TWICE = ['Growth', 'Limit', 'PlanOptions'];
 
 function checkNames(files: readonly { path: string; text: string }[]): Finding[] {
   const declared = files.flatMap(({ path, text }) =>
@@ -22,18 +17,21 @@ function checkNames(files: readonly { path: string; text: string }[]): Finding[]
     }),
   );
   return [...groupBy(declared, ({ name }) => name)]
-    .filter(([name, all]) => all.length > (TERMS.includes(name) ? 1 : MEANINGS_MAX))
+    .filter(([name, all]) => all.length > (USED_TWICE.includes(name) ? 2 : 1))
     .flatMap(([name, all]) =>
       all.map((one) => ({ ...one, message: `${all.length} types are named ${name}: rename one` })),
     );
 }
 
-test('a term of the architecture names one exported type, and no name has three', () => {
-  const all = [...LAYERS, 'web'].flatMap((top) => paths(top)).filter((path) => /\.ts$/.test(path));
+test('an exported type has a name of its own', () => {
+  // The names in src/compat are released.
+  const all = [...LAYERS, 'web']
+    .flatMap((top) => paths(top))
+    .filter((path) => /\.ts$/.test(path) && !path.startsWith('src/compat/'));
   assertNone(checkNames(all.map((path) => ({ path, text: read(path) }))));
   const found = (name: string, times: number): number =>
     checkNames(Array(times).fill({ path: 'a.ts', text: `export type ${name} = 1;` })).length;
-  assert.deepEqual([found('Trial', 2), found('Row', 2), found('Row', 3)], [2, 0, 3]);
+  assert.deepEqual([found('Row', 1), found('Row', 2)], [0, 2]);
 });
 
 test.run();
