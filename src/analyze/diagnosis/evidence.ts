@@ -152,6 +152,19 @@ export function podEvidence(
   };
 }
 
+/** Pods that started late. Unlike their start-up latency, this includes the wait to be created. */
+export function latePodEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
+  const { reader } = tracer;
+  const slowNs = WORK_DEADLINE_NS;
+  const query = { slowNs, fromRequest: true, unschedulable: true, everyStage: true };
+  // The stages of a pod that a controller adds later begin at its creation.
+  const lateSyncs =
+    slowPods(reader, query).count > 0
+      ? 0
+      : reader.select('keys', ({ name }) => POD_QUEUES.includes(name), slowNs).count;
+  return podEvidence(tracer, work, query, lateSyncs / reader.runs.length);
+}
+
 /** What refuses the controllers' creations of pods. Those pods have no stages to wait in. */
 export function refusedPods({ reader }: WaitTracer): Refusal | null {
   const clients = POD_QUEUES.map(clientOfQueue);

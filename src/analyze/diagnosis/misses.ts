@@ -21,6 +21,7 @@ import {
   type Evidence,
   endpointEvidence,
   evidenceOf,
+  latePodEvidence,
   podEvidence,
   refusedPods,
   requestEvidence,
@@ -281,13 +282,10 @@ export function healthEvidence(
     case 'requests':
       return loadEvidence(tracer, { kind: 'requests', load: subject });
     case 'pods': {
-      const selector = parseSelector(POD_STARTUP_METRIC);
       const lost = workOf(tracer.reader.runs).find(
         (work) => work.kind === 'pods' && lostWork(work) > 0,
       );
-      return lost
-        ? lostWorkEvidence(tracer, lost)
-        : metricEvidence(tracer, selector, WORK_DEADLINE_NS, true);
+      return lost ? lostWorkEvidence(tracer, lost) : latePodEvidence(tracer, PODS);
     }
     case 'endpoints':
       return endpointEvidence(tracer, WORK_DEADLINE_NS);
