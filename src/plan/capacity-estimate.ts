@@ -1,6 +1,6 @@
 /** Estimates at which value of the varied field a growing cluster reaches each limit. */
 
-import { isNodeCount, nodeCount, SATURATED } from '../analyze/index.ts';
+import { isNodeCount, nodeCount, probeHorizonNs, SATURATED } from '../analyze/index.ts';
 import { GROW_PATH, podCount, type Range, type Scenario, valueText } from '../scenario/index.ts';
 import { constantSamples } from '../trial/index.ts';
 import type { CapacityStep } from './answers.ts';
@@ -26,6 +26,8 @@ const PODS_PER_NODE_MAX = 110;
 const FSYNC_P99_SECONDS_MAX = 0.01;
 /** A limit that is beyond both this size and the range is left out. */
 const STEP_NODES_MAX = 20_000;
+/** Nine in ten estimates of memory are within this share of a full run: docs/speed.md. */
+const MEMORY_ERROR = 0.04;
 
 export function rounded({ whole }: Range, value: number, round = Math.floor): number {
   return whole ? round(value) : Number(value.toPrecision(3));
@@ -124,7 +126,11 @@ export class CapacityEstimate {
     // in the lower half of that range, it is the more likely limit.
     const starved = this.largest((one) => one.kind !== 'qps' || isWithin(1)(one));
     const from = Math.sqrt(unthrottled * starved) < limit ? unthrottled : undefined;
-    return { limit, from, headroomAtLow: asHeadroom(atLow, 'required') };
+    const memoryAt = (share: number): number =>
+      this.largest((one) => one.kind !== 'memory' || isWithin(share)(one));
+    const canProbe = probeHorizonNs(this.growth.supply.scenario) !== null;
+    const measureAt = canProbe && memoryAt(1) <= limit ? memoryAt(1 - MEMORY_ERROR) : undefined;
+    return { limit, from, measureAt, headroomAtLow: asHeadroom(atLow, 'required') };
   }
 
   /** A full run replaces the larger small run if it needs more than the estimate did. */

@@ -159,4 +159,30 @@ test('bisects with full runs if the estimate is only a range', () => {
   }
 });
 
+/** Memory is estimated to be full at 1,000, and is full at `limit`. */
+function searchMemory(limit: number): Capacity & { lengths: string[] } {
+  const memory = (value: number): Headroom[] => [{ ...cpu(value / limit)[0], kind: 'memory' }];
+  const hint = { limit: 1000, measureAt: 950, headroomAtLow: memory(NODES.low) };
+  const steps = searchByPrediction(NODES, hint);
+  const lengths: string[] = [];
+  for (let next = steps.next(); ; ) {
+    if (next.done) return { ...next.value, lengths };
+    const { value, length } = next.value;
+    lengths.push(length);
+    const verdict = value > limit ? 'bad' : 'good';
+    const final = verdict === 'bad' || length === 'full';
+    next = steps.next({ verdict, final, headroom: memory(value) });
+  }
+}
+
+test('a memory limit near or above the estimate takes one full run', () => {
+  assert.deepEqual(searchMemory(910).lengths, ['start', 'full']);
+  for (const limit of [955, 1000, 1060, 1300])
+    assert.deepEqual(searchMemory(limit).lengths, ['start', 'full', 'start']);
+});
+
+test('brackets a memory limit however wrong the estimate is', () => {
+  for (let limit = 101; limit < 5000; limit += 7) assertEncloses(searchMemory(limit), limit);
+});
+
 test.run();

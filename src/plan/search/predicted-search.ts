@@ -43,6 +43,8 @@ export interface SearchHint {
   readonly limit: number;
   /** Set if the limit can be anywhere from here to `limit`, and probes are too short to find it. */
   readonly from?: number;
+  /** Set if memory is the limit: a value just below it, at which to measure the memory first. */
+  readonly measureAt?: number;
   readonly headroomAtLow: Usage['headroom'];
 }
 
@@ -94,15 +96,37 @@ class PredictedSearch {
   }
 
   /** The estimate stands in for the probes. Like them, it is confirmed before it is reported. */
-  *#startAt({ limit, from, headroomAtLow: headroom }: SearchHint): Steps<void> {
-    const { low, high, tolerance } = this.#range;
-    const first = Math.min(high, this.#rounded(limit / (1 + tolerance / 2)));
+  *#startAt({ limit, from, measureAt = 0, headroomAtLow: headroom }: SearchHint): Steps<void> {
+    const { low, high } = this.#range;
+    let first = this.#justBelow(limit);
     if (first <= low) return;
     this.#known.set(low, { value: low, headroom, verdict: 'good', final: false });
     if (from !== undefined && from < first) return yield* this.#bisect(Math.max(low, from), first);
+    if (measureAt > low && measureAt < high) first = (yield* this.#byMemory(measureAt)) ?? first;
     const found = yield* this.#try(first, 'full');
     const below = this.#rounded(first / this.#stepRatio(this.#stepsDown));
     if (found.verdict === 'bad' && below > low) yield* this.#try(below, this.#length);
+  }
+
+  #justBelow(limit: number): number {
+    const { high, tolerance } = this.#range;
+    return Math.min(high, this.#rounded(limit / (1 + tolerance / 2)));
+  }
+
+  /**
+   * Chooses the first full run from the first seconds at `value`. They show an OOM kill, or how
+   * much memory is left. Null if they show neither.
+   */
+  *#byMemory(value: number): Steps<number | null> {
+    const { verdict, final } = yield* this.#try(value, 'start');
+    if (verdict !== 'bad') {
+      const demands = this.#demands(this.#sides().passing);
+      const limit = predictLimit(demands.filter(({ kind }) => kind === 'memory'));
+      return limit === null ? null : Math.max(value, this.#justBelow(limit));
+    }
+    if (final) return Math.max(this.#range.low, this.#rounded(value / this.#stepRatio(0)));
+    this.#known.delete(value);
+    return null;
   }
 
   *#bisect(from: number, to: number): Steps<void> {
