@@ -176,6 +176,7 @@ export {
 } from './planning/headroom.ts';
 export {
   type CapacityVerdict,
+  excessBacklog,
   hasFaults,
   isOverloaded,
   isStationary,

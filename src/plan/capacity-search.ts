@@ -1,5 +1,5 @@
 /** Finds the limit of `wavetank capacity` by full runs. */
-import { headroomOf } from '../analyze/index.ts';
+import { excessBacklog, headroomOf } from '../analyze/index.ts';
 import { GROW_PATH, valueText } from '../scenario/index.ts';
 import {
   eventsOf,
@@ -58,7 +58,8 @@ export async function searchLimit(
     const { verdict, final, summary, scenario } = await judge(next.value);
     events += eventsOf(summary);
     const isOverBudget = events > (climbs ? GROWTH_EVENTS_MAX : SEARCH_EVENTS_MAX);
-    next = search.next({ verdict, final, isOverBudget, headroom: headroomOf(summary, scenario) });
+    const [headroom, excess] = [headroomOf(summary, scenario), excessBacklog(summary, scenario)];
+    next = search.next({ verdict, final, isOverBudget, headroom, excess });
   }
   return searched(next.value);
 }

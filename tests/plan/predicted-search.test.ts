@@ -185,4 +185,35 @@ test('brackets a memory limit however wrong the estimate is', () => {
   for (let limit = 101; limit < 5000; limit += 7) assertEncloses(searchMemory(limit), limit);
 });
 
+/** The estimate is a range from 1,000 to 4,000, and the backlog is too long from `full` on. */
+function searchBacklog(limit: number, full?: number): Capacity & { runs: number } {
+  const steps = searchByPrediction(NODES, { from: 1000, limit: 4000, headroomAtLow: [] });
+  for (let next = steps.next(), runs = 0; ; runs++) {
+    if (next.done) return { ...next.value, runs };
+    const { value } = next.value;
+    const excess = full && 0.7 * (1 - full / value);
+    next = steps.next({
+      verdict: value > limit ? 'bad' : 'good',
+      final: true,
+      headroom: [],
+      excess,
+    });
+  }
+}
+
+test('the size of a backlog saves runs', () => {
+  for (const limit of [1200, 1500, 1750, 2500]) {
+    const [guided, blind] = [searchBacklog(limit, limit), searchBacklog(limit)];
+    assertEncloses(guided, limit);
+    assert.ok(guided.runs < blind.runs, `${limit}: ${guided.runs} against ${blind.runs} runs`);
+  }
+});
+
+test('brackets the limit if the backlog points elsewhere', () => {
+  const values = fc.integer({ min: 500, max: 6000 });
+  fc.assert(
+    fc.property(values, values, (limit, full) => assertEncloses(searchBacklog(limit, full), limit)),
+  );
+});
+
 test.run();

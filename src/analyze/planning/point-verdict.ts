@@ -1,6 +1,7 @@
 /** Judges one simulated point of a capacity or sizing study, and finds why it is inconclusive. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import { runsThroughout } from '../../../spec/objects/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { ALL_STEPS_DONE, ALL_WORK_DONE, type Scenario } from '../../scenario/index.ts';
@@ -35,6 +36,21 @@ export function missingPods(summary: PointSummary): number {
 function lacksPods(summary: PointSummary): boolean {
   const pods = podWork(summary);
   return pods !== undefined && missingPods(summary) > MISSING_PODS_MAX * offeredWork(pods);
+}
+
+/**
+ * The pods that wait to be created, less those that may wait, as a share of the offered pods. It
+ * crosses 0 near the load at which a backlog fails a run. Undefined without a backlog.
+ */
+export function excessBacklog(
+  summary: PointSummary,
+  { warmupNs, horizonNs }: Scenario,
+): number | undefined {
+  const [pods, waiting] = [podWork(summary), summary.pods?.notCreated];
+  if (pods === undefined || !waiting) return undefined;
+  const offered = offeredWork(pods);
+  const notYetDue = WORK_DEADLINE_NS / (horizonNs - warmupNs);
+  return waiting / offered - Math.min(notYetDue, Math.max(MISSING_PODS_MAX, BURST_PODS / offered));
 }
 
 /** Applies the planner's stricter rules on work, and diagnoses again if they find a failure. */

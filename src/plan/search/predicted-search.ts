@@ -20,6 +20,8 @@ export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly final: boolean;
   /** True if the budget is spent. The search then only confirms values that it has tried. */
   readonly isOverBudget?: boolean;
+  /** If work piles up: the share of the load that is too much. It is negative below the limit. */
+  readonly excess?: number;
 }
 
 type Steps<T> = Generator<SearchStep, T, TrialResult>;
@@ -27,6 +29,8 @@ type Known = TrialResult & Usage;
 
 const STEPS_MAX = 80;
 const UNDECIDED_STEPS_MAX = 5;
+/** If this many runs with a backlog have not found the limit, something else sets it. */
+const BACKLOG_STEPS_MAX = 4;
 /** After each wrong prediction the next step is this many times as long. */
 const STEP_GROWTH = 3;
 /** A prediction above this multiple of a failing value is ignored. */
@@ -137,8 +141,28 @@ class PredictedSearch {
       for (const end of [from, to]) yield* this.#try(end, 'full');
       return;
     }
-    const { verdict } = yield* this.#try(middle, 'full');
-    yield* verdict === 'good' ? this.#bisect(middle, to) : this.#bisect(from, middle);
+    const value = this.#byBacklog(from, to) ?? middle;
+    const { verdict } = yield* this.#try(value, 'full');
+    yield* verdict === 'good' ? this.#bisect(value, to) : this.#bisect(from, value);
+  }
+
+  /** The value between `from` and `to` that the latest backlogs point to; null if there is none. */
+  #byBacklog(from: number, to: number): number | null {
+    const runs = [...this.#known.values()].flatMap(({ value, excess }) =>
+      excess === undefined ? [] : { value, surplus: value * excess },
+    );
+    // A few pods wait in any run, so only a run that is past the limit shows a trend.
+    if (runs.length > BACKLOG_STEPS_MAX || !runs.some(({ surplus }) => surplus > 0)) return null;
+    const [last, before] = runs.reverse();
+    // Until two runs give a slope, all further load is assumed to pile up.
+    const slope = before ? (last.surplus - before.surplus) / (last.value - before.value) : 1;
+    const limit = last.value - last.surplus / slope;
+    const ratio = this.#stepRatio(0);
+    if (!(limit > from / ratio && limit < to * ratio)) return null;
+    // Within the tolerance of an end, one more run can close the bracket.
+    const aim = limit > to / ratio ? to / ratio : Math.max(from * ratio, this.#justBelow(limit));
+    const value = this.#rounded(aim);
+    return value > from && value < to ? value : null;
   }
 
   *#try(value: number, length: SearchStep['length']): Steps<Known> {
