@@ -140,16 +140,15 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const { uncertainty, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
-  const given = read([]);
-  const slos = path === GROW_PATH || fault || given.thresholds.length > 0 ? impliedSlos(given) : [];
+  const slos = impliedSlos(read([]));
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;
     const scenarioAt = (value: number, more: readonly string[] = []): Scenario => {
       const set = [...slos, ...second, `${path}=${valueText(range, value)}`, ...more];
-      const scenario = read(set);
-      if (base === null) return slos.length > 0 ? withDecidableStartup(scenario) : scenario;
-      return read([...set, ...workloadSettings(base, nodeCount(scenario) / nodeCount(base))]);
+      const scaled = base ? workloadSettings(base, nodeCount(read(set)) / nodeCount(base)) : [];
+      const scenario = read([...set, ...scaled]);
+      return slos.length > 0 ? withDecidableStartup(scenario) : scenario;
     };
     checkThresholds(scenarioAt(range.low));
     const isClockError = differInClocks(scenarioAt(range.low), scenarioAt(range.high));

@@ -124,7 +124,10 @@ const USUAL_NAMES: ReadonlyArray<readonly [path: RegExp, hint: string]> = [
   [/(controlPlane|nodeGroups\[\d+\])\.(ram|mem)$/i, 'the field is called memory'],
   [/nodeGroups\[\d+\]\.(cores|v?cpus|vcpu)$/i, 'in a node group, the field is called cpu'],
   [/nodeGroups\[\d+\]\.(replicas|nodes|size)$/, 'the number of nodes is called count'],
-  [/^(kubernetes\.)?nodes$/, 'write kubernetes.nodeGroups: [{ name: worker, count: 50 }]'],
+  [
+    /^(kubernetes\.)?nodes$/,
+    'write kubernetes.nodeGroups: [{ name: worker, count: 50 }]; in a flag, kubernetes.nodeGroups.NAME.count',
+  ],
   [/^etcd\.(replicas|count|size)$/, 'the number of members is etcd.members'],
   [/^etcd\.v?cpus?$/, 'the number of CPUs is called cores'],
 ];

@@ -1,9 +1,11 @@
 import * as assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { above, assertShape } from '../support/shape.ts';
 import { EXPERIMENT, GOOD, withThreshold } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
+import { capacityOf } from './typed-answers.ts';
 
 const test = suite('cli: capacity');
 const { path: folder, remove } = temporaryFolder();
@@ -182,6 +184,37 @@ thresholds: [{ metric: kubelet_running_pods, expect: max <= 50 }]
   assert.match((await capacity(cluster, vary, ...argv)).out, /Capacity: 10 nodes \(11 fails\)/);
   const other = await capacity(file, 'etcd.members=1..3', '--scale-workload');
   assert.match(other.err, /WT8041.*varied node count/);
+});
+
+test('a cluster without thresholds gets the SLOs, and its memory limit takes three runs', async () => {
+  const cluster = write(
+    'memory.yaml',
+    `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: memory }
+horizon: 40s
+warmup: 5s
+etcd: { members: 1 }
+kubernetes:
+  controlPlane: { replicas: 1, cores: 4, memory: 1Gi }
+  nodeGroups: [{ name: worker, count: 20 }]
+`,
+  );
+  const out = join(folder, 'memory');
+  const vary = ['--vary', 'kubernetes.nodeGroups.worker.count=20..5000'];
+  const printed = await call([
+    'capacity',
+    cluster,
+    ...vary,
+    '--failover',
+    'estimate',
+    '--out',
+    out,
+  ]);
+  const { margins, oomKilled } = capacityOf(printed);
+  assertShape([margins.length, oomKilled], [above(0), 'kube-apiserver/0']);
+  // Two more runs make the estimate.
+  assert.ok(readdirSync(join(out, 'runs')).length <= 3 + 2);
 });
 
 test('rejects missing thresholds, an experiment file and invalid ranges', async () => {

@@ -182,6 +182,10 @@ test("a provider's advice is a risk, and only an enforced limit refuses a cluste
   assert.match((await size('--nodes 1500 --provider aks')).out, /Risk: .* advised 2 GB/);
 });
 
+test('exceeded advice does not hide an enforced limit that lacks its margin', async () => {
+  assert.match((await size('--nodes 3000 --provider gke')).out, /Room: +database size .* of 6 GB/);
+});
+
 test('a limit that only a larger tier publishes is stated once', async () => {
   const { out } = await size('--nodes 800 --provider eks');
   assert.equal(out.match(/pods scheduled/g)!.length, 1);

@@ -31,12 +31,14 @@ import { capacityTable } from '../tables/capacity.ts';
 import { valueText } from './capacity-table.ts';
 import {
   estimateEvidence,
+  firstRemedy,
   limitLines,
   loadText,
   marginLines,
   publishedTable,
   quotaWarnings,
   recoveryLines,
+  settingText,
   sourceLines,
   tierMarginText,
 } from './plan-text.ts';
@@ -178,8 +180,20 @@ function resourceParts(answer: CapacityAnswer): Paragraphs[] {
   ];
 }
 
+/** The remedy of the failure comes first. Other settings can be full only as its consequence. */
+function changeLines({ limits = [], diagnosis }: CapacityAnswer): string[] {
+  const remedy = firstRemedy(diagnosis);
+  if (remedy === undefined || limits.length === 0)
+    return [...limitLines(limits), ...quotaWarnings(limits)];
+  const own = limits.find((one) => one.remedy?.setting === remedy.setting);
+  const first = own
+    ? limitLines([Number(remedy.to) > own.needed ? { ...own, remedy } : own])
+    : [`${settingText(remedy)}.`];
+  return [...first, ...limitLines(limits.filter((one) => one !== own)), ...quotaWarnings(limits)];
+}
+
 function limitSection(answer: CapacityAnswer, findings: CapacityFindings): Section {
-  const { row, cluster, limits, open = [] } = answer;
+  const { row, cluster, open = [] } = answer;
   const advice = 'Raise `horizon` or --seeds-max, or check that the metric has samples.';
   return section(
     `${answer.isEstimate ? 'Estimate' : 'Capacity'}: ${limitTitle(answer)}`,
@@ -190,7 +204,7 @@ function limitSection(answer: CapacityAnswer, findings: CapacityFindings): Secti
     ),
     ...resourceParts(answer),
     paragraphs('Failure', failures(answer)),
-    paragraphs('Change', [...limitLines(limits), ...quotaWarnings(limits)]),
+    paragraphs('Change', changeLines(answer)),
     paragraphs('Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]),
     paragraphs('Interval', underConstants(answer, findings)),
     paragraphs('Evidence', evidenceOf(answer)),

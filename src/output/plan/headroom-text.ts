@@ -44,13 +44,16 @@ export function adviceLines(managed: ManagedPlan | undefined): string[] {
   });
 }
 
-function tierLines({ fit, note, limits: [fullest], alternative }: ManagedPlan): string[] {
+function tierLines({ fit, note, limits, alternative }: ManagedPlan): string[] {
   if (fit !== 'tight')
     return alternative
       ? [`${alternative.tier} may be too small: ${roomText(alternative.limits[0])}.`]
       : [];
-  if (fullest.isAdvice && fullest.demand > fullest.value) return [];
+  // `adviceLines` reports advice that is exceeded.
+  const fullest = limits.find(({ isAdvice, demand, value }) => !isAdvice || demand <= value);
+  if (fullest === undefined || fullest.withMargin <= fullest.value) return [];
   const room = `${roomText(fullest)}.`;
+  if (fullest !== limits[0]) return [room];
   if (alternative === undefined) return [`${room} For more, ${fullest.reduce}.`];
   const otherNote = alternative.note === note ? undefined : alternative.note;
   return [room, `${alternative.tier} has the full headroom. ${otherNote ?? ''}`.trim()];
