@@ -162,12 +162,14 @@ export function sizeScreen(answer: SizeAnswer): Answer {
   const notes = planNotes(warningsOf(answer), cautions);
   if (store?.full?.isPiledUp) return piledUpAnswer(store, notes, answer);
   const risks = answer.verdict === 'bad' ? [] : adviceLines(managed);
+  const room = roomLines(answer);
+  const risksMin = room.length > 0 ? 1 : 2;
   return {
     verdict: span(sizeHeadline(answer), sizeTone(answer)),
     diagnosis: [paragraphs('Cause', failureLines(answer)), paragraphs('Try', tryLines(answer))],
     blocks: [
-      fitted((items) => [paragraphs('Risk', risks.slice(0, Math.max(2, items - 6)))]),
-      paragraphs('Room', roomLines(answer)),
+      fitted((items) => [paragraphs('Risk', risks.slice(0, Math.max(risksMin, items - 6)))]),
+      paragraphs('Room', room),
       ...(managed
         ? [
             fitted((items) => [publishedTable(managed, Math.max(3, items - 6))]),
