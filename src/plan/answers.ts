@@ -15,7 +15,7 @@ import type {
 import type { CronJobs } from './demand/cron-bursts.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
-import type { ConfiguredLimit, Fit, Limit } from './limits.ts';
+import type { ConfiguredLimit, Fit, PlanLimit } from './limits.ts';
 import type { ManagedLimit, ManagedPlan } from './managed.ts';
 import type { FleetMargin, MarginSummary } from './margin.ts';
 import type { HostLoad, LikelyLoad, Load } from './peak.ts';
@@ -193,7 +193,7 @@ export interface CapacityStep {
   readonly nodes: number;
   /** Margin and headroom are used up; work slows down; or the limit itself is reached. */
   readonly effect: 'margin' | 'slows' | 'full';
-  readonly limit: Limit | ManagedLimit;
+  readonly limit: PlanLimit | ManagedLimit;
 }
 
 export interface CapacityPlan extends MarginSummary {

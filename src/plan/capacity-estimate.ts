@@ -13,8 +13,8 @@ import { diskSettings, SHRUNK_NODES, shrunkRuns } from './demand/estimate.ts';
 import { underConstants } from './demand/prices.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { diskOf } from './disk.ts';
-import { distinct, Growth, isAlike, peakOn, type Supply } from './growth.ts';
-import { asHeadroom, holds, type Limit } from './limits.ts';
+import { distinct, GrowthModel, isAlike, peakOn, type Supply } from './growth.ts';
+import { asHeadroom, holds, type PlanLimit } from './limits.ts';
 import { clusterOf } from './lookups.ts';
 import type { Capacity } from './search/bisection.ts';
 import type { SearchHint } from './search/predicted-search.ts';
@@ -72,18 +72,18 @@ export function shrunkRunsOf(question: Question): Scenario[] | Decline {
 /** A busy disk batches its writes, so it slows a cluster down but does not stop it. */
 const isWithin =
   (share: number) =>
-  ({ kind, required, value }: Limit): boolean =>
+  ({ kind, required, value }: PlanLimit): boolean =>
     kind === 'disk' || required <= share * value;
 
 export class CapacityEstimate {
-  readonly growth: Growth;
+  readonly growth: GrowthModel;
   readonly #question: Question;
   readonly #line: ReturnType<typeof nodeLine>;
 
   constructor(question: Question, model: ScaleModel, supply: Supply, line = nodeLine(question)) {
     this.#question = question;
     this.#line = line;
-    this.growth = new Growth(model, supply, this.nodesAt(question.range.low));
+    this.growth = new GrowthModel(model, supply, this.nodesAt(question.range.low));
   }
 
   nodesAt(value: number): number {
@@ -105,7 +105,7 @@ export class CapacityEstimate {
   }
 
   /** The value up to which every limit passes. It can be outside the range. */
-  largest(passes: (limit: Limit) => boolean): number {
+  largest(passes: (limit: PlanLimit) => boolean): number {
     return this.#valueAt(this.growth.largest(passes));
   }
 
@@ -147,7 +147,7 @@ export class CapacityEstimate {
   /** Where the margin is used up, and where each limit is reached. */
   steps(): CapacityStep[] {
     const { range } = this.#question;
-    const step = (effect: CapacityStep['effect'], passes: (one: Limit) => boolean) => {
+    const step = (effect: CapacityStep['effect'], passes: (one: PlanLimit) => boolean) => {
       const nodes = this.growth.largest(passes);
       if (nodes >= Math.max(STEP_NODES_MAX, this.nodesAt(range.high))) return [];
       const value = Math.max(0, this.#valueAt(nodes));
@@ -157,7 +157,7 @@ export class CapacityEstimate {
     };
     const each = distinct(this.growth.limitsAt(this.growth.model.large.nodes)).flatMap((limit) => {
       const slows = limit.kind === 'qps' || limit.kind === 'disk' || limit.isAdvice;
-      const below = (use: 'demand' | 'required') => (one: Limit) =>
+      const below = (use: 'demand' | 'required') => (one: PlanLimit) =>
         !isAlike(one, limit) || one[use] <= one.value;
       return [
         slows ? step('slows', below('demand')) : [],
@@ -177,7 +177,7 @@ export class CapacityEstimate {
     // A rate limit is a setting, so runs with other constants would only add noise.
     if (used < SATURATED) return good > this.unthrottled ? NO_INTERVAL : undefined;
     const sampled = constantSamples([model.scenario], uncertainty).map((sample) => {
-      const growth = new Growth(underConstants(model, sample), supply, this.nodesAt(good));
+      const growth = new GrowthModel(underConstants(model, sample), supply, this.nodesAt(good));
       const value = Math.min(range.high, this.#valueAt(growth.largest(isWithin(used))));
       return value < range.low ? { good: null, bad: range.low } : { good: value, bad: value };
     });

@@ -14,7 +14,7 @@ import {
   confirm,
   failoverOutcome,
   NOISE,
-  type PlanOptions,
+  type PlannerOptions,
   simulatePlan,
 } from './confirm.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
@@ -119,7 +119,7 @@ export function plannedValue(
 export async function confirmedPlan(
   question: Question,
   start: Planned,
-  options: PlanOptions,
+  options: PlannerOptions,
 ): Promise<Planned> {
   const { range, scenarioAt } = question;
   if (start.kind !== 'untried' || question.isClockError) return start;

@@ -17,7 +17,7 @@ import {
 import { confirmedPlan, estimatedPlan, type Planned, plannedValue } from './capacity-plan.ts';
 import type { Question } from './capacity-questions.ts';
 import { searchLimit, undecidedOf } from './capacity-search.ts';
-import type { PlanOptions } from './confirm.ts';
+import type { PlannerOptions } from './confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from './demand/declines.ts';
 import { demandOf } from './demand/demand.ts';
 import { modelOf, scaleModelOf, withoutLimits } from './demand/estimate.ts';
@@ -29,7 +29,7 @@ import { atProvider, checkTier, providerFlags, providerOf } from './provider.ts'
 import type { ManagedProvider } from './providers/index.ts';
 import { storeOn } from './store.ts';
 
-export interface CapacityOptions extends PlanOptions {
+export interface CapacityOptions extends PlannerOptions {
   /** A managed provider's tier. The default is the smallest that holds the start of the range. */
   readonly tier?: string;
 }
@@ -56,7 +56,7 @@ export interface SearchedCapacity {
 export type CapacityResult = EstimatedCapacity | SearchedCapacity;
 
 /** A provider's limits are counts and sizes, so two short runs at full size can stand in. */
-async function measuredModel(question: Question, options: PlanOptions): Promise<ScaleModel> {
+async function measuredModel(question: Question, options: PlannerOptions): Promise<ScaleModel> {
   const { low, high } = question.range;
   const demands = [];
   for (const value of [low, Math.min(high, Math.max(2 * low, low + 1))]) {
@@ -70,7 +70,7 @@ async function measuredModel(question: Question, options: PlanOptions): Promise<
 async function estimateOf(
   question: Question,
   supply: Supply,
-  options: PlanOptions,
+  options: PlannerOptions,
 ): Promise<CapacityEstimate | Decline> {
   const { range, scenarioAt, method } = question;
   if (!growsCluster(question) || (method === 'bisect' && !supply.managed))

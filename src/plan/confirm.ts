@@ -24,10 +24,10 @@ import {
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { withCompaction } from './disk.ts';
 import { type FailoverMode, simulateFailovers, simulatesFailover } from './failover.ts';
-import type { Limit } from './limits.ts';
+import type { PlanLimit } from './limits.ts';
 import type { Provider } from './provider.ts';
 
-export interface PlanOptions extends SearchOptions {
+export interface PlannerOptions extends SearchOptions {
   /** The share of CPU, memory and disk that must stay free, 0..1. */
   readonly headroom: number;
   readonly failover?: FailoverMode;
@@ -96,7 +96,7 @@ export interface Subject {
     readonly scenario: Scenario;
     readonly label: string;
     readonly length: 'probe' | 'full';
-    limitsOf(demand: ClusterDemand): readonly Limit[];
+    limitsOf(demand: ClusterDemand): readonly PlanLimit[];
     /** The factor by which the run may exceed a limit. */
     readonly tolerance: number;
   };
@@ -107,7 +107,7 @@ export interface Subject {
 
 export async function simulatePlan(
   { steady, whole, recoverySeconds }: Subject,
-  options: PlanOptions,
+  options: PlannerOptions,
 ): Promise<SteadyOutcome> {
   const judged = await judgeTrial(
     withCompaction(steady.scenario),
@@ -119,7 +119,8 @@ export async function simulatePlan(
   if (judged.final ? judged.verdict !== 'good' : judged.verdict === 'bad')
     return { verdict: judged.verdict, judged, diagnosis: judged.summary.diagnosis };
   const demand = demandOf(judged);
-  const exceeds = ({ withMargin, value }: Limit): boolean => withMargin > steady.tolerance * value;
+  const exceeds = ({ withMargin, value }: PlanLimit): boolean =>
+    withMargin > steady.tolerance * value;
   if (steady.limitsOf(demand).some(exceeds))
     return { verdict: 'undecided', judged, overruling: demand };
   if (whole === undefined || !simulatesFailover(judged.scenario, options.failover))
@@ -130,7 +131,7 @@ export async function simulatePlan(
 export async function failoverOutcome(
   whole: ReadScenario,
   recoverySeconds: number,
-  { study }: PlanOptions,
+  { study }: PlannerOptions,
 ): Promise<ConfirmationResult> {
   const found = await simulateFailovers(whole, recoverySeconds, study);
   return { verdict: found.diagnosis === undefined ? 'good' : 'bad', ...found };

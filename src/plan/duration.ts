@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import { clusterSize } from '../analyze/index.ts';
 import { podCount, type Scenario } from '../scenario/index.ts';
 import { podsPerSecondOf } from '../trial/index.ts';
-import { ATTEMPTS_MAX, type PlanOptions } from './confirm.ts';
+import { ATTEMPTS_MAX, type PlannerOptions } from './confirm.ts';
 import type { Decline } from './demand/declines.ts';
 import { simulatesFailover } from './failover.ts';
 import type { SizeQuestion } from './size-question.ts';
@@ -32,7 +32,7 @@ function runSeconds(scenario: Scenario, simulated: number): number {
 
 export function expectedSeconds(
   { goal, managed }: SizeQuestion,
-  { failover, seeds = 1 }: PlanOptions,
+  { failover, seeds = 1 }: PlannerOptions,
 ): [number, number] {
   const run = runSeconds(goal, goal.horizonNs / NS_PER_S);
   const hasFaults = goal.kubernetes !== null && !managed && simulatesFailover(goal, failover);

@@ -3,7 +3,7 @@
 import type { Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
-import { configuredLimits, diskLimit, hostLimits, type Limit } from './limits.ts';
+import { configuredLimits, diskLimit, hostLimits, type PlanLimit } from './limits.ts';
 import { hostOf } from './lookups.ts';
 import { planTier } from './managed.ts';
 import { GIB, OS_GIB } from './margin.ts';
@@ -20,7 +20,7 @@ export interface GrowthCurve {
     readonly peakMemory: number;
   }[];
   /** For each of `points`, the use with margin and headroom as a share of a limit. */
-  readonly limits?: readonly (Pick<Limit, 'kind' | 'name'> & { readonly shares: number[] })[];
+  readonly limits?: readonly (Pick<PlanLimit, 'kind' | 'name'> & { readonly shares: number[] })[];
   /** Node counts to mark, such as the limit. */
   readonly marks: readonly {
     readonly label: string;
@@ -50,7 +50,7 @@ export function peakOn(demand: ClusterDemand, { scenario, headroom }: Supply): P
   return peakOf(demand, scenario, servers, headroom);
 }
 
-export function limitsOn(demand: ClusterDemand, supply: Supply): readonly Limit[] {
+export function limitsOn(demand: ClusterDemand, supply: Supply): readonly PlanLimit[] {
   const { scenario, headroom, cloud, managed } = supply;
   if (managed !== undefined) return planTier(managed, demand, scenario, supply).limits;
   const peak = peakOn(demand, supply);
@@ -61,12 +61,12 @@ export function limitsOn(demand: ClusterDemand, supply: Supply): readonly Limit[
   ];
 }
 
-export class Growth {
+export class GrowthModel {
   readonly model: ScaleModel;
   readonly supply: Supply;
   /** Today's node count. */
   readonly #from: number;
-  readonly #limits = new Map<number, readonly Limit[]>();
+  readonly #limits = new Map<number, readonly PlanLimit[]>();
 
   constructor(model: ScaleModel, supply: Supply, from: number) {
     this.model = model;
@@ -74,7 +74,7 @@ export class Growth {
     this.#from = Math.max(1, Math.round(from));
   }
 
-  limitsAt(nodes: number): readonly Limit[] {
+  limitsAt(nodes: number): readonly PlanLimit[] {
     const limits = this.#limits.get(nodes) ?? limitsOn(demandAt(this.model, nodes), this.supply);
     this.#limits.set(nodes, limits);
     return limits;
@@ -84,7 +84,7 @@ export class Growth {
    * The node count up to which every limit passes; 0 if none does. A provider can raise a limit
    * for larger clusters, so this climbs from today's size to the first failure, and bisects there.
    */
-  largest(passes: (limit: Limit) => boolean): number {
+  largest(passes: (limit: PlanLimit) => boolean): number {
     const all = (nodes: number): boolean =>
       nodes <= NODES_MAX && this.limitsAt(nodes).every(passes);
     let [good, bad] = [0, this.#from];
@@ -124,12 +124,12 @@ export class Growth {
 }
 
 /** The same resource of two hosts is one limit for a reader. */
-export function isAlike(a: Limit, b: Limit): boolean {
-  const key = ({ kind, name, remedy }: Limit): string =>
+export function isAlike(a: PlanLimit, b: PlanLimit): boolean {
+  const key = ({ kind, name, remedy }: PlanLimit): string =>
     remedy?.setting ?? (kind === 'published' ? name : kind);
   return key(a) === key(b);
 }
 
-export function distinct(limits: readonly Limit[]): Limit[] {
+export function distinct(limits: readonly PlanLimit[]): PlanLimit[] {
   return limits.filter((limit) => limits.find((one) => isAlike(one, limit)) === limit);
 }

@@ -18,7 +18,7 @@
  */
 export type * from './answers.ts';
 export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
-export { confirm, type PlanOptions } from './confirm.ts';
+export { confirm, type PlannerOptions } from './confirm.ts';
 export { type Decline, isDecline } from './demand/declines.ts';
 export { ESTIMATE_ERROR } from './demand/error.ts';
 export { LARGE_HOST } from './demand/estimate.ts';
@@ -33,7 +33,7 @@ export {
   hostUse,
   type SizeResult,
 } from './hosts.ts';
-export { type ConfiguredLimit, holds, type Limit } from './limits.ts';
+export { type ConfiguredLimit, holds, type PlanLimit } from './limits.ts';
 export type { ManagedLimit, ManagedPlan } from './managed.ts';
 export {
   type FleetMargin,

@@ -12,7 +12,7 @@ import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
 import { atProvider } from './provider.ts';
 import { relistBytes } from './relist-memory.ts';
 
-export interface Limit {
+export interface PlanLimit {
   readonly kind: Headroom['kind'] | 'published';
   /** The host, component, work queue or published quantity. */
   readonly name: string;
@@ -30,7 +30,7 @@ export interface Limit {
   readonly remedy?: Remedy;
 }
 
-export interface ConfiguredLimit extends Limit {
+export interface ConfiguredLimit extends PlanLimit {
   readonly component: ControlPlaneComponent;
   readonly setting:
     | '--quota-backend-bytes'
@@ -42,24 +42,24 @@ export interface ConfiguredLimit extends Limit {
   readonly needed: number;
 }
 
-export function holds({ withMargin, value }: Limit): boolean {
+export function holds({ withMargin, value }: PlanLimit): boolean {
   return withMargin <= value;
 }
 
 /** `tight`: the simulated use fits, but not with its margin and headroom. */
 export type Fit = 'fits' | 'tight' | 'exceeds';
 
-export function isExceeded({ required, value }: Limit): boolean {
+export function isExceeded({ required, value }: PlanLimit): boolean {
   return required > value;
 }
 
-export function fitOf(limits: readonly Limit[]): Fit {
+export function fitOf(limits: readonly PlanLimit[]): Fit {
   if (limits.some(isExceeded)) return 'exceeds';
   return limits.every(holds) ? 'fits' : 'tight';
 }
 
 export function asHeadroom(
-  limits: readonly Limit[],
+  limits: readonly PlanLimit[],
   use: 'demand' | 'required' | 'withMargin',
 ): Headroom[] {
   return limits
@@ -70,15 +70,15 @@ export function asHeadroom(
 }
 
 export function limitOf(
-  { kind, name, unit }: Pick<Limit, 'kind' | 'name' | 'unit'>,
+  { kind, name, unit }: Pick<PlanLimit, 'kind' | 'name' | 'unit'>,
   value: number,
   demand: number,
   withMargin: number,
-): Limit {
+): PlanLimit {
   return { kind, name, unit, value, demand, required: demand, withMargin };
 }
 
-export function hostLimits(peak: Peak, scenario: Scenario): Limit[] {
+export function hostLimits(peak: Peak, scenario: Scenario): PlanLimit[] {
   return peak.hosts.flatMap(({ host: name, cores, bytes, mappedBytes, needed }) => {
     const host = hostOf(scenario, name);
     const resident = bytes - mappedBytes;
@@ -94,7 +94,7 @@ export function diskLimit(
   scenario: Scenario,
   headroom: number,
   disk = diskOf(scenario),
-): Limit {
+): PlanLimit {
   const share = diskShare(demand, disk, scenario);
   const withMargin = (share * MODEL_ERROR.disk) / (1 - headroom);
   return limitOf({ kind: 'disk', name: 'etcd', unit: 'ratio' }, 1, share, withMargin);
@@ -103,13 +103,14 @@ export function diskLimit(
 type Setting = ConfiguredLimit['setting'];
 
 /** The kind and unit of each setting, and the step to which it is rounded up. */
-const SETTINGS: Readonly<Record<Setting, readonly [Limit['kind'], Limit['unit'], number]>> = {
-  '--quota-backend-bytes': ['etcd size', 'bytes', GIB],
-  '--kube-api-qps': ['qps', 'perSecond', 50],
-  memoryLimit: ['memory', 'bytes', GIB / 4],
-  cpuQuota: ['cpu', 'cores', 1],
-  workers: ['workers', 'count', 10],
-};
+const SETTINGS: Readonly<Record<Setting, readonly [PlanLimit['kind'], PlanLimit['unit'], number]>> =
+  {
+    '--quota-backend-bytes': ['etcd size', 'bytes', GIB],
+    '--kube-api-qps': ['qps', 'perSecond', 50],
+    memoryLimit: ['memory', 'bytes', GIB / 4],
+    cpuQuota: ['cpu', 'cores', 1],
+    workers: ['workers', 'count', 10],
+  };
 
 function remedyOf(limit: ConfiguredLimit, scenario: Scenario): Remedy | undefined {
   const { component, setting, name, value: from, needed: to } = limit;

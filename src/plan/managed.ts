@@ -7,7 +7,7 @@ import { hasProduction, type Scenario } from '../scenario/index.ts';
 import { podsPerSecondOf } from '../trial/index.ts';
 import { countOf, countsBy, largestTypeBytes } from './demand/counts.ts';
 import { type ClusterDemand, totalOf } from './demand/demand.ts';
-import { type Fit, fitOf, holds, isExceeded, type Limit, limitOf } from './limits.ts';
+import { type Fit, fitOf, holds, isExceeded, limitOf, type PlanLimit } from './limits.ts';
 import { clusterOf } from './lookups.ts';
 import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import {
@@ -20,7 +20,7 @@ import {
 } from './providers/index.ts';
 
 export interface ManagedLimit
-  extends Limit,
+  extends PlanLimit,
     Pick<PublishedLimit, 'reduce' | 'condition' | 'source' | 'advice'> {
   /** The smallest larger tier that publishes more. */
   readonly liftedBy?: string;
@@ -42,7 +42,7 @@ export interface ManagedPlan {
   /** Exceeded limits first, and then the fullest. */
   readonly limits: readonly ManagedLimit[];
   /** The quantities for which this tier publishes no limit, with the cluster's use. */
-  readonly unknown: readonly Pick<Limit, 'name' | 'unit' | 'demand'>[];
+  readonly unknown: readonly Pick<PlanLimit, 'name' | 'unit' | 'demand'>[];
   /** Whether a gap of the import widens the margin. */
   readonly hasGap: boolean;
   /** What to do if no tier is large enough. */

@@ -9,7 +9,7 @@ import {
   type ReadScenario,
   withDecidableStartup,
 } from '../trial/index.ts';
-import type { PlanOptions } from './confirm.ts';
+import type { PlannerOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
 import { clusterOf } from './lookups.ts';
@@ -20,7 +20,7 @@ import type { ManagedProvider } from './providers/index.ts';
 export const PROFILES = ['light', 'typical', 'heavy'] as const;
 export type Profile = (typeof PROFILES)[number];
 
-export interface SizeOptions extends PlanOptions {
+export interface SizeOptions extends PlannerOptions {
   /** The number of hosts. By default it is three, or five if three are not enough. */
   readonly hosts?: number;
   /** The scenario is a built-in profile, so its settings are not the user's. */

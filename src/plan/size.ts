@@ -20,7 +20,7 @@ import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { withSimulatedPeak } from './failover.ts';
 import { limitsOn } from './growth.ts';
 import { type Least, planHosts } from './hosts.ts';
-import type { Limit } from './limits.ts';
+import type { PlanLimit } from './limits.ts';
 import { clusterOf } from './lookups.ts';
 import { type ManagedPlan, planTier } from './managed.ts';
 import { atProvider } from './provider.ts';
@@ -102,7 +102,11 @@ function isRaised({ settings = [] }: Candidate, remedy: Remedy): boolean {
 }
 
 /** The limits that a passing run must keep. Of the settings, only a rate limit hides demand. */
-function overrulingLimits(demand: ClusterDemand, plan: Candidate, basis: Basis): readonly Limit[] {
+function overrulingLimits(
+  demand: ClusterDemand,
+  plan: Candidate,
+  basis: Basis,
+): readonly PlanLimit[] {
   const { scenario, headroom, managed } = basis;
   if (managed !== undefined) {
     const { tier, fits } = planTier(managed, plan.demand, scenario, basis);

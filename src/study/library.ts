@@ -9,7 +9,7 @@ import {
   capacityQuestions,
   findSize,
   growthRange,
-  type PlanOptions,
+  type PlannerOptions,
   type SizeAnswer,
 } from '../plan/index.ts';
 import { knownConstants, MODEL_REVISION, VERSION } from '../run/index.ts';
@@ -43,7 +43,7 @@ export interface StudyOptions {
 
 export interface LimitOptions
   extends StudyOptions,
-    Pick<PlanOptions, 'estimate' | 'failover' | 'provider'> {
+    Pick<PlannerOptions, 'estimate' | 'failover' | 'provider'> {
   /** The percentage of CPU, memory and disk that must stay free. */
   readonly headroom?: number;
   /** Maximum number of runs for one inconclusive value. */
@@ -83,7 +83,7 @@ export function readScenario(
   throw new UserError({ code: 'WT8042', message, path: '', hint: 'Pass its base scenario.' });
 }
 
-function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & PlanOptions {
+function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & PlannerOptions {
   return {
     ...options,
     study: options.study ?? localStudy(),

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { sizingAnswer } from '../../src/output/index.ts';
-import type { Limit } from '../../src/plan/index.ts';
+import type { PlanLimit } from '../../src/plan/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
 
@@ -101,7 +101,7 @@ test("a scenario's provider is the default, and --provider none plans hosts", as
 });
 
 const sized = async (flags: string) => JSON.parse((await size(`${flags} -o json`)).out);
-const limitNamed = (limits: Limit[], name: string) => limits.find((one) => one.name === name)!;
+const limitNamed = (limits: PlanLimit[], name: string) => limits.find((one) => one.name === name)!;
 
 test('the Free tier of AKS is chosen only below 10 nodes', async () => {
   assert.match((await size('--nodes 9 --provider aks')).out, /^AKS \(Free\)[\s\S]*no uptime SLA/);

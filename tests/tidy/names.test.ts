@@ -6,9 +6,6 @@ import { assertNone, type Finding, LAYERS, paths, read } from './sources.ts';
 
 const test = suite('tidy: names');
 
-/** The planner has a second type with each of these names. Add no others. */
-const USED_TWICE = ['Growth', 'Limit', 'PlanOptions'];
-
 function checkNames(files: readonly { path: string; text: string }[]): Finding[] {
   const declared = files.flatMap(({ path, text }) =>
     text.split('\n').flatMap((line, i) => {
@@ -17,7 +14,7 @@ function checkNames(files: readonly { path: string; text: string }[]): Finding[]
     }),
   );
   return [...groupBy(declared, ({ name }) => name)]
-    .filter(([name, all]) => all.length > (USED_TWICE.includes(name) ? 2 : 1))
+    .filter(([_name, all]) => all.length > 1)
     .flatMap(([name, all]) =>
       all.map((one) => ({ ...one, message: `${all.length} types are named ${name}: rename one` })),
     );

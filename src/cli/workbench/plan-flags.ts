@@ -4,7 +4,7 @@ import {
   declineText,
   isDecline,
   type NoEstimate,
-  type PlanOptions,
+  type PlannerOptions,
   PROVIDERS,
 } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
@@ -21,7 +21,7 @@ import {
   setOption,
 } from '../options.ts';
 
-export interface PlanFlags extends Omit<PlanOptions, 'study' | 'eventsMax'> {
+export interface PlanFlags extends Omit<PlannerOptions, 'study' | 'eventsMax'> {
   /** In percent. */
   readonly headroom: number;
   readonly set: readonly string[];
@@ -76,7 +76,7 @@ export function withPlanFlags(command: Command): Command {
     .addOption(formatOption());
 }
 
-export function planOptions(flags: PlanFlags, study: Study): PlanOptions {
+export function planOptions(flags: PlanFlags, study: Study): PlannerOptions {
   return { ...flags, study, headroom: flags.headroom / 100 };
 }
 

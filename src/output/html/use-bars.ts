@@ -2,13 +2,13 @@
  * Draws the table of `size` with a bar below each row: the simulated use, the use with margin and
  * headroom, and the host or the provider's limit. All bars have their limit at the same place.
  */
-import { GIB, type Limit, type SizeAnswer } from '../../plan/index.ts';
+import { GIB, type PlanLimit, type SizeAnswer } from '../../plan/index.ts';
 import { amountText, numberText, publishedTable, unbounded } from '../plan/plan-text.ts';
 import { hostsTable } from '../plan/size-answer.ts';
 import { type Child, el, fragment } from './markup.ts';
 import type { Picture, PictureTable } from './picture.ts';
 
-type Amounts = Pick<Limit, 'demand' | 'withMargin' | 'value'>;
+type Amounts = Pick<PlanLimit, 'demand' | 'withMargin' | 'value'>;
 
 const WIDTH = 480;
 const LEFT = 4;

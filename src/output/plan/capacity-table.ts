@@ -1,6 +1,6 @@
 /** The table of `wavetank capacity`: what happens at which size, and what helps. */
 import { isNodeCount, type Remedy, SATURATED } from '../../analyze/index.ts';
-import type { CapacityAnswer, CapacityRow, CapacityStep, Limit } from '../../plan/index.ts';
+import type { CapacityAnswer, CapacityRow, CapacityStep, PlanLimit } from '../../plan/index.ts';
 import { GROW_PATH } from '../../scenario/index.ts';
 import { type Block, right, table } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
@@ -18,7 +18,7 @@ interface Row {
 }
 
 const USED_UP = 'margin and headroom are used up';
-const HARDWARE: Partial<Record<Limit['kind'], readonly [what: string, lift: string]>> = {
+const HARDWARE: Partial<Record<PlanLimit['kind'], readonly [what: string, lift: string]>> = {
   cpu: ['the CPU is saturated', 'more vCPUs'],
   memory: ['out of memory', 'more memory'],
   disk: ["etcd's disk is at its limit", 'a faster disk, or more IOPS'],
@@ -45,7 +45,7 @@ function rowOf({ value, nodes, effect, limit }: CapacityStep): Row {
   }
   const { kind, name, remedy } = limit;
   const [hardware = kind, more = ''] = HARDWARE[kind] ?? [];
-  const settings: Partial<Record<Limit['kind'], string>> = {
+  const settings: Partial<Record<PlanLimit['kind'], string>> = {
     qps: `${name} ${effect === 'slows' ? 'is throttled' : 'falls behind'}`,
     workers: `the ${name} controller's workers are all busy`,
     'etcd size': "etcd's quota is full",

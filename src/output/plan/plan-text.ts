@@ -13,9 +13,9 @@ import {
   type HostLoad,
   type HostPlan,
   type HostSize,
-  type Limit,
   type ManagedPlan,
   MODEL_ERROR,
+  type PlanLimit,
   RECOVERY_SECONDS_MAX,
 } from '../../plan/index.ts';
 import { COMPONENTS } from '../../scenario/index.ts';
@@ -72,7 +72,7 @@ export function tierText({ provider, tier }: ManagedPlan): string {
 /** Providers publish sizes in powers of ten. */
 export function amountText(
   value: number,
-  { unit, kind }: Pick<Limit, 'unit'> & Partial<Limit>,
+  { unit, kind }: Pick<PlanLimit, 'unit'> & Partial<PlanLimit>,
 ): string {
   if (unit === 'count') return numberText(Math.ceil(value - 1e-6));
   if (unit !== 'bytes') return `${numberText(value)}${unit === 'perSecond' ? '/s' : ''}`;
@@ -81,7 +81,7 @@ export function amountText(
 }
 
 /** A limit's use, its use with margin and headroom, and its value. */
-export function amountTexts(limit: Limit): string[] {
+export function amountTexts(limit: PlanLimit): string[] {
   return [limit.demand, limit.withMargin, limit.value].map((amount) => amountText(amount, limit));
 }
 

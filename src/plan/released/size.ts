@@ -16,7 +16,7 @@ import type { Decline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
 import { diskOf, diskShare } from '../disk.ts';
 import { expectedSeconds, type NoEstimate } from '../duration.ts';
-import { Growth } from '../growth.ts';
+import { GrowthModel } from '../growth.ts';
 import { type HostSize, hostUse } from '../hosts.ts';
 import { holds, isExceeded } from '../limits.ts';
 import { GIB, OS_GIB } from '../margin.ts';
@@ -67,7 +67,7 @@ function curveOf({ plan, basis }: Sized, tier: string | undefined): SizeAnswer['
   if (basis.source === 'run') return undefined;
   const { nodes } = plan.demand;
   const scenario = scenarioOn(plan, basis, [], plan.size.hosts);
-  const growth = new Growth(basis.model, { ...basis, scenario, tier }, nodes);
+  const growth = new GrowthModel(basis.model, { ...basis, scenario, tier }, nodes);
   const limit = growth.largest((one) => one.remedy !== undefined || holds(one));
   return growth.curve([
     { label: 'this cluster', nodes },
