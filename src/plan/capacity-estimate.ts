@@ -9,6 +9,7 @@ import type { Question } from './capacity-questions.ts';
 import { NOISE } from './confirm.ts';
 import { type Decline, whyNotShrunk } from './demand/declines.ts';
 import type { ClusterDemand } from './demand/demand.ts';
+import { ESTIMATE_ERROR } from './demand/error.ts';
 import { diskSettings, SHRUNK_NODES, shrunkRuns } from './demand/estimate.ts';
 import { underConstants } from './demand/prices.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
@@ -26,8 +27,6 @@ const PODS_PER_NODE_MAX = 110;
 const FSYNC_P99_SECONDS_MAX = 0.01;
 /** A limit that is beyond both this size and the range is left out. */
 const STEP_NODES_MAX = 20_000;
-/** Nine in ten estimates of memory are within this share of a full run: docs/speed.md. */
-const MEMORY_ERROR = 0.04;
 
 export function rounded({ whole }: Range, value: number, round = Math.floor): number {
   return whole ? round(value) : Number(value.toPrecision(3));
@@ -129,7 +128,8 @@ export class CapacityEstimate {
     const memoryAt = (share: number): number =>
       this.largest((one) => one.kind !== 'memory' || isWithin(share)(one));
     const canProbe = probeHorizonNs(this.growth.supply.scenario) !== null;
-    const measureAt = canProbe && memoryAt(1) <= limit ? memoryAt(1 - MEMORY_ERROR) : undefined;
+    const measureAt =
+      canProbe && memoryAt(1) <= limit ? memoryAt(1 - ESTIMATE_ERROR.memory) : undefined;
     return { limit, from, measureAt, headroomAtLow: asHeadroom(atLow, 'required') };
   }
 
