@@ -9,16 +9,17 @@ import { explained } from './generated.ts';
 const test = suite('diagnosis: drawn settings');
 const [FIRST, LAST] = (process.env.CASES ?? '1-10').split('-').map(Number);
 
-/** A limit names no setting itself, but its remedy can. */
+/** A limit names no setting itself, but its remedy can. A scene's own fault is no bystander. */
 function namedBy(cause: Cause): string[] {
   if (cause.kind === 'setting') return cause.settings.flatMap(({ paths }) => paths);
+  if (cause.kind === 'fault' && cause.name !== 'bystander') return [];
   return 'path' in cause ? [] : [cause.kind];
 }
 
 test('nine in ten cases name the setting and no bystander, and eight get a cure', async () => {
   const [misnamed, uncured]: string[][] = [[], []];
   for (let seed = FIRST; seed <= LAST; seed++) {
-    const { cluster, set, path } = drawCase(`${seed}`);
+    const { name, cluster, set, path } = drawCase(`${seed}`);
     const { causes, trial } = (await explained(cluster, set)).diagnosis;
     const remedy = trial?.remedy?.remedies.flatMap((one) => one.set) ?? [];
     const named = causes.flatMap(namedBy);
@@ -26,7 +27,7 @@ test('nine in ten cases name the setting and no bystander, and eight get a cure'
     const isRight = isNamed && named.every((one) => one === path || one === 'loop');
     const isCured = simulate(cluster, [...set, ...remedy]).diagnosis.verdict === 'pass';
     const harmful = set.find((one) => one.startsWith(`${path}=`));
-    const line = `${seed} ${harmful}: ${causes.map(({ kind }) => kind)} in ${trial?.reruns} reruns`;
+    const line = `${seed} ${name} ${harmful}: ${causes.map(({ kind }) => kind)} in ${trial?.reruns} reruns`;
     if (!isRight) misnamed.push(`${line} names ${named}, and changes ${remedy}`);
     if (!isCured) uncured.push(`${line} changes ${remedy}`);
     if (process.env.CASES)

@@ -2,10 +2,10 @@
  * Draws an extreme value for any setting that the diagnosis suspects, beside harmless settings and
  * faults. The settings come from the field table and the flag readers, so new ones take part.
  */
+import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatUnit, parseGoDuration, type UnitKind, valueOfUnit } from '../../spec/units/index.ts';
-import { hasMisses } from '../../src/analyze/index.ts';
 import { planRuns, startRun } from '../../src/run/index.ts';
 import { modelledFlags } from '../../src/scenario/etcd-flags.ts';
 import type { Field, Fields } from '../../src/scenario/field.ts';
@@ -14,10 +14,11 @@ import { flagNamesOf, parseScenarioData } from '../../src/scenario/index.ts';
 import { groupOf } from '../../src/scenario/read.ts';
 import { outcomeOf } from '../../src/trial/index.ts';
 import { ROOT } from '../cli/support.ts';
-import { kubernetesCluster, type Pick, picker } from './clusters.ts';
+import { etcdCluster, kubernetesCluster, type Pick, picker } from './clusters.ts';
+import { SCENES } from './drawn-scenes.ts';
 import { HARMLESS } from './generated.ts';
 
-/** The items that `busyCluster` has. */
+/** The items that the scenes have. */
 const ITEMS: Record<string, string> = {
   nodeGroups: 'worker',
   agents: 'operator',
@@ -38,43 +39,15 @@ const TYPICAL: Record<string, string> = {
 const DURATION_NS_MIN = 20e6;
 
 const EVENTS_MAX = 400_000;
-/** In each direction, the first factor that gives a valid scenario is tried. */
+/** In each direction, the factors are tried in this order. */
 const EXTREMES = [
   [0.001, 0.02, 0.2],
-  [300, 30, 5],
+  [10_000, 300, 30, 5],
 ];
 
 interface Setting {
   readonly path: string;
   valueOf(factor: number, pick: Pick): string;
-}
-
-function busyCluster(pick: Pick) {
-  const cluster = kubernetesCluster(pick);
-  const { kubernetes, thresholds } = cluster;
-  const template = { imagePresent: false, image: { name: 'app', size: '5MB', layers: 1 } };
-  return {
-    ...cluster,
-    horizon: '30s',
-    slos: ['healthy'],
-    kubernetes: {
-      ...kubernetes,
-      kubeAPIServer: { webhooks: [{ name: 'policy', resources: ['pods'] }] },
-      agents: [{ name: 'operator', kind: 'deployment', lists: ['pods'] }],
-      objects: [{ ...kubernetes.objects[0], service: 'ClusterIP' }],
-      load: [
-        ...kubernetes.load,
-        { name: 'deploy', rollouts: { pods: '0.5/s' } },
-        { name: 'burst', start: '3s', create: { kind: 'Deployment', replicas: 40, template } },
-      ],
-    },
-    thresholds: [
-      thresholds[0],
-      { metric: 'wavetank_pod_startup_duration_seconds', expect: 'max < 8s' },
-      { metric: 'kubeproxy_network_programming_duration_seconds', expect: 'max < 6s' },
-      thresholds[2],
-    ],
-  };
 }
 
 function changed(cluster: object, overrides: readonly string[]) {
@@ -121,7 +94,8 @@ function settingsIn(fields: Fields, prefix: string, cluster: object): Setting[] 
   return Object.entries(fields).flatMap(([name, field]): Setting[] => {
     const path = prefix + name;
     if (field.type === 'flags') return flagsAt(prefix.slice(0, -1), cluster);
-    if (field.optional && name !== 'kubernetes' && name !== 'networkPlugin') return [];
+    const written = path.split('.').reduce((inner, key) => Object(inner)[key], cluster);
+    if (field.optional && written === undefined && name !== 'networkPlugin') return [];
     if (field.type === 'group') return settingsIn(groupOf(field).fields, `${path}.`, cluster);
     if (field.item === undefined) return [{ path, valueOf: (by, pick) => scaled(field, by, pick) }];
     return name in ITEMS
@@ -130,8 +104,6 @@ function settingsIn(fields: Fields, prefix: string, cluster: object): Setting[] 
   });
 }
 
-const SAMPLE = busyCluster(picker('settings'));
-const SETTINGS = settingsIn(baseFields, '', SAMPLE);
 const TABLE = join(ROOT, 'tests/testdata/harmful-settings.json');
 
 /** An assignment that is valid beside the others, and that the diagnosis suspects; else ''. */
@@ -151,45 +123,63 @@ function pointOf(cluster: object, overrides: readonly string[]) {
   return run.advance(EVENTS_MAX) ? outcomeOf(scenario, run.finish()).point : null;
 }
 
-/**
- * The factors that make the sample fail, for each setting. Most settings have none, so the table is
- * stored, and only new settings are simulated. WAVETANK_UPDATE=1 stores those too.
- */
-function harmfulFactors(): Record<string, number[]> {
-  const table = JSON.parse(readFileSync(TABLE, 'utf8'));
-  for (const setting of SETTINGS) {
-    const sets = (factors: number[]) =>
-      factors.map((by) => [by, drawn(SAMPLE, [], setting, by, picker('scan'))] as const);
-    table[setting.path] ??= EXTREMES.flatMap((factors) => {
-      const [by, set] = sets(factors).find(([, one]) => one !== '') ?? [];
-      return set && pointOf(SAMPLE, [set])?.diagnosis?.verdict === 'fail' ? by : [];
-    });
+/** The mildest factor that fails. If an extreme value passes, milder ones are not tried. */
+function harmfulFactor(cluster: object, setting: Setting, factors: number[]): number[] {
+  let found: number[] = [];
+  for (const factor of factors) {
+    const set = drawn(cluster, [], setting, factor, picker('scan'));
+    const verdict = set && pointOf(cluster, [set])?.diagnosis?.verdict;
+    if (verdict === 'pass') break;
+    if (verdict === 'fail') found = [factor];
   }
-  if (process.env.WAVETANK_UPDATE === '1')
-    writeFileSync(TABLE, `${JSON.stringify(table).replaceAll('],', '],\n')}\n`);
-  return table;
+  return found;
 }
 
-const FACTORS = harmfulFactors();
+/**
+ * The settings of each scene, with the factors that make it fail. Most settings have none, so the
+ * table is stored, and only new settings are simulated. WAVETANK_UPDATE=1 stores those too.
+ */
+function harmfulSettings() {
+  const table = JSON.parse(readFileSync(TABLE, 'utf8'));
+  const found = Object.entries(SCENES).flatMap(([name, scene]) => {
+    const sample = scene.cluster(picker('settings'));
+    assert.equal(pointOf(sample, [])?.diagnosis?.verdict, 'pass', name);
+    const all = settingsIn(baseFields, '', sample);
+    table[name] ??= {};
+    return all.flatMap((setting) => {
+      if (!scene.settings.test(setting.path)) return [];
+      table[name][setting.path] ??= EXTREMES.flatMap((one) => harmfulFactor(sample, setting, one));
+      const factors: number[] = table[name][setting.path];
+      return factors.length > 0 ? { name, scene, all, setting, factors } : [];
+    });
+  });
+  if (process.env.WAVETANK_UPDATE === '1')
+    writeFileSync(TABLE, `${JSON.stringify(table).replace(/],|},|:{/g, '$&\n')}\n`);
+  return found;
+}
 
-/** A cluster in which nothing misses, until the setting at `path` is changed too. */
+const HARMFUL = harmfulSettings();
+
+/** A cluster that passes, until the setting at `path` is changed too. */
 export function drawCase(seed: string) {
   const pick = picker(`drawn ${seed}`);
   for (;;) {
-    const cluster = busyCluster(pick);
-    const fault = `{name: bystander, at: ${pick(2, 4, 6)}s, ${pick(...HARMLESS.get(kubernetesCluster)!)}}`;
-    const harmless = pick([], [`faults=[${fault}]`]);
+    const { name, scene, all, setting, factors } = pick(...HARMFUL);
+    const cluster = scene.cluster(pick);
+    const action = pick(...HARMLESS.get(cluster.kubernetes ? kubernetesCluster : etcdCluster)!);
+    const faults = [
+      ...(cluster.faults ?? []).map((one) => JSON.stringify(one)),
+      `{name: bystander, at: ${pick(2, 4, 6)}s, ${action}}`,
+    ];
+    const harmless = pick([], [`faults=[${faults}]`]);
     for (const count = harmless.length + pick(1, 2, 4, 6); harmless.length < count; ) {
-      const set = drawn(cluster, harmless, pick(...SETTINGS), pick(0.7, 1.5, 2), pick);
+      const set = drawn(cluster, harmless, pick(...all), pick(0.7, 1.5, 2), pick);
       if (set !== '') harmless.push(set);
     }
-    const setting = pick(...SETTINGS.filter(({ path }) => FACTORS[path].length > 0));
-    const factor = pick(...FACTORS[setting.path]) * pick(0.3, 1, 3);
-    const harmful = drawn(cluster, harmless, setting, factor, pick);
+    const harmful = drawn(cluster, harmless, setting, pick(...factors) * pick(0.3, 1, 3), pick);
     const set = pick([harmful, ...harmless], [...harmless, harmful]);
     if (harmful === '' || pointOf(cluster, set)?.diagnosis?.verdict !== 'fail') continue;
-    const calm = pointOf(cluster, harmless);
-    if (calm?.diagnosis?.verdict === 'pass' && !hasMisses(calm, ['room']))
-      return { cluster, set, path: setting.path };
+    if (pointOf(cluster, harmless)?.diagnosis?.verdict === 'pass')
+      return { name, cluster, set, path: setting.path };
   }
 }
