@@ -7,9 +7,9 @@ import {
   generous,
   type Limit,
   NFTABLES_SINCE,
+  nodeSetting,
   ON_DEMAND_RELIST_SINCE,
   pathStep,
-  type RealSetting,
   type Remedy,
 } from '../../spec/limits/index.ts';
 import { minorVersion } from '../../spec/objects/index.ts';
@@ -21,17 +21,6 @@ export function nodeLimit(kind: keyof typeof nodeLimits, resource: string): Wait
 }
 
 type Change = Omit<Remedy, 'set'> & { readonly fields: readonly string[] };
-
-/** The fields of a configuration file whose path differs from that in a scenario. */
-const REAL_NAMES: Readonly<Record<string, string>> = { eventedPLEG: 'featureGates.EventedPLEG' };
-
-/** What an assignment in a node group is in the file of the kubelet or of kube-proxy. */
-function realOf(assignment: string, { kubeProxy }: NodeGroupScenario): RealSetting[] {
-  const [part, field, value] = /^(\w+)\.(\w+)=(.*)/.exec(assignment)?.slice(1) ?? [];
-  const name = field === 'minSyncPeriod' ? `${kubeProxy.mode}.${field}` : REAL_NAMES[field];
-  const component = ({ kubelet: 'kubelet', kubeProxy: 'kube-proxy' } as const)[part];
-  return component ? [{ component, place: 'config', name: name ?? field, value }] : [];
-}
 
 /** Applies a change to the groups in `names`, or to all groups if it names none. */
 function inGroups(
@@ -49,7 +38,10 @@ function inGroups(
     const set = changes.flatMap(({ one, group }) =>
       one.fields.map((field) => `kubernetes.nodeGroups${pathStep(group.name)}.${field}`),
     );
-    const real = fields.flatMap((field) => realOf(field, changes[0].group));
+    const real = fields.flatMap((assignment) => {
+      const [path, value] = assignment.split('=');
+      return nodeSetting(path, value, changes[0].group);
+    });
     return { ...first, set, ...(real.length > 0 && { real }) };
   };
 }

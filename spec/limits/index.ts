@@ -1,5 +1,6 @@
 /** What can limit a cluster, and the settings that lift a limit. */
 export * from './client-rate.ts';
+export * from './config-fields.ts';
 export * from './limit.ts';
 export * from './sync-flags.ts';
 export * from './versions.ts';

@@ -1,5 +1,10 @@
 /** Names a changed setting as the real component does, and gives the remedy that restores it. */
-import { flagOwnerAt, type RealSetting, type Remedy } from '../../../spec/limits/index.ts';
+import {
+  flagOwnerAt,
+  nodeSetting,
+  type RealSetting,
+  type Remedy,
+} from '../../../spec/limits/index.ts';
 import type { ChangedSetting, Scenario } from '../../../spec/scenario/index.ts';
 import { canFollow, installed } from './installation.ts';
 
@@ -10,21 +15,15 @@ const REAL_NAMES: Readonly<Record<string, string>> = {
   gogc: 'GOGC',
   goMemLimit: 'GOMEMLIMIT',
   shares: 'nominalConcurrencyShares',
-  eventedPLEG: 'featureGates.EventedPLEG',
-  qps: 'clientConnection.qps',
-  burst: 'clientConnection.burst',
 };
 
-/** The sections that stand for a component's configuration file. */
-const FILES: Readonly<Record<string, RealSetting['component']>> = {
-  'kubernetes.nodeGroups.kubelet': 'kubelet',
-  'kubernetes.nodeGroups.kubeProxy': 'kube-proxy',
-  'kubernetes.kubeScheduler.config': 'kube-scheduler',
-};
+const NODES = 'kubernetes.nodeGroups.';
+const SCHEDULER_FILE = 'kubernetes.kubeScheduler.config';
 
 /** What the fields of a section belong to. The longest section counts. */
 const OWNERS: Readonly<Record<string, string>> = {
-  ...FILES,
+  [SCHEDULER_FILE]: 'kube-scheduler',
+  'kubernetes.nodeGroups.kubeProxy': 'kube-proxy',
   'kubernetes.nodeGroups.kubelet': 'the kubelet',
   'kubernetes.nodeGroups': 'the nodes',
   'kubernetes.kubeAPIServer.webhooks': 'the webhook',
@@ -54,13 +53,16 @@ function named({ field, items }: ChangedSetting): Named {
       const name = rest.slice(FLAGS.length);
       return { text: `${component} --${name}`, real: { component, place: 'flag', name } };
     }
-    const [owner, file, name] = [OWNERS[section] ?? component, FILES[section], REAL_NAMES[rest]];
+    const owner = OWNERS[section] ?? component;
     if (owner === undefined) continue;
     const more = items.length > 1 ? ` and ${items.length - 1} more` : '';
-    const which = items.length === 0 ? '' : `${file ? ' on' : ''} "${items[0]}"${more}`;
+    const which =
+      items.length === 0 ? '' : `${section.startsWith(NODES) ? ' on' : ''} "${items[0]}"${more}`;
     return {
-      text: `${name ?? rest} of ${owner}${which}`,
-      ...(file && { real: { component: file, place: 'config', name: name ?? rest } }),
+      text: `${REAL_NAMES[rest] ?? rest} of ${owner}${which}`,
+      ...(section === SCHEDULER_FILE && {
+        real: { component: 'kube-scheduler', place: 'config', name: rest },
+      }),
     };
   }
   return { text: field };
@@ -79,23 +81,32 @@ export function restoring(settings: readonly ChangedSetting[]): string[] {
   });
 }
 
+function realDefault(setting: ChangedSetting, { kubernetes }: Scenario): RealSetting[] {
+  const { field, items, default: value } = setting;
+  if (value === null) return [];
+  if (kubernetes !== null && field.startsWith(NODES)) {
+    const { nodeGroups } = kubernetes;
+    const group = nodeGroups.find(({ name }) => name === items[0]) ?? nodeGroups[0];
+    return nodeSetting(field.slice(NODES.length), value, group);
+  }
+  const { real } = named(setting);
+  return real ? [{ ...real, value }] : [];
+}
+
 /** Null if the provider does not let the owner change the settings. */
 export function defaultRemedy(
   settings: readonly ChangedSetting[],
   scenario: Scenario,
 ): Remedy | null {
   const [first, ...others] = settings;
-  const real = settings.flatMap((one) => {
-    const { real: found } = named(one);
-    return found && one.default !== null ? { ...found, value: one.default } : [];
-  });
+  const real = settings.flatMap((one) => realDefault(one, scenario));
   const isReal = real.length === settings.length;
   const isProtection = settings.some(({ field }) => PROTECTIONS.includes(field.split('.').pop()!));
   const remedy: Remedy = {
     ...(others.length === 0 || isReal
       ? {
           setting: settingName(first),
-          from: first.value,
+          from: others.length === 0 ? first.value : null,
           to: first.default?.replace(/^{ lognormal: { (.*) } }$/, '$1') ?? 'its default',
         }
       : { setting: settings.map(settingName).join(' and '), from: null, to: 'their defaults' }),
