@@ -46,6 +46,8 @@ interface Reading {
   readonly isLarge: boolean;
   /** A smaller move of `harm` never counts. */
   readonly least: number;
+  /** The identity of the threshold that judges this work once it is done. */
+  readonly whenDone?: string;
 }
 
 /** The least relative move that counts: of a miss that remains, and of one that is gone. */
@@ -92,19 +94,24 @@ function signalId(kind: 'outage' | 'ill', signal: HealthSignal): string {
   return `${kind} ${signal.kind} ${signal.kind === 'pods' ? '' : signal.subject}`;
 }
 
+/** A threshold can miss by its value, and by work that it could not measure. */
+function thresholdIds(index: number): Record<'value' | 'unfinished', string> {
+  return { value: `threshold ${index}`, unfinished: `unfinished ${index}` };
+}
+
 /** The identity of the miss that the first line of an answer begins with. */
 export function leadingId(point: PointSummary): string {
   const [worst] = point.diagnosis?.health ?? [];
   if (worst?.state === 'outage') return signalId('outage', worst);
   const miss = leadingMiss(point);
   const isOwn = miss && !isHealthThreshold(miss) && miss.metric !== WORK_METRIC;
-  const id = isOwn ? `threshold ${point.thresholds.indexOf(miss)}` : '';
+  const ids = isOwn ? thresholdIds(point.thresholds.indexOf(miss)) : undefined;
   const readings = readingsOf(point);
-  if (readings.get(id)?.isMissed) return id;
+  if (ids && readings.get(ids.value)?.isMissed) return ids.value;
   const isOfWork = miss?.metric === WORK_METRIC || miss?.reason === 'lost-work';
   if (worst?.state === 'degraded' && !isOfWork) return signalId('ill', worst);
   const lost = point.work?.length ? `lost ${workName(worstWork(point))}` : '';
-  return readings.get(lost)?.isMissed ? lost : id.replace('threshold', 'unfinished');
+  return readings.get(lost)?.isMissed ? lost : (ids?.unfinished ?? '');
 }
 
 /** Everything that can miss, by an identity that holds across runs. The order is for display. */
@@ -122,7 +129,7 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
   thresholds.forEach((one, i) => {
     // The signals and the kinds of work tell more than a threshold on all of them.
     if (isHealthThreshold(one) || one.metric === WORK_METRIC) return;
-    all.set(`threshold ${i}`, thresholdReading(one));
+    all.set(thresholdIds(i).value, thresholdReading(one));
   });
   for (const one of work) {
     const value = lostShare(one);
@@ -138,9 +145,9 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
   thresholds.forEach(({ verdict, reason, unfinished = 0, metric }, i) => {
     // A threshold can have an earlier deadline than the work itself.
     if (verdict !== 'fail' || reason !== 'lost-work' || metric === WORK_METRIC) return;
-    all.set(`unfinished ${i}`, {
+    all.set(thresholdIds(i).unfinished, {
       ...{ measure: { kind: 'lost', work: { kind: 'work', load: '' } }, unit: 'ratio' },
-      ...{ value: unfinished, harm: unfinished, least: 0 },
+      ...{ value: unfinished, harm: unfinished, least: 0, whenDone: thresholdIds(i).value },
       ...{ isMissed: true, isLarge: unfinished >= LOST_SHARE_LARGE },
     });
   });
@@ -196,8 +203,7 @@ export function shrinkages(
     const is = readingIn(now, id, was);
     const isGone = !is.isMissed;
     // Work that is done, but too late for its threshold, is no gain.
-    if (id.startsWith('unfinished') && now.get(id.replace('unfinished', 'threshold'))?.isMissed)
-      return [];
+    if (was.whenDone !== undefined && now.get(was.whenDone)?.isMissed) return [];
     if (!was.isMissed || !exceeds(was, is, isGone ? GONE_MOVE_MIN : MOVE_MIN, was.least)) return [];
     const [a, b] = controls?.map((one) => readingIn(one, id, was).harm) ?? [];
     const isLarge = isGone || exceeds(was, is, 0.5, 0);
