@@ -43,6 +43,7 @@ export {
   type StoredValue,
 } from './storage/contents.ts';
 export { type DiskLoad, diskLoadOf } from './storage/disk-load.ts';
+export { walFileBytes } from './storage/disk-space.ts';
 export { revisionFileBytes, walEntryBytes } from './storage/pages.ts';
 export { addPastWrites, compactionOf, objectFileBytes } from './storage/past-writes.ts';
 export { compactionPacing, compactionPeriodNs } from './storage/settings.ts';

@@ -25,6 +25,7 @@ function longerTimeout({ etcd }: Scenario): Remedy | null {
 export const etcdLimits = {
   'etcd-quota': {
     nature: 'stop',
+    aftermath: 'Then compact, defragment and run `etcdctl alarm disarm`, or writes still fail.',
     lift: ({ scenario: { etcd }, isAhead }) => {
       const from = etcd.quotaBackendBytes;
       const most = from < QUOTA_SUGGESTED_MAX ? QUOTA_SUGGESTED_MAX : Infinity;

@@ -12,7 +12,7 @@ export type { Account, CauseDemand, ProcessDemand, ReplicaDemand } from './deman
 export { Disk } from './disk.ts';
 export { Host, type HostState } from './host.ts';
 export { IdleTimers } from './idle-timers.ts';
-export { machineLimits, processOf } from './limits.ts';
+export { agentOf, machineLimits, processOf } from './limits.ts';
 export { Memory, type MemoryId, type MemoryProcessOptions } from './memory.ts';
 export { beforeMetricFlush } from './metric-flush.ts';
 export { RESIDENT_FOR_NS, ResidentPeak } from './resident-peak.ts';

@@ -10,7 +10,12 @@ import {
   type Remedy,
   sectionOf,
 } from '../../spec/limits/index.ts';
-import type { DiskScenario, HostScenario, Scenario } from '../../spec/scenario/index.ts';
+import type {
+  AgentScenario,
+  DiskScenario,
+  HostScenario,
+  Scenario,
+} from '../../spec/scenario/index.ts';
 
 /** etcd's FAQ asks for a p99 of WAL fsyncs below 10 ms, and a write waits for up to three. */
 const FSYNC_USUAL_NS = 30e6;
@@ -38,6 +43,11 @@ export function processOf({ etcd, kubernetes }: Scenario, name: string): Process
   );
   const wanted = name.replace(/^etcd-events/, 'etcd');
   return [...etcd.members, ...etcd.joining, ...replicas].find((one) => one.name === wanted);
+}
+
+/** Finds the agent that a process belongs to. */
+export function agentOf({ kubernetes }: Scenario, process: string): AgentScenario | undefined {
+  return kubernetes?.agents.find(({ name }) => process.startsWith(`agent/${name}/`));
 }
 
 /** `names` are hosts or processes. Hosts that are alike get the same change. */
@@ -98,10 +108,12 @@ function containerRemedy(
 }
 
 /** Raises the memory limit of an agent that the file lists. */
-function agentRemedy({ scenario: { kubernetes }, names, factor }: Binding): Remedy | null {
-  const index = kubernetes?.agents.findIndex(({ name }) => names[0].startsWith(`agent/${name}/`));
-  const written = Object(kubernetes?.written.agents)[index ?? -1];
-  const { name, process } = kubernetes?.agents[index ?? -1] ?? {};
+function agentRemedy({ scenario, names, factor }: Binding): Remedy | null {
+  const agent = agentOf(scenario, names[0]);
+  if (agent === undefined) return null;
+  const { name, process } = agent;
+  const index = scenario.kubernetes!.agents.indexOf(agent);
+  const written = Object(scenario.kubernetes!.written.agents)[index];
   if (written === undefined || process === undefined) return null;
   const [from, to] = [process.memoryLimitBytes, nextSize(process.memoryLimitBytes, factor)];
   // A preset gives its name to an agent that has none in the file.
@@ -114,7 +126,7 @@ function agentRemedy({ scenario: { kubernetes }, names, factor }: Binding): Reme
 function disksLike(
   { hosts, etcd }: Scenario,
   resource: string,
-): { disk: DiskScenario; paths: string[] } | null {
+): { disk: DiskScenario; paths: string[]; members: string[] } | null {
   const used = etcd.members.flatMap((member) => {
     const host = hosts.find(({ name }) => name === member.host);
     const disks = host?.disks.filter(
@@ -139,7 +151,11 @@ function disksLike(
       : alike.length === etcd.members.length
         ? [`etcd.${field}`]
         : alike.map(({ member }) => `etcd.overrides.${member.name}.${field}`);
-  return { disk: found.disk, paths: [...new Set(paths)] };
+  return {
+    disk: found.disk,
+    paths: [...new Set(paths)],
+    members: alike.map(({ member }) => member.name),
+  };
 }
 
 function diskRemedy(
@@ -151,14 +167,16 @@ function diskRemedy(
   const changes = names.flatMap((name) => {
     const found = disksLike(scenario, name);
     const changed = found && change(found.disk);
-    return changed === null || found === null ? [] : [{ ...changed, paths: found.paths }];
+    return changed === null || found === null ? [] : [{ ...changed, ...found }];
   });
   if (changes.length === 0) return null;
   const set = changes.flatMap(({ paths, fields }) =>
     paths.flatMap((path) => fields.map((field) => `${path}.${field}`)),
   );
   const { setting, from, to, unit } = changes[0];
-  return { setting, from, to, unit, set: [...new Set(set)] };
+  const members = [...new Set(changes.flatMap((one) => one.members))];
+  const which = members.length < scenario.etcd.members.length ? ` on ${members.join(' and ')}` : '';
+  return { setting: setting + which, from, to, unit, set: [...new Set(set)] };
 }
 
 function fasterDisk(disk: DiskScenario): ReturnType<Parameters<typeof diskRemedy>[1]> {

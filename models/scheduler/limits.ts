@@ -1,5 +1,5 @@
 /** The limits of scheduling: the serial scheduling cycle, and room on the nodes. */
-import { type Limit, pathStep } from '../../spec/limits/index.ts';
+import { type Binding, type Limit, pathStep, type Remedy } from '../../spec/limits/index.ts';
 import { machineLimits } from '../machine/index.ts';
 
 /** The scheduler always looks for this many feasible nodes (schedule_one.go). */
@@ -7,6 +7,34 @@ const FEASIBLE_NODES_MIN = 100;
 const PERCENTAGE_MIN = 5;
 /** Filters that more nodes of the same kind satisfy. */
 const WANTS_NODES = ['', 'NodeResourcesFit', 'NodePorts', 'InterPodAffinity', 'NodeVolumeLimits'];
+
+/** Null unless the autoscaler can have filled a group. `size` has the nodes that it added. */
+function higherMaximum({ scenario, size }: Binding): Remedy | null {
+  const { nodeGroups, autoscaler } = scenario.kubernetes!;
+  const full = (autoscaler?.groups ?? []).flatMap(({ group, max }, index) => {
+    const { count } = nodeGroups.find(({ name }) => name === group)!;
+    return max > 0 && count + size >= max ? { group, max, index } : [];
+  });
+  if (full.length === 0) return null;
+  const names = full.map(({ group }) => `"${group}"`).join(' and ');
+  const from = full.reduce((sum, { max }) => sum + max, 0);
+  const set = full.map(
+    ({ max, index }) => `kubernetes.clusterAutoscaler.groups.${index}.max=${2 * max}`,
+  );
+  return { setting: `the autoscaler's maximum for ${names}`, from, to: 2 * from, unit: '1', set };
+}
+
+function moreNodes({ scenario, factor }: Binding): Remedy | null {
+  const groups = scenario.kubernetes!.nodeGroups.filter(({ count }) => count > 0);
+  const from = groups.reduce((sum, { count }) => sum + count, 0);
+  const times = Math.min(factor, 4);
+  const set = groups.map(
+    ({ name, count }) => `kubernetes.nodeGroups${pathStep(name)}.count=${count * times}`,
+  );
+  return from === 0
+    ? null
+    : { setting: 'the number of nodes', from, to: from * times, unit: '1', set };
+}
 
 export const schedulerLimits = {
   /** `names` has the scheduler's process. */
@@ -41,17 +69,9 @@ export const schedulerLimits = {
   'node-capacity': {
     isHardware: true,
     nature: 'queue',
-    lift: ({ scenario, names: [reason], factor }) => {
-      if (!WANTS_NODES.includes(reason.split(':')[0])) return null;
-      const groups = scenario.kubernetes!.nodeGroups.filter(({ count }) => count > 0);
-      const from = groups.reduce((sum, { count }) => sum + count, 0);
-      const times = Math.min(factor, 4);
-      const set = groups.map(
-        ({ name, count }) => `kubernetes.nodeGroups${pathStep(name)}.count=${count * times}`,
-      );
-      return from === 0
-        ? null
-        : { setting: 'the number of nodes', from, to: from * times, unit: '1', set };
-    },
+    lift: (binding) =>
+      WANTS_NODES.includes(binding.names[0].split(':')[0])
+        ? (higherMaximum(binding) ?? moreNodes(binding))
+        : null,
   },
 } as const satisfies Record<string, Limit>;

@@ -58,6 +58,8 @@ export interface Limit {
   readonly usualNs?: number;
   /** Lifting it costs money, so other remedies are tried first. */
   readonly isHardware?: true;
+  /** A sentence on what is left to do after it stopped the cluster, whatever the remedy is. */
+  readonly aftermath?: string;
   /** Null if no setting of this scenario lifts it. */
   lift(binding: Binding): Remedy | null;
   /** Further remedies, best first. */

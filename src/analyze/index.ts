@@ -215,7 +215,8 @@ export { type BackWithin, backWithin } from './recovery-time.ts';
 export { defaultRemedy, restoring, settingName } from './remedies/defaults.ts';
 export { canFollow, installed } from './remedies/installation.ts';
 export { pacedLoads } from './remedies/less-load.ts';
-export { withLifetime } from './remedies/retention.ts';
+export { lifetimeOf } from './remedies/lifetime.ts';
+export { toleranceRemedies } from './remedies/tolerance.ts';
 export { type ReviewFault, reviewFaults } from './review-faults.ts';
 export {
   latencyByStage,

@@ -2,12 +2,15 @@
  * Lists the settings of a file that differ from their defaults. The diagnosis suspects them all, so
  * a new field takes part unless this file says that it is no setting.
  */
+
 import { groupsBy } from '../../engine/core/index.ts';
+import { quantile } from '../../engine/dist/index.ts';
 import { pathStep } from '../../spec/limits/index.ts';
 import type { ChangedSetting, Scenario } from '../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../spec/units/index.ts';
 import type { Checker } from './checker.ts';
 import { type DocumentNode, type MapNode, plainOf } from './document.ts';
+import type { DistributionValue } from './field.ts';
 import type { BaseValue } from './fields/scenario.ts';
 import { type WrittenField, walkWritten } from './written-fields.ts';
 
@@ -34,6 +37,8 @@ const NO_SETTINGS = anyOf(String.raw`
 const HARDWARE = anyOf(String.raw`
   (hosts|network).\S+  etcd.(placement|\S*[dD]isk.\w+)
   kubernetes.(controlPlane|nodeGroups).(cores|cpu|cpuSpeed|memory|ephemeralStorage|volumeLimits)`);
+
+const SIZES = /\.(cores|cpu|cpuSpeed|memory|ephemeralStorage)$/;
 
 /** An equal value in several items of these lists is one decision. */
 const ALIKE = /^(kubernetes\.nodeGroups|hosts|network\.pairs|etcd\.overrides)\./;
@@ -67,11 +72,23 @@ function changedFlags(written: WrittenField, { defaults }: Checker): ChangedSett
   });
 }
 
+/** Hardware that is better than the default causes no miss, and its default could hide a cause. */
+function isBetter({ field, name, value }: WrittenField, usual: unknown): boolean {
+  if (field.type !== 'distribution')
+    return (field.type === 'bandwidth' || SIZES.test(name)) && Number(value) > Number(usual);
+  // The cast is safe: the reader gives each value the type of its field.
+  const [own, other] = [value, usual] as (DistributionValue | undefined)[];
+  // A profile also has limits of its own.
+  if (!own || !other || own.profile !== null) return false;
+  return [0.5, 0.9999].every((share) => quantile(own.spec, share) <= quantile(other.spec, share));
+}
+
 function changedField(written: WrittenField, checker: Checker): ChangedSetting[] {
   const { field, node, value, path, name, items, setPath } = written;
   const text = checker.defaults.get(path) ?? field.default;
   const usual = checker.reader.value({ ...field, default: text }, undefined, path);
   if (field.required || JSON.stringify(value) === JSON.stringify(usual)) return [];
+  if (isBetter(written, usual)) return [];
   const isHardware = HARDWARE.test(name) || ['distribution', 'bandwidth'].includes(field.type);
   // Without its own value, a member has that of the others.
   const isInherited = name.startsWith('etcd.overrides.');

@@ -16,6 +16,7 @@ import {
   LIMITS,
   type LimitCause,
   type LoadCause,
+  leadingId,
   type PointSummary,
   pacedLoads,
   remediesOf,
@@ -26,7 +27,7 @@ import {
   uniqueCauses,
 } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import type { ChangedSetting, Scenario } from '../scenario/index.ts';
 import { tryBreakers, withBreakers } from './breakers.ts';
 import { EventSuspects, isEvent } from './events.ts';
 import { type RemedySearch, type TriedRemedies, tryRemedies } from './remedies.ts';
@@ -56,18 +57,20 @@ function withRemedies(cause: Cause, { cured, dropped }: TriedRemedies): Cause {
   return { ...sifted(cause), ...(helped && { remedy: helped }), path: cause.path.map(sifted) };
 }
 
-/** The first replication that misses as the point does. */
+/** The first replication that misses as the point does, at best with the first line's figure. */
 function originalOf({ scenario, point, runs }: Explainable): Outcome | undefined {
   if (runs.length === 1) return { scenario, run: runs[0], point };
-  let fallback: Outcome | undefined;
+  const first = leadingId(point);
+  const [alike, others]: Outcome[][] = [[], []];
   for (const run of runs) {
     const outcome = outcomeOf(scenario, run);
     if (!hasMisses(outcome.point) || hasCollapsed(outcome) !== hasCollapsed({ point })) continue;
-    const absent = shrinkages(point, outcome.point).filter((one) => one.isGone && one.isClear);
-    if (absent.length === 0) return outcome;
-    fallback ??= outcome;
+    const smaller = shrinkages(point, outcome.point);
+    const lacksMiss = smaller.some((one) => one.isGone && one.isClear);
+    if (!lacksMiss && !smaller.some(({ id }) => id === first)) return outcome;
+    (lacksMiss ? others : alike).push(outcome);
   }
-  return fallback;
+  return alike[0] ?? others[0];
 }
 
 /** A setting after the limits that it sets, or else before the one through which it acts. */
@@ -168,7 +171,12 @@ class Inquiry {
   /** The causes of the first line's miss come first. */
   causesOf(tried: TriedRemedies, proposed: readonly Cause[]): Cause[] {
     const { cured, remaining, dropped, remedy, best } = tried;
-    const { causes: settings } = this.settings;
+    // A setting is no cause if nothing fails although it keeps its value.
+    const isChanged = (setting: ChangedSetting): boolean =>
+      remedy?.remedies.some((one) => corrects(one, setting)) === true;
+    const settings = this.settings.causes.filter(
+      (one) => one.remedy === null || fails(best) || one.settings.some(isChanged),
+    );
     const loops = proposed
       .filter(({ kind }) => kind === 'loop')
       .map((one) => withBreakers(one, this.breakers));
@@ -177,11 +185,12 @@ class Inquiry {
     const others = isCorrected
       ? []
       : (this.events.independent ?? (loops.length > 0 && remedy ? [] : remaining));
-    // Work always waits somewhere, so a usual delay is no cause if shortening it did nothing.
+    // Work always waits somewhere, so a usual delay is no cause beside a wrong setting, or if
+    // shortening it did nothing.
     const isRefuted = (one: Cause): boolean =>
       'path' in one &&
       !isAbnormal(one) &&
-      dropped.some((idle) => idle.remedy.setting === one.remedy?.setting);
+      (settings.length > 0 || dropped.some((idle) => idle.remedy.setting === one.remedy?.setting));
     const limits = this.#causesOf(this.#reruns.original).filter((one) => 'path' in one);
     const groups: Cause[][] = [
       ...[...this.events.blamed(), ...loops].map((one) => [one]),

@@ -7,12 +7,13 @@ import {
   hasRecovered,
   isSameCause,
   leadingId,
+  lifetimeOf,
   type Remedy,
   remediesOf,
   shrinkages,
   type Trial,
+  toleranceRemedies,
   uniqueCauses,
-  withLifetime,
 } from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { type Improved, improve, type Progress } from './improve.ts';
@@ -59,19 +60,26 @@ function candidatesOf({ causes, outcome }: State): Step[] {
     remedy,
     cause: causes.find((cause) => remediesOf([cause]).includes(remedy)),
   }));
-  return room === undefined ? steps : [...steps, { remedy: room }];
+  const tolerant = causes.flatMap((cause) =>
+    cause.kind === 'fault'
+      ? toleranceRemedies(cause, outcome.scenario).map((remedy) => ({ remedy, cause }))
+      : [],
+  );
+  return [...steps, ...tolerant, ...(room === undefined ? [] : [{ remedy: room }])];
+}
+
+function pathOf(assignment: string): string {
+  return assignment.slice(0, assignment.indexOf('='));
 }
 
 /** A setting that changes again is reported once, from its first value. */
 function withStep(steps: readonly Step[], step: Step): Step[] {
-  const earlier = steps.find(({ remedy }) => remedy.setting === step.remedy.setting);
-  if (earlier === undefined) return [...steps, step];
-  const pathOf = (assignment: string): string => assignment.slice(0, assignment.indexOf('='));
   const paths = step.remedy.set.map(pathOf);
-  const set = [
-    ...earlier.remedy.set.filter((one) => !paths.includes(pathOf(one))),
-    ...step.remedy.set,
-  ];
+  const keptOf = ({ remedy }: Step): string[] =>
+    remedy.set.filter((one) => !paths.includes(pathOf(one)));
+  const earlier = steps.find(({ remedy }) => remedy.setting === step.remedy.setting);
+  if (earlier === undefined) return [...steps.filter((one) => keptOf(one).length > 0), step];
+  const set = [...keptOf(earlier), ...step.remedy.set];
   const remedy = { ...step.remedy, from: earlier.remedy.from, set };
   return steps.map((one) => (one === earlier ? { ...earlier, remedy } : one));
 }
@@ -89,13 +97,17 @@ class RemedyTrials {
     this.start = { steps: [], outcome: reruns.original, causes: search.causesOf(reruns.original) };
   }
 
+  /** Earlier reruns have simulated each of these states. */
   async withProven(): Promise<State> {
-    const steps = this.#search.proven.flatMap((cause) =>
-      cause.remedy ? { remedy: cause.remedy, cause } : [],
-    );
-    const state = steps.length > 0 ? await this.#simulate(steps, this.start) : 'skip';
-    // Without `from`, these steps are never pruned.
-    return typeof state === 'string' ? this.start : { ...state, from: undefined };
+    let state = this.start;
+    for (const cause of this.#search.proven) {
+      const { remedy } = cause;
+      const next = remedy
+        ? await this.#simulate([...state.steps, { remedy, cause }], state)
+        : 'skip';
+      if (typeof next !== 'string') state = next;
+    }
+    return state;
   }
 
   changesOf(state: State): Step[] {
@@ -175,6 +187,16 @@ function remainingCauses(best: State, failed: ReadonlyMap<State, DroppedRemedy>)
   return uniqueCauses(causes);
 }
 
+/** The remedies of `best`. The last one says when a limit that stopped the first run is back. */
+function withLifetime({ steps, outcome }: State, start: State): Remedy[] {
+  const failed = start.outcome.run.metrics.waits?.stops.map(({ kind }) => kind) ?? [];
+  return steps.map(({ remedy }, i) => ({
+    ...remedy,
+    lastsSeconds:
+      i === steps.length - 1 ? lifetimeOf(failed, outcome.scenario, outcome.run) : undefined,
+  }));
+}
+
 export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise<TriedRemedies> {
   const trials = new RemedyTrials(reruns, search);
   const first = await trials.withProven();
@@ -183,9 +205,9 @@ export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise
     ? { best: first }
     : await improve(first, trials);
   const best = await trials.pruned(found.best);
-  const { point, scenario, run } = best.outcome;
+  const { point } = best.outcome;
   if (best !== trials.start && hasMisses(point)) await search.unmask(best.outcome);
-  const remedies = best.steps.map(({ remedy }) => withLifetime(remedy, scenario, run));
+  const remedies = withLifetime(best, trials.start);
   const moves = shrinkages(reruns.original.point, point);
   const leading = leadingId(reruns.original.point);
   const effect =

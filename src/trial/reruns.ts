@@ -146,7 +146,8 @@ export class Reruns {
     const first = leadingId(this.original.point);
     const isLast = !fails(after) && ![...this.#explains.values()].includes(true);
     const shrinks = shrinkages(before.point, after.point).some(({ id }) => id === first);
-    this.#explains.set(`${kind} ${name}`, shrinks || isLast);
+    const key = `${kind} ${name}`;
+    this.#explains.set(key, this.#explains.get(key) || shrinks || isLast);
   }
 
   /** Whether a cause explains the first line's miss; undefined if no rerun has tested it alone. */

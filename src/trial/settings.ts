@@ -8,6 +8,7 @@ import {
   type Cause,
   defaultRemedy,
   harms,
+  LIMITS,
   type Remedy,
   remediesOf,
   restoring,
@@ -134,6 +135,14 @@ export class SettingSuspects {
     return true;
   }
 
+  #defaultRemedy(settings: Settings, { scenario, point }: Outcome): Remedy | null {
+    const remedy = defaultRemedy(settings, scenario);
+    const aftermath = this.#proposed()
+      .filter(({ kind }) => !point.diagnosis!.causes.some((left) => left.kind === kind))
+      .flatMap((ended) => ('path' in ended && LIMITS[ended.kind].aftermath) || []);
+    return remedy && { ...remedy, steps: [...(remedy.steps ?? []), ...aftermath] };
+  }
+
   /** A limit's own remedy is kept if it does as well, and the default is no usual value. */
   async #convict(settings: Settings, restored: Outcome): Promise<void> {
     const isOwn = (one: Remedy): boolean => settings.every((setting) => corrects(one, setting));
@@ -141,7 +150,7 @@ export class SettingSuspects {
     const lifts = remediesOf(limit ? [limit] : []);
     // More memory comes after a limit on the client that fills it.
     const own = lifts.filter((one, i) => isOwn(one) || (i === 0 && one.lowers === 'client'));
-    let [remedy, after] = [defaultRemedy(settings, restored.scenario), restored];
+    let [remedy, after] = [this.#defaultRemedy(settings, restored), restored];
     const isUsual = settings.every((one) => one.isBelowDefault !== undefined && !one.isHardware);
     for (const lift of own) {
       const scenario = this.#scenarioWith(lift.set);

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
 import { MEASURED } from '../../src/analyze/diagnosis/measured-work.ts';
-import { remediesOf, restoring } from '../../src/analyze/index.ts';
+import { defaultRemedy, LIMITS, remediesOf, restoring } from '../../src/analyze/index.ts';
 import { metricCatalog } from '../../src/cli/metric-catalog.ts';
 import { profilesByName } from '../../src/import/index.ts';
 import { canonicalScenario, parseScenarioData } from '../../src/scenario/index.ts';
@@ -167,6 +167,73 @@ test('a full database keeps less first, and a larger quota says how long it last
   );
   // 4 GiB hold 48 minutes of these Events, less the old revisions.
   assert.ok(second.lastsSeconds! > 1800 && second.lastsSeconds! < 2880, `${second.lastsSeconds}`);
+});
+
+test('a setting that filled the database comes with the steps that end the alarm', async () => {
+  const { fields, trial } = await answer(CLUSTER, [
+    'kubernetes.uptime=3d',
+    'kubernetes.kubeAPIServer.extraArgs.etcd-compaction-interval=0s',
+  ]);
+  assert.deepEqual(fields, ['kubernetes.kubeAPIServer.extraArgs.etcd-compaction-interval']);
+  assert.equal(trial.remedy!.remedies[0].steps!.at(-1), LIMITS['etcd-quota'].aftermath);
+});
+
+test("kube-proxy's periods are in the section of its mode", () => {
+  const set = [`${NODES}.kubeProxy={mode: ipvs, syncPeriod: 5s, minSyncPeriod: 3s, qps: 1}`];
+  const { real } = defaultRemedy(settingsOf(set).slice(1), parsed(CLUSTER, set))!;
+  assert.deepEqual(
+    real!.map(({ name }) => name),
+    ['ipvs.syncPeriod', 'ipvs.minSyncPeriod', 'clientConnection.qps'],
+  );
+});
+
+test('hardware that is better than the default is no suspect', () => {
+  const fields = (set: string) => parsed(CLUSTER, [set]).changedSettings!.map(({ field }) => field);
+  for (const [field, better, worse] of [
+    ['network.peerRtt', '10us', '50ms'],
+    ['kubernetes.controlPlane.cores', '64', '1'],
+  ]) {
+    assert.ok(!fields(`${field}=${better}`).includes(field), field);
+    assert.ok(fields(`${field}=${worse}`).includes(field), field);
+  }
+});
+
+test('an autoscaler gets a higher maximum only if it has reached it', () => {
+  const changes = (max: number, boot: string) =>
+    simulate(CLUSTER, [
+      'horizon=60s',
+      'thresholds=[{metric: wavetank_pod_startup_duration_seconds, expect: max < 30s}]',
+      `${NODES}.count=3`,
+      `kubernetes.cloudControllerManager.boot=${boot}`,
+      `kubernetes.clusterAutoscaler.groups=[{group: worker, max: ${max}}]`,
+      'kubernetes.load=[{name: big, start: 3s, create: {replicas: 8, template: {cpu: 5}}}]',
+    ]).diagnosis.causes[0].remedy!.set.map((one) => one.split('=')[0]);
+  assert.deepEqual(changes(4, '2s'), ['kubernetes.clusterAutoscaler.groups.0.max']);
+  assert.deepEqual(changes(40, '10m'), [`${NODES}.count`]);
+});
+
+test('a webhook that is down is made to fail open, with a caveat', async () => {
+  const { kinds, changes, trial } = await answer(CLUSTER, [
+    'kubernetes.kubeAPIServer.webhooks=[{name: policy, resources: [pods]}]',
+    'faults=[{at: 3s, webhook: policy, outage: refused}]',
+  ]);
+  assert.equal(kinds[0], 'fault');
+  assert.equal(changes![0], 'kubernetes.kubeAPIServer.webhooks.policy.failurePolicy=Ignore');
+  assert.equal(trial.remedy!.after.verdict, 'pass');
+  assert.ok(trial.remedy!.remedies[0].caveat);
+});
+
+test('the crash of the only member gets more members, and that of all members no remedy', async () => {
+  const changes = async (members: number, target: string) =>
+    (
+      await answer(ETCD, [
+        'horizon=20s',
+        `etcd.members=${members}`,
+        `faults=[{at: 3s, for: 12s, kill: ${target}}]`,
+      ])
+    ).changes;
+  assert.deepEqual(await changes(1, 'etcd/0'), ['etcd.members=3']);
+  assert.equal(await changes(3, 'etcd/all'), undefined);
 });
 
 test('every metric that leads to waits exists', () => {

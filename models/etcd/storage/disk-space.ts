@@ -14,6 +14,12 @@ import type { EtcdShared } from '../shared.ts';
 const SEGMENT_BYTES = 64e6;
 const SEGMENTS_KEPT = 5;
 
+/** The most space that the WAL has taken after `writtenBytes`, with its spare segment. */
+export function walFileBytes(writtenBytes: number, bytesPerSnapshot: number): number {
+  const keptBytes = Math.max((SEGMENTS_KEPT - 1) * SEGMENT_BYTES, bytesPerSnapshot);
+  return (Math.floor(Math.min(writtenBytes, keptBytes) / SEGMENT_BYTES) + 2) * SEGMENT_BYTES;
+}
+
 export interface SpaceShortage {
   readonly disk: Disk;
   readonly atNs: number;

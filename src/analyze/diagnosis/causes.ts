@@ -40,7 +40,7 @@ const OTHERS_MAX = 3;
 /** Misses of each kind. Later ones rarely have another cause, and each takes time to trace. */
 const MISSES_MAX = 4;
 
-/** A fault adds its delay to any hardware, so better hardware is no remedy for it. */
+/** A fault adds its delay to any hardware, so lifting these limits is no remedy for it. */
 const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
   stallDisk: ['fsync'],
   slowDisk: ['fsync'],
@@ -48,6 +48,10 @@ const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
   loss: ['packet-loss'],
   webhook: ['webhook'],
   defrag: ['cpu-speed'],
+  // A process that starts has one long CPU job, and a lost leader forces an election.
+  kill: ['cpu-speed', 'election-timeout'],
+  oomKill: ['cpu-speed'],
+  restart: ['cpu-speed'],
 };
 
 interface Miss {

@@ -39,6 +39,8 @@ export function dividing(wait: Wait, parts: readonly Wait[]): Wait[] {
   return parts.map((part) => ({ ...part, ns: (part.ns / sumNs) * wait.ns }));
 }
 
+const SCALED_UP = 'cluster_autoscaler_scaled_up_nodes_total';
+
 export class WaitTracer {
   readonly reader: WaitReader;
   readonly scenario: Scenario;
@@ -110,8 +112,10 @@ export class WaitTracer {
     return [this.#processes.explain([wait.name], cycle, 1) ?? { ...cycle, kind: 'cpu-speed' }];
   }
 
-  /** The number of workers of a queue; NaN for other limits. */
+  /** The workers of a queue, or the nodes that the autoscaler added; NaN for other limits. */
   sizeOf({ kind, name }: Wait): number {
+    if (kind === 'node-capacity')
+      return this.reader.counted(SCALED_UP, () => true) / this.reader.runs.length;
     if (kind !== 'workers') return Number.NaN;
     return Number(this.reader.labels('keys', (labels) => labels.name === name)?.workers);
   }

@@ -32,6 +32,11 @@ function ratesOf(run: RunResult, matches: (series: Series) => boolean): number[]
     .map((series) => secondHalf(series).reduce((sum, one, _, all) => sum + one / all.length, 0));
 }
 
+/** The Raft entries per second that etcd applied in the second half of a run. */
+export function proposalRate(run: RunResult): number {
+  return Math.max(0, ...ratesOf(run, ({ name }) => name === 'etcd_server_proposals_applied_total'));
+}
+
 /** The successful requests per second of each closed loop. */
 export function closedLoopRates({ kubernetes }: Scenario, run: RunResult): Map<string, number> {
   const rates = new Map<string, number>();
@@ -92,8 +97,7 @@ export function storeOfRun(
     });
   }
   if (size === null) return undefined;
-  const writes = ratesOf(pace, ({ name }) => name === 'etcd_server_proposals_applied_total');
-  const kept = revisionSeconds(scenario, Math.max(0, ...writes));
+  const kept = revisionSeconds(scenario, proposalRate(pace));
   const { writtenBytesPerSecond } = measured(pace) ?? size;
   const history = plainBytes(REVISIONS, 0, writtenBytesPerSecond, kept);
   return forecastOfParts([plainBytes(OTHER, size.nowBytes), history], scenario);

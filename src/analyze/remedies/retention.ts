@@ -4,8 +4,8 @@ import { flagRemedy, type Remedy } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { StoreForecast } from '../planning/store-forecast.ts';
-import { storeOfRun } from '../planning/store-of-run.ts';
 import { canFollow, installed } from './installation.ts';
+import { lifetimeOf } from './lifetime.ts';
 
 const QUOTA = 'quota-backend-bytes';
 const RECLAIM =
@@ -40,5 +40,5 @@ export function withLifetime(remedy: Remedy, scenario: Scenario, run: RunResult)
   const quota = remedy.real?.find(({ name }) => name === QUOTA);
   if (quota === undefined) return remedy;
   const etcd = { ...scenario.etcd, quotaBackendBytes: Number(quota.value) };
-  return { ...remedy, lastsSeconds: storeOfRun({ ...scenario, etcd }, run)?.full?.seconds };
+  return { ...remedy, lastsSeconds: lifetimeOf(['etcd-quota'], { ...scenario, etcd }, run) };
 }

@@ -120,7 +120,11 @@ export function causeTexts({ causes, trial }: Pick<Diagnosis, 'causes' | 'trial'
       [`the evidence is mixed: ${who} spend their time waiting for ${parts.join(' and for ')}`],
     ];
   });
-  return all.map((sentences, i) =>
+  // Several causes can begin with the same stop.
+  const once = all
+    .map((sentences, i) => sentences.filter((text) => !all.slice(0, i).flat().includes(text)))
+    .filter(({ length }) => length > 0);
+  return once.map((sentences, i) =>
     sentences.map((text, j) => `${i + j === 0 ? text : capitalized(text)}.`).join(' '),
   );
 }

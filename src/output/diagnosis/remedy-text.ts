@@ -1,12 +1,21 @@
 /** Turns one remedy into text. */
+
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { Remedy } from '../../analyze/index.ts';
 import { formatBytes, formatSeconds } from '../format.ts';
 
+const MIB = 1024 * 1024;
+
+/** The user types this value, so 1200 MiB must not become 1.17 GiB. */
+function bytesText(bytes: number): string {
+  const mib = bytes / MIB;
+  return Number.isInteger(mib) && mib % 512 !== 0 ? `${mib} MiB` : formatBytes(bytes);
+}
+
 function valueText(value: number | string, unit: Remedy['unit']): string {
   if (typeof value === 'string') return value;
   if (unit === 's') return formatSeconds(value);
-  if (unit === 'bytes') return formatBytes(value);
+  if (unit === 'bytes') return bytesText(value);
   const short = (number: number): number =>
     Number.isInteger(number) ? number : Number(number.toPrecision(3));
   if (unit === 'bytes/s') return `${short(value / 1e6)} MB/s`;
@@ -48,7 +57,8 @@ export function changeText(remedy: Remedy): string {
 export function followUpTexts({ steps = [], caveat, lastsSeconds }: Remedy): string[] {
   const until =
     lastsSeconds !== undefined &&
-    `This only postpones the failure, until ${formatSeconds(lastsSeconds)} after the load began.`;
+    `This only postpones the failure, until about ${formatSeconds(lastsSeconds)} after the load ` +
+      'began. To end it, delete or compact what the load stores.';
   return [...steps, ...(until ? [until] : []), ...(caveat ? [caveat] : [])];
 }
 

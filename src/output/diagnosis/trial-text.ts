@@ -87,9 +87,13 @@ function wayOn({ thresholds, after }: TriedRemedy, runs: number): string {
 function outcomeText({ thresholds, after }: TriedRemedy): string {
   const failed = thresholds.filter(({ verdict }) => verdict === 'fail');
   const open = thresholds.filter(({ verdict }) => verdict !== 'pass').length;
-  if (failed.length > 1) return `but ${failed.length} thresholds still fail`;
-  if (failed.length === 1)
-    return `but a threshold still fails: ${thresholdLabel(failed[0])}, ${thresholdValue(failed[0])}`;
+  if (failed.length > 0) {
+    const which =
+      failed.length > 1
+        ? `${failed.length} thresholds still fail, such as`
+        : 'a threshold still fails:';
+    return `but ${which} ${thresholdLabel(failed[0])}, ${thresholdValue(failed[0])}`;
+  }
   const isIll = after.health.some(({ state }) => state !== 'healthy');
   if (thresholds.length === 0)
     return isIll ? 'but some ill health remains' : 'and the cluster stays healthy';
