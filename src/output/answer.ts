@@ -35,8 +35,12 @@ export interface Paragraphs {
 export type Block =
   | Table
   | Paragraphs
-  /** A list with one line for each item. */
-  | { readonly kind: 'lines'; readonly lines: readonly (readonly Span[])[] }
+  /** A list with one line for each item. HTML and Markdown fold it below its `summary`. */
+  | {
+      readonly kind: 'lines';
+      readonly lines: readonly (readonly Span[])[];
+      readonly summary?: string;
+    }
   /** Preformatted text. A page leaves out a plot, because it has the chart. */
   | { readonly kind: 'verbatim'; readonly lines: readonly string[]; readonly isPlot?: boolean };
 
@@ -127,6 +131,10 @@ export function paragraphs(label: string, texts: readonly string[], tone?: Tone)
 /** Empty strings are left out. */
 export function lines(...items: readonly Cell[]): Block {
   return { kind: 'lines', lines: items.filter(Boolean).map((item) => [spanOf(item)]) };
+}
+
+export function foldedLines(summary: string, items: readonly Cell[]): Block {
+  return { kind: 'lines', lines: items.map((item) => [spanOf(item)]), summary };
 }
 
 export function verbatim(texts: readonly string[]): Block {

@@ -21,6 +21,7 @@ import {
 import {
   type Block,
   type Cell,
+  foldedLines,
   lines,
   right,
   type Section,
@@ -30,6 +31,7 @@ import {
   type Tone,
   table,
 } from './answer.ts';
+import { screenNote, seriesNote } from './diagnosis/explanation.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
 import {
   availabilityOf,
@@ -86,10 +88,18 @@ export function thresholdsSection(thresholds: readonly ThresholdResult[]): Secti
   ]);
   const interval = thresholds.some((t) => t.ofOneRun !== undefined) ? ONE_RUN : '95 % CI';
   const columns = ['verdict', 'expected', ...['value', interval].map(right), 'window', 'metric'];
-  const notes = thresholds
-    .filter((t) => t.note !== '')
-    .map((t) => span(`${t.expect} (${t.window}): ${t.note}.`, 'dim'));
-  return [section('Thresholds', table(columns, rows), lines(...notes))];
+  const line = (t: ThresholdResult, note: string): Span[] =>
+    note === '' ? [] : [span(`${t.expect} (${t.window}): ${note}.`, 'dim')];
+  const notes = thresholds.flatMap((t) => line(t, screenNote(t)));
+  const series = thresholds.flatMap((t) => line(t, seriesNote(t)));
+  return [
+    section(
+      'Thresholds',
+      table(columns, rows),
+      lines(...notes),
+      foldedLines('The worst series of each threshold', series),
+    ),
+  ];
 }
 
 /** Tabulates client-side request statistics, with one row per workload and operation. */

@@ -6,6 +6,7 @@ import pc from 'picocolors';
 import { suite } from 'uvu';
 import { type Summary, summarize } from '../../src/analyze/index.ts';
 import { renderMarkdown, renderText } from '../../src/compat/index.ts';
+import { span } from '../../src/output/answer.ts';
 import {
   formatBytes,
   formatCount,
@@ -16,7 +17,10 @@ import {
 } from '../../src/output/format.ts';
 import { renderJson } from '../../src/output/index.ts';
 import { plot } from '../../src/output/plot.ts';
+import { blocksMarkup } from '../../src/output/render/html.ts';
+import { markdownText } from '../../src/output/render/markdown.ts';
 import { textTable } from '../../src/output/render/text-table.ts';
+import { thresholdsSection } from '../../src/output/sections.ts';
 import { matchesGolden } from '../support/golden.ts';
 import {
   buildRun,
@@ -235,6 +239,21 @@ test('a text plot is empty with fewer than two values or only zeros', () => {
   const base = { title: '', labels: ['a', 'b'], axis: '', format: String };
   assert.deepEqual(plot({ ...base, values: [null, 3] }), []);
   assert.deepEqual(plot({ ...base, values: [0, 0] }), []);
+});
+
+test('HTML and Markdown fold the worst series, and show the reason for the verdict', () => {
+  const worstSeries = { labels: 'verb=LIST', note: 'too few' };
+  const note = 'worst of 3: verb=LIST; too few';
+  const [{ blocks }] = thresholdsSection([
+    { ...single().points[0].thresholds[0], note, worstSeries },
+  ]);
+  for (const text of [blocksMarkup(blocks).markup, markdownText({ verdict: span(''), blocks })]) {
+    const parts = text.split('<details>');
+    assert.deepEqual(
+      parts.map((part) => part.match(/too few|verb=LIST/g)),
+      [['too few'], ['verb=LIST']],
+    );
+  }
 });
 
 test.run();

@@ -49,6 +49,12 @@ export function screenNote({ note, worstSeries }: ThresholdResult): string {
   return worstSeries?.note ?? note;
 }
 
+/** The part of a threshold's note that `screenNote` leaves out. */
+export function seriesNote({ note, worstSeries }: ThresholdResult): string {
+  if (worstSeries === undefined) return '';
+  return worstSeries.note === '' ? note : note.replace(`; ${worstSeries.note}`, '');
+}
+
 /** The note of the threshold that the first line names, unless it adds nothing to that line. */
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);

@@ -58,8 +58,10 @@ function blockMarkup(block: Block): Child {
       const tone = WARNING_LABELS.includes(label) ? 'warn' : undefined;
       return [el('dt', { class: tone }, label), el('dd', {}, texts.map(sentence))];
     }
-    case 'lines':
-      return block.lines.map((row) => el('p', { class: 'item' }, row.map(spanMarkup)));
+    case 'lines': {
+      const items = block.lines.map((row) => el('p', { class: 'item' }, row.map(spanMarkup)));
+      return block.summary ? el('details', {}, el('summary', {}, block.summary), items) : items;
+    }
     case 'verbatim':
       return block.isPlot ? null : el('pre', { tabindex: 0 }, block.lines.join('\n'));
   }

@@ -48,8 +48,11 @@ function blockText(block: Block): string {
       if (label === '' || texts.length === 1) return label + texts.join('\n\n');
       return `${label.trim()}\n\n${texts.map((text) => `- ${text}`).join('\n')}`;
     }
-    case 'lines':
-      return listText(block.lines.map((row) => row.map(({ text }) => text).join('')));
+    case 'lines': {
+      const list = listText(block.lines.map((row) => row.map(({ text }) => text).join('')));
+      if (!block.summary) return list;
+      return `<details><summary>${escaped(block.summary)}</summary>\n\n${list}\n\n</details>`;
+    }
     case 'verbatim': {
       // The fence is longer than any in the text, so that the text cannot end the block.
       const inner = block.lines.join('\n').match(/`{3,}/g) ?? [];
