@@ -139,4 +139,18 @@ test('no call of any function crashes, or changes the data', () => {
   assert.is(JSON.stringify(DATA), before);
 });
 
+test("regular expressions have RE2's classes and escapes", () => {
+  for (const [pattern, expected] of [
+    ['[[:alpha:]]+', 'aB'],
+    ['[^[:alnum:]-]', '_'],
+    ['[\\w-.]+', 'aB-1_.'],
+    ['\\pL$', 'é'],
+    ['\\x{31}\\_', '1_'],
+    ['[[:unknown:]]', null],
+  ]) {
+    const text = `{{regexFind \`${pattern}\` "aB-1_.é"}}`;
+    assert.is(outputOf(['default', text], 'kube-burner'), expected, text);
+  }
+});
+
 test.run();

@@ -1,7 +1,8 @@
-/** Compiles a regular expression. It lacks RE2's POSIX classes, and flags after the start. */
+/** Compiles a regular expression. docs/reference/templates.md lists what it lacks of RE2. */
 import { fail } from '../errors.ts';
 import { hexOf } from '../literals.ts';
 import type { Runtime } from '../runtime.ts';
+import { own } from '../values.ts';
 
 /** Tests a character or an anchor; saves the position in a slot; or tries relative jumps. */
 type Instruction = RegExp | number | readonly number[];
@@ -13,8 +14,26 @@ export interface Pattern {
 }
 
 const TOKEN =
-  /\((?:\?:|\?P?<\w+>)?|\[\^?(?:\\.|[^\\\]])+\]|(?:[*+?]|\{\d+(?:,\d*)?\})\??|\\(?:[pP]\{\w+\}|x..|.)|./gsu;
+  /\((?:\?:|\?P?<\w+>)?|\[\^?(?:\[:\w+:\]|\\.|(?!\[:\w+:\])[^\\\]])+\]|(?:[*+?]|\{\d+(?:,\d*)?\})\??|\\(?:[pPx]\{\w+\}|[pP]\w|x..|.)|./gsu;
 const REPEAT = /^(?:([*+?])|\{(\d+)(,(\d*))?\})(\?)?$/;
+/** A POSIX class or a Perl class, with any dash after it; another escape; or a lone bracket. */
+const SPECIAL = /(?:(?!^)\[:(\^?\w+):\]|(\\[dsw]))(-?)|\\(x\{\w+\}|p\w|.)|^[{}\]]$/gis;
+const POSIX_CLASSES: Readonly<Record<string, string>> = {
+  alnum: '0-9A-Za-z',
+  alpha: 'A-Za-z',
+  ascii: '\\x00-\\x7f',
+  blank: '\\t ',
+  cntrl: '\\x00-\\x1f\\x7f',
+  digit: '0-9',
+  graph: '!-~',
+  lower: 'a-z',
+  print: ' -~',
+  punct: '!-/:-@[-`{-~',
+  space: '\\t-\\r ',
+  upper: 'A-Z',
+  word: '\\w',
+  xdigit: '0-9A-Fa-f',
+};
 const LENGTH_MAX = 2000;
 const ATOM_STEPS = 20;
 
@@ -22,10 +41,18 @@ function invalid(): never {
   return fail('the regular expression is invalid, or its syntax is not supported');
 }
 
+/** JavaScript's form of the escape that has this text after its backslash. */
+function escapeOf(text: string): string {
+  if (/^[\W_]/.test(text)) return `\\u${hexOf(text, 4)}`;
+  return `\\${text.replace(/^x\{/, 'u{').replace(/^(p)(\w)/i, '$1{$2}')}`;
+}
+
 function atomOf(token: string, flags: string): RegExp {
-  if (token.includes('[:', 1)) invalid();
   const source = token
-    .replace(/\\(\W)|^[{}\]]$/g, (bare, escaped = bare) => `\\u${hexOf(escaped, 4)}`)
+    .replace(SPECIAL, (bare, posix, perl, dash, escaped = bare) => {
+      if (dash === undefined) return escapeOf(escaped);
+      return (perl ?? own(POSIX_CLASSES, posix) ?? invalid()) + (dash && '\\-');
+    })
     .replace(/^\\A$/, '(?<![^])')
     .replace(/^\\z$/, '(?![^])');
   try {
