@@ -201,4 +201,14 @@ test('validate and run repeat the gaps', async () => {
   }
 });
 
+test("KWOK's stages and settings are a gap, and another tool's Stage is not", () => {
+  const hasGap = (apiVersion: string, kind: string) =>
+    drafted({ dump: list([node('a'), { apiVersion, kind, metadata: { name: 'x' } }]) }).gap(
+      'not-modelled',
+    ) !== undefined;
+  assert.equal(hasGap('kwok.x-k8s.io/v1alpha1', 'Stage'), true);
+  assert.equal(hasGap('config.kwok.x-k8s.io/v1alpha1', 'KwokConfiguration'), true);
+  assert.equal(hasGap('kargo.akuity.io/v1alpha1', 'Stage'), false);
+});
+
 test.run();

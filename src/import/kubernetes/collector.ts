@@ -16,7 +16,7 @@ import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
 import { LeaseCollector } from './leases.ts';
 import { LimitRanges } from './limit-ranges.ts';
 import { itemsOf, withKindOfShape } from './list-items.ts';
-import { NodeCollector } from './nodes.ts';
+import { isKwokSetting, NodeCollector } from './nodes.ts';
 import { partlyRead, unmodelled } from './omissions.ts';
 import { type OtherObject, otherOf } from './other-objects.ts';
 import { otherToolOfObject } from './other-tools.ts';
@@ -154,6 +154,10 @@ export class Collector implements DumpSink {
     const bytes = storedBytes(value);
     this.tally.read(kind, bytes);
     const name = nameOf(value, place);
+    if (isKwokSetting(value)) {
+      const omission = { ...unmodelled("KWOK's stages and settings", ''), affects: [] };
+      this.tally.noteAt(place, kind)("not read: the model has KWOK's defaults", '', omission);
+    }
     if (CONFIGURATIONS.includes(kind)) {
       // Webhooks add up, whereas other configurations replace each other.
       const isObject = kind.endsWith('WebhookConfiguration') && name !== '';

@@ -205,6 +205,12 @@ function isKwok(node: JsonMap): boolean {
   );
 }
 
+/** A Stage, or a configuration of the KWOK controller or of kwokctl. */
+export function isKwokSetting({ apiVersion, kind }: JsonMap): boolean {
+  const version = textOf(apiVersion);
+  return version.startsWith(kind === 'Stage' ? 'kwok.x-k8s.io/' : 'config.kwok.x-k8s.io/');
+}
+
 function fieldsOf(
   node: JsonMap,
   capacity: ReadonlyMap<string, bigint>,
