@@ -21,6 +21,7 @@ import {
   type Scenario,
   type SweepOptions,
   toolOf,
+  topLevelValues,
 } from '../scenario/index.ts';
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
@@ -186,7 +187,7 @@ export function printProblems(problems: readonly Problem[], io: Io): void {
 export function profilesOf(files: Readonly<Record<string, string>>): DiskProfile[] {
   const profiles: DiskProfile[] = [];
   for (const [file, text] of Object.entries(files)) {
-    if (!/^kind:\s*DiskProfile/m.test(text)) continue;
+    if (!topLevelValues(text, 'kind').includes('DiskProfile')) continue;
     const { profile } = parseDiskProfile(text, { file });
     if (profile !== null) profiles.push(profile);
   }

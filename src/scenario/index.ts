@@ -240,6 +240,7 @@ export { etcdFlagType, isEtcdFlag } from './etcd-flags.ts';
 export { type Experiment, type ExperimentPoint, expandExperiment } from './experiment.ts';
 export { type Explanation, explain } from './explain.ts';
 export * from './expression.ts';
+export { hasTopLevel, SYNTAX_CHARS, syntaxOf, topLevelValues } from './flow-style.ts';
 export { jsonSchema } from './json-schema.ts';
 export { isManifestTrue, MANIFEST_BOOLEAN } from './kubernetes/booleans.ts';
 export { extraBytesAt } from './kubernetes/calibration.ts';

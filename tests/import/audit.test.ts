@@ -34,6 +34,12 @@ const events = [
 ];
 const plain = trace(lines(events));
 
+test('YAML in flow style gives the loads of JSON', () => {
+  const flow = (value: object) => stringify(value, { collectionStyle: 'flow' });
+  for (const text of [flow(events), flow({ items: events }), events.map(flow).join('---\n')])
+    assert.equal(trace(text).loads, plain.loads);
+});
+
 test('loads beyond the 50 busiest share one metric label', () => {
   const of = (user: number, second: number) => ({
     ...event(second, 'list', { resource: 'pods' }),

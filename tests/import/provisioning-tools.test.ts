@@ -192,7 +192,7 @@ test('names the files of kind, kubespray, kube-burner and ClusterLoader2', () =>
     const { yaml, notes } = importText(text);
     assert.equal(yaml, null);
     assert.match(notes[0].message, name);
-    assert.match(notes[0].hint, /--cluster|`after`/);
+    assert.match(notes[0].hint, /--cluster|--over/);
   }
 });
 

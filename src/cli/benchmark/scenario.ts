@@ -9,6 +9,7 @@ import {
   readPlain,
   type TemplateValues,
   toolOf,
+  topLevelValues,
 } from '../../scenario/index.ts';
 import { findScenario } from '../bundled.ts';
 import { flagsOf } from '../errors.ts';
@@ -50,7 +51,7 @@ function nameOf(path: string): string {
 function readCluster(argument: string): ScenarioFile {
   const name = findScenario(argument, findPackageRoot());
   const text = readTextFile(name, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });
-  if (/wavetank\/v\d/.test(text) && !/^kind: *Experiment/m.test(text))
+  if (/wavetank\/v\d/.test(text) && !topLevelValues(text, 'kind').includes('Experiment'))
     return { name, text, reader: readerBeside(name) };
   throw benchmarkError(
     `--over: '${argument}' is not a scenario`,

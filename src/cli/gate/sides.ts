@@ -18,7 +18,7 @@ import {
   type Repository,
   repositoryAt,
 } from '../../repository/index.ts';
-import { type FileReader, toolOf } from '../../scenario/index.ts';
+import { type FileReader, toolOf, topLevelValues } from '../../scenario/index.ts';
 import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
 import type { Io } from '../io.ts';
 import { headOf } from '../listed-files.ts';
@@ -42,10 +42,13 @@ export type Side =
   | ManifestSide;
 
 const READ = { bytesMax: DATA_BYTES_MAX, what: 'manifest or scenario' };
-const SCENARIO = /^\s*(\{.{0,200})?["']?apiVersion["']?:\s*["']?wavetank\/v/m;
+const SCENARIO = /^\s*["']?apiVersion["']?:\s*["']?wavetank\/v/m;
 const OF_KUBERNETES = /^["']?(kind|items)["']?:\s*["']?(?!Scenario|Experiment)\S/m;
 
-const isScenario = (text: string): boolean => SCENARIO.test(text) && !OF_KUBERNETES.test(text);
+const isScenario = (text: string): boolean =>
+  (SCENARIO.test(text) ||
+    topLevelValues(text, 'apiVersion').some((one) => one.startsWith('wavetank/v'))) &&
+  !OF_KUBERNETES.test(text);
 
 /** Whether a command of wavetank wrote results there, complete or not. */
 function holdsResults(directory: string): boolean {

@@ -1,6 +1,6 @@
 /** Says why a changed object is not judged, or cannot be imported. */
 import { groupBy } from '../../../engine/core/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { hasTopLevel, printable } from '../../scenario/index.ts';
 import { provisioningToolOf } from '../kubernetes/declared/declared-clusters.ts';
 import { hostObjectOfMap } from '../kubernetes/host-files.ts';
 import { installerObjectOf } from '../kubernetes/installers.ts';
@@ -109,7 +109,7 @@ export function newWarnings(base: Layer, head: Layer, changes: readonly Differen
 /** The manifests and component configurations that a ConfigMap holds as text. */
 function embeddedIn(one: Manifest | undefined): string {
   return textsIn(at(one?.value, 'data'))
-    .filter((text) => /^apiVersion:/m.test(text) && /^kind:/m.test(text))
+    .filter((text) => hasTopLevel(text, 'apiVersion') && hasTopLevel(text, 'kind'))
     .join();
 }
 

@@ -3,6 +3,7 @@
  * JSON lines or concatenated JSON objects.
  */
 
+import { SYNTAX_CHARS, syntaxOf } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
 import { hostObjectOfText } from './host-files.ts';
 import type { Json } from './json.ts';
@@ -93,7 +94,7 @@ const STRAYS: readonly Stray[] = [
     hint: 'wavetank replay LOG',
   },
   {
-    pattern: /^apiVersion:\s*wavetank/m,
+    pattern: /^(\{\s*)?"?apiVersion"?:\s*["']?wavetank/m,
     is: 'a wavetank file',
     isOther: true,
     hint: 'wavetank run FILE',
@@ -107,14 +108,11 @@ const STRAYS: readonly Stray[] = [
 export function readObjects(input: ImportInput, sink: DumpSink, keepsPart = false): void {
   let reader: ObjectReader | null = null;
   let isBroken = false;
-  let head = '';
-  for (const chunk of input.chunks) {
+  for (const chunk of withLongHead(input.chunks)) {
     if (isBroken) continue;
     if (reader !== null) isBroken = !reader.push(chunk);
     else {
-      head += chunk;
-      if (head.trim() === '' && head.length < BLANK_CHARS_MAX) continue;
-      const begun = begin(input, head.replace(/^\uFEFF/, ''), sink);
+      const begun = begin(input, chunk.replace(/^\uFEFF/, ''), sink);
       if (begun === null) return;
       reader = begun.reader;
       isBroken = !reader.push(begun.text);
@@ -124,6 +122,21 @@ export function readObjects(input: ImportInput, sink: DumpSink, keepsPart = fals
   if (isBroken) return;
   if (reader !== null) reader.end();
   else refuse(input, 'the file is empty', 'Check that the export succeeded.', sink);
+}
+
+/** Joins the first chunks, so that their sizes do not decide the format. Blank text gives none. */
+function* withLongHead(chunks: Iterable<string>): Generator<string> {
+  let head: string | null = '';
+  for (const chunk of chunks) {
+    if (head === null) yield chunk;
+    else {
+      head += chunk;
+      if (head.trimStart().length < SYNTAX_CHARS && head.length < BLANK_CHARS_MAX) continue;
+      yield head;
+      head = null;
+    }
+  }
+  if (head?.trim()) yield head;
 }
 
 /** Selects a parser from the first chunk, with the text to feed it. Null stops the reading. */
@@ -154,9 +167,10 @@ function begin(
     return refuse(input, 'the file is binary', 'Unpack it first, if it is compressed.', sink);
   }
   if (preamble?.warning) sink.skipped({ place: start, message: preamble.warning, hint: '' });
-  const reader = /^\s*[{[]/.test(text)
-    ? new JsonObjects(input.name, sink)
-    : new YamlObjects(input.name, sink);
+  const reader =
+    syntaxOf(text) === 'json'
+      ? new JsonObjects(input.name, sink)
+      : new YamlObjects(input.name, sink);
   // Blank lines in place of the preamble keep the line numbers.
   const blank = head.slice(0, preamble?.length ?? 0).replace(/[^\n]/g, '');
   return { reader, text: blank + text };

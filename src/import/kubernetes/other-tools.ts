@@ -7,8 +7,7 @@ export interface OtherTool {
   readonly hint: string;
 }
 
-const IN_STEPS =
-  'Write it as loads with `after`: see docs/guide/steps.md, or `wavetank run density`.';
+const AS_BENCHMARK = 'Run it: wavetank run FILE --over cluster.yaml';
 const FROM_CLUSTER = 'Import the running cluster with --cluster';
 
 /** These files are often templates and not valid YAML, so their text is matched. */
@@ -16,12 +15,12 @@ const BY_TEXT: readonly (OtherTool & { readonly marks: readonly RegExp[] })[] = 
   {
     marks: [/^jobs:/m, /^[ -]+(jobIterations|objectTemplate|jobType):/m],
     message: 'this is a kube-burner configuration',
-    hint: IN_STEPS,
+    hint: AS_BENCHMARK,
   },
   {
     marks: [/^steps:/m, /^(tuningSets:|[ -]+(measurements|phases|module):)/m],
     message: 'this is a ClusterLoader2 test',
-    hint: IN_STEPS,
+    hint: AS_BENCHMARK,
   },
   {
     marks: [

@@ -146,8 +146,9 @@ export class YamlObjects implements ObjectReader {
       return;
     }
     if (value === null) return;
-    const items = isMap(value) ? value.items : undefined;
-    const all = isMap(value) && Array.isArray(items) ? (items as readonly Json[]) : [value];
+    // As in JSON, a list in brackets holds objects. One in block style is a patch or a playbook.
+    const items = isMap(value) ? value.items : /^\[/m.test(text) ? value : undefined;
+    const all = Array.isArray(items) ? (items as readonly Json[]) : [value];
     const list = Array.isArray(items) ? value : this.#list;
     for (const item of all) {
       this.#index++;

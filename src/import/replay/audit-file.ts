@@ -39,7 +39,10 @@ export function readAuditLines(
 
 /** `gcloud logging read` prints YAML unless it is asked for JSON. */
 export function isAuditYaml(head: string): boolean {
-  return /^[- ]*(protoPayload|auditID):/m.test(head);
+  return (
+    /^[- ]*(protoPayload|auditID):/m.test(head) ||
+    (/^[-\s]*[{[]/.test(head) && /\b(protoPayload|auditID)["']?:/.test(head))
+  );
 }
 
 export function readAuditDocuments(

@@ -1,6 +1,6 @@
 /** Converts traces to pod arrivals and request loads. */
 
-import { jsonStart, type LoadScenario } from '../../scenario/index.ts';
+import { jsonStart, type LoadScenario, syntaxOf } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
 import type { ImportInput } from '../kubernetes/documents.ts';
 import { ImportTally } from '../kubernetes/tally.ts';
@@ -32,7 +32,7 @@ export function readTrace(input: ImportInput, options: TraceReadOptions): Trace 
   const all = withHead(head, chunks);
   const place = (line: number): Place => ({ file: input.name, index: 0, line });
   const lines = head.replace(/^\uFEFF/, '').split(LINE_END, 2);
-  if (isJsonLines(lines) || /^\s*[{[]/.test(head)) {
+  if (isJsonLines(lines) || syntaxOf(head) === 'json') {
     return readAudit(
       { name: input.name, chunks: all },
       isJsonLines(lines) ? 'lines' : 'json',

@@ -1,6 +1,7 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
 import type { Diagnostic } from '../../import/index.ts';
+import { hasTopLevel } from '../../scenario/index.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
 import type { Repository } from '../files/tree.ts';
 import { Causes } from './causes.ts';
@@ -45,7 +46,7 @@ function isUnusable({ base, head }: Reach, { root, obstacle }: Pair): boolean {
   return (
     isTemplate(versions[0], path) ||
     (obstacle?.kind === 'invalid' &&
-      !versions.some((file) => holdsObjects(file) || /^kind:/m.test(file.text)))
+      !versions.some((file) => holdsObjects(file) || hasTopLevel(file.text, 'kind')))
   );
 }
 

@@ -24,7 +24,7 @@ const CODE = new RegExp(`\\.${CODE_TYPES}$|^${CODE_NAMES}$`, 'i');
 const HIDDEN = /(^|\/)\.(?!sourceignore|helmignore|argocd-source|env)/;
 /** Objects, and the top-level keys of Talos, RKE, k3s and etcd. */
 const IMPORTABLE =
-  /apiVersion|"(kind|items|members|metadata)"|^(kind|items|metadata|cluster|machine|services|server|token|\w+-[\w-]+):/m;
+  /apiVersion|"(kind|items|members|metadata)"|^(\{\s*)?(kind|items|metadata|cluster|machine|services|server|token|\w+-[\w-]+):/m;
 
 export function holdsObjects({ text }: TreeFile): boolean {
   return /apiVersion["']?\s*:/.test(text) && /\bkind["']?\s*:/.test(text);

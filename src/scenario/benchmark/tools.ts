@@ -1,5 +1,6 @@
 /** How each benchmark tool's configuration is recognized, and how the tool treats its templates. */
 import type { BenchmarkTool } from '../../../spec/scenario/index.ts';
+import { hasTopLevel } from '../flow-style.ts';
 
 interface ToolRules {
   /** The top-level field that marks a configuration. */
@@ -20,10 +21,9 @@ const TOOLS = Object.keys(TOOL_RULES) as readonly BenchmarkTool[];
 
 /** Which tool a configuration is for; null for any other text. */
 export function toolOf(text: string): BenchmarkTool | null {
+  // A field can follow a template action on its line.
   const has = (field: string): boolean =>
-    new RegExp(`(^|\\}\\})\ufeff?["']?${field}["']? *:|^\\s*\\{[^{].*?"${field}"\\s*:`, 'ms').test(
-      text,
-    );
+    hasTopLevel(text, field) || new RegExp(`\\}\\}["']?${field}["']? *:`).test(text);
   if (/^\ufeff?apiVersion *:|wavetank\/v\d/m.test(text)) return null;
   return TOOLS.find((tool) => has(TOOL_RULES[tool].field)) ?? null;
 }
