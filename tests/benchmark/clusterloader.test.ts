@@ -238,4 +238,22 @@ test('an empty range of namespaces is an error, because the phase would create n
   ]);
 });
 
+test('a threshold that is not read makes the test inconclusive', () => {
+  const outcome = (...calls: string[]) => {
+    const [start, ...rest] = calls.map((one) => measure('PodStartupLatency', `action: ${one}`));
+    const r = run(config([start, phase('pod.yml', 1), ...rest]));
+    return [r.exit, ...r.skipped];
+  };
+  assert.equal(outcome('start, threshold: 9s', 'gather, threshold: 9s'), [0]);
+  assert.equal(outcome('start, treshold: 1ms', 'gather'), [98, 'treshold of M']);
+  assert.equal(outcome('start', 'gather, threshold: 1ms'), [98, 'threshold of M']);
+  assert.equal(outcome('start, threshold: 1ms'), [98, 'threshold of M']);
+  assert.equal(outcome('start, labelSelector: a = b', 'gather'), [0, 'M']);
+});
+
+test('a count from a variable that is not set makes the test inconclusive', () => {
+  const r = run(config([phase('deployment.yml', 1)]));
+  assert.equal([r.exit, r.skipped], [98, ['spec.replicas in deployment.yml']]);
+});
+
 test.run();

@@ -230,4 +230,55 @@ test("a job's name cannot choose the path of a result file", () => {
   assert.ok(names.includes('podLatencyMeasurement-.._a_b.json'), names.join());
 });
 
+test('a configuration can be in flow style', () => {
+  assert.is(run(`{jobs: [${job('qps: 5', 'map.yml').slice(2)}]}`).calls('create', 'configmaps'), 1);
+});
+
+test('the result lists what a patch does not apply', () => {
+  for (const [type, p, name] of [
+    ['strategic-merge', 'metadata: {labels: {$patch: replace}}', '$patch: replace in p'],
+    ['json', '[{op: replace, path: /spec/replica, value: 9}]', 'operation 1 in p'],
+    ['merge', 'spec: {}\n---\nspec: {replicas: 5}', 'later documents of p'],
+    ['merge', 'spec: {replicas: many}', 'spec.replicas in p'],
+    ['merge', 'spec: {replicas: -1}', 'spec.replicas in p'],
+    ['merge', 'spec: {template: {spec: {containers: [{}]}}}', 'the patch of a Deployment'],
+    ['merge', 'spec: {template: null}', 'containers of a Deployment'],
+  ]) {
+    const patch = `kind: Deployment, objectTemplate: p, patchType: application/${type}-patch+json`;
+    const config = `jobs:\n${job('qps: 50', WEB)}${later('patch', patch)}`;
+    assert.equal(run(config, { files: { p } }).skipped, [name]);
+  }
+});
+
+test('the result lists a sleep that does not count', () => {
+  const skipped = (...commands: string[]) => {
+    const containers = commands.map((one, i) => `{name: c${i}, image: sh, args: ["${one}"]}`);
+    const p = `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {restartPolicy: Never, containers: [${containers}]}}`;
+    return run(`jobs:\n${job('waitWhenFinished: false', 'p')}`, { files: { p } }).skipped;
+  };
+  assert.equal(skipped('sleep 300', 'sleep 300s'), []);
+  for (const commands of [
+    ['sleep 5m'],
+    ['sleep 1; sleep 9'],
+    ['for i in 1 2; do sleep 1; done'],
+    ['sleep 1', 'sleep 9'],
+  ])
+    assert.equal(skipped(...commands), ['a sleep of a Pod']);
+});
+
+test('the result lists jobs, objects and measurements that do nothing', () => {
+  const map = '{apiVersion: v1, kind: ConfigMap}';
+  const r = run(
+    `${latency('1s')}jobs:\n${job('jobIterations: 2', 'm')}${later('read', 'kind: Configmap', 'churnConfig: {cycles: 1}')}`,
+    { files: { m: `${map}\n{{if .Iteration}}---\n${map}{{end}}` } },
+  );
+  assert.equal(r.skipped, [
+    'churn of read',
+    'metadata.name in m',
+    'later documents of m',
+    'podLatency of make',
+    'Configmap in read',
+  ]);
+});
+
 test.run();

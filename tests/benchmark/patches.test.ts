@@ -1,7 +1,11 @@
 /** The types of patch, on manifests. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { patched } from '../../src/import/benchmark/patches.ts';
+import {
+  ignoredDirectives,
+  operationsWithoutTarget,
+  patched,
+} from '../../src/import/benchmark/patches.ts';
 
 const test = suite('patches');
 
@@ -34,6 +38,28 @@ test('a JSON patch applies its operations in order, or not at all', () => {
     null,
   );
   assert.is(patched(POD, { labels: {} }, 'json'), null);
+});
+
+test('every directive is reported, except the deletion of an item by its key', () => {
+  assert.equal(ignoredDirectives({ a: [{ name: 'y', $patch: 'delete' }], $ref: 'x' }), []);
+  const patch = {
+    a: [{ $patch: 'replace' }],
+    b: { $patch: 'delete', $retainKeys: [] },
+    '$setElementOrder/a': [],
+    '$deleteFromPrimitiveList/c': [],
+  };
+  assert.equal(ignoredDirectives(patch), [
+    '$patch: replace',
+    '$patch: delete',
+    '$retainKeys',
+    '$setElementOrder',
+    '$deleteFromPrimitiveList',
+  ]);
+});
+
+test('an operation has a target if an earlier one has added it', () => {
+  const operations = ['add', 'remove', 'replace'].map((op) => ({ op, path: '/a', value: 1 }));
+  assert.equal(operationsWithoutTarget(POD, operations), [3]);
 });
 
 test.run();

@@ -87,6 +87,7 @@ export function run(config: string, options: Options = {}) {
     result,
     point,
     report: result.benchmark!,
+    skipped: result.benchmark!.skipped.map(({ name }) => name),
     exit: summary.exitStatus,
     names: files.map(({ name }) => name),
     text,

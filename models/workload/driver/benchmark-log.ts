@@ -23,6 +23,7 @@ export class BenchmarkLog {
   readonly podLatencies: PodLatencyReport[] = [];
   readonly #summaries: MeasurementSummary[] = [];
   readonly #steps: StepReport[] = [];
+  readonly #skipped = new Map<string, SkippedPart>();
   readonly #durations: string[];
   readonly #ctx: ModelContext;
   readonly #step: Step;
@@ -58,6 +59,11 @@ export class BenchmarkLog {
   fail(report: StepReport, error: string): void {
     if (report.errors.length < ERRORS_MAX) report.errors.push(error);
     this.#step.failure ||= `${report.name}: ${error}`;
+  }
+
+  /** Lists a part that turns out to do nothing. The verdict stays. */
+  skip(part: SkippedPart['part'], name: string, reason: string): void {
+    this.#skipped.set(name, { part, name, reason, isCheck: false });
   }
 
   figure(figure: BenchmarkFigure, name: string, value: number): void {
@@ -100,7 +106,7 @@ export class BenchmarkLog {
       durations: this.#durations,
       podLatencies: this.podLatencies,
       summaries: this.#summaries,
-      skipped,
+      skipped: [...skipped, ...this.#skipped.values()],
       abort,
     };
   }

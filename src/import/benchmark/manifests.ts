@@ -32,7 +32,7 @@ import {
   textsOf,
 } from '../kubernetes/json.ts';
 import { ObjectSets } from './object-sets.ts';
-import { patched } from './patches.ts';
+import { ignoredDirectives, operationsWithoutTarget, patched } from './patches.ts';
 import { objectBytes } from './sizes.ts';
 
 /** Characters of rendered text whose documents are kept. Namespaces often get the same text. */
@@ -82,11 +82,11 @@ export class BenchmarkManifests implements ManifestSource {
     this.#files = new TemplateFiles(plan.tool, config, reader, variables);
     this.#files.libraries = benchmark.libraries;
     this.#clusterKinds = benchmark.clusterKinds;
-    this.#sets = new ObjectSets(initial, (name, reason) => this.#skip(name, reason, false));
+    this.#sets = new ObjectSets(initial, (name, reason) => this.#skip(name, reason));
   }
 
-  #skip(name: string, reason: string, isCheck: boolean): void {
-    this.#skipped.set(`${name} ${reason}`, { part: 'field', name, reason, isCheck });
+  #skip(name: string, reason: string): void {
+    this.#skipped.set(`${name} ${reason}`, { part: 'field', name, reason, isCheck: false });
   }
 
   skipped(): readonly SkippedPart[] {
@@ -151,6 +151,9 @@ export class BenchmarkManifests implements ManifestSource {
     const { file } = rendering.use;
     return attempt(file, () => {
       const { items, draws } = this.#documents(rendering);
+      for (const directive of type === 'strategic' ? items.flatMap(ignoredDirectives) : []) {
+        this.#skip(`${directive} in ${file}`, 'the directive is not applied; use a JSON patch');
+      }
       const patches = items.map(
         (patch): ObjectPatch => ({
           bytes: jsonBytes(patch),
@@ -170,6 +173,10 @@ export class BenchmarkManifests implements ManifestSource {
     const before = old.manifest();
     const after = patched(before, patch, type);
     if (after === null) return 'Invalid';
+    for (const position of type === 'json' ? operationsWithoutTarget(before, patch) : []) {
+      const reason = 'its path is not in the manifest, so a real API server can reject it';
+      this.#skip(`operation ${position} in ${file}`, reason);
+    }
     if (isSame(before, after)) return null;
     const changesSpec = !isSame(before.spec, after.spec);
     const { kind, resource } = old.kind;
@@ -178,13 +185,11 @@ export class BenchmarkManifests implements ManifestSource {
       resource !== 'customresources' &&
       (old.set === null || resource === 'pods')
     ) {
-      this.#skip(
-        `spec in ${file}`,
-        `the ${kind} is written, but nothing acts on the change`,
-        false,
-      );
+      this.#skip(`spec in ${file}`, `the ${kind} is written, but nothing acts on the change`);
     }
     const draft = attempt(file, () => this.#draft(old.kind, after, () => after, old.set !== null));
-    return 'error' in draft ? 'Invalid' : { draft, changesSpec };
+    if (!('error' in draft)) return { draft, changesSpec };
+    this.#skip(`the patch of a ${kind}`, draft.error);
+    return 'Invalid';
   }
 }

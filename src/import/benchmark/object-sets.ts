@@ -2,8 +2,7 @@
 import { hashText } from '../../../engine/core/index.ts';
 import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import { parseGoDuration } from '../../../spec/units/index.ts';
-import { BenchmarkError, readObjectSet, sleepSecondsOf } from '../../scenario/index.ts';
+import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
 import {
   at,
   compact,
@@ -21,19 +20,8 @@ import { StorageCollector } from '../kubernetes/storage.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
 import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
 import { podTemplateOf } from '../kubernetes/workloads.ts';
+import { hasUnreadSleep, runTimeOf } from './run-time.ts';
 import { podBytes } from './sizes.ts';
-
-/** The run time that a container's image or command shows; undefined if it shows none. */
-function runTimeOf(container: JsonMap): string | undefined {
-  const words = [...listOf(container.command), ...listOf(container.args)].map((one) => textOf(one));
-  const image = textOf(container.image);
-  if (isPauseImage(image) || /\bsleep inf|\bwhile (true|:)|^pause$/.test(words.join(' ')))
-    return 'forever';
-  const ns = /\/sleep\b/.test(image)
-    ? parseGoDuration(words[0] ?? '')
-    : sleepSecondsOf(words) * 1e9;
-  return ns > 0 ? `${ns}ns` : undefined;
-}
 
 export class ObjectSets {
   readonly #skip: (field: string, reason: string) => void;
@@ -128,10 +116,16 @@ export class ObjectSets {
 
   #behaviourOf(kind: string, spec: JsonMap): JsonMap {
     const containers = listOf(spec.containers).map(mapOf);
+    if (containers.length === 0)
+      this.#skip(`containers of a ${kind}`, 'missing, so a real API server rejects the object');
     const runsFor =
       (spec.restartPolicy ?? 'Always') === 'Always' ? 'forever' : runTimeOf(containers[0] ?? {});
     if (runsFor === undefined && kind !== 'Pod')
       this.#skip(`the command of a ${kind}`, 'its pods run for 10 s');
+    if (runsFor !== 'forever' && hasUnreadSleep(containers)) {
+      const reason = 'only one sleep of the first container counts, in whole seconds: `sleep 300`';
+      this.#skip(`a sleep of a ${kind}`, reason);
+    }
     const stopsAtOnce = containers.every(({ image }) => isPauseImage(textOf(image)));
     return { runsFor, stopsAfter: stopsAtOnce ? '0s' : undefined };
   }

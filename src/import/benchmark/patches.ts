@@ -13,11 +13,16 @@ import {
 
 /** The keys by which the built-in types merge the items of a list. */
 const MERGE_KEYS = ['mountPath', 'containerPort', 'port', 'name'];
+const DIRECTIVE = /^\$(patch$|retainKeys$|setElementOrder(?=\/)|deleteFromPrimitiveList(?=\/))/;
 
-function mergedList(target: readonly Json[], patch: readonly Json[]): Json {
-  const key = MERGE_KEYS.find(
+function mergeKeyOf(patch: readonly Json[]): string | undefined {
+  return MERGE_KEYS.find(
     (one) => patch.length > 0 && patch.every((item) => at(item, one) !== undefined),
   );
+}
+
+function mergedList(target: readonly Json[], patch: readonly Json[]): Json {
+  const key = mergeKeyOf(patch);
   if (key === undefined) return patch;
   const items = new Map(target.map((item) => [at(item, key), item]));
   for (const item of patch) {
@@ -96,4 +101,30 @@ export function patched(manifest: JsonMap, patch: Json, type: PatchType): JsonMa
     manifest,
   );
   return isMap(result) ? result : null;
+}
+
+/** The directives of a strategic merge patch that `patched` treats as ordinary fields. */
+export function ignoredDirectives(patch: Json | undefined): string[] {
+  if (Array.isArray(patch)) {
+    const deletes = mergeKeyOf(patch) !== undefined;
+    return patch
+      .filter((item) => !(deletes && at(item, '$patch') === 'delete'))
+      .flatMap(ignoredDirectives);
+  }
+  return Object.entries(mapOf(patch)).flatMap(([key, value]) => {
+    if (key === '$patch' && (value === 'replace' || value === 'delete')) return `$patch: ${value}`;
+    return DIRECTIVE.exec(key)?.[0] ?? ignoredDirectives(value);
+  });
+}
+
+/** The positions, from 1, of a JSON patch's operations that replace or remove a missing field. */
+export function operationsWithoutTarget(manifest: JsonMap, patch: Json): number[] {
+  let target: Json = manifest;
+  return listOf(patch)
+    .map(mapOf)
+    .flatMap((operation, i) => {
+      const isMissing = valueAt(target, keysOf(operation.path)) === undefined;
+      target = operated(target, operation) ?? target;
+      return isMissing && (operation.op === 'replace' || operation.op === 'remove') ? i + 1 : [];
+    });
 }

@@ -44,6 +44,15 @@ const ACTIONS: Readonly<Record<Method, readonly string[] | null>> = {
   NetworkProgrammingLatency: USUAL,
 };
 
+/** The methods that have a threshold. */
+const JUDGED: readonly Method[] = [
+  'PodStartupLatency',
+  'SchedulingThroughput',
+  'APIResponsivenessPrometheus',
+  'NetworkProgrammingLatency',
+  'APIAvailability',
+];
+
 function isModelled(method: string): method is Method {
   return Object.hasOwn(ACTIONS, method);
 }
@@ -102,6 +111,7 @@ function callChecks({ params, survey }: Call): CallCheck[] {
     const name = Object.values(labels).filter(Boolean).join(' ');
     return check(name, entry.durationNs('threshold'), labels);
   });
+  for (const entry of entries) survey.skipUnread(entry);
   const singleNs = params.durationNs('singleResourceThreshold', S);
   return [
     ...custom,
@@ -164,6 +174,7 @@ const READERS: { readonly [M in Method]: (call: Call) => Own<M> } = {
 export class MeasurementReader {
   readonly #survey: Survey;
   readonly #starts = new Map<string, Settings>();
+  readonly #calls: { method: Method; identifier: string; params: Settings }[] = [];
 
   constructor(survey: Survey) {
     this.#survey = survey;
@@ -177,6 +188,21 @@ export class MeasurementReader {
       const params = new Settings(values, entry.file, `${entry.path}.Params`);
       return this.#call(entry.text('Method'), instance.text('Identifier', ''), params);
     });
+  }
+
+  /** Call it after the last step. Tests often pass the same parameters to `start` and `gather`. */
+  skipUnread(): void {
+    const all = this.#calls.flatMap(({ method, identifier, params }) =>
+      params.fields().map(({ name, value, isRead }) => {
+        const key = JSON.stringify([method, identifier, name, value]);
+        return { method, name: `${name} of ${identifier || method}`, key, isRead };
+      }),
+    );
+    const read = new Set(all.filter(({ isRead }) => isRead).map(({ key }) => key));
+    for (const { method, name } of all.filter(({ key }) => !read.has(key))) {
+      const reason = 'not read: unknown, given to the wrong action, or never gathered';
+      this.#survey.skip('field', name, reason, JUDGED.includes(method));
+    }
   }
 
   #call(method: string, identifier: string, params: Settings): LoaderCall {
@@ -196,6 +222,11 @@ export class MeasurementReader {
     }
     if (start === undefined)
       return params.wrong('action', `needs an earlier start of ${identifier}`);
+    this.#calls.push({ method, identifier, params });
+    // The kind is enough to find objects, and the model takes scheduling times from the pods.
+    params.ignore('apiVersion', 'schedulerName');
+    if (params.text('enableViolations', '') === 'false')
+      params.ignore('threshold', 'customThresholds', 'singleResourceThreshold');
     const own = READERS[method]({
       identifier,
       isGather: action === 'gather',

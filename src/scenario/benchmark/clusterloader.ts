@@ -70,7 +70,13 @@ class StepReader {
     this.#measurements = new MeasurementReader(survey);
   }
 
-  stepsOf(owner: Settings, depth = 0): LoaderStep[] {
+  read(config: Settings): LoaderStep[] {
+    const steps = this.#stepsOf(config, 0);
+    this.#measurements.skipUnread();
+    return steps;
+  }
+
+  #stepsOf(owner: Settings, depth: number): LoaderStep[] {
     return owner.list('steps').flatMap((step) => {
       const name = step.text('name', '');
       if (step.has('module')) return this.#module(step.group('module'), depth);
@@ -96,7 +102,7 @@ class StepReader {
       values: reference.values('params'),
       missingKey: 'default',
     });
-    const steps = this.stepsOf(module, depth + 1);
+    const steps = this.#stepsOf(module, depth + 1);
     // A module can also be a whole test, of which the tool takes only the steps.
     module.ignore('name', 'namespace', 'tuningSets');
     this.#survey.skipUnread(module);
@@ -167,7 +173,7 @@ export function loaderPlanOf(config: Settings, nodes: number, survey: Survey): L
     namespaces: numbered(prefix, 1, namespace.count('number', 0) || earlier || 1),
     deletesNamespaces: namespace.boolean('deleteAutomanagedNamespaces', true),
     deleteTimeoutNs: namespace.durationNs('deleteNamespaceTimeout', 600 * NS_PER_S),
-    steps: new StepReader(config, prefix, survey).stepsOf(config),
+    steps: new StepReader(config, prefix, survey).read(config),
   };
   if (plan.steps.length === 0) config.wrong('steps', 'is empty');
   if (Object.keys(config.values('chaosMonkey')).length > 0) {

@@ -98,9 +98,9 @@ function samplesOf(
     const samples = survey.sample(first!);
     return samples.length > 0 ? samples : object.wrong('objectTemplate', 'renders no object');
   }
-  if (first !== null) survey.documents(first);
   if (Object.keys(selectedLabels(object)).length === 0) object.wrong('labelSelector', 'is missing');
   const kind = survey.kind(object.text('apiVersion', 'v1'), object.text('kind'));
+  if (first !== null) survey.samplePatch(first, kind);
   return [{ kind, hasNamespace: false }];
 }
 

@@ -83,6 +83,9 @@ function jobOf(
     ...one,
     ...survey.check('podLatency', `${one.condition} ${one.statistic} of ${name}`, one.limit),
   }));
+  if (job.churn !== null && (type !== 'create' || job.rounds.length > 0)) {
+    survey.skip('step', `churn of ${name}`, 'it needs a create job without incrementalLoad', false);
+  }
   skipHooks(written, survey);
   return {
     ...job,

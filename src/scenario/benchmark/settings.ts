@@ -71,6 +71,15 @@ export class Settings {
     this.ignore(...Object.keys(this.#values));
   }
 
+  /** The fields of this mapping, and whether each was read. */
+  fields(): { name: string; value: WrittenValue | undefined; isRead: boolean }[] {
+    return Object.entries(this.#values).map(([name, value]) => ({
+      name,
+      value,
+      isRead: this.#read.has(name),
+    }));
+  }
+
   /** The paths of the fields that nothing has read, at any depth. */
   unread(): string[] {
     const own = Object.keys(this.#values).filter((key) => !this.#read.has(key));

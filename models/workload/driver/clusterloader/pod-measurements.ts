@@ -50,6 +50,8 @@ export function* startPodStartup(
   yield* watch.sync();
   return ({ identifier, checks }, report) => {
     const all = [...times.values()];
+    if (all.length === 0)
+      tool.log.skip('measurement', identifier || start.method, 'its selector matched no pod');
     const groups = {
       '': all,
       Stateless: all.filter((pod) => !pod.isStateful),

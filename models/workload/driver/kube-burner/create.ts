@@ -25,6 +25,9 @@ function* createReplicas(
   requests: WaitGroup,
 ): Process {
   const { tool } = ex;
+  const documents = ex.job.objects.filter(
+    ({ template }) => template?.file === object.template?.file,
+  ).length;
   function* render(replica: number): Process {
     const drafts = yield* tool.objects(instanceOf(object, iteration, replica), {
       ...ex.labels,
@@ -36,6 +39,14 @@ function* createReplicas(
     const draft =
       drafts[object.document] ??
       (yield* tool.abort(`${object.template?.file} has fewer objects in iteration ${iteration}`));
+    if (draft.name === '') {
+      const reason = 'missing, so a real API server rejects the object';
+      tool.log.skip('field', `metadata.name in ${object.template?.file}`, reason);
+    }
+    if (drafts.length > documents) {
+      const reason = 'the first iteration renders fewer, and decides how many are created';
+      tool.log.skip('field', `later documents of ${object.template?.file}`, reason);
+    }
     if (draft.namespace !== '') {
       const named = ex.namedNamespaces.get(object) ?? new Set();
       ex.namedNamespaces.set(object, named.add(draft.namespace));

@@ -33,6 +33,12 @@ function* itemsOf(ex: Executor, { kind, labelSelector }: BurnerObject): Task<Kub
     retries: ex.retries,
   });
   if (items === null) ex.fail(`no list of ${kind.kind} objects succeeded`);
+  else if (items.length === 0)
+    ex.tool.log.skip(
+      'step',
+      `${kind.kind} in ${ex.job.name}`,
+      'no object has this kind and these labels',
+    );
   return items ?? [];
 }
 

@@ -101,6 +101,8 @@ export class PodLatency {
     const all = pods.concat(waiting.map((pod) => this.#rowOf(pod)));
     this.#pods.stop();
     this.#events.end();
+    if (all.length === 0 && this.#checks.length > 0)
+      log.skip('measurement', `podLatency of ${this.#job}`, 'it saw no pod start');
     for (const check of this.#checks) {
       const values = [pods, all].map(
         (rows) => statisticsOf(rows, check.condition)[check.statistic],
