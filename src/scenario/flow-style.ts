@@ -10,8 +10,8 @@ const JSON_SCALAR = /"(?:[^"\\\n]|\\.)*(?:"|\\?$)|-?\d[\d.eE+-]*|true|false|null
 const FLOW_TOKEN = /\{\{[^{}]*\}\}|#.*|"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'|[^\s,:[\]{}]+|\S/g;
 
 /**
- * JSON and flow YAML both start with a bracket. Text that is neither counts as JSON unless its first
- * key is YAML's, so that a damaged dump gets the errors of JSON and can be read in part.
+ * JSON and flow YAML both start with a bracket. Text that is neither counts as JSON unless its
+ * first key is YAML's, so that a damaged dump gets the errors of JSON and can be read in part.
  */
 export function syntaxOf(text: string): 'json' | 'yaml' {
   const head = text.trimStart().slice(0, SYNTAX_CHARS);

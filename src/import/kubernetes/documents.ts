@@ -94,7 +94,7 @@ const STRAYS: readonly Stray[] = [
     hint: 'wavetank replay LOG',
   },
   {
-    pattern: /^(\{\s*)?"?apiVersion"?:\s*["']?wavetank/m,
+    pattern: /^apiVersion:\s*wavetank/m,
     is: 'a wavetank file',
     isOther: true,
     hint: 'wavetank run FILE',

@@ -1,7 +1,6 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
 import type { Diagnostic } from '../../import/index.ts';
-import { hasTopLevel } from '../../scenario/index.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
 import type { Repository } from '../files/tree.ts';
 import { Causes } from './causes.ts';
@@ -46,7 +45,7 @@ function isUnusable({ base, head }: Reach, { root, obstacle }: Pair): boolean {
   return (
     isTemplate(versions[0], path) ||
     (obstacle?.kind === 'invalid' &&
-      !versions.some((file) => holdsObjects(file) || hasTopLevel(file.text, 'kind')))
+      !versions.some((file) => holdsObjects(file) || /^(\{\s*)?kind:/m.test(file.text)))
   );
 }
 
