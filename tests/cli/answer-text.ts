@@ -34,6 +34,11 @@ export const verdictText = (printed: Printed): string => textOf(printed, () => [
 export const openingText = (printed: Printed): string =>
   textOf(printed, ({ diagnosis = [] }) => diagnosis);
 
+export function notesText(printed: Printed): string[] {
+  const notes = replyOf(printed).answers?.flatMap(({ notes = [] }) => notes) ?? [];
+  return notes.map(({ label, text }) => `${label}: ${text}`);
+}
+
 /** All but the notes and the details. */
 export const answerText = (printed: Printed): string =>
   textOf(printed, ({ diagnosis = [], blocks = [] }) => [...diagnosis, ...blocks]);

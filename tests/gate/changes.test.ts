@@ -2,7 +2,11 @@
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { answerText, notesText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
+import { above, assertShape, including, type Shape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { fileNamed, findingsOf, type GateFindings } from './findings.ts';
 import {
   collector,
   type Files,
@@ -19,6 +23,7 @@ import {
 } from './repository.ts';
 
 const test = suite('gate: pull requests');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 const base = write(join(folder, 'base'));
@@ -39,112 +44,145 @@ const database = yaml(
 const slowManager = kubeadm({ manager: { 'kube-api-qps': '3', 'kube-api-burst': '3' } });
 const leaseCondition = { matchConditions: [{ name: 'no-leases', expression: 'true' }] };
 
-const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][] = [
+const NO_ROOM = { facts: { kind: 'headroom', of: 'cpu', quota: '', after: above(1) } } as const;
+const rolledOut = (object: string, file: string): Shape<GateFindings> => ({
+  changes: [{ object, file: fileNamed(file), action: 'added', ways: ['rollout'] }],
+});
+
+const CASES: [name: string, files: Files, code: number, expected: Shape<GateFindings>][] = [
   [
     'a new image',
     { 'web.yaml': web().replace('web:1', 'web:2') },
     0,
-    /web:1 → \S+web:2 \(\S+web.yaml\). Exercised by a rollout of/,
+    {
+      changes: [{ file: fileNamed('web.yaml'), ways: ['rollout'] }],
+      effects: ['image registry.test/web:1 → registry.test/web:2'],
+    },
   ],
-  ['five times the replicas', { 'web.yaml': web({ replicas: 40 }) }, 0, /replicas 8 → 40/],
+  [
+    'five times the replicas',
+    { 'web.yaml': web({ replicas: 40 }) },
+    0,
+    { effects: ['replicas 8 → 40'] },
+  ],
   [
     'a Deployment whose pods queue for a while',
     { 'many.yaml': yaml(workload('Deployment', 'many', { replicas: 400 }, {}, '10m')) },
     0,
-    /many: added \(\S+many.yaml\). Exercised by a rollout of/,
+    rolledOut('Deployment store/many', 'many.yaml'),
   ],
   [
     'a StatefulSet with volumes and a Secret from elsewhere',
     { 'db.yaml': database },
     0,
-    /db: added \(\S+db.yaml\). Exercised by a rollout of/,
+    rolledOut('StatefulSet store/db', 'db.yaml'),
   ],
-  ['a removed workload', { 'web.yaml': null }, 0, /web: removed/],
+  [
+    'a removed workload',
+    { 'web.yaml': null },
+    0,
+    { changes: [{ object: 'Deployment store/web', action: 'removed' }] },
+  ],
   [
     'a small DaemonSet',
     { 'agent.yaml': agent('50m') },
     0,
-    /agent: added \(\S+agent.yaml\). Exercised by a rollout/,
+    rolledOut('DaemonSet store/agent', 'agent.yaml'),
   ],
   [
     'a DaemonSet that may list all pods, on few nodes',
     { 'c.yaml': collector() },
     0,
-    /that its RBAC rules allow/,
+    { ways: including('bound-client') },
   ],
   [
     'a higher rate limit',
     { 'kubeadm.yaml': kubeadm({ manager: { 'kube-api-qps': '200' } }) },
     0,
-    /--kube-api-qps 40 → 200/,
+    { effects: including('kube-controller-manager --kube-api-qps 40 → 200') },
   ],
-  ['one more node', { 'nodes.yaml': nodes(3, 7) }, 0, /Node worker6: added/],
+  [
+    'one more node',
+    { 'nodes.yaml': nodes(3, 7) },
+    0,
+    { changes: [{ object: 'Node worker6', action: 'added' }] },
+  ],
   [
     'a longer election timeout',
     { 'kubeadm.yaml': kubeadm({ etcd: { 'election-timeout': '3000' } }) },
     0,
-    /Exercised by the standard load, a host crash and a disk stall/,
+    { ways: ['standard', 'crash', 'stall'] },
   ],
   [
     'a webhook on pods that fails closed',
     { 'hook.yaml': webhook(outside('kube-system')) },
     0,
-    /matching calls, an outage and refused connections/,
-    /A call to guard.test takes 5 ms/,
-    /While guard.test is down, every write of pods outside kube-system fails/,
+    {
+      ways: ['calls', 'outage', 'refusal'],
+      assumptions: including((text) => text.includes('guard.test')),
+      cautions: including((text) => /guard\.test.*kube-system/.test(text)),
+    },
   ],
   [
     'a FlowSchema with enough seats',
     { 'apf.yaml': flowSchema('system:serviceaccounts:batch', 20) },
     0,
-    /FlowSchema slow: added.* Exercised by \d+ matching calls/,
+    { changes: including({ object: 'FlowSchema slow', action: 'added', ways: ['calls'] }) },
   ],
   [
     'a disruption budget that allows a drain',
     { 'pdb.yaml': budget({ maxUnavailable: 2 }) },
     0,
-    /Exercised by a drain/,
+    { ways: ['drain'] },
   ],
-  ['a generous ResourceQuota', { 'quota.yaml': quota('30') }, 0, /^Pass/],
+  [
+    'a generous ResourceQuota',
+    { 'quota.yaml': quota('30') },
+    0,
+    { changes: [{ role: 'harmless' }], unjudged: [] },
+  ],
   [
     'a low rate limit',
     { 'kubeadm.yaml': slowManager },
     99,
-    /kubeadm.yaml/,
-    /kube-controller-manager --kube-api-qps 40 → 3/,
-    /client rate limit/,
+    {
+      accused: ['kubeadm.yaml'],
+      effects: including('kube-controller-manager --kube-api-qps 40 → 3'),
+      harm: { causes: including({ kind: 'rate-limit' }) },
+    },
   ],
   [
     'an etcd quota that fills during the run',
     { 'kubeadm.yaml': kubeadm({ etcd: { 'quota-backend-bytes': '3000000' } }) },
     99,
-    /kubeadm.yaml.*NOSPACE/,
+    { accused: ['kubeadm.yaml'], harm: { signal: { kind: 'etcd', reason: 'noSpace' } } },
   ],
   [
     'an etcd quota that fills after the run',
     { 'kubeadm.yaml': kubeadm({ etcd: { 'quota-backend-bytes': '25000000' } }) },
     99,
-    /kubeadm.yaml.*etcd reaches its quota of 25 MB after/,
+    {
+      accused: ['kubeadm.yaml'],
+      harm: { facts: { of: 'etcd', store: { full: { limit: { bytes: 25e6 } } } } },
+    },
   ],
   [
     'a FlowSchema that rejects the controllers',
     { 'apf.yaml': flowSchema('system:serviceaccounts', 0) },
     99,
-    /apf.yaml/,
-    /now get 429: kube-controller-manager/,
+    { accused: ['apf.yaml'], rejected: including('kube-controller-manager') },
   ],
   [
     'a webhook on all writes that fails closed',
     { 'hook.yaml': webhook({}, ['*/*']) },
     99,
-    /hook.yaml.*while the webhook is down, \S+ has had no leader/,
-    /every write now waits/,
+    { accused: ['hook.yaml'], harm: { exercise: 'outage', signal: { kind: 'leaders' } } },
   ],
   [
     'a webhook that covers the Leases of nodes',
     { 'hook.yaml': webhook(outside('kube-system'), ['leases']) },
     99,
-    /while the webhook is down.*(NotReady|Ready)/,
+    { harms: including({ exercise: 'outage', signal: { kind: 'nodes', reason: 'notReady' } }) },
   ],
   [
     'a slow webhook',
@@ -154,27 +192,32 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
       }),
     },
     99,
-    /hook.yaml.*latency/,
+    {
+      accused: ['hook.yaml'],
+      harm: { facts: { kind: 'figure' }, causes: including({ kind: 'webhook' }) },
+    },
   ],
   [
     'a DaemonSet that leaves no room',
     { 'agent.yaml': agent('3900m') },
     99,
-    /agent.yaml \(DaemonSet store\/agent\)/,
-    /it leaves no room/,
-    /^(?!.*more nodes)/,
+    {
+      accused: ['agent.yaml'],
+      changes: [{ object: 'DaemonSet store/agent' }],
+      harms: including(NO_ROOM),
+    },
   ],
   [
     'more replicas than fit',
     { 'web.yaml': web({ replicas: 150 }) },
     99,
-    /web.yaml.*it leaves no room/,
+    { accused: ['web.yaml'], harms: including(NO_ROOM) },
   ],
   [
     'a mistyped node selector',
     { 'web.yaml': web({}, { nodeSelector: { pol: 'general' } }) },
     99,
-    /web.yaml.*can run on no node/,
+    { accused: ['web.yaml'], harm: { facts: { of: 'pending', before: 0, after: 8 } } },
   ],
   [
     'a rollout that a full ResourceQuota blocks',
@@ -183,45 +226,47 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
       'web.yaml': web({ strategy: { rollingUpdate: { maxUnavailable: 0 } } }),
     },
     99,
-    /rollouts failed or overdue, when it is/,
+    { harms: including({ exercise: 'rollout', facts: { lostKind: 'rollouts' } }) },
   ],
   [
     'too few pods per node',
     { 'kubelet.yaml': kubelet({ maxPods: 4 }) },
     99,
-    /kubelet.yaml/,
-    /maxPods/,
+    { accused: ['kubelet.yaml'], effects: including((text) => text.includes('maxPods')) },
   ],
   [
     'a ResourceQuota below the running pods',
     { 'quota.yaml': quota('6') },
     99,
-    /quota.yaml.*ResourceQuota store\/web/,
+    { accused: ['quota.yaml'], harms: including({ facts: { of: 'pods', quota: 'store/web' } }) },
   ],
   [
     'a disruption budget that blocks drains',
     { 'pdb.yaml': budget({ maxUnavailable: 0 }) },
     99,
-    /pdb.yaml/,
-    /drain/,
+    {
+      accused: ['pdb.yaml'],
+      ways: ['drain'],
+      harm: { exercise: 'rollout', facts: { kind: 'work' } },
+    },
   ],
   [
     'one control-plane host instead of three',
     { 'nodes.yaml': nodes(1) },
     99,
-    /nodes.yaml.*survives the loss of 0/,
+    { accused: ['nodes.yaml'], harm: { facts: { measure: 'spare', before: 1, after: 0 } } },
   ],
   [
     'a flag value that cannot be read',
     { 'kubeadm.yaml': kubeadm({ etcd: { 'quota-backend-bytes': '4Gi' } }) },
     98,
-    /kubeadm.yaml.*cannot be imported/,
+    { unread: [{ code: 'rejected', file: fileNamed('kubeadm.yaml') }] },
   ],
   [
     'a webhook whose conditions may skip Leases',
     { 'hook.yaml': webhook(leaseCondition, ['leases']) },
     98,
-    /may skip Leases/,
+    { doubt: { kind: 'selector' } },
   ],
   [
     'one harmful change among four',
@@ -232,19 +277,27 @@ const CASES: [name: string, files: Files, code: number, ...expected: RegExp[]][]
       'quota.yaml': quota('99'),
     },
     99,
-    /^Fail \(exit 99\): \S+kubeadm.yaml \(ClusterConfiguration\): /,
-    /Of 4 changes, \d+ reruns? traced the harm to this one/,
+    {
+      accused: ['kubeadm.yaml'],
+      changes: [
+        { object: 'ClusterConfiguration', role: 'guilty' },
+        ...Array(3).fill({ role: 'harmless' }),
+      ],
+      reruns: above(0),
+    },
   ],
 ];
 
-for (const [index, [name, files, code, ...expected]] of CASES.entries()) {
+for (const [index, [name, files, code, expected]] of CASES.entries()) {
   test(`exits ${code} for ${name}`, async () => {
     const head = write(join(folder, `change-${index}`), files);
     const printed = await call(['gate', head, '--baseline', base, '--seeds', '1']);
-    const text = printed.out.replace(/\s+/g, ' ');
     assert.equal(printed.code, code, printed.out + printed.err);
-    for (const pattern of expected) assert.match(text, pattern, printed.out);
+    record(answerText(printed), ...notesText(printed));
+    assertShape(findingsOf(printed), expected);
   });
 }
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -1,9 +1,12 @@
 /** The gate tries the failure that a change is about. */
 import { suite } from 'uvu';
+import { including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
 import { kubeadm, nodes, webhook } from './repository.ts';
 
 const test = suite('gate: failures');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const hook = (failurePolicy: string, timeoutSeconds = 10) => ({
   'hook.yaml': webhook({ failurePolicy, timeoutSeconds }, ['*']),
 });
@@ -21,7 +24,9 @@ const lease = (duration: number, deadline: number, retry = 2) =>
   });
 const grace = (seconds: number) => manager({ 'node-monitor-grace-period': `${seconds}s` });
 const hosts = (count: number) => ({ 'nodes.yaml': nodes(count) });
-const BOTH = /a host crash and a disk stall/;
+const BOTH = { ways: ['standard', 'crash', 'stall'] } as const;
+const NO_MANAGER = { kind: 'leaders', subject: 'kube-controller-manager' } as const;
+const NOT_READY = { kind: 'nodes', reason: 'notReady' } as const;
 const ONCE = ['--seeds', '1'];
 
 const CASES: GateCase[] = [
@@ -30,43 +35,51 @@ const CASES: GateCase[] = [
     before: hook('Ignore'),
     after: hook('Fail'),
     code: 99,
-    has: [/hook.yaml.*while the webhook refuses connections, \S+ has had no leader/],
+    has: { accused: ['hook.yaml'], harm: { exercise: 'refusal', signal: { kind: 'leaders' } } },
   },
   {
     name: 'a webhook on everything that now fails open',
     before: hook('Fail'),
     after: hook('Ignore'),
     code: 0,
-    has: [/With and without the change: while the webhook is down, \S+ has had no leader/],
-    never: /refused connections/,
+    has: {
+      tolerated: including({
+        reason: 'shared',
+        exercise: 'outage',
+        change: { facts: { signal: { kind: 'leaders' } } },
+      }),
+      ways: ['calls', 'outage'],
+    },
   },
   {
     name: 'a shorter timeout of a webhook that was dangerous before',
     before: hook('Fail'),
     after: hook('Fail', 3),
     code: 0,
-    has: [/With and without the change: while the webhook refuses connections/],
+    has: { tolerated: including({ reason: 'shared', exercise: 'refusal' }) },
   },
-  ...['a', 'b', 'c'].map((seed) => ({
-    name: `an election timeout of 5 s, with the seed ${seed}`,
-    after: election(5000),
-    flags: ['--seed', seed, ...ONCE],
-    code: 0,
-    has: [BOTH, /Slower, but within the limit: after a host crash/],
-  })),
-  { name: 'an election timeout of 500 ms', after: election(500), code: 0, has: [BOTH] },
+  ...['a', 'b', 'c'].map(
+    (seed): GateCase => ({
+      name: `an election timeout of 5 s, with the seed ${seed}`,
+      after: election(5000),
+      flags: ['--seed', seed, ...ONCE],
+      code: 0,
+      has: { ...BOTH, tolerated: including({ reason: 'within-limit', exercise: 'crash' }) },
+    }),
+  ),
+  { name: 'an election timeout of 500 ms', after: election(500), code: 0, has: BOTH },
   {
     name: 'an election timeout of 30 s',
     after: election(30_000),
     code: 99,
-    has: [/after a host crash/],
+    has: { harm: { exercise: 'crash' } },
   },
-  { name: 'a Lease of 30 s', after: lease(30, 20), code: 0, has: [BOTH] },
+  { name: 'a Lease of 30 s', after: lease(30, 20), code: 0, has: BOTH },
   {
     name: 'a Lease of 5 min',
     after: lease(300, 200),
     code: 99,
-    has: [/after a host crash, kube-controller-manager has had no leader/],
+    has: { harm: { exercise: 'crash', signal: NO_MANAGER } },
   },
   {
     name: 'a long Lease that is accepted',
@@ -85,31 +98,37 @@ const CASES: GateCase[] = [
     name: 'a renew deadline that a disk stall exceeds',
     after: lease(4, 3, 1),
     code: 99,
-    has: [/after a disk stall, kube-controller-manager/],
+    has: { harm: { exercise: 'stall', signal: { subject: 'kube-controller-manager' } } },
   },
-  { name: 'a grace period of 30 s', after: grace(30), code: 0, has: [BOTH] },
-  { name: 'a grace period of 1 min', after: grace(60), code: 0, has: [BOTH] },
+  { name: 'a grace period of 30 s', after: grace(30), code: 0, has: BOTH },
+  { name: 'a grace period of 1 min', after: grace(60), code: 0, has: BOTH },
   {
     name: 'a grace period of 12 s, which only some stalls exceed on few nodes',
     after: grace(12),
     code: 0,
-    has: [/In some runs only: after a disk stall, .* NotReady/],
+    has: {
+      tolerated: including({
+        reason: 'occasional',
+        exercise: 'stall',
+        change: { facts: { signal: NOT_READY } },
+      }),
+    },
   },
   {
     name: 'a grace period of 12 s on 40 nodes',
     before: { 'nodes.yaml': nodes(3, 37) },
     after: grace(12),
     code: 99,
-    has: [/after a disk stall, .* NotReady/],
+    has: { harms: including({ exercise: 'stall', signal: NOT_READY }) },
   },
   {
     name: 'a grace period of 10 min',
     after: grace(600),
     code: 99,
-    has: [/after a host crash, Service endpoints/],
+    has: { harm: { exercise: 'crash', signal: { kind: 'endpoints' } } },
   },
-  { name: 'five hosts instead of three', after: hosts(5), code: 0, has: [BOTH], never: /Caution/ },
-  { name: 'three hosts instead of one', before: hosts(1), after: hosts(3), code: 0, has: [BOTH] },
+  { name: 'five hosts instead of three', after: hosts(5), code: 0, has: { ...BOTH, cautions: [] } },
+  { name: 'three hosts instead of one', before: hosts(1), after: hosts(3), code: 0, has: BOTH },
   {
     name: 'an accepted step from five hosts to three',
     before: hosts(5),
@@ -122,22 +141,21 @@ const CASES: GateCase[] = [
     after: hosts(1),
     flags: ['--tolerance', 'redundancy=any', ...ONCE],
     code: 0,
-    has: [/No host is spare: after a host crash/],
+    has: { tolerated: including({ reason: 'no-spare', exercise: 'crash' }) },
   },
   {
     name: 'another election timeout on one host',
     before: hosts(1),
     after: election(2000),
     code: 0,
-    has: [/With and without the change: after a host crash/],
+    has: { tolerated: including({ reason: 'shared', exercise: 'crash' }) },
   },
   {
     name: 'an eviction rate, which no exercise tries',
     after: manager({ 'node-eviction-rate': '1' }),
     flags: ONCE,
     code: 0,
-    has: [/settings for evictions .* were not tried/],
-    never: BOTH,
+    has: { unjudged: [{ code: 'not-tried' }], ways: ['standard'] },
   },
   {
     name: 'a Lease of 5 min on one host',
@@ -148,6 +166,8 @@ const CASES: GateCase[] = [
   },
 ];
 
-for (const one of CASES) test(`exits ${one.code} for ${one.name}`, () => assertGate(one));
+for (const one of CASES) test(`exits ${one.code} for ${one.name}`, () => assertGate(one, record));
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

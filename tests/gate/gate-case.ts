@@ -1,7 +1,11 @@
 /** Gates one pull request of a table, and checks the answer. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { answerText, notesText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
+import { assertShape, type Shape } from '../support/shape.ts';
+import type { Wording } from '../support/wording.ts';
+import { findingsOf, type GateFindings } from './findings.ts';
 import { type Files, write } from './repository.ts';
 
 export interface GateCase {
@@ -12,17 +16,19 @@ export interface GateCase {
   readonly after: Files;
   readonly flags?: readonly string[];
   readonly code: number;
-  readonly has?: readonly RegExp[];
-  readonly never?: RegExp;
+  readonly has?: Shape<GateFindings>;
 }
 
-export async function assertGate({ before, after, flags = [], code, has = [], never }: GateCase) {
+export async function assertGate(
+  { before, after, flags = [], code, has }: GateCase,
+  record: Wording['record'],
+) {
   const { path: folder, remove } = temporaryFolder();
   const base = write(join(folder, 'base'), before);
   const head = write(join(folder, 'head'), { ...before, ...after });
   const printed = await call(['gate', head, '--baseline', base, ...flags]).finally(remove);
-  const text = printed.out.replace(/\s+/g, ' ');
   assert.equal(printed.code, code, printed.out + printed.err);
-  for (const pattern of has) assert.match(text, pattern, printed.out);
-  if (never) assert.doesNotMatch(text, never, printed.out);
+  if (has === undefined) return;
+  record(answerText(printed), ...notesText(printed));
+  assertShape(findingsOf(printed), has);
 }

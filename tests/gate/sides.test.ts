@@ -3,11 +3,16 @@ import * as assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { call, temporaryFolder } from '../cli/support.ts';
-import { proposalOf, reportOf } from '../cli/typed-answers.ts';
+import { answerText, verdictText } from '../cli/answer-text.ts';
+import { call, replyOf, temporaryFolder } from '../cli/support.ts';
+import { errorsOf, proposalOf, reportOf } from '../cli/typed-answers.ts';
+import { assertShape, including, type Shape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { fileNamed, findingsOf, type GateFindings } from './findings.ts';
 import { BASE, collector, type Files, inStore, kubeadm, web, write, yaml } from './repository.ts';
 
 const test = suite('gate: sides');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 const at = (name: string) => join(folder, name);
@@ -44,45 +49,71 @@ test('lists what changed and is not modelled, without showing values', async () 
   const secret = (password: string) => inStore('v1', 'Secret', { stringData: { password } });
   const earlier = write(at('secret'), { 's.yaml': secret('hunter2') });
   const now = write(at('secret-2'), { 's.yaml': secret('hunter3'), 'values.yaml': 'a: 1\n' });
-  const { code, text } = await gate(now, '--baseline', earlier);
+  const { code, text, printed } = await gate(now, '--baseline', earlier);
   assert.equal(code, 0);
-  assert.match(text, /No effect: \S+s.yaml Changed files: 1 without effect, 1 not judged/);
-  assert.match(text, /values.yaml: not a Kubernetes object/);
+  assertShape(proposalOf(printed), {
+    files: {
+      judged: [],
+      withoutEffect: [fileNamed('s.yaml')],
+      unjudged: [fileNamed('values.yaml')],
+    },
+    unjudged: [{ code: 'not-kubernetes' }],
+  });
+  record(answerText(printed), replyOf(printed).answers?.[0].footer);
   assert.doesNotMatch(text, /hunter/);
 });
 
-const NEVER_PASSING: [name: string, files: Files, code: number, expected: RegExp][] = [
-  ['invalid YAML', { 'web.yaml': 'kind: Pod\nspec: [' }, 104, /web.yaml: line 2.*invalid YAML/],
+/** A refusal has no findings, so a pattern checks its code or its place. */
+const NEVER_PASSING: [
+  name: string,
+  files: Files,
+  code: number,
+  expected: Shape<GateFindings> | RegExp,
+][] = [
+  ['invalid YAML', { 'web.yaml': 'kind: Pod\nspec: [' }, 104, /web.yaml\D+2\b/],
   [
     'a template',
     { 'new.yaml': '{{ if .Values.on }}\nkind: Pod\n' },
     0,
-    /^Nothing was judged.*new.yaml: a template/,
+    { changes: [], unjudged: [{ code: 'template', file: fileNamed('new.yaml') }] },
   ],
   [
     'replicas that are no number',
     { 'web.yaml': web({ replicas: 'many' }) },
     98,
-    /web.yaml.*replicas is not a number/,
+    {
+      unread: [
+        {
+          code: 'rejected',
+          file: fileNamed('web.yaml'),
+          text: (text) => text.includes('replicas'),
+        },
+      ],
+    },
   ],
   [
     'a mistyped flag',
     { 'kubeadm.yaml': kubeadm({ manager: { 'kube-api-qsp': '9' } }) },
     98,
-    /--kube-api-qsp.*unknown flag/,
+    { unread: [{ code: 'rejected', text: (text) => text.includes('--kube-api-qsp') }] },
   ],
-  ['an object that is defined twice', { 'x.yaml': web({ replicas: 1 }) }, 98, /defined twice/],
+  [
+    'an object that is defined twice',
+    { 'x.yaml': web({ replicas: 1 }) },
+    98,
+    { unread: [{ code: 'defined-twice' }] },
+  ],
   [
     'an invalid declaration',
     { 'c.yaml': collector({ 'wavetank/client': '{ list: [pods] }' }) },
     104,
-    /did you mean lists/,
+    /WT1003.*\blists\b/,
   ],
   [
     'a side without objects',
     { 'web.yaml': '', 'nodes.yaml': '# None.\n', 'kubeadm.yaml': null },
     2,
-    /has no Kubernetes objects/,
+    /WT8091/,
   ],
 ];
 
@@ -90,7 +121,9 @@ for (const [name, files, code, expected] of NEVER_PASSING) {
   test(`exits ${code} for ${name}`, async () => {
     const found = await changed(files);
     assert.equal(found.code, code, found.text);
-    assert.match(found.text, expected);
+    if (expected instanceof RegExp) assert.match(found.text, expected);
+    else assertShape(findingsOf(found.printed), expected);
+    record(expected instanceof RegExp ? found.printed.err : answerText(found.printed));
   });
 }
 
@@ -107,7 +140,9 @@ test('gives no verdict after Ctrl-C', async () => {
 });
 
 test('needs a baseline, and a missing one never passes', async () => {
-  assert.match((await gate(base)).text, /WT8033 .*no baseline to compare it with.*--base-ref/);
+  const { printed } = await gate(base);
+  assert.deepEqual(errorsOf(printed), [2, 'WT8033']);
+  record(printed.err);
   assert.equal((await gate(base, '--baseline', at('none'))).code, 2);
   assert.equal((await gate(base, '--baseline', at('none'), '--allow-missing-baseline')).code, 98);
 });
@@ -158,9 +193,17 @@ test('gives two imports without load the standard load', async () => {
   const slow = write(at('slow'), { 'kubeadm.yaml': SLOW });
   for (const side of [base, slow]) await call(['import', side, '--out', `${side}.yaml`]);
   const short = ['-s', 'horizon=40s'];
-  const { code, text } = await gate(`${slow}.yaml`, '--baseline', `${base}.yaml`, ...short);
+  const { code, text, printed } = await gate(
+    `${slow}.yaml`,
+    '--baseline',
+    `${base}.yaml`,
+    ...short,
+  );
   assert.equal(code, 99, text);
-  assert.match(text, /--kube-api-qps 40 → 2/);
+  assertShape(
+    findingsOf(printed).effects,
+    including('kube-controller-manager --kube-api-qps 40 → 2'),
+  );
   assert.equal((await gate(slow, '--baseline', `${base}.yaml`, ...short)).code, 99);
 });
 
@@ -171,7 +214,9 @@ test('takes the cluster of stored results as the baseline of manifests', async (
   assert.equal(printed.code, 0, printed.out + printed.err);
   const { nodes, changes } = proposalOf(printed);
   assert.deepEqual([nodes, changes.map(({ role }) => role)], [9, Array(3).fill('harmless')]);
-  assert.match((await gate(at('out'), '--baseline', base, '--nodes', '5')).text, /need manifests/);
+  const refused = (await gate(at('out'), '--baseline', base, '--nodes', '5')).printed;
+  assert.deepEqual(errorsOf(refused), [2, 'WT8033']);
+  record(refused.err);
 });
 
 test('simulates two scenarios with their own load', async () => {
@@ -189,14 +234,18 @@ test('simulates two scenarios with their own load', async () => {
 });
 
 test('a missing baseline of results is not the bundled example of that name', async () => {
-  const { code, text } = await gate(
+  const { code, text, printed } = await gate(
     at('plain'),
     '--baseline',
     'ci-gate',
     '--allow-missing-baseline',
   );
   assert.equal(code, 98, text);
-  assert.match(text, /the baseline 'ci-gate' has no results/);
+  assertShape(reportOf(printed), {
+    changes: [],
+    uncompared: (reason) => reason.includes('ci-gate'),
+  });
+  record(verdictText(printed));
 });
 
 test('is inconclusive if pods do not fit on nodes whose size is assumed', async () => {
@@ -214,5 +263,7 @@ test('is inconclusive if the baseline cannot finish the standard load either', a
   assert.equal(code, 98, text);
   assert.equal(proposalOf(printed).doubt?.kind, 'baseline');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

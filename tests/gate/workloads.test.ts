@@ -1,5 +1,8 @@
 /** Changes of workloads are decided in short runs, and slow workloads raise no false alarm. */
 import { suite } from 'uvu';
+import { above, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { fileNamed } from './findings.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
 import {
   collector,
@@ -14,6 +17,7 @@ import {
 } from './repository.ts';
 
 const test = suite('gate: workloads');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const ASSUMED = { 'nodes.yaml': null, 'kubeadm.yaml': null };
 const pod = (tag: number, fields = {}, more = {}) => ({
   containers: [{ name: 'main', image: `registry.test/app:${tag}`, ...fields }],
@@ -73,11 +77,11 @@ function chart(tag: number) {
   };
 }
 const webWith = (...parts: Parameters<typeof web>) => ({ 'web.yaml': web(...parts) });
-const ROOM = [
-  /it leaves no room/,
-  /The size of the nodes is assumed/,
-  /a short run of the changed/,
-];
+const ROOM: GateCase['has'] = {
+  harm: { facts: { kind: 'headroom', quota: '', after: above(1) } },
+  doubt: { kind: 'nodes' },
+  ways: ['steady'],
+};
 
 const CASES: GateCase[] = [
   {
@@ -110,14 +114,21 @@ const CASES: GateCase[] = [
     },
     flags: ['--seeds', '1'],
     code: 99,
-    has: [/^Fail \(exit 99\): \S*kubeadm.yaml/, /\? Deployment store\/web: [^(]*\(\S*web.yaml/],
+    has: {
+      accused: ['kubeadm.yaml'],
+      changes: including({
+        object: 'Deployment store/web',
+        file: fileNamed('web.yaml'),
+        role: 'suspect',
+      }),
+    },
   },
   {
     name: 'one more replica of a baseline that needs more than ten nodes',
     before: { ...ASSUMED, ...webWith({ replicas: 50 }, {}, '2') },
     after: webWith({ replicas: 51 }, {}, '2'),
     code: 0,
-    has: [/on 20 assumed nodes/],
+    has: { nodes: 20, hasAssumedNodes: true },
   },
   { name: 'a new chart', after: chart(1), code: 0 },
   { name: 'a new version of a chart', before: chart(1), after: chart(2), code: 0 },
@@ -137,7 +148,7 @@ const CASES: GateCase[] = [
     name: 'a new readiness delay of 15 min',
     after: webWith({}, pod(2, slow(900))),
     code: 0,
-    has: [/outlasts the run/],
+    has: { ways: ['unfinished-rollout'] },
   },
   {
     name: 'a readiness delay of a workload that is recreated',
@@ -149,14 +160,14 @@ const CASES: GateCase[] = [
     before: { 'nodes.yaml': nodes(3, 3), ...webWith({ replicas: 2 }, apart('web')) },
     after: webWith({ replicas: 3 }, apart('web')),
     code: 0,
-    has: [/Exercised by a scaling of/],
+    has: { ways: ['scaling'] },
   },
   {
     name: 'scaling beyond one pod on each node',
     before: webWith({ replicas: 6 }, apart('web')),
     after: webWith({ replicas: 7 }, apart('web')),
     code: 99,
-    has: [/can run on no node/],
+    has: { harm: { facts: { of: 'pending', before: 0, after: 1 } } },
   },
   { name: 'scaling to zero', after: webWith({ replicas: 0 }), code: 0 },
   {
@@ -164,7 +175,7 @@ const CASES: GateCase[] = [
     before: { 'nodes.yaml': nodes(3, 3), ...webWith({ replicas: 3 }, pod(1, port(80))) },
     after: webWith({ replicas: 3 }, pod(2, port(80))),
     code: 0,
-    has: [/With and without the change: when it is applied/],
+    has: { tolerated: including({ reason: 'shared', exercise: 'rollout' }) },
   },
   {
     name: 'a strategy that leaves no node for the first new pod',
@@ -174,7 +185,7 @@ const CASES: GateCase[] = [
       pod(2, { ...port(80), ...slow(20) }),
     ),
     code: 99,
-    has: [/when it is applied/],
+    has: { harm: { exercise: 'rollout' } },
   },
   {
     name: 'a new image of a Deployment with a claim',
@@ -224,10 +235,12 @@ const CASES: GateCase[] = [
     before: webWith({ replicas: 18 }, pod(1, slow(120))),
     after: { 'pdb.yaml': budget },
     code: 0,
-    has: [/a drain/],
+    has: { ways: ['drain'] },
   },
 ];
 
-for (const one of CASES) test(`exits ${one.code} for ${one.name}`, () => assertGate(one));
+for (const one of CASES) test(`exits ${one.code} for ${one.name}`, () => assertGate(one, record));
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,13 +4,19 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { findProgram } from '../../src/repository/files/programs.ts';
+import { answerText } from '../cli/answer-text.ts';
 import { call } from '../cli/support.ts';
+import { errorsOf } from '../cli/typed-answers.ts';
+import { fileNamed, findingsOf, type GateFindings } from '../gate/findings.ts';
 import { inStore, kubeadm, nodes, web, yaml } from '../gate/repository.ts';
+import { assertShape, including, type Shape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { LAYOUTS } from './layouts.ts';
 import { chart, deployment, object, release } from './objects.ts';
 import { gate, git, put, repositories, withPath } from './support.ts';
 
 const test = suite('repository: answers');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { folder, repository, toolTest } = repositories(test);
 const SMALL = { 'nodes.yaml': nodes(1, 2), 'web.yaml': deployment() };
 const SLOW = kubeadm({ manager: { 'kube-api-qps': '1', 'kube-api-burst': '1' } });
@@ -19,10 +25,16 @@ const remote = (values: object) =>
 
 const embedding = (config: string) => object('v1', 'ConfigMap', 'a', { data: { config } });
 
-async function expect(top: string, code: number, pattern: RegExp, ...words: string[]) {
+async function expect(
+  top: string,
+  code: number,
+  expected: Shape<GateFindings>,
+  ...words: string[]
+) {
   const found = await gate(top, ...words);
   assert.equal(found.code, code, found.text);
-  assert.match(found.text, pattern);
+  record(answerText(found.printed).replaceAll(`${top}/`, ''));
+  assertShape(findingsOf(found.printed), expected);
   return found.text;
 }
 
@@ -42,57 +54,67 @@ test('puts each changed file into one state', async () => {
   const text = await expect(
     top,
     0,
-    /^Partly judged: 1 change did no harm/,
+    {
+      changes: [{ role: 'harmless' }],
+      files: {
+        judged: [fileNamed('web.yaml')],
+        withoutEffect: [fileNamed('s.yaml')],
+        unjudged: [fileNamed('main.tf')],
+        leftOut: [fileNamed('old/a.yaml')],
+        docsAndCode: 2,
+      },
+    },
     '--details',
     '--exclude',
     'old',
   );
-  assert.match(
-    text,
-    /web.yaml: judged s.yaml: without effect main.tf: not judged old\/a.yaml: left out/,
-  );
+  assert.match(text, /web.yaml: .* s.yaml: .* main.tf: .* old\/a.yaml: /);
   assert.doesNotMatch(text, /README|main.go/);
 });
 
 for (const [name, before, after, reason] of [
-  ['r.yaml', null, remote({}), /added; its chart is remote/],
+  ['new.yaml', null, remote({}), 'render-unsupported'],
   [
     'r.yaml',
     remote({ count: 2, key: 'hunter2', password: 1234 }),
     remote({ count: 5000, key: 'hunter3', password: 1235 }),
-    /values.count 2 → 5000, values.key, values.password;/,
+    'render-unsupported',
   ],
-  ['talos.yaml.j2', 'qps: 50', 'qps: {{ one }}', /a template/],
-  ['t.yaml', null, deployment('X').replace('X', '{{ count }}'), /a template/],
-  ['db.yaml', null, object('db.test/v1', 'Database', 'a', {}), /its operator/],
-  ['s.yaml', null, object('v1', 'Secret', 'a', { sops: { mac: 'x' } }), /encrypted/],
+  ['talos.yaml.j2', 'qps: 50', 'qps: {{ one }}', 'template'],
+  ['t.yaml', null, deployment('X').replace('X', '{{ count }}'), 'template'],
+  ['db.yaml', null, object('db.test/v1', 'Database', 'a', {}), 'operator'],
+  ['s.yaml', null, object('v1', 'Secret', 'a', { sops: { mac: 'x' } }), 'encrypted'],
   [
     'p.yaml',
     null,
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'a', {}),
-    /not modelled/,
+    'not-modelled',
   ],
-  ['c.yaml', embedding(kubeadm()), embedding(SLOW), /changes data.config; this is not modelled/],
+  ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'not-modelled'],
   [
     '.deploy/kustomization.yaml',
     'resources: [https://git.test/1]',
     'resources: [https://git.test/2]',
-    /a remote resource/,
+    'render-unsupported',
   ],
-  ['out', null, { link: '../r0' }, /leaves the repository/],
+  ['out', null, { link: '../r0' }, 'render-unsupported'],
 ] as const) {
-  test(`neither passes nor ticks ${name} (${reason.source})`, async () => {
+  test(`neither passes nor ticks ${name} (${reason})`, async () => {
     const top = repository({ ...SMALL, [name]: before }, { [name]: after });
-    const text = await expect(
+    const text = await expect(top, 0, {
+      changes: [],
+      unjudged: [{ code: reason, file: fileNamed(name) }],
+    });
+    assert.doesNotMatch(text, /✓|hunter|123[45]/);
+    await expect(
       top,
-      0,
-      new RegExp(`^Nothing was judged.* Not judged: ${name}.*${reason.source}`),
+      98,
+      { changes: [], unread: [] },
+      '--strict',
+      '--junit',
+      join(folder, 'a.xml'),
     );
-    assert.doesNotMatch(text, /✓|hunter/);
-    await expect(top, 98, /--strict/, '--strict', '--junit', join(folder, 'a.xml'));
-    assert.ok(
-      readFileSync(join(folder, 'a.xml'), 'utf8').includes(`"not judged" name="${top}/${name}`),
-    );
+    assert.ok(readFileSync(join(folder, 'a.xml'), 'utf8').includes(` name="${top}/${name}`));
   });
 }
 
@@ -100,7 +122,7 @@ test('docs and source code pass --strict', async () => {
   await expect(
     repository(SMALL, { 'README.md': 'x', '.github/workflows/ci.yml': 'on: push' }),
     0,
-    /only docs and source code/,
+    { changes: [], unjudged: [], files: { docsAndCode: 2 } },
     '--strict',
   );
 });
@@ -110,7 +132,7 @@ test('gives no tick to an object that the import rejects on both sides', async (
     'web.yaml': web({ replicas: 'hunter2' }, {}, cpu),
   }));
   assert.doesNotMatch(
-    await expect(repository(before, after), 98, /replicas is not a number/),
+    await expect(repository(before, after), 98, { changes: [], unread: [{ code: 'rejected' }] }),
     /✓|hunter/,
   );
 });
@@ -127,7 +149,10 @@ test("follows a link, past other tools' manifest.json and experiment.yaml", asyn
     },
     { 'shared/kubeadm.yaml': SLOW },
   );
-  await expect(join(top, 'cluster'), 99, /shared\/kubeadm.yaml.*kube-api-qps 40 → 1/);
+  await expect(join(top, 'cluster'), 99, {
+    changes: [{ file: fileNamed('shared/kubeadm.yaml'), role: 'guilty' }],
+    effects: including('kube-controller-manager --kube-api-qps 40 → 1'),
+  });
   git(folder, 'clone', '-q', top, 'copy');
   const { code } = await call([
     'gate',
@@ -151,17 +176,20 @@ test('a submodule and CRLF line ends are no change', async () => {
       Object.entries(chart()).map(([path, text]) => [path, text.replaceAll('\n', '\r\n')]),
     ),
   );
-  await expect(top, 0, /^Pass: nothing/, '--strict');
+  await expect(
+    top,
+    0,
+    { changes: [], unjudged: [], files: { withoutEffect: [], leftOut: [], docsAndCode: 0 } },
+    '--strict',
+  );
 });
 
 test('names both files of objects that are defined twice, once', async () => {
   const nine = [...'abcdefghi'].map((name) => deployment(1, name)).join('---\n');
-  const text = await expect(
-    repository({ 'a.yaml': nine }, { 'b.yaml': nine }),
-    98,
-    /b.yaml: .* and 7 more are defined twice, here and in a.yaml. Remove one/,
-  );
-  assert.equal(text.match(/twice/g)?.length, 1);
+  const text = await expect(repository({ 'a.yaml': nine }, { 'b.yaml': nine }), 98, {
+    unread: [{ code: 'defined-twice', file: fileNamed('b.yaml') }],
+  });
+  assert.equal(text.match(/\ba\.yaml/g)?.length, 1);
 });
 
 test("shows the part of a long image that changed, and the manifest's field names", async () => {
@@ -175,19 +203,15 @@ test("shows the part of a long image that changed, and the manifest's field name
     { ...SMALL, 'web.yaml': long('1'), 'a.yaml': map('a') },
     { 'web.yaml': long('2', 2), 'b.yaml': map('b') },
   );
-  assert.doesNotMatch(
-    await expect(top, 0, /image …\/web:1 → …\/web:2; replicas 1 → 2/),
-    /copies|unset/,
-  );
+  await expect(top, 0, { effects: ['image …/web:1 → …/web:2', 'replicas 1 → 2'] });
 });
 
 test('assumed nodes are in any zone that a workload selects', async () => {
   const pinned = web({ replicas: 1 }, { nodeSelector: { 'topology.kubernetes.io/zone': 'attic' } });
-  await expect(
-    repository({ 'README.md': '' }, { 'web.yaml': pinned }),
-    0,
-    /a rollout of .*meets the rules on the labels topology/,
-  );
+  await expect(repository({ 'README.md': '' }, { 'web.yaml': pinned }), 0, {
+    ways: ['rollout'],
+    assumptions: including((text) => text.includes('topology.kubernetes.io/zone')),
+  });
 });
 
 test('a claim that the baseline mounts exists, and a mistyped one does not', async () => {
@@ -198,8 +222,11 @@ test('a claim that the baseline mounts exists, and a mistyped one does not', asy
     ),
   });
   const top = repository({ ...SMALL, ...mounting('data', 1) }, mounting('data', 2));
-  await expect(top, 0, /a scaling of .*data exists elsewhere/);
-  await expect(put(top, mounting('dtaa', 1)), 99, /dtaa/);
+  await expect(top, 0, {
+    ways: ['scaling'],
+    assumptions: including((text) => /\bdata\b/.test(text)),
+  });
+  assert.match(await expect(put(top, mounting('dtaa', 1)), 99, { accused: ['web.yaml'] }), /dtaa/);
 });
 
 const twice = (east: number, west: number) => ({
@@ -209,11 +236,13 @@ const twice = (east: number, west: number) => ({
 });
 
 test('simulates an identical change once, and names its clusters', async () => {
-  await expect(
-    repository(twice(2, 2), twice(3, 3)),
-    0,
-    /^Pass: 1 change did no harm in east, west.*Changed files: 2 judged/,
-  );
+  await expect(repository(twice(2, 2), twice(3, 3)), 0, {
+    clusters: ['east', 'west'],
+    changes: [{ role: 'harmless' }],
+    others: [],
+    unjudged: [],
+    files: { judged: [fileNamed('east/web.yaml'), fileNamed('west/web.yaml')] },
+  });
 });
 
 test('judges each cluster by itself, and lets the user choose', async () => {
@@ -221,14 +250,26 @@ test('judges each cluster by itself, and lets the user choose', async () => {
   await expect(
     top,
     99,
-    /^Fail \(exit 99\): in west, .*Other clusters: No harm was found in east/,
+    {
+      clusters: ['west'],
+      others: [{ proposal: { clusters: ['east'], changes: [{ role: 'harmless' }] } }],
+    },
     '--junit',
     junit,
   );
   assert.match(readFileSync(junit, 'utf8'), /testsuite name="\S+ west.*testsuite name="\S+ east/s);
-  await expect(top, 0, /Left out: west\/web.yaml/, '--cluster', 'east');
-  await expect(top, 0, /Left out: west\/web.yaml/, '--skip-cluster', 'west');
-  await expect(top, 2, /no cluster 'wset'.*east, west/, '--cluster', 'wset');
+  await expect(top, 0, { files: { leftOut: [fileNamed('west/web.yaml')] } }, '--cluster', 'east');
+  await expect(
+    top,
+    0,
+    { files: { leftOut: [fileNamed('west/web.yaml')] } },
+    '--skip-cluster',
+    'west',
+  );
+  const mistyped = await gate(top, '--cluster', 'wset');
+  assert.deepEqual(errorsOf(mistyped.printed), [2, 'WT8091']);
+  assert.match(mistyped.text, /wset.*east.*west/);
+  record(mistyped.text);
 });
 
 test('gives each cluster its own --over', async () => {
@@ -250,7 +291,11 @@ test('gives each cluster its own --over', async () => {
   await expect(
     top,
     99,
-    /^Fail \(exit 99\): in west, .*No harm was found in east on 4 nodes/,
+    {
+      clusters: ['west'],
+      nodes: 1,
+      others: [{ proposal: { clusters: ['east'], nodes: 4, changes: [{ role: 'harmless' }] } }],
+    },
     ...over,
   );
 });
@@ -260,35 +305,41 @@ toolTest('one root that the change breaks does not stop the others', async () =>
     { ...SMALL, ...chart() },
     { 'charts/app/templates/web.yaml': '\n{{ .Values.a.b }}' },
   );
-  await expect(
-    top,
-    98,
-    /helm fails in charts\/app\/templates\/web.yaml:2: a template reads a value/,
-  );
-  await expect(
-    put(top, { 'web.yaml': deployment(90) }),
-    99,
-    /^Fail.* web.yaml.*Not judged: charts/,
-  );
+  await expect(top, 98, {
+    unread: [
+      { code: 'render-invalid', text: (text) => text.includes('charts/app/templates/web.yaml:2') },
+    ],
+  });
+  await expect(put(top, { 'web.yaml': deployment(90) }), 99, {
+    accused: ['web.yaml'],
+    unread: [{ file: fileNamed('charts/app/templates/web.yaml') }],
+  });
 });
 
 toolTest("does not judge an edit that a chart's own values switch off", async () => {
   const top = repository(chart(), {
     'charts/app/templates/big.yaml': `{{ if .Values.big }}\n${deployment(900)}{{ end }}`,
   });
-  await expect(top, 0, /^Nothing was judged.*big.yaml: the edit does not show/);
+  await expect(top, 0, {
+    changes: [],
+    unjudged: [{ code: 'unused-in-chart', file: fileNamed('big.yaml') }],
+  });
 });
 
 for (const [layout, tool] of [
-  ['a component', /neither kustomize nor kubectl is on/],
-  ["a HelmRelease's values", /helm is not on the PATH/],
+  ['a component', 'kustomize'],
+  ["a HelmRelease's values", 'helm'],
 ] as const) {
   test(`names the tool that is missing for ${layout}`, async () => {
     const top = repository(LAYOUTS[layout][1](2), LAYOUTS[layout][1](3));
     await withPath(put(join(folder, 'only-git'), { git: { link: findProgram('git') ?? '' } }), () =>
-      expect(top, 98, tool),
+      expect(top, 98, {
+        unread: including({ code: 'render-tool', text: (text) => text.includes(tool) }),
+      }),
     );
   });
 }
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

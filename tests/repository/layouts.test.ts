@@ -11,6 +11,7 @@ import { substituted } from '../../src/repository/deployers/substitute.ts';
 import { settled } from '../../src/repository/render/volatile.ts';
 import { call } from '../cli/support.ts';
 import { inStore, yaml } from '../gate/repository.ts';
+import { wordingOf } from '../support/wording.ts';
 import { LAYOUTS } from './layouts.ts';
 import {
   application,
@@ -27,6 +28,7 @@ import {
 import { put, read, repositories, withPath } from './support.ts';
 
 const test = suite('repository: layouts');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { folder, repository, toolTest } = repositories(test);
 
 for (const [name, [cluster, files]] of Object.entries(LAYOUTS)) {
@@ -144,10 +146,9 @@ test('listing a file or a directory switches it on, and off', () => {
     ['big', 'a'].map((name) => `${action} Deployment store/${name} kustomization.yaml`);
   assert.deepEqual(read(repository(few, all)).lines, lines('added'));
   assert.deepEqual(read(repository(all, few)).lines, lines('removed'));
-  assert.match(
-    read(repository(few, { 'big.yaml': deployment(10, 'big') })).remarks,
-    /^big.yaml: no overlay/,
-  );
+  const { reasons, remarks } = read(repository(few, { 'big.yaml': deployment(10, 'big') }));
+  assert.deepEqual(reasons, [['big.yaml', 'not-deployed']]);
+  record(remarks);
 });
 
 toolTest('random values, names and times are no change, and read the same every time', () => {
@@ -220,17 +221,18 @@ toolTest('renders the rest of an overlay or chart that has a remote part', () =>
     { 'shop/web.yaml': deployment(3), 'all/values.yaml': 'replicas: 3' },
   );
   assert.deepEqual([read(top).lines.length, read(top).remarks], [2, '']);
-  const { remarks } = read(
+  const { reasons, remarks } = read(
     put(top, {
       'shop/kustomization.yaml': overlay('v2'),
       'all/values.yaml': 'replicas: 2\ndb: { count: 9 }',
     }),
   );
-  assert.match(
-    remarks,
-    /all\/values.yaml: changes db.count unset → 9; a dependency.*--fetch-charts/,
-  );
-  assert.match(remarks, /shop\/kustomization.yaml: changes resources; a remote resource/);
+  assert.deepEqual(reasons.sort(), [
+    ['all/values.yaml', 'render-unsupported'],
+    ['shop/kustomization.yaml', 'render-unsupported'],
+  ]);
+  assert.match(remarks, /db\.count.* 9\b.*--fetch-charts/);
+  record(remarks);
 });
 
 for (const [name, file, expected] of [
@@ -238,31 +240,32 @@ for (const [name, file, expected] of [
     'another branch',
     (v: string) =>
       `${source('GitRepository', { url: URL, ref: { branch: v } })}---\n${sync('web', './shop')}`,
-    /changes source.ref.branch; the repository does not show/,
+    'effect-unknown',
   ],
   [
     'another revision',
     (v: string) => application('web', { path: 'shop', targetRevision: v }),
-    /changes targetRevision/,
+    'effect-unknown',
   ],
   [
     'another repository',
     (v: string) =>
       application('web', { repoURL: 'https://git.test/x/y', path: 'shop', targetRevision: v }),
-    /another repository/,
+    'render-unsupported',
   ],
   [
     'a generator that needs a server',
     (v: string) => applicationSet({ pullRequest: { label: v } }, 'x', {}),
-    /its pullRequest generator/,
+    'render-unsupported',
   ],
 ] as const) {
   test(`does not judge ${name}`, () => {
-    const { lines, remarks } = read(
+    const { lines, reasons, remarks } = read(
       repository({ 'shop/web.yaml': deployment(), 'a.yaml': file('a') }, { 'a.yaml': file('b') }),
     );
     assert.deepEqual(lines, []);
-    assert.match(remarks, expected);
+    assert.deepEqual(reasons, [['a.yaml', expected]]);
+    record(remarks);
   });
 }
 
@@ -339,15 +342,18 @@ toolTest(
     });
     const east = await call(['import', top, '--out', '-']);
     assert.match(east.out, /replicas: 7/, east.err);
-    assert.match(east.out, /Not rendered: HelmRelease flux\/db/);
-    assert.match(east.err, /of the clusters east, west, only east is imported/);
+    assert.match(east.out, /flux\/db/);
+    assert.match(east.err, /east.*west.*--only-cluster/s);
+    record(east.err.replaceAll(top, '.'));
     const west = await call(['import', top, '--out', '-', '--only-cluster', 'west']);
     assert.match(west.out, /replicas: 2/);
-    assert.doesNotMatch(west.out + west.err, /not rendered|duplicate/i);
+    assert.doesNotMatch(west.out + west.err, /flux\/db|duplicate/i);
     assert.equal((await call(['import', top, '--out', '-', '--only-cluster', 'north'])).code, 2);
     const overlay = join(repository(LAYOUTS['a component'][1](7)), 'overlays/east');
     assert.match((await call(['import', overlay, '--out', '-'])).out, /replicas: 7/);
   },
 );
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -1,6 +1,7 @@
 /** Seeded repositories with one harmful edit, among harmless ones and other tools' files. */
 import * as assert from 'node:assert/strict';
 import seedrandom from 'seedrandom';
+import { proposalOf } from '../cli/typed-answers.ts';
 import { kubeadm, nodes, webhook, workload, yaml } from '../gate/repository.ts';
 import { LAYOUTS } from './layouts.ts';
 import { chart, deployment, object, release } from './objects.ts';
@@ -67,10 +68,11 @@ export async function assertNonePasses(
 ) {
   for (let seed = first; seed < first + count; seed++) {
     const { layout, base, change, isHidden } = generated(seed);
-    const { text } = await gate(repository(base, change));
-    const expected = isHidden
-      ? /^(Nothing was|Partly) judged/
-      : /^Fail|^Inconclusive.*The size of the nodes is assumed/;
-    assert.match(text, expected, `seed ${seed}, ${layout}: ${text}`);
+    const { code, text, printed } = await gate(repository(base, change));
+    const { unjudged, doubt } = proposalOf(printed);
+    const isCaught = isHidden
+      ? code === 0 && unjudged.length > 0
+      : code === 99 || (code === 98 && doubt?.kind === 'nodes');
+    assert.ok(isCaught, `seed ${seed}, ${layout}: ${text}`);
   }
 }

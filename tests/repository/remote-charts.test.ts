@@ -6,12 +6,19 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import type { LocatedRemark } from '../../src/output/index.ts';
+import { answerText } from '../cli/answer-text.ts';
+import { errorsOf, proposalOf } from '../cli/typed-answers.ts';
+import { fileNamed } from '../gate/findings.ts';
 import { nodes, webhook, yaml } from '../gate/repository.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { serving } from './chart-server.ts';
 import { application, chart, release, source } from './objects.ts';
 import { gate, put, read, repositories } from './support.ts';
 
 const test = suite('repository: remote charts');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { folder, repository, toolTest } = repositories(test);
 const served = join(folder, 'served');
 const chartCache = join(folder, 'cache');
@@ -41,14 +48,23 @@ const ofFlux = (url: string, version: string) => ({
 toolTest('judges a new version by what it installs, only with the flag, and fetches it once', () =>
   serving(publish(), async (url, requests) => {
     const top = repository(ofFlux(url, '1.0.0'), ofFlux(url, '2.0.0'));
-    assert.match(
-      (await gate(top)).text,
-      /^Nothing was judged.*changes chart.version.*--fetch-charts/,
-    );
+    const unrendered = {
+      changes: [],
+      unjudged: including<LocatedRemark>({ code: 'render-unsupported' }),
+    };
+    const offline = await gate(top);
+    assertShape(proposalOf(offline.printed), unrendered);
+    assert.match(offline.text, /chart\.version.*--fetch-charts/);
     assert.equal(requests(), 0);
-    const { code, text } = await gate(top, ...FETCH);
+    const { code, text, printed } = await gate(top, ...FETCH);
     assert.equal(code, 99, text);
-    assert.match(text, /web.yaml \(ValidatingWebhookConfiguration guard\)/);
+    assertShape(proposalOf(printed).changes, [
+      {
+        file: fileNamed('web.yaml'),
+        object: 'ValidatingWebhookConfiguration guard',
+        role: 'guilty',
+      },
+    ]);
     const fetched = requests();
     assert.equal(read(top, { fetchCharts: true, chartCache }).lines.length, 1);
     assert.equal(requests(), fetched);
@@ -56,7 +72,8 @@ toolTest('judges a new version by what it installs, only with the flag, and fetc
       put(top, ofFlux(url.replace('//', '//me:hunter2@'), '3.0.0')),
       ...FETCH,
     );
-    assert.match(gone.text, /^Nothing was judged.*does not have this chart or version/);
+    assertShape(proposalOf(gone.printed), unrendered);
+    record(answerText(offline.printed), answerText(gone.printed));
     assert.doesNotMatch(gone.text, /hunter/);
   }),
 );
@@ -127,9 +144,11 @@ toolTest('follows the tag of an OCIRepository', () =>
 
 test('refuses a cache that has files of the repository', async () => {
   const top = repository({ 'nodes.yaml': nodes(), 'cache/a': 'x' });
-  const { code, text } = await gate(top, '--fetch-charts', '--chart-cache', join(top, 'cache'));
-  assert.equal(code, 2);
-  assert.match(text, /a change could replace a chart/);
+  const { printed } = await gate(top, '--fetch-charts', '--chart-cache', join(top, 'cache'));
+  assert.deepEqual(errorsOf(printed), [2, 'WT8092']);
+  record(printed.err);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -54,16 +54,9 @@ export function repositories(test: Test) {
 
 /** The answer on one line, with paths from the top. */
 export async function gate(top: string, ...words: string[]) {
-  const { code, out, err } = await call([
-    'gate',
-    top,
-    '--base-ref',
-    'HEAD',
-    '--seeds',
-    '1',
-    ...words,
-  ]);
-  return { code, text: (out + err).replaceAll(`${top}/`, '').replace(/\s+/g, ' ') };
+  const printed = await call(['gate', top, '--base-ref', 'HEAD', '--seeds', '1', ...words]);
+  const { code, out, err } = printed;
+  return { code, printed, text: (out + err).replaceAll(`${top}/`, '').replace(/\s+/g, ' ') };
 }
 
 /** What differs once it is rendered. Nothing is simulated. */
@@ -80,6 +73,7 @@ export function read(top: string, options = {}) {
       short(`${cluster} ${action} ${object} ${file}`).trim(),
     ),
     values: JSON.parse(JSON.stringify(all.map(({ after }) => after?.value))),
+    reasons: remarks.map(({ path, code }) => [short(path), code]),
     remarks: short(remarks.map(({ path, text }) => `${path}: ${text}`).join('\n')),
   };
 }

@@ -4,11 +4,13 @@ import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { yaml } from '../gate/repository.ts';
+import { wordingOf } from '../support/wording.ts';
 import { serving } from './chart-server.ts';
 import { application, chart, deployment, object, release, sync } from './objects.ts';
 import { type Files, gate, put, read, repositories, withPath } from './support.ts';
 
 const test = suite('repository: untrusted changes');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { folder, repository, toolTest } = repositories(test);
 const outside = put(join(folder, 'outside'), {
   'kustomization.yaml': 'resources: [web.yaml]',
@@ -64,7 +66,8 @@ toolTest('follows no path, link or URL out of the repository', () =>
     const linked = read(
       repository(BASE, { 'charts/app/templates/a.yaml': { link: `${outside}/web.yaml` } }),
     );
-    assert.match(linked.remarks, /leaves the repository/);
+    assert.deepEqual(linked.reasons, [['charts/app/templates/a.yaml', 'render-unsupported']]);
+    record(linked.remarks);
     const schema = {
       'charts/app/values.schema.json': JSON.stringify({ $ref: `${url}/schema.json` }),
       'charts/app/values.yaml': 'replicas: 3',
@@ -89,8 +92,11 @@ toolTest('runs no plugin, and no program of the repository that is on the PATH',
   ]) {
     const top = repository({ ...BASE, 'bin/kustomize': `#!/bin/sh\ntouch '${mark}'\n` }, files);
     chmodSync(join(top, 'bin/kustomize'), 0o755);
-    const { remarks } = await withPath(`${join(top, 'bin')}:${process.env.PATH}`, () => read(top));
-    assert.match(remarks, /plugin, which is never run/);
+    const { reasons, remarks } = await withPath(`${join(top, 'bin')}:${process.env.PATH}`, () =>
+      read(top),
+    );
+    assert.deepEqual(reasons, [[Object.keys(files)[0], 'render-unsupported']]);
+    record(remarks);
   }
   assert.equal(existsSync(mark), false);
 });
@@ -98,11 +104,13 @@ toolTest('runs no plugin, and no program of the repository that is on the PATH',
 toolTest('limits the time and the output of a tool', () => {
   const template = (text: string) => repository(BASE, { 'charts/app/templates/a.yaml': text });
   const endless = `${'{{ range until 10000 }}'.repeat(3)}${'{{ end }}'.repeat(3)}`;
-  assert.match(read(template(endless), { renderTimeout: 0.5e9 }).remarks, /helm took over 0.5 s/);
-  assert.match(
-    read(template('{{ repeat 34000000 "x" | fail }}'), { renderTimeout: 600e9 }).remarks,
-    /printed more than 32 MiB/,
-  );
+  const slow = read(template(endless), { renderTimeout: 0.5e9 });
+  const large = read(template('{{ repeat 34000000 "x" | fail }}'), { renderTimeout: 600e9 });
+  for (const { reasons } of [slow, large])
+    assert.deepEqual(reasons, [['charts/app/templates/a.yaml', 'render-unsupported']]);
+  assert.match(slow.remarks, /0\.5 s.*--render-timeout/);
+  assert.match(large.remarks, /32 MiB/);
+  record(slow.remarks, large.remarks);
 });
 
 toolTest("shows no value from a tool's error message", async () => {
@@ -121,5 +129,7 @@ toolTest("shows no value from a tool's error message", async () => {
     assert.doesNotMatch(text, /hunter|aHVudGVy/);
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

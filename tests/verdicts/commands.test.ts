@@ -3,13 +3,19 @@ import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { POD_STARTUP_METRIC } from '../../src/analyze/index.ts';
+import { lostWorkText, POD_STARTUP_METRIC } from '../../src/analyze/index.ts';
+import { thresholdLabel } from '../../src/output/diagnosis/threshold-label.ts';
+import { healthClause } from '../../src/output/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
+import { answerText, notesText, verdictText } from '../cli/answer-text.ts';
 import { call, type Printed, ROOT, temporaryFolder } from '../cli/support.ts';
-import { harmsOf, pointOf, reportOf } from '../cli/typed-answers.ts';
+import { comparisonOf, diagnosisOf, harmsOf, pointOf, reportOf } from '../cli/typed-answers.ts';
+import { above, assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { HEAD, judged } from './support.ts';
 
 const test = suite('verdicts: commands');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);
 test.after(folder.remove);
@@ -61,11 +67,18 @@ for (const time of ['0s', '15s']) {
     const gate = await call(['gate', at(time)]);
     assert.deepEqual([ran.code, gate.code], [99, 99]);
     const page = readFileSync((await call(['report', at(time)])).out.trim(), 'utf8');
-    for (const text of [ran.out, gate.out, page]) {
-      assert.match(text, /\d+\s+of\s+\d+\s+pods\s+not\s+scheduled/);
-      assert.match(text, /kube-scheduler has had no leader/);
-      assert.match(text, /API latency: writes of one object/);
-    }
+    const { work = [], thresholds } = pointOf(ran);
+    const [signal] = diagnosisOf(ran).health;
+    assertShape(work[0], { kind: 'pods', causes: [{ cause: 'not scheduled' }] });
+    assertShape(signal, { kind: 'leaders', subject: 'kube-scheduler' });
+    for (const text of [ran.out, gate.out, page])
+      for (const part of [
+        lostWorkText(work[0]),
+        healthClause(signal),
+        thresholdLabel(thresholds[0]),
+      ])
+        assert.ok(text.replace(/\s+/g, ' ').includes(part), part);
+    record(verdictText(ran), verdictText(gate));
   });
 }
 
@@ -119,17 +132,26 @@ test('the gate passes one more node', async () => {
 test('compare reports failed requests, and they fail a gate on any metric', async () => {
   await run('late', ETCD, 'faults=[{ at: 4s, kill: etcd/all }]');
   const argv = ['compare', at('etcd'), at('late'), '--out', at('compared'), '--uncertainty', '0'];
-  assert.match((await call(argv)).out, /Note: [\s\S]*requests\s+of\s+writers/);
+  const compared = await call(argv);
+  assertShape(
+    comparisonOf(compared).changes,
+    including({ kind: 'work', lostKind: 'requests', trend: 'worse' }),
+  );
+  record(verdictText(compared), ...notesText(compared));
   const gate = ['--gate', 'etcd_disk_wal_fsync_duration_seconds mean < +500%'];
   assert.equal((await call([...argv, ...gate])).code, 99);
 });
 
 test('a missing baseline is inconclusive on the console and in the summary', async () => {
   const flags = ['--baseline', at('typo'), '--allow-missing-baseline', '--markdown', at('s.md')];
-  const { code, out } = await call(['gate', at('etcd'), ...flags]);
-  assert.equal(code, 98);
-  for (const text of [out, readFileSync(at('s.md'), 'utf8')])
-    assert.match(text, /nothing\s+was\s+compared/);
+  const printed = await call(['gate', at('etcd'), ...flags]);
+  assert.equal(printed.code, 98);
+  assertShape(reportOf(printed), {
+    changes: [],
+    uncompared: (reason) => reason.includes(at('typo')),
+  });
+  assert.ok(readFileSync(at('s.md'), 'utf8').includes(verdictText(printed)));
+  record(verdictText(printed));
 });
 
 test('an inconclusive gate suggests `replications`, not the --seeds flag of run', async () => {
@@ -143,7 +165,7 @@ test('an inconclusive gate suggests `replications`, not the --seeds flag of run'
     '0',
   ]);
   assert.equal(code, 98);
-  assert.match(out, /raise `replications`/);
+  assert.match(out, /`replications`/);
   assert.doesNotMatch(out, /--seeds/);
 });
 
@@ -195,9 +217,13 @@ test('a counter that a run lacks counts as zero in the estimates', async () => {
 });
 
 test('the etcd template prints its failures beside its latency', async () => {
-  const { code, out } = await run('template', initTemplate('etcd'));
-  assert.equal(code, 0);
-  assert.match(out, /requests served \(writers\) +\d+ of \d+ .*etcd latency \(put\), p99/s);
+  const printed = await run('template', initTemplate('etcd'));
+  assert.equal(printed.code, 0);
+  assertShape(
+    pointOf(printed).work,
+    including({ kind: 'requests', load: 'writers', failed: above(0) }),
+  );
+  record(answerText(printed));
 });
 
 test("a gauge is judged by its worst series, and its sum is the host's memory", () => {
@@ -212,5 +238,7 @@ test("a gauge is judged by its worst series, and its sum is the host's memory", 
   assert.ok(worst > 0 && worst < sum);
   assert.ok(Math.abs(sum / used - 1) < 1e-9);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

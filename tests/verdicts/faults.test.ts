@@ -3,59 +3,72 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { faultVerbs } from '../../src/scenario/fields/faults.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
-import { judged } from './support.ts';
+import type { Shape } from '../support/shape.ts';
+import { assertFailsBy, judged, type Loss } from './support.ts';
 
 const test = suite('verdicts: faults');
 
 /** A fault, the cause that the verdict must name, and settings that the fault needs. */
-type Outage = readonly [fault: string, cause: RegExp, ...settings: string[]];
+type Outage = readonly [fault: string, loss: Shape<Loss>, ...settings: string[]];
 
-const HANGS = /without a response|failed \(\w*[tT]imeout\)/;
-const NO_PODS = /never created/;
+const by = (...causes: string[]): Shape<Loss> => ({ cause: (one) => causes.includes(one) });
+const HANGS = by('without a response', 'failed (timeout)', 'failed (clientTimeout)');
+const NO_PODS = { kind: 'pods', cause: 'never created' };
+const WRITES = { kind: 'requests', load: 'writers' };
+const UNSEEN = by('not seen by their kubelet');
+const NOT_STARTED = 'not started by their kubelet';
+const NO_NODES = 'unschedulable after nodes became unavailable';
 const TEMPLATE = 'kubernetes.load.churn.churn.template';
 const WEBHOOK = 'kubernetes.kubeAPIServer.webhooks=[{ name: policy, resources: [pods] }]';
 
 const ETCD_OUTAGES: readonly Outage[] = [
-  ['kill: etcd/all, for: 1h', /failed \(refused\)|without a response/],
-  ['kill: etcd/followers, for: 1h', /requests of writers/],
+  ['kill: etcd/all, for: 1h', by('failed (refused)', 'without a response')],
+  ['kill: etcd/followers, for: 1h', WRITES],
   ['pause: etcd/all', HANGS],
   ['stallDisk: etcd/all', HANGS],
   ['slowDisk: etcd/all, factor: 10000', HANGS],
-  ['fullDisk: etcd/all', /requests of writers/],
-  ['fillQuota: 100%', /noSpace/],
-  ['partition: [[etcd/0], [etcd/1], [etcd/2]]', /requests of writers/],
+  ['fullDisk: etcd/all', WRITES],
+  ['fillQuota: 100%', by('failed (noSpace)')],
+  ['partition: [[etcd/0], [etcd/1], [etcd/2]]', WRITES],
   ['flap: [[client], [etcd/all]], down: 5s, up: 10ms', HANGS],
   ['delay: [client, etcd/all], add: 20s', HANGS],
   ['loss: [client, etcd/all], probability: 90%', HANGS],
-  ['oomKill: etcd/all, every: 1s', /requests of writers/],
-  ['leakMemory: etcd/all, growth: 100GiB/s', /requests of writers/],
-  ['restart: etcd/all, every: 1s', /requests of writers/],
-  ['restoreSnapshot: etcd/all, age: 5s, speed: 100kB/s', /requests of writers/],
+  ['oomKill: etcd/all, every: 1s', WRITES],
+  ['leakMemory: etcd/all, growth: 100GiB/s', WRITES],
+  ['restart: etcd/all, every: 1s', WRITES],
+  ['restoreSnapshot: etcd/all, age: 5s, speed: 100kB/s', WRITES],
 ];
 
 const CLUSTER_OUTAGES: readonly Outage[] = [
-  ['kill: kube-scheduler/all, for: 1h', /not scheduled/],
+  ['kill: kube-scheduler/all, for: 1h', by('not scheduled')],
   ['kill: kube-controller-manager/all, for: 1h', NO_PODS],
-  ['kill: kube-apiserver/all, for: 1h', /requests of churn.* failed/],
-  ['kill: nodes/worker, for: 1h', /their kubelet/],
-  ['pause: kube-apiserver/all', /requests of churn without a response|never created/],
+  [
+    'kill: kube-apiserver/all, for: 1h',
+    { kind: 'requests', load: 'churn', cause: 'failed (refused)' },
+  ],
+  ['kill: nodes/worker, for: 1h', UNSEEN],
+  ['pause: kube-apiserver/all', { kind: 'requests', load: 'churn', cause: 'without a response' }],
   ['pause: etcd/all', NO_PODS],
   ['stallDisk: etcd/all', NO_PODS],
-  ['fillQuota: 100%', /HTTP 500/],
-  ['partition: [[nodes], [kube-apiserver/all]]', /their kubelet/],
-  ['expireCertificate: nodes/worker', /their kubelet/],
+  ['fillQuota: 100%', by('failed (HTTP 500)')],
+  ['partition: [[nodes], [kube-apiserver/all]]', UNSEEN],
+  ['expireCertificate: nodes/worker', UNSEEN],
   [
     'noisyNeighbour: control-plane/0, cores: 1000, weight: 10000',
-    /pods|requests/,
+    { kind: 'pods' },
     'kubernetes.controlPlane.cores=1',
   ],
   ['webhook: policy, outage: error', NO_PODS, WEBHOOK],
-  ['registry: down', /ImagePull/, `${TEMPLATE}={ image: "app:1", pullPolicy: Always }`],
-  ['hangRuntime: nodes/worker', /not started/],
-  ['cniDown: nodes/worker', /not started|unavailable/],
-  ['pressure: nodes/worker, of: disk', /Evicted|unavailable/],
-  ['cordon: nodes/worker', /after nodes became unavailable/],
-  ['drain: nodes/worker, parallel: 10', /after nodes became unavailable/],
+  [
+    'registry: down',
+    { kind: 'pods', cause: (one) => one.includes('ImagePull') },
+    `${TEMPLATE}={ image: "app:1", pullPolicy: Always }`,
+  ],
+  ['hangRuntime: nodes/worker', by(NOT_STARTED)],
+  ['cniDown: nodes/worker', by(NOT_STARTED, NO_NODES)],
+  ['pressure: nodes/worker, of: disk', by('failed (Evicted)', NO_NODES)],
+  ['cordon: nodes/worker', by(NO_NODES)],
+  ['drain: nodes/worker, parallel: 10', by(NO_NODES)],
 ];
 
 /** etcd/0 is a follower after the template's disk stall. */
@@ -109,7 +122,7 @@ const CI_COUNT = 5;
 const CAPACITY_COUNT = 3;
 
 function onCluster(fault: string, settings: readonly string[] = []) {
-  const { thresholds } = judged(`${initTemplate('ci')}${CAPACITY}`, [
+  const { thresholds, work } = judged(`${initTemplate('ci')}${CAPACITY}`, [
     'horizon=25s',
     'warmup=5s',
     'seriesInterval=5s',
@@ -120,18 +133,16 @@ function onCluster(fault: string, settings: readonly string[] = []) {
     `faults=[{ name: outage, at: 16.6s, ${fault} }]`,
     ...settings,
   ]).point;
-  return Object.entries({
-    ci: thresholds.slice(0, CI_COUNT),
-    capacity: thresholds.slice(CI_COUNT, CI_COUNT + CAPACITY_COUNT),
-    preset: thresholds.slice(CI_COUNT + CAPACITY_COUNT),
-  });
+  const ends = [0, CI_COUNT, CI_COUNT + CAPACITY_COUNT];
+  // The CI template, the capacity template and the preset.
+  return ends.map((from, i) => ({ work, thresholds: thresholds.slice(from, ends[i + 1]) }));
 }
 
-for (const [fault, cause] of ETCD_OUTAGES) {
+for (const [fault, loss] of ETCD_OUTAGES) {
   test(`the etcd template fails under ${fault}`, () => {
-    const { exitStatus, reasons } = onEtcd(fault);
+    const { exitStatus, point } = onEtcd(fault);
     assert.equal(exitStatus, 99);
-    assert.match(reasons, cause);
+    assertFailsBy(point, loss);
   });
 }
 
@@ -152,18 +163,17 @@ test('a dead follower fails only the health threshold of the etcd template', () 
   );
 });
 
-for (const [fault, cause, ...settings] of CLUSTER_OUTAGES) {
+for (const [fault, loss, ...settings] of CLUSTER_OUTAGES) {
   test(`the cluster templates and the preset fail under ${fault}`, () => {
-    for (const [name, thresholds] of onCluster(fault, settings)) {
-      const notes = thresholds.flatMap(({ verdict, note }) => (verdict === 'fail' ? [note] : []));
-      assert.match(`${name}: ${notes.join('; ')}`, cause);
-    }
+    for (const point of onCluster(fault, settings)) assertFailsBy(point, loss);
   });
 }
 
 for (const fault of CLUSTER_ABSORBED) {
   test(`the cluster templates and the preset pass under ${fault}`, () => {
-    const open = onCluster(fault).flatMap(([, all]) => all.filter((t) => t.verdict !== 'pass'));
+    const open = onCluster(fault).flatMap(({ thresholds }) =>
+      thresholds.filter((t) => t.verdict !== 'pass'),
+    );
     // Forty pods are too few for the preset's p99.
     assert.deepEqual(
       open.map(({ verdict, expect, unfinished }) => [verdict, expect, unfinished]),
@@ -175,7 +185,7 @@ for (const fault of CLUSTER_ABSORBED) {
 test('the capacity template passes as it is written, and fails without a controller manager', () => {
   assert.equal(judged(initTemplate('capacity')).exitStatus, 0);
   const fault = 'faults=[{ at: 20s, kill: kube-controller-manager/all }]';
-  assert.match(judged(initTemplate('capacity'), [fault]).reasons, NO_PODS);
+  assertFailsBy(judged(initTemplate('capacity'), [fault]).point, NO_PODS);
 });
 
 test('the test cases cover every fault type', () => {

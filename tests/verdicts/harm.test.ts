@@ -5,13 +5,18 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { briefText, gateBrief } from '../../src/compat/index.ts';
 import { noColors } from '../../src/output/colors.ts';
+import { gateChecks } from '../../src/output/gate/checks.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/index.ts';
 import { checkResults, gateStatus } from '../../src/study/index.ts';
-import { call, temporaryFolder } from '../cli/support.ts';
-import { comparisonOf, harmsOf } from '../cli/typed-answers.ts';
+import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
+import { call, replyOf, temporaryFolder } from '../cli/support.ts';
+import { comparisonOf, harmsOf, reportOf } from '../cli/typed-answers.ts';
+import { assertShape, between, including, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { HEAD, judged } from './support.ts';
 
 const test = suite('verdicts: harm');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);
 test.after(folder.remove);
@@ -31,6 +36,7 @@ thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: mean < 100ms }
 `;
 const CRDS = 'kubernetes.crds=[{ name: crossplane, count: 900, versions: 2 }]';
+const GIB = 2 ** 30;
 const FILE = at('base.yaml');
 
 async function run(name: string, ...settings: string[]): Promise<void> {
@@ -58,23 +64,31 @@ test.before(async () => {
 
 test('900 CRDs fail on memory, and every format names them', async () => {
   await run('crds', CRDS);
-  const { code, out } = await gate('crds', '--junit', at('j.xml'), '--markdown', at('s.md'));
+  const printed = await gate('crds', '--junit', at('j.xml'), '--markdown', at('s.md'));
+  const { code, out } = printed;
   assert.equal(code, 99, out);
-  const answer = /Fail \(exit 99\): peak memory of kube-apiserver rises from \d+ MiB to 7\.\d+ GiB/;
-  assert.match(out.split('\n')[0], answer);
-  assert.match(out.split('\n')[1], /Cause: .* CRDs: \+7\.\d+ GiB/);
-  assert.ok(out.indexOf('✗') < out.indexOf('✓'));
+  const harm = {
+    kind: 'memory',
+    component: 'kube-apiserver',
+    before: between(0, GIB),
+    after: between(7 * GIB, 8 * GIB),
+    grown: { name: 'CRDs', amount: between(7 * GIB, 8 * GIB) },
+  } as const;
+  assertShape(harmsOf(printed)[0], harm);
+  assert.match(out, /^[^✓]*✗.*✓/s);
   assertOneScreen(out);
-  assert.match(readFileSync(at('s.md'), 'utf8').split('\n')[2], answer);
+  assert.equal(readFileSync(at('s.md'), 'utf8').split('\n')[2], `**${verdictText(printed)}**`);
   const [, first] = readFileSync(at('j.xml'), 'utf8').split('<testcase');
-  assert.match(first, /peak memory of kube-apiserver[\s\S]*>Cause: .* CRDs/);
+  assert.match(first, /kube-apiserver.*CRDs/s);
   // Idle CRDs also cost CPU time.
   const accepting = (memory: string) =>
     gate('crds', '--tolerance', 'cpu=500m', '--tolerance', `memory=${memory}`);
   assert.equal((await accepting('8GiB')).code, 0);
   assert.equal((await accepting('1GiB')).code, 99);
   assert.match((await gate('crds', '--tolerance', 'memory=much')).err, /WT8038/);
-  assert.match((await compare(at('base'), at('crds'))).out, /^Worse: peak memory of kube-apis/);
+  const compared = await compare(at('base'), at('crds'));
+  assertShape(comparisonOf(compared).changes, including({ ...harm, trend: 'worse' }));
+  record(openingText(printed), first, verdictText(compared));
 });
 
 test('one host instead of three fails on redundancy', async () => {
@@ -136,7 +150,8 @@ test('a workload that stops serving fails, unless the baseline has the same outa
   );
   const same = await call(['gate', at('dead'), '--baseline', at('dead')]);
   assert.equal(same.code, 0);
-  assert.match(same.out, /^Checks pass \(\d+ of \d+\), but /);
+  assertShape(replyOf(same).answers, [{ verdict: { tone: 'bad' } }]);
+  record(verdictText(same));
   const compared = await compare(at('base'), at('dead'));
   const [
     {
@@ -152,9 +167,11 @@ test('a workload that stops serving fails, unless the baseline has the same outa
 test('the first line says that a webhook was never called', async () => {
   const hook = '{ name: policy, resources: [pods], verbs: [update, delete], latency: 400ms }';
   await run('hook', `kubernetes.kubeAPIServer.webhooks=[${hook}]`);
-  const { code, out } = await gate('hook');
-  assert.equal(code, 0, out);
-  assert.match(out, /^Checks pass \(\d+ of \d+\), but the webhook "policy" was never called/);
+  const printed = await gate('hook');
+  assert.equal(printed.code, 0, printed.out);
+  assertShape(reportOf(printed).summary?.notes, including({ code: 'unused-webhook' }));
+  assert.match(verdictText(printed), /"policy"/);
+  record(verdictText(printed));
 });
 
 test('a baseline without health still gates memory, and the gate says what it left out', () => {
@@ -166,21 +183,31 @@ test('a baseline without health still gates memory, and the gate says what it le
   const baseline = setOf([], { health: undefined, demand: undefined });
   const report = checkResults(setOf([CRDS], {}), { baseline });
   assert.equal(gateStatus(report), 99);
-  const out = briefText(gateBrief(report, ''), noColors);
-  assert.match(out, /^Fail \(exit 99\): peak memory of kube-apiserver/);
-  assert.match(out, /Health and redundancy were not compared/);
+  assertShape(gateChecks(report)[0].change?.facts, { kind: 'memory', component: 'kube-apiserver' });
+  assertShape(report.changes, lacking({ facts: { kind: 'health' } }));
+  assert.equal(report.skipped?.length, 1);
+  record(briefText(gateBrief(report, ''), noColors));
 });
 
 test("compare lists the user's own loads first, kubectl among them", async () => {
-  const { out } = await compare(
+  const printed = await compare(
     '--seeds',
     '3',
     FILE,
     `${FILE}@etcd.disk.fsync={ p50: 8ms, p99: 12ms }`,
   );
-  assert.match(out, /^Worse: mean time of (kubectl|create configmaps \(writes\)) rises/);
-  assert.match(out, /^ +kubectl +mean +\S+ ms +\S+ ms/m);
-  assert.ok(out.search(/^ +kubectl +mean/m) < `${out}\n API `.search(/^ +API /m), out);
+  assertShape(
+    comparisonOf(printed).changes,
+    including({
+      kind: 'metric',
+      labels: (text) => text.includes('load=kubectl'),
+      figure: 'mean',
+      trend: 'worse',
+    }),
+  );
+  const { out } = printed;
+  assertShape(out.search(/^ +kubectl /m), between(0, `${out}\n API `.search(/^ +API /m)));
+  record(answerText(printed));
   assertOneScreen(out);
 });
 
@@ -192,5 +219,7 @@ test('compare shows a distant member both as a follower and as the leader', asyn
   assert.doesNotMatch(out, /…/);
   assertOneScreen(out);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,9 +4,12 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { headFigures } from '../../src/output/index.ts';
 import { judgeRuns } from '../../src/trial/index.ts';
-import { HEAD, judged } from './support.ts';
+import { above, assertShape, between, including, type Shape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { assertFailsBy, HEAD, judged, type Loss } from './support.ts';
 
 const test = suite('verdicts: loads');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const CLUSTER = `${HEAD}horizon: 20s
 warmup: 1s
@@ -23,83 +26,104 @@ thresholds: [{ metric: wavetank_offered_work, expect: availability >= 99% }]
 const NO_MANAGER = 'kill: kube-controller-manager/all, for: 1h';
 const NO_KUBELETS = 'kill: nodes/worker, for: 1h';
 const FROZEN_API = 'pause: kube-apiserver/all';
+const STUCK_ROLLOUTS = { kind: 'rollouts', cause: 'without progress' };
+const STUCK_JOBS = { kind: 'jobs', cause: 'without progress' };
+const NO_PODS = { kind: 'pods', cause: 'never created' };
+const NO_DELETIONS = { kind: 'deletions', cause: 'never begun by a controller' };
+const COMMANDS = { kind: 'commands', load: 'it' };
 
 /** Each load starts at 4 s. Its fault starts at 3 s, unless it has its own time. */
-const LOADS: readonly (readonly [load: string, fault: string, cause: RegExp, ...string[]])[] = [
-  ['rollout: { target: web }', NO_MANAGER, /1 of 1 rollouts without progress/],
-  ['rollout: { target: web }', 'crashLoop: web, runs: 100ms', /rollouts without progress/],
-  ['rollout: { target: db }', `at: 10s, ${NO_MANAGER}`, /rollouts without progress/],
-  ['rollout: { target: agent }', NO_MANAGER, /rollouts without progress/],
+const LOADS: readonly (readonly [load: string, fault: string, loss: Shape<Loss>, ...string[]])[] = [
+  ['rollout: { target: web }', NO_MANAGER, { ...STUCK_ROLLOUTS, lost: 1, of: 1 }],
+  ['rollout: { target: web }', 'crashLoop: web, runs: 100ms', STUCK_ROLLOUTS],
+  ['rollout: { target: db }', `at: 10s, ${NO_MANAGER}`, STUCK_ROLLOUTS],
+  ['rollout: { target: agent }', NO_MANAGER, STUCK_ROLLOUTS],
   [
     'rollouts: { pods: 2/s }',
     `at: 10s, ${NO_MANAGER}`,
-    /rollouts without progress/,
+    STUCK_ROLLOUTS,
     'kubernetes.objects=[{ name: web, copies: 4, replicas: 2 }]',
   ],
-  ['churn: { kind: Job, pods: 1/s, replicas: 2, lifetime: 5s }', NO_MANAGER, /never created/],
-  ['watches: { resource: pods, count: 5 }', 'kill: kube-apiserver/all, for: 1h', /5 of 5 watches/],
-  ['scale: { target: web, replicas: 9 }', NO_MANAGER, /5 of 5 pods never created/],
-  ['scale: { target: web, replicas: 1 }', NO_MANAGER, /3 of 3 deletions never begun/],
-  ['scale: { target: db, replicas: 50 }', `at: 10s, ${NO_MANAGER}`, /pods never created/],
-  ['scale: { target: db, replicas: 0 }', `at: 6s, ${NO_MANAGER}`, /deletions never begun/],
-  ['delete: { target: web }', NO_MANAGER, /4 of 4 deletions never begun/],
-  ['delete: { target: web }', NO_KUBELETS, /4 of 4 deletions still Terminating/],
+  ['churn: { kind: Job, pods: 1/s, replicas: 2, lifetime: 5s }', NO_MANAGER, NO_PODS],
+  [
+    'watches: { resource: pods, count: 5 }',
+    'kill: kube-apiserver/all, for: 1h',
+    { kind: 'watches', lost: 5, of: 5 },
+  ],
+  ['scale: { target: web, replicas: 9 }', NO_MANAGER, { ...NO_PODS, lost: 5, of: 5 }],
+  ['scale: { target: web, replicas: 1 }', NO_MANAGER, { ...NO_DELETIONS, lost: 3, of: 3 }],
+  ['scale: { target: db, replicas: 50 }', `at: 10s, ${NO_MANAGER}`, NO_PODS],
+  ['scale: { target: db, replicas: 0 }', `at: 6s, ${NO_MANAGER}`, NO_DELETIONS],
+  ['delete: { target: web }', NO_MANAGER, { ...NO_DELETIONS, lost: 4, of: 4 }],
+  [
+    'delete: { target: web }',
+    NO_KUBELETS,
+    { kind: 'deletions', cause: 'still Terminating', lost: 4, of: 4 },
+  ],
   [
     'create: { kind: Pod, copies: 3 }',
     'kill: kube-apiserver/all, for: 1h',
-    /3 of 3 pods never created/,
+    { ...NO_PODS, lost: 3, of: 3 },
   ],
-  ['create: { kind: DaemonSet }', NO_MANAGER, /pods never created/],
+  ['create: { kind: DaemonSet }', NO_MANAGER, NO_PODS],
   [
     'create: { kind: Job, completions: 50, template: { runsFor: 1s } }',
     `at: 9s, ${NO_MANAGER}`,
-    /jobs without/,
+    STUCK_JOBS,
   ],
-  ['create: { kind: Job, template: { runsFor: 6s } }', `at: 8s, ${NO_KUBELETS}`, /jobs without/],
+  ['create: { kind: Job, template: { runsFor: 6s } }', `at: 8s, ${NO_KUBELETS}`, STUCK_JOBS],
   [
     'create: { kind: CronJob, every: 5s, template: { runsFor: 1s } }',
     NO_MANAGER,
-    /jobs never created/,
+    { kind: 'jobs', cause: 'never created' },
   ],
-  ['create: { template: { readyAfter: 1m, readinessProbe: 1s } }', NO_KUBELETS, /not seen by/],
+  [
+    'create: { template: { readyAfter: 1m, readinessProbe: 1s } }',
+    NO_KUBELETS,
+    { cause: 'not seen by their kubelet' },
+  ],
   [
     'churn: { pods: 2/s, replicas: 1, lifetime: 6s }',
     'kill: kube-scheduler/all, for: 1h',
-    /not scheduled/,
+    { cause: 'not scheduled' },
   ],
   [
     'churn: { pods: 2/s, replicas: 1, lifetime: 3s }',
     'kill: kube-scheduler/all, for: 1h',
-    /not scheduled/,
+    { cause: 'not scheduled' },
   ],
   [
     'qps: 50, requests: { verb: get, resource: pods, clients: 1 }',
     `at: 13s, ${FROZEN_API}`,
-    /stuck client/,
+    { cause: 'never sent by a stuck client' },
   ],
   [
     'requests: { verb: list, resource: pods, rate: 2/s }',
     `at: 10s, ${FROZEN_API}`,
-    /without a response/,
+    { cause: 'without a response' },
   ],
   [
     'requests: { verb: watch, resource: pods, clients: 5 }',
     'at: 10s, kill: kube-apiserver/all, for: 1h',
-    /5 of 5 watches of it disconnected/,
+    { kind: 'watches', load: 'it', cause: 'disconnected', lost: 5, of: 5 },
   ],
-  ['kubectl: get pods, every: 1s', `at: 10s, ${FROZEN_API}`, /commands of it/],
-  ['kubectl: top nodes, every: 1s', 'metricsServer: down', /commands of it.* failed/],
+  ['kubectl: get pods, every: 1s', `at: 10s, ${FROZEN_API}`, COMMANDS],
+  [
+    'kubectl: top nodes, every: 1s',
+    'metricsServer: down',
+    { ...COMMANDS, cause: 'failed (HTTP 503)' },
+  ],
   [
     'kubectl: get pods, every: 1s',
     'deadBackend: kube-apiserver/0',
-    /commands of it/,
+    COMMANDS,
     'kubernetes.controlPlane.replicas=2',
     'kubernetes.kubeAPIServer.loadBalancer=loadBalancer',
   ],
   [
     'create: { service: LoadBalancer }',
     'cloudApi: down',
-    /load balancers without an address/,
+    { kind: 'load balancers', cause: 'without an address' },
     'kubernetes.cloudControllerManager={ loadBalancer: 2s }',
   ],
 ];
@@ -108,19 +132,21 @@ function loadOf(load: string): string {
   return `kubernetes.load=[{ name: it, start: 4s, ${load} }]`;
 }
 
-for (const [load, fault, cause, ...settings] of LOADS) {
+for (const [load, fault, loss, ...settings] of LOADS) {
   test(`${load} passes, but not under ${fault}`, () => {
     const healthy = judged(CLUSTER, [loadOf(load), ...settings]);
     assert.equal(healthy.exitStatus, 0, healthy.reasons);
     const faults = `faults=[{ ${fault.startsWith('at:') ? '' : 'at: 3s, '}${fault} }]`;
-    assert.match(judged(CLUSTER, [loadOf(load), ...settings, faults]).reasons, cause);
+    const { point, reasons } = judged(CLUSTER, [loadOf(load), ...settings, faults]);
+    assertFailsBy(point, loss);
+    record(reasons);
   });
 }
 
 test('pods that a full ResourceQuota rejects are never created', () => {
   const quota = 'kubernetes.objects=[{ kind: ResourceQuota, name: few, hard: { pods: 2 } }]';
-  const { reasons } = judged(CLUSTER, [quota, loadOf('create: { replicas: 6 }')]);
-  assert.match(reasons, /4 of 6 pods never created/);
+  const { point } = judged(CLUSTER, [quota, loadOf('create: { replicas: 6 }')]);
+  assertFailsBy(point, { ...NO_PODS, lost: 4, of: 6 });
 });
 
 test('oversized pods fail the general start-up threshold, but not the SLOs', () => {
@@ -160,9 +186,9 @@ test('the what-if page reports pods that were never created', () => {
 
 test('a /readyz poll that never returns counts against availability', () => {
   const settings = ['slos=[sig-scalability]', `faults=[{ at: 7s, ${FROZEN_API} }]`];
-  assert.match(
-    judged(CLUSTER, settings).reasons,
-    /wavetank_readyz_polls_total: .*without a response/,
+  assertShape(
+    judged(CLUSTER, settings).point.thresholds,
+    including({ metric: 'wavetank_readyz_polls_total', verdict: 'fail', hungSeconds: above(5) }),
   );
 });
 
@@ -175,7 +201,10 @@ const pausedAt = (at: string): string => `faults=[{ name: frozen, at: ${at}, pau
 
 test('an unfinished request counts against a threshold only once it exceeds the limit', () => {
   assert.equal(judged(ETCD, [pausedAt('5.6s')]).point.thresholds[0].unfinished, undefined);
-  assert.match(judged(ETCD, [pausedAt('5.2s')]).reasons, /without a response/);
+  // The requests from 5.2 s to 5.5 s have waited too long: 0.3 s of 4.5 s.
+  assertShape(judged(ETCD, [pausedAt('5.2s')]).point.thresholds, [
+    { verdict: 'fail', reason: 'lost-work', unfinished: between(0.04, 0.09) },
+  ]);
 });
 
 test('the requests that a blocked closed-loop client could not send count as unfinished', () => {
@@ -200,7 +229,11 @@ test('events that watchers do not receive count against their latency', () => {
   ];
   assert.equal(judged(ETCD, settings).exitStatus, 0);
   const fault = 'faults=[{ at: 4s, pause: etcd/2 }]';
-  assert.match(judged(ETCD, [...settings, fault]).reasons, /events of eyes not delivered/);
+  const { point, reasons } = judged(ETCD, [...settings, fault]);
+  assertShape(point.thresholds, [{ verdict: 'fail', reason: 'lost-work', unfinished: above(0.2) }]);
+  record(reasons);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import type { Change } from '../../src/analyze/index.ts';
+import { stepSelector } from '../../src/analyze/index.ts';
 import { profilesByName } from '../../src/import/index.ts';
 import { compareScenarios, comparisonBrief, effectOf, goalsOf } from '../../src/index.ts';
 import { adviceAnswer, noColors, remedyAnswer, screenText } from '../../src/output/index.ts';
@@ -16,11 +17,16 @@ import {
   remedyHarms,
   remedyTrialOf,
 } from '../../src/study/index.ts';
-import { call, temporaryFolder } from '../cli/support.ts';
+import { verdictText } from '../cli/answer-text.ts';
+import { call, replyOf, temporaryFolder } from '../cli/support.ts';
+import { comparisonOf, failuresOf } from '../cli/typed-answers.ts';
 import { kubeadm, write } from '../gate/repository.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { HEAD } from './support.ts';
 
 const test = suite('verdicts: one judge of changes');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);
 const study = localStudy();
@@ -55,72 +61,61 @@ const SMALL_QUOTA: Edit = ['8589934592', '25000000'];
 const FULL: Edit = ['8589934592', '2500000'];
 
 /** The check, the harm, the members of the typed change, and the name of the failed test case. */
-const HARMS: readonly [string, Edit, object, RegExp][] = [
-  ['a threshold', ['fsync: 1ms', 'fsync: 4ms'], { kind: 'threshold' }, /fsync.* mean &lt; 3ms/],
+/** The edit, the harm as the judge types it, and as a gate's report does if that differs. */
+const HARMS: readonly [string, Edit, object, object?][] = [
+  [
+    'a threshold',
+    ['fsync: 1ms', 'fsync: 4ms'],
+    { kind: 'threshold' },
+    { metric: 'etcd_disk_wal_fsync_duration_seconds', expect: 'mean < 3ms' },
+  ],
   [
     'the value of a threshold',
     ['fsync: 1ms', 'fsync: 1.5ms'],
     { kind: 'figure', metric: 'etcd_disk_wal_fsync_duration_seconds' },
-    /fsync.* mean &lt;= \+5%/,
   ],
   [
     'the latency of writes',
     hook('resources: [configmaps], verbs: [update], latency: 50ms'),
     { kind: 'figure', metric: 'apiserver_request_duration_seconds{verb=~"POST|PUT|PATCH|DELETE"}' },
-    /^apiserver_request_duration_seconds/,
   ],
   [
     'pod start-up',
     ['crds: []', 'kubeScheduler: { extraArgs: { kube-api-qps: "0.4", kube-api-burst: "1" } }'],
     { kind: 'figure', metric: 'wavetank_pod_startup_duration_seconds' },
-    /^wavetank_pod_startup/,
   ],
   [
     'a step',
     ['readyAfter: 0s', 'readyAfter: 4s'],
     { kind: 'step', load: 'roll' },
-    /step_duration.*roll/,
+    { kind: 'figure', metric: stepSelector('roll') },
   ],
-  ['lost work', FULL, { kind: 'work', lostKind: 'requests' }, /writes.* failed or overdue/],
-  ['completed work', FULL, { kind: 'work', lostKind: undefined }, /writes.* completed/],
+  ['lost work', FULL, { kind: 'work', lostKind: 'requests' }],
+  ['completed work', FULL, { kind: 'work', lostKind: undefined }],
   [
     'health',
     ['faults: []', 'faults: [{ at: 10s, kill: nodes/worker }]'],
-    { kind: 'health', measure: 'outage' },
-    /pods serving.*, outage/,
+    { kind: 'health', measure: 'outage', signal: { kind: 'pods' } },
   ],
   [
     'redundancy',
     ['members: 3', 'members: 1'],
-    { kind: 'health', measure: 'spare' },
-    /members.* &gt;= 1/,
+    { kind: 'health', measure: 'spare', before: 1, after: 0 },
   ],
-  ['CPU', ['rate: 1/s', 'rate: 100/s'], { kind: 'cpu' }, /^CPU of kube-apiserver/],
+  ['CPU', ['rate: 1/s', 'rate: 100/s'], { kind: 'cpu', component: 'kube-apiserver' }],
   [
     'memory',
     ['crds: []', 'crds: [{ name: many, count: 100 }]'],
-    { kind: 'memory' },
-    /^peak memory of kube-apiserver/,
+    { kind: 'memory', component: 'kube-apiserver' },
   ],
-  [
-    'room on the nodes',
-    ['replicas: 4', 'replicas: 305'],
-    { kind: 'headroom', quota: '' },
-    /^requested .* of the nodes/,
-  ],
-  [
-    'room in a ResourceQuota',
-    ['pods: 1000', 'pods: 4'],
-    { kind: 'headroom', quota: 'team/limit' },
-    /ResourceQuota team\/limit/,
-  ],
+  ['room on the nodes', ['replicas: 4', 'replicas: 305'], { kind: 'headroom', quota: '' }],
+  ['room in a ResourceQuota', ['pods: 1000', 'pods: 4'], { kind: 'headroom', quota: 'team/limit' }],
   [
     'pods without a node',
     ['template: {}', 'template: { cpu: 500 }'],
     { kind: 'headroom', of: 'pending' },
-    /^pods that fit on no node/,
   ],
-  ['room in etcd', SMALL_QUOTA, { kind: 'headroom', of: 'etcd' }, /^time until etcd is full/],
+  ['room in etcd', SMALL_QUOTA, { kind: 'headroom', of: 'etcd' }],
 ];
 
 function file(name: string, text: string): string {
@@ -133,10 +128,14 @@ const over = file('over', HEAD);
 
 async function gate(...argv: string[]) {
   const junit = at('junit.xml');
-  const { code, out, err } = await call(['gate', ...argv, '--junit', junit]);
+  const printed = await call(['gate', ...argv, '--junit', junit]);
+  const { code, out, err } = printed;
   assert.ok([0, 98, 99].includes(code), err);
   const cases = readFileSync(junit, 'utf8').matchAll(/ name="([^"]*)">\n *<failure/g);
-  return { code, out, failed: [...cases].map(([, name]) => name) };
+  const failed = failuresOf(printed).map((one) => (one.change ? one.change.facts : one.threshold));
+  const names = [...cases].map(([, name]) => name);
+  assert.equal(names.length, failed.length);
+  return { code, out, failed, names };
 }
 
 function advice(before: string, after: string) {
@@ -163,27 +162,20 @@ async function everyPath(text: string) {
     library: (await compareScenarios(BASE, text, { study })).changes,
     advise: (await advice(BASE, text))[0].effects[0].harms,
   };
-  return { gates, typed, compared: (await call(compare)).out };
+  return { gates, typed, compared: replyOf(await call(compare)).answers![0].verdict };
 }
 
-for (const [check, edit, members, name] of HARMS) {
+for (const [check, edit, members, reported = members] of HARMS) {
   test(`every path finds harm to ${check}`, async () => {
     const { gates, typed, compared } = await everyPath(BASE.replace(...edit));
     for (const [path, { code, out, failed }] of Object.entries(gates)) {
       assert.equal(code, 99, `${path}: ${out}`);
-      assert.ok(
-        failed.some((one) => name.test(one)),
-        `${path}: ${failed.join('\n')}`,
-      );
+      assertShape(failed, including(reported), path);
     }
-    const wanted = Object.entries({ ...members, trend: 'worse', isCertain: true });
-    for (const [path, changes] of Object.entries(typed)) {
-      assert.ok(
-        changes?.some((one) => wanted.every(([key, value]) => Reflect.get(one, key) === value)),
-        path,
-      );
-    }
-    assert.match(compared, /^(Worse|Mixed): /);
+    for (const [path, changes] of Object.entries(typed))
+      assertShape(changes, including({ ...members, trend: 'worse', isCertain: true }), path);
+    assert.ok(['bad', 'warn'].includes(compared.tone), compared.tone);
+    record(compared.text, ...gates.scenarios.names);
   });
 }
 
@@ -191,7 +183,8 @@ test('no path finds harm in a smaller quota that is never reached', async () => 
   const { gates, typed, compared } = await everyPath(BASE.replace('8589934592', '4294967296'));
   for (const { code, out } of Object.values(gates)) assert.equal(code, 0, out);
   assert.deepEqual(typed, { compare: [], library: [], advise: [] });
-  assert.match(compared, /^No (significant )?change/);
+  assert.equal(compared.tone, 'plain');
+  record(compared.text);
 });
 
 test('a quota that fills after the run fails as a manifest and as a scenario', async () => {
@@ -204,13 +197,19 @@ test('a quota that fills after the run fails as a manifest and as a scenario', a
     [tight, '--baseline', large, '--over', base],
   ]) {
     const { code, failed } = await gate(...sides, '--seeds', '2');
-    assert.deepEqual([code, failed], [99, ['time until etcd is full &gt;= 30 days']]);
+    assert.equal(code, 99);
+    assertShape(failed, [{ kind: 'headroom', of: 'etcd', limit: 30 * 86_400 }]);
     assert.equal((await gate(...sides, '--seeds', '2', '--tolerance', 'headroom=any')).code, 0);
   }
-  const compare = async (...files: string[]) =>
-    (await call(['compare', ...files, '--out', at('compared')])).out;
-  assert.match(await compare(base, small), /^Worse: etcd reaches its quota of 25 MB after/);
-  assert.match(await compare(small, base), /^Better: .* never reaches its quota/);
+  const compare = async (...files: string[]) => {
+    const printed = await call(['compare', ...files, '--out', at('compared')]);
+    record(verdictText(printed));
+    return comparisonOf(printed).changes;
+  };
+  assertShape(await compare(base, small), [
+    { of: 'etcd', trend: 'worse', store: { full: { limit: { bytes: 25e6 } } } },
+  ]);
+  assertShape(await compare(small, base), [{ of: 'etcd', trend: 'better', after: null }]);
   assert.equal((await gate(small, '--baseline', small)).code, 0);
 });
 
@@ -241,9 +240,14 @@ test('advise names the harm of its best change', async () => {
     repeats: {},
     constants: {},
   };
-  const out = screenText(adviceAnswer({ ...about, goals: await advice(ETCD, tight) }), noColors);
-  assert.match(out, /Best: +the change.*\n +Harm: +etcd reaches its quota of 25 MB/);
-  assert.match(out, /✓ better +harms time until etcd is full/);
+  const goals = await advice(ETCD, tight);
+  assertShape(goals[0].effects, [
+    {
+      verdict: 'better',
+      harms: including({ of: 'etcd', store: { full: { limit: { bytes: 25e6 } } } }),
+    },
+  ]);
+  record(screenText(adviceAnswer({ ...about, goals }), noColors));
 });
 
 test('advise names the harm of the remedy that it prints first', async () => {
@@ -253,14 +257,15 @@ test('advise names the harm of the remedy that it prints first', async () => {
   const scenario = readScenario(text, {});
   const diagnosis = await explainFirstRun(scenario, parse, study);
   const harms = await remedyHarms(scenario, remedyTrialOf(diagnosis), parse, study);
-  const out = screenText(remedyAnswer(diagnosis, '', harms), noColors);
-  assert.match(out, /^Try first: [\s\S]*does\s+harm[\s\S]*Harm: +CPU of etcd rises/);
+  assertShape(harms, including({ kind: 'cpu', component: 'etcd', trend: 'worse' }));
+  record(screenText(remedyAnswer(diagnosis, '', harms), noColors));
 });
 
 test('the released calls without scenarios still tell better from worse', async () => {
   const { changes: _, ...found } = await compareScenarios(FASTER, ETCD, { study });
   const brief = comparisonBrief({ first: 'a', ...found }, { metric: [], all: false });
-  assert.match(brief(1).title, /^Worse: mean time of put writers rises/);
+  assert.equal(brief(1).tone, 'bad');
+  record(brief(1).title);
   const scenarios = [ETCD, FASTER].map((text) => readScenario(text, {}));
   const [slow, fast] = await study.simulate(scenarios, '');
   const [goal] = goalsOf(scenarios[0], slow);
@@ -268,5 +273,7 @@ test('the released calls without scenarios still tell better from worse', async 
   assert.equal(effectOf(goal, change, slow, fast).verdict, 'better');
   assert.equal(effectOf(goal, change, fast, slow).verdict, 'worse');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

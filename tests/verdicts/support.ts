@@ -7,10 +7,11 @@ import {
   findOverload,
   type PointSummary,
 } from '../../src/analyze/index.ts';
-import { workOf } from '../../src/analyze/verdicts/work.ts';
+import { lostWork, offeredWork, workOf } from '../../src/analyze/verdicts/work.ts';
 import { profilesByName } from '../../src/import/index.ts';
 import { planRuns, type RunResult, runToEnd, startRun } from '../../src/run/index.ts';
 import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+import { assertShape, including, type Shape } from '../support/shape.ts';
 
 export const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: small }\n';
 
@@ -21,6 +22,35 @@ export interface JudgedRun {
   readonly exitStatus: number;
   /** The notes of the thresholds that fail. */
   readonly reasons: string;
+}
+
+/** One cause of lost work. `lost` and `of` count all work of its kind and load. */
+export interface Loss {
+  readonly kind: string;
+  readonly load: string;
+  readonly cause: string;
+  readonly lost: number;
+  readonly of: number;
+}
+
+/** Asserts that lost work fails a threshold, and which work that is. */
+export function assertFailsBy(
+  { work = [], thresholds }: JudgedRun['point'],
+  loss: Shape<Loss>,
+): void {
+  assertShape(thresholds, including({ verdict: 'fail', reason: 'lost-work' }));
+  const losses = work.flatMap((one) =>
+    one.causes.map(
+      ({ cause }): Loss => ({
+        kind: one.kind,
+        load: one.load,
+        cause,
+        lost: lostWork(one),
+        of: offeredWork(one),
+      }),
+    ),
+  );
+  assertShape(losses, including(loss));
 }
 
 export function judged(text: string, overrides: readonly string[] = []): JudgedRun {

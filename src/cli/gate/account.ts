@@ -30,8 +30,8 @@ const NOTHING: ProposalReport = {
   reruns: 0,
 };
 
-function ofFile({ path, line, object, text }: FileRemark): LocatedRemark {
-  return { file: printable(path), line, object: printable(object), text: printable(text) };
+function ofFile({ code, path, line, object, text }: FileRemark): LocatedRemark {
+  return { code, file: printable(path), line, object: printable(object), text: printable(text) };
 }
 
 function distinct(remarks: readonly LocatedRemark[]): LocatedRemark[] {
@@ -47,13 +47,13 @@ function remarksOf(
   const members = judged.flatMap((one) => one.members);
   const ofFiles = [...members.flatMap(({ cluster }) => cluster.remarks), ...change.remarks];
   const simulated = new Set(simulatedFiles(judged));
-  const located = ({ change: one, text }: Remark): LocatedRemark[] => {
+  const located = ({ code, change: one, text }: Remark): LocatedRemark[] => {
     const { file = '', line = 0, object = '', causes = [] } = one ?? {};
     // Any of these files can be behind it, so none may count as without effect.
     const others = causes.filter((name) => name !== file && !simulated.has(name));
     return [
-      { file, line, object, text },
-      ...others.map((name) => ({ file: name, line: 0, object, text })),
+      { code, file, line, object, text },
+      ...others.map((name) => ({ code, file: name, line: 0, object, text })),
     ];
   };
   const all = (key: 'unjudged' | 'unread', own: readonly FileRemark[]): LocatedRemark[] =>

@@ -112,6 +112,7 @@ function unknownRolesOf(clients: readonly ManifestClient[], all: readonly Differ
   return clients
     .filter(({ unknownRoles }) => unknownRoles.length > 0)
     .map(({ object, unknownRoles }) => ({
+      code: 'unknown-roles',
       change: all.find((one) => one.object === object),
       text: printable(
         `${object}: the rules of ${listed(unknownRoles)} are not in the manifests. Annotate it with wavetank/client`,

@@ -20,6 +20,12 @@ const FULLY_READ = `Secret ConfigMap Service ServiceAccount Ingress IngressClass
   RoleBinding ClusterRole ClusterRoleBinding Namespace CustomResourceDefinition Deployment
   StatefulSet DaemonSet Job CronJob Pod PersistentVolume PersistentVolumeClaim`.split(/\s+/);
 
+const REASONS = {
+  'not-modelled': 'this is not modelled. Review it yourself',
+  'not-kubernetes': 'not a Kubernetes object, and nothing here deploys it. --exclude hides it',
+  operator: 'what its operator does is not modelled. Review it yourself',
+} as const;
+
 /** Whether the import reads no more than its size, as of a custom resource. */
 export function isOpaque({ kind, name, value, place }: Manifest): boolean {
   if (!isMap(value) || value.sops !== undefined) return true;
@@ -58,7 +64,7 @@ function repeatsOf(all: readonly Difference[]): Remark[] {
     )} ${own.length > 1 ? 'are' : 'is'}`;
     const hint = 'Remove one. If they are alternatives, use --cluster DIRECTORY or --exclude';
     const text = `${names} defined twice, here and in ${own[0].after?.firstFile}. ${hint}`;
-    return { change: own[0], text: printable(text) };
+    return { code: 'defined-twice', change: own[0], text: printable(text) };
   });
 }
 
@@ -79,6 +85,7 @@ export function rejectionsOf(
       : reason;
     const hint = why.includes('${') ? '. Nothing here sets this variable' : '';
     (OFTEN_UNSUPPORTED.includes(kind) ? unsupported : unread).push({
+      code: 'rejected',
       change: own ?? (all.length === 1 ? all[0] : undefined),
       text: printable(`${what} cannot be imported: ${why}${hint}`),
     });
@@ -95,14 +102,16 @@ export function newWarnings(base: Layer, head: Layer, changes: readonly Differen
       ({ level, where, message }) => level === 'warning' && !earlier.has(objectOf(where) + message),
     )
     .flatMap(({ file, where, message }): Remark[] => {
+      const code = 'import-warning';
       // Such a note only counts the warnings that are left out.
-      if (file === '') return where === '' && /^and \d/.test(message) ? [] : [{ text: message }];
+      if (file === '')
+        return where === '' && /^and \d/.test(message) ? [] : [{ code, text: message }];
       const own = changes.filter((one) => one.file === printable(file));
       const change = own.find(
         ({ object, after }) =>
           after?.name === '' || [object, object.replace(/ .*\//, ' ')].includes(objectOf(where)),
       );
-      return change ? [{ change, text: withoutValues(message, change) }] : [];
+      return change ? [{ code, change, text: withoutValues(message, change) }] : [];
     });
 }
 
@@ -119,20 +128,17 @@ export function unjudgedOf(change: Difference): Remark[] {
   const one = after ?? before;
   if (one === undefined) return [];
   const other = one.skipped ?? otherToolOfObject(mapOf(one.value));
-  if (other !== undefined) return [{ change, text: `${other.message}. --exclude hides it` }];
-  if (at(one.value, 'sops')) return [{ change, text: 'it is encrypted. Review it yourself' }];
+  if (other !== undefined)
+    return [{ code: 'other-tool', change, text: `${other.message}. --exclude hides it` }];
+  if (at(one.value, 'sops'))
+    return [{ code: 'encrypted', change, text: 'it is encrypted. Review it yourself' }];
   const [earlier, now] = [before, after].map((side) =>
     isMap(side?.value) && one.kind ? { ...side.value, metadata: null } : side?.value,
   );
   const isRead = FULLY_READ.includes(one.kind) && embeddedIn(before) === embeddedIn(after);
   if (keyOf(earlier) === keyOf(now) || isRead) return [];
-  let reason = 'this is not modelled. Review it yourself';
-  if (isOpaque(one)) {
-    reason =
-      one.kind === ''
-        ? 'not a Kubernetes object, and nothing here deploys it. --exclude hides it'
-        : 'what its operator does is not modelled. Review it yourself';
-  }
+  const ofOpaque = one.kind === '' ? 'not-kubernetes' : 'operator';
+  const code = isOpaque(one) ? ofOpaque : 'not-modelled';
   const what = action === 'changed' ? changedKeys(earlier, now) : action;
-  return [{ change, text: [what, reason].filter(Boolean).join('; ') }];
+  return [{ code, change, text: [what, REASONS[code]].filter(Boolean).join('; ') }];
 }

@@ -19,7 +19,26 @@ export interface ManifestChange {
   readonly action: 'added' | 'changed' | 'removed';
 }
 
+/** Why a change was not judged. */
+export type RemarkCode =
+  | 'rejected'
+  | 'defined-twice'
+  | 'import-warning'
+  | 'unknown-roles'
+  | 'other-tool'
+  | 'encrypted'
+  | 'not-modelled'
+  | 'not-kubernetes'
+  | 'operator'
+  | 'not-tried'
+  | 'template'
+  | 'not-deployed'
+  | 'effect-unknown'
+  | 'unused-in-chart'
+  | `render-${'invalid' | 'tool' | 'unsupported'}`;
+
 export interface Remark {
+  readonly code: RemarkCode;
   /** Absent if the remark is not about one object. */
   readonly change?: ManifestChange;
   readonly text: string;

@@ -1,5 +1,6 @@
 /** What `gate` found about a change of manifests, besides its checks. */
-import type { CheckReport } from '../ci.ts';
+
+import type { CheckedChange, CheckReport } from '../ci.ts';
 
 export interface Located {
   /** '' if no file is concerned. */
@@ -10,6 +11,28 @@ export interface Located {
   readonly object: string;
 }
 
+/** An exercise, a part of a rollout, or the source of an API client's calls. */
+export type ExerciseWay =
+  | 'steady'
+  | 'standard'
+  | 'rollout'
+  | 'outage'
+  | 'refusal'
+  | 'crash'
+  | 'stall'
+  | 'scaling'
+  | `unfinished-${'rollout' | 'scaling'}`
+  | 'drain'
+  | 'calls'
+  | `${'declared' | 'preset' | 'bound'}-client`;
+
+/** Harm that the runs show and that does not count against the change. */
+export interface ToleratedHarm {
+  readonly reason: 'shared' | 'occasional' | 'no-spare' | 'within-limit';
+  readonly exercise: ExerciseWay;
+  readonly change: CheckedChange;
+}
+
 export interface JudgedChange extends Located {
   readonly action: 'added' | 'changed' | 'removed';
   /** The changed files that can be behind it. */
@@ -18,11 +41,15 @@ export interface JudgedChange extends Located {
   readonly effects: readonly string[];
   /** How the runs tested it. */
   readonly exercised: string;
+  /** The same for programs. */
+  readonly ways?: readonly ExerciseWay[];
   /** For the harm of the first failing check. A suspect could not be told apart from others. */
   readonly role: 'guilty' | 'suspect' | 'harmless';
 }
 
 export interface LocatedRemark extends Located {
+  /** A `RemarkCode`. */
+  readonly code?: string;
   readonly text: string;
 }
 
@@ -60,6 +87,8 @@ export interface ProposalReport {
   readonly unread: readonly LocatedRemark[];
   readonly assumptions: readonly string[];
   readonly cautions: readonly string[];
+  /** The harms that `cautions` describes for this cluster. */
+  readonly tolerated?: readonly ToleratedHarm[];
   readonly doubt?: Doubt;
   /** The API clients that get 429 only after the change. */
   readonly rejected: readonly string[];

@@ -1,5 +1,12 @@
 /** Says which changed files cannot be judged, why, and what to do. */
-import { at, changedKeys, type Json, keyOf, type Manifest } from '../../import/index.ts';
+import {
+  at,
+  changedKeys,
+  type Json,
+  keyOf,
+  type Manifest,
+  type Remark,
+} from '../../import/index.ts';
 import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';
@@ -8,6 +15,7 @@ import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 
 export interface FileRemark extends FileCause {
+  readonly code: Remark['code'];
   readonly object: string;
   readonly text: string;
   /** The change cannot pass with it. */
@@ -85,7 +93,7 @@ function unusedInChart(reach: Reach, pair: Pair): FileRemark[] {
       (path) =>
         (isLooseChart || reach.changed.get(path)?.has(ASKS_CLUSTER)) && !isVisible(reach, path),
     )
-    .map((path) => ({ path, line: 0, object: '', text }));
+    .map((path) => ({ code: 'unused-in-chart', path, line: 0, object: '', text }));
 }
 
 /** False if a file's change cannot reach the part that was not rendered. */
@@ -105,15 +113,17 @@ export function remarksOfRoot(reach: Reach, causes: Causes, pair: Pair): FileRem
   const omitted = root.recipe.omitted ?? before?.recipe.omitted;
   const reason = (obstacle ?? omitted)?.message ?? (pair.differsInUnknown ? UNKNOWN : undefined);
   if (reason === undefined) return unusedInChart(reach, pair);
-  const isBlocking = (obstacle ?? omitted)?.kind === 'tool' || isBroken(pair);
+  const { kind } = obstacle ?? omitted ?? {};
+  const isBlocking = kind === 'tool' || isBroken(pair);
   const own = reach.changedInputs(pair);
   const all = obstacle || pair.differsInUnknown ? causes.ofRoot(pair) : causes.shared(pair);
   const remarks = all
     .filter(({ path }) => isBlocking || reachesMissingPart(reach, pair, path))
-    .map((cause) => {
+    .map((cause): FileRemark => {
       const keys = own.includes(cause.path) ? keysOfFile(reach, cause.path) : keysOfRoot(pair);
       return {
         ...cause,
+        code: kind ? `render-${kind}` : 'effect-unknown',
         object: root.label,
         text: sentence(isBlocking ? '' : keys, reason),
         isBlocking,
@@ -135,18 +145,28 @@ export function isTemplate(file: TreeFile, path: string): boolean {
 
 /** For a changed file that no root reads. */
 export function remarkOfFile(reach: Reach, path: string, file: TreeFile): FileRemark {
-  const remark = (text: string): FileRemark => ({ path, line: 0, object: '', text });
-  if (file.obstacle) return remark(file.obstacle.message);
+  const remark = (code: FileRemark['code'], text: string): FileRemark => ({
+    code,
+    path,
+    line: 0,
+    object: '',
+    text,
+  });
+  if (file.obstacle) return remark(`render-${file.obstacle.kind}`, file.obstacle.message);
   if ([reach.base, reach.head].some(({ unlisted }) => unlisted.has(path))) {
     return remark(
+      'not-deployed',
       'no overlay or chart that is deployed includes it. If you apply it, list it in one',
     );
   }
   if (/\.(tf|tfvars|hcl|bicep|nix)$/.test(path))
-    return remark('infrastructure code is not read. Describe the cluster with --over');
+    return remark(
+      'other-tool',
+      'infrastructure code is not read. Describe the cluster with --over',
+    );
   if (/\.(ya?ml|json)$/.test(path) ? isTemplate(file, path) : TEMPLATE_NAME.test(path)) {
-    return remark(`a template that is neither a chart nor an overlay. ${RENDER}`);
+    return remark('template', `a template that is neither a chart nor an overlay. ${RENDER}`);
   }
   const reason = 'not a Kubernetes object, and nothing here deploys it. --exclude hides it';
-  return remark(sentence(keysOfFile(reach, path), reason));
+  return remark('not-kubernetes', sentence(keysOfFile(reach, path), reason));
 }

@@ -8,12 +8,20 @@ import {
   counted,
   formatShare,
   healthClause,
+  type ToleratedHarm,
 } from '../../output/index.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import { failsHost } from './exercise-checks.ts';
 
 /** Two elections with the same settings can differ by nearly this much. */
 const CHANCE = { factor: 1.5, seconds: 2 };
+
+const REASONS: Readonly<Record<ToleratedHarm['reason'], string>> = {
+  shared: 'With and without the change',
+  occasional: 'In some runs only',
+  'no-spare': 'No host is spare',
+  'within-limit': 'Slower, but within the limit',
+};
 
 /** Undefined unless both sides have the harm. */
 function sharedClause(change: CheckedChange, { trial }: ChangeComparison): string | undefined {
@@ -42,22 +50,28 @@ function isSlower({ before, after }: CheckedChange): boolean {
   return (after ?? 0) > CHANCE.factor * (before ?? 0) + CHANCE.seconds;
 }
 
-/** At most one sentence of each sort for an exercise, because one harm shows in many checks. */
-export function cautionsOf(comparison: ChangeComparison): string[] {
+/** At most one for each reason and exercise, because one harm shows in many checks. */
+export function toleratedHarms(comparison: ChangeComparison): ToleratedHarm[] {
   const { trial, changes, occasional = [], foreseen = [] } = comparison;
-  const when = CIRCUMSTANCES[`exercise=${trial.exercise.kind}`];
   const passed = changes.filter(({ verdict }) => verdict === 'pass');
   const slower =
     failsHost(trial.exercise) && passed.length === changes.length ? passed.filter(isSlower) : [];
-  const clauses = (of: readonly CheckedChange[]): string[] =>
-    of.map((one) => changeText(one).clause);
-  const sorts: [string, string[]][] = [
-    ['With and without the change', passed.flatMap((one) => sharedClause(one, comparison) ?? [])],
-    ['In some runs only', clauses(occasional)],
-    ['No host is spare', clauses(foreseen)],
-    ['Slower, but within the limit', clauses(slower)],
-  ];
-  return sorts.flatMap(([sort, [clause]]) =>
-    clause ? `${sort}: ${when ? `${when}, ` : ''}${clause}.` : [],
+  const sorts = [
+    ['shared', passed.filter((one) => sharedClause(one, comparison))],
+    ['occasional', occasional],
+    ['no-spare', foreseen],
+    ['within-limit', slower],
+  ] as const;
+  return sorts.flatMap(([reason, [change]]) =>
+    change ? { reason, exercise: trial.exercise.kind, change } : [],
   );
+}
+
+export function cautionsOf(comparison: ChangeComparison): string[] {
+  return toleratedHarms(comparison).map(({ reason, exercise, change }) => {
+    const when = CIRCUMSTANCES[`exercise=${exercise}`];
+    const clause =
+      reason === 'shared' ? sharedClause(change, comparison) : changeText(change).clause;
+    return `${REASONS[reason]}: ${when ? `${when}, ` : ''}${clause}.`;
+  });
 }

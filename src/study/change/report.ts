@@ -19,18 +19,20 @@ import {
 import {
   type BoundClient,
   counted,
+  type ExerciseWay,
   formatSeconds,
   type JudgedChange,
   type LocatedRemark,
   type ProposalReport,
 } from '../../output/index.ts';
 import { printable, totalNodes } from '../../scenario/index.ts';
-import { cautionsOf } from './cautions.ts';
+import { cautionsOf, toleratedHarms } from './cautions.ts';
 import { type ChangeComparison, fails } from './comparisons.ts';
 import { comparesFigures, failsHost } from './exercise-checks.ts';
 import { ABOUT, type SimulatedSide } from './side-checks.ts';
 
 type Rule = Exercise['rules'][number];
+type Way = readonly [way: ExerciseWay, text: string];
 
 /** Each needs one more import, and an answer shows no more. */
 const DESCRIBED_MAX = 8;
@@ -99,32 +101,41 @@ function rulesOf({ object, names }: ManifestChange, { trial }: ChangeComparison)
   });
 }
 
-function exercisedBy(change: ManifestChange, comparison: ChangeComparison): string[] {
+function exercisedBy(change: ManifestChange, comparison: ChangeComparison): Way[] {
   const { trial, after } = comparison;
   const rules = rulesOf(change, comparison);
   const failure = FAILURES[trial.exercise.kind];
-  if (failure !== undefined) return rules.length > 0 ? [failure] : [];
+  if (failure !== undefined) return rules.length > 0 ? [[trial.exercise.kind, failure]] : [];
   const calls = rules.reduce((sum, rule) => sum + callsTo(rule, after.point), 0);
   const workloads = trial.exercise.workloads.filter(({ key, quota }) =>
     [key, quota, ''].includes(change.object),
   );
   return [
-    ...workloads.slice(0, ROLLOUTS_MAX).map(({ load, isScaled }) => {
+    ...workloads.slice(0, ROLLOUTS_MAX).map(({ load, isScaled }): Way => {
       const seconds = stepSeconds(load, after);
-      const time = seconds ? `of ${formatSeconds(seconds)}` : 'that outlasts the run';
-      return `a ${isScaled ? 'scaling' : 'rollout'} ${time}`;
+      const way = isScaled ? 'scaling' : 'rollout';
+      return seconds
+        ? [way, `a ${way} of ${formatSeconds(seconds)}`]
+        : [`unfinished-${way}`, `a ${way} that outlasts the run`];
     }),
-    ...(trial.exercise.drains?.some(({ budget }) => budget === change.object) ? ['a drain'] : []),
-    ...(calls > 0 ? [counted(calls, 'matching call')] : []),
+    ...(trial.exercise.drains?.some(({ budget }) => budget === change.object)
+      ? [['drain', 'a drain'] as const]
+      : []),
+    ...(calls > 0 ? [['calls', counted(calls, 'matching call')] as const] : []),
   ];
 }
 
 /** The runs that try the whole cluster with the change in it, and not the change by name. */
-function generalWays(own: readonly ChangeComparison[]): string[] {
+function generalWays(own: readonly ChangeComparison[]): Way[] {
   const exercises = own.map(({ trial }) => trial.exercise);
   const isLoaded = exercises.some(({ kind }) => kind === 'standard');
-  const failures = exercises.filter(failsHost).flatMap(({ kind }) => FAILURES[kind] ?? []);
-  return [isLoaded ? 'the standard load' : 'a short run of the changed cluster', ...failures];
+  const failures = exercises
+    .filter(failsHost)
+    .flatMap(({ kind }): Way[] => (FAILURES[kind] ? [[kind, FAILURES[kind]]] : []));
+  return [
+    isLoaded ? ['standard', 'the standard load'] : ['steady', 'a short run of the changed cluster'],
+    ...failures,
+  ];
 }
 
 function inWords(ways: readonly string[]): string {
@@ -145,9 +156,9 @@ function throttled({ point, scenario }: SimulatedSide): string[] {
   });
 }
 
-function located({ change, text }: Remark): LocatedRemark {
+function located({ code, change, text }: Remark): LocatedRemark {
   const { file = '', line = 0, object = '' } = change ?? {};
-  return { file, line, object, text };
+  return { code, file, line, object, text };
 }
 
 function untested(
@@ -159,11 +170,13 @@ function untested(
     ...(scenario.kubernetes?.flagsWithoutEffect ?? []),
   ]);
   const ofFlags = changes.flatMap(({ file, line, object, effects }) =>
-    effects.flatMap((effect) => {
+    effects.flatMap((effect): LocatedRemark | [] => {
       const flag = /--(\S+)/.exec(effect)?.[1];
       if (flag === undefined) return [];
       const isIdle = flags.some((name) => name.endsWith(flag));
-      return isIdle ? { file, line, object, text: `--${flag} is not modelled` } : [];
+      return isIdle
+        ? { code: 'not-modelled', file, line, object, text: `--${flag} is not modelled` }
+        : [];
     }),
   );
   const unmatched = all
@@ -173,7 +186,9 @@ function untested(
         [before, after].every((side) => !side || callsTo(rule, side.point) === 0),
       ),
     )
-    .map(({ kind, name }) => located({ text: printable(`no call matched the ${kind} ${name}`) }));
+    .map(({ kind, name }) =>
+      located({ code: 'not-tried', text: printable(`no call matched the ${kind} ${name}`) }),
+    );
   const drained = all
     .flatMap(({ trial }) => trial.exercise.drains ?? [])
     .map(({ budget }) => budget);
@@ -182,7 +197,15 @@ function untested(
       ({ object, action }) => object.startsWith('PodDisruptionBudget ') && action !== 'removed',
     )
     .filter(({ object }) => !drained.includes(object))
-    .map(({ file, line, object }) => ({ file, line, object, text: 'no drain was tried' }));
+    .map(
+      ({ file, line, object }): LocatedRemark => ({
+        code: 'not-tried',
+        file,
+        line,
+        object,
+        text: 'no drain was tried',
+      }),
+    );
   return [...ofFlags, ...unmatched, ...budgets];
 }
 
@@ -196,7 +219,7 @@ function untriedSettings(
   const [before, after] = [[], proposal.changes].map((changes) => proposal.scenarioWith(changes));
   const text = 'the settings for evictions and for new nodes were not tried. --over adds faults';
   return changedFailureSettings(before, after, source).includes('evictions')
-    ? [located({ text })]
+    ? [located({ code: 'not-tried', text })]
     : [];
 }
 
@@ -267,7 +290,8 @@ export function proposalReport(
     const ways = own.flatMap((comparison) => exercisedBy(change, comparison));
     const role = guilt.get(change) ?? 'harmless';
     const isStarted = client && own.some(({ trial }) => trial.exercise.kind === 'standard');
-    return { change, role, own, ways: isStarted ? [...ways, SOURCES[client.source]] : ways };
+    if (isStarted) ways.push([`${client.source}-client`, SOURCES[client.source]]);
+    return { change, role, own, ways };
   });
   const rank = ({ role, ways }: (typeof described)[number]): number =>
     (role === 'guilty' ? 4 : role === 'suspect' ? 2 : 0) + Math.min(1, ways.length);
@@ -277,8 +301,18 @@ export function proposalReport(
       const { file, line, object, action } = change;
       const isRole = action !== 'changed' && /^(Cluster)?Role/.test(object);
       const effects = i < DESCRIBED_MAX && !isRole ? proposal.effectsOf(change) : [];
-      const exercised = inWords(ways.length > 0 ? ways : generalWays(own));
-      return { file, line, object, action, effects, exercised, role };
+      const used = ways.length > 0 ? ways : generalWays(own);
+      const exercised = inWords(used.map(([, text]) => text));
+      return {
+        file,
+        line,
+        object,
+        action,
+        effects,
+        exercised,
+        ways: used.map(([way]) => way),
+        role,
+      };
     });
   const rules = all.flatMap(({ trial: { exercise } }) =>
     exercise.kind === 'rollout' ? exercise.rules : [],
@@ -304,6 +338,7 @@ export function proposalReport(
         .filter(({ failsClosed }) => failsClosed)
         .map(({ name, writes }) => `While ${name} is down, ${writes} fails.`),
     ].map(printable),
+    tolerated: all.flatMap(toleratedHarms),
     rejected: [...new Set(rejected)].map(printable),
     hasAssumedNodes: proposal.nodes === 'assumed',
     seeds: all[0]?.trial.seeds ?? 0,
