@@ -17,7 +17,14 @@ import { simulatePoints } from './workbench/result-set.ts';
 
 const API_SERVER_METRIC = 'etcd_request_duration_seconds';
 
-function placementText(scenario: Scenario, runs: readonly RunResult[]): string {
+/** The result with one member as the leader. */
+export interface LeaderPlacement {
+  readonly leader: string;
+  readonly exitStatus: number;
+  readonly text: string;
+}
+
+function placementOf(scenario: Scenario, runs: readonly RunResult[]): LeaderPlacement {
   const { etcd, kubernetes, thresholds } = scenario;
   const metric = kubernetes === null ? REQUEST_METRIC : API_SERVER_METRIC;
   const parts = ['p50', 'p99'].flatMap((word) => {
@@ -33,22 +40,23 @@ function placementText(scenario: Scenario, runs: readonly RunResult[]): string {
   const verdict =
     thresholds.length === 0 ? '' : `; thresholds ${exitStatus === EXIT.good ? 'pass' : bad}`;
   const latency = parts.length === 0 ? 'too few successes' : `etcd latency ${parts.join(', ')}`;
-  return `If ${etcd.members[etcd.firstLeader ?? 0].name} leads: ${latency}${verdict}.`;
+  const leader = etcd.members[etcd.firstLeader ?? 0].name;
+  return { leader, exitStatus, text: `If ${leader} leads: ${latency}${verdict}.` };
 }
 
-/** Simulates the other leader placements. Returns one line for `runs` and one for each of them. */
-export async function leaderLines(
+/** Simulates the other leader placements. That of `runs` comes first. */
+export async function leaderPlacements(
   scenario: Scenario,
   runs: readonly RunResult[],
   { jobs, executor }: Pick<ExecuteOptions, 'jobs' | 'executor'>,
   signal: AbortSignal,
   io: Io,
-): Promise<string[]> {
+): Promise<LeaderPlacement[]> {
   const others = otherLeaders(scenario).map((leader) => withLeader(scenario, leader));
   if (others.length === 0) return [];
   const more = await simulatePoints(others, { jobs, executor, label: 'other leaders' }, signal, io);
   if (more === null) return [];
-  return [placementText(scenario, runs), ...others.map((one, i) => placementText(one, more[i]))];
+  return [placementOf(scenario, runs), ...others.map((one, i) => placementOf(one, more[i]))];
 }
 
 /** Warns that another etcd leader may give other results. Slow commands try only one leader. */

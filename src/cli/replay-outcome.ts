@@ -38,40 +38,66 @@ export function needsLongTail({ spanNs, pods, loads }: Trace, scenario: Scenario
   return pods.length > 0 || hasLaterEvents || (!isSteady && last >= BURST_CALLS_MIN);
 }
 
-/** Reports the rate of API calls during the trace, if the run's own rates include idle time. */
-function rateLines({ metrics, simulatedNs }: RunResult, { spanNs }: Trace): string[] {
+/** What became of a trace's requests in one run. */
+export interface ReplayOutcome {
+  readonly accepted: number;
+  /** By status code or error. */
+  readonly rejected: readonly { readonly outcome: string; readonly calls: number }[];
+  readonly unfinished: number;
+  /** Updates that created their object, because the scenario lacks it. */
+  readonly createdByUpdates: number;
+  /** The rate of all API calls during the trace; null unless the run's rates include idle time. */
+  readonly during: { readonly callsPerSecond: number; readonly idleNs: number } | null;
+}
+
+function rateDuring(
+  { metrics, simulatedNs }: RunResult,
+  { spanNs }: Trace,
+): ReplayOutcome['during'] {
   const { seriesIntervalNs: stepNs, series, segments } = metrics;
   const { fromNs } = segments[0];
   const idleNs = simulatedNs - fromNs - spanNs;
-  if (idleNs < END_NS) return [];
+  if (idleNs < END_NS) return null;
   const [first, last] = [fromNs, fromNs + spanNs].map((ns) => Math.floor(ns / stepNs));
   let sum = 0;
   for (const { name, field, values } of series) {
     if (name !== API_REQUESTS_METRIC || field !== 'rate') continue;
     for (const value of values.slice(first, last + 1)) sum += value || 0;
   }
-  return [
-    `API calls during the trace: ${formatValue(sum / (last + 1 - first), '1/s')}. The averages ` +
-      `above include ${Math.round(idleNs / NS_PER_S)} s after its end.`,
-  ];
+  return { callsPerSecond: sum / (last + 1 - first), idleNs };
 }
 
-/** What became of the trace's pods and requests. */
-export function replayOutcome(result: RunResult, trace: Trace): Block {
+export function replayOutcome(result: RunResult, trace: Trace): ReplayOutcome {
   const counters = result.metrics.counters.filter(
     ({ name, labels }) => name === CALLS && /^(replay|audit-)/.test(labels.load ?? ''),
   );
   const accepted = countOf(counters, CALLS, ({ outcome = '' }) => /^[123]/.test(outcome));
-  const rejected = countOf(counters, CALLS) - accepted;
-  const codes = [...new Set(counters.map(({ labels }) => labels.outcome ?? ''))]
+  const rejected = [...new Set(counters.map(({ labels }) => labels.outcome ?? ''))]
     .filter((code) => !/^[123]/.test(code))
-    .map((code) => `${code}: ${countOf(counters, CALLS, ({ outcome }) => outcome === code)}`);
+    .map((code) => ({
+      outcome: code,
+      calls: countOf(counters, CALLS, ({ outcome }) => outcome === code),
+    }));
+  const createdByUpdates = countOf(
+    counters,
+    CALLS,
+    ({ load = '', outcome }) => outcome === '201' && /-(update|patch)-/.test(load),
+  );
+  const unfinished = Math.max(0, callsSince(trace.loads, 0) - countOf(counters, CALLS));
+  return { accepted, rejected, unfinished, createdByUpdates, during: rateDuring(result, trace) };
+}
+
+/** Describes the outcome, and what became of the trace's pods. */
+export function replayLines(found: ReplayOutcome, result: RunResult, trace: Trace): Block {
+  const { accepted, unfinished: open, createdByUpdates, during } = found;
+  const rejected = found.rejected.reduce((sum, { calls }) => sum + calls, 0);
+  const codes = found.rejected.map(({ outcome, calls }) => `${outcome}: ${calls}`);
   const why = rejected === 0 ? '' : ` (${codes.join(', ')})`;
   const counts = result.timeline?.counts;
   const texts = [
     `Replay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
   ];
-  if (counters.some(({ labels }) => labels.outcome === '404')) {
+  if (found.rejected.some(({ outcome }) => outcome === '404')) {
     texts.push(
       '404 does not mean overload: the scenario lacks these objects. Import them and pass ' +
         '--scenario.',
@@ -85,23 +111,22 @@ export function replayOutcome(result: RunResult, trace: Trace): Block {
         `${started} started, ${failed} failed, ${deletedEarly} deleted before they started`,
     );
   }
-  const open = callsSince(trace.loads, 0) - accepted - rejected;
   if (open > 0) {
     const horizonS = Math.ceil(
       (result.metrics.segments[0].fromNs + trace.spanNs + LONG_TAIL_NS) / NS_PER_S,
     );
     texts.push(`${open} calls had not finished at the end. To wait, add -s horizon=${horizonS}s.`);
   }
-  const created = countOf(
-    counters,
-    CALLS,
-    ({ load = '', outcome }) => outcome === '201' && /-(update|patch)-/.test(load),
-  );
-  if (created > 0) {
+  if (createdByUpdates > 0) {
     texts.push(
-      `${created} updates were replayed as creations, because the scenario lacks their objects.`,
+      `${createdByUpdates} updates were replayed as creations, because the scenario lacks their objects.`,
     );
   }
-  texts.push(...rateLines(result, trace));
+  if (during !== null) {
+    texts.push(
+      `API calls during the trace: ${formatValue(during.callsPerSecond, '1/s')}. The averages ` +
+        `above include ${Math.round(during.idleNs / NS_PER_S)} s after its end.`,
+    );
+  }
   return lines(...texts);
 }

@@ -10,10 +10,27 @@ import {
 } from '../output/index.ts';
 import type { RunWarning } from '../run/index.ts';
 import type { Streams } from './io.ts';
+import type { LeaderPlacement } from './other-leaders.ts';
+import type { ReplayOutcome } from './replay-outcome.ts';
 
 export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
 
-export interface Reply {
+/** The data behind the parts of an answer that have no JSON form. */
+interface ReplyFacts {
+  /** Of `gate`. */
+  readonly report?: CheckReport;
+  /** Of `sweep`. */
+  readonly summary?: Summary;
+  readonly reusedRuns?: number;
+  /** Of `validate`. */
+  readonly warnings?: readonly RunWarning[];
+  /** Of `replay`, for each replication. */
+  readonly replays?: readonly ReplayOutcome[];
+  /** Of `run`, if the members of etcd differ. */
+  readonly placements?: readonly LeaderPlacement[];
+}
+
+export interface Reply extends ReplyFacts {
   /** The exit code; 0 by default. */
   readonly code?: number;
   /** Data in a format of its own, such as YAML or a path. It is printed as it is, first. */
@@ -25,12 +42,6 @@ export interface Reply {
   /** These replace the answers if --output names them. */
   readonly json?: () => string;
   readonly csv?: () => string;
-  /** What `gate` found. It has no JSON form. */
-  readonly report?: CheckReport;
-  /** What `sweep` found. It has no JSON form. */
-  readonly summary?: Summary;
-  /** What `validate` warns of. It has no JSON form. */
-  readonly warnings?: readonly RunWarning[];
   /** What --plot adds. */
   readonly plot?: string;
   /** Raw text that follows everything else. */

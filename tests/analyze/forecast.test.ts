@@ -6,6 +6,7 @@ import {
   forecastOf,
   type MetricSummary,
 } from '../../src/analyze/index.ts';
+import { modelFindings } from '../../src/analyze/notes/model-notes.ts';
 import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('analyze: forecast');
@@ -47,7 +48,11 @@ test('the high forecast does not scale up a negative calibration', () => {
 test('a forecast is a single value at the observed size, and warns beyond 5x', () => {
   const [{ cores, bytes }] = forecastOf({ metrics }, cluster(1, 'cpuFactor: 2, extraMemory: 100'));
   assert.deepEqual([cores.low, bytes.low], [cores.high, bytes.high]);
-  const warns = (grow: number) => /observed size/.test(cautionsOf(cluster(grow, '')).join());
+  const warns = (grow: number) =>
+    modelFindings({ scenario: cluster(grow, '') }, 0).some(
+      ({ code, message }) =>
+        code === 'extrapolation' && cautionsOf(cluster(grow, '')).includes(message),
+    );
   assert.deepEqual([5, 6].map(warns), [false, true]);
 });
 

@@ -4,8 +4,11 @@ import { createStream } from '../../engine/core/index.ts';
 import { evaluateThreshold, findOverload, summarize } from '../../src/analyze/index.ts';
 import { renderText } from '../../src/compat/index.ts';
 import { buildRun, MS, makeScenario, S, threshold } from '../support/run-result.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('analyze: one run');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const METRIC = 'wavetank_client_request_duration_seconds';
 const SECONDS = 101;
 const window = { fromNs: S, toNs: SECONDS * S };
@@ -72,9 +75,9 @@ test('a limit inside the confidence interval is inconclusive, and the output exp
   assert.equal(judged('p50 < 10.5ms', one).verdict, 'pass');
   assert.equal(judged('p50 < 9.5ms', one).verdict, 'fail');
   const point = { scenario: { ...scenario, thresholds: [threshold(METRIC, near, window)] } };
-  const text = renderText(summarize([one], [point], { version: '', modelRevision: 0 }));
-  assert.match(text, /value +95 % CI \(one run\)/);
-  assert.match(text, /the interval from this single run includes the limit/);
+  const summary = summarize([one], [point], { version: '', modelRevision: 0 });
+  assertShape(summary.points[0].thresholds, [{ reason: 'near-limit', replications: 1 }]);
+  record(renderText(summary));
 });
 
 test('gives no single-run interval for several replications or for one burst of samples', () => {
@@ -92,5 +95,7 @@ test('gives no single-run interval for several replications or for one burst of 
   });
   assert.equal(judged('mean < 1s', scripted).ofOneRun, undefined);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

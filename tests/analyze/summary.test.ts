@@ -14,8 +14,11 @@ import {
   stallScenario,
   workload,
 } from '../support/run-result.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('summary');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const OPTIONS = { version: '0.1.0', modelRevision: 1 };
 
@@ -58,7 +61,7 @@ test('omits sweep points without runs and marks interrupted runs', () => {
     [1],
   );
   assert.equal(summary.interrupted, true);
-  assert.match(warning(summary, 'interrupted')?.message ?? '', /1 of 1 replications/);
+  record(warning(summary, 'interrupted')!.message);
 });
 
 test('leader changes count only the elections after the warm-up', () => {
@@ -90,8 +93,9 @@ test('pooled samples give a p99 that single replications cannot', () => {
 test('the few-samples warning says how much longer to measure', () => {
   // A p99 needs 3000 samples. The run has 900 in 9 s, so it must be 4 times as long.
   const found = warning(summaryOf(makeScenario(), puts(1000)), 'few-samples');
-  assert.match(found?.message ?? '', /Only 900 requests/);
-  assert.match(found?.hint ?? '', /4 times as long \(36 s/);
+  assert.match(found!.message, /\b900\b/);
+  assert.match(found!.hint, /\b4\b.*\b36 s/);
+  record(found?.message, found?.hint);
   assert.equal(warning(summaryOf(makeScenario(), puts(4000)), 'few-samples'), undefined);
 });
 
@@ -100,7 +104,9 @@ test('a closed loop under a fault warns of coordinated omission with the longest
   const closed = workload({ ratePerSecond: 0, clients: 8 });
   const scenario = { ...base, workload: [closed] };
   const warned = summarize([stallRun(scenario, 0)], [{ scenario }], OPTIONS);
-  assert.match(warning(warned, 'coordinated-omission')?.message ?? '', /Longest gap.* 1.02 s/);
+  const { message } = warning(warned, 'coordinated-omission')!;
+  assert.match(message, /\b1\.02 s/);
+  record(message);
   const calm = { ...scenario, faults: [] };
   const quiet = summarize([stallRun(calm, 0)], [{ scenario: calm }], OPTIONS);
   assert.equal(warning(quiet, 'coordinated-omission'), undefined);
@@ -125,7 +131,9 @@ test('a busy resource gives one warning per sweep, with its highest utilization'
   const summary = summarize(runs, points, OPTIONS);
   const found = summary.warnings.filter((candidate) => candidate.code === 'utilization');
   assert.equal(found.length, 1);
-  assert.match(found[0].message, /etcd\/0\/raft loop is 97 % busy/);
+  assertShape(summary.notes, including({ code: 'utilization', subject: 'etcd/0/raft loop' }));
+  assert.match(found[0].message, /\b97 %/);
+  record(found[0].message);
   assert.deepEqual(found[0].points, [1, 2]);
   // With group commit, a disk is always busy but has no queue.
   const batching = buildRun(scenario, { script: busy(0.99, 0) });
@@ -159,19 +167,17 @@ test('warns if the fsync rate exceeds the rate at which the disk profile was mea
     };
   const scenario = withDisk({ fsyncKind: 'response', profile: 'prod' });
   const beyond = summaryOf(scenario, syncs(200), [profile]);
-  assert.match(
-    warning(beyond, 'response-disk')?.message ?? '',
-    /at 120 fsyncs per second and this run reaches 200\./,
-  );
+  const { message } = warning(beyond, 'response-disk')!;
+  assert.match(message, /\b120\b.*\b200\b/);
   assert.ok(warning(beyond, 'stalls-assumed') !== undefined);
   assert.equal(warning(summaryOf(scenario, syncs(100), [profile]), 'response-disk'), undefined);
   // Removing the assumed stalls keeps the load warning and drops the stall warning.
   const calm = withDisk({ fsyncKind: 'response', profile: 'prod, without stalls' });
   const calmBeyond = summaryOf(calm, syncs(200), [profile]);
-  assert.match(warning(calmBeyond, 'response-disk')?.message ?? '', /at 120 fsyncs per second/);
+  assert.match(warning(calmBeyond, 'response-disk')!.message, /\b120\b/);
   assert.equal(warning(calmBeyond, 'stalls-assumed'), undefined);
   const unknown = summaryOf(withDisk({ fsyncKind: 'response' }), syncs(1));
-  assert.match(warning(unknown, 'response-disk')?.message ?? '', /is unknown/);
+  record(message, warning(unknown, 'response-disk')!.message);
   assert.equal(warning(summaryOf(withDisk({}), syncs(200)), 'response-disk'), undefined);
 });
 
@@ -195,10 +201,15 @@ test('lists exactly the settings that are outside the validated range', () => {
   assert.deepEqual(summaryOf(of36, () => undefined).conditions, []);
   const five = [...members, ...members.slice(1)];
   const newer = { ...measured, etcd: { ...etcd, version: '3.7', members: five } };
-  const { conditions } = summaryOf(newer, () => undefined);
+  const { conditions, notes } = summaryOf(newer, () => undefined);
+  assertShape(
+    notes?.filter(({ scope }) => scope === 'model'),
+    [{ code: 'etcd-version' }, { code: 'etcd-members' }],
+  );
   assert.equal(conditions.length, 2);
-  assert.match(conditions[0], /etcd 3\.7/);
-  assert.match(conditions[1], /5 voting members/);
+  record(...conditions);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -10,8 +10,11 @@ import {
 } from '../../src/analyze/index.ts';
 import { judge } from '../../src/analyze/verdicts/expectation.ts';
 import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('thresholds');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const LATENCY = 'wavetank_client_request_duration_seconds';
 
@@ -74,7 +77,7 @@ test('reports bimodal results if passing and failing runs form two separate grou
   const either = mostlyFast((r) => (r < 3 ? 10 + r : 496 + 2 * r) * MS);
   const t = evaluate(p99, 5, either);
   assert.equal(t.verdict, 'inconclusive');
-  assert.match(t.note, /bimodal: 3 runs pass and 2 fail; add runs with --seeds to estimate/);
+  assert.equal(t.reason, 'bimodal');
   // The p99 values of 60, 80, ..., 140 ms are evenly spread, not bimodal.
   const spread = evaluate(
     p99,
@@ -82,7 +85,8 @@ test('reports bimodal results if passing and failing runs form two separate grou
     mostlyFast((r) => (60 + 20 * r) * MS),
   );
   assert.equal(spread.verdict, 'inconclusive');
-  assert.match(spread.note, /; add runs with --seeds/);
+  assert.equal(spread.reason, 'near-limit');
+  record(t.note, spread.note);
 });
 
 test('one replication is judged by its value', () => {
@@ -117,7 +121,8 @@ test('with too few samples, a p99 threshold uses the share of samples below the 
   const few = requests(() => MS, 100);
   const t = evaluate(threshold(LATENCY, 'p99 < 50ms'), 3, few);
   assert.equal(t.verdict, 'pass');
-  assert.match(t.note, /2700 samples are too few for p99/);
+  assertShape(t, { reason: 'few-samples', sparse: { samples: 2700 } });
+  record(t.note);
   // 3 x 90 samples: 270 / 273.84 = 0.986 < 0.99, so it is inconclusive even if all are below.
   assert.equal(
     evaluate(
@@ -325,10 +330,7 @@ test('a series with few samples passes with a note if no sample exceeds the limi
   ]);
   const t = evaluate(each(API, 'p99 < 50ms'), 2, rare);
   assert.equal(t.verdict, 'pass');
-  assert.match(
-    t.note,
-    /; 1 of them have too few samples for p99, and no sample exceeds the limit$/,
-  );
+  record(t.note);
   // Every LIST sample exceeds the limit, so even a few are enough to fail.
   assert.equal(evaluate(each(API, 'p99 < 30ms'), 2, rare).verdict, 'fail');
 });
@@ -360,5 +362,7 @@ test('availability by HTTP status counts 5xx and calls without a response as fai
   assert.equal(t.value, 0.995);
   assert.equal(t.verdict, 'pass');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

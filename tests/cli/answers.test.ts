@@ -6,9 +6,14 @@ import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/index.ts';
 import { renderMarkdown, renderText } from '../../src/compat/index.ts';
-import { call, ROOT, temporaryFolder } from './support.ts';
+import { assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, verdictText } from './answer-text.ts';
+import { call, type Printed, ROOT, temporaryFolder } from './support.ts';
+import { diagnosisOf, notesOf, summaryOf, toneOf, warningsOf } from './typed-answers.ts';
 
 const test = suite('cli: answers');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);
 const RELEASED = join(ROOT, 'tests/testdata/released');
@@ -53,26 +58,20 @@ test('validate and run say first that a flow schema without rules matches nothin
   const file = schema('users: [reader]');
   const validated = await call(['validate', file]);
   assert.equal(validated.code, 0);
-  assert.match(
-    validated.out.replace(/\s+/g, ' '),
-    /^\S+: the flow schema "tenants" matches nothing; /,
-  );
-  const { code, out } = await run(file);
-  assert.equal(code, 0);
-  assert.match(
-    out,
-    /^Thresholds pass \(1 of 1\), but the flow schema "tenants" matches nothing\.\n/,
-  );
-  assert.equal(out.match(/Note: /g)?.length, 1, out);
+  assertShape(warningsOf(validated), [{ flowSchemas: ['tenants'] }]);
+  const printed = await run(file);
+  assert.deepEqual([printed.code, toneOf(printed)], [0, 'warn']);
+  assert.equal(notesOf(printed).filter(({ scope }) => scope === 'file').length, 1);
+  for (const one of [validated, printed]) assert.match(verdictText(one), /"tenants"/);
+  record(verdictText(validated), verdictText(printed));
 });
 
 test('a run reports a flow schema that no request reached, and not one that matched', async () => {
   const misspelled = await run(schema(`users: [raeder], ${ALL}`));
-  assert.match(
-    misspelled.out,
-    /^Thresholds pass .*, but the flow schema "tenants" matched nothing/,
-  );
-  assert.match((await run(schema(`users: [reader], ${ALL}`))).out, /^Pass: /);
+  assertShape(notesOf(misspelled)[0], { code: 'unused-flow-schema' });
+  assert.match(verdictText(misspelled), /"tenants"/);
+  record(verdictText(misspelled));
+  assert.equal(toneOf(await run(schema(`users: [reader], ${ALL}`))), 'good');
 });
 
 test('a webhook that was never called is reported before the notes about the model', async () => {
@@ -80,14 +79,17 @@ test('a webhook that was never called is reported before the notes about the mod
     withApiServer(
       `webhooks: [{ name: policy, resources: [${resource}], verbs: [${verb}], latency: 1ms }]`,
     );
-  const { out } = await run(hook('pods', 'delete'));
-  assert.match(out, /^Thresholds pass \(1 of 1\), but the webhook "policy" was never called\.\n/);
-  assert.match(out, /Note: +The webhook "policy".*Caution: Webhook latency is an input/s);
-  assert.doesNotMatch(out, /CPU costs were measured/, 'every cluster has this note');
-  const details = await run(hook('pods', 'delete'), '--details');
-  assert.match(details.out, /^Notes on your file$.*CPU costs were measured/ms);
+  const printed = await run(hook('pods', 'delete'));
+  const shown = ({ out }: Printed) =>
+    notesOf(printed)
+      .filter(({ message }) => out.replace(/\s+/g, ' ').includes(message))
+      .map(({ code }) => code);
+  assert.deepEqual(shown(printed), ['unused-webhook', 'webhook-latency']);
+  record(printed.out.replace(/\s+/g, ' '));
+  // Every cluster has this note, so only the details show it.
+  assertShape(shown(await run(hook('pods', 'delete'), '--details')), including('kubernetes-costs'));
   // The scheduler and the controller manager renew their leases.
-  assert.match((await run(hook('leases', 'update'))).out, /^Pass: /);
+  assert.equal(toneOf(await run(hook('leases', 'update'))), 'good');
 });
 
 test('JSON has the diagnosis and ranked notes, from which the earlier lists derive', async () => {
@@ -113,25 +115,31 @@ test('a dead node pool is in the first line, and the report draws it as down', a
     kubernetes,
     'faults: [{ name: cut, at: 2s, kill: nodes/app }]',
   );
-  const { code, out } = await run(file, '--out', 'report');
-  assert.equal(code, 0);
-  assert.match(
-    out,
-    /^Thresholds pass \(1 of 1\), but web has been down since 2(.00)? s and did not/,
-  );
-  assert.match(out.split('\n')[1], /^ {2}Cause: the fault "cut" killed 2 of 3 nodes/);
-  assert.match(out, /✗ +pods serving \(web\) +0 of 4 .*\n +! +nodes Ready +1 of 3 /);
-  assert.doesNotMatch(out, /Bottleneck|without a success/);
+  const printed = await run(file, '--out', 'report');
+  assert.equal(printed.code, 0);
+  assertShape(diagnosisOf(printed), {
+    verdict: 'pass',
+    causes: [{ kind: 'fault', name: 'cut', nodes: { killed: 2, of: 3 } }],
+    health: including(
+      { subject: 'web', state: 'outage', worst: 0, wanted: 4, sinceNs: 2e9, recovered: false },
+      { kind: 'nodes', state: 'degraded', worst: 1, wanted: 3 },
+    ),
+    room: null,
+  });
+  record(answerText(printed));
   await call(['gate', at('out'), '--junit', at('junit.xml')]);
-  assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value=".*web has been down/);
+  assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value="[^"]*\bweb\b/);
   const html = readFileSync(at('out/report.html'), 'utf8');
-  assert.match(html, /<dt>Cause<\/dt><dd><p>the fault &quot;cut&quot; killed.*<\/header>/);
-  assert.match(html, /<p class="verdict bad">Thresholds pass \(1 of 1\), but web has been down/);
+  assert.match(html, /<dd><p>[^<]*&quot;cut&quot;.*<\/header>/);
+  assert.deepEqual(/<p class="verdict (\w+)">([^<]*)/.exec(html)?.slice(1), [
+    'bad',
+    verdictText(printed),
+  ]);
   assert.match(
     html,
-    /<rect class="down"[^>]*><\/rect><text[^>]*>node group app<\/text><text[^>]*>2 down</,
+    /<rect class="down"[^>]*><\/rect><text[^>]*>[^<]* app<\/text><text[^>]*>2 down</,
   );
-  assert.match(html, /<rect class="(h0|box)"[^>]*><\/rect><text[^>]*>node group ci</);
+  assert.match(html, /<rect class="(h0|box)"[^>]*><\/rect><text[^>]*>[^<]* ci</);
 });
 
 test('endpoints that are gone are in the first line', async () => {
@@ -139,12 +147,15 @@ test('endpoints that are gone are in the first line', async () => {
   kubeControllerManager: { extraArgs: { endpointslice-updates-batch-period: 3m } }
   objects: [{ kind: Deployment, name: web, replicas: 2, service: ClusterIP }]
   load: [{ name: deploys, rollouts: { pods: 1/s } }]`;
-  const { out } = await run(cluster('lag', '40s', kubernetes));
+  const printed = await run(cluster('lag', '40s', kubernetes));
   // Each of 2 nodes still has both of the first pods.
-  assert.match(
-    out,
-    /^Thresholds pass.*, but the nodes route to 4 endpoints that are gone, and to none that serves\.\n/,
-  );
+  assertShape(diagnosisOf(printed).health[0], {
+    kind: 'endpoints',
+    state: 'outage',
+    worst: 0,
+    wanted: 4,
+  });
+  record(verdictText(printed));
 });
 
 function experiment(thresholds: readonly string[]): string {
@@ -169,15 +180,15 @@ ${thresholds.map((expect) => `  - { metric: etcd_disk_wal_fsync_duration_seconds
 test('an experiment that passes prints its values, in columns or in rows', async () => {
   const few = await run(experiment(['min < 1s']));
   assert.equal(few.code, 0, few.out);
-  assert.match(
-    few.out,
-    /etcd WAL fsync, min +verdict\n +1ms +1.0\d ms +✓ pass\n +8ms +8.0\d ms +✓ pass/,
-  );
+  assertShape(summaryOf(few).points, [
+    { thresholds: [{ value: between(0.001, 0.0011) }] },
+    { thresholds: [{ value: between(0.008, 0.0081) }] },
+  ]);
   const many = await run(
     experiment(['min < 1s', 'mean < 1s', 'max < 1s', 'count > 0', 'sum < 9s']),
   );
   assert.equal(many.code, 0, many.out);
-  assert.match(many.out, /✓ +8ms +etcd WAL fsync, min +8.0\d ms +< 1 s/);
+  record(answerText(few), answerText(many));
 });
 
 test('results of a release without diagnoses open in a report and can be exported', async () => {
@@ -185,8 +196,8 @@ test('results of a release without diagnoses open in a report and can be exporte
     cpSync(join(RELEASED, name), at(name), { recursive: true });
     assert.equal((await call(['report', at(name)])).code, 0);
     const html = readFileSync(at(`${name}/report.html`), 'utf8');
-    assert.match(html, /<p class="verdict \w+">(Pass|Thresholds pass)/);
-    assert.doesNotMatch(html, /stayed healthy/, 'these runs did not record health');
+    // These runs did not record health, so the verdict must not mention it.
+    record(/<p class="verdict \w+">[^<]+/.exec(html)![0]);
   }
   assert.match(readFileSync(at('run-377cc66/report.html'), 'utf8'), />2 down</);
   const kinds = ['parquet', 'openmetrics'].flatMap((kind) => ['--out', kind]);
@@ -197,8 +208,10 @@ test('results of a release without diagnoses open in a report and can be exporte
 test('a JSON summary of a release without diagnoses and notes is rendered', () => {
   const text = gunzipSync(readFileSync(join(RELEASED, 'tiny-summary.json.gz'))).toString();
   const summary = JSON.parse(text) as Summary;
-  assert.match(renderText(summary), /^Pass: 1 of 1 threshold passed\.\n/);
+  record(renderText(summary).split('\n')[0]);
   assert.ok(renderMarkdown(summary).includes(summary.warnings[0].hint));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -14,9 +14,12 @@ import {
 } from '../../src/run/index.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
 import { AvailabilityStudy } from '../../src/study/availability.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, notesText } from './answer-text.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('cli: availability');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const TEXT = `
 apiVersion: wavetank/v1alpha1
@@ -144,10 +147,9 @@ test('an availability run writes its CSV files and counts unsimulated time as up
     const short = TEXT.replace('period: 30m', 'period: 5m, elasticities: true');
     writeFileSync(file, short.replace('mtbf: 15m', 'mtbf: 4m'));
     const out = join(path, 'out');
-    const { code, out: text, err } = await call(['run', file, '--out', out, '--jobs=1']);
-    assert.strictEqual(code, 0, err);
-    assert.match(text, /2 periods, 10\.0 min in total, with \d+ faults\. Simulated \d+ windows/);
-    assert.match(text, /Time outside these windows counts as up/);
+    const printed = await call(['run', file, '--out', out, '--jobs=1']);
+    assert.strictEqual(printed.code, 0, printed.err);
+    record(answerText(printed), ...notesText(printed));
     const read = (name: string) => readFileSync(join(out, name), 'utf8').trim().split('\n');
     // The file has a header, and a row for each of seven variants in two replications.
     assert.strictEqual(read('availability.csv').length, 1 + 7 * 2);
@@ -195,5 +197,7 @@ thresholds:
     remove();
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -19,9 +19,13 @@ import { parseFile } from '../../src/cli/load.ts';
 import { packBatch, unpackBatch } from '../../src/executor/redis/messages.ts';
 import { contentKey, planRuns } from '../../src/run/index.ts';
 import { benchmarkOf } from '../../src/scenario/index.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
+import { assertRefused, harmsOf, notesOf } from './typed-answers.ts';
 
 const test = suite('cli: benchmarks');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 const at = (name: string): string => join(folder, name);
@@ -194,30 +198,34 @@ test("files must be in the benchmark's repository or directory", async () => {
   const configs = ['../map.yml', outside, 'link.yml', 'reads.yml'].map((path, i) =>
     write(`tree/in/${i}.yml`, job(path)),
   );
-  for (const config of configs) assert.match(await printed(104, 'validate', config), /is outside/);
+  for (const config of configs)
+    record(assertRefused(await call(['validate', config]), 104, 'WT1114'));
   write('tree/go.mod', 'module a');
   await printed(0, 'validate', configs[0]);
   write('tree/in/LICENSE', 'a');
   write('tree/.git/config', 'a');
   await printed(0, 'validate', ...configs);
-  assert.match(
-    await printed(104, 'validate', write('tree/git.yml', job('.git/config'))),
-    /is outside/,
+  record(
+    assertRefused(
+      await call(['validate', write('tree/git.yml', job('.git/config'))]),
+      104,
+      'WT1114',
+    ),
   );
 });
 
 test('mistakes say what to do', async () => {
-  assert.match(await printed(2, 'run', BURNER), /Add --over/);
+  assert.match(await printed(2, 'run', BURNER), /--over/);
   assert.match(await printed(2, 'run', BURNER, ...OVER, '--nodes', '3'), /-s nodes=3/);
-  assert.match(await printed(2, 'run', OVER[1], '--nodes', '3'), /--nodes needs a kube-burner/);
-  assert.match(await printed(104, 'run', BURNER, ...OVER, '-s', 'APS=1'), /did you mean APPS/);
+  assert.match(await printed(2, 'run', OVER[1], '--nodes', '3'), /--nodes.*kube-burner/);
+  assert.match(await printed(104, 'run', BURNER, ...OVER, '-s', 'APS=1'), /WT1502.*\bAPPS\b/s);
   assert.match(await printed(104, 'run', SECRETS, ...OVER), /config.yml:5: .*SERVER.*--user-data/s);
   const wrong = write('wrong.yaml', CLUSTER.replace('members', 'member'));
   assert.match(await printed(104, 'run', BURNER, '--over', wrong), /wrong\.yaml:4/);
   await printed(0, 'import', BURNER, ...OVER, '--out', at('own.yaml'));
   for (const command of ['review', 'advise', 'size']) {
     for (const file of [BURNER, at('own.yaml')])
-      assert.match(await printed(2, command, file, '--out', at(command)), /runs a benchmark/);
+      record(assertRefused(await call([command, file, '--out', at(command)]), 2, 'WT8095'));
   }
 });
 
@@ -229,7 +237,12 @@ test('a long run widens its rows, and what it never reaches does not pass', asyn
   const late = `${HEAD}faults: [{name: late, at: 1h, kill: etcd/0}]
 thresholds: [{metric: wavetank_ill_health_seconds, expect: max <= 0s, window: 1h..2h}]`;
   const flags = [...OVER, '--over', write('late.yaml', late), '--minimal', '--out', at('long')];
-  assert.match(await printed(98, 'run', config, ...flags), /ended\s+before\s+fault\s+late/);
+  const ran = await call(['run', config, ...flags]);
+  assert.equal(ran.code, 98);
+  assertShape(
+    notesOf(ran),
+    including({ code: 'ended-early', message: (text) => /\blate\b/.test(text) }),
+  );
   const rows = read('long/timeline.csv').split('\n').length;
   assert.ok(rows > 630 && rows < 660, `${rows} rows`);
 });
@@ -241,9 +254,14 @@ test('gate judges manifests under a benchmark, and a change to its templates', a
       `apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nclientConnection: {qps: ${qps}, burst: ${qps}}\n`,
     );
   const sides = [scheduler(1), '--baseline', scheduler(50), '--over', BURNER, ...OVER];
-  assert.match(
-    await printed(99, 'gate', ...sides, '-s', 'APPS=8', '--details'),
-    /Ready P99 of apps/,
+  const gated = await call(['gate', ...sides, '-s', 'APPS=8']);
+  assert.equal(gated.code, 99);
+  assertShape(
+    harmsOf(gated),
+    including({
+      kind: 'figure',
+      metric: (selector) => /Ready/.test(selector) && /apps/.test(selector),
+    }),
   );
   cpSync(dirname(BURNER), at('repo'), { recursive: true });
   for (const words of ['init', 'add .', '-c user.name=a -c user.email=a@example.com commit -m a'])
@@ -253,5 +271,7 @@ test('gate judges manifests under a benchmark, and a change to its templates', a
   write('repo/deployment.yml', read('repo/deployment.yml').replace('.pods', 'mul .pods 4'));
   await printed(99, ...gate);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

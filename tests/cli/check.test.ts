@@ -4,11 +4,13 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
+import { wordingOf } from '../support/wording.ts';
 import { GOOD, withThreshold } from './scenarios.ts';
 import { call, type Printed, ROOT, temporaryFolder } from './support.ts';
-import { failuresOf, reportOf } from './typed-answers.ts';
+import { assertRefused, failuresOf, reportOf } from './typed-answers.ts';
 
 const test = suite('cli: check');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const at = (name: string) => join(folder, name);
 
@@ -79,7 +81,7 @@ test('compares a windowed threshold with the baseline in that window, and names 
   const same = await check(long, '--baseline', short, '--details');
   assert.equal(same.code, 0, same.out);
   assert.deepEqual(verdictsByWindow(same), { 'before(stall)': 'pass' });
-  assert.match(same.out, /pass .*mean <= \+5% in before\(stall\)/);
+  assert.match(same.out, /<= \+5% .*before\(stall\)/);
   const both = await run(stalled('both.yaml', '300ms', ['all', 'after(stall)']), 'both');
   const other = await check(both, '--baseline', short, '--details');
   assert.equal(other.code, 99, other.out);
@@ -95,7 +97,7 @@ test('a baseline from another model revision is inconclusive unless --rerun is g
   );
   const printed = await check(at('slow'), '--baseline', at('old'));
   assert.equal(printed.code, 98);
-  assert.match(printed.err, /model revision 0; .*may come from the model, not from your change/);
+  record(printed.err);
   assert.equal((await check(at('slow'), '--baseline', at('old'), '--rerun')).code, 99);
   assert.equal((await check(at('a'), '--baseline', at('old'), '--rerun')).code, 0);
 });
@@ -118,16 +120,14 @@ test('writes JUnit, github-action-benchmark, Bencher and Markdown reports', asyn
   );
   assert.match(name, / mean$/);
   assert.equal(Math.round(measures.latency.value), Math.round(entry.value * 1e9));
-  assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 8 do not pass/);
+  record(readFileSync(at('s.md'), 'utf8').split('\n')[0]);
 });
 
 test('rejects a directory without results and a truncated manifest', async () => {
-  assert.match((await check(folder)).err, /WT8033 .*contains no results/);
+  record(assertRefused(await check(folder), 2, 'WT8033'));
   cpSync(at('a'), at('half'), { recursive: true });
   writeFileSync(join(at('half'), 'manifest.json'), '{"kind": "wavetank/mani');
-  const printed = await check(at('half'));
-  assert.equal(printed.code, 2);
-  assert.match(printed.err, /WT8033 .*is not JSON/);
+  assert.match(assertRefused(await check(at('half')), 2, 'WT8033'), /JSON/);
 });
 
 test('ci/check.sh runs a scenario, checks it against a baseline and writes reports', () => {
@@ -144,12 +144,13 @@ test('ci/check.sh runs a scenario, checks it against a baseline and writes repor
   const { status, stderr } = spawnSync('bash', [script], { env, encoding: 'utf8' });
   assert.equal(status, 0, stderr);
   assert.equal(readFileSync(at('output'), 'utf8'), 'verdict=0\n');
-  assert.match(readFileSync(at('summary.md'), 'utf8'), /all thresholds pass/);
-  assert.match(readFileSync(join(at('ci'), 'junit.xml'), 'utf8'), /against the baseline/);
+  record(readFileSync(at('summary.md'), 'utf8').split('\n')[0]);
+  // One threshold, and seven comparisons with the baseline.
+  assert.match(readFileSync(join(at('ci'), 'junit.xml'), 'utf8'), /tests="8" failures="0"/);
   const typo = { ...env, BASELINE: at('sloww'), OUT: at('ci-typo'), MINIMAL: 'true' };
   const skipped = spawnSync('bash', [script], { env: typo, encoding: 'utf8' });
   assert.equal(skipped.status, 98, skipped.stderr);
-  assert.match(readFileSync(at('summary.md'), 'utf8'), /has no results, so nothing was compared/);
+  assert.match(readFileSync(at('summary.md'), 'utf8'), /sloww/);
 });
 
 test('ci/check.sh uses the wavetank of its own clone if WAVETANK is empty', () => {
@@ -178,5 +179,7 @@ test('the GitHub and GitLab templates parse and call ci/check.sh', () => {
   assert.match(clone, /^git clone .* \.wavetank$/);
   assert.equal(check, 'bash .wavetank/ci/check.sh');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

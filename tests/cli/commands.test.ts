@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { everythingScenario, faultKinds, workloadKinds } from '../../src/cli/library.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { wordingOf } from '../support/wording.ts';
 import { GOOD } from './scenarios.ts';
 import { call, temporaryFolder } from './support.ts';
 
@@ -13,6 +14,7 @@ interface Context {
 }
 
 const test = suite<Context>('cli/commands');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 test.before.each((context) => {
   const { path, remove } = temporaryFolder();
   context.folder = path;
@@ -42,13 +44,10 @@ test('the schema is one JSON document', async () => {
 test('explain describes the top-level fields, one field or an error code', async () => {
   assert.match((await call(['explain'])).out, /horizon/);
   assert.match((await call(['explain', 'etcd.disk.fsync'])).out, /fsync/);
-  for (const [code, text] of [
-    ['WT1002', /unknown field/],
-    ['wt6022', /histogram decreases/],
-    ['WT2001', /run limit exceeded\n {2}The run/],
-    ['WT8001', /unusable file/],
-  ] as const) {
-    assert.match((await call(['explain', code])).out, text);
+  for (const code of ['WT1002', 'wt6022', 'WT2001', 'WT8001']) {
+    const printed = await call(['explain', code]);
+    assert.strictEqual(printed.code, 0);
+    record(printed.out);
   }
   assert.strictEqual((await call(['explain', 'WT9999'])).code, 2);
 });
@@ -85,9 +84,9 @@ test('a scenario can use the disk profile that calibrate wrote', async ({ folder
   const data = join(folder, 'disk.csv');
   const profile = join(folder, 'my-disk.yaml');
   writeFileSync(data, latencies());
-  const { code, out, err } = await call(['calibrate', data, '--out', profile]);
-  assert.strictEqual(code, 0, err);
-  assert.match(out, /Verdict: good/);
+  const printed = await call(['calibrate', data, '--out', profile, '-o', 'json']);
+  assert.strictEqual(printed.code, 0, printed.err);
+  assert.strictEqual(JSON.parse(printed.out).verdict.level, 'good');
   const scenario = join(folder, 'scenario.yaml');
   const fsync = 'lognormal: { p50: 1ms, p99: 4ms }';
   writeFileSync(scenario, GOOD.replace(fsync, 'profile: ./my-disk.yaml'));
@@ -116,8 +115,10 @@ test('calibrate --out - prints the profile to stdout', async ({ folder }) => {
   assert.strictEqual(code, 0);
   assert.match(out, /^kind: DiskProfile$/m);
   assert.match(out, /name: mine/);
-  assert.match(err, /Verdict/);
+  record(err);
   assert.ok(!existsSync('mine.yaml'));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -2,11 +2,15 @@ import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { above, assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
 import { GOOD } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
-import { comparisonOf } from './typed-answers.ts';
+import { assertRefused, comparisonOf, stageShares } from './typed-answers.ts';
 
 const test = suite('cli: compare');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const file = join(folder, 'small.yaml');
 writeFileSync(file, GOOD.replace('3s', '1s').replace('warmup: 1s', 'warmup: 200ms'));
@@ -22,11 +26,16 @@ test.after(remove);
 test('reports the effect of a slower disk with its interval and causes', async () => {
   const printed = await compare(file, SLOW, '--seeds', '3', '--details');
   assert.equal(printed.code, 0, printed.err);
-  const brief = await compare(file, SLOW, '--seeds', '3');
-  assert.match(brief.out, /^ +Cause: +put: \S+ % of the change is in the stage "WAL fsync"/m);
-  assert.match(brief.out, /^ +p99: +Not shown/m);
-  assert.match(printed.out, /mean +\S+ ms +\S+ ms +\+\S+ ms +\+\S+ ms \.\. \+\S+ ms +\+\d/);
-  assert.match(printed.out, /Change by stage[\s\S]*WAL fsync/);
+  assertShape(stageShares(printed, 'WAL fsync'), [above(0.5)]);
+  assertShape(
+    comparisonOf(printed).metrics,
+    including({
+      metric: 'wavetank_client_request_duration_seconds',
+      figure: 'mean',
+      paired: { difference: { low: above(0) } },
+    }),
+  );
+  record(answerText(printed), ...printed.out.match(/.*fsync.*/g)!);
   const stages = readFileSync(join(folder, 'out', 'stage-comparison.csv'), 'utf8');
   const rows = stages
     .trimEnd()
@@ -45,15 +54,14 @@ test('exports HTML, SVG and Parquet, and rejects single-run formats', async () =
   assert.equal(printed.code, 0, printed.err);
   assert.equal(JSON.parse(printed.out).kind, 'wavetank/comparison/v1');
   const html = readFileSync(page, 'utf8');
-  assert.match(html, /<h2[^>]*>Change by stage<\/h2>/);
+  record(...html.match(/(?<=<h2[^>]*>)[^<]+/g)!);
   // Each scenario is labelled with the overrides that distinguish it.
   assert.match(html, /<td[^>]*><span class="strong">small\.yaml@etcd\.disk\.fsync\.constant=4ms</);
   assert.ok(readdirSync(tables).includes('comparison.parquet'));
   const pictures = readdirSync(join(folder, 'out', 'pictures'));
   assert.ok(pictures.includes('stages-put.svg'), pictures.join(' '));
   const refused = await compare(file, SLOW, '--out', 'perfetto');
-  assert.equal(refused.code, 2);
-  assert.match(refused.err, /perfetto exports a single run.*wavetank run FILE --out perfetto/);
+  record(assertRefused(refused, 2));
 });
 
 test('identical scenarios have no differences', async () => {
@@ -71,7 +79,8 @@ test('--gate passes or fails only if the whole interval is on one side of the li
     compare(file, SLOW, '--seeds', seeds, '--gate', text, '--details');
   const failed = await gate(`${LATENCY} mean < +5%`);
   assert.equal(failed.code, 99);
-  assert.match(failed.out, /fail .* ms +\+[\d.]+ ms +\+.* ms \.\. \+.* ms +\+\d+\.\d %$/m);
+  assertShape(comparisonOf(failed).gates, [{ verdict: 'fail' }]);
+  record(answerText(failed));
   assert.equal((await gate(`${LATENCY} mean < +900%`)).code, 0);
   assert.equal((await gate(`${LATENCY} mean < +50ms`)).code, 0);
   // The request rate differs only by noise.
@@ -97,22 +106,18 @@ test('compares two result directories from their stored runs', async () => {
 
 test('rejects missing results, missing runs, different seeds and invalid options', async () => {
   const a = join(folder, 'a');
-  const cases: [string[], RegExp][] = [
-    [[a, folder], /WT8033 .*contains no results/],
-    [[a], /WT8037/],
-    [[a, file, '--gate', 'p99 < 5%'], /WT8038/],
-    [[a, file, '--gate', `${LATENCY} p99 < much`], /WT8038/],
-    [[a, file, '--metric', '{'], /WT8039/],
-    [[a, file, '--seed', 'another'], /WT8036 .*no seed in common/],
+  const cases: [string[], string][] = [
+    [[a, folder], 'WT8033'],
+    [[a], 'WT8037'],
+    [[a, file, '--gate', 'p99 < 5%'], 'WT8038'],
+    [[a, file, '--gate', `${LATENCY} p99 < much`], 'WT8038'],
+    [[a, file, '--metric', '{'], 'WT8039'],
+    [[a, file, '--seed', 'another'], 'WT8036'],
   ];
-  for (const [argv, expected] of cases) {
-    const printed = await compare(...argv);
-    assert.equal(printed.code, 2, argv.join(' '));
-    assert.match(printed.err, expected);
-  }
+  for (const [argv, code] of cases) record(assertRefused(await compare(...argv), 2, code));
   const runs = join(a, 'runs');
   rmSync(join(runs, readdirSync(runs)[0]));
-  assert.match((await compare(a, file)).err, /WT8035 .*has no run for point 0/);
+  assertRefused(await compare(a, file), 2, 'WT8035');
 });
 
 test('--uncertainty adds the range of each difference over the model constants', async () => {
@@ -120,11 +125,13 @@ test('--uncertainty adds the range of each difference over the model constants',
   const printed = await compare(file, SLOW, ...argv);
   // The slower disk fails the gate under any sample of the constants.
   assert.equal(printed.code, 99, printed.err);
-  assert.match(printed.out, /range over constants/);
+  record(answerText(printed));
   const [head, ...rows] = readFileSync(join(folder, 'out', 'comparison.csv'), 'utf8').split('\n');
   const low = head.split(',').indexOf('constants_low');
   const mean = rows.find((row) => row.includes(`${LATENCY.split('{')[0]},`) && /,mean,/.test(row));
   assert.ok(Number(mean?.split(',')[low]) > 0, mean);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -5,10 +5,21 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { REQUEST_METRIC } from '../../src/analyze/index.ts';
 import type { ReviewFindings } from '../../src/output/index.ts';
-import { call, type Printed, temporaryFolder } from './support.ts';
-import { comparisonOf, jsonOf, stageShares } from './typed-answers.ts';
+import { assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, notesText } from './answer-text.ts';
+import { call, type Printed, replyOf, temporaryFolder } from './support.ts';
+import {
+  adviceOf,
+  assertRefused,
+  comparisonOf,
+  jsonOf,
+  notesOf,
+  stageShares,
+} from './typed-answers.ts';
 
 const test = suite('cli: etcd what-ifs');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const file = join(folder, 'etcd.yaml');
 writeFileSync(
@@ -69,18 +80,19 @@ test('attributes the delay of requests through a follower to the peer network', 
 
 test('run also judges the slow member as the leader, unless a leader is chosen', async () => {
   const slow = ['run', file, '-s', 'etcd.overrides={ etcd/1: { disk: { fsync: 25ms } } }'];
-  const { out } = await wavetank(...slow);
-  assert.match(
-    out,
-    /If etcd\/0 leads: [^;]+; thresholds pass\. If etcd\/1 leads: [^;]+; thresholds FAIL/,
-  );
+  const both = await wavetank(...slow);
+  assertShape(replyOf(both).placements, [
+    { leader: 'etcd/0', exitStatus: 0 },
+    { leader: 'etcd/1', exitStatus: 99 },
+  ]);
+  record(answerText(both));
   const chosen = await wavetank(...slow, '-s', 'etcd.firstLeader=etcd/1');
   assert.equal(chosen.code, 99);
-  assert.doesNotMatch(chosen.out, /leads/);
+  assert.deepEqual(replyOf(chosen).placements, []);
 });
 
 test('the first leader must be a voter', async () => {
-  const { err } = await wavetank(
+  const refused = await wavetank(
     'run',
     file,
     '-s',
@@ -88,16 +100,16 @@ test('the first leader must be a voter', async () => {
     '-s',
     'etcd.firstLeader=etcd/3',
   );
-  assert.match(err, /there is no voting member etcd\/3/);
+  assert.match(assertRefused(refused, 104, 'WT1101'), /etcd\.firstLeader: .*etcd\/3/);
 });
 
 test('run and compare explain why a clock offset changes nothing', async () => {
   const offset = 'etcd.overrides={ etcd/1: { clock: { offset: 5s } } }';
-  assert.match((await wavetank('run', file, '-s', offset)).out, /monotonic clock/);
-  assert.match(
-    (await wavetank('compare', file, `${file}@${offset}`)).out,
-    /^No change: .*monotonic clock/,
-  );
+  const ran = await wavetank('run', file, '-s', offset);
+  assertShape(notesOf(ran), including({ code: 'clock-offset' }));
+  const compared = await wavetank('compare', file, `${file}@${offset}`);
+  assert.deepEqual(comparisonOf(compared).changes, []);
+  record(notesText(ran)[0], answerText(compared), ...notesText(compared));
 });
 
 test('review counts a leader crash as one election', async () => {
@@ -110,9 +122,16 @@ test('review counts a leader crash as one election', async () => {
 
 test('advise lists the changes whose effect is inconclusive', async () => {
   const noisy = 'etcd.disk.fsync={ lognormal: { p50: 5ms, p99: 400ms } }';
-  const { out } = await wavetank('advise', file, '-s', noisy, '--seeds', '2', '--uncertainty', '0');
-  assert.match(out, /Inconclusive: .* Candidates: .*faster disk class: \S+ \(-\d\d %\)/);
-  assert.doesNotMatch(out, /No change improves/);
+  const printed = await wavetank('advise', file, '-s', noisy, '--seeds', '2', '--uncertainty', '0');
+  assertShape(
+    adviceOf(printed).goals[0].effects,
+    including({
+      verdict: 'undecided',
+      change: { set: including((one) => one.startsWith('etcd.disk')) },
+      paired: { relativeChange: between(-1, -0.1) },
+    }),
+  );
+  record(answerText(printed));
 });
 
 test('sweep estimates a percentile that has few samples', async () => {
@@ -121,5 +140,7 @@ test('sweep estimates a percentile that has few samples', async () => {
     assert.match((await wavetank('sweep', file, ...axes, ...details)).out, / 20ms ≈ 2\d\.\d ms/);
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -5,9 +5,14 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
 import { metricCatalog } from '../../src/cli/metric-catalog.ts';
+import { above, assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
+import { assertRefused, pointOf } from './typed-answers.ts';
 
 const test = suite('cli: getting started');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 test.after(folder.remove);
 
@@ -53,10 +58,16 @@ test('too few samples give an estimate and a horizon that makes the run conclusi
 workload: [{ name: w, op: put, rate: 50/s }]
 thresholds: [{ metric: ${PUTS}, expect: p99 < 1s }]\n`,
   );
-  const { code, out } = await run(path, 'few', '--details');
-  assert.equal(code, 98);
-  assert.match(out, /inconclusive +p99 < 1s +≈ [\d.]+ ms +≥ [\d.]+ ms/);
-  const horizon = /raise horizon to (\d+s)/.exec(out)?.[1];
+  const printed = await run(path, 'few');
+  assert.equal(printed.code, 98);
+  const [threshold] = pointOf(printed).thresholds;
+  assertShape(threshold, {
+    reason: 'few-samples',
+    value: null,
+    sparse: { estimate: above(0), low: above(0), high: null },
+  });
+  record(answerText(printed));
+  const horizon = /horizon\D+(\d+s)/.exec(threshold.note)?.[1];
   assert.equal((await run(path, 'few', '-s', `horizon=${horizon}`)).code, 0);
 });
 
@@ -64,7 +75,7 @@ test('a workload with a start and a stop reports its rate while active', async (
   const workload = '{ name: w, op: put, rate: 100/s, arrivals: constant, start: 2s, stop: 3s }';
   const text = `${HEAD}horizon: 5s\nwarmup: 1s\nreplications: 1\netcd: { members: 1 }\nworkload: [${workload}]\n`;
   const { out } = await run(file('part.yaml', text), 'part', '--details');
-  assert.match(out, /w ran for part of the time: 99\/s while active/);
+  record(out.match(/.*\b99\/s.*/)![0]);
   // 99 arrivals, at 2.01 s to 2.99 s, in 4 s of measured time.
   const [row] = rows('part', 'workloads.csv');
   assert.deepEqual([row.rate, row.rate_active], ['24.75', '99']);
@@ -75,11 +86,16 @@ test('validate names an unknown metric, an unknown label and pods that do not fi
 thresholds:
   - { metric: apiserver_request_duration_second, expect: p99 < 1s }
   - { metric: 'apiserver_request_duration_seconds{verbs="GET"}', expect: p99 < 1s }\n`;
-  const { code, err } = await call(['validate', file('wrong.yaml', text)]);
-  assert.equal(code, 104);
-  assert.match(err, /no metric `apiserver_request_duration_second`[\s\S]*duration_seconds/);
-  assert.match(err, /no label `verbs`/);
-  assert.match(err, /9000 pods do not fit: 30 nodes × 110 pods \(maxPods\) = 3300/);
+  const err = assertRefused(
+    await call(['validate', file('wrong.yaml', text)]),
+    104,
+    'WT1305',
+    'WT1305',
+    // Slots, CPU and memory are each too few.
+    ...Array(3).fill('WT1306'),
+  );
+  assert.match(err, /duration_second`.*duration_seconds.*`verbs`.*9000.*3300/s);
+  record(err);
 });
 
 test('validate reports unknown label values and pod requests that fit on no node', async () => {
@@ -89,12 +105,17 @@ workload: [{ name: writers, op: put, rate: 9/s }]
 thresholds:
   - { metric: '${PUTS}{workload="writer",op="put"}', expect: p99 < 1s }
   - { metric: 'apiserver_request_duration_seconds{verb="get",resource="pods"}', expect: p99 < 1s }\n`;
-  const { out, err } = await call(['validate', file('values.yaml', text)]);
-  assert.match(out, /4 errors/, err);
-  assert.match(err, /no series with workload="writer"[\s\S]*writers/);
-  assert.match(err, /no series with verb="get"[\s\S]*GET/);
-  assert.match(err, /request 150 cores of CPU, but 30 nodes have 120 cores[\s\S]*38 nodes/);
-  assert.match(err, /a pod of a does not fit on any node: it requests 9 GiB of memory/);
+  const err = assertRefused(
+    await call(['validate', file('values.yaml', text)]),
+    104,
+    'WT1305',
+    'WT1305',
+    'WT1306',
+    'WT1306',
+  );
+  for (const facts of [/"writer".*writers/s, /"get".*GET/s, /150 .*120 .*38 /s, /9 GiB/])
+    assert.match(err, facts);
+  record(err);
 });
 
 test('the metric catalog has every metric name that appears in the models', () => {
@@ -130,5 +151,7 @@ test('run on a kubeadm file points to import', async () => {
   assert.equal(code, 104);
   assert.match(err, /wavetank import \S+kubeadm.yaml/);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

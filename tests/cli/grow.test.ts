@@ -2,10 +2,16 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { above, assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, verdictText } from './answer-text.ts';
 import { call, temporaryFolder } from './support.ts';
+import { assertRefused, capacityOf, comparisonOf, diagnosisOf, sizeOf } from './typed-answers.ts';
 
 const test = suite('cli: --grow');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
+const GIB = 2 ** 30;
 const file = join(folder, 'cluster.yaml');
 writeFileSync(
   file,
@@ -30,17 +36,29 @@ const wavetank = (command: string, ...more: string[]) =>
 test.after(remove);
 
 test('size plans for the high forecast, with equal results for --grow and --nodes', async () => {
-  const { code, out, err } = await wavetank('size', '--grow', '4', '--details');
-  assert.equal(code, 0, err);
+  const printed = await wavetank('size', '--grow', '4');
+  assert.equal(printed.code, 0, printed.err);
+  const found = sizeOf(printed);
   // (4.5 GiB x 1.33 + 1 GiB) / 0.7 is 10 GiB. With fixed unexplained memory, 8 GiB would do.
-  assert.match(out, /^1 host of 2 vCPUs and 16 GiB for 8 nodes and 16 pods/);
-  assert.match(out, /1\.\d+ GiB to 4\.\d+ GiB[\s\S]*unexplained 9\d %/);
-  const byNodes = await wavetank('size', '--nodes', '8', '--details');
-  assert.equal(byNodes.out.split('Files and command')[0], out.split('Files and command')[0]);
+  assertShape(found, {
+    size: { hosts: 1, cores: 2, memoryGiB: 16 },
+    cluster: { nodes: 8, pods: 16 },
+    forecast: including({
+      component: 'kube-apiserver',
+      bytes: { low: between(GIB, 2 * GIB), high: between(4 * GIB, 5 * GIB) },
+    }),
+  });
+  const { memory } = found.causes!.find(({ component }) => component === 'kube-apiserver')!;
+  assertShape(memory.causes[0], { name: 'unexplained', amount: above(0.9 * memory.total) });
+  assert.deepEqual(
+    { ...sizeOf(await wavetank('size', '--nodes', '8')), command: found.command },
+    found,
+  );
+  record(answerText(printed));
 });
 
 test('size simulates the recommended disk instead of the imported one', async () => {
-  const { code, out, err } = await wavetank(
+  const printed = await wavetank(
     'size',
     '-s',
     'etcd.walDisk={ fsync: 2s }',
@@ -50,12 +68,16 @@ test('size simulates the recommended disk instead of the imported one', async ()
     '2',
     '--details',
   );
-  assert.equal(code, 0, err);
-  assert.match(out, /One disk replaces the scenario's `walDisk`/);
+  // With the imported disk, the threshold of 1 s would fail.
+  assert.equal(printed.code, 0, printed.err);
+  assertShape(sizeOf(printed), {
+    missed: [],
+    cautions: including((text: string) => text.includes('`walDisk`')),
+  });
 });
 
 test('capacity grows the cluster by default, and its report counts all runs', async () => {
-  const { code, out, err } = await wavetank(
+  const printed = await wavetank(
     'capacity',
     '--uncertainty',
     '0',
@@ -65,27 +87,43 @@ test('capacity grows the cluster by default, and its report counts all runs', as
     'report',
     '--details',
   );
-  assert.equal(code, 0, err);
+  assert.equal(printed.code, 0, printed.err);
+  const { cluster, oomKilled, bottlenecks, cautions } = capacityOf(printed);
   // Each node adds 0.5 GiB to a base of about 0.5 GiB.
-  assert.match(out, /the observed size[\s\S]*Capacity: 7[.\d]*x, 1[45] nodes[\s\S]*OOM-killed/);
+  assertShape(cluster, { grow: between(7, 8), nodes: between(14, 15) });
+  assert.equal(oomKilled, 'kube-apiserver/0');
   // The search starts at the estimate, so memory is almost full at every value that it tries.
-  assert.match(out, /Bottleneck: Memory of control-plane/);
+  assertShape(bottlenecks?.[0], { kind: 'memory', name: 'control-plane/0' });
   // The plan is for a smaller cluster than the limit, so the caution names the size that it means.
-  assert.match(out, /At 7\.\dx the observed size/);
+  assert.match(cautions!.join(), /\b7\.\dx/);
   const [header] = readFileSync(join(folder, 'capacity', 'report.html'), 'utf8').split('</header>');
-  assert.match(header, /\d+ runs in total/);
+  record(verdictText(printed), header.match(/[^<>]*\d runs[^<>]*/)?.[0]);
 });
 
 test('run and compare print the size of the grown cluster', async () => {
-  assert.match((await wavetank('run', '--grow', '0.5')).out, /Cluster: 1 node and 2 pods/);
-  const { out, err } = await wavetank('compare', '--grow', '3');
-  assert.match(err, /2 nodes and 4 pods with 6 nodes and 12 pods/);
-  assert.match(out, /kube-apiserver\/0 memory +max +1\.\d+ GiB +3\.\d+ GiB/);
+  const ran = await wavetank('run', '--grow', '0.5');
+  assertShape(
+    diagnosisOf(ran).health,
+    including({ kind: 'nodes', wanted: 1 }, { kind: 'pods', wanted: 2 }),
+  );
+  const compared = await wavetank('compare', '--grow', '3');
+  assertShape(
+    comparisonOf(compared).changes,
+    including({
+      kind: 'memory',
+      component: 'kube-apiserver',
+      before: between(GIB, 2 * GIB),
+      after: between(3 * GIB, 4 * GIB),
+    }),
+  );
+  record(answerText(ran), compared.err);
 });
 
 test('rejects a factor of 0, and --grow with --nodes', async () => {
-  assert.match((await wavetank('run', '--grow', '0')).err, /a factor above 0/);
-  assert.match((await wavetank('size', '--grow', '2', '--nodes', '9')).err, /cannot be used with/);
+  record(assertRefused(await wavetank('run', '--grow', '0'), 2));
+  record(assertRefused(await wavetank('size', '--grow', '2', '--nodes', '9'), 2));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

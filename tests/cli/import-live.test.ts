@@ -7,10 +7,13 @@ import { roleYaml } from '../../src/cli/live/resources.ts';
 import { loadObservation } from '../../src/cli/observed/load.ts';
 import { filesBelow, readTextChunks } from '../../src/host/index.ts';
 import { casePath } from '../import/dumps.ts';
+import { wordingOf } from '../support/wording.ts';
 import { cluster, fail, importWith, list } from './fake-kubectl.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+import { assertRefused } from './typed-answers.ts';
 
 const test = suite('cli: import --cluster');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const [saved, again] = ['saved', 'again/cluster.yaml'].map((name) => join(folder, name));
 const leases = ['10:00:00', '10:00:05', '10:00:09', '09:30:00'].map((time) => ({
@@ -64,14 +67,14 @@ test('nodes that a broken list did not reach are added from the metrics', async 
 */nodes*continue*) ${fail('Error from server (Expired): too old')} ;;`;
   const { yaml, err } = await importWith(folder, cluster(cases));
   assert.match(yaml, /name: unlisted\s+count: 2/, err);
-  assert.match(yaml, /could not list nodes after the first 1/);
+  assert.match(yaml, /unread-kind,?\s+text: .*nodes\D+1\b/);
 });
 
 test('scrapes the scheduler and the controller manager of EKS twice', () => {
   for (const name of ['ksh', 'kcm']) {
     assert.equal(three.requests.filter((line) => line.includes(`${EKS}/${name}/`)).length, 2);
   }
-  assert.match(three.err, /skipped \(not reachable through kubectl\): \/metrics of etcd\n/);
+  assert.match(three.err, /\/metrics.*etcd\n/);
 });
 
 test('a saved capture gives the same bytes, and holds no secret', async () => {
@@ -97,8 +100,8 @@ test('compare-cluster reads the scrapes of a capture with their times', async ()
 test('--save replaces nothing, and says so before it reads the cluster', async () => {
   const { code, err, requests } = await importWith(folder, THREE, ['--save', saved]);
   assert.deepEqual([code, requests], [2, ['']]);
-  assert.match(err, /WT8013 .* is not empty/);
-  assert.match((await call(['import', 'a.json', '--save', 'b'])).err, /--save needs --cluster/);
+  assert.match(err, /WT8013/);
+  record(err, assertRefused(await call(['import', 'a.json', '--save', 'b']), 2));
 });
 
 test('a capture with a missing file, or with a path outside it, is refused', async () => {
@@ -107,20 +110,21 @@ test('a capture with a missing file, or with a path outside it, is refused', asy
   rmSync(join(saved, JSON.parse(text).pages[0].file));
   assert.match((await call(['import', saved, '--out', '-'])).err, /WT8001 .*0001-nodes/);
   writeFileSync(index, text.replace('objects/', '../'));
-  assert.match((await call(['import', saved, '--out', '-'])).err, /WT8092 .* is damaged/);
+  record(assertRefused(await call(['import', saved, '--out', '-']), 2, 'WT8092'));
 });
 
 test('files beside the cluster are not saved, and both imports say so', async () => {
   const [directory, file] = [join(folder, 'beside'), casePath('talos.yaml')];
   const live = await importWith(folder, cluster(''), [file, '--save', directory, '--elapsed=5m']);
   assert.match(live.err, /again: .*wavetank import \S+beside \S+talos.yaml --elapsed 300s\n/);
-  assert.match(live.err, /warning: --save did not copy \S+talos.yaml/);
+  assert.match(live.err, /warning: --save .*talos.yaml/);
   const offline = (...files: string[]) =>
     call(['import', directory, ...files, '--name=cluster', '--out=-']);
-  assert.match((await offline()).err, /warning: .* first imported with talos.yaml/);
+  const [warning] = /warning: .* talos.yaml.*/.exec((await offline()).err)!;
+  record(warning);
   const whole = await offline(file);
   assert.equal(whole.out, live.yaml);
-  assert.doesNotMatch(whole.err, /first imported/);
+  assert.ok(!whole.err.includes(warning));
 });
 
 test('the help and the guide give the same role', async () => {
@@ -128,5 +132,7 @@ test('the help and the guide give the same role', async () => {
   assert.ok((await call(['import', '--help'])).out.includes(indented));
   assert.ok(readFileSync(join(ROOT, 'docs/reference/import.md'), 'utf8').includes(indented));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

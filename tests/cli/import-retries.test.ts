@@ -62,7 +62,7 @@ test('a list that always expires keeps what was read, as a gap', async () => {
     folder,
     cluster(`${SECOND_PAGE}) ${fail(EXPIRED)} ;;`),
   );
-  assert.match(yaml, /could not list nodes after the first 1 \(Expired\)/);
+  assert.match(yaml, /unread-kind,?\s+text: .*nodes\D+1 \(Expired\)/);
   assert.equal(limitsOf(requests, 'nodes').length, 10);
 });
 
@@ -102,8 +102,8 @@ test('kinds that cannot be read are gaps, and the later ones are read', async ()
 */example.com/*) echo '<html>hunter2' ;;`;
   const { code, yaml, err, requests } = await importWith(folder, cluster(cases));
   assert.equal(code, 0, err);
-  assert.match(yaml, /could not list hooked.example.com \(the conversion webhook failed\)/);
-  assert.match(err, /skipped \(the response is not JSON\): as.example.com, .*es.example.com/);
+  assert.match(yaml, /unread-kind,?\s+text: .*hooked.example.com.*webhook/);
+  assert.match(err, /JSON.*: as.example.com, .*es.example.com/);
   assert.match(yaml, /kind: CustomResource, name: things/);
   assert.deepEqual(
     broken.map((name) => limitsOf(requests, name).length),
@@ -117,7 +117,7 @@ test('if the server goes away, the capture ends with what it has', async () => {
   const { code, yaml, err, requests } = await importWith(folder, script);
   assert.equal(code, 0, err);
   assert.match(yaml, BOTH);
-  assert.match(yaml, /could not list pods, services, /);
+  assert.match(yaml, /unread-kind,?\s+text: .*pods, services, /);
   assert.deepEqual(limitsOf(requests, 'services'), []);
 });
 

@@ -2,10 +2,14 @@ import * as assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { above, assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
-import { pointOf } from './typed-answers.ts';
+import { assertRefused, pointOf, replayOf, sizeOf, warningsOf } from './typed-answers.ts';
 
 const test = suite('cli: import and replay');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const example = (name: string) => join(ROOT, 'examples', 'import', name);
 
 test('import writes a valid scenario and counts used and skipped objects', async () => {
@@ -15,11 +19,8 @@ test('import writes a valid scenario and counts used and skipped objects', async
     const files = [example('cluster.json'), example('kubeadm.yaml')];
     const imported = await call(['import', ...files, '--out', out]);
     assert.equal(imported.code, 0, imported.err);
-    assert.match(
-      imported.out,
-      /^The scenario has 5 nodes\.\n {2}20 objects read, 18 used, 2 skipped\n/,
-    );
-    assert.match(imported.out, /object 16 \(Voucher\): unknown kind/);
+    assert.match(imported.out, /16 \(Voucher\)/);
+    record(answerText(imported));
     assert.equal((await call(['validate', out])).code, 0);
     const run = await call(['run', out, '--out', join(path, 'results')]);
     assert.equal(run.code, 0, 'the SLOs of an idle cluster can be decided');
@@ -28,7 +29,13 @@ test('import writes a valid scenario and counts used and skipped objects', async
     const stdout = await call(['import', ...files, '--out', '-', '--name', 'cluster']);
     assert.equal(stdout.out, readFileSync(out, 'utf8'));
     const json = await call(['import', ...files, '--out', out, '-o', 'json']);
-    assert.equal(JSON.parse(json.out).kinds[0].kind, 'ClusterConfiguration');
+    const { kinds }: { kinds: { kind: string; read: number; used: number }[] } = JSON.parse(
+      json.out,
+    );
+    assert.equal(kinds[0].kind, 'ClusterConfiguration');
+    const total = (key: 'read' | 'used') => kinds.reduce((sum, one) => sum + one[key], 0);
+    assert.deepEqual([total('read'), total('used')], [20, 18]);
+    assertShape(kinds, including({ kind: 'ReplicaSet', used: 0 }));
   } finally {
     remove();
   }
@@ -40,8 +47,14 @@ test('size keeps the single host of a dump, and repeats its gap', async () => {
     const out = join(path, 'cluster.yaml');
     await call(['import', join(ROOT, 'tests/testdata/import/one-host.yaml'), '--out', out]);
     const sized = await call(['size', out, '--estimate', '--out', join(path, 'size')]);
-    assert.match(sized.out, /\b1 host\b/, sized.err);
-    assert.match(sized.out, /Import gap: There are no metrics/);
+    assert.equal(sizeOf(sized).size.hosts, 1);
+    const gap = warningsOf(await call(['validate', out])).find(
+      ({ code }) => code === 'import-gap',
+    )!;
+    assertShape(
+      sizeOf(sized).warnings,
+      including((text) => text.includes(gap.message)),
+    );
   } finally {
     remove();
   }
@@ -57,8 +70,7 @@ test('import overwrites only scenarios, and needs --partial for a truncated dump
     assert.match(over.err, /WT8013/);
     const out = join(path, 'out.yaml');
     const cut = await call(['import', dump, '--out', out]);
-    assert.equal(cut.code, 104);
-    assert.match(cut.err, /the file ends in the middle of object \d+/);
+    record(assertRefused(cut, 104));
     assert.equal(existsSync(out), false);
     assert.equal((await call(['import', dump, '--out', out, '--partial'])).code, 0);
     assert.equal(existsSync(out), true);
@@ -85,13 +97,15 @@ test('an imported unschedulable pod is counted, and explain-pod gives the reason
     const { pods } = pointOf(run);
     assert.deepEqual([pods?.created, pods?.unscheduled], [1, 1]);
     const explained = await call(['explain-pod', out, 'huge']);
-    assert.match(explained.out, /Pending.*one attempt.*Insufficient cpu = 1 node\n/s);
+    assertShape(pods?.reasons, [{ reason: 'NodeResourcesFit: Insufficient cpu', pods: 1 }]);
+    record(explained.out);
     const gone = await call(['explain-pod', out, 'hugo']);
-    assert.match(gone.err, /this run has no pod named 'hugo'\n.*default\/huge/);
+    assert.match(gone.err, /'hugo'.*default\/huge/s);
     const other = await call(['explain-pod', out, 'huge-7d9f6c-x2k4p']);
-    assert.match(other.err, /for example default\/huge\n.*created during the run.*names/s);
+    assert.match(other.err, /default\/huge/);
     const elsewhere = await call(['explain-pod', path, 'huge']);
-    assert.match(elsewhere.err, /has no pods\.csv\n.*`kubernetes:`/);
+    for (const refused of [gone, other, elsewhere]) assert.equal(refused.code, 2);
+    record(gone.err, other.err, elsewhere.err);
   } finally {
     remove();
   }
@@ -113,9 +127,11 @@ test('explain-pod reports pods deleted before or after binding, and image errors
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'gone' }, kubernetes }));
     assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
-    assert.match(await explained('huge'), /deleted before it was bound\n.*deleted +3\.0/s);
-    assert.match(await explained('small'), /ran on node-0 and was deleted\n/);
-    assert.match(await explained('stuck'), /is on node-0: ErrImageNeverPull\n/);
+    const [huge, small, failed] = await Promise.all(['huge', 'small', 'stuck'].map(explained));
+    assert.match(huge, /deleted +3\.0/);
+    assert.match(small, /node-0/);
+    assert.match(failed, /node-0: ErrImageNeverPull\n/);
+    record(huge, small, failed);
   } finally {
     remove();
   }
@@ -138,7 +154,8 @@ test('explain-pod reports that a pod is waiting for its volumes', async () => {
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'disk' }, kubernetes }));
     assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
     const { out: said } = await call(['explain-pod', out, 'db-0']);
-    assert.match(said, /is assigned to node-0 and waits for its volumes\n/);
+    assert.match(said, /node-0.*volume/);
+    record(said);
   } finally {
     remove();
   }
@@ -166,11 +183,17 @@ test('explain-pod reports completed, preempted and gated pods', async () => {
     writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'fates' }, kubernetes }));
     assert.equal((await call(['run', scenario, '--replications=2', '--out', out])).code, 0);
     const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
-    assert.match(await explained('pod/done'), /is on node-0: Completed\n/);
-    assert.match(await explained('low'), /was deleted: PreemptionByScheduler\n/);
-    assert.match(await explained('gated'), /is Pending: SchedulingGated\n/);
+    for (const [pod, reason] of [
+      ['pod/done', 'Completed'],
+      ['low', 'PreemptionByScheduler'],
+      ['gated', 'SchedulingGated'],
+    ]) {
+      const [first] = (await explained(pod)).split('\n');
+      assert.ok(first.includes(reason), first);
+      record(first);
+    }
     const other = await call(['explain-pod', out, 'low', '--replication', '7']);
-    assert.match(other.err, /another run.*add --point 0 --replication 0\n/);
+    assert.match(other.err, /--point 0 --replication 0\n/);
   } finally {
     remove();
   }
@@ -183,11 +206,9 @@ test('replay runs a trace and reports how many pods were created and scheduled',
     const argv = ['replay', example('arrivals.csv'), '--window', '0s..4s', '--out', out];
     const printed = await call([...argv, '--files', 'runs,pods', '-s', 'horizon=20s']);
     assert.equal(printed.code, 0, printed.err);
-    assert.match(printed.err, /4 rows, 2 used: 4 pods, 0 loads\n {2}2 skipped: after the window/);
-    assert.match(
-      printed.out,
-      /4 calls accepted, 0 rejected\n {2}4 pods created: 4 placed, 0 unsch/,
-    );
+    assertShape(replayOf(printed), { accepted: 4, rejected: [] });
+    assertShape(pointOf(printed).pods, { created: 4, unscheduled: 0 });
+    record(printed.err, answerText(printed));
     assert.match(readFileSync(join(out, 'manifest.json'), 'utf8'), /replay .*--window 0s\.\.4s/);
     assert.match(readFileSync(join(out, 'pods.csv'), 'utf8'), /jobs\/report/);
   } finally {
@@ -215,20 +236,20 @@ test('replay reads --nodes and rejects a --scenario without Kubernetes', async (
 
 test('replay rejects an unknown trace format and invalid options', async () => {
   const none = await call(['replay', example('kubeadm.yaml')]);
-  assert.equal(none.code, 104);
-  assert.match(none.err, /unknown trace format/);
-  assert.notEqual((await call(['replay', 'x', '--window', '2h..1h'])).code, 0);
-  assert.match((await call(['replay', 'x', '--window', '1d..23h'])).err, /starts before it ends/);
-  assert.notEqual((await call(['replay', 'x', '--scale', '-1'])).code, 0);
-  const missing = await call(['replay']);
-  assert.match(missing.err, /no trace was given/);
+  record(assertRefused(none, 104));
+  // The trace exists, so only the flag can be the mistake.
+  for (const flag of ['--window=2h..1h', '--window=1d..23h', '--scale=-1'])
+    record(
+      assertRefused(await call(['replay', example('arrivals.csv'), '--print-config', flag]), 2),
+    );
+  record(assertRefused(await call(['replay']), 2, 'WT8001'));
 });
 
 test('import prints progress only if it is slow', async () => {
   const argv = ['import', example('cluster.json'), '--out', '-'];
   let nowMs = 0;
   const slow = await call(argv, { nowMs: () => (nowMs += 3000) });
-  assert.match(slow.err, /^import: \d+ %, 0 MB read\n(.*\n)*import: building the scenario\n/);
+  assert.match(slow.err, /^import: \d+ %/);
   assert.doesNotMatch((await call(argv, { nowMs: () => 0 })).err, /import: /);
 });
 
@@ -242,10 +263,7 @@ test('import refuses to write a scenario above the 16 MB input limit', async () 
       writeFileSync(dump, JSON.stringify(pod));
       return call(['import', dump, '--out', out]);
     };
-    assert.match(
-      (await importWith(17)).err,
-      /would be 17 MB: at most 16 MB\n.*and a subset of the na/,
-    );
+    assert.match(assertRefused(await importWith(17), 104), /17 MB.*16 MB/);
     assert.equal((await importWith(9)).code, 0);
     assert.equal((await call(['validate', out])).code, 0);
   } finally {
@@ -262,10 +280,9 @@ test('replay reports the status codes of rejected calls', async () => {
       readFileSync(example('audit.jsonl'), 'utf8').replaceAll('configmap', 'secret'),
     );
     const argv = ['replay', log, '-s', 'horizon=20s', '--out', join(path, 'out')];
-    assert.match(
-      (await call(argv)).out,
-      /calls accepted, (\d+) rejected \(404: \1\)\n {2}404 does not mean overload/,
-    );
+    const printed = await call(argv);
+    assertShape(replayOf(printed).rejected, [{ outcome: '404', calls: above(0) }]);
+    record(answerText(printed));
   } finally {
     remove();
   }
@@ -277,17 +294,15 @@ test('replay adds the warm-up to the horizon and counts pods that arrive too lat
     Number(/^horizon: (\d+)s/m.exec((await call([...argv, '-s', warmup])).out)?.[1]);
   assert.equal((await horizonS('warmup=65s')) - (await horizonS('warmup=10s')), 55);
   // Four of the 15 pods arrive in the first 4 s.
-  assert.match(
-    (await call([...argv, '-s', 'horizon=14s'])).err,
-    /11 pods arrive after the horizon/,
-  );
-  assert.match((await call([...argv, '--nodes', example('kubeadm.yaml')])).err, /no nodes in/);
+  const { err } = await call([...argv, '-s', 'horizon=14s']);
+  assert.match(err, /\b11 pods/);
+  record(err, assertRefused(await call([...argv, '--nodes', example('kubeadm.yaml')]), 104));
 });
 
 test('replay rejects a trace above the maximum run length and suggests --window', async () => {
   // The 8.5 s trace is slowed down by a factor of ten million.
   const argv = ['replay', example('arrivals.csv'), '--time-scale', '0.0000001', '--print-config'];
-  assert.match((await call(argv)).err, /WT1110 the trace covers 984 days.*\n.*--window/);
+  assert.match(assertRefused(await call(argv), 2, 'WT1110'), /984 days.*--window/s);
   assert.equal((await call([...argv, '-s', 'horizon=20s'])).code, 0);
 });
 
@@ -311,11 +326,13 @@ test('the import summary merges the smaller custom resource kinds into one row',
         .map(({ kind }) => `${kind} `)
         .join(''),
     );
-    assert.match(out, / 30 objects read.*\n +20 smaller custom kinds +20 +20 +0 .*--output json/s);
+    assert.match(out, /\n +20 \D+ +20 +20 +0 /);
     assert.equal(JSON.parse((await call([...argv, '--output', 'json'])).out).kinds.length, 30);
   } finally {
     remove();
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -43,7 +43,7 @@ test("bundled scenarios are found from any directory, and the user's file comes 
     assert.equal(findScenario('examples/tour.yaml', ROOT), join(ROOT, 'examples/tour.yaml'));
     mkdirSync('tour');
     assert.equal((await call(['run', 'tour', '--print-config'])).code, 0);
-    assert.match((await call(['run', 'fsync-swep'])).err, /Did you mean fsync-sweep\?/);
+    assert.match((await call(['run', 'fsync-swep'])).err, /fsync-sweep/);
     writeFileSync('fsync-sweep', 'mine');
     assert.equal(findScenario('fsync-sweep', ROOT), 'fsync-sweep');
   } finally {

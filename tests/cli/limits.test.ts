@@ -4,9 +4,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { defaultFolder } from '../../src/cli/results.ts';
+import { wordingOf } from '../support/wording.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
+import { assertRefused } from './typed-answers.ts';
 
 const test = suite('cli: limits and hostile text');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const HEAD =
   'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\nhorizon: 1s\n' +
   'warmup: 100ms\nreplications: 1\n';
@@ -33,34 +36,32 @@ async function ran(
 test('too many pods or runs, and objects past their limits, are refused', async () => {
   const pods = '{ kind: Deployment, name: a, copies: 1000, replicas: 1000000 }';
   const sweep = ['-s', 'network.peerRtt=lin(1ms,5ms,1000)', '--seeds', '10000'];
-  const cases: readonly (readonly [RegExp, string, string, ...string[]])[] = [
-    [/too many pods in total/, 'run', `${HEAD}kubernetes: { objects: [${pods}] }`],
+  // The importers' errors have no codes.
+  const cases: readonly (readonly [codes: readonly string[], string, string, ...string[]])[] = [
+    [['WT1007'], 'run', `${HEAD}kubernetes: { objects: [${pods}] }`],
     ...[
       `load: [{ name: l, create: ${pods} }]`,
       'load: [{ name: l, churn: { pods: 1000000000/s } }]',
       'objects: [{ kind: Deployment, name: a, copies: 1000 }], load: [{ name: l, scale: { target: a, replicas: 1000000 } }]',
       'agents: [{ name: a, kind: deployment, count: 1000000000, lists: [pods] }]',
-    ].map((part) => [/too many pods in total/, 'run', `${HEAD}kubernetes: { ${part} }`] as const),
+    ].map((part) => [['WT1007'], 'run', `${HEAD}kubernetes: { ${part} }`] as const),
     [
-      /WT1007/,
+      ['WT1007'],
       'run',
       `${HEAD}kubernetes: { load: [{ name: l, churn: { pods: 1/s, namespaces: 1000000000 } }] }`,
     ],
     [
-      /WT1007/,
+      ['WT1007'],
       'run',
       `${HEAD}kubernetes: { kubeAPIServer: { priorityLevels: [{ name: l, queues: 1000000000 }] } }`,
     ],
-    [/too many runs/, 'sweep', HEAD, ...sweep],
-    [/too many pods in total/, 'replay', `time,cpu,replicas\n${'0,1,1000000\n'.repeat(11)}`],
-    [/nested deeper/, 'import', '['.repeat(200_000)],
-    [/nested deeper/, 'import', `a: ${'['.repeat(200_000)}`],
+    [['WT1602'], 'sweep', HEAD, ...sweep],
+    [[], 'replay', `time,cpu,replicas\n${'0,1,1000000\n'.repeat(11)}`],
+    [[], 'import', '['.repeat(200_000)],
+    [[], 'import', `a: ${'['.repeat(200_000)}`],
   ];
-  for (const [message, command, text, ...more] of cases) {
-    const { code, err } = await ran(command, text, ...more);
-    assert.equal(code, 104, err);
-    assert.match(err, message);
-  }
+  for (const [codes, command, text, ...more] of cases)
+    record(assertRefused(await ran(command, text, ...more), 104, ...codes));
 });
 
 test('control characters in names are refused, and never reach the terminal', async () => {
@@ -127,5 +128,7 @@ test('init quotes the file in the command that it suggests', async () => {
   const { out } = await call(['init', join(path, 'a $(b).yaml')]).finally(remove);
   assert.match(out, /wavetank run '[^']+a \$\(b\)\.yaml'\n/);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

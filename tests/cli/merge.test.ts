@@ -4,10 +4,14 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { DirectoryStore } from '../../src/cli/workbench/run-store.ts';
 import { assignShards } from '../../src/cli/workbench/shards.ts';
+import { wordingOf } from '../support/wording.ts';
+import { verdictText } from './answer-text.ts';
 import { GOOD } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
+import { assertRefused, summaryOf } from './typed-answers.ts';
 
 const test = suite('cli: sweep shards');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const at = (...names: string[]) => join(folder, ...names);
 writeFileSync(at('disk.csv'), 'latency_us\n900\n1000\n1200\n');
@@ -41,7 +45,7 @@ test.before(async () => {
   for (const i of [1, 2, 3]) {
     const printed = await sweep(`part-${i}`, '--shard', `${i}/3`);
     assert.equal(printed.code, 0, printed.err);
-    assert.match(printed.out, /^Shard \d of 3: \d of 12 runs/);
+    assert.match(verdictText(printed), RegExp(`${i}\\D+3\\D+\\d\\D+12\\b`));
   }
 });
 test.after(remove);
@@ -58,7 +62,7 @@ test('merged shards are byte-identical to an unsharded sweep', async () => {
   cpSync(at('disk.bak'), at('disk.csv'));
   cpSync(at('small.bak'), at('small.yaml'));
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.out, /Points/);
+  assert.equal(summaryOf(printed).points.length, 6);
   const whole = contents('whole');
   assert.ok('metrics.csv' in whole && 'manifest.json' in whole);
   assert.deepEqual(contents('merged'), whole);
@@ -80,11 +84,10 @@ test('every run is assigned to one shard, and shards are balanced', () => {
 test('merge reports a missing shard with the command to run it, and gives no results', async () => {
   const argv = ['merge', at('part-1'), at('part-3'), '--out', at('hole')];
   const printed = await call(argv);
-  assert.equal(printed.code, 2);
-  assert.match(printed.err, /WT8055 3 of 8 runs are missing, from shard 2 of 3/);
-  assert.match(printed.err, /npx wavetank sweep .* --seeds 2 --shard 2\/3/);
-  assert.match((await call(['check', at('hole')])).err, /contains no results/);
-  assert.match((await call(['check', at('part-1')])).err, /one shard of a sweep.*\n.*merge/);
+  record(assertRefused(printed, 2, 'WT8055'));
+  assert.match(printed.err, /--seeds 2 --shard 2\/3/);
+  for (const name of ['hole', 'part-1'])
+    record(assertRefused(await call(['check', at(name)]), 2, 'WT8033'));
 });
 
 test('merge accepts identical duplicates of a run and rejects differing ones', async () => {
@@ -98,28 +101,21 @@ test('merge accepts identical duplicates of a run and rejects differing ones', a
   assert.ok(result !== null);
   store.save({ ...result, digest: '0' });
   const printed = await call(['merge', ...parts, '--out', at('differ')]);
-  assert.equal(printed.code, 2);
-  assert.match(
-    printed.err,
-    /WT8054 the same run has two different results: '.*part-1.*' and '.*again/,
-  );
+  assert.match(assertRefused(printed, 2, 'WT8054'), /part-1.*again/);
 });
 
 test('merge rejects shards of another sweep or version, and non-shard directories', async () => {
   await sweep('other', '--seed', 'x', '--shard', '2/3');
   const other = await call(['merge', at('part-1'), at('other'), '--out', at('x')]);
-  assert.match(
-    other.err,
-    /WT8053 .* shards of different sweeps\n.*\n.*1\/3\n.*--seed x --shard 2\/3/,
-  );
+  record(assertRefused(other, 2, 'WT8053'));
   const text = readFileSync(at('part-2', 'shard.json'), 'utf8');
   mkdirSync(at('old'));
   writeFileSync(at('old', 'shard.json'), text.replace(/"version": ".*"/, '"version": "0.0.9"'));
   const old = await call(['merge', at('part-1'), at('old'), '--out', at('x')]);
-  assert.match(old.err, /WT8052 .*version 0\.0\.9.*, and '.*part-1' by version/);
+  assert.match(assertRefused(old, 2, 'WT8052'), /0\.0\.9.*part-1/);
   writeFileSync(at('old', 'shard.json'), text.slice(0, 100));
-  assert.match((await call(['merge', at('old')])).err, /WT8051 .*cannot be read/);
-  assert.match((await call(['merge', at('whole')])).err, /WT8051 .*not a shard of a sweep/);
+  assertRefused(await call(['merge', at('old')]), 2, 'WT8051');
+  record(assertRefused(await call(['merge', at('whole')]), 2, 'WT8051'));
 });
 
 test('if the keys cannot be computed, runs are found by point and checked by hash', async () => {
@@ -136,16 +132,16 @@ test('if the keys cannot be computed, runs are found by point and checked by has
   assert.equal((await merge('placed', (text) => text)).code, 0);
   assert.equal(contents('placed')['metrics.csv'], contents('whole')['metrics.csv']);
   const wrong = await merge('misplaced', (text) => text.replace('1000us', '2000us'));
-  assert.match(wrong.err, /WT8053 the runs of the shards differ/);
+  assertRefused(wrong, 2, 'WT8053');
 });
 
 test('rejects an invalid --shard, and --shard with --until', async () => {
   for (const shard of ['0/3', '4/3', '1', 'a/b']) {
-    const printed = await sweep('x', '--shard', shard);
-    assert.equal(printed.code, 2, shard);
-    assert.match(printed.err, /Expected the shard and the shard count/);
+    record(assertRefused(await sweep('x', '--shard', shard), 2));
   }
-  assert.match((await sweep('x', '--shard', '1/2', '--until', 'p99 ±5%')).err, /cannot be used/);
+  record(assertRefused(await sweep('x', '--shard', '1/2', '--until', 'p99 ±5%'), 2));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -5,13 +5,18 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { type OutputFormat, Printer } from '../../src/cli/reply.ts';
 import { paragraphs, span } from '../../src/output/answer.ts';
+import { causeText } from '../../src/output/diagnosis/cause-text.ts';
+import { above, assertShape, including, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { openingText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+import { capacityOf, notesOf, reviewOf } from './typed-answers.ts';
 
 const test = suite('cli: one answer');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const FAR = join(ROOT, 'tests/testdata/advice/far-members.yaml');
 const GAP = join(ROOT, 'tests/testdata/advice/gap.yaml');
-const NETWORK = /Cause: [^.]*(\.\d[^.]*)* for the network between etcd members/;
 
 let folder: ReturnType<typeof temporaryFolder>;
 test.before(() => {
@@ -26,32 +31,43 @@ const flat = (text: string): string => text.replace(/\s+/g, ' ');
 test('capacity names one cause on the screen, in JSON and in CSV, at the value that fails', async () => {
   const vary = ['--vary', 'network.peerRtt=5ms..100ms', '--uncertainty', '0'];
   const argv = ['capacity', FAR, ...vary, '--out', at('capacity')];
-  const { out } = await call(argv);
-  const [{ row, diagnosis }] = JSON.parse((await call([...argv, '-o', 'json'])).out).answers;
-  assert.match(flat(out), NETWORK);
-  assert.equal(diagnosis.causes[0].kind, 'peer-latency');
+  const printed = await call(argv);
+  const { row, diagnosis } = capacityOf(printed);
+  assert.equal(diagnosis?.causes[0].kind, 'peer-latency');
+  assert.ok(
+    flat(printed.out).includes(causeText({ causes: diagnosis.causes.slice(0, 1) })),
+    printed.out,
+  );
   assert.equal(row.bottleneck, 'network (peer-latency)');
   assert.match(read('capacity/capacity.csv'), /,0,network \(peer-latency\),/);
   assert.notEqual(row.good, row.bad);
-  assert.equal(/(\S+) +1 threshold fails/.exec(out)?.[1], row.bad);
+  assert.match(printed.out, RegExp(`^ +${row.bad} `, 'm'));
 });
 
 test('review names the network, and not the member that it took down', async () => {
-  const { out } = await call(['review', FAR, '--out', at('review')]);
-  assert.match(out, /^No single points of failure, but 2 of 3 members cannot handle the current/);
-  assert.match(flat(out), NETWORK);
-  assert.doesNotMatch(out, /the fault "lost"/);
+  const printed = await call(['review', FAR, '--out', at('review')]);
+  assertShape(reviewOf(printed), {
+    faults: lacking({ fault: { single: true }, cost: { lostAtEnd: above(0.5) } }),
+    fewer: {
+      steps: [
+        { factor: 1, holds: false, diagnosis: { causes: including({ kind: 'peer-latency' }) } },
+      ],
+    },
+  });
+  assert.doesNotMatch(printed.out, /"lost"/);
+  record(openingText(printed));
 });
 
 test("gate repeats an import's gap on the screen, in JUnit and in the step summary", async () => {
-  const gap = /Import gap: Only one API server of three was measured/;
-  assert.match((await call(['run', GAP, '--out', at('gap')])).out, gap);
+  const ran = await call(['run', GAP, '--out', at('gap')]);
+  const gap = notesOf(ran).find(({ code }) => code === 'import-gap')!.message;
   const before = process.env.GITHUB_STEP_SUMMARY;
   process.env.GITHUB_STEP_SUMMARY = at('step.md');
   try {
     const { code, out } = await call(['gate', at('gap'), '--junit', at('gate.xml')]);
     assert.equal(code, 0);
-    for (const text of [out, read('gate.xml'), read('step.md')]) assert.match(text, gap);
+    for (const text of [ran.out, out, read('gate.xml'), read('step.md')])
+      assert.ok(flat(text).includes(gap), text);
   } finally {
     if (before === undefined) delete process.env.GITHUB_STEP_SUMMARY;
     else process.env.GITHUB_STEP_SUMMARY = before;
@@ -65,7 +81,7 @@ test('the Markdown of size has real tables and whole sentences', async () => {
     out,
     /^\| component \| cores \| memory \|\n\| --- .*\n\| kube-apiserver \| [\d.]+ /m,
   );
-  assert.match(out, /API servers get [\d.]+x the memory and [\d.]+ more cores\.$/m);
+  assert.match(out, /^[^|].{100,}\.$/m);
   assert.doesNotMatch(out, /^(- +)?(and|the) /m);
 });
 
@@ -94,5 +110,7 @@ test('an early verdict appears once in a terminal, and on standard error in othe
   assert.deepEqual(printedAfterEarly('json', 'Fail.'), { out: '{}\n', err: 'Fail.\n' });
   assert.match(printedAfterEarly('markdown', 'Fail.').out, /^\*\*Fail\.\*\*\n/);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -2,17 +2,22 @@
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { above, assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, notesText, openingText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
+import { capacityOf, pointOf, sizeOf } from './typed-answers.ts';
 
 const test = suite('cli: what piles up');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
+const hours = (low: number, high: number) => between(3600 * low, 3600 * high);
 
 async function wavetank(line: string) {
   const [command, name, ...flags] = line.split(' ');
   const file = join(ROOT, 'tests/testdata/growth', `${name}.yaml`);
   const out = join(folder, `${command}-${name}`);
-  const printed = await call([command, file, ...flags, '--out', out, '--jobs', '1']);
-  return { code: printed.code, out: printed.out.replace(/\s+/g, ' ') };
+  return call([command, file, ...flags, '--out', out, '--jobs', '1']);
 }
 
 test.after(remove);
@@ -21,12 +26,23 @@ test('retained Jobs fail a plan, and the printed retention fits', async () => {
   const own = await wavetank('size retained-jobs');
   assert.equal(own.code, 99);
   // 5 Jobs per second for 24 h, of 3 KB each.
-  assert.match(own.out, /its quota of 2 GiB after 15\.\d+ h.* 1\.3 GB of jobs.*ttlSecondsAfter/);
+  assertShape(sizeOf(own).store, {
+    full: { kind: 'jobs', limit: { bytes: 2 ** 31 }, seconds: hours(15, 16) },
+    kinds: including({ name: 'jobs', objectBytes: between(1.25e9, 1.35e9) }),
+    fix: { changes: [{ ttlSeconds: above(0) }] },
+  });
   const gke = await wavetank('size retained-jobs --provider gke');
   assert.equal(gke.code, 99);
-  assert.match(gke.out, /jobs reach GKE's advised 800 MB for one type after 14\.8 h/);
-  const [set] = /-s \S+/.exec(gke.out)!;
-  const fixed = await wavetank(`size retained-jobs --provider gke --estimate ${set}`);
+  const { full, fix } = sizeOf(gke).store!;
+  assertShape(full, {
+    kind: 'jobs',
+    limit: { of: 'kind', bytes: 800e6, isAdvice: true },
+    seconds: hours(14.75, 14.85),
+  });
+  record(openingText(own), openingText(gke));
+  const fixed = await wavetank(
+    `size retained-jobs --provider gke --estimate -s ${fix!.changes[0].set}`,
+  );
   assert.equal(fixed.code, 0, fixed.out);
 });
 
@@ -46,10 +62,16 @@ for (const [flags, finished] of [
 
 for (const command of ['size', 'capacity']) {
   test(`${command} names the load whose objects nothing deletes`, async () => {
-    const { code, out } = await wavetank(`${command} never-deleted`);
-    assert.equal(code, 99);
+    const printed = await wavetank(`${command} never-deleted`);
+    assert.equal(printed.code, 99);
+    const { store } = command === 'size' ? sizeOf(printed) : capacityOf(printed);
     // 8 GB at 51,200 B per second.
-    assert.match(out, /EKS's 8 GB \(Standard\) after 43\.\d h.*Nothing deletes .* "runs"/);
+    assertShape(store?.full, {
+      limit: { bytes: 8e9, tier: 'Standard' },
+      seconds: hours(43, 44),
+      source: { name: 'runs', keptSeconds: null },
+    });
+    record(openingText(printed));
   });
 }
 
@@ -60,9 +82,13 @@ test('capacity needs no full run to find that own hosts fill up', async () => {
 });
 
 test('run prints when etcd is full', async () => {
-  const { code, out } = await wavetank('run never-deleted -s replications=1');
-  assert.equal(code, 0);
-  assert.match(out, /its quota of 2 GiB after 11\.6 h.*-s kubernetes.load.runs.requests.lifetime=/);
+  const printed = await wavetank('run never-deleted -s replications=1');
+  assert.equal(printed.code, 0);
+  assertShape(pointOf(printed).store, {
+    full: { limit: { bytes: 2 ** 31 }, seconds: hours(11.55, 11.65) },
+    fix: { changes: [{ source: 'runs', field: 'lifetime' }] },
+  });
+  record(answerText(printed));
 });
 
 test('a calibrated cluster has no uptime, and is projected for a week', async () => {
@@ -74,10 +100,17 @@ test('a calibrated cluster has no uptime, and is projected for a week', async ()
 });
 
 test('hourly CronJobs have a mean rate, a burst and a history', async () => {
-  const { code, out } = await wavetank('size hourly-cronjobs --estimate --provider gke');
-  assert.equal(code, 0);
-  assert.match(out, /0\.56 pods\/s on average; 8,000 Jobs stored.* 2,000 pods due at once.* 100 s/);
-  assert.doesNotMatch(out, /not idle|kube-api-qps/);
+  const printed = await wavetank('size hourly-cronjobs --estimate --provider gke');
+  assert.equal(printed.code, 0);
+  assertShape(sizeOf(printed).cronJobs, {
+    meanPodsPerSecond: between(0.555, 0.565),
+    keptJobs: 8000,
+    burstPods: 2000,
+  });
+  // The burst takes 100 s at this limit.
+  assertShape(sizeOf(printed).managed?.limits, including({ unit: 'perSecond', value: 20 }));
+  assert.doesNotMatch(printed.out, /kube-api-qps/);
+  record(answerText(printed), ...notesText(printed));
 });
 
 test('the confirming run contains the burst of CronJobs', async () => {
@@ -92,9 +125,14 @@ test('the confirming run contains the burst of CronJobs', async () => {
 });
 
 test('each custom kind counts as a type of its own', async () => {
-  const { code, out } = await wavetank('size three-kinds --estimate');
-  assert.equal(code, 0);
-  assert.match(out, /objects of one type 150 MB/);
+  const printed = await wavetank('size three-kinds --estimate');
+  assert.equal(printed.code, 0);
+  assertShape(
+    sizeOf(printed).managed?.limits,
+    including({ value: 800e6, demand: between(149.5e6, 150.5e6) }),
+  );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

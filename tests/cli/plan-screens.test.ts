@@ -4,11 +4,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { sizingAnswer } from '../../src/output/index.ts';
-import type { PlanLimit } from '../../src/plan/index.ts';
+import type { ManagedLimit, PlanLimit } from '../../src/plan/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
-import { call, type Printed, temporaryFolder } from './support.ts';
+import { above, assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, verdictText } from './answer-text.ts';
+import { call, type Printed, replyOf, temporaryFolder } from './support.ts';
+import { assertRefused, capacityOf, sizeOf, toneOf } from './typed-answers.ts';
 
 const test = suite('cli: plan screens');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const template = join(folder, 'plan.yaml');
 writeFileSync(template, initTemplate('capacity'));
@@ -27,35 +32,57 @@ const size = (flags: string) => estimate('size', ...flags.split(' '));
 const capacity = (flags: string) =>
   estimate('capacity', template, '--vary', `${NODES}=20..5000`, ...flags.split(' '));
 
+/** The typed answer. Its screen goes to the snapshot. */
+async function planned(flags: string) {
+  const printed = await size(flags);
+  record(answerText(printed));
+  return { ...sizeOf(printed), code: printed.code, out: printed.out };
+}
+
+async function searched(flags: string) {
+  const printed = await capacity(flags);
+  record(answerText(printed));
+  return { ...capacityOf(printed), code: printed.code };
+}
+
 test.after(remove);
 
 test('without a provider, a disk is described by size, IOPS and latency', async () => {
-  const { code, out } = await size('--nodes 1000');
-  assert.equal(code, 0);
-  assert.match(out, /^3 hosts of \d+ vCPUs and \d+ GiB for 1,000 nodes and 30,000 pods \(typical/);
-  assert.match(out, /Disk: +for etcd: \d+ GiB, [\d,]+ IOPS, \d+ MiB\/s, p99 fsync at most \d ms\n/);
-  assert.match(
-    out,
-    /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --kube-api-qps=/,
+  const { code, out, size: hosts, cluster, profile, plan } = await planned('--nodes 1000');
+  assert.deepEqual(
+    [code, hosts.hosts, cluster?.nodes, cluster?.pods, profile],
+    [0, 3, 1000, 30_000, 'typical'],
   );
-  assert.match(out, /simulated peak +likely real peak +with margin +host\n +vCPUs/);
+  assertShape(plan, {
+    order: undefined,
+    disk: {
+      sizeGiB: above(0),
+      iops: above(0),
+      bytesPerSecond: above(0),
+      fsyncP99Seconds: between(0.001, 0.01),
+    },
+  });
+  assert.deepEqual(
+    plan?.settings?.slice(0, 2).map(({ real }) => real?.[0].name),
+    ['quota-backend-bytes', 'kube-api-qps'],
+  );
   assert.doesNotMatch(out, /azure|gp3/);
 });
 
 test('each cloud gets an instance type and its own volume', async () => {
   for (const [provider, order] of [
-    ['aws', /AWS: +r6i\.4xlarge, with a gp3 volume for etcd: \d+ GiB, 3,000 IOPS/],
-    ['gcp', /GCP: +n4-highmem-16, with a Hyperdisk Balanced volume/],
-    ['azure', /Azure: +Standard_E16s_v6, with a Premium SSD v2 volume/],
+    ['aws', { instance: 'r6i.4xlarge', volume: { name: 'gp3', iops: 3000 } }],
+    ['gcp', { instance: 'n4-highmem-16', volume: { name: 'Hyperdisk Balanced' } }],
+    ['azure', { instance: 'Standard_E16s_v6', volume: { name: 'Premium SSD v2' } }],
   ] as const) {
-    assert.match((await size(`--nodes 1000 --provider ${provider}`)).out, order);
+    assertShape((await planned(`--nodes 1000 --provider ${provider}`)).plan?.order, order);
   }
 });
 
 test('several node counts get one row each, on the screen, in the CSV file and in JSON', async () => {
   const { code, out } = await size('--nodes 50,250,1000 --profile light');
   assert.equal(code, 0);
-  assert.match(out, /light profile[\s\S]*\n +50 .* 3 x .*\n +250 .* 3 x .*\n +1,000 .* 3 x /);
+  assert.match(out, /light[\s\S]*\n +50 .* 3 x .*\n +250 .* 3 x .*\n +1,000 .* 3 x /);
   const rows = readFileSync(join(folder, 'out', 'size.csv'), 'utf8')
     .trimEnd()
     .split('\n');
@@ -65,78 +92,112 @@ test('several node counts get one row each, on the screen, in the CSV file and i
   );
   const { sizes } = JSON.parse((await size('--nodes 50,250 -o json')).out);
   assert.deepEqual([sizes[1].kind, sizes[1].cluster.nodes], ['wavetank/size/v1', 250]);
-  assert.match((await size('--nodes 5,000')).err, /Write 5000, not 5,000/);
+  record(assertRefused(await size('--nodes 5,000'), 2));
 });
 
 test('a cluster beyond the largest offer gets the limit, and one verdict', async () => {
   for (const [flags, cause] of [
-    ['--nodes 20000', /needs [\d,]+ vCPUs.*the largest size has 192/],
-    ['--nodes 100000 --profile heavy', /the largest size has/],
-    ['--nodes 9000 --provider gcp', /the largest instance in our table,\s+n4-highmem-80/],
-    ['--nodes 5000 --provider gke', /database size: the cluster has [\s\S]*GKE allows\s+6 GB/],
+    [
+      '--nodes 20000',
+      { size: { cores: 192 }, plan: { fits: false, needed: { cores: above(0.7 * 192) } } },
+    ],
+    ['--nodes 100000 --profile heavy', { size: { cores: 192 }, plan: { fits: false } }],
+    [
+      '--nodes 9000 --provider gcp',
+      { plan: { fits: false, order: { instance: 'n4-highmem-80' } } },
+    ],
+    [
+      '--nodes 5000 --provider gke',
+      {
+        managed: {
+          fits: false,
+          limits: including<ManagedLimit>({
+            name: 'database size',
+            value: 6e9,
+            demand: above(6e9),
+          }),
+        },
+      },
+    ],
   ] as const) {
-    const { code, out } = await size(flags);
-    assert.match(out, /^No .* is enough \(exit 99\)/);
-    assert.match(out, cause);
-    assert.deepEqual([code, JSON.parse((await size(`${flags} -o json`)).out).verdict], [99, 'bad']);
+    assertShape(await planned(flags), { code: 99, verdict: 'bad', ...cause });
   }
 });
 
 test('a managed control plane gets the smallest tier, and its unknown limits are named', async () => {
-  const [small, large] = [
-    await size('--nodes 200 --provider eks'),
-    await size('--nodes 4000 --provider eks'),
-  ];
-  assert.match(small.out, /^EKS \(Standard\) for 200 nodes/);
-  assert.match(small.out, /Unknown: EKS publishes no limit for: .*open watches/);
-  assert.match(large.out, /^EKS \(XL\)[\s\S]*database size .* 16 GB/);
+  const small = await planned('--nodes 200 --provider eks');
+  const large = await planned('--nodes 4000 --provider eks');
+  assertShape(small.managed, {
+    provider: 'eks',
+    tier: 'Standard',
+    unknown: including({ name: 'open watches' }),
+  });
+  assertShape(large.managed, {
+    tier: 'XL',
+    limits: including({ name: 'database size', value: 16e9 }),
+  });
   assert.doesNotMatch(large.out, /vCPUs|quota-backend-bytes/);
-  assert.match((await size('--nodes 200 --provider eks --details')).out, /https:.*\(read on 20/);
+  const { url, readOn } = small.managed!.limits[0].source;
+  const { out } = await size('--nodes 200 --provider eks --details');
+  assert.ok(out.includes(url) && out.includes(readOn), out);
 });
 
 test("a scenario's provider is the default, and --provider none plans hosts", async () => {
   const managed = `${template} -s kubernetes.provider=aks`;
-  assert.match((await size(managed)).out, /^AKS \(Standard\)/);
-  assert.match((await size(`${managed} --provider none`)).out, /^3 hosts/);
+  assertShape(sizeOf(await size(managed)).managed, { provider: 'aks', tier: 'Standard' });
+  assertShape(sizeOf(await size(`${managed} --provider none`)), {
+    managed: undefined,
+    size: { hosts: 3 },
+  });
 });
 
 const sized = async (flags: string) => JSON.parse((await size(`${flags} -o json`)).out);
 const limitNamed = (limits: PlanLimit[], name: string) => limits.find((one) => one.name === name)!;
 
 test('the Free tier of AKS is chosen only below 10 nodes', async () => {
-  assert.match((await size('--nodes 9 --provider aks')).out, /^AKS \(Free\)[\s\S]*no uptime SLA/);
-  assert.match((await size('--nodes 1000 --provider aks')).out, /^AKS \(Standard\)/);
-  assert.match((await capacity('--provider aks --tier free')).out, /on AKS \(Free\)/);
+  assert.equal((await planned('--nodes 9 --provider aks')).managed?.tier, 'Free');
+  assert.equal((await sized('--nodes 10 --provider aks')).managed.tier, 'Standard');
+  assert.equal((await searched('--provider aks --tier free')).managed?.tier, 'Free');
 });
 
 test('AKS Hyperscale limits each of six partitions, and not the whole database', async () => {
-  const { code, out } = await size('--nodes 2500 --provider aks');
-  assert.equal(code, 0);
-  assert.match(out, /Hyperscale H2 has the full headroom. It has six etcd partitions/);
+  assertShape(await planned('--nodes 2500 --provider aks'), {
+    code: 0,
+    managed: { alternative: { tier: 'Hyperscale H2', fit: 'fits' } },
+  });
   const { verdict, managed, plan } = await sized('--nodes 5000 --provider aks');
   assert.deepEqual([verdict, managed.tier], ['good', 'Hyperscale H2']);
   const { value } = limitNamed(managed.limits, 'largest etcd partition');
   assert.ok(limitNamed(plan.limits, 'backend quota').demand > value);
-  assert.match((await capacity('--provider aks')).out, /database size at 8 GB.*"Hyperscale H2"/);
+  assertShape(
+    (await searched('--provider aks')).steps,
+    including({ limit: { name: 'database size', value: 8e9, liftedBy: 'Hyperscale H2' } }),
+  );
 });
 
 test('a cluster that lacks only the margin fits with little headroom', async () => {
-  for (const [flags, reason] of [
-    ['--nodes 1100 --provider gke', /watches at 5\d %.*Assumed: a kubelet.*mounts 1 of each/s],
-    ['--nodes 300 --provider gke --profile heavy', /Assumed: a kubelet.*mounts 4 of each/s],
-    ['--nodes 6000 --provider gcp', /Room: +the largest hosts hold the simulated peak/],
-  ] as const) {
+  for (const flags of [
+    '--nodes 1100 --provider gke',
+    '--nodes 300 --provider gke --profile heavy',
+    '--nodes 6000 --provider gcp',
+  ]) {
     const report = join(folder, 'tight.html');
-    const { code, out } = await size(`${flags} --out report=${report}`);
-    const answer = await sized(flags);
-    assert.deepEqual([code, answer.verdict, answer.fit], [0, 'good', 'tight']);
-    assert.match(out, reason);
+    const printed = await size(`${flags} --out report=${report}`);
+    const answer = sizeOf(printed);
+    assert.deepEqual(
+      [printed.code, answer.verdict, answer.fit, toneOf(printed)],
+      [0, 'good', 'tight', 'warn'],
+    );
+    if (answer.managed)
+      assertShape(answer.managed.limits[0], {
+        name: 'open watches',
+        demand: between(100_000, 200_000),
+        withMargin: above(200_000),
+      });
     const page = sizingAnswer(answer);
     assert.equal(page.tone, 'warn');
-    for (const text of [out, readFileSync(report, 'utf8'), page.headline + page.briefHtml]) {
-      assert.match(text, /fits\s+with\s+little\s+headroom/);
-      assert.doesNotMatch(text, /split the cluster/i);
-    }
+    assert.ok(readFileSync(report, 'utf8').includes(verdictText(printed)));
+    record(answerText(printed), page.headline);
   }
 });
 
@@ -160,11 +221,15 @@ test('a database needs the same room on a tier as on own hosts, and both tiers a
     limitNamed(managed.limits, 'database size').withMargin,
     limitNamed(plan.limits, 'backend quota').withMargin,
   );
-  assert.match(
-    (await size('--nodes 5000 --provider eks')).out,
-    /^EKS \(XL\).*of 16 GB as simulated, and at 1\d\d % with margin and headroom.\s+4XL has the full headroom/s,
-  );
-  assert.match((await size('--nodes 3700 --provider eks')).out, /Standard may be too small/);
+  assertShape((await planned('--nodes 5000 --provider eks')).managed, {
+    tier: 'XL',
+    limits: including({ value: 16e9, withMargin: between(16e9, 32e9) }),
+    alternative: { tier: '4XL', fit: 'fits' },
+  });
+  assertShape((await planned('--nodes 3700 --provider eks')).managed?.alternative, {
+    tier: 'Standard',
+    fit: 'tight',
+  });
 });
 
 test('GKE limits the pods of a cluster', async () => {
@@ -178,17 +243,28 @@ test("a provider's advice is a risk, and only an enforced limit refuses a cluste
   const { verdict, fit, managed } = await sized('--nodes 3000 --provider gke');
   const { isAdvice, demand, value } = limitNamed(managed.limits, 'open watches');
   assert.deepEqual([verdict, fit, isAdvice, demand > value], ['good', 'tight', true, true]);
-  assert.match((await size('--nodes 3000 --provider gke')).out, /advice\n +Risk: +open watches/);
-  assert.match((await size('--nodes 1500 --provider aks')).out, /Risk: .* advised 2 GB/);
+
+  assertShape(
+    (await planned('--nodes 1500 --provider aks')).managed?.limits,
+    including({ advice: { value: 2e9 }, demand: above(2e9) }),
+  );
 });
 
 test('exceeded advice does not hide an enforced limit that lacks its margin', async () => {
-  assert.match((await size('--nodes 3000 --provider gke')).out, /Room: +database size .* of 6 GB/);
+  const { out, managed } = await planned('--nodes 3000 --provider gke');
+  assertShape(
+    managed?.limits,
+    including({ name: 'database size', value: 6e9, withMargin: above(6e9) }),
+  );
+  assert.match(out, / % .*\b6 GB/);
 });
 
 test('a limit that only a larger tier publishes is stated once', async () => {
-  const { out } = await size('--nodes 800 --provider eks');
-  assert.equal(out.match(/pods scheduled/g)!.length, 1);
+  const { out, managed } = await planned('--nodes 800 --provider eks');
+  const { name } = managed!.limits.find(
+    ({ boundedBy, unit }) => boundedBy && unit === 'perSecond',
+  )!;
+  assert.equal(out.replace(/\s+/g, ' ').split(name).length, 2);
 });
 
 test('the pods of Jobs count while they run, and while they are kept', async () => {
@@ -214,7 +290,7 @@ test('a plan has a likely range, and says when its margin is extrapolated', asyn
       );
     assert.equal(plan.isExtrapolated, isExtrapolated);
     const { out } = await size(`--nodes ${nodes} --details`);
-    assert.equal(out.includes('extrapolated'), isExtrapolated);
+    record(...(out.match(/.*extrapolated.*/g) ?? []));
     assert.doesNotMatch(out, /production-/);
   }
 });
@@ -233,74 +309,84 @@ test('--pods sets the total or the pods per node, or else chooses the node count
     assert.deepEqual([cluster.nodes, cluster.pods], [nodes, pods]);
     assert.ok(command.includes(flags), command);
   }
-  assert.match((await size('--nodes 1000 --pods 60')).err, /too few.*--pods 60\/node/s);
-  assert.match((await size('--nodes 10 --pods 9000')).err, /more than 250 per node/);
+  assert.match(assertRefused(await size('--nodes 1000 --pods 60'), 2, 'WT8041'), /--pods 60\/node/);
+  assert.match(assertRefused(await size('--nodes 10 --pods 9000'), 2, 'WT8041'), /\b250\b/);
 });
 
 test('the smaller margin of nodes with few pods is called an assumption', async () => {
   const empty = '--nodes 1000 -s kubernetes.production=false -s kubernetes.load=[]';
-  assert.match((await size(empty)).out, /Assumed: .*nodes with under 20 pods.*7.0 more.*5 of 6/s);
-  assert.doesNotMatch((await size('--nodes 1000')).out, /under 20 pods/);
+  assertShape((await planned(empty)).plan?.omittedCores, between(6.95, 7.05));
+  assert.equal((await sized('--nodes 1000')).plan.omittedCores ?? 0, 0);
 });
 
 test('capacity prints one cluster size, and then what happens beyond it', async () => {
-  const { code, out } = await capacity('--uncertainty 2');
+  const { code, hosts, recommendedCluster, steps } = await searched('--uncertainty 2');
   assert.equal(code, 0);
-  const [, nodes] = /^Plan for (\d+) nodes \([\d,]+ pods\) on 3 hosts of 4 vCPUs and 16 GiB/.exec(
-    out,
-  )!;
-  assert.match(out, new RegExp(` ${nodes} +margin and headroom are used up +more memory\n`));
-  assert.match(out, /is throttled +--kube-api-qps=50\n +\d+ +out of memory \(\d+ to [\d,]+\)/);
-  assert.equal(out.match(/pods|hosts/g)!.length, 2);
+  assertShape(hosts, { hosts: 3, cores: 4, memoryGiB: 16 });
+  assertShape(
+    steps,
+    including(
+      { effect: 'margin', nodes: recommendedCluster!.nodes, limit: { kind: 'memory' } },
+      { effect: 'slows', limit: { kind: 'qps', remedy: { to: 50 } } },
+      { effect: 'full', limit: { kind: 'memory' } },
+    ),
+  );
 });
 
 test('a rate limit has one utilization, which can be above 100 %', async () => {
   const hosts = '-s kubernetes.controlPlane.cores=16 -s kubernetes.controlPlane.memory=128Gi';
-  const { out } = await capacity(`${hosts} --uncertainty 0 --details`);
-  const [, used] = /--kube-api-qps\) of kube-controller-manager, (\d+) % used/.exec(out)!;
-  assert.ok(Number(used) > 150);
-  assert.ok(out.includes(`(now 20/s, ${used} % used)`), out);
+  const printed = await capacity(`${hosts} --uncertainty 0 --details`);
+  const { bottlenecks, limits } = capacityOf(printed);
+  const { demand, value } = limits!.find(({ kind }) => kind === 'qps')!;
+  assertShape([value, demand], [20, above(30)]);
+  assertShape(bottlenecks, including({ kind: 'qps', used: demand / value }));
+  assert.ok(printed.out.split(`${Math.round((100 * demand) / value)} %`).length > 2, printed.out);
 });
 
 test("capacity lists a provider's limits in order, with the next tier or what to reduce", async () => {
-  const gke = await capacity('--provider gke');
-  assert.match(gke.out, /^Plan for [\d,]+ nodes .* on GKE/);
-  assert.match(
-    gke.out,
-    /open watches at the advised 200,000 +mount fewer[\s\S]*database size at 6 GB/,
+  const { steps = [] } = await searched('--provider gke');
+  const [watches, database] = ['open watches', 'database size'].map(
+    (name) => steps.findLast(({ limit }) => limit.name === name)!,
   );
-  assert.match((await capacity('--provider eks')).out, /database size at 8 GB +the tier "XL"/);
-  assert.match((await capacity('--provider eks --tier xl')).out, /on EKS \(XL\)/);
-  assert.match(
-    (await capacity('--provider eks --tier S')).err,
-    /no tier 'S'[\s\S]*'Standard', 'XL'/,
+  assertShape(watches.limit, { value: 200_000, isAdvice: true });
+  assertShape(database, { limit: { value: 6e9 }, nodes: above(watches.nodes) });
+  assert.ok(steps.indexOf(watches) < steps.indexOf(database));
+  assertShape(
+    (await searched('--provider eks')).steps,
+    including({ limit: { name: 'database size', value: 8e9, liftedBy: 'XL' } }),
   );
-  assert.match((await capacity('--tier XL')).err, /--tier needs a managed provider/);
+  assert.equal((await searched('--provider eks --tier xl')).managed?.tier, 'XL');
+  record(assertRefused(await capacity('--provider eks --tier S'), 2, 'WT8041'));
+  record(assertRefused(await capacity('--tier XL'), 2, 'WT8041'));
 });
 
-test('--details and the report keep every caution of the screen, and call an estimate one', async () => {
+test('--details and the report have each caution of the screen once, and call an estimate one', async () => {
   const report = join(folder, 'report.html');
-  const isEstimate = /stimates?; drop --estimate to confirm/;
-  for (const [plan, flags, caution] of [
-    [size, '--nodes 5000', 'etcd suggests a quota of at most 8 GiB'],
-    [size, '--nodes 50,5000', 'etcd suggests a quota of at most 8 GiB'],
-    [size, '--nodes 3000 --provider eks', 'With upstream defaults the cluster needs'],
-    [capacity, '--provider eks', 'This is the smallest tier'],
+  const flat = (text: string) => text.replace(/<[^>]*>|&[#\w]+;|\W/g, '');
+  for (const [plan, flags] of [
+    [size, '--nodes 5000'],
+    [size, '--nodes 50,5000'],
+    [size, '--nodes 3000 --provider eks'],
+    [capacity, '--provider eks'],
   ] as const) {
-    const screen = (await plan(`${flags} --out report=${report}`)).out;
+    const screen = await plan(`${flags} --out report=${report}`);
     const header = /<header.*<\/header>/s.exec(readFileSync(report, 'utf8'))![0];
     const details = (await plan(`${flags} --details`)).out;
-    for (const text of [screen, header.replace(/<[^>]*>/g, ''), details]) {
-      assert.ok(text.includes(caution), `${flags}: ${text}`);
-      assert.match(text, isEstimate);
+    const notes = replyOf(screen).answers?.[0].notes ?? [];
+    const shown = notes
+      .map(({ text }) => text)
+      .filter((text) => flat(screen.out).includes(flat(text)));
+    assert.ok(shown.length > 0, screen.out);
+    record(...shown);
+    for (const text of [screen.out, header, details]) {
+      for (const caution of shown)
+        assert.equal(flat(text).split(flat(caution)).length, 2, `${caution}\n${text}`);
+      assert.match(text, /--estimate/);
     }
     assert.doesNotMatch(header + details, /--details/);
   }
 });
 
-test('--details prints each caution once', async () => {
-  const { out } = await capacity('--provider eks --details');
-  assert.equal(out.match(/This is the smallest tier/g)!.length, 1);
-});
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

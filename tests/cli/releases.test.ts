@@ -16,7 +16,9 @@ import { type TemplateFacts, templateFacts } from '../../scripts/releases/templa
 import { createProgram } from '../../src/cli/program.ts';
 import { runsHash } from '../../src/cli/workbench/shards.ts';
 import * as library from '../../src/index.ts';
+import { assertShape, including } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+import { assertRefused, notesOf } from './typed-answers.ts';
 
 const test = suite('cli: what releases promised');
 const { path, remove } = temporaryFolder();
@@ -165,7 +167,7 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
     enter(`${commit}-shards`, files);
     const merge = (...more: string[]) => call(['merge', 'stored/shard-2', ...more, '--out', 'all']);
     const shard = jsonIn('stored/shard-1/shard.json');
-    assert.match((await merge()).err, /WT8055 1 of 2 runs .* shard 1 of 2\n.* with version \d/);
+    assert.match(assertRefused(await merge(), 2, 'WT8055'), /--shard 1\/2/);
     assert.match((await merge(join(path, 'now/stored/shard-1'))).err, /^WT8052/);
     const { code, err } = await merge('stored/shard-1');
     assert.equal(code, 0, err);
@@ -191,9 +193,12 @@ test('every kubectl load that a release accepted also runs', async () => {
     .split('\n');
   const load = commands.map((kubectl, i) => ({ name: `load-${i}`, start: '3s', kubectl }));
   writeFileSync('cluster.yaml', `  load: ${JSON.stringify(load)}\n`, { flag: 'a' });
-  const { code, out, err } = await call(['run', 'cluster.yaml', '--jobs', '1', '--details']);
-  assert.equal(code, 0, out + err);
-  assert.match(out, /--record is ignored/);
+  const printed = await call(['run', 'cluster.yaml', '--jobs', '1']);
+  assert.equal(printed.code, 0, printed.out + printed.err);
+  assertShape(
+    notesOf(printed),
+    including({ code: 'approximated-field', message: (text) => text.includes('--record') }),
+  );
 });
 
 test.run();

@@ -3,9 +3,14 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
 import { call, temporaryFolder } from './support.ts';
+import { pointOf, replayOf } from './typed-answers.ts';
 
 const test = suite('cli: replay of an audit log');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 
@@ -15,7 +20,7 @@ async function replay(
   resources: readonly string[],
   gapMs: number,
   ...more: string[]
-): Promise<string> {
+) {
   const events = resources.map((resource, i) => ({
     auditID: `${i}`,
     stage: 'ResponseComplete',
@@ -26,26 +31,34 @@ async function replay(
   }));
   const log = join(folder, 'audit.jsonl');
   writeFileSync(log, events.map((event) => JSON.stringify(event)).join('\n'));
-  const { code, out, err } = await call(['replay', log, '--out', join(folder, 'out'), ...more]);
-  assert.equal(code, 0, err);
-  return out;
+  const printed = await call(['replay', log, '--out', join(folder, 'out'), ...more]);
+  assert.equal(printed.code, 0, printed.err);
+  record(answerText(printed));
+  return printed;
 }
 
 test('the rate of a steady log is not lowered by idle time', async () => {
-  const out = await replay('list', Array(800).fill('pods'), 25);
+  const printed = await replay('list', Array(800).fill('pods'), 25);
+  const calls = pointOf(printed).metrics.filter(({ name }) => name === 'apiserver_request_total');
   // 40 per second, and about 4 of the idle cluster.
-  assert.match(out, /API calls +4[0-5]\.\d\/s/);
-  assert.match(out, /800 calls accepted/);
+  assertShape(
+    calls.reduce((sum, { estimates }) => sum + (estimates.rate?.mean ?? 0), 0),
+    between(40, 46),
+  );
+  assertShape(replayOf(printed), { accepted: 800, rejected: [], during: null });
 });
 
 test('a burst gets time to finish, and its own rate is printed', async () => {
-  const out = await replay('list', Array(200).fill('pods'), 10);
-  assert.match(out, /API calls during the trace: 10\d\/s\. The averages above include 60 s/);
+  const printed = await replay('list', Array(200).fill('pods'), 10);
+  assertShape(replayOf(printed).during, {
+    callsPerSecond: between(100, 110),
+    idleNs: between(59.5e9, 60.5e9),
+  });
 });
 
 test('calls that the horizon cuts off are counted', async () => {
-  const out = await replay('list', Array(10).fill('pods'), 1000, '-s', 'horizon=14500ms');
-  assert.match(out, /5 calls had not finished/);
+  const printed = await replay('list', Array(10).fill('pods'), 1000, '-s', 'horizon=14500ms');
+  assertShape(replayOf(printed), { accepted: 5, unfinished: 5 });
 });
 
 test('patches are replayed as patches of their resource, or reported', async () => {
@@ -58,11 +71,13 @@ test('patches are replayed as patches of their resource, or reported', async () 
     'replicasets',
     'statefulsets',
   ];
-  const out = await replay('patch', [...resources, 'widgets', 'jobs'], 500);
-  assert.match(out, /9 calls accepted.*\n {2}1 updates were replayed as creations/);
+  const printed = await replay('patch', [...resources, 'widgets', 'jobs'], 500);
+  assertShape(replayOf(printed), { accepted: 9, createdByUpdates: 1 });
   const rows = readFileSync(join(folder, 'out', 'metrics.csv'), 'utf8').split('\n');
   const patches = rows.filter((row) => /apiserver_request_total.*code=200.*verb=PATCH/.test(row));
   for (const resource of resources) assert.match(patches.join(), RegExp(`resource=${resource} `));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -9,6 +9,7 @@ import { parseDocument } from 'yaml';
 import { pngRenderer } from '../../src/cli/png.ts';
 import { cellText } from '../../src/output/csv.ts';
 import { call, temporaryFolder } from './support.ts';
+import { assertRefused } from './typed-answers.ts';
 
 /** Lists a directory without dotfiles, such as .wavetank-files.json. */
 const visible = (folder: string) => readdirSync(folder).filter((name) => !name.startsWith('.'));
@@ -76,7 +77,7 @@ test('the HTML report of a run has every section', async () => {
     'Notes on this run',
     'Scenario and command',
   ]);
-  assert.match(html, /<\/h1><div class="diagnosis"><p class="verdict \w+">(Pass|Thresholds pass)/);
+  assert.match(html, /<\/h1><div class="diagnosis"><p class="verdict \w+">\w/);
   assert.match(html, /npx wavetank run [^<]*s\.yaml/);
   assert.match(html, /<p class="soft">Validated against: etcd /);
   // The fault lasted from 2 s to 2.5 s of 4 s: an eighth of the 398 units of the axis, 49.75.
@@ -244,8 +245,8 @@ test('export writes one run as OpenMetrics and as a Perfetto trace', async () =>
 test('export rejects an unknown point and a missing or unknown format', async () => {
   const out = ['--out', 'openmetrics=x'];
   const none = await call(['export', at('many'), ...out, '--point', '9']);
-  assert.match(none.err, /WT8037 .* has no point 9, replication 0/);
-  assert.match((await call(['export', at('many')])).err, /WT8036 no output format was given/);
+  assert.match(assertRefused(none, 2, 'WT8037'), /point 9/);
+  assertRefused(await call(['export', at('many')]), 2, 'WT8036');
   const kind = await call(['export', at('many'), '--out', 'excel=x']);
   assert.match(kind.err, /Expected one of report, svg, png, parquet, openmetrics, perfetto/);
 });
@@ -253,7 +254,7 @@ test('export rejects an unknown point and a missing or unknown format', async ()
 test('report rejects a directory without results', async () => {
   const printed = await call(['report', folder.path]);
   assert.equal(printed.code, 2);
-  assert.match(printed.err, /WT8033 .* contains no results/);
+  assertRefused(printed, 2, 'WT8033');
 });
 
 test.run();

@@ -4,8 +4,12 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { defaultFolder } from '../../src/cli/results.ts';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { openingText } from './answer-text.ts';
 import { EXPERIMENT, GOOD, withThreshold } from './scenarios.ts';
 import { call, temporaryFolder } from './support.ts';
+import { diagnosisOf } from './typed-answers.ts';
 
 interface Context {
   folder: string;
@@ -13,6 +17,7 @@ interface Context {
 }
 
 const test = suite<Context>('cli/run');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 test.before.each((context) => {
   const { path, remove } = temporaryFolder();
   context.folder = path;
@@ -34,7 +39,8 @@ function csvOf(folder: string): Record<string, string> {
 
 test('a run writes every CSV, its runs and the manifest, and nothing else', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
-  const { code, out: printed, err } = await call(['run', file, '--out', out, '--jobs', '1']);
+  const printed = await call(['run', file, '--out', out, '--jobs', '1']);
+  const { code, err } = printed;
   assert.strictEqual(err, '');
   assert.strictEqual(code, 0);
   assert.deepStrictEqual(readdirSync(out).sort(), [
@@ -56,8 +62,9 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
     'timeseries.csv',
     'workloads.csv',
   ]);
-  assert.match(printed, /^No thresholds are set, and the cluster stayed healthy\.\n +Headroom: /);
-  assert.ok(printed.includes(`Results: ${out}.`), 'the directory of the results');
+  assertShape(diagnosisOf(printed), { verdict: null, causes: [], room: { used: between(0, 0.9) } });
+  assert.ok(printed.out.includes(out), 'the directory of the results');
+  record(openingText(printed));
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.runs.length, 2);
   assert.strictEqual(manifest.files.length, 15);
@@ -188,8 +195,7 @@ test('Ctrl-C keeps partial results, marks them and exits with 105', async ({ fol
     nowMs: nowMsOf,
   });
   assert.strictEqual(code, 105);
-  assert.match(err, /stopping/);
-  assert.match(err, /interrupted with 0 of 2 runs complete, 1 partial/);
+  record(err.trimEnd().split('\n').at(-1));
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.deepEqual([manifest.interrupted, manifest.exitStatus], [true, 105]);
   assert.strictEqual(manifest.runs.length, 1);
@@ -218,7 +224,7 @@ test('an unknown name in --files is rejected before the run', async ({ folder })
   const { file, out } = write(folder, GOOD);
   const { code, err } = await call(['run', file, '--out', out, '--files', 'runs,metric']);
   assert.strictEqual(code, 2);
-  assert.match(err, /no CSV file metric\n.*valid names: runs, .*histograms/s);
+  assert.match(err, /\bmetric\b.*runs, .*histograms/s);
   assert.ok(!existsSync(join(out, 'runs.csv')));
 });
 
@@ -229,7 +235,7 @@ test('Ctrl-C before the simulation starts writes nothing', async ({ folder }) =>
     interruptAtStart: true,
   });
   assert.strictEqual(code, 105);
-  assert.match(err, /nothing was written/);
+  record(err);
   assert.deepStrictEqual(readdirSync(out), []);
 });
 
@@ -245,7 +251,7 @@ test('--until adds replications and is recorded in the manifest', async ({ folde
   const until = ['--until', 'p50 ±0.1%', '--seeds-max', '6'];
   const { code, err } = await call(['run', file, '--out', out, '--jobs', '1', ...until]);
   assert.strictEqual(code, 0, err);
-  assert.match(err, /p50 is within ±0.1 % at 0 of 1 points, with up to 6 seeds/);
+  record(err);
   assert.strictEqual(readdirSync(join(out, 'runs')).length, 6);
   const { command } = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.ok(command.endsWith("--until 'p50 ±0.1%' --seeds-max 6"), command);
@@ -253,5 +259,7 @@ test('--until adds replications and is recorded in the manifest', async ({ folde
   await call(['run', file, '--out', plain, '--jobs', '1', '--replications', '6']);
   assert.deepStrictEqual(csvOf(out), csvOf(plain));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -2,10 +2,15 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
 import { GOOD, withThreshold } from './scenarios.ts';
-import { call, type Printed, temporaryFolder } from './support.ts';
+import { call, type Printed, replyOf, temporaryFolder } from './support.ts';
+import { assertRefused, sizeOf } from './typed-answers.ts';
 
 const test = suite('cli: size');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 
 function size(text: string, ...more: string[]): Promise<Printed> {
@@ -19,10 +24,14 @@ test.after(remove);
 test('a tight latency threshold needs a faster disk than a loose one', async () => {
   const loose = await size(withThreshold('p50 < 50ms'), '--headroom', '10%');
   assert.equal(loose.code, 0, loose.err);
-  assert.match(loose.out, /^3 hosts of 2 vCPUs and 2 GiB[\s\S]*p99 fsync at most 8 ms/);
+  assertShape(sizeOf(loose), {
+    size: { hosts: 3, cores: 2, memoryGiB: 2 },
+    plan: { disk: { fsyncP99Seconds: between(0.00795, 0.00805) } },
+  });
   // The mean fsync of azure-premium alone is 3 ms.
   const tight = await size(withThreshold('p50 < 3ms'));
-  assert.match(tight.out, /p99 fsync at most 2\.4 ms/);
+  assertShape(sizeOf(tight).plan?.disk?.fsyncP99Seconds, between(0.00235, 0.00245));
+  record(answerText(tight));
   const rows = readFileSync(join(folder, 'out', 'size.csv'), 'utf8')
     .trimEnd()
     .split('\n');
@@ -33,11 +42,13 @@ test('a tight latency threshold needs a faster disk than a loose one', async () 
 test('a threshold that no hardware meets is named, with exit code 99', async () => {
   const printed = await size(withThreshold('p50 < 10ms'), '-s', 'network.peerRtt=30ms');
   assert.equal(printed.code, 99, printed.err);
-  assert.match(
-    printed.out,
-    /^No size is enough \(exit 99\).*\n +Cause: .*network between etcd members/,
-  );
-  assert.match(printed.out, /misses p50 < 10ms[\s\S]*Tried: 3 hosts of 2 vCPUs/);
+  assertShape(sizeOf(printed), {
+    verdict: 'bad',
+    size: { hosts: 3, cores: 2 },
+    missed: [{ expect: 'p50 < 10ms' }],
+    diagnosis: { causes: including({ kind: 'peer-latency' }) },
+  });
+  record(answerText(printed));
 });
 
 test('a cluster is sized with one of its hosts down', async () => {
@@ -54,8 +65,12 @@ thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }
     '--details',
   );
   assert.equal(printed.code, 0, printed.err + printed.out);
-  assert.match(printed.out, /^3 hosts of 2 vCPUs and 4 GiB/);
-  assert.match(printed.out, /no DaemonSets[\s\S]*with 2 of the 3 hosts up/);
+  assertShape(sizeOf(printed).size, { hosts: 3, cores: 2, memoryGiB: 4 });
+  record(
+    answerText(printed),
+    ...sizeOf(printed).cautions,
+    ...(replyOf(printed).answers?.[0].details?.().facts ?? []),
+  );
 });
 
 test('a full quota is raised, and the estimate stays out of the JSON', async () => {
@@ -73,21 +88,24 @@ thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }
   const { code, out, err } = await size(text, '--failover', 'estimate', '--output', 'json');
   const { verdict, plan } = JSON.parse(out);
   assert.deepEqual([code, verdict, plan.limits[0].setting], [99, 'good', '--quota-backend-bytes']);
-  assert.match(err, /Estimate: 3 hosts/);
+  assert.notEqual(err, '');
+  record(err);
   const estimate = await size(text, '--estimate', '--details');
   assert.equal(estimate.code, 0);
-  assert.match(
-    estimate.out,
-    /Set: +etcd --quota-backend-bytes=1073741824[\s\S]*generated clusters/,
-  );
+  assertShape(sizeOf(estimate), {
+    isEstimate: true,
+    plan: { settings: [{ real: [{ name: 'quota-backend-bytes', value: '1073741824' }] }] },
+  });
   const single = await size(text, '--estimate', '--details', '--hosts', '1');
-  assert.match(single.out, /^1 host of [\s\S]*Recovery: +One host has no failover/);
-  assert.doesNotMatch(single.out, /after a (host )?crash/);
+  assertShape(sizeOf(single), { size: { hosts: 1 } });
+  record(answerText(estimate), answerText(single));
 });
 
 test('missing thresholds and an impossible headroom are errors', async () => {
-  assert.match((await size(GOOD)).err, /WT8040.*size needs thresholds/);
-  assert.match((await size(GOOD, '--headroom', '100')).err, /percentage from 1 to 90/);
+  record(assertRefused(await size(GOOD), 2, 'WT8040'));
+  record(assertRefused(await size(GOOD, '--headroom', '100'), 2));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -135,7 +135,7 @@ test('before the first build the command says how to build', ({ cli, folder }) =
   const { status, stdout, stderr } = run(command('fresh'), ['--version'], folder);
   assert.strictEqual(status, 2);
   assert.strictEqual(stdout, '');
-  assert.match(stderr, /build\/ is missing.*npm run build/s);
+  assert.match(stderr, /build\/.*npm run build/s);
   // Once a build exists, the launcher runs it.
   const built = command('built');
   mkdirSync(join(folder, 'built/build'));

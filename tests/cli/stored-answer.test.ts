@@ -6,6 +6,7 @@ import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/index.ts';
 import { reportInput } from '../../src/cli/exports.ts';
 import { readResults } from '../../src/cli/workbench/result-set.ts';
+import { moveText } from '../../src/output/diagnosis/trial-text.ts';
 import { lanesOf } from '../../src/output/html/course.ts';
 import { courseFigure } from '../../src/output/html/course-figure.ts';
 import { renderJson, reportPictures } from '../../src/output/index.ts';
@@ -46,10 +47,11 @@ test('the report, gate, JUnit and compare show the remedy as tried', async () =>
     readFileSync(at('junit.xml'), 'utf8'),
     (await call(['compare', at('near'), at('far'), '--out', at('compared')])).out,
   ];
-  const [assignment] = trialOf(printed)!.remedy!.remedies[0].set;
+  const { remedies, effect } = trialOf(printed)!.remedy!;
   for (const text of texts) {
-    assert.ok(text.includes(assignment) && text.includes('Tried'), text.slice(0, 600));
-    assert.doesNotMatch(text, /Not tried/);
+    for (const part of [remedies[0].set[0], moveText(effect!)])
+      assert.ok(text.replace(/\s+/g, ' ').includes(part), text.slice(0, 600));
+    assert.doesNotMatch(text, / --try\b/);
   }
 });
 

@@ -18,9 +18,12 @@ import { loadScenario, plansOf } from '../../src/cli/load.ts';
 import { writeStudyFiles } from '../../src/cli/study-files.ts';
 import { createExecutor } from '../../src/executor/index.ts';
 import { killable } from '../../src/host/index.ts';
+import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+import { reportOf } from './typed-answers.ts';
 
 const test = suite<{ leave: () => void }>('cli: overwrite protection');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 // tests/testdata/released was written by version 0.1.0.
 test.before.each((context) => {
@@ -95,14 +98,14 @@ test('a run keeps unlisted files under runs/ and refuses an edited table', async
   await assertExit(`${RUN} --seed 7 --out run`, 0);
   assert.equal(read('run/runs/data.json.gz'), 'mine\n');
   appendFileSync('run/runs.csv', 'my note\n');
-  await assertExit(`${RUN} --out run`, 2, /runs.csv' was changed/);
+  await assertExit(`${RUN} --out run`, 2, /WT8013 .*runs\.csv/);
 });
 
 test('a report that was edited is neither replaced nor removed', async () => {
   await assertExit('report run', 0);
   const edited = read('run/report.html').replace('</h1>', '</h1>my note');
   put('run/report.html', edited);
-  await assertExit('report run', 2, /report.html' was changed/);
+  await assertExit('report run', 2, /WT8013 .*report\.html/);
   await assertExit(`${RUN} --out run`, 0);
   assert.equal(read('run/report.html'), edited);
 });
@@ -132,7 +135,7 @@ test('import keeps a backup of the scenario that it replaces', async () => {
     'node.yaml',
     'apiVersion: v1\nkind: Node\nmetadata: { name: a }\nstatus: { capacity: { cpu: 4, memory: 8Gi } }\n',
   );
-  await assertExit('import node.yaml --out tiny.yaml', 0, /kept as tiny.yaml.bak/);
+  await assertExit('import node.yaml --out tiny.yaml', 0, /tiny\.yaml\.bak/);
   assert.equal(read('tiny.yaml.bak'), before);
 });
 
@@ -151,12 +154,20 @@ test('an interrupted sweep cannot pass, and `run` does not overwrite its results
   // The first two points are stored; the third is never started.
   const more = `${SWEEP.replace('1,3', '1,3,5')} --out s`.split(' ');
   assert.equal((await call(more, { interruptAtStart: true })).code, 105);
-  const missing = /2 of 6 runs are missing, in 1 of 3 points/;
-  await assertExit('check s --junit s.xml', 98, missing);
-  assert.match(read('s.xml'), /errors="1"[\s\S]*2 of 6 runs are missing/);
+  const gated = await wavetank('check s --junit s.xml');
+  assert.equal(gated.code, 98);
+  assert.equal(reportOf(gated).incomplete?.length, 1);
+  record(...reportOf(gated).incomplete!);
+  const missing = /2 of 6 .*1 of 3 /;
+  assert.match(read('s.xml'), /errors="1"/);
   await assertExit('report s', 0, missing);
-  assert.match(read('s/report.html'), missing);
-  assert.match((await wavetank('compare s s')).err, missing);
+  for (const text of [
+    gated.out,
+    read('s.xml'),
+    read('s/report.html'),
+    (await wavetank('compare s s')).err,
+  ])
+    assert.match(text, missing);
   await assertExit('check run --baseline s', 98);
 });
 
@@ -200,5 +211,7 @@ test('killable removes SIGTERM handlers during its work, and restores them', () 
   assert.ok(process.listeners('SIGTERM').includes(handler));
   process.off('SIGTERM', handler);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

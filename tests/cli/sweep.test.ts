@@ -13,10 +13,14 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { figuresOf } from '../../src/study/sensitivity.ts';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { withThreshold } from './scenarios.ts';
-import { call, type Printed, temporaryFolder } from './support.ts';
+import { call, type Printed, replyOf, temporaryFolder } from './support.ts';
+import { assertRefused, summaryOf } from './typed-answers.ts';
 
 const test = suite('cli: sweep');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const file = join(folder, 'small.yaml');
 writeFileSync(
@@ -52,7 +56,8 @@ test('every combination of the axes is run with every seed, in one runs.csv and 
 test('a repeated sweep reuses all stored runs and writes identical files', async () => {
   const before = csv('a', 'runs') + csv('a', 'metrics');
   const printed = await sweep('a', ...AXES, '--seeds', '2');
-  assert.match(printed.err, /reused 12 of 12 runs/);
+  assert.equal(replyOf(printed).reusedRuns, 12);
+  record(printed.err);
   assert.equal(csv('a', 'runs') + csv('a', 'metrics'), before);
 });
 
@@ -60,9 +65,9 @@ test('a sweep simulates again only truncated runs and added seeds', async () => 
   const runs = readdirSync(join(folder, 'a', 'runs'));
   truncateSync(join(folder, 'a', 'runs', runs[0]), 100);
   const before = csv('a', 'runs');
-  assert.match((await sweep('a', ...AXES, '--seeds', '2')).err, /11 of 12 runs/);
+  assert.equal(replyOf(await sweep('a', ...AXES, '--seeds', '2')).reusedRuns, 11);
   assert.equal(csv('a', 'runs'), before);
-  assert.match((await sweep('a', ...AXES, '--seeds', '3')).err, /12 of 18 runs/);
+  assert.equal(replyOf(await sweep('a', ...AXES, '--seeds', '3')).reusedRuns, 12);
 });
 
 test('a sweep resumes after Ctrl-C and matches an uninterrupted sweep', async () => {
@@ -78,7 +83,7 @@ test('a sweep resumes after Ctrl-C and matches an uninterrupted sweep', async ()
   assert.equal(cut.code, 105);
   const again = await call(argv);
   assert.equal(again.code, 0);
-  assert.match(again.err, /reused [2-5] of 6 runs/);
+  assertShape(replyOf(again).reusedRuns, between(2, 5));
   assert.equal(csv('b', 'metrics'), csv('whole', 'metrics'));
 });
 
@@ -86,7 +91,7 @@ test('Ctrl-C before any run has finished writes no results', async () => {
   const argv = ['sweep', file, '--jobs', '1', '--out', join(folder, 'none'), ...AXES];
   const cut = await call(argv, { interruptAtStart: true });
   assert.equal(cut.code, 105);
-  assert.match(cut.err, /nothing was written/);
+  record(cut.err);
   assert.ok(!existsSync(join(folder, 'none', 'manifest.json')));
 });
 
@@ -95,8 +100,7 @@ test('a sweep refuses a locked directory but ignores a stale lock', async () => 
   const lock = join(folder, 'c', '.wavetank.lock');
   writeFileSync(lock, `${process.ppid} ${hostname()}\n`);
   const refused = await sweep('c', '-s', 'etcd.members=1,3', '--seeds', '1');
-  assert.equal(refused.code, 2);
-  assert.match(refused.err, /WT8031 another wavetank command is writing to/);
+  assertRefused(refused, 2, 'WT8031');
   // No process has this PID, because it is above the Linux maximum.
   writeFileSync(lock, `4194305 ${hostname()}\n`);
   assert.equal((await sweep('c', '-s', 'etcd.members=1,3', '--seeds', '1')).code, 0);
@@ -111,30 +115,22 @@ test('ten million points are refused with the count', async () => {
     '-s',
     'network.peerRtt=log(0.1ms,10ms,2500)',
   );
-  assert.equal(printed.code, 104);
-  assert.match(printed.err, /WT1602 .*10000000 combinations/);
+  assert.match(assertRefused(printed, 104, 'WT1602'), /\b10000000\b/);
 });
 
 test('each kind of invalid sweep axis gives a specific error', async () => {
-  const cases: [string, RegExp][] = [
-    ['etcd.member=1,3', /WT1502 [\s\S]*did you mean members\?/],
-    ['etcd.members=1,99', /99 is too large \(at etcd\.members=99\)/],
-    [
-      'zip(etcd.members=1,3,network.peerRtt=1ms,2ms,3ms)',
-      /WT1603 .*3 values, but the first axis has 2/,
-    ],
-    ['network.peerRtt=log(1ms,2,3)', /`1ms` and `2` have different units/],
-    ['network.peerRtt=log(0ms,2ms,3)', /range must start above zero/],
-    ['network.peerRtt=lin(1ms,9ms)', /WT1601 .*no steps/],
-    ['etcd.members', /WT1501 .*the `=` is missing/],
-    ['etcd.members=1,,3', /a value is missing/],
-    ['etcd.members=1', /WT1601 .*no axis[\s\S]*-s etcd\.members=1,3,5/],
+  const cases = [
+    ['etcd.member=1,3', 'WT1502'],
+    ['etcd.members=1,99', 'WT1007'],
+    ['zip(etcd.members=1,3,network.peerRtt=1ms,2ms,3ms)', 'WT1603'],
+    ['network.peerRtt=log(1ms,2,3)', 'WT1501'],
+    ['network.peerRtt=log(0ms,2ms,3)', 'WT1501'],
+    ['network.peerRtt=lin(1ms,9ms)', 'WT1601'],
+    ['etcd.members', 'WT1501'],
+    ['etcd.members=1,,3', 'WT1501'],
+    ['etcd.members=1', 'WT1601'],
   ];
-  for (const [axis, expected] of cases) {
-    const printed = await sweep('e', '-s', axis);
-    assert.equal(printed.code, 104, axis);
-    assert.match(printed.err, expected);
-  }
+  for (const [axis, code] of cases) record(assertRefused(await sweep('e', '-s', axis), 104, code));
 });
 
 test('zip varies fields together, and a single value is an override and not an axis', async () => {
@@ -170,9 +166,8 @@ test('a crashed run does not stop the others from being written', async () => {
   // A crash every 2 us gives 200,000 crashes per member within the horizon.
   const axis = `randomFaults=${every('1us')},${every('1h')}`;
   const printed = await sweep('i', '-s', axis, '--seeds', '1');
-  assert.equal(printed.code, 104, printed.err);
-  assert.match(printed.err, /the run of point 0, replication 0 crashed, the other runs continue/);
-  assert.match(printed.err, /error WT2005: random fault crash produces more than 100000 faults/);
+  // The error is printed when it occurs, and again at the end.
+  record(assertRefused(printed, 104, 'WT2005', 'WT2005'));
   assert.match(csv('i', 'runs'), /\n1,0,/);
   assert.equal(
     JSON.parse(readFileSync(join(folder, 'i', 'manifest.json'), 'utf8')).interrupted,
@@ -193,14 +188,15 @@ test('--until reports how many points reached the precision, and with how many s
   ];
   const printed = await sweep('h', ...axes);
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.err, /p50 is within ±20 % at [0-2] of 2 points, with up to [2-8] seeds/);
+  const seeds = summaryOf(printed).points.map(({ runs }) => runs.length);
+  assertShape(Math.max(...seeds), between(3, 8));
+  record(printed.err);
 });
 
 test('--antithetic adds runs in pairs, is in the manifest and rejects odd counts', async () => {
   const argv = ['-s', 'etcd.members=1,3', '--antithetic'];
   const odd = await sweep('twins', ...argv, '--seeds', '3');
-  assert.equal(odd.code, 2, odd.err);
-  assert.match(odd.err, /WT8043 .*has 3\n/);
+  record(assertRefused(odd, 2, 'WT8043'));
   const printed = await sweep(
     'twins',
     ...argv,
@@ -212,7 +208,10 @@ test('--antithetic adds runs in pairs, is in the manifest and rejects odd counts
     '7',
   );
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.err, /with up to 6 seeds/);
+  assert.deepEqual(
+    summaryOf(printed).points.map(({ runs }) => runs.length),
+    [6, 6],
+  );
   const manifest = JSON.parse(readFileSync(join(folder, 'twins', 'manifest.json'), 'utf8'));
   assert.match(manifest.command, / --antithetic /);
   assert.equal(new Set(manifest.runs.map(({ key }: { key: string }) => key)).size, 12);
@@ -237,5 +236,7 @@ test('a sweep reports the statistics of its thresholds, plus pod start-up for Ku
     'p50 of wavetank_pod_startup_duration_seconds',
   ]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -1,6 +1,9 @@
 /** The typed answer of a `call`, for tests whose subject is not the wording. */
+import * as assert from 'node:assert/strict';
 import type { Diagnosis, Note, PointSummary, Summary } from '../../src/analyze/index.ts';
+import type { ReplayOutcome } from '../../src/cli/replay-outcome.ts';
 import type { Advice } from '../../src/output/advice.ts';
+import type { Tone } from '../../src/output/answer.ts';
 import { type GateCheck, gateChecks } from '../../src/output/gate/checks.ts';
 import type { ProposalReport } from '../../src/output/gate/proposal-report.ts';
 import type { CheckReport, ComparisonFindings } from '../../src/output/index.ts';
@@ -63,3 +66,18 @@ export const warningsOf = (printed: Printed): readonly RunWarning[] =>
 export function errorsOf({ code, err }: Printed): (number | string)[] {
   return [code, ...(err.match(/\bWT\d{4}\b/g) ?? [])];
 }
+
+/** Asserts the exit code and the error codes. Returns the message, for a snapshot. */
+export function assertRefused(printed: Printed, exitCode: number, ...codes: string[]): string {
+  const found = errorsOf(printed);
+  assert.deepEqual(found, [exitCode, ...codes], `${found.join(', ')}: ${printed.err}`);
+  return printed.err;
+}
+
+/** What became of a trace in the first replication. */
+export const replayOf = (printed: Printed): ReplayOutcome =>
+  present(replyOf(printed).replays?.[0], printed);
+
+/** How the first line is marked: 'good' only for a pass without a reservation. */
+export const toneOf = (printed: Printed): Tone =>
+  present(replyOf(printed).answers?.[0], printed).verdict.tone;

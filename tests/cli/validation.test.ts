@@ -3,9 +3,11 @@ import * as assert from 'node:assert';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 
 const test = suite('cli: validation');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 /** Copies two rows of the bundled etcd measurements into a new data directory. */
 function twoSettings(folder: string): string {
@@ -35,9 +37,9 @@ test('Ctrl-C keeps the finished comparisons, marks the report and exits with 105
       interruptWhen: (err) => err.includes(' 1/2 '),
     });
     assert.strictEqual(printed.code, 105, printed.err);
-    assert.match(printed.err, /interrupted after 1 of 2 settings; partial results were written to/);
+    record(printed.err.trimEnd().split('\n').at(-1));
     const page = readFileSync(join(out, 'validation.md'), 'utf8');
-    assert.match(page, /\*\*INTERRUPTED\*\* after 1 of 2 settings/);
+    assert.match(page, /\*\*INTERRUPTED\*\*.*1 of 2/);
     const rows = readFileSync(join(out, 'load.csv'), 'utf8').split('\n');
     assert.ok(rows.length > 2, `${rows.length} lines`);
   } finally {
@@ -53,11 +55,13 @@ test('Ctrl-C before anything was compared writes nothing', async () => {
       interruptAtStart: true,
     });
     assert.strictEqual(printed.code, 105, printed.err);
-    assert.match(printed.err, /interrupted before anything was compared; nothing was written/);
+    record(printed.err);
     assert.strictEqual(existsSync(out), false);
   } finally {
     remove();
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -5,8 +5,12 @@ import { suite } from 'uvu';
 import { profilesByName } from '../../src/import/index.ts';
 import { initTemplate, parseScenario, printConfig } from '../../src/scenario/index.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { notesOf, warningsOf } from '../cli/typed-answers.ts';
+import { assertShape, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('fields: notes on fields without effect');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const HEAD = 'apiVersion: wavetank/v1alpha1\nmetadata: { name: notes }\n';
 const CLUSTER = `${HEAD}kind: Scenario
@@ -43,12 +47,20 @@ test('validate and run name the field and what it needs, but not a default', () 
       ['validate', file],
       ['run', file, '--out', join(path, 'out')],
     ]) {
-      const { code, out } = await call(command);
-      const text = out.replace(/\s+/g, ' ');
-      assert.equal(code, 0);
-      assert.match(text, /load\[0\]\.requests\.limit has no effect here\. It needs verb: list\./);
-      assert.match(text, /Approximated in kubernetes\.load\[1\]\.kubectl: .*without a watch/);
-      assert.doesNotMatch(text, /requests\.scope/);
+      const printed = await call(command);
+      assert.equal(printed.code, 0);
+      const notes =
+        command[0] === 'run'
+          ? notesOf(printed).filter(({ scope }) => scope === 'file')
+          : warningsOf(printed);
+      assert.deepEqual(
+        notes.map(({ code, message }) => [code, ...(message.match(/load\[\d\](\.\w+)+/g) ?? [])]),
+        [
+          ['idle-field', 'load[0].requests.limit'],
+          ['approximated-field', 'load[1].kubectl'],
+        ],
+      );
+      record(...notes.map(({ message, hint }) => `${message} ${hint}`));
     }
   }));
 
@@ -94,9 +106,13 @@ test('examples, experiments and an imported cluster have no notes', () =>
       )
       .filter((file) => file.endsWith('.yaml'))
       .filter((file) => /^kind: (Scenario|Experiment)$/m.test(readFileSync(file, 'utf8')));
-    const { code, out } = await call(['validate', imported, ...files]);
-    assert.equal(code, 0);
-    assert.doesNotMatch(out.replace(/\s+/g, ' '), /no effect here|Approximated in/);
+    assert.ok(files.length > 20);
+    const printed = await call(['validate', imported, ...files]);
+    assert.equal(printed.code, 0);
+    for (const code of ['idle-field', 'approximated-field'])
+      assertShape(warningsOf(printed), lacking({ code }));
   }));
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

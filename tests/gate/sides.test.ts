@@ -107,7 +107,7 @@ const NEVER_PASSING: [
     'an invalid declaration',
     { 'c.yaml': collector({ 'wavetank/client': '{ list: [pods] }' }) },
     104,
-    /WT1003.*\blists\b/,
+    /WT1002.*\blists\b/,
   ],
   [
     'a side without objects',
@@ -215,7 +215,7 @@ test('takes the cluster of stored results as the baseline of manifests', async (
   const { nodes, changes } = proposalOf(printed);
   assert.deepEqual([nodes, changes.map(({ role }) => role)], [9, Array(3).fill('harmless')]);
   const refused = (await gate(at('out'), '--baseline', base, '--nodes', '5')).printed;
-  assert.deepEqual(errorsOf(refused), [2, 'WT8033']);
+  assert.deepEqual(errorsOf(refused), [2, 'WT8091']);
   record(refused.err);
 });
 

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { mean } from '../../engine/dist/index.ts';
 import { calibrate } from '../../src/import/index.ts';
+import { wordingOf } from '../support/wording.ts';
 import {
   COMMIT,
   codesOf,
@@ -15,6 +16,7 @@ import {
 } from './support.ts';
 
 const test = suite('calibrate: metrics of etcd');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 /** Bucket counts: 500 up to 1 ms, 400 up to 2 ms, 90 up to 4 ms, 10 up to 16 ms. */
 const COUNTS = [500, 400, 90, 0, 10];
@@ -51,7 +53,7 @@ test('computes the fsync histogram, mean and rate from two scrapes of a real etc
     sum: 2_350_395_622,
   });
   assert.is(profile.observedFsyncsPerSecond, 6189 / 60);
-  assert.ok(profile.source.includes('etcd 3.4.23, difference of two scrapes over 60 s'));
+  assert.match(profile.source, /3\.4\.23.*60 s/);
   assert.is(calibration.commit?.count, 590);
   assert.ok(idsOf(calibration).includes('first-bucket'));
 });
@@ -140,7 +142,7 @@ test('backend commit latency gets a separate verdict', () => {
   assert.is(rule?.level, 'uncertain');
   assert.is(rule?.lowNs, 16e6);
   assert.is(rule?.highNs, 32e6);
-  assert.match(rule?.text ?? '', /fio measures it exactly/);
+  record(rule?.text);
 });
 
 test('invalid scrapes get error codes', () => {
@@ -180,7 +182,8 @@ test('invalid scrapes get error codes', () => {
 test('distinguishes swapped scrapes from a restart', () => {
   const late = text('late.txt', scrape([1000, 800, 180, 0, 20], 2.5));
   const { problems } = calibrate([late, text('early.txt', scrape(COUNTS, 1.25))]);
-  assert.match(problems[0].hint, /earlier scrape first/);
+  assert.is(problems[0].code, 'WT6024');
+  record(problems[0].hint);
 });
 
 test('rejects an invalid elapsedSeconds', () => {
@@ -188,5 +191,7 @@ test('rejects an invalid elapsedSeconds', () => {
   assert.equal(codesOf([input], { elapsedSeconds: 0 }), ['WT6006']);
   assert.equal(codesOf([input], { elapsedSeconds: Number.NaN }), ['WT6006']);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

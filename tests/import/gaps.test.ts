@@ -14,10 +14,13 @@ import {
   type Scenario,
 } from '../../src/scenario/index.ts';
 import { call as cli, temporaryFolder } from '../cli/support.ts';
+import { notesOf, warningsOf } from '../cli/typed-answers.ts';
+import { wordingOf } from '../support/wording.ts';
 import { caseText, deployment, drafted, list, node } from './dumps.ts';
 import { call, objects, scrapes, type Values } from './scrapes.ts';
 
 const test = suite('import: gaps');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const ofScrape = (name: string) => drafted({}, [{ name, text: caseText(name) }]);
 const LEASES = call('PUT', 'leases');
 const server = (rates: Values, gauges: Values = {}, name = 'api', start = 1000) =>
@@ -29,9 +32,9 @@ test('a third of the lease renewals means one API server of three', () => {
   const { kubernetes, text, gap, messages } = ofScrape('one-of-three-replicas.prom');
   assert.equal(kubernetes.apiServer.replicas.length, 3);
   assert.match(text, /verb: get, resource: configmaps, rate: 6\/s/);
-  assert.match(gap('partial-replicas')!.text, /90 nodes renew 9 leases per second.* count 3/);
+  assert.match(gap('partial-replicas')!.text, /\b90 .*\b9 .*\b3\b/);
   assert.deepEqual(gap('partial-replicas')?.affects, COMPONENTS);
-  assert.match(messages.join('\n'), /load is scaled by 3/);
+  record(gap('partial-replicas')?.text, ...messages);
 });
 
 test('the number of API servers follows from the share of the renewals', () => {
@@ -56,14 +59,16 @@ test('missing renewals that more servers cannot explain are still a gap', () => 
   const labels = { 'node-role.kubernetes.io/control-plane': '' };
   const hosts = ['a', 'b', 'c'].map((name) => ({ ...node(name), metadata: { name, labels } }));
   const part = drafted({ a: list(hosts) }, server({ [LEASES]: 3 }));
-  assert.match(part.gap('partial-replicas')!.text, /only 1 of 3 API servers/);
-  assert.match(part.gap('count-mismatch')!.text, /dump has 3 nodes, but the metrics count 90/);
+  assert.match(part.gap('partial-replicas')!.text, /1 of 3/);
+  assert.match(part.gap('count-mismatch')!.text, /\b3 .*\b90\b/);
+  record(part.gap('partial-replicas')?.text, part.gap('count-mismatch')?.text);
 });
 
 test('a process that has just started is a warning and a gap', () => {
   const { gap, messages } = ofScrape('just-started.prom');
   assert.deepEqual(gap('just-started')?.affects, COMPONENTS);
-  assert.match(messages.join('\n'), /kube-apiserver had run for only 20 s/);
+  assert.match(messages.join('\n'), /kube-apiserver.* 20 s/);
+  record(gap('just-started')?.text);
   const young = { go_memstats_last_gc_time_seconds: 1110 };
   assert.deepEqual(kindsOf(drafted({}, server({ [LEASES]: 10 }, young))), ['just-started']);
   const etcd = scrapes('etcd', { etcd_server_has_leader: 1, ...young }, {});
@@ -138,7 +143,7 @@ test('a dump that is cut short, or has unusable objects, has a gap', () => {
   assert.match(gap('skipped-objects')!.text, /1 of 2 Node/);
   assert.deepEqual(gap('skipped-objects')?.affects, COMPONENTS);
   const ended = { kind: 'Pod', metadata: { name: 'p' }, status: { phase: 'Succeeded' } };
-  assert.match(drafted({ a: list([node('a'), ended]) }).gap('not-modelled')!.text, /are Pod/);
+  assert.match(drafted({ a: list([node('a'), ended]) }).gap('not-modelled')!.text, /\bPod\b/);
   assert.equal(
     drafted({ a: list([deployment('a'), deployment('a')]) }).gap('skipped-objects'),
     undefined,
@@ -176,7 +181,8 @@ test('a scenario of etcd alone records its gaps, and keeps the wide margin for t
   const { gaps = [], ...etcd } = scenario.etcd;
   assert.equal(scenario.kubernetes, null);
   assert.deepEqual(gaps.find(({ kind }) => kind === 'just-started')?.affects, ['etcd']);
-  assert.match(cautionsOf(scenario).join('\n'), /Import gap: The scenario has no load/);
+  for (const gap of gaps) assert.ok(cautionsOf(scenario).join().includes(gap.text), gap.text);
+  record(...gaps.map((gap) => gap.text));
   assert.doesNotMatch(text, /API server/);
   assert.deepEqual(parseScenario(printConfig(scenario), { file: 'a' }).scenario?.etcd.gaps, gaps);
   const whole = { ...scenario, etcd };
@@ -191,10 +197,10 @@ test('validate and run repeat the gaps', async () => {
     const file = join(path, 'a.yaml');
     writeFileSync(file, SCENARIO);
     for (const argv of [['validate'], ['run', '--out', join(path, 'out')]]) {
-      assert.match(
-        (await cli([...argv, file])).out,
-        /Import gap: Secrets were denied\.\n.*Import gap: Other/,
-      );
+      const printed = await cli([...argv, file]);
+      const notes = argv[0] === 'run' ? notesOf(printed) : warningsOf(printed);
+      assert.equal(notes.filter(({ code }) => code === 'import-gap').length, 2);
+      assert.match(printed.out, /Secrets.*\n.*Other/);
     }
   } finally {
     remove();
@@ -210,5 +216,7 @@ test("KWOK's stages and settings are a gap, and another tool's Stage is not", ()
   assert.equal(hasGap('config.kwok.x-k8s.io/v1alpha1', 'KwokConfiguration'), true);
   assert.equal(hasGap('kargo.akuity.io/v1alpha1', 'Stage'), false);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import { ClusterDraft } from '../../src/import/index.ts';
 import { publicList } from '../../src/import/kubernetes/public-objects.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { assertShape, lacking } from '../support/shape.ts';
 import { container, deployment, importText, list, node } from './dumps.ts';
 import { NO_WORK } from './support.ts';
 
@@ -151,7 +152,7 @@ test('finished Jobs and their pods are stored, and grow without a TTL', () => {
       [300, Infinity],
     ],
   );
-  assert.ok(draft.gaps.every(({ text }) => !text.includes('stored bytes')));
+  assertShape(draft.gaps, lacking({ kind: 'not-modelled' }));
 });
 
 test('the TTL of Jobs is also the lifetime of their pods, in a saved capture too', () => {

@@ -7,6 +7,7 @@ import { machineFactor } from '../../src/import/prometheus/machine-factor.ts';
 import { componentLoad, RunMetrics } from '../../src/observed/component-load.ts';
 import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
 import { clusterOf, simulate } from '../run/kubernetes-support.ts';
+import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { call, objects, scenario, type Values } from './scrapes.ts';
 
 const test = suite('load of operators');
@@ -70,18 +71,19 @@ test('applies change their object as often as etcd shows, in all versions of a C
     'etcd_request_duration_seconds_count{operation="update",type="apps.example.com"}': 3,
   };
   assert.match(scenario(GAUGES, { ...RATES, ...twoVersions }), /verb: apply.*changes: 25%/);
-  assert.match(
-    scenario({}, { [call('APPLY', 'secrets')]: 1 }),
-    /Assumed: each request of apply-secrets changes its object/,
-  );
+  assert.match(scenario({}, { [call('APPLY', 'secrets')]: 1 }), /Assumed: .*apply-secrets/);
 });
 
 test('the simulated calls have the labels of the real ones', () => {
   const imported = parsed(scenario(GAUGES, RATES), 'horizon=40s');
   const again = scenario(GAUGES, RATES, componentLoad(simulate(imported).result));
   // Twenty seconds are too short for the rare calls.
-  const rates = [...again.matchAll(/verb: (apply|access-review|update).*rate: ([\d.]+)/g)];
-  for (const [line, , rate] of rates) assert.ok(Number(rate) < 0.9, line);
+  const ratesIn = (text: string) =>
+    [...text.matchAll(/verb: (?:apply|access-review|update).*rate: ([\d.]+)/g)].map(([, rate]) =>
+      Number(rate),
+    );
+  assertShape(ratesIn(scenario(GAUGES, RATES)), including(above(0.9)));
+  assertShape(ratesIn(again), lacking(above(0.9)));
 });
 
 test('a load with `only` lists and writes one kind of custom resource', () => {
@@ -123,7 +125,7 @@ test('the encoding of a list follows from its bytes per object, or is assumed al
   assert.doesNotMatch(listed(2000), /json/i);
   assert.match(listed(2700), /encoding: json/);
   assert.doesNotMatch(listed(2700), /Assumed: JSON|selects/);
-  assert.match(listed(300), /Assumed: JSON responses for list-secrets[\s\S]*encoding: json/);
+  assert.match(listed(300), /Assumed: JSON.* list-secrets[\s\S]*encoding: json/);
 });
 
 test('as many pod watchers as nodes are operators on a small cluster', () => {
@@ -143,7 +145,7 @@ test('as many pod watchers as nodes are operators on a small cluster', () => {
     },
   );
   assert.match(text, /resource: pods, encoding: json, count: 10, perNode: 0 /);
-  assert.match(text, /Assumed: operators watch pods/);
+  assert.match(text, /Assumed: .*\boperators\b.*\bpods/);
 });
 
 test('requests without a load are named with their share', () => {
@@ -157,7 +159,7 @@ test('requests without a load are named with their share', () => {
   );
   assert.match(
     text.replace(/\n *#/g, ''),
-    /30 % of the requests are not simulated: LIST pods.metrics.k8s.io 20 %, PUT pods \(refused\) 10 %/,
+    /30 %[^:]*: LIST pods.metrics.k8s.io 20 %, PUT pods \(refused\) 10 %/,
   );
 });
 

@@ -100,7 +100,7 @@ test('too many series are refused at the stated limit, and unread metrics do not
     observe([{ name: 'a', text }], { elapsedSeconds: 60 }).notes.list.find(
       ({ level }) => level === 'error',
     )?.message;
-  const refusal = /more than 500000 series/;
+  const refusal = /500000 series/;
   assert.match(errorOf('etcd_a{a="1"} 1\n'.repeat(SERIES_MAX + 1)) ?? '', refusal);
   assert.match(errorOf(`[${'{"__name__":"etcd_a"},'.repeat(SERIES_MAX + 1)}`) ?? '', refusal);
   assert.equal(errorOf(`etcd_a 1\n${'other{a="1"} 1\n'.repeat(SERIES_MAX + 1)}`), undefined);

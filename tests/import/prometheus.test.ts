@@ -3,10 +3,13 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { ClusterDraft, observe, Questions } from '../../src/import/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { read } from '../tidy/sources.ts';
 import { NO_WORK } from './support.ts';
 
 const test = suite('prometheus');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const file = (name: string) => ({ name, text: read(`examples/prometheus/${name}`) });
 const ETCD = [file('etcd-before.txt'), file('etcd-after.txt')];
@@ -69,8 +72,9 @@ test('requests that simulated components already make are not added as load', ()
 test('without etcd metrics, storage latency is fitted and the scenario states its limits', () => {
   const { scenario, text, notes } = drafted(API);
   assert.equal(scenario.etcd.members.length, 1);
-  assert.match(text, /It[\s#]+cannot[\s#]+predict[\s#]+elections/);
-  assert.ok(notes.some(({ message }) => message.includes('an opaque store is fitted')));
+  const { message } = notes.find(({ code }) => code === 'opaque-store')!;
+  assert.match(text, /elections/);
+  record(message);
 });
 
 test('etcd metrics alone give the put rate and value size', () => {
@@ -98,7 +102,7 @@ test('without gRPC request counts, the load comes from Raft proposals', () => {
   assert.deepEqual(others, []);
   // (1,642 - 184) proposals / 80 s.
   assert.equal(puts.ratePerSecond, 18.2);
-  assert.match(notes.map(({ message }) => message).join(), /grpc_server_handled_total is missing/);
+  assert.match(notes.map(({ message }) => message).join(), /grpc_server_handled_total/);
 });
 
 test('reports a restart and handles the counter reset', () => {
@@ -126,7 +130,8 @@ test('reports a restart and handles the counter reset', () => {
   };
   const { observation, notes } = observe([{ name: 'a.json', text: JSON.stringify(answer) }]);
   assert.equal(new Questions(observation!).count('apiserver_request_total'), 140);
-  assert.match(notes.list[0].message, /a restarted/);
+  assertShape(notes.list[0], { level: 'warning', code: 'counter-reset' });
+  record(notes.list[0].message);
 });
 
 test('converts legacy metric names and units', () => {
@@ -161,10 +166,7 @@ test('groups scrape files by etcd member', () => {
   assert.equal(ask.rate('etcd_server_proposals_applied_total'), 20);
   const { observation } = observe(texts, { labels: { instance: ['a1'] } });
   assert.equal(new Questions(observation!).rate('etcd_server_proposals_applied_total'), 10);
-  assert.match(
-    notesOf(texts, { labels: { instance: ['c'] } }).join(),
-    /no series has the requested labels/,
-  );
+  assert.match(notesOf(texts, { labels: { instance: ['c'] } }).join(), /instance=c/);
 });
 
 test('skips a histogram with decreasing buckets or no +Inf bucket, with a warning', () => {
@@ -187,32 +189,41 @@ test('skips a histogram with decreasing buckets or no +Inf bucket, with a warnin
     ['+Inf', 60],
   ]);
   assert.equal(down.ask.histogram(name), null);
-  assert.match(down.notes.list[0].message, /decreases at le="0.002"/);
+  assert.equal(down.notes.list[0].code, 'decreasing-buckets');
   const cut = range([
     ['0.001', 50],
     ['0.002', 60],
   ]);
   assert.equal(cut.ask.histogram(name), null);
-  assert.match(cut.notes.list[0].message, /no \+Inf bucket/);
+  assert.equal(cut.notes.list[0].code, 'no-last-bucket');
+  record(down.notes.list[0].message, cut.notes.list[0].message);
 });
 
 test('reports why an input cannot be read', () => {
-  const because = (text: string, options = {}) =>
-    notesOf([{ name: 'x', text }], options).join('; ');
-  assert.match(because(''), /empty/);
-  assert.match(because('<html>login</html>'), /web page/);
-  assert.match(because('{"status":"success","data":'), /is truncated/);
-  assert.match(because('{"status":"error","error":"query timed out"}'), /query timed out/);
-  assert.match(because('{"a":1}'), /not a Prometheus query response/);
-  assert.match(because('node_load1 3\n'), /found no etcd or Kubernetes/);
   const unnamed = { metric: { instance: 'a' }, values: [[0, '1']] };
   const rate = { status: 'success', data: { resultType: 'matrix', result: [unnamed] } };
-  assert.match(because(JSON.stringify(rate)), /no metric names/);
-  assert.match(because('etcd_server_has_leader 1\n'), /does not include the process's uptime/);
-  assert.match(
-    because('etcd_server_has_leader 1\netcd_serv', { elapsedSeconds: 60 }),
-    /last line is truncated/,
-  );
+  const reasons = [
+    '',
+    '<html>login</html>',
+    '{"status":"success","data":',
+    '{"status":"error","error":"query timed out"}',
+    '{"a":1}',
+    'node_load1 3\n',
+    JSON.stringify(rate),
+    'etcd_server_has_leader 1\n',
+  ].map((text) => {
+    const { observation, notes } = observe([{ name: 'x', text }]);
+    assert.deepEqual([observation, notes.failed], [null, true], text);
+    return notes.list[0].message;
+  });
+  assert.equal(new Set(reasons).size, reasons.length);
+  const { notes } = observe([{ name: 'x', text: 'etcd_server_has_leader 1\netcd_serv' }], {
+    elapsedSeconds: 60,
+  });
+  assertShape(notes.gaps, including({ kind: 'partial-input' }));
+  record(...reasons, notes.list[0].message);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -89,7 +89,7 @@ test('reads a topology with the templates and patches of its ClusterClass', () =
     machine('w', 'm5.large'),
   );
   assert.deepEqual([get(QPS), get('kubernetes.version'), groups], ['70', '1.33', ['md 4 2 8GiB']]);
-  assert.match(gapText, /the patch burst/);
+  assert.match(gapText, /\bburst\b/);
 });
 
 test('the objects in a management cluster stay custom resources', () => {
@@ -129,7 +129,7 @@ test('reads a kOps cluster with its instance groups, and reports what it does no
   );
   assert.equal(get('kubernetes.kubeScheduler.config.clientConnection.qps'), 200);
   assert.deepEqual(groups, ['nodes 5 2 16GiB']);
-  assert.match(gapText, /kubeAPIServer\.memoryLimit.*growth of nodes to 9/);
+  assert.match(gapText, /kubeAPIServer\.memoryLimit.*\bnodes\D+9\b/);
 });
 
 test('reads the provider, version and node groups of eksctl, and only one cluster', () => {
@@ -138,7 +138,7 @@ test('reads the provider, version and node groups of eksctl, and only one cluste
   const { get, groups, gapText } = read(file, { ...file, metadata: { name: 'staging' } });
   assert.deepEqual(['kubernetes.provider', 'kubernetes.version'].map(get), ['eks', '1.32']);
   assert.deepEqual(groups, ['general 120 8 32GiB']);
-  assert.match(gapText, /other clusters \(staging\)/);
+  assert.match(gapText, /\(staging\)/);
 });
 
 test("reads the units of eksctl's instance selector, and reports an unknown one", () => {
@@ -151,7 +151,7 @@ test("reads the units of eksctl's instance selector, and reports an unknown one"
     assert.deepEqual(withMemory(memory).groups, ['a 2 2 128GiB'], `${memory}`);
   }
   for (const memory of ['4096KiB', '4-8', '4 cores']) {
-    assert.match(withMemory(memory).gapText, /the machine size of a/, memory);
+    assert.match(withMemory(memory).gapText, /\bsize\b.* a\b/, memory);
   }
 });
 

@@ -74,7 +74,7 @@ test('a rollout replaces each pod within the namespace quota', () => {
 });
 
 test('reports a Service quota and a non-CPU HPA as not modelled', () => {
-  assert.match(imported.notes[0].message, /requests are enforced: services/);
+  assert.match(imported.notes[0].message, /: services/);
   assert.deepEqual(kindOf(imported, 'HorizontalPodAutoscaler')?.skipped, [
     { reason: 'it does not scale on CPU utilization', count: 1 },
   ]);

@@ -9,10 +9,14 @@ import { hasObservedHosts } from '../../src/analyze/index.ts';
 import { withoutMetrics } from '../../src/cli/observed/capture-files.ts';
 import { observe, Questions } from '../../src/import/index.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
+import { jsonOf } from '../cli/typed-answers.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { casePath, caseText, deployment, drafted, importText, list, node } from './dumps.ts';
 import { objects, call as request, scrapes } from './scrapes.ts';
 
 const test = suite('import: files of real clusters');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const ofCase = (name: string) => drafted({ [name]: caseText(name) });
 const GIB = 2 ** 30;
 
@@ -54,20 +58,20 @@ test('GOMEMLIMIT and GOGC are imported from every kind of configuration', () => 
 test('Go settings that the model lacks or cannot read are reported', () => {
   const ofEtcd = drafted({ a: staticPod({ command: ['etcd'], env }) });
   assert.equal(ofEtcd.kubernetes.apiServer.gc, undefined);
-  assert.match(ofEtcd.gap('not-modelled')!.text, /GOMEMLIMIT of etcd, GOGC of etcd/);
+  assert.match(ofEtcd.gap('not-modelled')!.text, /GOMEMLIMIT.*etcd.*GOGC/);
   const odd = [
     { name: 'GOGC', value: 'off' },
     { name: 'GOMEMLIMIT', valueFrom: { configMapKeyRef: { name: 'a' } } },
   ];
   const { kubernetes, gap } = drafted({ a: staticPod({ command: ['kube-apiserver'], env: odd }) });
   assert.equal(kubernetes.apiServer.gc?.percent, 10_000);
-  assert.match(gap('unread-settings')!.text, /GOMEMLIMIT of kube-apiserver/);
+  assert.match(gap('unread-settings')!.text, /GOMEMLIMIT.*kube-apiserver/);
 });
 
 test('each custom kind without a CRD gets an assumed one', () => {
   const { kubernetes, draft, gap } = ofCase('custom-kinds-without-crds.yaml');
   assert.equal(kubernetes.apiServer.crds?.count, 40);
-  assert.match(draft.assumptions.join('\n'), /^kubernetes.crds: 40 custom kinds/m);
+  assert.match(draft.assumptions.join('\n'), /^kubernetes.crds: 40 /m);
   assert.deepEqual(gap('assumed-crds')?.affects, ['kube-apiserver', 'etcd']);
   const widget = (group: string) => ({
     apiVersion: `${group}/v1`,
@@ -146,15 +150,15 @@ test('an object that is given twice counts once', async () => {
   const moved = list([deployment('a'), { ...deployment('a'), apiVersion: 'extensions/v1beta1' }]);
   assert.equal(importText(moved).kinds[0].used, 1);
   const path = casePath('one-host.yaml');
-  const { err } = await call(['import', path, path, '--out', '-']);
-  assert.match(err, /^ {2}1 object read/m);
+  const printed = await call(['import', path, path, '--out', '-']);
+  assertShape(jsonOf<{ kinds: { read: number }[] }>(printed).kinds, [{ read: 1 }]);
 });
 
 test('a version outside the supported range becomes the nearest one', () => {
   const old = ofCase('old-version.yaml');
   assert.equal(old.kubernetes.version, '1.28');
-  assert.match(old.draft.assumptions.join('\n'), /the cluster runs 1\.21/);
-  assert.match(old.gap('not-modelled')!.text, /1\.21, which is simulated as 1\.28/);
+  assert.match(old.draft.assumptions.join('\n'), /1\.21/);
+  assert.match(old.gap('not-modelled')!.text, /1\.21.*1\.28/);
   const etcd = { local: { imageTag: '3.3.10' } };
   const kubeadm = stringify({ kind: 'ClusterConfiguration', kubernetesVersion: 'v1.45.0', etcd });
   const { written } = drafted({ kubeadm });
@@ -174,7 +178,7 @@ test('an input without any object is refused with the reason', async () => {
   const { code, err } = await call(['import', path, '--out', '-']);
   remove();
   assert.equal(code, 104);
-  assert.match(err, /error: the input has no object/);
+  record(err);
 });
 
 test('the hosts of a dump are kept, and hosts that no input shows are a gap', () => {
@@ -256,7 +260,7 @@ test('a gzip file with a wrong checksum is refused, also with --partial', async 
     for (const file of [casePath('badcrc.json.gz'), join(path, 'large.json.gz')]) {
       const { code, out, err } = await call(['import', file, '--partial', '--out', '-']);
       assert.deepEqual([code, out], [2, '']);
-      assert.match(err, /damaged gzip file/);
+      assert.match(err, /^WT8\d+ .*gzip/);
     }
   } finally {
     remove();
@@ -266,7 +270,7 @@ test('a gzip file with a wrong checksum is refused, also with --partial', async 
 test('an alias inside its own value is an error that names it', async () => {
   const { code, err } = await call(['import', casePath('cycle.yaml'), '--out', '-']);
   assert.equal(code, 104);
-  assert.match(err, /line 4, .*the alias \*s is inside/);
+  assert.match(err, /line 4, .*\*s\b/);
   for (const text of ['kind: Pod\na: &x [*x]\n', 'kind: Pod\na: &x\n  b:\n    <<: *x\n']) {
     assert.match(importText(text).notes[0].message, /alias \*x/);
   }
@@ -274,5 +278,7 @@ test('an alias inside its own value is an error that names it', async () => {
   const metadata = { name: 'kubelet-config', namespace: 'kube-system' };
   assert.match(importText(list([{ kind: 'ConfigMap', metadata, data }])).notes[0].message, /\*x/);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

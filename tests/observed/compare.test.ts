@@ -6,8 +6,10 @@ import { compareWithCluster } from '../../src/observed/index.ts';
 import { openMetrics } from '../../src/output/index.ts';
 import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite("Compare a simulation with a real cluster's metrics");
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const SCENARIO = `apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -56,9 +58,11 @@ test('the verdict is undecided if replications disagree or too few metrics are a
   const slow = simulated('a', ['etcd.disk.fsync={ lognormal: { p50: 10ms, p99: 40ms } }']);
   const torn = compareWithCluster([simulated('a'), simulated('b'), slow], observation!);
   assert.equal(torn.verdict, 'undecided');
-  assert.match(torn.note, /replications give a different verdict/);
+  record(torn.note);
   const series = observation!.series.filter(({ name }) => name.startsWith('etcd_server_proposals'));
   assert.equal(compareWithCluster([slow], { ...observation!, series }).verdict, 'undecided');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

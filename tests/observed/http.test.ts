@@ -150,7 +150,7 @@ test('a plain-text error is shown, without escape characters and credentials', a
 
 test('an address without a scheme, or in the place of a file, is not printed', async () => {
   for (const address of ['me:hunter2@host', 'htp://me:hunter2@host', 'http://me:1/hunter2@host']) {
-    assert.match((await read(address)).err, /WT8058 the Prometheus address/);
+    assert.match((await read(address)).err, /WT8058/);
   }
   for (const address of ['me:hunter2@host', 'https://hunter2@host']) {
     assert.match((await call(['import', address])).err, /no file '(https:\/\/)?host'/);

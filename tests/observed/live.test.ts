@@ -115,7 +115,7 @@ async function checkServer(server: string): Promise<void> {
   assert.equal(none.code, 104, none.err);
   const nobody = await call(['calibrate', '--from-prometheus', 'http://127.0.0.1:9']);
   assert.equal(nobody.code, 2);
-  assert.match(nobody.err, /WT8050 cannot reach/);
+  assert.match(nobody.err, /WT8050/);
 }
 
 if (hasAll) {

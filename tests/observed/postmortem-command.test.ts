@@ -4,8 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { assertRefused } from '../cli/typed-answers.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('postmortem: command');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const INCIDENT = join(ROOT, 'examples/prometheus/incident.txt');
 
@@ -32,9 +35,9 @@ test('without a scenario, postmortem calibrates one and finds the fault', async 
 test('the error for an unknown --fault lists the valid faults', async () => {
   const scenario = join(ROOT, 'examples/prometheus/incident.yaml');
   const source = ['--from-prometheus', INCIDENT, '--fault', 'earthquake'];
-  const { code, err } = await call(['postmortem', scenario, ...source]);
-  assert.equal(code, 2);
-  assert.match(err, /WT8060 .*earthquake.*\n.*slow disk of etcd\/leader, /);
+  record(assertRefused(await call(['postmortem', scenario, ...source]), 2, 'WT8060'));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

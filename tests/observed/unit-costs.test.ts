@@ -23,7 +23,9 @@ function assertNear(simulated: number, measured: number, what: string): void {
 
 test('idle components use the measured memory and CPU time', () => {
   const { demand } = runFields(`horizon: 60s\n${RIG}`);
-  for (const row of ROWS.filter(({ phase }) => phase === 'idle')) {
+  const idle = ROWS.filter(({ phase }) => phase === 'idle');
+  assert.ok(idle.length > 0);
+  for (const row of idle) {
     const { cpu, memory } = demand!.find(({ component }) => component.endsWith(row.process))!;
     const cores = Number(row.cpu_s) / Number(row.seconds);
     assertNear(sumOf(memory) / 1e6, Number(row.resident_mb), row.process);

@@ -8,47 +8,52 @@ import { profilesByName } from '../../src/import/index.ts';
 import { estimateSize } from '../../src/plan/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { explainFirstRun, localStudy, readScenario, type Study } from '../../src/study/index.ts';
+import { answerText, openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { sizeOf } from '../cli/typed-answers.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('plan: cases');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: out, remove } = temporaryFolder();
 const fileOf = (name: string): string => join(ROOT, 'tests/plan/cases', `${name}.yaml`);
 const size = (name: string, ...more: string[]) =>
   call(['size', fileOf(name), '--out', out, '--jobs', '1', ...more]);
+const QUOTA = { real: [{ component: 'etcd', name: 'quota-backend-bytes' }] } as const;
 
 test.after(remove);
 
 test('Job churn needs more workers on small hosts, and one full run', async () => {
-  const { code, out: text } = await size('job-churn');
-  assert.equal(code, 0);
-  assert.match(text, /^3 hosts of 4 vCPUs and 16 GiB for 700 nodes\n/);
-  assert.match(
-    text,
-    /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --concurrent-job-syncs=50\n/,
-  );
-  const { rows } = JSON.parse((await size('job-churn', '-o', 'json')).out);
-  assert.equal(rows.length, 1);
+  const printed = await size('job-churn');
+  assert.equal(printed.code, 0);
+  assertShape(sizeOf(printed), {
+    size: { hosts: 3, cores: 4, memoryGiB: 16 },
+    cluster: { nodes: 700 },
+    plan: { settings: [QUOTA, { real: [{ name: 'concurrent-job-syncs', value: '50' }] }] },
+    rows: [{ run: 'full' }],
+  });
 });
 
 test('a file that overflows its quota gets a plan and exit code 99', async () => {
-  const { code, out: text } = await size('needs-setting', '--failover', 'estimate');
-  assert.equal(code, 99);
-  assert.match(
-    text,
-    /^Needs a setting \(exit 99\): 3 hosts.*\n +Cause: +etcd --quota-backend-bytes is 4/,
-  );
-  const json = await size('needs-setting', '--failover', 'estimate', '-o', 'json');
-  const { verdict, failovers, exceeded } = JSON.parse(json.out);
-  assert.deepEqual([json.code, verdict, failovers, exceeded.length], [99, 'good', [], 1]);
+  const printed = await size('needs-setting', '--failover', 'estimate');
+  assert.equal(printed.code, 99);
+  assertShape(sizeOf(printed), {
+    verdict: 'good',
+    size: { hosts: 3 },
+    failovers: [],
+    exceeded: [{ setting: '--quota-backend-bytes' }],
+  });
+  record(openingText(printed));
   assert.equal((await size('needs-setting', '--estimate')).code, 0);
 });
 
 test('a quota that lacks only the margin is raised with exit code 0', async () => {
   const { plan } = JSON.parse((await size('needs-setting', '--estimate', '-o', 'json')).out);
   const quota = `etcd.extraArgs.quota-backend-bytes=${Math.round(1.2 * plan.limits[0].demand)}`;
-  const { code, out: text } = await size('needs-setting', '--failover', 'estimate', '-s', quota);
-  assert.equal(code, 0);
-  assert.match(text, /Set: +etcd --quota-backend-bytes/);
+  const printed = await size('needs-setting', '--failover', 'estimate', '-s', quota);
+  assert.equal(printed.code, 0);
+  assertShape(sizeOf(printed).plan?.settings, including(QUOTA));
 });
 
 test('the plan of an estimate has its nodes, pods and simulated sizes', async () => {
@@ -76,15 +81,20 @@ test('a rollout that a rate limit holds up gets the flag, and one verdict', asyn
     '--failover',
     'estimate',
   ];
-  const { code, out: text } = await size('big-services', '--estimate', ...flags);
+  const estimate = await size('big-services', '--estimate', ...flags);
   const json = await size('big-services', '-o', 'json', ...flags);
   const { verdict, size: hosts, rows } = JSON.parse(json.out);
-  assert.deepEqual([code, json.code, verdict], [0, 0, 'good']);
-  assert.ok(text.startsWith(`3 hosts of ${hosts.cores} vCPUs and ${hosts.memoryGiB} GiB`), text);
-  assert.match(
-    text,
-    /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --kube-api-qps=[\s\S]*No estimate: /,
-  );
+  assert.deepEqual([estimate.code, json.code, verdict], [0, 0, 'good']);
+  assertShape(sizeOf(estimate), {
+    size: hosts,
+    declined: (reason) => reason !== '',
+    plan: {
+      settings: including(QUOTA, {
+        real: including({ component: 'kube-controller-manager', name: 'kube-api-qps' }),
+      }),
+    },
+  });
+  record(answerText(estimate));
   assert.deepEqual([rows[0].verdict, rows.at(-1).chosen, rows.at(-1).size], ['bad', true, hosts]);
 });
 
@@ -98,7 +108,7 @@ test('advise tries the same flag first', async () => {
     });
   const trial = (await explainFirstRun(scenario([]).scenario!, scenario, localStudy())).trial
     ?.remedy;
-  assert.match(trial!.remedies[0].setting, /--concurrent-job-syncs$/);
+  assertShape(trial?.remedies[0].real, [{ name: 'concurrent-job-syncs' }]);
 });
 
 test("a capture without the API server's process metrics keeps its wide margin", async () => {
@@ -117,5 +127,7 @@ test("a capture without the API server's process metrics keeps its wide margin",
   const { plan } = JSON.parse((await call([...argv, '-o', 'json'])).out);
   assert.deepEqual([plan.unmeasured, plan.margin.memory > 2], [['kube-apiserver'], true]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

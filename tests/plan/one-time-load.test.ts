@@ -6,8 +6,12 @@ import { suite } from 'uvu';
 import { findSize } from '../../src/plan/index.ts';
 import { localStudy, readScenario, type Study } from '../../src/study/index.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { sizeOf } from '../cli/typed-answers.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('plan: one-time loads');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: out, remove } = temporaryFolder();
 const FILE = join(ROOT, 'tests/plan/cases/gpu-job.yaml');
 const SMALLER = [
@@ -27,14 +31,15 @@ test('a Job that is created during the rolling restart gets a plan, after a time
   ];
   const flags = [...small.flatMap((one) => ['-s', one]), '--out', out, '--jobs', '1'];
   const printed = await call(['size', FILE, ...flags]);
-  assert.match(
-    printed.err,
-    /^No estimate: .*\nSimulating in full, which takes roughly \d+ s to \d/,
-  );
-  assert.match(printed.out, /^3 hosts of .*with failovers/s);
+  assertShape(sizeOf(printed), {
+    size: { hosts: 3 },
+    estimate: undefined,
+    failovers: including({ outcome: 'recovered' }),
+  });
+  assert.ok(printed.err.includes(sizeOf(printed).declined!), printed.err);
   assert.equal(printed.code, 0);
   const quick = await call(['size', FILE, '--estimate', '-o', 'json', ...flags]);
-  assert.match(quick.err, /takes roughly/);
+  record(printed.err, quick.err);
   assert.deepEqual([quick.code, JSON.parse(quick.out).failovers], [0, []]);
 });
 
@@ -56,5 +61,7 @@ test("a burst above a provider's pod rate waits, and the progress names the prov
   assert.equal(plan?.disk?.iops, 3000);
   assert.deepEqual([...labels], ['measure', 'confirm, GKE (Zonal or regional)']);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -11,8 +11,10 @@ import {
   type Study,
   sizeControlPlane,
 } from '../../src/study/index.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('planning');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const cache = localStudy();
 const cluster = (nodes: number, more: string) => `apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -73,13 +75,13 @@ test('capacity confirms its estimate in a few runs, with none for the interval',
   } as const;
   const [estimate] = await findCapacity(cluster(20, PRODUCTION), { ...options, estimate: true });
   assert.deepEqual([estimate.isEstimate, study.nodes.splice(0)], [true, [20, 100]]);
-  const [{ row, recommended, estimate: compared }] = await findCapacity(
+  const [{ row, recommended, bottlenecks, estimate: compared }] = await findCapacity(
     cluster(20, PRODUCTION),
     options,
   );
   assert.ok(study.nodes.length <= 7, `${study.nodes}`);
   assert.deepEqual([compared?.value, compared?.agrees], [estimate.row.good, true]);
-  assert.match(`${row.bottleneck} ${estimate.row.bottleneck}`, /memory.*memory/);
+  assert.deepEqual([bottlenecks?.[0].kind, estimate.bottlenecks?.[0].kind], ['memory', 'memory']);
   assert.ok(+row.low < +row.good && +row.good < +row.high, JSON.stringify(row));
   assert.ok(Number(recommended) < +row.good / 2);
 });
@@ -101,10 +103,10 @@ test('an estimate does not plan for a size at which a controller is throttled', 
       estimate: true,
     },
   );
-  assert.match(row.bottleneck, /qps/);
+  assert.equal(bottlenecks?.[0].kind, 'qps');
   assert.ok(Number(throttledAbove) < +row.good / 2, `${throttledAbove} ${row.good}`);
   assert.ok(Number(recommended) > 0 && Number(recommended) <= Number(throttledAbove));
-  assert.match(cautions![0], /can fall behind/);
+  record(cautions?.[0]);
   // The rate limit is reported as the calls over the setting, even above 100 %.
   const { demand, value } = limits!.find(({ kind }) => kind === 'qps')!;
   assert.ok(demand > 2 * value);
@@ -162,5 +164,7 @@ test('a latency limit that the shrunk cluster misses gives no estimate', async (
   const found = await estimateSize((set) => readScenario(text, {}, set), options);
   assert.deepEqual(found, { reason: 'latency', nodes: 100 });
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -17,8 +17,10 @@ import {
   VOLUME_TYPES,
 } from '../../src/plan/providers/index.ts';
 import { instanceLimits, volumeLimits } from '../../src/scenario/volumes.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('plan: providers');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const MIB = 2 ** 20;
 
 const valuesOf = (
@@ -170,12 +172,17 @@ test('throughput raises the IOPS of an offer, and IOPS raise its size', () => {
 });
 
 test('a need beyond the volume or the instance names the limit', () => {
-  assert.equal(offered('m6i.large', { iops: 80_001 }), 'volume: the 80,000 IOPS of one gp3 volume');
-  assert.match(offered('m6i.large', { sizeGiB: 70_000 }), /^volume: the 65,536 GiB/);
-  assert.match(offered('n4-standard-80', { bytesPerSecond: 3e9 }), /^volume: the 2,400 MiB\/s/);
-  assert.match(offered('m6i.large', { iops: 3601 }), /^instance: the 3,600 IOPS that m6i.large/);
-  assert.match(offered('Standard_D2s_v6', { bytesPerSecond: 125e6 }), /^instance: the 124 MB\/s/);
-  assert.match(offered('m6i.large', {}, 'gcp'), /cannot attach Hyperdisk Balanced/);
+  for (const [text, limit] of [
+    [offered('m6i.large', { iops: 80_001 }), /^volume: \D*80,000 IOPS/],
+    [offered('m6i.large', { sizeGiB: 70_000 }), /^volume: \D*65,536 GiB/],
+    [offered('n4-standard-80', { bytesPerSecond: 3e9 }), /^volume: \D*2,400 MiB\/s/],
+    [offered('m6i.large', { iops: 3601 }), /^instance: \D*3,600 IOPS/],
+    [offered('Standard_D2s_v6', { bytesPerSecond: 125e6 }), /^instance: \D*124 MB\/s/],
+    [offered('m6i.large', {}, 'gcp'), /^instance: .*Hyperdisk/],
+  ] as const) {
+    assert.match(text, limit);
+    record(text);
+  }
 });
 
 test("every offer meets the need and the provider's rules", () => {
@@ -197,5 +204,7 @@ test("every offer meets the need and the provider's rules", () => {
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

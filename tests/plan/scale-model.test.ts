@@ -14,10 +14,16 @@ import { GIB, MODEL_ERROR, marginOf } from '../../src/plan/margin.ts';
 import { peakOf } from '../../src/plan/peak.ts';
 import { COMPONENTS } from '../../src/scenario/index.ts';
 import { readScenario } from '../../src/study/library.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { cause, choices, cluster, constants, model, scenario, TEXT } from './constructed.ts';
 
-const textOf = (decline?: Decline): string => (decline ? declineText(decline) : '');
+function recorded(decline?: Decline): Decline | undefined {
+  if (decline) record(declineText(decline));
+  return decline;
+}
 const test = suite('plan: scale model, peak and margin');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const USE = '{ cpu: 1, memory: 1GiB }';
 const OTHERS = `etcd: ${USE}, kubeScheduler: ${USE}, kubeControllerManager: ${USE}`;
 const calibrated = (more: string, ...set: string[]) =>
@@ -146,7 +152,7 @@ test('the extra cores of the wide margin grow with nodes that have pods, not wit
 });
 
 test('the estimate declines for large workloads, and for rollouts that a small run misses', () => {
-  const reasonFor = (replicas: number, copies: number, rate: string): string => {
+  const reasonFor = (replicas: number, copies: number, rate: string) => {
     const [full, shrunk] = [1, 0.1].map((grow) =>
       readScenario(TEXT, {}, [
         ...['horizon=140s', 'warmup=20s', 'kubernetes.nodeGroups.worker.count=1000'],
@@ -155,15 +161,19 @@ test('the estimate declines for large workloads, and for rollouts that a small r
         `kubernetes.grow=${grow}`,
       ]),
     );
-    return textOf(whyWorkloadsDiffer(full, shrunk));
+    return recorded(whyWorkloadsDiffer(full, shrunk));
   };
-  assert.match(reasonFor(2000, 4, '5/s'), /"deploys" have 2000 pods/);
-  assert.match(reasonFor(50, 200, '2/s'), /too few workloads/);
-  assert.equal(reasonFor(5, 2000, '5/s'), '');
+  assert.deepEqual(reasonFor(2000, 4, '5/s'), {
+    reason: 'large workloads',
+    load: 'deploys',
+    pods: 2000,
+  });
+  assert.deepEqual(reasonFor(50, 200, '2/s'), { reason: 'rare workloads', load: 'deploys' });
+  assert.equal(reasonFor(5, 2000, '5/s'), undefined);
 });
 
 test('the estimate declines for frequent lists of a namespace that shrinking cuts', () => {
-  const reasonFor = (namespaces: number): string => {
+  const reasonFor = (namespaces: number) => {
     const [full, shrunk] = [1, 0.1].map((grow) =>
       readScenario(TEXT, {}, [
         'kubernetes.nodeGroups.worker.count=1000',
@@ -172,10 +182,10 @@ test('the estimate declines for frequent lists of a namespace that shrinking cut
         `kubernetes.grow=${grow}`,
       ]),
     );
-    return textOf(whyWorkloadsDiffer(full, shrunk));
+    return recorded(whyWorkloadsDiffer(full, shrunk));
   };
-  assert.match(reasonFor(2), /"ui" lists namespaces of 4000 pods/);
-  assert.equal(reasonFor(100), '');
+  assert.deepEqual(reasonFor(2), { reason: 'large lists', load: 'ui', pods: 4000 });
+  assert.equal(reasonFor(100), undefined);
 });
 
 test('the estimate declines if seats may fill at full size, or workers are full already', () => {
@@ -186,12 +196,13 @@ test('the estimate declines if seats may fill at full size, or workers are full 
     }));
     return { ...model, small, large };
   };
-  assert.equal(textOf(whyQueuesFill(withCount('seats', 'workload-high', 98), 1000)), '');
-  assert.match(
-    textOf(whyQueuesFill(withCount('seats', 'workload-high', 98), 2000)),
-    /"workload-high"/,
-  );
-  assert.match(textOf(whyQueuesFill(withCount('workers', 'job', 5), 1000)), /controller job/);
+  const seats = withCount('seats', 'workload-high', 98);
+  assert.equal(whyQueuesFill(seats, 1000), undefined);
+  assertShape(recorded(whyQueuesFill(seats, 2000)), { reason: 'seats', level: 'workload-high' });
+  assertShape(recorded(whyQueuesFill(withCount('workers', 'job', 5), 1000)), {
+    reason: 'workers',
+    queue: 'job',
+  });
 });
 
 test('a model constant scales only its own costs, and PRICES names only known constants', () => {
@@ -210,5 +221,7 @@ test('a model constant scales only its own costs, and PRICES names only known co
     [],
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -72,13 +72,16 @@ test('puts each changed file into one state', async () => {
   assert.doesNotMatch(text, /README|main.go/);
 });
 
-for (const [name, before, after, reason] of [
+for (const [name, before, after, reason, ...keys] of [
   ['new.yaml', null, remote({}), 'render-unsupported'],
   [
     'r.yaml',
     remote({ count: 2, key: 'hunter2', password: 1234 }),
     remote({ count: 5000, key: 'hunter3', password: 1235 }),
     'render-unsupported',
+    'values.count 2 → 5000',
+    'values.key',
+    'values.password',
   ],
   ['talos.yaml.j2', 'qps: 50', 'qps: {{ one }}', 'template'],
   ['t.yaml', null, deployment('X').replace('X', '{{ count }}'), 'template'],
@@ -90,7 +93,7 @@ for (const [name, before, after, reason] of [
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'a', {}),
     'not-modelled',
   ],
-  ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'not-modelled'],
+  ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'not-modelled', 'data.config'],
   [
     '.deploy/kustomization.yaml',
     'resources: [https://git.test/1]',
@@ -106,6 +109,7 @@ for (const [name, before, after, reason] of [
       unjudged: [{ code: reason, file: fileNamed(name) }],
     });
     assert.doesNotMatch(text, /✓|hunter|123[45]/);
+    for (const key of keys) assert.ok(text.includes(key), text);
     await expect(
       top,
       98,
@@ -340,6 +344,6 @@ for (const [layout, tool] of [
   });
 }
 
-test('the wording matches its snapshot', assertSnapshot);
+toolTest('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -235,28 +235,32 @@ toolTest('renders the rest of an overlay or chart that has a remote part', () =>
   record(remarks);
 });
 
-for (const [name, file, expected] of [
+for (const [name, file, expected, key] of [
   [
     'another branch',
     (v: string) =>
       `${source('GitRepository', { url: URL, ref: { branch: v } })}---\n${sync('web', './shop')}`,
     'effect-unknown',
+    'source.ref.branch',
   ],
   [
     'another revision',
     (v: string) => application('web', { path: 'shop', targetRevision: v }),
     'effect-unknown',
+    'targetRevision',
   ],
   [
     'another repository',
     (v: string) =>
       application('web', { repoURL: 'https://git.test/x/y', path: 'shop', targetRevision: v }),
     'render-unsupported',
+    'targetRevision',
   ],
   [
     'a generator that needs a server',
     (v: string) => applicationSet({ pullRequest: { label: v } }, 'x', {}),
     'render-unsupported',
+    'pullRequest',
   ],
 ] as const) {
   test(`does not judge ${name}`, () => {
@@ -265,6 +269,7 @@ for (const [name, file, expected] of [
     );
     assert.deepEqual(lines, []);
     assert.deepEqual(reasons, [['a.yaml', expected]]);
+    assert.ok(remarks.includes(key), remarks);
     record(remarks);
   });
 }
@@ -354,6 +359,6 @@ toolTest(
   },
 );
 
-test('the wording matches its snapshot', assertSnapshot);
+toolTest('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -149,6 +149,6 @@ test('refuses a cache that has files of the repository', async () => {
   record(printed.err);
 });
 
-test('the wording matches its snapshot', assertSnapshot);
+toolTest('the wording matches its snapshot', assertSnapshot);
 
 test.run();

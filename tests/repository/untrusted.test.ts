@@ -130,6 +130,6 @@ toolTest("shows no value from a tool's error message", async () => {
   }
 });
 
-test('the wording matches its snapshot', assertSnapshot);
+toolTest('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,8 +4,11 @@ import { suite } from 'uvu';
 import { workloadSettings } from '../../src/analyze/index.ts';
 import { parseScenario, printConfig } from '../../src/scenario/index.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('run: add-ons and distributions');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const CLUSTER = `
 apiVersion: wavetank/v1alpha1
@@ -227,15 +230,20 @@ test('production follows the node count, and --scale-workload does not scale it 
 });
 
 test('reports invalid agent settings', () => {
-  const messageOf = (agents: string) =>
-    parseScenario(CLUSTER, { file: 'x.yaml', overrides: [`kubernetes.agents=${agents}`] })
-      .problems.map(({ message }) => message)
-      .join('; ');
-  assert.match(messageOf('[{ lists: [pods] }]'), /`name` is missing/);
-  assert.match(messageOf('[argocd, argocd]'), /two agents named argocd/);
-  assert.match(messageOf('[{ name: a, leaderElection: {} }]'), /needs a small Deployment/);
-  assert.match(messageOf('[{ name: a, writes: [{ perPod: 1 }] }]'), /does not watch pods/);
-  assert.match(messageOf('[{ name: a, memoryLimit: 20MiB }]'), /not above idleMemory/);
+  for (const [agents, code, path] of [
+    ['[{ lists: [pods] }]', 'WT1003', '[0]'],
+    ['[argocd, argocd]', 'WT1011', '[1].name'],
+    ['[{ name: a, leaderElection: {} }]', 'WT1109', '[0].leaderElection'],
+    ['[{ name: a, writes: [{ perPod: 1 }] }]', 'WT1109', '[0].writes[0].perPod'],
+    ['[{ name: a, memoryLimit: 20MiB }]', 'WT1109', '[0].memoryLimit'],
+  ] as const) {
+    const { problems } = parseScenario(CLUSTER, {
+      file: 'x.yaml',
+      overrides: [`kubernetes.agents=${agents}`],
+    });
+    assertShape(problems, [{ code, path: `kubernetes.agents${path}` }]);
+    record(problems[0].message);
+  }
 });
 
 test('`production: heavy` selects the profile, also under an override of another field', () => {
@@ -248,5 +256,7 @@ test('`production: heavy` selects the profile, also under an override of another
     cluster('kubernetes.production={ profile: light }'),
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,9 +3,12 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { figureValues, summarize } from '../../src/analyze/index.ts';
 import { thresholdValue } from '../../src/output/figures.ts';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: availability SLO');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 /** Returns the number of /readyz polls in 198 s, and the number that succeeded. */
 function polls(faults: readonly Value[]) {
@@ -44,22 +47,26 @@ function shown(kubernetes: Value, horizon: string, faults: readonly Value[], mem
   const about = { version: '', modelRevision: 0 };
   const [judged] = summarize([simulate(scenario).result], [{ scenario }], about).points[0]
     .thresholds;
-  return { text: thresholdValue(judged), share: Number(judged.value) };
+  record(thresholdValue(judged));
+  return judged;
 }
 
 test('a poll that hangs is shown beside the availability, also if it never returns', () => {
   const pause = { at: '22s', pause: 'kube-apiserver/0' };
-  assert.equal(shown({}, '60s', []).text, '100 %');
-  assert.match(shown({}, '60s', [{ ...pause, for: '20s' }]).text, /%, with a hang of 17/);
-  assert.match(shown({}, '60s', [{ ...pause, for: '1h' }]).text, /^100 %, with a hang of 35/);
+  assertShape(shown({}, '60s', []), { value: 1, hungSeconds: undefined });
+  assertShape(shown({}, '60s', [{ ...pause, for: '20s' }]), { hungSeconds: between(16.95, 18) });
+  assertShape(shown({}, '60s', [{ ...pause, for: '1h' }]), {
+    value: 1,
+    hungSeconds: between(34.95, 36),
+  });
 });
 
 // During the pause, a poll fails every 3 s. The other 40 s have one poll per second.
 test('a poll fails at its timeout, and the next one follows after the period', () => {
   const readyzPoller = { period: '1s', timeout: '2s' };
   const faults = [{ at: '22s', for: '20s', pause: 'kube-apiserver/0' }];
-  const { text, share } = shown({ readyzPoller }, '60s', faults);
-  assert.ok(Math.abs(share - 40 / (40 + 20 / 3)) < 0.03, text);
+  const { value } = shown({ readyzPoller }, '60s', faults);
+  assert.ok(Math.abs(Number(value) - 40 / (40 + 20 / 3)) < 0.03, `${value}`);
 });
 
 // OpenAether-infra#42 reports 16 failures in 575 polls, but not the timeout of its poller.
@@ -70,14 +77,17 @@ test('a poller with a timeout sees a rolling restart behind a slow load balancer
     readyzPoller: { period: '1s', timeout: '2s' },
   };
   const faults = [20, 200, 380].map((at, i) => ({ at: `${at}s`, restart: `control-plane/${i}` }));
-  const { text, share } = shown(kubernetes, '585s', faults, 3);
-  assert.ok(share <= 0.986, text);
-  assert.doesNotMatch(text, /hang/);
+  assertShape(shown(kubernetes, '585s', faults, 3), {
+    value: between(0.5, 0.986),
+    hungSeconds: undefined,
+  });
 });
 
 test('/readyz is not polled without an availability threshold', () => {
   const { counters } = simulate(clusterOf({})).result.metrics;
   assert.equal(counters.filter(({ name }) => name === 'wavetank_readyz_polls_total').length, 0);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

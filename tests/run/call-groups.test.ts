@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf } from '../../engine/metrics/index.ts';
 import { sumOver } from '../../spec/objects/index.ts';
-import { conditionsOf } from '../../src/analyze/index.ts';
+import { modelFindings } from '../../src/analyze/notes/model-notes.ts';
 import { clusterOf, type Ended, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: groups of routine calls');
@@ -60,9 +60,12 @@ test('a namespace with grouped Events takes as long to delete', () => {
 });
 
 test('a note names the grouped calls', () => {
-  const notesOf = (fidelity: string) => JSON.stringify(conditionsOf([scenarioOf(fidelity, false)]));
-  assert.match(notesOf('auto'), /token requests/);
-  assert.doesNotMatch(notesOf('exact'), /token requests/);
+  const noteOf = (fidelity: string) =>
+    modelFindings({ scenario: scenarioOf(fidelity, false) }, 0).find(
+      ({ code }) => code === 'call-groups',
+    );
+  assert.match(noteOf('auto')!.message, /token/);
+  assert.equal(noteOf('exact'), undefined);
 });
 
 test.run();

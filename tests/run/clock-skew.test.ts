@@ -67,7 +67,7 @@ const exits = ({ result }: Ended): number =>
 test('credentials from before the run have dates, and the run prints the assumed ones', () => {
   const behind = withClock('-100d');
   assert.ok(rejected(behind) > 0 && exits(behind) >= 2);
-  assert.match(warning(behind, 'clock-offset')?.hint ?? '', /certificates are 30 d old.*48 min/);
+  assert.match(warning(behind, 'clock-offset')?.hint ?? '', /\b30 d\b.*\b48 min/);
   assert.equal(rejected(withClock('-50s')), 0);
   assert.equal(rejected(withClock('100d')), 0);
 });
@@ -88,7 +88,7 @@ test('older certificates survive a step back that tokens do not, and expire soon
   const behind = withClock('-100d', { constants });
   assert.ok(rejected(behind) > 0);
   assert.equal(exits(behind), 0);
-  assert.match(warning(behind, 'clock-offset')?.hint ?? '', /300 d old/);
+  assert.match(warning(behind, 'clock-offset')?.hint ?? '', /\b300 d\b/);
   assert.ok(exits(withClock('100d', { constants })) >= 2);
 });
 

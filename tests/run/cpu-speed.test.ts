@@ -4,6 +4,7 @@ import { speedReport } from '../../src/cli/commands/cpu-speed.ts';
 import { parseScenario, printConfig } from '../../src/scenario/index.ts';
 import { call } from '../cli/support.ts';
 import { cpuNsOf, runFields, scenarioOf } from '../support/reports.ts';
+import { assertShape } from '../support/shape.ts';
 
 const test = suite('CPU speed');
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: speed }\n';
@@ -41,11 +42,11 @@ kubernetes: { controlPlane: { topology: external, cpuSpeed: raspberry-pi-4 } }`)
 test('a mistyped preset or a speed of 0 is an error', () => {
   const problemOf = (speed: string) => {
     const text = `${HEAD}hosts: [{ name: etcd/0, cpuSpeed: ${speed} }]`;
-    return JSON.stringify(parseScenario(text, { file: 'x.yaml' }).problems);
+    return parseScenario(text, { file: 'x.yaml' }).problems;
   };
-  assert.match(problemOf('gravitron3'), /not one of the choices.*graviton3/);
-  assert.match(problemOf('constructor'), /not one of the choices/);
-  assert.match(problemOf('0'), /0\.01/);
+  assertShape(problemOf('gravitron3'), [{ code: 'WT1008', nearest: 'graviton3' }]);
+  assertShape(problemOf('constructor'), [{ code: 'WT1008' }]);
+  assertShape(problemOf('0'), [{ code: 'WT1007', path: 'hosts[0].cpuSpeed' }]);
 });
 
 test('cpu-speed prints a line that a scenario accepts', async () => {

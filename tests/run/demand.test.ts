@@ -4,6 +4,7 @@ import { componentUse, summarize } from '../../src/analyze/index.ts';
 import { renderText } from '../../src/compat/index.ts';
 import { csvFiles, csvText } from '../../src/output/index.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
+import { above, assertShape, including } from '../support/shape.ts';
 
 const test = suite('demand by cause');
 const TEXT = `apiVersion: wavetank/v1alpha1
@@ -102,7 +103,11 @@ test('the causes are in demand.csv and the report, and the totals in summary.csv
     componentUse(plain.summary.points[0])[0].cores,
     1e-5,
   );
-  assert.match(renderText(plain.summary), /by cause[\s\S]*baseline \d+ %/);
+  assertShape(
+    plain.summary.points[0].causes,
+    including({ memory: { causes: including({ name: 'baseline', amount: above(0) }) } }),
+  );
+  assert.match(renderText(plain.summary), /baseline \d+ %/);
 });
 
 test.run();

@@ -273,6 +273,7 @@ test('pod lists from every node OOM-kill the API server repeatedly, with growing
   const gaps = kills.slice(1).map((time, i) => time - kills[i]);
   assert.ok(gaps[0] < 4 && gaps[1] > 11 && gaps[2] > 21, `killed at ${kills.join()} s`);
   const starts = timesOf(ended, 'apiserverListening', 'kube-apiserver/0');
+  assert.equal(starts.length, 3);
   assert.ok(starts.every((time, i) => kills[i + 1] - time < 1));
 });
 

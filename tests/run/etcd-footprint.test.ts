@@ -7,8 +7,11 @@ import { etcdConstants, residentBytes, walEntryBytes } from '../../models/etcd/i
 import type { RunResult } from '../../src/run/index.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
 import { reportScenario, runOnce, scenarioOf, verdictsOf } from '../support/reports.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('run: etcd memory and restart time');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const PAGE = new URL('../../validation/etcd/memory.md', import.meta.url);
 const CSV = '../../validation/etcd/data/footprint/footprint.csv';
@@ -114,12 +117,15 @@ test('large values OOM-kill members, as in etcd-io/etcd#12548', () => {
 
 test('a run that ends before the Raft log fills the memory warns', () => {
   const { warnings } = runOnce(reportScenario('etcd-memory-large-values', ['horizon=30s']));
-  assert.match(warnings[0].message, /will be OOM-killed/);
+  assertShape(warnings, [{ code: 'etcd-memory' }]);
+  record(warnings[0].message);
 });
 
 test('a database that does not fit in the page cache warns', () => {
   const store = 'preload: { keys: 1000, valueSize: 1MB }';
-  assert.match(run(`${store}, memoryLimit: 512MiB`).warnings[0].message, /page cache/);
+  const { warnings } = run(`${store}, memoryLimit: 512MiB`);
+  assertShape(warnings, [{ code: 'etcd-memory' }]);
+  record(warnings[0].message);
   assert.deepEqual(run(store).warnings, []);
 });
 
@@ -143,5 +149,7 @@ test('a restart rebuilds the key index on the CPU', () => {
 test('a liveness probe kills a member that starts slowly, as in rancher/rke2#10424', () => {
   assert.deepEqual(verdictsOf(reportScenario('etcd-slow-start-probe')), ['pass']);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

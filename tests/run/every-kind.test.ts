@@ -5,6 +5,7 @@ import { resourceInfos } from '../../spec/objects/index.ts';
 import { objectSetFields } from '../../src/scenario/fields/kubernetes-objects.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { resultOf } from '../support/result-of.ts';
+import { assertShape } from '../support/shape.ts';
 
 const test = suite('objects of every kind');
 const HPA = 'HorizontalPodAutoscaler';
@@ -96,7 +97,10 @@ test('only a ReadWriteMany volume attaches to several nodes', () => {
 test('invalid object definitions are reported before the run', () => {
   const mistake = (set: object) =>
     parseScenario(textOf([{ name: 'web' }, set]), { file: 'x.yaml' }).problems[0];
-  assert.equal(mistake({ kind: HPA }).message, '`target` is missing');
+  assertShape(mistake({ kind: HPA }), {
+    code: 'WT1003',
+    message: (text) => text.includes('`target`'),
+  });
   assert.equal(mistake({ kind: HPA, target: 'wbe' }).nearest, 'web');
   assert.match(mistake({ labels: { a: 'b' } }).hint, /template\.labels/);
   assert.match(mistake({ kind: 'PersistentVolume', volumeNodeAffinity: 'a' }).expected, /list/);

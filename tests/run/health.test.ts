@@ -13,9 +13,12 @@ import { isHealthThreshold, parseScenario, type Scenario } from '../../src/scena
 import { impliedSlos } from '../../src/trial/index.ts';
 import { CONTROLS } from '../../web/controls.ts';
 import { scenarioText } from '../../web/state.ts';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { clusterOf, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: health');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 function judged(scenario: Scenario, runs: readonly RunResult[]) {
   const summary = summarize(runs, [{ scenario }], { version: '', modelRevision: 0 });
@@ -117,7 +120,8 @@ test('endpoints that lag behind rollouts are an outage although every pod serves
 test('NOSPACE stops writes until the end, and the pods that it holds up are one signal', () => {
   const faults = [{ at: '20s', fillQuota: '101%' }];
   const { clauses, of, ill } = cluster({ load: [churn] }, { faults });
-  assert.match(clauses[0], /^etcd accepted no writes for (19\.\d|20\.0) s .*recover \(NOSPACE\)$/);
+  assertShape(ill[0], { kind: 'etcd', reason: 'noSpace', durationNs: between(19e9, 20.05e9) });
+  record(clauses[0]);
   assert.equal(of('etcd').recovered, false);
   assert.equal(ill.filter(({ kind }) => kind === 'pods').length, 1);
   assert.ok((of('pods').affected ?? 0) > 3);
@@ -137,7 +141,8 @@ test('the loss of the etcd leader is an outage as long as the election', () => {
     );
     assert.equal(healthValue(of('processes', 'etcd')), '2 of 3');
     assert.equal(healthValue(of('redundancy', 'etcd members')), '0 of 1');
-    if (fault === 'partition') assert.match(clauses[1], /the slowest took 7\.00 s/);
+    if (fault === 'partition') near(ill[1].longestNs, 6.995, 7.005);
+    record(...clauses);
   }
 });
 
@@ -146,11 +151,19 @@ test("the page's crash of the etcd leader has the outage and the API calls that 
   const text = scenarioText({ mode: 'cluster', values, faults: ['leader-dies'], own: null });
   const { scenario } = parseScenario(text, { file: 'page.yaml' });
   assert.ok(scenario);
-  const { clauses, of, exit } = judged(scenario, [runOf(scenario, planRuns([scenario])[0].seed)]);
-  assert.match(clauses[0], /^etcd accepted no writes for 1\.\d\d s from 8\.00 s on \(no leader\)$/);
+  const { clauses, of, ill, exit } = judged(scenario, [
+    runOf(scenario, planRuns([scenario])[0].seed),
+  ]);
+  assertShape(ill[0], {
+    kind: 'etcd',
+    reason: 'noLeader',
+    sinceNs: between(7.995e9, 8.005e9),
+    durationNs: between(1e9, 2e9),
+    recovered: true,
+  });
   // etcd gives up after 5 s and two election timeouts.
   near(of('requests').longestNs, 7, 7.1);
-  assert.match(healthClause(of('requests')), /API requests failed or were late.*took 7\.0\d s/);
+  record(...clauses);
   assert.equal(exit, 99);
 });
 
@@ -256,7 +269,8 @@ test('a node that is cut off counts once the API reports it NotReady', () => {
   const nodes = cluster({}, { horizon: '65s', faults }).of('nodes');
   // The grace period is 50 s from the last heartbeat, and is checked every 5 s.
   near(nodes.sinceNs, 42, 57.5);
-  assert.match(healthClause(nodes), /^1 of 4 nodes has been NotReady since/);
+  assertShape(nodes, { reason: 'notReady', worst: 3, wanted: 4, recovered: false });
+  record(healthClause(nodes));
 });
 
 test('crash loops are an outage, and pods that fit nowhere degrade a workload', () => {
@@ -273,7 +287,8 @@ test('many workloads that are down are one signal, with a few by name', () => {
   const objects = [{ kind: 'Deployment', name: 'app', copies: 200, replicas: 1 }];
   const faults = [{ at: '2s', kill: 'nodes/worker', part: '50%' }];
   const { health, clauses } = cluster({ objects }, { horizon: '4s', faults });
-  assert.equal(clauses[0], '100 workloads have been down since 2.00 s and did not recover');
+  assertShape(health[0], { kind: 'pods', affected: 100, sinceNs: 2e9, recovered: false });
+  record(clauses[0]);
   assert.equal(health.filter(({ kind }) => kind === 'pods').length, 4);
 });
 
@@ -289,9 +304,18 @@ test('the only API server takes requests, kubectl and watches down with it', () 
     const signal = of('requests', name);
     assert.deepEqual([signal.state, signal.recovered], ['outage', true], healthClause(signal));
   }
-  assert.match(healthClause(of('requests', 'informers')), /^3 of 3 watches .* from 5\.00 s on/);
+  assertShape(of('requests', 'informers'), {
+    reason: 'noWatch',
+    worst: 0,
+    wanted: 3,
+    sinceNs: between(4.995e9, 5.005e9),
+  });
   near(of('requests', 'reads').outage?.durationNs, 7, 11);
-  assert.match(healthClause(of('processes', 'kube-apiserver')), /^kube-apiserver was down for/);
+  assertShape(of('processes', 'kube-apiserver'), { worst: 0, wanted: 1, recovered: true });
+  record(
+    healthClause(of('requests', 'informers')),
+    healthClause(of('processes', 'kube-apiserver')),
+  );
   assert.equal(of('pods').state, 'healthy');
 });
 
@@ -341,7 +365,8 @@ test('the preset fails on ill health, and own thresholds select kinds, states an
   const old = judged(scenario, [{ ...run, health: undefined }]);
   assert.deepEqual([old.health, old.thresholds[3].verdict, old.exit], [[], 'no-data', 98]);
   const { problems } = parsedEtcd({ thresholds: [{ metric, expect: 'p99 < 1s' }] });
-  assert.match(problems[0].message, /has only a maximum/);
+  assertShape(problems, [{ code: 'WT1302', path: 'thresholds[0].expect' }]);
+  record(problems[0].message);
 });
 
 test('a point has the worst run of each signal, and ignores the warm-up', () => {
@@ -365,5 +390,7 @@ test('studies add the Kubernetes SLOs to the preset, and leave it out of their f
   assert.equal(both.thresholds.filter(isHealthThreshold).length, 1);
   assert.deepEqual(recoveryThresholds(both).filter(isHealthThreshold), []);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -9,9 +9,11 @@ import {
   type PodDisruptionBudget,
 } from '../../spec/objects/index.ts';
 import { Invariants } from '../../src/run/checks/invariants.ts';
+import { wordingOf } from '../support/wording.ts';
 import { nodeOf, podOf } from './kubernetes-support.ts';
 
 const test = suite('run: invariants');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 type Listener = (previous: Pod | Node | null, value: Pod | Node | null) => void;
 
@@ -95,7 +97,8 @@ test('after a binding gets no response, an overcommitted node is only a warning'
   bind(listener, podOf('a', 600));
   bind(listener, podOf('b', 600));
   const [warning] = invariants.finish(0);
-  assert.match(warning.message, /^1 bindings exceeded a node's/);
+  assert.equal(warning.code, 'overcommitted');
+  record(warning.message);
 });
 
 test('a pod created with nodeName disables the capacity check for that node', () => {
@@ -128,10 +131,8 @@ test('a pod that ran and is bound to another node after a restore is counted, no
   const again = { ...pod, nodeName: 'm' };
   listener(pod, again);
   const [warning] = invariants.finish(0);
-  assert.match(
-    warning.message,
-    /^1 pods ran on one node and were bound to another after an etcd snapshot restore/,
-  );
+  assert.equal(warning.code, 'restored');
+  record(warning.message);
   // After the restore, the pod may again be bound only once.
   assert.throws(() => listener(again, bound), /a pod was bound twice/);
 });
@@ -149,7 +150,8 @@ test('a restore frees the resources of lost pods and reserves those of restored 
   ]);
   bind(listener, podOf('c', 900));
   const [warning] = invariants.finish(0);
-  assert.match(warning.message, /^1 bindings exceeded a node's.*after an etcd snapshot restore/);
+  assert.equal(warning.code, 'restored');
+  record(warning.message);
 });
 
 test('an eviction that a budget does not allow, or that leaves too few healthy pods, is a violation', () => {
@@ -195,5 +197,7 @@ test('an eviction that a budget does not allow, or that leaves too few healthy p
   others.listener(pods[2], failed);
   assert.doesNotThrow(() => others.listener(budget, first));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -6,6 +6,7 @@ import { resourceNames } from '../../spec/objects/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
 import { resultOf } from '../support/result-of.ts';
+import { assertShape, including } from '../support/shape.ts';
 
 const test = suite('run: the calls of operators');
 type Labels = Readonly<Record<string, string>>;
@@ -158,7 +159,10 @@ test('created pods pass the webhooks of pods; ConfigMaps in place of Nodes are r
   const { merged } = run(`${webhook}, ${load('verb: create, resource: pods, rate: 2/s')}`);
   assert.ok(merged(DURATION, { verb: 'POST', resource: 'pods' }).min > 500e6);
   const { warnings } = resultOf(textOf(load('verb: create, resource: nodes, rate: 1/s')));
-  assert.match(warnings.map(({ message }) => message).join(), /ConfigMaps in place of new Nodes/);
+  assertShape(
+    warnings,
+    including({ code: 'approximated-load', message: (text) => text.includes('ConfigMaps') }),
+  );
 });
 
 test('the writes of an agent or a load are spread over its objects, and do not conflict', () => {

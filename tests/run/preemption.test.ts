@@ -3,9 +3,12 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { summarize } from '../../src/analyze/index.ts';
 import { renderText } from '../../src/compat/index.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: preemption');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 /** Runs three 1-core pods on a node with 3.9 cores, then creates a pod from `template`. */
 function run(template: Value) {
@@ -23,12 +26,13 @@ function run(template: Value) {
   const { result } = simulate(scenario);
   const high = result.timeline?.pods.find(({ path }) => path === 'default/high');
   const options = { version: '0.1.0', modelRevision: 1 };
-  return { high, text: renderText(summarize([result], [{ scenario }], options)) };
+  return { high, summary: summarize([result], [{ scenario }], options) };
 }
 
 test('the summary counts victims, and a bound preemptor keeps its preemption details', () => {
-  const { high, text } = run({ cpu: '2', priority: 100 });
-  assert.match(text, /Preemption: 2 victims, triggered 1 time\./);
+  const { high, summary } = run({ cpu: '2', priority: 100 });
+  assertShape(summary.points[0].pods, { preemptions: 1, victims: 2 });
+  record(renderText(summary).match(/.*victim.*/)?.[0]);
   assert.equal(high?.last?.nodeName, 'worker-0');
   assert.equal(high?.last?.preemption, 'nominated to worker-0, 2 victims, 1 against a budget');
 });
@@ -46,5 +50,7 @@ test('a pod that cannot preempt reports the kube-scheduler message', () => {
   );
   assert.equal(why({ cpu: '2' }), 'No preemption victims found for incoming pod');
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,9 +4,12 @@ import { suite } from 'uvu';
 import { isBeingDeleted, type ResourceQuota } from '../../spec/objects/index.ts';
 import { summarize } from '../../src/analyze/index.ts';
 import { renderText } from '../../src/compat/index.ts';
+import { above, assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { clusterOf, pods, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: quotas');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const quota = (name: string, hard: object) => ({ kind: 'ResourceQuota', name, hard });
 const load = [{ name: 'web', start: '2s', create: { name: 'web', replicas: 30 } }];
@@ -29,8 +32,10 @@ test('the summary names the quota that rejected pods, and does not blame a QPS l
   const objects = [quota('few', { pods: 10 }), quota('roomy', { cpu: '20' })];
   const scenario = clusterOf({ objects, load }, { horizon: '10s' });
   const options = { version: '0.1.0', modelRevision: 1 };
-  const text = renderText(summarize([simulate(scenario).result], [{ scenario }], options));
-  assert.match(text, /Quota default\/few rejected \d+ creates of pods\./);
+  const summary = summarize([simulate(scenario).result], [{ scenario }], options);
+  assertShape(summary.points[0].pods?.quotas, [{ quota: 'default/few', refused: above(0) }]);
+  const text = renderText(summary);
+  record(...text.match(/.*default\/few.*/g)!);
   assert.doesNotMatch(text, /roomy|kube-api-qps/);
 });
 
@@ -43,5 +48,7 @@ test('a pod stuck terminating on a failed node releases its quota and is replace
   assert.equal(all.filter(isBeingDeleted).length, 1);
   assert.equal(all.filter((pod) => pod.status.ready).length, 4);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import { metricRows, selectSegments } from '../../src/analyze/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { resultOf } from '../support/result-of.ts';
+import { assertShape } from '../support/shape.ts';
 
 const test = suite('steady loads');
 const scenario = (load: string) => `apiVersion: wavetank/v1alpha1
@@ -45,7 +46,9 @@ test('rollouts without a Deployment are refused', () => {
     'replicas: 2',
     'replicas: 0',
   );
-  assert.match(parseScenario(text, { file: 'x' }).problems[0].message, /no Deployment to restart/);
+  assertShape(parseScenario(text, { file: 'x' }).problems, [
+    { code: 'WT1109', path: 'kubernetes.load[0].rollouts' },
+  ]);
 });
 
 test('churn can create Jobs', () => {

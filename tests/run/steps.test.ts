@@ -1,23 +1,21 @@
 /** Runs loads in steps: their order, their durations, and steps that do not finish. */
 import * as assert from 'node:assert/strict';
-import pc from 'picocolors';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
+import { STEP_WORK } from '../../engine/metrics/index.ts';
 import { figureValues, stepSelector, summarize } from '../../src/analyze/index.ts';
 import { missClause } from '../../src/output/diagnosis/headline.ts';
-import {
-  bencherJson,
-  comparisonAnswer,
-  githubBenchmark,
-  screenText,
-} from '../../src/output/index.ts';
+import { bencherJson, comparisonAnswer, githubBenchmark } from '../../src/output/index.ts';
 import { createRun, planRuns, type RunResult, runToEnd } from '../../src/run/index.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
 import { checkResults, compareSets, gateStatus, type ResultSet } from '../../src/study/index.ts';
 import type { Study } from '../../src/trial/index.ts';
+import { assertShape, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: steps');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const WEB = { kind: 'Deployment', name: 'web', replicas: 8 };
 const FILL = { name: 'fill', create: WEB };
@@ -36,6 +34,8 @@ function ran(load: readonly Value[], kubernetes: Value = {}, rest: Value = {}) {
     summary,
     exit: summary.exitStatus,
     notes: summary.points[0].thresholds.map(({ note }) => note).join('\n'),
+    step: (name: string) =>
+      summary.points[0].work?.find(({ kind, load }) => kind === STEP_WORK && load === name),
     seconds: (name: string): number => figure(stepSelector(name), 'max') ?? Number.NaN,
   };
 }
@@ -44,7 +44,8 @@ function problemsOf(load: readonly Value[]): string[] {
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'a' } };
   const kubernetes = { nodeGroups: [{ name: 'worker', count: 2 }], load };
   const { problems } = parseScenario(stringify({ ...head, kubernetes }), { file: 'a.yaml' });
-  return problems.map(({ code, message }) => `${code} ${message}`);
+  record(...problems.map(({ message }) => message));
+  return problems.map(({ code }) => code);
 }
 
 function within(value: number | null, low: number, high: number): void {
@@ -107,14 +108,17 @@ test('names the step that never finishes before the one that never starts', () =
 test('a failed Job, a failed write and a late start each fail their step', () => {
   const job = { kind: 'Job', backoffLimit: 0, template: { runsFor: '1s', exitCode: 1 } };
   const next = { name: 'next', after: 'first', create: { kind: 'ConfigMap' } };
-  for (const [first, note] of [
-    [{ create: job }, /"first" failed: Job default\/first failed \(BackoffLimitExceeded\)/],
-    [{ create: WEB }, /"first" failed: Deployment default\/web got HTTP 409 on create/],
-    [{ create: job, start: '1h' }, /"first" never started: its `start` is too late/],
+  for (const [first, name] of [
+    [{ create: job }, /BackoffLimitExceeded/],
+    [{ create: WEB }, /default\/web.*409/],
+    [{ create: job, start: '1h' }, /`start`/],
   ] as const) {
     const run = ran([{ name: 'first', ...first }, next], { objects: [WEB] }, { horizon: '10s' });
     assert.equal(run.exit, 99);
-    assert.match(run.notes, note);
+    assertShape(run.step('first'), { failed: 1 });
+    assertShape(run.step('next'), { neverAttempted: 1 });
+    assert.match(run.notes, name);
+    record(run.notes);
   }
 });
 
@@ -156,14 +160,16 @@ test('kubectl rollout status and wait last until their condition holds', () => {
 });
 
 test('kubectl wait fails at its timeout, and at once without its object', () => {
-  for (const [target, note] of [
-    ['deploy/web --timeout=3s', /"wait" failed: kubectl timed out waiting for Deployment/],
-    ['deploy/other', /"wait" failed: kubectl found no Deployment default\/other/],
+  for (const [target, horizon, cause] of [
+    ['deploy/web --timeout=3s', '6s', /kubectl.*Deployment/],
+    ['deploy/other', '2s', /kubectl.*default\/other/],
   ] as const) {
     const wait = { name: 'wait', start: '1s', kubectl: `wait --for=condition=available ${target}` };
-    const run = ran([{ name: 'fill', create: TOO_LARGE }, wait], {}, { horizon: '6s' });
+    const run = ran([{ name: 'fill', create: TOO_LARGE }, wait], {}, { horizon });
     assert.equal(run.exit, 99);
-    assert.match(run.notes, note);
+    assertShape(run.step('wait'), { failed: 1 });
+    assert.match(run.notes, cause);
+    record(run.notes);
   }
 });
 
@@ -175,7 +181,7 @@ test('a drain lasts until its pods are gone, and one that a budget blocks does n
   ];
   within(ran(load, { objects: [web] }).seconds('drain'), 4, 8);
   const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '100%' };
-  assert.match(ran(load, { objects: [web, budget] }).notes, /step "drain" did not finish/);
+  assertShape(ran(load, { objects: [web, budget] }).step('drain'), { succeeded: 0, failed: 1 });
 });
 
 test('a drain that waits for a budget and then finishes has not failed', () => {
@@ -214,14 +220,16 @@ test('a drain fault is a step that lasts until all its nodes are drained', () =>
 
 test('a drain fault fails if it is blocked, is refused or ends too early', () => {
   const bare = [{ kind: 'Pod', name: 'bare', copies: 8 }];
-  for (const [objects, fault, reason] of [
-    [BLOCKED, {}, /step "drain" did not finish by the horizon: worker-0 is not drained/],
-    [BLOCKED, { for: '8s' }, /step "drain" failed: the fault ended before worker-0 was drained/],
-    [bare, { force: false }, /step "drain" failed: .* needs --ignore-daemonsets or --force/],
+  for (const [objects, fault, cause] of [
+    [BLOCKED, {}, /horizon.*worker-0/],
+    [BLOCKED, { for: '8s' }, /fault.*worker-0/],
+    [bare, { force: false }, /--force/],
   ] as const) {
     const run = ran([], { objects }, { faults: [{ ...DRAIN, ...fault }] });
     assert.equal(run.exit, 99);
-    assert.match(run.notes, reason);
+    assertShape(run.step('drain'), { failed: 1 });
+    assert.match(run.notes, cause);
+    record(run.notes);
   }
 });
 
@@ -230,24 +238,19 @@ test('the first line names the step that is stuck, not those that wait for it', 
     { ...ROLL, name: 'a' },
     { ...FILL, create: TOO_LARGE },
   ]).summary.points;
-  assert.match(
-    missClause(point.thresholds[0], point),
-    /^step "fill" did not finish by the horizon/,
-  );
+  assert.deepEqual(missClause(point.thresholds[0], point).match(/"\w+"/g), ['"fill"']);
 });
 
 test('rejects a cycle, an unknown name, an endless load and an unknown condition', () => {
-  assert.deepEqual(problemsOf([{ ...FILL, after: 'roll' }, ROLL]), [
-    'WT1112 the loads wait for each other: fill after roll after fill',
-  ]);
-  assert.match(problemsOf([{ ...FILL, after: 'fill' }])[0], /^WT1112 /);
-  assert.deepEqual(problemsOf([{ ...FILL, after: ['x'] }]), ['WT1101 there is no load named x']);
+  assert.deepEqual(problemsOf([{ ...FILL, after: 'roll' }, ROLL]), ['WT1112']);
+  assert.deepEqual(problemsOf([{ ...FILL, after: 'fill' }]), ['WT1112']);
+  assert.deepEqual(problemsOf([{ ...FILL, after: ['x'] }]), ['WT1101']);
   const churn = { name: 'churn', churn: { pods: '1/s' } };
-  assert.match(problemsOf([churn, { ...FILL, after: 'churn' }])[0], /^WT1113 .* churn never ends/);
+  assert.deepEqual(problemsOf([churn, { ...FILL, after: 'churn' }]), ['WT1113']);
   const wait = { name: 'wait', kubectl: 'wait --for=condition=Ready deploy/web' };
-  assert.match(problemsOf([wait])[0], /^WT1006 .*condition=available/);
+  assert.deepEqual(problemsOf([wait]), ['WT1006']);
   const both = { ...FILL, perNode: 1, create: { ...WEB, copies: 2 } };
-  assert.match(problemsOf([both])[0], /^WT1109 /);
+  assert.deepEqual(problemsOf([both]), ['WT1109']);
 });
 
 function resultsOf(scenario: Scenario): ResultSet {
@@ -278,10 +281,9 @@ test('compare leads with the duration of a slower rollout, also with one seed', 
     const [a, b] = ['4', '2'].map((surge) => rollout(surge, undefined, seeds));
     const compared = await compareSets(a, b, { gates: [], uncertainty: 0 }, {} as Study);
     const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
-    assert.match(
-      screenText(answer, pc.createColors(false)),
-      /^\w+: step "roll" takes [\d.]+ s instead of [\d.]+ s/,
-    );
+    assertShape(compared.changes, including({ kind: 'step', load: 'roll', trend: 'worse' }));
+    assert.match(answer.verdict.text, /"roll"/);
+    record(answer.verdict.text);
   }
 });
 
@@ -290,17 +292,15 @@ test('gate fails a slower step, only reports a slower load, and exports duration
   assert.equal(gateStatus(checkResults(fast, { baseline: slow })), 0);
   const report = checkResults(slow, { baseline: fast });
   const failed = report.changes.filter(({ verdict }) => verdict === 'fail');
-  assert.deepEqual(
-    failed.map(({ text }) => text),
-    [`${stepSelector('roll')} mean <= +5% or +1 s`],
-  );
+  assertShape(failed, [{ facts: { metric: stepSelector('roll'), statistic: 'mean' } }]);
   const name = `${stepSelector('roll')} mean`;
   const entries: { name: string; value: number }[] = JSON.parse(githubBenchmark(report, true));
   assert.equal(entries.find((entry) => entry.name === name)?.value, failed[0].after);
   assert.ok(name in JSON.parse(bencherJson(report)));
   const loose = checkResults(rollout('2'), { baseline: fast });
   assert.equal(gateStatus(loose), 0);
-  assert.match(loose.skipped?.[0] ?? '', /^The load "roll" takes /);
+  assert.match(loose.skipped![0], /"roll"/);
+  record(failed[0].text, ...loose.skipped!);
 });
 
 test('compare, gate and the benchmark files use the duration of a drain fault', async () => {
@@ -310,10 +310,13 @@ test('compare, gate and the benchmark files use the duration of a drain fault', 
   });
   const compared = await compareSets(fast, slow, { gates: [], uncertainty: 0 }, {} as Study);
   const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
-  assert.match(screenText(answer, pc.createColors(false)), /^\w+: step "drain" takes /);
+  assertShape(compared.changes, including({ kind: 'step', load: 'drain', trend: 'worse' }));
+  record(answer.verdict.text);
   const report = checkResults(slow, { baseline: fast });
   assert.equal(gateStatus(report), 99);
   assert.ok(`${stepSelector('drain')} mean` in JSON.parse(bencherJson(report)));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

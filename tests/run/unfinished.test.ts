@@ -26,7 +26,7 @@ test('warns about a Service that is still waiting for its load balancer', () => 
   const load = [{ name: 'web', create: { name: 'web', service: 'LoadBalancer' } }];
   const made = (loadBalancer: string) =>
     warned('no-load-balancer', { load, cloudControllerManager: { loadBalancer } });
-  assert.match(made('30s').join(), /no address at the end: default\/web\.$/);
+  assert.match(made('30s').join(), /: default\/web\.$/);
   assert.deepEqual(made('5s'), []);
 });
 
@@ -70,7 +70,7 @@ test('warns about a Job that has all completions but waits for a pod on a failed
 test('notes that Jobs in objects only start with the run', () => {
   const job = { kind: 'Job', copies: 3, replicas: 4, completions: 8 };
   const about = (objects: readonly object[]) => warned('starting-jobs', { objects }, {});
-  assert.match(about([job]).join(), /not running yet at time 0, and start 12 pods at once/);
+  assert.match(about([job]).join(), /\b12 pods/);
   assert.deepEqual(about([{ kind: 'CronJob' }, { kind: 'Deployment' }]), []);
 });
 

@@ -75,8 +75,8 @@ test('with OnDelete, a rollout replaces no pods, and new pods use the new templa
 
 test('rejects update strategies that the Kubernetes API rejects', () => {
   const refused = (set: Value, words: RegExp) => assert.throws(() => run(set, [], '1s'), words);
-  refused({ strategy: 'OnDelete' }, /a Deployment has no strategy OnDelete/);
-  refused({ kind: 'DaemonSet', strategy: 'Recreate' }, /a DaemonSet has no strategy Recreate/);
+  refused({ strategy: 'OnDelete' }, /WT1\d+ \S+\.strategy: .*OnDelete/);
+  refused({ kind: 'DaemonSet', strategy: 'Recreate' }, /WT1\d+ \S+\.strategy: .*Recreate/);
   refused({ kind: 'DaemonSet', maxSurge: '1', maxUnavailable: '1' }, /DaemonSet with maxSurge/);
 });
 

@@ -8,6 +8,7 @@ import {
   printConfig,
 } from '../../src/scenario/index.ts';
 import { scenarioOf, summaryOf } from '../support/reports.ts';
+import { assertShape } from '../support/shape.ts';
 
 const test = suite('kubernetes.grow');
 const times = (length: number, line: (i: number) => string) =>
@@ -57,7 +58,9 @@ test('growth scales workers and workloads, but not the control plane, DaemonSets
       [10, 30, 40, 1000].map((n) => Math.round(n * grow)),
     );
     assert.deepEqual(apiServer, grownBy(1).kubernetes!.apiServer);
-    for (const { selector, namespace } of objects.filter(({ kind }) => kind === 'Service')) {
+    const services = objects.filter(({ kind }) => kind === 'Service');
+    assert.ok(services.length > 0);
+    for (const { selector, namespace } of services) {
       assert.ok(objects.some((set) => set.name === selector.app && set.namespace === namespace));
     }
   }
@@ -141,9 +144,9 @@ test('a total node count includes the control-plane nodes', () => {
 
 test('rejects a factor that is too large, and a scenario with nothing to grow', () => {
   const problem = (text: string) =>
-    parseScenario(text, { file: 'x', overrides: ['kubernetes.grow=90000'] }).problems[0].message;
-  assert.match(problem(TEXT), /too large/);
-  assert.match(problem(`${HEAD} {}`), /no Kubernetes nodes/);
+    parseScenario(text, { file: 'x', overrides: ['kubernetes.grow=90000'] }).problems[0];
+  assertShape(problem(TEXT), { code: 'WT1007', path: 'kubernetes.grow' });
+  assertShape(problem(`${HEAD} {}`), { code: 'WT1109', path: 'kubernetes.grow' });
 });
 
 test('nodes that are added without load get a caution', () => {

@@ -7,14 +7,17 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Test } from 'uvu';
+import { VERSION } from '../../src/run/version.ts';
 import { matchesGolden } from './golden.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-function withoutPaths(text: string): string {
+/** Without the version, and the paths and ports of this machine. */
+function portable(text: string): string {
   return [realpathSync(tmpdir()), tmpdir()]
     .reduce((rest, path) => rest.replaceAll(`${path}/wavetank-`, 'TMP/'), text.replaceAll(ROOT, ''))
     .replace(/TMP\/[\w-]+/g, 'TMP')
+    .replaceAll(VERSION, 'VERSION')
     .replace(/127\.0\.0\.1:\d+/g, '127.0.0.1:PORT');
 }
 
@@ -33,7 +36,7 @@ export function wordingOf(test: Test, url: string): Wording {
     current = context.__test__;
   });
   function record(...texts: readonly (string | undefined)[]): void {
-    const added = texts.map((text) => withoutPaths(text ?? '(none)').trimEnd());
+    const added = texts.map((text) => portable(text ?? '(none)').trimEnd());
     byTest.set(current, [...(byTest.get(current) ?? []), ...added]);
   }
   function assertSnapshot(): void {

@@ -5,8 +5,10 @@ import { eventGroups } from '../../src/validation/events.ts';
 import { cannotSimulate, loadScenario, settingKey } from '../../src/validation/load.ts';
 import { parseRows, type Row } from '../../src/validation/rows.ts';
 import { defaultSetup, onOwnHosts, realRttMs } from '../../src/validation/scenario.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('validation: rows to scenarios');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 function row(fields: Record<string, string>): Row {
   return {
@@ -38,7 +40,7 @@ test('the version column selects the etcd version, and is optional', () => {
   assert.deepEqual([etcd.version, etcd.preVote, etcd.snapshotCount], ['3.6.4', true, 10_000]);
   assert.equal(scenarioOf({}).etcd.version, defaultSetup.version);
   assert.notEqual(settingKey(row({ version: '3.6.4' })), settingKey(row({})));
-  assert.match(cannotSimulate(row({ version: 'latest' })) ?? '', /such as 3\.6\.4/);
+  assert.match(cannotSimulate(row({ version: 'latest' })) ?? '', /version.*'latest'/);
 });
 
 test("'10/0' gives one follower the slow disk and the other the fast one", () => {
@@ -159,11 +161,9 @@ test('rows that cannot be simulated are listed with their line and reason', () =
     problems.map((p) => p.line),
     [3, 4, 5],
   );
-  assert.match(problems[0].reason, /op 'dance' is unknown/);
-  assert.equal(
-    cannotSimulate(row({ concurrency: '' })),
-    'neither concurrency nor arrival_rate is given',
-  );
+  assert.match(problems[0].reason, /\bop\b.*'dance'/);
+  assert.match(cannotSimulate(row({ concurrency: '' }))!, /concurrency.*arrival_rate/);
+  record(...problems.map(({ reason }) => reason));
 });
 
 test('reports out-of-range values with their column', () => {
@@ -173,16 +173,14 @@ test('reports out-of-range values with their column', () => {
     { members: '2.5' },
     { election_ms: '100' },
   ];
-  const reasons = wrong.map((fields) => cannotSimulate(row(fields)));
-  assert.deepEqual(reasons, [
-    "value_bytes is '-5', expected a whole number of 0 to 1000000",
-    "fsync_ms_followers is '10/x', expected a number of 0 to 60000",
-    "members is '2.5', expected a whole number of 1 to 7",
-    'election_ms is less than five times heartbeat_ms: etcd does not start so',
-  ]);
+  for (const fields of wrong) {
+    const reason = cannotSimulate(row(fields))!;
+    assert.ok(reason.includes(Object.keys(fields)[0]), reason);
+    record(reason);
+  }
   const text = 'experiment,members,fsync_ms,action,param\ne_pause,3,0,SIGSTOP leader,\n';
   const { problems } = eventGroups('elections', parseRows(text));
-  assert.match(problems[0].reason, /param is '', expected a length/, 'a pause without length');
+  assert.match(problems[0].reason, /\bparam\b/, 'a pause without length');
 });
 
 test('repetitions of a setting share a key, other settings do not', () => {
@@ -212,7 +210,7 @@ test('groups events by etcd version', () => {
     groups.map((g) => / etcd=(\S+)/.exec(g.setting)?.[1]),
     ['3.6.4', undefined],
   );
-  assert.match(problems[0].reason, /version is 'next'/);
+  assert.match(problems[0].reason, /version.*'next'/);
 });
 
 test('onOwnHosts moves each member to its own host together with its disks', () => {
@@ -232,5 +230,7 @@ test('the median of an even number of values lies between the middle two', () =>
   assert.equal(median([4, 1, 3, 2]), 2.5);
   assert.equal(median([3, 1, 2]), 2);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -48,7 +48,9 @@ test('published benchmarks use the gce2017 overrides, which all name existing co
     if (scenario !== null) assert.equal(scenario.constants, gce2017.values);
   }
   // Benchmarks used to fit constants must not count as validation.
-  for (const s of settings.filter((s) => s.name.startsWith('etcd#7156'))) {
+  const fitted = settings.filter((s) => s.name.startsWith('etcd#7156'));
+  assert.ok(fitted.length > 0);
+  for (const s of fitted) {
     assert.match(String(s.comparable), /^sets /);
   }
 });

@@ -44,7 +44,7 @@ const CLUSTER_OUTAGES: readonly Outage[] = [
   ['kill: kube-controller-manager/all, for: 1h', NO_PODS],
   [
     'kill: kube-apiserver/all, for: 1h',
-    { kind: 'requests', load: 'churn', cause: 'failed (refused)' },
+    { kind: 'requests', load: 'churn', cause: 'failed (Refused)' },
   ],
   ['kill: nodes/worker, for: 1h', UNSEEN],
   ['pause: kube-apiserver/all', { kind: 'requests', load: 'churn', cause: 'without a response' }],
@@ -52,7 +52,7 @@ const CLUSTER_OUTAGES: readonly Outage[] = [
   ['stallDisk: etcd/all', NO_PODS],
   ['fillQuota: 100%', by('failed (HTTP 500)')],
   ['partition: [[nodes], [kube-apiserver/all]]', UNSEEN],
-  ['expireCertificate: nodes/worker', UNSEEN],
+  ['expireCertificate: nodes/worker', by(NOT_STARTED)],
   [
     'noisyNeighbour: control-plane/0, cores: 1000, weight: 10000',
     { kind: 'pods' },

@@ -108,11 +108,7 @@ const LOADS: readonly (readonly [load: string, fault: string, loss: Shape<Loss>,
     { kind: 'watches', load: 'it', cause: 'disconnected', lost: 5, of: 5 },
   ],
   ['kubectl: get pods, every: 1s', `at: 10s, ${FROZEN_API}`, COMMANDS],
-  [
-    'kubectl: top nodes, every: 1s',
-    'metricsServer: down',
-    { ...COMMANDS, cause: 'failed (HTTP 503)' },
-  ],
+  ['kubectl: top nodes, every: 1s', 'metricsServer: down', { ...COMMANDS, cause: 'failed (503)' }],
   [
     'kubectl: get pods, every: 1s',
     'deadBackend: kube-apiserver/0',

@@ -28,7 +28,13 @@ import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, loadScenario, printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
 import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
-import { LONG_TAIL_NS, needsLongTail, replayOutcome, SHORT_TAIL_NS } from '../replay-outcome.ts';
+import {
+  LONG_TAIL_NS,
+  needsLongTail,
+  replayLines,
+  replayOutcome,
+  SHORT_TAIL_NS,
+} from '../replay-outcome.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { checkFileNames, type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
 
@@ -99,14 +105,16 @@ async function replayCommand(
   if (late > 0) io.err(`  ${late} pods arrive after the horizon and are not created\n`);
   const command = repeatCommand(given ?? files.trace, options);
   const ran = await runLoaded(withTrace(loaded, trace), command, options, io);
-  const outcomes = (ran.results ?? []).map((result) => replayOutcome(result, trace));
+  const { results = [] } = ran;
+  const replays = results.map((result) => replayOutcome(result, trace));
+  const outcomes = results.map((result, i) => replayLines(replays[i], result, trace));
   const answers = ran.answers?.map((answer) => ({
     ...answer,
     blocks: [...(answer.blocks ?? []), ...outcomes],
     // The outcomes do not shorten the tables above them.
     screenLines: Infinity,
   }));
-  return { ...ran, answers };
+  return { ...ran, answers, replays };
 }
 
 function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {

@@ -40,7 +40,7 @@ import {
   withPlaces,
   withUntil,
 } from '../options.ts';
-import { leaderLines } from '../other-leaders.ts';
+import { leaderPlacements } from '../other-leaders.ts';
 import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
 import { withTrial } from '../reruns.ts';
 import {
@@ -168,14 +168,14 @@ async function simulate(
   writeResults(folder, files, keepsRuns ? results : []);
   const isWhole =
     options.output === 'text' && points.length === 1 && !summary.interrupted && !failure;
-  const leaders = isWhole
-    ? await leaderLines(points[0].scenario, results, options, signal, io)
+  const placements = isWhole
+    ? await leaderPlacements(points[0].scenario, results, options, signal, io)
     : [];
   const runsOf = (point: number) => results.filter((run) => run.point === point);
   const tried = failure
     ? summary
     : await withTrial({ loaded, summary, runsOf }, options, signal, io);
-  const remarks = { ...remarksOf(summary, loaded), leaders };
+  const remarks = { ...remarksOf(summary, loaded), leaders: placements.map(({ text }) => text) };
   storeAnswer(folder, tried, remarks);
   const written = { folder, files: files.map(({ name }) => name), ...remarks };
   const reply = runReply({ ...input, summary: tried }, written);
@@ -191,7 +191,7 @@ async function simulate(
   const exported = await withExtras(reply, options, ({ exportRuns }) =>
     exportRuns(folder, options, io),
   );
-  return { ...exported, results };
+  return { ...exported, results, placements };
 }
 
 function remarksOf(summary: Summary, loaded: Loaded): RunRemarks {

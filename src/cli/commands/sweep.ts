@@ -112,7 +112,7 @@ async function simulate(
     io,
   );
   storeAnswer(folder, summary);
-  const reply = written.replyTo(summary);
+  const reply = { ...written.replyTo(summary), reusedRuns: ran.reused };
   if (ran.failure !== null) return { ...reply, failure: ran.failure };
   if (interrupted) return { ...reply, code: tellInterrupted(ran, plans.length, io) };
   return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));

@@ -138,5 +138,10 @@ function noteResets(series: readonly MetricSeries[], notes: Diagnostics): void {
   }
   if (restarted.size === 0) return;
   const names = [...restarted].sort().slice(0, 8).join(', ');
-  notes.warn('', `counters were reset: ${names} restarted during the observed time`);
+  notes.warn(
+    '',
+    `counters were reset: ${names} restarted during the observed time`,
+    '',
+    'counter-reset',
+  );
 }

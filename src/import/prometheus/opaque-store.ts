@@ -63,7 +63,12 @@ export class OpaqueStore {
     const rttNs = Math.max(RTT_NS_MIN, (this.#readNs ?? 600_000) / 2);
     this.#fit = { rttNs, syncNs: Math.max(SYNC_NS_MIN, (this.#writeNs ?? 2e6) - 2 * rttNs) };
     if (!this.#hasMembers)
-      notes.info('', `etcd's own metrics are missing: an opaque store is fitted. ${NOT_TO_ASK}`);
+      notes.info(
+        '',
+        `etcd's own metrics are missing: an opaque store is fitted. ${NOT_TO_ASK}`,
+        '',
+        'opaque-store',
+      );
     this.#put('');
   }
 

@@ -240,7 +240,12 @@ export class Questions {
       .sort((a, b) => a.bound - b.bound);
     const file = instanceOf(buckets[0].labels);
     if (rows.at(-1)?.bound !== Number.POSITIVE_INFINITY) {
-      this.#notes.warn(file, `${name} has no +Inf bucket: not used`, 'The scrape is truncated.');
+      this.#notes.warn(
+        file,
+        `${name} has no +Inf bucket: not used`,
+        'The scrape is truncated.',
+        'no-last-bucket',
+      );
       return null;
     }
     const found: Bucket[] = [];
@@ -248,7 +253,12 @@ export class Questions {
     let lower = 0;
     for (const { bound, count } of rows) {
       if (count < below * (1 - DIP_MAX)) {
-        this.#notes.warn(file, `${name} decreases at le="${bound}": not used`);
+        this.#notes.warn(
+          file,
+          `${name} decreases at le="${bound}": not used`,
+          '',
+          'decreasing-buckets',
+        );
         return null;
       }
       const upperNs = bound === Number.POSITIVE_INFINITY ? bound : Math.round(bound * NS_PER_S);

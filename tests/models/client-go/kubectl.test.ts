@@ -20,8 +20,10 @@ import {
 } from '../../../spec/objects/index.ts';
 import { type FakeCluster, fakeCluster } from '../../support/fake-cluster.ts';
 import { status } from '../../support/fake-store.ts';
+import { wordingOf } from '../../support/wording.ts';
 
 const test = suite('kubectl');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const S = 1e9;
 
 function object(c: FakeCluster, resource: ResourceName, meta: MetaOptions): KubeObject {
@@ -290,10 +292,10 @@ test('explains why a command is invalid', () => {
   const problem = (command: string) => kubectlProblem(command.split(' '));
   assert.equal(problem('kubectl get pods -A'), null);
   assert.equal(problem('get deploy,rs -n x'), null);
-  assert.match(problem('get podz') ?? '', /'podz' is no resource/);
-  assert.match(problem('edit pod x') ?? '', /not modelled/);
-  assert.match(problem('drain') ?? '', /one name/);
-  assert.match(problem('delete pods') ?? '', /resource and a name/);
+  for (const text of ['get podz', 'edit pod x', 'drain', 'delete pods']) {
+    assert.ok(problem(text), text);
+    record(problem(text)!);
+  }
   assert.equal(problem('rollout restart deployment web'), null);
 });
 
@@ -357,5 +359,7 @@ test('reads --timeout as a Go duration and ignores anything else', () => {
   }
   for (const text of ['soon', '-5s']) assert.equal(parseKubectl(drain(text)).timeoutNs, Infinity);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { fault, freeCpu, S, workload } from '../../support/scenario.ts';
+import { above, assertShape } from '../../support/shape.ts';
 import { open, simulate } from './bed.ts';
 
 const test = suite('etcd/shutdown');
@@ -72,14 +73,14 @@ test('killing a draining member cancels its graceful restart', () => {
 });
 
 test('upgrade downtime starts after the member has drained its watches', () => {
-  const bed = open({ workload: [puts, watcher('etcd/1')], horizon: 13_000 });
+  const bed = open({ workload: [puts, watcher('etcd/1')], horizon: 23_000 });
   bed.at(3000, () => bed.etcd.operations.upgrade('3.6', 2 * S));
   const o = bed.end();
   assert.deepEqual(
     [o.times('killed', 'etcd/1'), o.times('started', 'etcd/1')],
     [[10_000], [12_000]],
   );
-  assert.ok(o.times('killed', 'etcd/2').every((atMs) => atMs > 12_000));
+  assertShape(o.times('killed', 'etcd/2'), [above(12_000)]);
 });
 
 test.run();

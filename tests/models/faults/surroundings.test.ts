@@ -287,7 +287,10 @@ test('a CNI outage makes nodes NotReady and taints them', () => {
     }
   };
   const after = (now: Now) =>
-    assert.ok(nodesOf(now).every(({ status }) => status.conditions.ready === 'True'));
+    assert.deepEqual(
+      new Set(nodesOf(now).map(({ status }) => status.conditions.ready)),
+      new Set(['True']),
+    );
   watch([fault], {}, [
     [30, during],
     [90, after],
@@ -325,12 +328,22 @@ test('crashing pods back off and become ready after the fault ends', () => {
     for (const { status } of podsOf(now, 'web')) {
       assert.ok(status.restarts >= 3 && status.restarts <= 5, `${status.restarts} restarts`);
     }
-    assert.ok(podsOf(now, 'other').every(({ status }) => status.restarts === 0));
+    assert.deepEqual(
+      new Set(podsOf(now, 'other').map(({ status }) => status.restarts)),
+      new Set([0]),
+    );
     assert.ok(eventsOf(now).some(({ reason }) => reason === 'BackOff'));
   };
   watch([fault], kubernetes, [
     [105, during],
-    [300, (now) => assert.ok(podsOf(now, 'web').every(({ status }) => status.ready))],
+    [
+      300,
+      (now) =>
+        assert.deepEqual(
+          new Set(podsOf(now, 'web').map(({ status }) => status.ready)),
+          new Set([true]),
+        ),
+    ],
   ]);
 });
 

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import { importText, list, node, scenarioOf } from '../../import/dumps.ts';
 import { requestCount } from '../../support/request-counts.ts';
 import { resultOf } from '../../support/result-of.ts';
+import { assertShape, including } from '../../support/shape.ts';
 
 const test = suite('KWOK nodes');
 const KWOK = '{ name: fake, count: 4, emulator: kwok }';
@@ -86,7 +87,10 @@ test('a deleted pod gets two DELETEs from KWOK', () => {
 
 test('a fault of a part that KWOK nodes lack gives a warning', () => {
   const { warnings } = run('', { faults: '{ at: 5s, for: 5s, hangRuntime: node/fake-0 }' });
-  assert.match(warnings.map(({ message }) => message).join(), /KWOK nodes.*container runtime/);
+  assertShape(
+    warnings,
+    including({ code: 'idle-setting', message: (text) => text.includes('KWOK') }),
+  );
 });
 
 test('an import finds KWOK nodes by their annotation', () => {

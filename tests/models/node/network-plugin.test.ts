@@ -7,6 +7,7 @@ import type { RunResult } from '../../../src/run/index.ts';
 import { parseScenario } from '../../../src/scenario/index.ts';
 import { reportScenario, runOnce, summaryOf, verdictsOf } from '../../support/reports.ts';
 import { resultOf } from '../../support/result-of.ts';
+import { assertShape } from '../../support/shape.ts';
 
 const test = suite('network plugin');
 
@@ -89,9 +90,12 @@ test('135 pods behind a slow allocator are stuck for as long as reported', () =>
 
 test('rejects an unknown DaemonSet, and memory settings without a DaemonSet', () => {
   const errorOf = (plugin: string) =>
-    parseScenario(textOf(plugin, 1, 10), { file: 'x.yaml' }).problems[0].message;
-  assert.match(errorOf('{ daemonSet: cni }'), /there is no DaemonSet cni/);
-  assert.match(errorOf('multus'), /has no DaemonSet/);
+    parseScenario(textOf(plugin, 1, 10), { file: 'x.yaml' }).problems[0];
+  assertShape(errorOf('{ daemonSet: cni }'), {
+    code: 'WT1101',
+    message: (text) => text.includes('cni'),
+  });
+  assertShape(errorOf('multus'), { code: 'WT1109' });
 });
 
 test.run();
