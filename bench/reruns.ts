@@ -15,6 +15,11 @@ const CASES: readonly (readonly [TemplateName, change: string, set?: string])[] 
   ['capacity', 'none'],
   ['capacity', 'fsync of 400 ms', 'etcd.disk.fsync=400ms'],
   ['capacity', 'a stall and a harmless fault', STALL],
+  [
+    'capacity',
+    'a grace period of 2 s',
+    'kubernetes.kubeControllerManager.extraArgs.node-monitor-grace-period=2s',
+  ],
   ['ci', 'none'],
   [
     'ci',

@@ -14,6 +14,7 @@ async function simulate(
   signal: AbortSignal,
   io: Io,
 ): Promise<RunResult | null> {
+  if (signal.aborted) return null;
   const plan = { point: 0, replication, seed, queue: 'two-tier', verify: false, scenario } as const;
   try {
     const { results, interrupted } = await execute([plan], { label, eventsMax }, signal, io);

@@ -133,6 +133,20 @@ class Inquiry {
     return tried.remedy === null ? ((await this.#tryLessLoad()) ?? tried) : tried;
   }
 
+  /** Whether the budget ended before a rerun showed what causes the first line's miss. */
+  isCutShort({ best }: TriedRemedies): boolean {
+    const { settings, events } = this;
+    const { original, isOverBudget } = this.#reruns;
+    // A collapse has its loop as a cause, and a larger budget already.
+    if (hasCollapsed(original) || (!isOverBudget && settings.undecided.size === 0)) return false;
+    if (events.verdicts.guilty.length > 0) return false;
+    const first = leadingId(original.point);
+    const isExplained =
+      !fails(best) ||
+      shrinkages(original.point, best.point).some(({ id, isLarge }) => id === first && isLarge);
+    return !isExplained || events.blamed().length > 0;
+  }
+
   /** Whether settings or hardware alone explain all misses. If so, the faults are cleared. */
   async #isCorrected(): Promise<boolean> {
     const { causes, corrected, needsCure } = this.settings;
@@ -219,8 +233,13 @@ export async function explain(
   const original = hasMisses(subject.point) ? originalOf(subject) : undefined;
   if (original === undefined) return diagnosis;
   const reruns = new Reruns(original, rerun, budgetEvents);
-  const inquiry = new Inquiry(reruns, subject.read);
-  const tried = await inquiry.run();
+  let inquiry = new Inquiry(reruns, subject.read);
+  let tried = await inquiry.run();
+  if (inquiry.isCutShort(tried) && reruns.extend()) {
+    // The steps so far are repeated from the stored runs.
+    inquiry = new Inquiry(reruns, subject.read);
+    tried = await inquiry.run();
+  }
   if (reruns.count === 0) return diagnosis;
   const { events, settings, breakers, failsWithLessLoad } = inquiry;
   const { remedy, dropped, untried, best } = tried;

@@ -19,6 +19,8 @@ const BUDGET_EVENTS_MIN = 1.5e6;
 /** Otherwise they may cost this many times the runs themselves, up to a few minutes. */
 const BUDGET_TIMES = 2;
 const BUDGET_EVENTS_MAX = 20e6;
+/** If that finds no cause, the search may go on up to this many budgets. */
+const EXTENDED_TIMES = 6;
 /** Creating one initial object takes about as long as this many events. */
 const EVENTS_PER_OBJECT = 10;
 /** The control run lengthens every round trip by this much. */
@@ -86,6 +88,7 @@ export class Reruns {
   readonly #known = new Map<string, Outcome>();
   readonly #explains = new Map<string, boolean>();
   readonly #countMax: number;
+  readonly #extraEvents: number;
   #eventsLeft: number;
 
   constructor(original: Outcome, rerun: Rerun, budgetEvents: number) {
@@ -94,7 +97,17 @@ export class Reruns {
     const times = hasCollapsed(original) ? COLLAPSE_TIMES : 1;
     this.#countMax = (budgetEvents === Infinity ? 2 : times) * RERUNS_MAX;
     this.#eventsLeft = times * budgetEvents;
+    this.#extraEvents =
+      Math.min(BUDGET_EVENTS_MAX, EXTENDED_TIMES * budgetEvents) - this.#eventsLeft;
     this.#known.set(this.#keyOf(original.scenario), original);
+  }
+
+  /** Raises the budget, and returns whether that allows another rerun. */
+  extend(): boolean {
+    if (this.#extraEvents < this.original.run.eventCount) return false;
+    this.#eventsLeft += this.#extraEvents;
+    this.isOverBudget = false;
+    return true;
   }
 
   /** Returns null unless more than `reserve` reruns are left. A scenario is simulated only once. */

@@ -102,11 +102,13 @@ export class SettingSuspects {
     const before = this.corrected;
     /** The groups that mattered, each with its run. */
     const found: (readonly [Settings, Outcome])[] = [];
+    let hasRunOut = false;
     const matters = async (some: Settings): Promise<Matters> => {
       const scenario = this.#scenarioWith(restoring(some));
       if (scenario === null) return 'masked';
       const spare = found.length > 0 ? 0 : reserve;
       const after = await this.#reruns.run(scenario, 'with defaults', spare);
+      hasRunOut ||= after === null;
       if (after === null) return null;
       if (this.needsCure && fails(after)) return false;
       const shrunk = await this.#reruns.shrunk(before, after, 'large');
@@ -127,7 +129,8 @@ export class SettingSuspects {
     }
     const [settings = [], after] =
       found.find(([some]) => some.length === 1 && some[0] === guilty[0]) ?? found.at(-1) ?? [];
-    if (after === undefined || settings.length > TOGETHER_MAX) {
+    // A group that no rerun was left to divide can hold bystanders.
+    if (after === undefined || settings.length > (hasRunOut ? 1 : TOGETHER_MAX)) {
       for (const one of undecided) this.undecided.add(one);
       return false;
     }

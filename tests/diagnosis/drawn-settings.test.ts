@@ -8,6 +8,8 @@ import { explained } from './generated.ts';
 
 const test = suite('diagnosis: drawn settings');
 const [FIRST, LAST] = (process.env.CASES ?? '1-10').split('-').map(Number);
+/** BUDGET=2 gives the reruns twice the events of the run, as a large cluster has. */
+const BUDGET = Number(process.env.BUDGET ?? 0);
 
 /** A limit names no setting itself, but its remedy can. A scene's own fault is no bystander. */
 function namedBy(cause: Cause): string[] {
@@ -20,7 +22,7 @@ test('nine in ten cases name the setting and no bystander, and eight get a cure'
   const [misnamed, uncured]: string[][] = [[], []];
   for (let seed = FIRST; seed <= LAST; seed++) {
     const { name, cluster, set, path } = drawCase(`${seed}`);
-    const { causes, trial } = (await explained(cluster, set)).diagnosis;
+    const { causes, trial } = (await explained(cluster, set, BUDGET)).diagnosis;
     const remedy = trial?.remedy?.remedies.flatMap((one) => one.set) ?? [];
     const named = causes.flatMap(namedBy);
     const isNamed = named.length > 0 || remedy.some((one) => one.startsWith(`${path}=`));

@@ -106,7 +106,11 @@ export function generate(seed: string): Generated {
 }
 
 /** Runs a scenario, and tries its causes and remedies as `run` does. */
-export async function explained(cluster: object | string, set: readonly string[] = []) {
+export async function explained(
+  cluster: object | string,
+  set: readonly string[] = [],
+  budgetRuns?: number,
+) {
   const { point, runs, scenario } = simulate(cluster, set);
   const text = typeof cluster === 'string' ? cluster : JSON.stringify(cluster);
   const read = (more: readonly string[]) =>
@@ -123,7 +127,7 @@ export async function explained(cluster: object | string, set: readonly string[]
       const run = runToEnd(startRun({ ...plan, scenario: changed }));
       return run.eventCount > eventsMax ? null : run;
     },
-    budgetOf(scenario, runs),
+    budgetRuns ? budgetRuns * runs[0].eventCount : budgetOf(scenario, runs),
   );
   const named = diagnosis.causes
     .filter(({ kind }) => kind !== 'setting')

@@ -236,6 +236,31 @@ test('the crash of the only member gets more members, and that of all members no
   assert.equal(await changes(3, 'etcd/all'), undefined);
 });
 
+test('a budget of two reruns is raised to find one setting among many, and only for that', async () => {
+  const set = [
+    'slos=[healthy]',
+    `${MANAGER}={concurrent-gc-syncs: 30, concurrent-job-syncs: 9, concurrent-rc-syncs: 9}`,
+    `${NODES}.kubelet={maxPods: 200, eventBurst: 200, registryBurst: 20}`,
+  ];
+  const grace = `${MANAGER}.node-monitor-grace-period`;
+  const { trial } = (await explained(CLUSTER, [...set, `${grace}=3s`], 2)).diagnosis;
+  assert.deepEqual(
+    trial!.remedy!.remedies.map(({ real }) => real![0].name),
+    ['node-monitor-grace-period'],
+  );
+  const stall = 'faults=[{at: 3s, stallDisk: etcd/all, for: 8s}]';
+  assert.ok((await explained(CLUSTER, [...set, stall], 2)).diagnosis.trial!.reruns <= 2);
+});
+
+test("a provider's node pool takes maxPods, but no rate limit of the kubelet", () => {
+  const remedyOf = (change: string) => {
+    const set = [`${NODES}.kubelet.${change}`];
+    return defaultRemedy(settingsOf(set), parsed(CLUSTER, [...set, 'kubernetes.provider=gke']));
+  };
+  assert.equal(remedyOf('maxPods=30')!.to, '110');
+  assert.equal(remedyOf('kubeAPIQPS=1'), null);
+});
+
 test('every metric that leads to waits exists', () => {
   const known = new Set(metricCatalog().map(({ name }) => name));
   assert.deepEqual(

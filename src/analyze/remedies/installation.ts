@@ -2,7 +2,7 @@
 import { hasFlag, type RealSetting, type Remedy } from '../../../spec/limits/index.ts';
 import { minorVersion } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { isOwned } from './managed.ts';
+import { isOfNodePool, isOwned } from './managed.ts';
 
 /** The keys of k3s's and RKE2's config.yaml that take a component's flags. */
 const ARGUMENT_KEYS: Partial<Record<RealSetting['component'], string>> = {
@@ -24,6 +24,8 @@ function restartSteps(real: readonly RealSetting[], { kubernetes }: Scenario): s
   const files = new Set(real.flatMap((one) => (one.place === 'config' ? one.component : [])));
   const edits = [...files].map((name) => `Set it in the configuration file of ${name}.`);
   if (components.length === 0) return [];
+  if (kubernetes?.provider && kubernetes.provider !== 'eks' && real.every(isOfNodePool))
+    return ['Create a new node pool with this value, and drain the old one.'];
   const distribution = kubernetes?.distribution;
   const isExternal = Object(kubernetes?.written.controlPlane).topology === 'external';
   if (distribution === undefined || (isExternal && components.includes('etcd')))

@@ -4,6 +4,7 @@ import {
   clientRateRemedy,
   flagOwnerOf,
   flagRemedy,
+  type RealSetting,
   type Remedy,
 } from '../../../spec/limits/index.ts';
 import type { KubernetesScenario, ManagedProvider } from '../../../spec/scenario/index.ts';
@@ -21,7 +22,12 @@ const SEATS_DEFAULT = 600;
  * of the kubelet, so a remedy does not count on them. The nodes of EKS are the owner's.
  */
 export function isOwned({ set, real = [] }: Remedy, provider: ManagedProvider): boolean {
-  return set.every((text) => OWNED.test(text)) && (provider === 'eks' || real.length === 0);
+  return set.every((text) => OWNED.test(text)) && (provider === 'eks' || real.every(isOfNodePool));
+}
+
+/** GKE's --max-pods-per-node and AKS's --max-pods are fixed when a node pool is created. */
+export function isOfNodePool({ component, name }: RealSetting): boolean {
+  return component === 'kubelet' && name === 'maxPods';
 }
 
 interface Lever {

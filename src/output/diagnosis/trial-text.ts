@@ -61,7 +61,8 @@ export function moveText({ measure, unit, before, after }: Move): string {
 
 function namesText(names: readonly string[]): string {
   const more = names.length - NAMED_MAX;
-  return [...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more`] : [])].join(' and ');
+  const all = [...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more`] : [])];
+  return [...all.slice(0, -2), all.slice(-2).join(' and ')].join(', ');
 }
 
 function suspectNames(suspects: readonly Suspect[]): string[] {
