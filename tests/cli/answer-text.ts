@@ -1,5 +1,5 @@
 /** The text of a `call` for a snapshot. It is not wrapped, so long paths change nothing. */
-import type { Answer, Part } from '../../src/output/answer.ts';
+import type { Answer, Part, Section } from '../../src/output/answer.ts';
 import { type Printed, replyOf } from './support.ts';
 
 function linesOf(part: Part): readonly string[] {
@@ -42,3 +42,37 @@ export function notesText(printed: Printed): string[] {
 /** All but the notes and the details. */
 export const answerText = (printed: Printed): string =>
   textOf(printed, ({ diagnosis = [], blocks = [] }) => [...diagnosis, ...blocks]);
+
+/** The rows of the tables on the screen. */
+export function tableText(printed: Printed): string[] {
+  const parts =
+    replyOf(printed).answers?.flatMap(({ diagnosis = [], blocks = [] }) => [
+      ...diagnosis,
+      ...blocks,
+    ]) ?? [];
+  return parts.filter(({ kind }) => kind === 'table').flatMap(linesOf);
+}
+
+/** The sections of the details that have a paragraph with this label. */
+function sectionsWith(printed: Printed, label: string): Section[] {
+  const sections = replyOf(printed).answers?.flatMap((one) => one.details?.().sections ?? []) ?? [];
+  return sections.filter(({ blocks }) => blocks.some((block) => hasLabel(block, label)));
+}
+
+const hasLabel = (part: Part, label: string): boolean =>
+  part.kind === 'paragraphs' && part.label === label;
+
+/** The paragraphs of the details that have this label. */
+export function detailText(printed: Printed, label: string): string {
+  return sectionsWith(printed, label)
+    .flatMap(({ blocks }) => blocks.filter((block) => hasLabel(block, label)))
+    .flatMap(linesOf)
+    .join('\n');
+}
+
+/** The whole sections around those paragraphs. */
+export function sectionText(printed: Printed, label: string): string {
+  return sectionsWith(printed, label)
+    .flatMap(({ title, blocks }) => [title, ...blocks.flatMap(linesOf)])
+    .join('\n');
+}

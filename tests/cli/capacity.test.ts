@@ -2,12 +2,20 @@ import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { above, assertShape } from '../support/shape.ts';
+import type { Headroom, Remedy } from '../../src/analyze/index.ts';
+import { durationNs } from '../../src/cli/options.ts';
+import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
+import { limitingCause } from '../../src/plan/index.ts';
+import { assertNames } from '../support/names.ts';
+import { above, assertShape, between, including } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText, detailText, sectionText, tableText } from './answer-text.ts';
 import { EXPERIMENT, GOOD, withThreshold } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
-import { capacityOf } from './typed-answers.ts';
+import { assertRefused, capacityOf, jsonOf } from './typed-answers.ts';
 
 const test = suite('cli: capacity');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 
 function write(name: string, text: string): string {
@@ -23,6 +31,14 @@ function capacity(from: string, vary: string, ...more: string[]): Promise<Printe
   return call([...argv, '--failover', 'estimate', '--details', ...more]);
 }
 
+/** The typed answer. Its screen and the details of its limit go to the snapshot. */
+function answerOf(printed: Printed) {
+  record(answerText(printed), sectionText(printed, 'Varied'));
+  return capacityOf(printed);
+}
+
+const ms = (value = '') => durationNs(value) / 1e6;
+
 const csv = () =>
   readFileSync(join(folder, 'out', 'capacity.csv'), 'utf8')
     .trimEnd()
@@ -34,14 +50,20 @@ test('finds the slowest fsync that meets a p50 limit, with an interval and headr
   const argv = ['--uncertainty', '2', '--tolerance', '20', '--seeds-max', '4'];
   const printed = await capacity(file, 'etcd.disk.fsync.constant=log(1ms,30ms)', ...argv);
   assert.equal(printed.code, 0, printed.err);
-  const [, good, bad] = /Capacity: (\S+)ms \((\S+)ms fails\)/.exec(printed.out) ?? [];
+  const answer = answerOf(printed);
+  const { good, bad, low, high } = answer.row;
   // A put waits for about two fsyncs: the leader's and a follower's, or two in a row.
-  assert.ok(Number(good) >= 2 && Number(good) < 10, printed.out);
-  assert.ok(Number(bad) > Number(good) && Number(bad) < 12);
-  assert.match(printed.out, /^Plan for etcd\.disk\.fsync\.constant=\S+ms or less/);
-  assert.match(printed.out, /1 threshold fails[\s\S]*Cause: at \S+ms, .*fsync/);
-  assert.match(printed.out, /Interval: +\S+ms to \S+ms over 2 samples/);
-  assert.match(printed.out, /resource +used +headroom/);
+  assert.ok(ms(good) >= 2 && ms(good) < 10, printed.out);
+  assert.ok(ms(bad) > ms(good) && ms(bad) < 12);
+  assert.ok(ms(answer.recommended) < ms(good));
+  assert.ok(ms(low) <= ms(high));
+  assertShape(answer, {
+    row: { path: 'etcd.disk.fsync.constant', samples: 2 },
+    descending: false,
+    ends: [{ limit: 0.01 }],
+    headroom: including<Headroom>({ kind: 'disk', used: between(0.1, 1) }),
+  });
+  assert.equal(limitingCause(answer)?.kind, 'fsync');
   assert.equal(csv().length, 2);
 });
 
@@ -69,10 +91,14 @@ for (const [range, sign] of [
     const argv = ['--uncertainty', '0', '--tolerance', '20'];
     const printed = await capacity(write('skew.yaml', SKEW), `faults.skew.by=${range}`, ...argv);
     assert.equal(printed.code, 0, printed.err);
-    const [, good] = /^Tolerates a clock error of up to \S+=(\S+)s\./.exec(printed.out) ?? [];
-    assert.ok(sign * Number(good) >= 50 && sign * Number(good) <= 60.1, printed.out);
-    assert.match(printed.out, /401.* fails +synchronized clocks/);
-    assert.match(printed.out, /covers only what this scenario does/);
+    const answer = answerOf(printed);
+    assertShape(sign * Number(answer.row.good.replace(/s$/, '')), between(50, 60.1));
+    assertShape(answer, {
+      isClockError: true,
+      recommended: answer.row.good,
+      ends: [{ metric: 'apiserver_request_total{code="401"}' }],
+    });
+    record(assertNames(answer.warnings?.[0], 'docs/models/clocks.md'));
     assert.match(csv()[1], /,cluster \(clock\),/);
   });
 }
@@ -92,8 +118,15 @@ test('--vary-also gives one result per value and a chart of the limits', async (
   const [picture, page] = ['frontier.svg', 'report.html'].map((name) =>
     readFileSync(join(folder, 'out', name), 'utf8'),
   );
-  assert.match(picture, /no value passes: 500 µs to 500 µs/);
-  assert.match(page, /Limit of etcd\.disk\.fsync\.constant by/);
+  assertShape(jsonOf<CapacityFindings>(printed).answers[2], {
+    verdict: 'bad',
+    row: { also: 'network.peerRtt=30ms', bad: (value) => ms(value) === 0.5 },
+  });
+  const [title, description] = [/<title[^>]*>([^<]+)/, /<desc[^>]*>([^<]+)/].map(
+    (tag) => tag.exec(picture)?.[1],
+  );
+  assert.ok(page.includes(assertNames(title, 'etcd.disk.fsync.constant', 'network.peerRtt')));
+  record(title, assertNames(description, 500, 'µs'));
 });
 
 test('an RTT search does not report an always-busy disk as the bottleneck', async () => {
@@ -101,22 +134,32 @@ test('an RTT search does not report an always-busy disk as the bottleneck', asyn
   const argv = ['-s', slow, '--uncertainty', '0', '--tolerance', '50', '--seeds-max', '2'];
   const printed = await capacity(file, 'network.peerRtt=log(0.5ms,30ms)', ...argv);
   assert.equal(printed.code, 0, printed.err);
-  assert.match(
-    printed.out,
-    /Bottleneck: the network between etcd members\.\n +No resource fills up with this value/,
-  );
+  const answer = answerOf(printed);
+  assertShape(answer, {
+    fullestIsConstant: true,
+    row: { bottleneck: 'network (peer-latency)', next: 'etcd/2/disk (disk)' },
+  });
+  assert.equal(limitingCause(answer)?.kind, 'peer-latency');
 });
 
 test('exits with 99 if no value passes', async () => {
   const argv = ['-s', 'network.peerRtt=30ms', '--uncertainty', '1', '--seeds-max', '2'];
   const printed = await capacity(file, 'etcd.disk.fsync.constant=1ms..2ms', ...argv);
   assert.equal(printed.code, 99, printed.err);
-  assert.match(printed.out, /^No capacity \(exit 99\)[\s\S]*Cause: .*network between etcd members/);
-  assert.match(printed.out, /Capacity: none, every value tried fails from 1ms up/);
-  assert.match(printed.out, /No value passes in 1 sample /);
+  const answer = answerOf(printed);
+  assertShape(answer, {
+    verdict: 'bad',
+    row: { good: '', bad: '1ms', samples: 1 },
+    undecided: 0,
+    samplesWithout: 1,
+  });
+  assert.equal(limitingCause(answer)?.kind, 'peer-latency');
 });
 
-test('a value fails if requested pods are not created, even if the others start fast', async () => {
+let churnSearch: Promise<Printed> | undefined;
+
+/** Two tests share this search. */
+function searchChurn(): Promise<Printed> {
   const cluster = join(folder, 'cluster.yaml');
   writeFileSync(
     cluster,
@@ -135,14 +178,32 @@ thresholds: [{ metric: wavetank_pod_startup_duration_seconds, expect: mean < 5s 
   );
   const argv = ['--uncertainty', '0', '--seeds', '1', '--seeds-max', '1', '--tolerance', '1000'];
   const pods = 'kubernetes.load.churn.churn.pods=log(1/s,200/s)';
-  const printed = await capacity(cluster, pods, ...argv);
+  churnSearch ??= capacity(cluster, pods, ...argv);
+  return churnSearch;
+}
+
+test('a value fails if requested pods are not created, even if the others start fast', async () => {
+  const printed = await searchChurn();
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.out, /At \S+\/s, [\d.]+( k)? pods are not created or not scheduled/);
-  assert.match(
-    printed.out,
-    /Cause: .* etcd reached its quota[\s\S]*Bottleneck: etcd backend quota/,
-  );
-  assert.match(printed.out, /Next: +Client rate limit \(--kube-api-qps\) of kube-/);
+  const answer = answerOf(printed);
+  assertShape(answer.missingPods, above(0));
+  assert.equal(limitingCause(answer)?.kind, 'etcd-quota');
+  assertShape(answer.bottlenecks?.slice(0, 2), [
+    { kind: 'etcd size' },
+    { kind: 'qps', name: 'kube-controller-manager' },
+  ]);
+});
+
+test('--details gives the remedy of the table first, and then the other full settings', async () => {
+  const printed = await searchChurn();
+  const answer = capacityOf(printed);
+  const flagsOf = (remedy?: Remedy | null) =>
+    remedy?.real?.map(({ name, value }) => `--${name}=${value}`) ?? [];
+  const cure = flagsOf(limitingCause(answer)?.remedy);
+  const others = answer.limits?.flatMap(({ remedy }) => flagsOf(remedy)) ?? [];
+  assert.ok(others.length > 0 && !others.includes(cure[0]), 'the limits must lack the remedy');
+  assertNames(tableText(printed).at(-1), cure[0]);
+  assert.deepEqual(detailText(printed, 'Change').match(/--[\w-]+=\w+/g), [...cure, ...others]);
 });
 
 test('the predicted search and the plain bisection find the same limit', async () => {
@@ -161,7 +222,10 @@ test('too few samples for a percentile lengthen the run and do not fail it', asy
   const argv = ['--seeds', '1', '--seeds-max', '1', '--uncertainty', '0'];
   const printed = await capacity(few, 'network.peerRtt=1ms..2ms', ...argv);
   assert.equal(printed.code, 0, printed.out);
-  assert.match(printed.out, /Capacity: at least 2ms[\s\S]*1 run of 4\.10? s/);
+  assertShape(answerOf(printed), {
+    row: { good: '2ms', bad: '' },
+    evidence: { seeds: 1, seconds: 4.1 },
+  });
 });
 
 test('--scale-workload multiplies pods and churn with the nodes', async () => {
@@ -181,9 +245,12 @@ thresholds: [{ metric: kubelet_running_pods, expect: max <= 50 }]
   const vary = 'kubernetes.nodeGroups.worker.count=2..16';
   const argv = ['--scale-workload', '--uncertainty', '0', '--seeds', '1'];
   // Five pods per node.
-  assert.match((await capacity(cluster, vary, ...argv)).out, /Capacity: 10 nodes \(11 fails\)/);
+  assertShape(answerOf(await capacity(cluster, vary, ...argv)), {
+    row: { good: '10', bad: '11' },
+    cluster: { nodes: 10, pods: 50 },
+  });
   const other = await capacity(file, 'etcd.members=1..3', '--scale-workload');
-  assert.match(other.err, /WT8041.*varied node count/);
+  record(assertNames(assertRefused(other, 2, 'WT8041'), '--scale-workload', 'etcd.members'));
 });
 
 test('a cluster without thresholds gets the SLOs, and its memory limit takes three runs', async () => {
@@ -218,19 +285,27 @@ kubernetes:
 });
 
 test('rejects missing thresholds, an experiment file and invalid ranges', async () => {
-  const cases: [string, string, number, RegExp][] = [
-    [write('bare.yaml', GOOD), 'etcd.members=1..3', 2, /WT8040/],
-    [write('experiment.yaml', EXPERIMENT), 'network.peerRtt=1ms..3ms', 2, /WT8042/],
-    [file, 'etcd.members', 2, /WT8041/],
-    [file, 'etcd.members=5..3', 2, /WT8041 .*not below/],
-    [file, 'etcd.members=1..99', 104, /99 is too large/],
-    [file, 'etcd.member=1..5', 104, /did you mean members/],
-  ];
-  for (const [from, vary, code, expected] of cases) {
-    const printed = await capacity(from, vary);
-    assert.equal(printed.code, code, vary);
-    assert.match(printed.err, expected);
-  }
+  const cases: [from: string, vary: string, exitCode: number, code: string, ...names: string[]][] =
+    [
+      [write('bare.yaml', GOOD), 'etcd.members=1..3', 2, 'WT8040', 'thresholds'],
+      [
+        write('experiment.yaml', EXPERIMENT),
+        'network.peerRtt=1ms..3ms',
+        2,
+        'WT8042',
+        'experiment.yaml',
+      ],
+      [file, 'etcd.members', 2, 'WT8041', '--vary', 'etcd.members'],
+      [file, 'etcd.members=5..3', 2, 'WT8041', '--vary'],
+      [file, 'etcd.members=1..99', 104, 'WT1007', 'etcd.members=99', '7'],
+      [file, 'etcd.member=1..5', 104, 'WT1502', 'etcd.member'],
+    ];
+  for (const [from, vary, exitCode, code, ...names] of cases)
+    record(assertNames(assertRefused(await capacity(from, vary), exitCode, code), ...names));
+  // The right name is among the known fields, and is also suggested.
+  assert.equal((await capacity(file, 'etcd.member=1..5')).err.match(/\bmembers\b/g)?.length, 2);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

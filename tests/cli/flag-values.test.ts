@@ -2,9 +2,13 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { durationNs, factorUpTo, integerBetween, percentOf } from '../../src/cli/options.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 import { call } from './support.ts';
+import { assertRefused } from './typed-answers.ts';
 
 const test = suite('cli/flag-values');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 test('a duration has the same value in a flag as in a scenario', () => {
   const values = {
@@ -31,20 +35,27 @@ test('numbers, factors and percentages may have exponents and suffixes', () => {
 });
 
 test('a refused factor names its cause', async () => {
-  const cases: [line: string, cause: RegExp][] = [
-    ['run x.yaml --grow 1e9', /Too large: expected at most 100000\./],
-    ['size x.yaml --grow 1e999', /Too large/],
-    ['compare x.yaml --grow 0', /above 0/],
-    ['run x.yaml --grow -2', /above 0/],
-    ['run x.yaml --grow 1,5', /Expected a number/],
-    ['replay x.csv --scale 1e10', /Too large/],
-    ['gate x --max-change -5%', /not negative/],
+  // A value out of range gets the bound, and a value that is no number gets an example.
+  const cases: [line: string, ...names: (number | string)[]][] = [
+    ['run x.yaml --grow 1e9', 100_000],
+    ['size x.yaml --grow 1e999', 100_000],
+    ['compare x.yaml --grow 0'],
+    ['run x.yaml --grow -2', 0],
+    ['run x.yaml --grow 1,5', '2x'],
+    ['replay x.csv --scale 1e10', 1e9],
+    ['gate x --max-change -5%'],
   ];
-  for (const [line, cause] of cases) {
-    const { code, err } = await call(line.split(' '));
-    assert.equal(code, 2, line);
-    assert.match(err, cause);
+  for (const [line, ...names] of cases) {
+    const argv = line.split(' ');
+    record(assertNames(assertRefused(await call(argv), 2), ...argv.slice(2), ...names));
   }
+  const reason = async (line: string, value: string) =>
+    (await call([...line.split(' '), value])).err.replace(`'${value}'`, '');
+  assert.equal(await reason('run x --grow', '0'), await reason('run x --grow', '-2'));
+  assert.notEqual(
+    await reason('gate x --max-change', '-5%'),
+    await reason('gate x --max-change', 'many'),
+  );
   assert.match((await call(['explain', 'kubernetes.grow'])).out, /\b100000\b/);
 });
 
@@ -52,5 +63,7 @@ test('--elapsed accepts a compound duration', async () => {
   const { err } = await call(['calibrate', 'no-such-file', '--elapsed', '1m30s']);
   assert.match(err, /^WT8001 /);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

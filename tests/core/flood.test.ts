@@ -3,8 +3,11 @@ import { suite } from 'uvu';
 import { EventStore } from '../../engine/core/event-store.ts';
 import { topTypes } from '../../engine/core/flood-guard.ts';
 import { LimitError, Simulation } from '../../engine/core/index.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('core/flood');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const LIMIT = { events: 4 * 65_536, spanNs: 1000 };
 
@@ -35,8 +38,8 @@ test('a zero-delay livelock throws WT2003 and names the most frequent event type
   const error = limitOf(() => flooding(0).advance(10_000_000));
   assert.equal(error.code, 'WT2003');
   // The count starts at 0 ns: at the first check (2^16 events), less than spanNs had passed.
-  assert.match(error.message, /262144 events since 0 ns cover only 500 ns of simulated time/);
-  assert.match(error.message, /Most were spin 75 %, echo 25 %/);
+  record(assertNames(error.message, LIMIT.events, 0, 500));
+  assert.match(error.message, /spin 75 %, echo 25 %/);
 });
 
 test('events that barely advance the clock also throw WT2003', () => {
@@ -76,5 +79,7 @@ test('liveByType counts pending events, excluding released and cancelled ones', 
     't2 67 %, t0 33 %',
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -13,8 +13,11 @@ import {
   Simulation,
   type Waitable,
 } from '../../engine/core/index.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('core/simulation');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 function simulation(horizonNs = 1e12): Simulation {
   return new Simulation({ seed: 'seed', horizonNs });
@@ -70,27 +73,23 @@ test('scheduling in the past throws an error with the event, the time and the se
   const late = sim.eventType('etcd/0/late', () => sim.schedule(-1, late));
   sim.schedule(5000, late);
   const error = violation(() => sim.advance(10));
-  assert.equal(
-    error.message,
-    'event etcd/0/late is scheduled at 4999 ns, in the past of 5000 ns ' +
-      '(seed seed, time 5000 ns, event 1)',
-  );
+  record(assertNames(error.message, 'etcd/0/late', 4999, 5000));
   assert.deepEqual(error.position, { seed: 'seed', nowNs: 5000, eventSequence: 1 });
 });
 
 test('rejects non-integer times, unknown event types and non-int32 payloads', () => {
   const sim = simulation();
   const type = sim.eventType('x', () => {});
-  assert.match(violation(() => sim.schedule(0.5, type)).message, /not an integer/);
-  assert.match(violation(() => sim.schedule(Number.NaN, type)).message, /not an integer/);
-  assert.match(violation(() => sim.scheduleAt(Number.POSITIVE_INFINITY, type)).message, /not an/);
-  assert.match(violation(() => sim.scheduleAt(-1, type)).message, /in the past/);
-  for (const unknown of [-1, 1, 0.5, Number.NaN]) {
-    assert.match(violation(() => sim.schedule(0, unknown)).message, /is not registered/);
-  }
+  const assertRejects = (value: number, body: () => unknown) =>
+    record(assertNames(violation(body).message, value));
+  for (const delay of [0.5, Number.NaN]) assertRejects(delay, () => sim.schedule(delay, type));
+  for (const at of [Number.POSITIVE_INFINITY, -1])
+    assertRejects(at, () => sim.scheduleAt(at, type));
+  for (const unknown of [-1, 1, 0.5, Number.NaN])
+    assertRejects(unknown, () => sim.schedule(0, unknown));
   for (const payload of [0.5, 2 ** 31, -(2 ** 31) - 1, Number.NaN]) {
-    assert.match(violation(() => sim.schedule(0, type, payload)).message, /no int32/);
-    assert.match(violation(() => sim.schedule(0, type, 0, payload)).message, /no int32/);
+    assertRejects(payload, () => sim.schedule(0, type, payload));
+    assertRejects(payload, () => sim.schedule(0, type, 0, payload));
   }
   sim.schedule(0, type, -(2 ** 31), 2 ** 31 - 1);
   assert.equal(sim.advance(10), 1);
@@ -221,7 +220,9 @@ test('a process that is woken after its end is an invariant violation', () => {
     yield twice;
   }
   sim.spawn('short', short());
-  assert.match(violation(() => sim.advance(100)).message, /process short is woken after its end/);
+  const { message, position } = violation(() => sim.advance(100));
+  assert.equal(position?.nowNs, 5);
+  record(assertNames(message, 'short'));
 });
 
 test('1,000 short processes can be spawned one after another', () => {
@@ -245,5 +246,7 @@ test('1,000 short processes can be spawned one after another', () => {
 test('units of time are integers of nanoseconds', () => {
   assert.deepEqual([NS_PER_US, NS_PER_MS, NS_PER_S], [1e3, 1e6, 1e9]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -2,8 +2,11 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { LimitError } from '../../engine/core/index.ts';
 import { HEAP_CHECKS_MAX, HeapGuard } from '../../src/executor/heap-guard.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('executor/heap-guard');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const PROGRESS = { nowNs: 5e9, horizonNs: 1e10, eventCount: 7 };
 const MIB = 1024 * 1024;
@@ -17,10 +20,11 @@ test('throws WT2004 if the heap stays near its limit for several consecutive che
   for (let look = 0; look < 2 + HEAP_CHECKS_MAX - 1; look++) guard.check(PROGRESS);
   assert.throws(
     () => guard.check(PROGRESS),
-    (error) =>
-      error instanceof LimitError &&
-      error.code === 'WT2004' &&
-      /95 MiB of 100 MiB at 5000000000 ns of simulated time, after 7 events/.test(error.message),
+    (error) => {
+      assert.ok(error instanceof LimitError);
+      record(assertNames(error.message, 95, 100, PROGRESS.nowNs, PROGRESS.eventCount));
+      return error.code === 'WT2004';
+    },
   );
 });
 
@@ -30,5 +34,7 @@ test('HeapGuard checks the heap of this process by default', () => {
     for (let look = 0; look < 2 * HEAP_CHECKS_MAX; look++) guard.check(PROGRESS);
   });
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -10,9 +10,12 @@ import { inboxOf, QUEUE, QUEUE_OPTIONS } from '../../src/executor/redis/queue.ts
 import { planRuns, type RunFailure, type RunResult } from '../../src/run/index.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import { makeScenario } from '../run/support.ts';
-import { type RedisServer, redisTests } from './redis-server.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
+import { hasRedis, type RedisServer, redisTests } from './redis-server.ts';
 
 const test = suite('executor: answers from workers');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const redisTest = redisTests(test, folder);
 test.after(remove);
@@ -88,14 +91,21 @@ redisTest('two different results for one run abort the sweep', async (redis) => 
 });
 
 redisTest('a run that no worker can finish fails with the reason', async (redis) => {
+  const reason = 'the machine is on fire';
   const { results, failures } = await sweep(redis, () => {
-    throw new UnrecoverableError('the machine is on fire');
+    throw new UnrecoverableError(reason);
   });
   assert.equal(results.length, 0);
   assert.equal(failures.length, 3);
-  const [{ data }] = failures;
-  assert.match(data.message, /^no worker could finish the run of point 0, .*: the machine is on/);
-  assert.equal(data.limit?.code, 'WT8075');
+  for (const { data } of failures)
+    assertShape(data, {
+      point: 0,
+      limit: { code: 'WT8075' },
+      message: (text) => text.includes(reason),
+    });
+  record(...failures.map(({ data }) => data.message).sort());
 });
+
+if (hasRedis) test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,21 +3,28 @@ import * as assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue } from 'bullmq';
 import { suite } from 'uvu';
 import { build } from '../../scripts/build.mjs';
+import { unpackBatch } from '../../src/executor/redis/messages.ts';
 import { encodePlain } from '../../src/executor/redis/plain-data.ts';
 import { QUEUE } from '../../src/executor/redis/queue.ts';
 import { VERSION } from '../../src/run/index.ts';
 import { GOOD } from '../cli/scenarios.ts';
-import { call, type Printed, ROOT, temporaryFolder } from '../cli/support.ts';
+import { call, type Printed, ROOT, replyOf, temporaryFolder } from '../cli/support.ts';
+import { assertRefused } from '../cli/typed-answers.ts';
 import { commands } from '../docs/markdown.ts';
 import { makeScenario } from '../run/support.ts';
+import { assertNames } from '../support/names.ts';
+import { assertShape, between } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { hasRedis, makeCertificate, redisTests } from './redis-server.ts';
 
 const test = suite('executor: Redis');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const at = (...names: string[]) => join(folder, ...names);
 const bundle = join(ROOT, 'build', `redis-${process.pid}`);
@@ -60,10 +67,20 @@ async function until(what: string, holds: () => boolean | Promise<boolean>): Pro
   }
 }
 
-async function worker(url: string): Promise<Started> {
-  const one = command(['worker', '--executor', url, '--jobs', '1']);
-  await until('a worker is waiting for runs', () => one.err.includes('is waiting for runs'));
+/** A worker prints the address of Redis when it is ready, or else in an error. */
+async function worker(url: string, program = cli): Promise<Started> {
+  const one = command(['worker', '--executor', url, '--jobs', '1'], program);
+  await until('a worker is waiting for runs', () => one.err.includes(url));
+  assert.doesNotMatch(one.err, /WT\d{4}/);
   return one;
+}
+
+/** The first line that has the value, without the name of this machine. */
+function lineWith(text: string, value: string): string | undefined {
+  return text
+    .split('\n')
+    .find((line) => line.includes(value))
+    ?.replace(` ${hostname()} `, ' HOST ');
 }
 
 function sweep(out: string, ...more: string[]): Promise<Printed> {
@@ -153,14 +170,11 @@ redisTest(
       await until('some runs are done', () => finished('e') >= 2);
       await redis.kill();
       const printed = await running;
-      assert.equal(printed.code, 2);
-      assert.match(
-        printed.err,
-        /WT8072 lost the connection to Redis at redis:.* for more than 1 s/,
-      );
+      assertRefused(printed, 2, 'WT8072');
+      record(assertNames(lineWith(printed.err, 'WT8072'), redis.url, 1));
       assert.equal(await one.code, 2, one.err);
       const again = await sweep('e', '--jobs', '1');
-      assert.match(again.err, /reused \d+ of 8 runs/);
+      assertShape(replyOf(again).reusedRuns, between(2, RUNS));
       assertWhole(again, 'e');
     } finally {
       delete process.env.WAVETANK_REDIS_TIMEOUT;
@@ -185,7 +199,7 @@ redisTest(
     assert.equal(printed.code, 105, printed.err);
     assert.ok(finished('f') < RUNS);
     const again = await sweep('f', '--executor', redis.url);
-    assert.match(again.err, /reused \d+ of 8 runs/);
+    assertShape(replyOf(again).reusedRuns, between(3, RUNS - 1));
     assertWhole(again, 'f');
   },
 );
@@ -206,22 +220,18 @@ redisTest('a worker of another version is refused and takes no runs', async (red
   }
   const argv = ['worker', '--executor', redis.url, '--jobs', '1'];
   // A mismatched worker that started before the sweep logs a warning, as does the sweep.
-  const early = command(argv, join(other, 'cli.mjs'));
-  await until('the other waits', () => early.err.includes('is waiting for runs'));
+  const early = await worker(redis.url, join(other, 'cli.mjs'));
   const running = sweep('g', '--executor', redis.url);
-  await until('the other is told', () => early.err.includes('its runs'));
+  await until('the other is told', () => early.err.includes(VERSION));
   const late = command(argv, join(other, 'cli.mjs'));
   assert.equal(await late.code, 2);
-  assert.match(
-    late.err,
-    new RegExp(`WT8073 the sweep from .* has version ${VERSION}, .*this worker has version 0.0.9`),
-  );
+  record(lineWith(early.err, VERSION), assertNames(lineWith(late.err, 'WT8073'), VERSION, '0.0.9'));
   assert.equal(finished('g'), 0);
   await worker(redis.url);
   const printed = await running;
   assertWhole(printed, 'g');
-  assert.match(printed.err, /has version 0\.0\.9, .* and gets no runs/);
-  assert.match(printed.err, /waiting for workers; start one/);
+  record(assertNames(lineWith(printed.err, '0.0.9'), VERSION));
+  record(assertNames(lineWith(printed.err, 'npx wavetank worker'), '--executor', redis.url));
 });
 
 const TLS = ['--port', '0', '--tls-port', 'PORT', '--tls-auth-clients', 'no'];
@@ -261,24 +271,28 @@ redisTest('a worker rejects invalid jobs and keeps running', async (redis) => {
   const connection = { host: '127.0.0.1', port: redis.port };
   const queue = new Queue(QUEUE, { prefix: 'wavetank', connection });
   const run = { key: 'x', seed: 's', point: 0, replication: 0, scenario: 0 };
-  const bad: [unknown, RegExp][] = [
-    ['process.exit()', /nobody asked/],
-    [{ sweep: 'me', scenarios: ['kind: Nonsense'], runs: [run] }, /an unreadable scenario/],
-    [
-      { sweep: 'me', scenarios: [encodePlain(makeScenario())], runs: [run] },
-      /x is not the key of its scenario/,
-    ],
+  const bad = [
+    'process.exit()',
+    { sweep: 'me', scenarios: ['kind: Nonsense'], runs: [run] },
+    { sweep: 'me', scenarios: [encodePlain(makeScenario())], runs: [run] },
   ];
-  for (const [data, expected] of bad) {
+  const reasons: string[] = [];
+  for (const data of bad) {
     const job = await queue.add('runs', data);
     for (;;) {
       const state = await queue.getJobState(job.id ?? '');
       if (state === 'failed') break;
       await sleep(20);
     }
-    assert.match((await queue.getJob(job.id ?? ''))?.failedReason ?? '', expected);
+    reasons.push((await queue.getJob(job.id ?? ''))?.failedReason ?? '');
   }
   await queue.close();
+  // Each job fails a check of its own. A crash would be a TypeError or a SyntaxError.
+  assert.equal(new Set(reasons).size, bad.length);
+  for (const [i, message] of reasons.entries())
+    assert.throws(() => unpackBatch(bad[i]), { name: 'Error', message });
+  assertNames(reasons[2], run.key);
+  record(...reasons);
 });
 
 redisTest('the commands in many-machines.md work', async (redis) => {
@@ -293,5 +307,7 @@ redisTest('the commands in many-machines.md work', async (redis) => {
     else assert.equal((await call([...argv, '--out', at('page')])).code, 0);
   }
 });
+
+if (hasRedis) test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -7,8 +7,11 @@ import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
 import { writeStudyFile } from '../../src/cli/replaceable.ts';
 import { ROOT, temporaryFolder } from '../cli/support.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('gate: ci/check.sh');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 const at = (name: string) => join(folder, name);
@@ -102,13 +105,15 @@ test('a rollback and an unrelated history are compared with the named commit', (
   assert.equal(check(clone('change'), { BASE_REF: 'updated' }).stdout, 'updated\n');
   const { stdout, step } = check(clone('change'), { BASE_REF: 'unrelated' });
   assert.equal(stdout, 'unrelated\n');
-  assert.match(step, /No merge base/);
+  record(assertNames(step, 'unrelated', 'fetch-depth', 'GIT_DEPTH'));
 });
 
 test("a scenario's unknown BASE_REF gives a caution, and an origin that is gone an error", () => {
   const checkout = clone('change');
   const job = { SCENARIO: 'a.yaml', BASE_REF: 'v1' };
-  assert.match(check(checkout, job).step, /only thresholds were checked/);
+  const { status, stdout, step } = check(checkout, job);
+  assert.deepEqual([status, stdout], [0, ''], 'the gate runs without a base');
+  record(assertNames(step, 'BASE_REF', 'v1'));
   assert.equal(check(checkout, { ...job, GITHUB_ACTION_PATH: 'action' }).status, 2);
   git(checkout, `remote set-url origin ${at('gone')}`);
   assert.equal(check(checkout, job).status, 2);
@@ -124,7 +129,7 @@ for (const [RENDER, directory, base] of [
   test(`a new path counts as added, with RENDER=${RENDER}`, () => {
     const done = check(join(clone('merge'), directory), { RENDER, OVERLAY: 'new' });
     assert.deepEqual([done.status, done.stdout], [0, base], done.stderr);
-    assert.match(done.step, /counts as added/);
+    record(assertNames(done.step, 'RENDER'));
   });
 }
 
@@ -134,19 +139,21 @@ test('RENDER finds the files of the base above its working directory', () => {
 });
 
 const BROKEN_BASE = 'for d in tools new; do grep -rE "fixed|^c$" $d; done';
-for (const [name, variables, code, message] of [
-  ['a broken base', { RENDER: BROKEN_BASE }, 2, /failed for the base.*\n.*hint/],
-  ['RENDER', { RENDER: 'echo hunter2 >&2; exit 3' }, 2, /exit code 3\n.*hint/],
-  ['no base', { GITHUB_BASE_REF: '' }, 2, /Set BASE_REF/],
-  ['a switch', { WAVETANK_STRICT: 'yes' }, 2, /true or false/],
-  ['a flag', { WAVETANK: REAL, NODES: 'many' }, 2, /--nodes.*'many'/],
-  ['a scenario', { WAVETANK: REAL, SCENARIO: 'old/a' }, 104, /old\/a/],
-  ['a missing command', { WAVETANK: at('absent') }, 127, /absent/],
+for (const [name, variables, code, names] of [
+  ['a broken base', { RENDER: BROKEN_BASE }, 2, ['RENDER', 'BASELINE']],
+  ['RENDER', { RENDER: 'echo hunter2 >&2; exit 3' }, 2, ['RENDER', 3]],
+  ['no base', { GITHUB_BASE_REF: '' }, 2, ['BASE_REF']],
+  ['a switch', { WAVETANK_STRICT: 'yes' }, 2, ['WAVETANK_STRICT', 'yes', 'true', 'false']],
+  ['a flag', { WAVETANK: REAL, NODES: 'many' }, 2, ['--nodes', 'many']],
+  ['a scenario', { WAVETANK: REAL, SCENARIO: 'old/a' }, 104, ['old/a']],
+  ['a missing command', { WAVETANK: at('absent') }, 127, ['absent']],
 ] as const) {
   test(`the error for ${name} is in both summaries`, () => {
     const { status, step, summary } = check(clone('change'), variables);
     assert.deepEqual([status, summary], [code, step]);
-    assert.match(step, message);
+    assertNames(step, ...names);
+    // The other messages come from the command or from bash.
+    if (!('WAVETANK' in variables)) record(step.replace(/[\da-f]{40,}/, 'COMMIT'));
     assert.doesNotMatch(step, /hunter2/);
   });
 }
@@ -175,5 +182,7 @@ test("the gate and the script replace each other's summary, but not a user's fil
   assert.equal(failed(), '### wavetank notes\n');
   assert.throws(() => writeStudyFile(path, 'markdown', 'a'), { code: 'WT8013' });
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,9 +3,12 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
 import { pods, simulate } from '../run/kubernetes-support.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 import { container, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: workloads');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const template = { spec: { containers: [container] } };
 const workload = (kind: string, spec: object, metadata: object = {}) => ({
@@ -175,12 +178,19 @@ test('warns about unmodelled Job, CronJob and HPA fields', () => {
       workload('HorizontalPodAutoscaler', { scaleTargetRef, behavior: { scaleUp: {} } }),
     ]),
   );
-  const fields = JSON.stringify(notes).match(/\w+(?= is not modelled and is skipped)/g);
-  assert.equal([...new Set(fields)].sort(), [
-    'backoffLimitPerIndex',
-    'behavior',
-    'startingDeadlineSeconds',
-  ]);
+  const expected = [
+    ['CronJob', 'backoffLimitPerIndex'],
+    ['CronJob', 'startingDeadlineSeconds'],
+    ['HorizontalPodAutoscaler', 'behavior'],
+  ];
+  assert.is(notes.length, expected.length, JSON.stringify(notes));
+  for (const [kind, field] of expected) {
+    const note = notes.find(({ message }) => message.includes(field));
+    assert.is(note?.level, 'warning', field);
+    record(assertNames(note?.where, kind), note?.message);
+  }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,9 +3,12 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 import { container, deployment, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: clusters');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const root = new URL('../../', import.meta.url);
 
 const pod = (name: string, more: object, phase = 'Running') => ({
@@ -167,19 +170,20 @@ test('reports invalid objects with their location and imports the rest', () => {
       { kind: 'Deployment' },
     ]),
   );
-  const notes = imported.notes.map(({ where, message }) => `${where}: ${message}`);
-  assert.equal(
-    notes.filter((note) => !note.includes('cycle')),
-    [
-      'object 1 (Node empty): it has no CPU or memory capacity',
-      'object 2 (Node bad): a malformed quantity: cpu: four',
-      'object 8 (Deployment a/twice): a duplicate name: first in dump, object 7',
-      'object 9 ((no kind) nothing): it has no kind',
-      'object 10 (Deployment): it has no name',
-      'object 4 (Deployment a/broken): its pods cannot be read: spec.containers[0].resources.requests.cpu: `1x` is not a quantity',
-    ],
-  );
-  assert.is(notes.filter((note) => note.includes('owner references form a cycle')).length, 1);
+  const expected = [
+    ['object 1 (Node empty)'],
+    ['object 2 (Node bad)', 'cpu', 'four'],
+    ['object 8 (Deployment a/twice)', 'dump', '7'],
+    ['object 9 ((no kind) nothing)', 'kind'],
+    ['object 10 (Deployment)', 'name'],
+    ['object 4 (Deployment a/broken)', 'spec.containers[0].resources.requests.cpu', '1x'],
+    ['object 5', 'a/one', 'a/two'],
+  ];
+  assert.is(imported.notes.length, expected.length);
+  for (const [place, ...names] of expected) {
+    const note = imported.notes.find(({ where }) => where === place);
+    record(`${place}: ${assertNames(note?.message, ...names)}`);
+  }
   const kubernetes = scenarioOf(imported);
   assert.is(kubernetes.nodeGroups.length, 1);
   assert.is(kubernetes.objects[0].copies, 3, 'one, two and twice');
@@ -296,7 +300,10 @@ test('rejects a truncated dump unless `partial` is set', () => {
     assert.equal(scenarioOf(importText(cut, true)).nodeGroups[0].names, ['a']);
   }
   const yaml = `kind: Node\nmetadata: { name: a\n`;
-  assert.match(importText(yaml).notes[0].message, /YAML in object 1/);
+  const [{ level, where, message }] = importText(yaml).notes;
+  assert.is(level, 'error');
+  assert.match(where ?? '', /^line \d+, object 1$/);
+  record(assertNames(message, 'YAML'));
 });
 
 test('identifies common inputs that are not cluster dumps', () => {
@@ -425,5 +432,7 @@ test('a bare pod keeps its safe-to-evict annotation', () => {
   const pod = { kind: 'Pod', metadata: { name: 'p', annotations }, spec };
   assert.is(scenarioOf(importText(list([pod]))).objects[0].template?.spec.safeToEvict, true);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -3,11 +3,14 @@ import { suite } from 'uvu';
 import { ClusterDraft } from '../../src/import/index.ts';
 import { publicList } from '../../src/import/kubernetes/public-objects.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { assertNames } from '../support/names.ts';
 import { assertShape, lacking } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { container, deployment, importText, list, node } from './dumps.ts';
 import { NO_WORK } from './support.ts';
 
 const test = suite('import: growth');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const DAY = 86_400;
 const NOW = 1_790_000_000;
 
@@ -127,10 +130,10 @@ test('a young kind grows if its CRD is as young', () => {
 });
 
 test('a kind that is assumed level names the rate at which it could grow', () => {
-  assert.match(
-    imported(workflows(ages(700, 0, 7))).entries[0].evidence,
-    /^low .* 100 more per day/,
-  );
+  const { draft, entries } = imported(workflows(ages(700, 0, 7)));
+  assertShape(draft.growth, [{ perSecond: 0, confidence: 'low', mayGrow: true }]);
+  // 700 objects in 7 days.
+  record(assertNames(entries[0].evidence, 'low', 100));
 });
 
 test('objects that go with their pod or CronJob do not grow', () => {
@@ -216,5 +219,7 @@ test('a week of counts overrules the creation times, and an hour does not', () =
     'workflows 10 medium',
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

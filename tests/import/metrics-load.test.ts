@@ -3,9 +3,12 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { observe, observedUse, Questions } from '../../src/import/index.ts';
 import { commonLabels } from '../../src/observed/real-names.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 import { call, objects, observed, scenario, scrapes } from './scrapes.ts';
 
 const test = suite('load from metrics');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 test('distinguishes components with the same start time and scrape file names', () => {
   const inputs = ['kube-controller-manager', 'kube-scheduler'].flatMap((name, i) =>
@@ -36,7 +39,10 @@ test('two scrapes of different replicas are not subtracted', () => {
     [1000, 1000.5].map((start) => scrapes(`${start}`, {}, { [call('GET', 'pods')]: 3 }, start)[1]),
   );
   assert.equal(new Questions(observation!).rate('apiserver_request_total'), 6);
-  assert.match(notes.list[0].hint, /load balancer/);
+  const [{ level, file, message, hint }] = notes.list;
+  assert.deepEqual([level, file], ['warning', '1000/10000.txt']);
+  // The rates are means over the uptime of 10,000 s.
+  record(assertNames(message, 10_000), hint);
 });
 
 test('a mistyped label is named, with the values that exist', () => {
@@ -114,5 +120,7 @@ test('simulated and real labels are matched', () => {
     'customresources',
   );
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

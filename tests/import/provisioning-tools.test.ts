@@ -8,9 +8,13 @@ import { sizeOfMachineType } from '../../src/import/kubernetes/declared/machine-
 import { at, type Json, listOf } from '../../src/import/kubernetes/json.ts';
 import { CLOUD_PROVIDERS, instancesOf } from '../../src/plan/providers/instances.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
+import { assertNames } from '../support/names.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { caseText, importText, node } from './dumps.ts';
 
 const test = suite('import: provisioning tools');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const CAPI = 'cluster.x-k8s.io/v1beta2';
 const S = 'hunter2';
 
@@ -177,21 +181,27 @@ test("etcd-manager's variables are etcd's flags, from a file and from a capture"
 test('a capture keeps OIDC names, and has the gap of an admission policy', () => {
   assert.match(captured([parse(caseText('oidc-flowschema.yaml'))]).yaml!, /oidc:robot@example/);
   const objects = parseAllDocuments(caseText('admission-policy.yaml')).map((one) => one.toJS());
-  assert.match(JSON.stringify(captured(objects).gaps), /admission policies/);
+  const { gaps } = captured(objects);
+  assertShape(
+    gaps.filter(({ kind }) => kind === 'not-modelled'),
+    [{ affects: ['kube-apiserver', 'etcd'] }],
+  );
+  // The stored bytes of the policy are part of the same gap, so it must name the feature.
+  record(assertNames(gaps[0].text, 'admission'));
   assert.ok(RESOURCES.some(({ plural }) => plural === 'validatingadmissionpolicybindings'));
 });
 
 test('names the files of kind, kubespray, kube-burner and ClusterLoader2', () => {
   for (const [text, name] of [
-    ['kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes: []\n', /tool kind/],
-    ['kube_version: 1.32.0\nkube_network_plugin: calico\n', /kubespray/],
-    ['[kube_control_plane]\nnode1\n', /kubespray/],
-    ['jobs:\n  - name: a\n    jobIterations: {{.N}}\n', /kube-burner/],
-    ['{{$N := 1}}\nname: a\ntuningSets: []\nsteps:\n- phases: []\n', /ClusterLoader2/],
+    ['kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes: []\n', 'kind'],
+    ['kube_version: 1.32.0\nkube_network_plugin: calico\n', 'kubespray'],
+    ['[kube_control_plane]\nnode1\n', 'kubespray'],
+    ['jobs:\n  - name: a\n    jobIterations: {{.N}}\n', 'kube-burner'],
+    ['{{$N := 1}}\nname: a\ntuningSets: []\nsteps:\n- phases: []\n', 'ClusterLoader2'],
   ] as const) {
     const { yaml, notes } = importText(text);
     assert.equal(yaml, null);
-    assert.match(notes[0].message, name);
+    record(assertNames(notes[0].message, name));
     assert.match(notes[0].hint, /--cluster|--over/);
   }
 });
@@ -207,5 +217,7 @@ test('a scenario takes TRUE, and IOPS without a unit', () => {
   assert.deepEqual(etcdOf('tls: False'), etcdOf('tls: false'));
   assert.deepEqual(etcdOf('disk: { iops: 3000 }'), etcdOf('disk: { iops: 3000/s }'));
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

@@ -10,8 +10,12 @@ import {
   type TraceReadOptions,
 } from '../../src/import/index.ts';
 import { canonicalScenario, type Scenario } from '../../src/scenario/index.ts';
+import { assertNames } from '../support/names.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 
 const test = suite('import: traces');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const root = new URL('../../', import.meta.url);
 
 const ALL: TraceReadOptions = { windowNs: null, timeScale: 1, scale: 1, arrivalsOnly: false };
@@ -102,7 +106,8 @@ test('reports an unknown trace format', () => {
   for (const text of ['', 'a,b,c\n1,2,3\n', 'hello\n']) {
     const { pods, loads, notes } = trace(text);
     assert.equal([pods.length, loads.length], [0, 0]);
-    assert.match(notes[0].message, /^unknown trace format: ./);
+    assertShape(notes, [{ level: 'error', file: 'trace', where: 'line 1' }]);
+    record(notes[0].message, assertNames(notes[0].hint, 'openb', 'CSV'));
   }
 });
 
@@ -446,5 +451,7 @@ test('rejects rows with an invalid Kubernetes name or namespace', () => {
   assert.equal(times(read), ['web.1 0']);
   assert.equal(read.counts.skipped, [{ reason: 'an invalid object name', count: 5 }]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

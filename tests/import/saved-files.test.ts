@@ -3,13 +3,18 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { calibrate, readTrace } from '../../src/import/index.ts';
+import { type ClusterImport, calibrate, readTrace } from '../../src/import/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+import { jsonOf } from '../cli/typed-answers.ts';
+import { assertNames } from '../support/names.ts';
+import { assertShape } from '../support/shape.ts';
+import { wordingOf } from '../support/wording.ts';
 import { importText, kindOf, list, node } from './dumps.ts';
 import { codesOf, file, idsOf, profileOf, text } from './support.ts';
 
 const test = suite('import: file encodings and dialects');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const saved = (name: string) => file(`tests/testdata/saved-files/${name}`);
 const meanUs = (content: string, options = {}): number =>
   Math.round((profileOf([text('x', content)], options).calibration.summary?.meanNs ?? 0) / 1000);
@@ -77,8 +82,14 @@ test('a fio run that synced without recording it is refused', () => {
 });
 
 test('identifies output of the etcd benchmark tool and etcdctl check perf', () => {
-  assert.match(calibrate([saved('benchmark.txt')]).problems[0].message, /benchmark tool/);
-  assert.match(calibrate([saved('check-perf.txt')]).problems[0].message, /check perf/);
+  for (const [name, tool] of [
+    ['benchmark.txt', 'benchmark'],
+    ['check-perf.txt', 'etcdctl'],
+  ]) {
+    const { problems } = calibrate([saved(name)]);
+    assertShape(problems, [{ code: 'WT6003', input: name }]);
+    record(assertNames(problems[0].message, tool));
+  }
 });
 
 test('traces may have titles, units and times in milliseconds since 1970', () => {
@@ -151,12 +162,22 @@ test('import reads a directory, and calibrate reads UTF-16', async () => {
     writeFileSync(join(path, 'disk.csv'), Buffer.from(`\uFEFF${CSV}`, 'utf16le'));
     const manifests = join(ROOT, 'tests/testdata/saved-files/manifests');
     const imported = await call(['import', path, manifests, '--out', '-']);
-    assert.match(imported.err, /2 objects read, 2 used.*empty.yaml.*skipped/s);
+    const { kinds, notes } = jsonOf<ClusterImport>(imported);
+    assert.is(imported.code, 0);
+    assertShape(kinds, [
+      { read: 1, used: 1 },
+      { read: 1, used: 1 },
+    ]);
+    const skipped = notes.filter((note) => note.file === join(path, 'empty.yaml'));
+    assertShape(skipped, [{ level: 'warning' }]);
+    record(skipped[0].message);
     const calibrated = await call(['calibrate', join(path, 'disk.csv'), '--out', '-']);
     assert.match(calibrated.err, /12 samples, mean 2.55 ms/);
   } finally {
     remove();
   }
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

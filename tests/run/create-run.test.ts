@@ -11,9 +11,12 @@ import {
   type RunResult,
   verifyRun,
 } from '../../src/run/index.ts';
+import { assertNames } from '../support/names.ts';
+import { wordingOf } from '../support/wording.ts';
 import { makeScenario } from './support.ts';
 
 const test = suite('run/create-run');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const NS_PER_S = 1_000_000_000;
 
 /** A queue with one server: arrivals every 2 ms, services of 1 ms, both exponential. */
@@ -225,11 +228,8 @@ test('the determinism check reports the first event that differs', () => {
     (error: unknown) => {
       assert.ok(error instanceof InvariantViolation);
       // Ticks are 0.1 ms apart. Tick 66,000 is at 6.5999 s, after six time-series sampling events.
-      assert.match(
-        error.message,
-        /diverge at event 66006: first component\/tick\(5, 0\) at 6599900000 ns/,
-      );
-      assert.match(error.message, /then component\/tick\(6, 0\)/);
+      record(assertNames(error.message, 66_006, 6_599_900_000));
+      assert.match(error.message, /component\/tick\(5, 0\).*component\/tick\(6, 0\)/);
       return true;
     },
   );
@@ -245,5 +245,7 @@ test('a numeric seed equals its string form, and a missing seed throws', () => {
   // JavaScript callers can omit the seed.
   assert.throws(() => createRun(makeScenario(), {} as never), /the seed must be a string/);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

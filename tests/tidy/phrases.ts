@@ -4,7 +4,6 @@ import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 
 const FORMAT = 'a formatter, a layout or help';
 const FOREIGN = "another program's words";
-const MESSAGE = 'an error or a warning that has only a message';
 const NAMES = 'the names of calls, events or faults';
 
 /** The starts of the paths below `tests` that may match phrases, with what they match. */
@@ -14,7 +13,6 @@ export const MAY_MATCH_PHRASES: Readonly<Record<string, string>> = {
   'output/': FORMAT,
   'scripts/': FORMAT,
   'tidy/': FORMAT,
-  'cli/capacity.': 'the screens of `capacity`',
   'cli/errors.': FORMAT,
   'cli/growth-chart.': FORMAT,
   'cli/one-screen.': FORMAT,
@@ -28,26 +26,12 @@ export const MAY_MATCH_PHRASES: Readonly<Record<string, string>> = {
   'cli/import-retries.': FOREIGN,
   'cli/spawn.': FOREIGN,
   'diagnosis/real-binaries.': FOREIGN,
+  'executor/redis-server.': FOREIGN,
   'observed/http.': FOREIGN,
   'observed/live-cluster.': FOREIGN,
   'observed/queries.': FOREIGN,
   'oracles/': FOREIGN,
   'run/message-limits.': FOREIGN,
-  'cli/flag-values.': MESSAGE,
-  'core/flood.': MESSAGE,
-  'core/simulation.': MESSAGE,
-  'executor/heap-guard.': MESSAGE,
-  'executor/redis': MESSAGE,
-  'gate/check-script.': MESSAGE,
-  'import/cluster.': MESSAGE,
-  'import/cluster-workloads.': MESSAGE,
-  'import/growth.': MESSAGE,
-  'import/metrics-load.': MESSAGE,
-  'import/provisioning-tools.': MESSAGE,
-  'import/replay.': MESSAGE,
-  'import/saved-files.': MESSAGE,
-  'models/client-go/kubectl-arguments.': MESSAGE,
-  'run/create-run.': MESSAGE,
   'models/apiserver/request-path.': NAMES,
   'observed/postmortem.': NAMES,
   'run/add-ons.': NAMES,

@@ -1,8 +1,17 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { kubectlCommandOf, matches, readKubectl } from '../../../spec/objects/index.ts';
+import {
+  type KubectlCommand,
+  kubectlCommandOf,
+  matches,
+  readKubectl,
+} from '../../../spec/objects/index.ts';
+import { assertNames } from '../../support/names.ts';
+import { assertShape, type Shape } from '../../support/shape.ts';
+import { wordingOf } from '../../support/wording.ts';
 
 const test = suite('kubectl: command lines');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const read = (text: string) => kubectlCommandOf(readKubectl(text).command);
 
@@ -57,45 +66,57 @@ test('only --force deletes without a grace period', () => {
 });
 
 test('finds what kubectl refuses, and what is not modelled', () => {
-  const refused = {
-    'scale deploy web --replicas=abc': /--replicas takes a whole number/,
-    'scale deploy web --replicas=-1': /0 or more/,
-    'scale deploy web': /--replicas/,
-    'scale pods a --replicas=1': /only for deployments/,
-    'get pods --chunk-size=1.5': /whole number/,
-    'get pods -n': /-n takes a value/,
-    'get pods -n -A': /no namespace name/,
-    'get pods --all-namespace': /no flag --all-namespace/,
-    '--colour red get pods': /no flag --colour/,
-    '--force get pods': /no flag --force/,
-    'get pods -A=yes': /true or false/,
-    'get pods -o jsn': /no output format/,
-    'delete pod a --dry-run=server': /not modelled/,
-    'delete -f web.yaml': /no manifest files/,
-    'get pods -l a=b=c': /no label selector/,
-    'get pods -l a=b,': /no label selector/,
-    'get pods -l app in (a,b)': /name cannot be combined with a selector/,
-    'get pods a -A': /-A/,
-    'get pods pod/a': /TYPE NAME/,
-    'get constructor': /no resource/,
-    'get nodes.longhorn.io': /no resource/,
-    'delete pods --field-selector status.phase=Failed': /cannot select by status.phase/,
-    'rollout undo deploy/web': /only with restart/,
-    'logs deploy/web': /only for pods/,
-    'delete --raw /api/v1/pods': /no flag --raw/,
-    'get --raw /api/v1/pods?limit=many': /whole number/,
-    'get --raw /apis/example.com/v1/widgets': /no resource/,
-  };
-  for (const [text, why] of Object.entries(refused))
-    assert.match(read(text).problems[0] ?? '', why, text);
+  // The corrected command has no problem, which shows that the mistake alone causes it.
+  const refused: [text: string, corrected: string, ...names: string[]][] = [
+    ['scale deploy web --replicas=abc', 'scale deploy web --replicas=3', '--replicas'],
+    ['scale deploy web --replicas=-1', 'scale deploy web --replicas=0', '--replicas', '0'],
+    ['scale deploy web', 'scale deploy web --replicas=1', '--replicas'],
+    ['scale pods a --replicas=1', 'scale deploy a --replicas=1', 'scale', 'deployments'],
+    ['get pods --chunk-size=1.5', 'get pods --chunk-size=1', '--chunk-size'],
+    ['get pods -n', 'get pods -n a', '-n'],
+    ['get pods -n -A', 'get pods -n a -A', '-A', 'namespace'],
+    ['get pods --all-namespace', 'get pods --all-namespaces', '--all-namespace'],
+    ['--colour red get pods', '--context red get pods', '--colour'],
+    ['--force get pods', '--force delete pods a', '--force', 'get'],
+    ['get pods -A=yes', 'get pods -A=true', '-A', 'true', 'false'],
+    ['get pods -o jsn', 'get pods -o json', 'jsn'],
+    ['delete pod a --dry-run=server', 'delete pod a', '--dry-run', 'dryRun'],
+    ['delete -f web.yaml', 'delete deploy web', '-f'],
+    ['get pods -l a=b=c', 'get pods -l a=b', 'a=b=c'],
+    ['get pods -l a=b,', 'get pods -l a=b,c', 'a=b,'],
+    ['get pods -l app in (a,b)', "get pods -l 'app in (a,b)'", '--all'],
+    ['get pods a -A', 'get pods -A', '-A'],
+    ['get pods pod/a', 'get pod/a', 'pod/a', 'TYPE/NAME'],
+    ['get constructor', 'get pods', 'constructor'],
+    ['get nodes.longhorn.io', 'get nodes', 'nodes.longhorn.io'],
+    [
+      'delete pods --field-selector status.phase=Failed',
+      'delete pods --field-selector spec.nodeName=n',
+      'status.phase=Failed',
+      'spec.nodeName',
+    ],
+    ['rollout undo deploy/web', 'rollout restart deploy/web', 'rollout', 'restart'],
+    ['logs deploy/web', 'logs pod/web', 'logs', 'pods'],
+    ['delete --raw /api/v1/pods', 'get --raw /api/v1/pods', 'delete', '--raw'],
+    ['get --raw /api/v1/pods?limit=many', 'get --raw /api/v1/pods?limit=5', 'limit'],
+    ['get --raw /apis/example.com/v1/widgets', 'get --raw /apis/batch/v1/jobs', 'widgets'],
+  ];
+  for (const [text, corrected, ...names] of refused) {
+    const { problems } = read(text);
+    assert.ok(problems.length > 0, text);
+    assert.deepEqual(read(corrected).problems, [], corrected);
+    record(`${text}: ${assertNames(problems[0], ...names)}`);
+  }
 });
 
 test('lists what it approximates', () => {
   const { problems, words, approximations: ignored } = read('get pods --as bob');
-  assert.deepEqual([problems, words, ignored], [[], ['pods'], ['--as is ignored']]);
+  assert.deepEqual([problems, words, ignored.length], [[], ['pods'], 1]);
+  record(assertNames(ignored[0], '--as'));
   const fields = read('get pods --field-selector status.phase=Running,spec.nodeName=n');
   assert.deepEqual(fields.fieldSelector, { field: 'spec.nodeName', value: 'n' });
-  assert.deepEqual(fields.approximations, ['the list ignores status.phase=Running']);
+  assert.equal(fields.approximations.length, 1);
+  record(assertNames(fields.approximations[0], 'status.phase=Running'));
   for (const text of ['get po -w', 'logs -f a', 'get --raw /apis']) {
     assert.deepEqual([read(text).problems.length, read(text).approximations.length], [0, 1], text);
   }
@@ -105,22 +126,38 @@ test('lists what it approximates', () => {
 });
 
 test('a command with a verb, a resource and a name opens, with a note on the rest', () => {
-  const noted = {
-    'get pods -A > /dev/null': /`> \/dev\/null` is ignored/,
-    'get pods -A 2>&1': /`2>&1` is ignored/,
-    'get pods -A --no-headers | wc -l': /`\| wc -l` is ignored/,
-    'get pods -n $NS': /not expanded/,
-    "get pods -l 'app": /quote/,
-    'logs deployment/web --tail=10': /only reads deployments/,
-    'scale deployment web --replicas=5 --record': /--record is ignored/,
-    'get pods --all-namespace': /ignored .*--all-namespace/,
-    'get nodes.longhorn.io': /only reads customresources/,
-    'get --raw /debug/pprof': /one health check/,
-  };
-  for (const [text, note] of Object.entries(noted)) {
-    assert.equal(readKubectl(text).problem, null, text);
-    assert.match(readKubectl(text).notes[0], note);
+  const allPods = { words: ['pods'], allNamespaces: true, approximations: [] };
+  const noted: [text: string, command: Shape<KubectlCommand>, ...names: string[]][] = [
+    ['get pods -A > /dev/null', allPods, '>', '/dev/null'],
+    ['get pods -A 2>&1', allPods, '2>&1'],
+    ['get pods -A --no-headers | wc -l', allPods, '|', 'wc', '-l'],
+    ['get pods -n $NS', { namespace: '$NS' }],
+    ["get pods -l 'app", { labelSelector: { requirements: [{ key: 'app' }] }, approximations: [] }],
+    [
+      'logs deployment/web --tail=10',
+      { onlyReads: true, targets: [{ resource: 'deployments' }] },
+      'deployments',
+    ],
+    ['scale deployment web --replicas=5 --record', { onlyReads: false, replicas: 5 }, '--record'],
+    ['get pods --all-namespace', { onlyReads: false, allNamespaces: false }, '--all-namespace'],
+    [
+      'get nodes.longhorn.io',
+      { onlyReads: true, targets: [{ resource: 'customresources' }] },
+      'customresources',
+    ],
+    [
+      'get --raw /debug/pprof',
+      { onlyReads: true, targets: [], rawCall: undefined },
+      '/debug/pprof',
+    ],
+  ];
+  for (const [text, command, ...names] of noted) {
+    const { problem, notes } = readKubectl(text);
+    assert.equal(problem, null, text);
+    assertShape(read(text), command, text);
+    record(`${text}: ${assertNames(notes[0], ...names)}`);
   }
+  assert.equal(readKubectl('get pods -n $NS').notes.length, 2, 'for the shell and the namespace');
   assert.deepEqual(readKubectl('get pods -A 2>&1 | wc -l').command, ['get', 'pods', '-A']);
 });
 
@@ -135,5 +172,7 @@ test('a command changes nothing if it is unclear what it would change', () => {
   }
   assert.equal(read('scale deploy web --replicas=5 --record > log').onlyReads, false);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();
