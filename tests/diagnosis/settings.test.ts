@@ -169,6 +169,18 @@ test('a full database keeps less first, and a larger quota says how long it last
   assert.ok(second.lastsSeconds! > 1800 && second.lastsSeconds! < 2880, `${second.lastsSeconds}`);
 });
 
+test('a retention that needs a larger quota names both flags', () => {
+  const { remedy } = simulate(CLUSTER, [
+    'horizon=5s',
+    'kubernetes.uptime=2h',
+    'kubernetes.load.2={name: noisy, requests: {verb: create, resource: events, rate: 20/s, size: 150KB}}',
+  ]).diagnosis.causes[0];
+  assert.deepEqual(
+    remedy!.real!.map(({ name }) => name),
+    ['event-ttl', 'quota-backend-bytes'],
+  );
+});
+
 test('a setting that filled the database comes with the steps that end the alarm', async () => {
   const { fields, trial } = await answer(CLUSTER, [
     'kubernetes.uptime=3d',

@@ -21,14 +21,21 @@ export function retentionRemedies(store: StoreForecast | undefined, scenario: Sc
   const [first, ...others] = changes.filter(({ field }) => field !== 'stored').reverse();
   if (first === undefined || first.field === QUOTA) return [];
   const { source, field, value } = first;
+  const isFlag = first.set.includes('.kubeAPIServer.extraArgs.');
+  const flag = isFlag ? flagRemedy('kube-apiserver', '', { [field]: value }) : undefined;
+  // A plan's table shows only the flags, so they must include the quota.
+  const quota = flag && others.find((one) => one.field === QUOTA);
   const remedy: Remedy = {
-    ...(first.set.includes('.kubeAPIServer.extraArgs.')
-      ? flagRemedy('kube-apiserver', '', { [field]: value })
-      : { setting: `${field} of "${source}"`, to: value, unit: '1' }),
+    ...(flag ?? { setting: `${field} of "${source}"`, to: value, unit: '1' }),
+    ...(quota && {
+      real: [...flag.real!, { component: 'etcd', place: 'flag', name: QUOTA, value: quota.value }],
+    }),
     from: null,
     set: changes.map(({ set }) => set),
     steps: [
-      ...others.map((one) => `Also set ${one.field} of "${one.source}" to ${one.value}.`),
+      ...others
+        .filter((one) => one !== quota)
+        .map((one) => `Also set ${one.field} of "${one.source}" to ${one.value}.`),
       RECLAIM,
     ],
   };

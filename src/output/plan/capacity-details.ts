@@ -1,4 +1,5 @@
 /** The details of `wavetank capacity`, for `--details`, Markdown and the HTML report. */
+
 import { type ConstantEntry, groupBy } from '../../../engine/core/index.ts';
 import {
   type Headroom,
@@ -24,6 +25,7 @@ import { causesSection } from '../causes.ts';
 import { clusterText, forecastBlocks } from '../cluster-lines.ts';
 import { type CsvFile, csvFile } from '../csv-files.ts';
 import { limitText } from '../diagnosis/limit-text.ts';
+import { followUpTexts } from '../diagnosis/remedy-text.ts';
 import { formatCount, formatShare, formatValue } from '../format.ts';
 import { growthSections } from '../html/growth.ts';
 import { storeSections } from '../store-text.ts';
@@ -188,7 +190,7 @@ function changeLines({ limits = [], diagnosis }: CapacityAnswer): string[] {
   const own = limits.find((one) => one.remedy?.setting === remedy.setting);
   const first = own
     ? limitLines([Number(remedy.to) > own.needed ? { ...own, remedy } : own])
-    : [`${settingText(remedy)}.`];
+    : [[`${settingText(remedy)}.`, ...followUpTexts(remedy)].join(' ')];
   return [...first, ...limitLines(limits.filter((one) => one !== own)), ...quotaWarnings(limits)];
 }
 

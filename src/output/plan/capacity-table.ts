@@ -1,4 +1,5 @@
 /** The table of `wavetank capacity`: what happens at which size, and what helps. */
+import { groupsBy } from '../../../engine/core/index.ts';
 import { isNodeCount, type Remedy, SATURATED } from '../../analyze/index.ts';
 import type { CapacityAnswer, CapacityRow, CapacityStep, PlanLimit } from '../../plan/index.ts';
 import { GROW_PATH } from '../../scenario/index.ts';
@@ -29,10 +30,14 @@ export function valueText({ path }: CapacityRow, value: string): string {
   return `${grouped(value)}${path === GROW_PATH && value !== '' ? 'x' : ''}`;
 }
 
-/** The first flag is enough here. The details have the whole setting. */
+/** The first flag of each component is enough here. The details have the whole setting. */
 function flagText(remedy: Remedy): string {
-  const text = settingText(remedy);
-  return /--\S+=\S+/.exec(text)?.[0] ?? text;
+  const { real = [] } = remedy;
+  if (real.length === 0 || real.some(({ place }) => place !== 'flag')) return settingText(remedy);
+  const flags = groupsBy(real, ({ component }) => component).map(
+    ([{ name, value }]) => `--${name}=${value}`,
+  );
+  return [...new Set(flags)].join(' and ');
 }
 
 function rowOf({ value, nodes, effect, limit }: CapacityStep): Row {
