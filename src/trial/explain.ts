@@ -178,6 +178,8 @@ class Inquiry {
     this.failsWithLessLoad = fails(outcome);
     // Too little load to measure anything is no cure.
     if (fails(outcome) || outcome.point.diagnosis!.verdict === 'no-data') return null;
+    // Nor is work that is still undone, but no longer overdue.
+    if (shrinkages(this.#reruns.original.point, outcome.point).length === 0) return null;
     const cause: LoadCause = { kind: 'load', name: '', remedy };
     return this.#tryRemedies([cause]);
   }

@@ -113,12 +113,18 @@ test('a stalled disk gets longer leases, and no advice to buy a disk', async () 
 });
 
 test('a remedy that is not needed is not offered', async () => {
-  const flags = (await diagnosed('webhook-replicasets')).set.filter((one) =>
-    one.includes('.extraArgs.'),
-  );
-  assert.deepEqual(flags, [
-    'kubernetes.kubeControllerManager.extraArgs.concurrent-replicaset-syncs=50',
-  ]);
+  const { remedies, after } = (await diagnosed('webhook-replicasets')).tried!;
+  assert.equal(remedies[0].real?.[0].name, 'concurrent-replicaset-syncs');
+  assert.notEqual(after.verdict, 'fail');
+  for (const omitted of remedies) {
+    const rest = remedies.flatMap((one) => (one === omitted ? [] : one.set));
+    const { code } = await run(
+      'webhook-replicasets',
+      '--no-try',
+      ...rest.map((one) => `--set=${one}`),
+    );
+    assert.equal(code, 99, omitted.setting);
+  }
 });
 
 test('the first line has the value that is furthest beyond its limit', async () => {
@@ -223,7 +229,8 @@ test('a healthy run that passes has no rerun', async () => {
 test('beyond the budget, the suspects are undecided and the diagnosis says so', async () => {
   const set = [`faults=[${TIDY}, ${STALL}]`];
   assert.equal((await rerunsOf(set, 0.1)).diagnosis.trial, undefined);
-  const { count, diagnosis } = await rerunsOf(set, 1.3);
+  // Even six times this budget pays for only one rerun.
+  const { count, diagnosis } = await rerunsOf(set, 0.26);
   assert.deepEqual(
     [count, diagnosis.trial?.isOverBudget, diagnosis.trial?.undecided.length],
     [1, true, 2],
