@@ -20,6 +20,8 @@ const CASES: readonly (readonly [TemplateName, change: string, set?: string])[] 
     'a grace period of 2 s',
     'kubernetes.kubeControllerManager.extraArgs.node-monitor-grace-period=2s',
   ],
+  ['capacity', 'out of memory at once', 'kubernetes.controlPlane.memory=1Gi'],
+  ['capacity', 'a full database at once', 'kubernetes.load.churn.churn.pods=60/s'],
   ['ci', 'none'],
   [
     'ci',

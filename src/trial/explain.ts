@@ -187,11 +187,15 @@ class Inquiry {
   /** The causes of the first line's miss come first. */
   causesOf(tried: TriedRemedies, proposed: readonly Cause[]): Cause[] {
     const { cured, remaining, dropped, remedy, best } = tried;
-    // A setting is no cause if nothing fails although it keeps its value.
+    // A setting is no cause if nothing fails without its remedy, and it keeps its value.
     const isChanged = (setting: ChangedSetting): boolean =>
       remedy?.remedies.some((one) => corrects(one, setting)) === true;
     const settings = this.settings.causes.filter(
-      (one) => one.remedy === null || fails(best) || one.settings.some(isChanged),
+      (one) =>
+        one.remedy === null ||
+        fails(best) ||
+        cured.some(({ cause }) => cause === one) ||
+        one.settings.some(isChanged),
     );
     const loops = proposed
       .filter(({ kind }) => kind === 'loop')

@@ -187,6 +187,14 @@ function remainingCauses(best: State, failed: ReadonlyMap<State, DroppedRemedy>)
   return uniqueCauses(causes);
 }
 
+/** The first step is noted first, because the last one explains only what no earlier one does. */
+function noteEffects(reruns: Reruns, { from, steps, outcome }: State): void {
+  if (from === undefined) return;
+  noteEffects(reruns, from);
+  const { cause } = steps[steps.length - 1];
+  if (cause) reruns.noteEffect(cause, from.outcome, outcome);
+}
+
 /** The remedies of `best`. The last one says when a limit that stopped the first run is back. */
 function withLifetime({ steps, outcome }: State, start: State): Remedy[] {
   const failed = start.outcome.run.metrics.waits?.stops.map(({ kind }) => kind) ?? [];
@@ -214,10 +222,7 @@ export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise
     (moves.find(({ id }) => id === leading) ?? moves.find(({ isClear }) => isClear) ?? moves[0])
       ?.move ?? null;
   const tried = { remedies, effect, thresholds: point.thresholds, after: point.diagnosis! };
-  for (let state = best; state.from !== undefined; state = state.from) {
-    const { cause } = state.steps[state.steps.length - 1];
-    if (cause && best.steps.length > 1) reruns.noteEffect(cause, state.from.outcome, state.outcome);
-  }
+  if (best.steps.length > 1) noteEffects(reruns, best);
   const isKept = ({ setting }: Remedy): boolean => remedies.some((one) => one.setting === setting);
   // A limit whose remedy did nothing alone matters less than the one that it hid.
   const isIdle = ({ remedy }: Step): number =>

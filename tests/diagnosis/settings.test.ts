@@ -181,6 +181,17 @@ test('a retention that needs a larger quota names both flags', () => {
   );
 });
 
+test('a full database comes before the limit that its remedy uncovers', async () => {
+  const { kinds } = await answer(CLUSTER, [
+    'slos=[healthy]',
+    'horizon=16s',
+    'kubernetes.uptime=2h',
+    `${NODES}.count=12`,
+    'kubernetes.load=[{name: churn, churn: {pods: 14/s, replicas: 2, lifetime: 60s}}, {name: noisy, requests: {verb: create, resource: events, rate: 10/s, size: 100KB}}]',
+  ]);
+  assert.deepEqual(kinds, ['etcd-quota', 'rate-limit']);
+});
+
 test('a setting that filled the database comes with the steps that end the alarm', async () => {
   const { fields, trial } = await answer(CLUSTER, [
     'kubernetes.uptime=3d',

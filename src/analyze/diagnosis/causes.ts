@@ -16,7 +16,7 @@ import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Recovery } from '../recovery/types.ts';
 import { loopBreakers } from '../remedies/loop-breakers.ts';
-import { retentionRemedies, withLifetime } from '../remedies/retention.ts';
+import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
 import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
@@ -189,7 +189,7 @@ export function causesOf(
     .slice(0, OTHERS_MAX)
     .map((cause): Cause => {
       if (cause.kind !== 'etcd-quota') return cause;
-      const larger = remediesOf([cause]).map((one) => withLifetime(one, scenario, runs[0]));
+      const larger = remediesOf([cause]).map((one) => withQuotaLifetime(one, scenario, runs[0]));
       const [remedy = null, ...alternatives] = [...retentionRemedies(store, scenario), ...larger];
       return { ...cause, remedy, alternatives };
     });

@@ -43,7 +43,7 @@ export function retentionRemedies(store: StoreForecast | undefined, scenario: Sc
 }
 
 /** Says when the database is full again, if the remedy raises the quota and growth goes on. */
-export function withLifetime(remedy: Remedy, scenario: Scenario, run: RunResult): Remedy {
+export function withQuotaLifetime(remedy: Remedy, scenario: Scenario, run: RunResult): Remedy {
   const quota = remedy.real?.find(({ name }) => name === QUOTA);
   if (quota === undefined) return remedy;
   const etcd = { ...scenario.etcd, quotaBackendBytes: Number(quota.value) };
