@@ -34,6 +34,10 @@ export class EventSuspects {
     this.#events = [...faultCauses([run], scenario), ...clockCauses(scenario)];
   }
 
+  get hasSuspects(): boolean {
+    return this.#events.length > 0;
+  }
+
   async decide(): Promise<void> {
     const { original } = this.#reruns;
     const all = this.#all();

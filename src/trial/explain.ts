@@ -109,8 +109,12 @@ class Inquiry {
     if (!hasCollapsed(original)) await settings.followWaits();
     // On saturated hardware, almost any change moves a miss.
     const waitsForHardware = this.#causesOf(original).some(isHardware) && !hasCollapsed(original);
+    const hasOtherSuspects = events.hasSuspects || settings.hasFlagSuspects;
     settings.needsCure =
-      waitsForHardware && fails(settings.corrected) && (await settings.isCuredByHardware());
+      waitsForHardware &&
+      hasOtherSuspects &&
+      fails(settings.corrected) &&
+      (await settings.isCuredByHardware());
     if (!(await this.#isCorrected())) await events.decide();
     this.breakers = await tryBreakers(this.#reruns, this.#read);
     await settings.testAll(

@@ -68,6 +68,11 @@ export class SettingSuspects {
     }
   }
 
+  /** Whether a setting other than hardware is still suspected. */
+  get hasFlagSuspects(): boolean {
+    return this.#open.some((one) => !one.isHardware);
+  }
+
   isCorrectedBy(remedy: Remedy): boolean {
     return this.#open.some((one) => corrects(remedy, one));
   }
