@@ -2,6 +2,13 @@
 import type { NodeGroupScenario } from '../scenario/index.ts';
 import type { RealSetting } from './limit.ts';
 
+/** The real names that differ from those in a scenario, whatever the mode of kube-proxy is. */
+export const NODE_FIELD_NAMES: Readonly<Record<string, string>> = {
+  eventedPLEG: 'featureGates.EventedPLEG',
+  qps: 'clientConnection.qps',
+  burst: 'clientConnection.burst',
+};
+
 /** `path` is relative to the group, such as `kubelet.maxPods`. Empty if no file has the field. */
 export function nodeSetting(path: string, value: string, group: NodeGroupScenario): RealSetting[] {
   const [part, field] = path.split('.');
@@ -10,11 +17,9 @@ export function nodeSetting(path: string, value: string, group: NodeGroupScenari
   if (component === undefined || field === 'iptablesBackend') return [];
   const { mode } = group.kubeProxy;
   const names: Readonly<Record<string, string>> = {
-    eventedPLEG: 'featureGates.EventedPLEG',
+    ...NODE_FIELD_NAMES,
     minSyncPeriod: `${mode}.minSyncPeriod`,
     syncPeriod: `${mode}.syncPeriod`,
-    qps: 'clientConnection.qps',
-    burst: 'clientConnection.burst',
   };
   return [{ component, place: 'config', name: names[field] ?? field, value }];
 }

@@ -3,11 +3,18 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
 import { MEASURED } from '../../src/analyze/diagnosis/measured-work.ts';
-import { defaultRemedy, LIMITS, remediesOf, restoring } from '../../src/analyze/index.ts';
+import {
+  defaultRemedy,
+  LIMITS,
+  remediesOf,
+  restoring,
+  settingName,
+} from '../../src/analyze/index.ts';
 import { metricCatalog } from '../../src/cli/metric-catalog.ts';
 import { profilesByName } from '../../src/import/index.ts';
 import { canonicalScenario, parseScenarioData } from '../../src/scenario/index.ts';
 import { blame } from '../../src/trial/index.ts';
+import { assertNames } from '../support/names.ts';
 import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';
 import { explained } from './generated.ts';
 
@@ -208,6 +215,10 @@ test("kube-proxy's periods are in the section of its mode", () => {
     real!.map(({ name }) => name),
     ['ipvs.syncPeriod', 'ipvs.minSyncPeriod', 'clientConnection.qps'],
   );
+});
+
+test('a cause names a field as the configuration file does', () => {
+  assertNames(settingName(settingsOf([`${NODES}.kubeProxy.qps=1`])[0]), 'clientConnection.qps');
 });
 
 test('hardware that is better than the default is no suspect', () => {

@@ -1,6 +1,7 @@
 /** Names a changed setting as the real component does, and gives the remedy that restores it. */
 import {
   flagOwnerAt,
+  NODE_FIELD_NAMES,
   nodeSetting,
   type RealSetting,
   type Remedy,
@@ -10,6 +11,7 @@ import { canFollow, installed } from './installation.ts';
 
 /** The fields whose real name differs from that in a scenario. */
 const REAL_NAMES: Readonly<Record<string, string>> = {
+  ...NODE_FIELD_NAMES,
   cpuQuota: 'the CPU limit (resources.limits.cpu)',
   memoryLimit: 'the memory limit (resources.limits.memory)',
   gogc: 'GOGC',
