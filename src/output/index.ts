@@ -35,7 +35,14 @@ export { remedyName } from './diagnosis/trial-text.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';
-export { counted, type FormatUnit, formatSeconds, formatShare, formatValue } from './format.ts';
+export {
+  counted,
+  type FormatUnit,
+  formatSeconds,
+  formatShare,
+  formatValue,
+  inWords,
+} from './format.ts';
 export { githubAnnotations } from './gate/annotations.ts';
 export { inWindow, thresholdName } from './gate/cases.ts';
 export { changeText } from './gate/change-text.ts';

@@ -151,3 +151,8 @@ export function partsAhead(scenario: Scenario): StorePart[] {
       return { ...part, initial: Math.max(0, missing), perSecond: 0 };
     });
 }
+
+/** The time from the start of the load to the end of the run. */
+export function ageSeconds({ kubernetes, horizonNs }: Scenario): number {
+  return ((kubernetes?.uptimeNs ?? 0) + horizonNs) / NS_PER_S;
+}

@@ -4,11 +4,12 @@
  *
  * Not modelled: fragmentation beyond the free pages of one compaction interval.
  */
-import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
+import { groupsBy } from '../../../engine/core/index.ts';
 import { finishedPods, stockAt } from '../../../models/workload/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import {
+  ageSeconds,
   OTHER,
   plainBytes,
   type StorePart,
@@ -232,7 +233,7 @@ export function forecastStore(
   });
   const scenario = { ...given, kubernetes: { ...cluster, load } };
   const parts = storeParts(scenario, scenario.kubernetes);
-  const age = ((cluster.uptimeNs ?? 0) + given.horizonNs) / NS_PER_S;
+  const age = ageSeconds(scenario);
   const unexplained = Math.max(0, (facts.simulatedBytes ?? 0) - sizeAt(parts, age));
   return forecastOfParts([...parts, plainBytes(OTHER, unexplained)], scenario, facts);
 }

@@ -72,9 +72,14 @@ function measured({ metrics }: RunResult) {
   };
 }
 
+/** The bytes per second by which the database grew in the second half of a run. */
+export function writeRate(run: RunResult): number {
+  return measured(run)?.writtenBytesPerSecond ?? 0;
+}
+
 /** The run whose database grows fastest. */
 export function fastestWriter(runs: readonly RunResult[]): RunResult {
-  const rates = runs.map((run) => measured(run)?.writtenBytesPerSecond ?? 0);
+  const rates = runs.map(writeRate);
   return runs[rates.indexOf(Math.max(...rates))];
 }
 

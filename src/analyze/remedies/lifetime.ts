@@ -11,10 +11,10 @@ import { logEntriesMax, walFileBytes } from '../../../models/etcd/index.ts';
 import { agentOf, processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { REVISIONS } from '../planning/store-contents.ts';
+import { ageSeconds, REVISIONS } from '../planning/store-contents.ts';
 import type { StoreForecast } from '../planning/store-forecast.ts';
 import { FORECAST_SECONDS_MAX } from '../planning/store-growth.ts';
-import { proposalRate, storeGrowth, storeOfRun } from '../planning/store-of-run.ts';
+import { proposalRate, storeOfRun, writeRate } from '../planning/store-of-run.ts';
 
 /** Bytes in use at a time. It never falls. */
 type Curve = (seconds: number) => number;
@@ -82,7 +82,7 @@ function memories(scenario: Scenario, run: RunResult, cached: Curve, age: number
 
 function disks(scenario: Scenario, run: RunResult, database: Curve, age: number): Filling[] {
   const { members, snapshotCount } = scenario.etcd;
-  const rate = storeGrowth(scenario, run)?.writtenBytesPerSecond ?? 0;
+  const rate = writeRate(run);
   const perSnapshot = (rate * snapshotCount) / proposalRate(run) || 0;
   const wal: Curve = (seconds) => walFileBytes(rate * (age + seconds), perSnapshot);
   return scenario.hosts.flatMap((host) =>
@@ -119,9 +119,10 @@ export function lifetimeOf(
   scenario: Scenario,
   run: RunResult,
 ): number | undefined {
+  if (failed.length === 0) return undefined;
   const store = storeOfRun(scenario, run);
   if (store === undefined) return undefined;
-  const age = ((scenario.kubernetes?.uptimeNs ?? 0) + scenario.horizonNs) / NS_PER_S;
+  const age = ageSeconds(scenario);
   const now = scenario.kubernetes === null ? 0 : age;
   const database = storedCurve(store, now);
   const all: Filling[] = [

@@ -1,8 +1,8 @@
 /** The remedies for a full database: keep less, or raise the quota, which may only postpone it. */
-import { NS_PER_S } from '../../../engine/core/index.ts';
 import { flagRemedy, type Remedy } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
+import { ageSeconds } from '../planning/store-contents.ts';
 import type { StoreForecast } from '../planning/store-forecast.ts';
 import { canFollow, installed } from './installation.ts';
 import { lifetimeOf } from './lifetime.ts';
@@ -14,9 +14,8 @@ const RECLAIM =
 
 /** The shorter retention with which the database levels off below its quota. */
 export function retentionRemedies(store: StoreForecast | undefined, scenario: Scenario): Remedy[] {
-  const ageSeconds = ((scenario.kubernetes?.uptimeNs ?? 0) + scenario.horizonNs) / NS_PER_S;
   // Otherwise something that the forecast does not know has filled the database.
-  const isForecast = (store?.full?.seconds ?? Infinity) <= ageSeconds;
+  const isForecast = (store?.full?.seconds ?? Infinity) <= ageSeconds(scenario);
   const changes = (isForecast && store?.fix?.changes) || [];
   const [first, ...others] = changes.filter(({ field }) => field !== 'stored').reverse();
   if (first === undefined || first.field === QUOTA) return [];

@@ -17,7 +17,7 @@ import {
 } from '../../analyze/index.ts';
 import { lines, type Paragraphs, paragraphs, type Section, section, verbatim } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
-import { counted, formatValue } from '../format.ts';
+import { counted, formatValue, inWords } from '../format.ts';
 import { causeTexts, remedyText } from './cause-text.ts';
 import { healthSubject } from './health-text.ts';
 import { recoveryPhrase } from './recovery-text.ts';
@@ -61,8 +61,7 @@ export function moveText({ measure, unit, before, after }: Move): string {
 
 function namesText(names: readonly string[]): string {
   const more = names.length - NAMED_MAX;
-  const all = [...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more`] : [])];
-  return [...all.slice(0, -2), all.slice(-2).join(' and ')].join(', ');
+  return inWords([...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more`] : [])]);
 }
 
 function suspectNames(suspects: readonly Suspect[]): string[] {

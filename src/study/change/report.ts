@@ -21,6 +21,7 @@ import {
   counted,
   type ExerciseWay,
   formatSeconds,
+  inWords,
   type JudgedChange,
   type LocatedRemark,
   type ProposalReport,
@@ -136,10 +137,6 @@ function generalWays(own: readonly ChangeComparison[]): Way[] {
     isLoaded ? ['standard', 'the standard load'] : ['steady', 'a short run of the changed cluster'],
     ...failures,
   ];
-}
-
-function inWords(ways: readonly string[]): string {
-  return [ways.slice(0, -1).join(', '), ...ways.slice(-1)].filter(Boolean).join(' and ');
 }
 
 /** The components, agents and users of loads that got a response of 429. */
