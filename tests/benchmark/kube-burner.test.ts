@@ -257,12 +257,7 @@ test('the result lists a sleep that does not count', () => {
     return run(`jobs:\n${job('waitWhenFinished: false', 'p')}`, { files: { p } }).skipped;
   };
   assert.equal(skipped('sleep 300', 'sleep 300s'), []);
-  for (const commands of [
-    ['sleep 5m'],
-    ['sleep 1; sleep 9'],
-    ['for i in 1 2; do sleep 1; done'],
-    ['sleep 1', 'sleep 9'],
-  ])
+  for (const commands of [['sleep $TIME'], ['sleep 1', 'until ready; do sleep 1; done']])
     assert.equal(skipped(...commands), ['a sleep of a Pod']);
 });
 

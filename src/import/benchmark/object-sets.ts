@@ -16,11 +16,11 @@ import {
 import { otherFieldsOf } from '../kubernetes/other-objects.ts';
 import { cleanSpec } from '../kubernetes/pod-spec.ts';
 import { PriorityClasses } from '../kubernetes/priority-classes.ts';
+import { runTimeOf, UNREAD_SLEEP } from '../kubernetes/run-time.ts';
 import { StorageCollector } from '../kubernetes/storage.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
 import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
 import { podTemplateOf } from '../kubernetes/workloads.ts';
-import { hasUnreadSleep, runTimeOf } from './run-time.ts';
 import { podBytes } from './sizes.ts';
 
 export class ObjectSets {
@@ -118,14 +118,10 @@ export class ObjectSets {
     const containers = listOf(spec.containers).map(mapOf);
     if (containers.length === 0)
       this.#skip(`containers of a ${kind}`, 'missing, so a real API server rejects the object');
-    const runsFor =
-      (spec.restartPolicy ?? 'Always') === 'Always' ? 'forever' : runTimeOf(containers[0] ?? {});
-    if (runsFor === undefined && kind !== 'Pod')
+    const { runsFor, hasUnreadSleep } = runTimeOf(kind, spec);
+    if (runsFor === undefined && kindIs(kind, 'batch'))
       this.#skip(`the command of a ${kind}`, 'its pods run for 10 s');
-    if (runsFor !== 'forever' && hasUnreadSleep(containers)) {
-      const reason = 'only one sleep of the first container counts, in whole seconds: `sleep 300`';
-      this.#skip(`a sleep of a ${kind}`, reason);
-    }
+    if (hasUnreadSleep) this.#skip(`a sleep of a ${kind}`, UNREAD_SLEEP);
     const stopsAtOnce = containers.every(({ image }) => isPauseImage(textOf(image)));
     return { runsFor, stopsAfter: stopsAtOnce ? '0s' : undefined };
   }

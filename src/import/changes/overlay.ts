@@ -4,7 +4,7 @@ import { textList } from '../kubernetes/resource-rules.ts';
 import type { Layer } from './layer.ts';
 import { itemsAt, layered, setKey, withKubernetes, withoutLayer } from './layers.ts';
 
-/** Fields of a pod template that are measured or assumed, and that no manifest has. */
+/** Fields of a pod template that are measured or assumed. A manifest can show only `runsFor`. */
 const BEHAVIOUR = ['size', 'images', 'imagePresent', 'readyAfter', 'runsFor', 'stopsAfter'];
 
 const namesOf = (group: JsonMap): readonly string[] => textList(group.names);
@@ -17,6 +17,7 @@ function informed(set: JsonMap, known: JsonMap | undefined, { unscaled }: Layer)
   const template = set.template && {
     ...mapOf(set.template),
     ...compact(Object.fromEntries(measured)),
+    ...compact({ runsFor: at(set, 'template', 'runsFor') }),
   };
   return { ...set, ...compact({ replicas, size: known.size, template }) };
 }

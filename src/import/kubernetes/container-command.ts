@@ -4,7 +4,7 @@ import { textList } from './resource-rules.ts';
 
 const GO_ASSIGNMENT = /(?:^|[\s;])(GOGC|GOMEMLIMIT)=["']?([^\s"';]+)/g;
 
-const wordsOf = (container: Json): string[] => [
+export const wordsOf = (container: Json): string[] => [
   ...textList(at(container, 'command')),
   ...textList(at(container, 'args')),
 ];

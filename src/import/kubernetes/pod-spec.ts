@@ -3,10 +3,12 @@
  * and what admission added.
  */
 
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { LABEL_HOSTNAME } from '../../../spec/objects/index.ts';
-import { containerFields, podFields, sleepSecondsOf } from '../../scenario/index.ts';
+import { containerFields, podFields } from '../../scenario/index.ts';
 import { withoutUserInfo } from '../user-info.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
+import { preStopSleep } from './run-time.ts';
 
 const PROBES = ['readinessProbe', 'livenessProbe', 'startupProbe'];
 const PROBE_FIELDS = [
@@ -102,7 +104,7 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
     for (const field of PROBE_FIELDS) probe[field] = value[name][field] || undefined;
     kept[name] = compact(probe);
   }
-  kept.lifecycle = cleanHooks(value.lifecycle);
+  kept.lifecycle = cleanHooks(value);
   kept.resources = compact({
     requests: at(value, 'resources', 'requests'),
     limits: at(value, 'resources', 'limits'),
@@ -135,11 +137,13 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
 }
 
 /** Reduces the lifecycle hooks to the duration of the preStop sleep. */
-function cleanHooks(lifecycle: Json | undefined): Json | undefined {
-  const hook = at(lifecycle, 'preStop');
+function cleanHooks(container: JsonMap): Json | undefined {
+  const hook = at(container, 'lifecycle', 'preStop');
   if (hook === undefined) return undefined;
-  const command = listOf(at(hook, 'exec', 'command')).map((word) => textOf(word));
-  const seconds = at(hook, 'sleep', 'seconds') ?? sleepSecondsOf(command);
+  const slept = preStopSleep(container).ns / NS_PER_S;
+  // The sleep action takes only whole seconds.
+  if (!Number.isInteger(slept)) return { preStop: { exec: { command: ['sleep', `${slept}`] } } };
+  const seconds = at(hook, 'sleep', 'seconds') ?? slept;
   return seconds === 0 ? undefined : { preStop: { sleep: { seconds } } };
 }
 

@@ -11,6 +11,7 @@ import { at, isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } 
 import { groupOf, isBuiltInGroup } from './kinds.ts';
 import { cleanSpec } from './pod-spec.ts';
 import { publicConfigMap, publicProgram } from './public-settings.ts';
+import { publicSleepCommand } from './run-time.ts';
 import { STORED_BYTES, storedBytes } from './stored-size.ts';
 import { SAFE_TO_EVICT } from './workloads.ts';
 
@@ -46,6 +47,7 @@ function podSpec(value: Json): JsonMap {
   const { spec } = cleanSpec(value, 'Always');
   const containers = listOf(at(value, 'containers')).map((container, i) => ({
     ...mapOf(listOf(spec.containers)[i]),
+    ...publicSleepCommand(container, value),
     ...publicProgram(container, listOf(spec.containers)[i]),
   }));
   return { ...spec, ...mapOf(picked(value, NOT_MODELLED)), containers };

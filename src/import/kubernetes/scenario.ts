@@ -261,7 +261,7 @@ function workloadSets(
       kind: root.kind,
       namespace: root.namespace === 'default' ? undefined : root.namespace,
       ...root.fields,
-      template: { labels: root.labels, spec: root.spec, ...root.annotations },
+      template: { labels: root.labels, spec: root.spec, ...root.behaviour },
     });
     // Do not merge StatefulSets with claims: PVC names derive from the StatefulSet's name.
     const isNamed =

@@ -23,6 +23,7 @@ import { kindOf } from './kinds.ts';
 import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, isAlike, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
+import { runTimeOf, UNREAD_SLEEP } from './run-time.ts';
 import { daemonSpecOf, manifestNameOf } from './static-pods.ts';
 import type { ImportTally, NoteTaker } from './tally.ts';
 import { fieldsLeftOut, fieldsOf } from './workload-fields.ts';
@@ -67,8 +68,8 @@ export interface ImportedWorkload {
   /** Labels and spec of the pod template. */
   readonly labels: Readonly<Record<string, string>>;
   readonly spec: JsonMap;
-  /** Scenario template fields derived from pod annotations. */
-  readonly annotations: JsonMap;
+  /** Scenario template fields derived from the pod's annotations and commands. */
+  readonly behaviour: JsonMap;
   /** The other object set fields: all except names, template and nodes. */
   readonly fields: JsonMap;
   /** The node of each pod in the dump. `finish` fills this in for owned pods. */
@@ -332,6 +333,8 @@ export class WorkloadCollector {
       this.#tally.refuse(kind, 'its schedule cannot be read', place, full);
       return null;
     }
+    const { runsFor, hasUnreadSleep } = runTimeOf(kind, at(template, 'spec'));
+    if (hasUnreadSleep) note(UNREAD_SLEEP, '');
     const restart = job && resolved.restartPolicy === 'Never' ? undefined : resolved.restartPolicy;
     // A claim template replaces the volume with the same name (statefulset `updateStorage`).
     const claimed = listOf(fields.claims).map((claim) => at(claim, 'name'));
@@ -346,7 +349,7 @@ export class WorkloadCollector {
       bytes,
       labels,
       spec: compact({ ...resolved, volumes, restartPolicy: restart }),
-      annotations: annotationsOf(template),
+      behaviour: compact({ ...annotationsOf(template), runsFor }),
       fields,
       nodes: [],
       pending: 0,

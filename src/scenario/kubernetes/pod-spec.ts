@@ -23,6 +23,7 @@ import {
   podRequestsOf,
   resourceListOf,
 } from './pod-requests.ts';
+import { SLEEP_NS_MAX, sleepOf } from './sleep.ts';
 
 const S = 1e9;
 const GRACE_S = 30;
@@ -209,13 +210,8 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
 function preStopNs(container: Cursor): number {
   const hook = container.field('lifecycle').field('preStop');
   const command = hook.field('exec').field('command').items();
-  const seconds = sleepSecondsOf(command.map((word) => word.text()));
-  return hook.field('sleep').field('seconds').integer(seconds) * S;
-}
-
-/** Returns N of the first `sleep N` in a command, or 0 if there is none. */
-export function sleepSecondsOf(command: readonly string[]): number {
-  return Number(/(?:^|[\s/;&])sleep\s+(\d{1,6})s?(?![\w.])/.exec(command.join(' '))?.[1] ?? 0);
+  const { ns } = sleepOf(command.map((word) => word.text()));
+  return hook.field('sleep').field('seconds').integer(0) * S || Math.min(ns, SLEEP_NS_MAX);
 }
 
 /** With hostNetwork, hostPort defaults to containerPort (defaultHostNetworkPorts). */

@@ -32,6 +32,8 @@ import { podSpecOf } from './pod-spec.ts';
 import { intOrFraction, updateStrategyOf } from './update-strategy.ts';
 
 const S = 1e9;
+/** The run time of a Job's pod, if nothing shows it. */
+export const JOB_RUNS_NS = 10 * S;
 const TOPOLOGY_KEYS: Readonly<Record<string, string>> = {
   zone: LABEL_ZONE,
   hostname: LABEL_HOSTNAME,
@@ -136,7 +138,7 @@ function behaviourOf(
 ): ContainerBehaviour {
   return {
     readyAfterNs: value.readyAfter,
-    runsForNs: value.runsFor ?? (job ? 10 * S : Infinity),
+    runsForNs: value.runsFor ?? (job ? JOB_RUNS_NS : Infinity),
     exitCode: value.exitCode,
     stopsAfterNs: value.stopsAfter,
     cpuUseMilli: Math.round(requests.cpuMilli * 0.5),

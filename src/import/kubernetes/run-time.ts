@@ -1,0 +1,63 @@
+/** Reads from the images and commands of a pod how long it runs. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
+import { formatUnit, parseGoDuration } from '../../../spec/units/index.ts';
+import { JOB_RUNS_NS, type Sleep, sleepOf } from '../../scenario/index.ts';
+import { wordsOf } from './container-command.ts';
+import { at, type Json, listOf, textOf } from './json.ts';
+
+export const UNREAD_SLEEP =
+  'a sleep is not simulated as written if it depends on a variable or a condition, or is in an ' +
+  'init container';
+
+export interface RunTime {
+  /** The template's field of that name. Undefined if its default applies. */
+  readonly runsFor: string | undefined;
+  readonly hasUnreadSleep: boolean;
+}
+
+function containerSleep(container: Json): Sleep {
+  const image = textOf(at(container, 'image'));
+  if (isPauseImage(image)) return sleepOf(['pause']);
+  const words = wordsOf(container);
+  // The sleep image of Kubernetes' performance tests takes a Go duration.
+  const ns = /\/sleep\b/.test(image) ? parseGoDuration(words[0] ?? '') : 0;
+  if (ns > 0) return sleepOf(['sleep', `${ns / NS_PER_S}`]);
+  return words.length > 0 ? sleepOf(words) : { ns: 0, isUncertain: false, runsProgram: true };
+}
+
+export function preStopSleep(container: Json): Sleep {
+  return sleepOf(wordsOf(at(container, 'lifecycle', 'preStop', 'exec') ?? null));
+}
+
+function canEnd(spec: Json | undefined): boolean {
+  return (at(spec, 'restartPolicy') ?? 'Always') !== 'Always';
+}
+
+/**
+ * A pod runs until its last container ends. A container that does more than sleep runs at least
+ * for the default time. An uncertain sleep is left out, because it often follows only a failure.
+ */
+export function runTimeOf(kind: string, spec: Json | undefined): RunTime {
+  const isJob = kindIs(kind, 'batch');
+  const defaultNs = isJob ? JOB_RUNS_NS : Infinity;
+  const containers = listOf(at(spec, 'containers'));
+  const sleeps = isJob || canEnd(spec) ? containers.map(containerSleep) : [];
+  const inits = listOf(at(spec, 'initContainers')).map(containerSleep);
+  const hasUnreadSleep =
+    [...sleeps, ...containers.map(preStopSleep)].some(({ isUncertain }) => isUncertain) ||
+    inits.some(({ ns, isUncertain }) => ns > 0 && ns < Infinity && !isUncertain);
+  const ns = Math.max(0, ...sleeps.map((one) => (one.isUncertain ? 0 : one.ns)));
+  const isLowerBound = sleeps.some((one) => one.runsProgram || one.isUncertain);
+  if (ns === 0 || (isLowerBound && ns <= defaultNs)) return { runsFor: undefined, hasUnreadSleep };
+  return { runsFor: ns === Infinity ? 'forever' : formatUnit('duration', ns), hasUnreadSleep };
+}
+
+/** A command that gives the same run time, and has none of the container's own words. */
+export function publicSleepCommand(container: Json, spec: Json): { command?: string[] } {
+  if (!canEnd(spec) || wordsOf(container).length === 0) return {};
+  const { ns, isUncertain, runsProgram } = containerSleep(container);
+  if (ns === 0 && runsProgram && !isUncertain) return {};
+  const sleep = `sleep ${isUncertain ? '$UNKNOWN' : ns / NS_PER_S}`;
+  return { command: ['sh', '-c', runsProgram ? `${sleep}; program` : sleep] };
+}
