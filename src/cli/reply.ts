@@ -1,13 +1,8 @@
 /** What a command returns, and the one place that prints it. */
 
 import type { Summary } from '../analyze/index.ts';
-import {
-  type Answer,
-  type CheckReport,
-  detailsText,
-  markdownText,
-  screenText,
-} from '../output/index.ts';
+import type { CheckReport } from '../gate/index.ts';
+import { type Answer, detailsText, markdownText, screenText } from '../output/index.ts';
 import type { RunWarning } from '../run/index.ts';
 import type { Streams } from './io.ts';
 import type { LeaderPlacement } from './other-leaders.ts';

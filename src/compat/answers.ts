@@ -1,6 +1,7 @@
 /** The released functions that return one view or one format of an answer. */
 
 import type { Summary } from '../analyze/index.ts';
+import { gateAnswer } from '../gate/index.ts';
 import {
   type Answer,
   type AvailabilityReport,
@@ -11,7 +12,6 @@ import {
   capacityAnswer,
   detailsText,
   figureColumns,
-  gateAnswer,
   markdownText,
   noColors,
   noteSections,

@@ -6,21 +6,46 @@
 export { parseManifest } from '../scenario/index.ts';
 export { BenchmarkManifests } from './benchmark/manifests.ts';
 export { calibrate } from './calibrate.ts';
-export * from './changes/index.ts';
+export type { Place } from './diagnostics.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
 export { growthLines } from './growth/trend.ts';
 export { harmlessFlag } from './kubernetes/allow-list.ts';
-export { NAMESPACED } from './kubernetes/collector.ts';
+export { Collector, NAMESPACED } from './kubernetes/collector.ts';
+export { provisioningToolOf } from './kubernetes/declared/declared-clusters.ts';
+export type { ParseFailure } from './kubernetes/documents.ts';
+export { readObjects } from './kubernetes/documents.ts';
+export { hostObjectOfMap } from './kubernetes/host-files.ts';
 export {
   type ClusterImport,
   type ImportInput,
   importCluster,
+  importCollected,
   type KindCount,
 } from './kubernetes/index.ts';
-export { at, compact, isMap, keyOf, listOf, mapOf, textOf, textsOf } from './kubernetes/json.ts';
+export { installerObjectOf } from './kubernetes/installers.ts';
+export type { Json, JsonMap } from './kubernetes/json.ts';
+export {
+  at,
+  compact,
+  isMap,
+  jsonBytes,
+  keyOf,
+  listOf,
+  mapOf,
+  numberOf,
+  textOf,
+  textsOf,
+} from './kubernetes/json.ts';
+export { groupOf, isBuiltInGroup, kindOf } from './kubernetes/kinds.ts';
 export { itemsOf } from './kubernetes/list-items.ts';
+export { setNameOf } from './kubernetes/other-objects.ts';
+export { otherToolOfObject } from './kubernetes/other-tools.ts';
+export { RENDER_HINT } from './kubernetes/parse-errors.ts';
+export { nodeLabelsAskedFor } from './kubernetes/pod-spec.ts';
 export { publicList } from './kubernetes/public-objects.ts';
-export { textList } from './kubernetes/resource-rules.ts';
+export { simulatedResources, textList } from './kubernetes/resource-rules.ts';
+export type { Rejection } from './kubernetes/tally.ts';
+export { maySkipMore } from './kubernetes/webhooks.ts';
 export { pathKey } from './kubernetes/workloads.ts';
 export { listed } from './listed.ts';
 export { type CalibrateCode, calibrateCodes } from './problems.ts';

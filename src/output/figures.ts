@@ -147,3 +147,8 @@ export function requestKinds(summary: Summary): MetricSummary[] {
 export function requestOf(point: PointSummary, kind: MetricSummary): MetricSummary | undefined {
   return metricsNamed(point, REQUEST_METRIC).find(({ labelText }) => labelText === kind.labelText);
 }
+
+/** Returns a suffix that distinguishes thresholds by window; '' for the whole measured time. */
+export function inWindow(window: string): string {
+  return window === 'all' ? '' : ` in ${window}`;
+}

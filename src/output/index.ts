@@ -3,19 +3,12 @@ export { type Advice, adviceAnswer, remedyAnswer } from './advice.ts';
 export * from './answer.ts';
 export { availabilityAnswer, availabilityCsv } from './availability.ts';
 export { benchmarkFiles } from './benchmark/files.ts';
-export {
-  bencherJson,
-  type Checked,
-  type CheckedChange,
-  type CheckReport,
-  checkAnswer,
-  checkMarkdown,
-  githubBenchmark,
-  junitXml,
-} from './ci.ts';
 export { clusterText } from './cluster-lines.ts';
 export { type Colors, noColors } from './colors.ts';
+export { changeText, harmCause } from './compare/change-text.ts';
 export { stepOutcome } from './compare/check-text.ts';
+export type { CheckedChange } from './compare/checked-change.ts';
+export { checkedChange } from './compare/checked-change.ts';
 export { comparisonAnswer } from './compare/comparison-answer.ts';
 export {
   type ChangeRow,
@@ -26,31 +19,36 @@ export {
 } from './compare/comparison-details.ts';
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
-export { markOf, verdictTone } from './diagnosis/check-rows.ts';
-export { headline, leadingPoint } from './diagnosis/headline.ts';
+export { causeText, remedyText } from './diagnosis/cause-text.ts';
+export type { CheckRow } from './diagnosis/check-rows.ts';
+export { checkTable, isGood, markOf, thresholdRow, verdictTone } from './diagnosis/check-rows.ts';
+export { screenNote } from './diagnosis/explanation.ts';
+export type { Headline } from './diagnosis/headline.ts';
+export {
+  diagnosisOf,
+  hasOutage,
+  headline,
+  illClause,
+  illHealth,
+  leadingPoint,
+  missClause,
+} from './diagnosis/headline.ts';
 export { healthClause } from './diagnosis/health-text.ts';
-export { answerNotes, validAnswer } from './diagnosis/note-text.ts';
+export { answerNotes, unusedClause, validAnswer } from './diagnosis/note-text.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
-export { remedyName } from './diagnosis/trial-text.ts';
+export { remedyName, trialParagraphs, untriedText } from './diagnosis/trial-text.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
-export { thresholdValue } from './figures.ts';
+export { inWindow, thresholdValue } from './figures.ts';
 export {
   counted,
   type FormatUnit,
+  formatCount,
   formatSeconds,
   formatShare,
   formatValue,
   inWords,
 } from './format.ts';
-export { githubAnnotations } from './gate/annotations.ts';
-export { inWindow, thresholdName } from './gate/cases.ts';
-export { changeText } from './gate/change-text.ts';
-export { checkedChange } from './gate/checked-change.ts';
-export { CIRCUMSTANCES } from './gate/circumstances.ts';
-export { errorMarkdown } from './gate/error-summary.ts';
-export { gateAnswer, obstacleOf } from './gate/gate-answer.ts';
-export type * from './gate/proposal-report.ts';
 export { causeBars } from './html/cause-bars.ts';
 export { answerPage, resultsPage } from './html/document.ts';
 export { type FrontierRow, frontierPicture } from './html/frontier.ts';
@@ -87,6 +85,7 @@ export { type MarkdownColumn, markdownTable } from './render/markdown-table.ts';
 export { detailsText, paintOf, screenText } from './render/terminal.ts';
 export { textTable } from './render/text-table.ts';
 export { fullView, noteSections, screenBlocks, textSections } from './render/views.ts';
+export { xml } from './render/xml.ts';
 export { type ReviewFindings, reviewAnswer } from './review.ts';
 export { figureColumns, type RunAnswerOptions, type RunRemarks, runAnswer } from './run-answer.ts';
 export { sequenceDiagram } from './sequence.ts';

@@ -11,19 +11,13 @@ export {
 } from '../trial/index.ts';
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
-export { checkResults, type GateOptions, gateStatus } from './baseline.ts';
-export {
-  type ChangeOptions,
-  type ChangeStudy,
-  type JudgedProposal,
-  judgeProposal,
-} from './change/judge.ts';
+export { changeLimits } from './change-limits.ts';
 export { type FittedCluster, fitCluster } from './cluster-fit.ts';
 export { type Compared, compareSets } from './compare.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';
 export { explainFirstRun, remedyHarms, remedyTrialOf } from './remedy.ts';
-export type { ResultSet } from './result-set.ts';
+export type { ResultPoint, ResultSet } from './result-set.ts';
 export { summarizeSet } from './result-set.ts';
 export { type ReadWith, type Reviewed, review } from './review.ts';
 export {

@@ -2,11 +2,12 @@
 import * as assert from 'node:assert/strict';
 import type { Diagnosis, Note, PointSummary, Summary } from '../../src/analyze/index.ts';
 import type { ReplayOutcome } from '../../src/cli/replay-outcome.ts';
+import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
+import type { CheckReport } from '../../src/gate/answer/ci.ts';
+import type { ProposalReport } from '../../src/gate/answer/proposal-report.ts';
 import type { Advice } from '../../src/output/advice.ts';
 import type { Tone } from '../../src/output/answer.ts';
-import { type GateCheck, gateChecks } from '../../src/output/gate/checks.ts';
-import type { ProposalReport } from '../../src/output/gate/proposal-report.ts';
-import type { CheckReport, ComparisonFindings } from '../../src/output/index.ts';
+import type { ComparisonFindings } from '../../src/output/index.ts';
 import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
 import type { SizeFindings } from '../../src/output/plan/size-details.ts';
 import type { ReviewFindings } from '../../src/output/review.ts';

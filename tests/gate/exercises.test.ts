@@ -1,7 +1,10 @@
 /** Which exercises a change gets. Nothing is simulated here. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { exercisesOf, type JsonMap, layered, scenarioProposal } from '../../src/import/index.ts';
+import { layered } from '../../src/gate/cluster/merge.ts';
+import { exercisesOf } from '../../src/gate/exercises/selection.ts';
+import { scenarioProposal } from '../../src/gate/proposal/proposal.ts';
+import type { JsonMap } from '../../src/import/index.ts';
 import { parseScenario, parseScenarioData, totalNodes } from '../../src/scenario/index.ts';
 
 const test = suite('gate: choice of exercises');

@@ -1,7 +1,7 @@
 /** What `gate` found about a change of manifests, in the terms of the tests' tables. */
 import { basename } from 'node:path';
-import { type GateCheck, gateChecks } from '../../src/output/gate/checks.ts';
-import { accused } from '../../src/output/gate/proposal-answer.ts';
+import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
+import { accused } from '../../src/gate/answer/proposal-answer.ts';
 import type { Printed } from '../cli/support.ts';
 import { proposalOf, reportOf } from '../cli/typed-answers.ts';
 

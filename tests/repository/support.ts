@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Test } from 'uvu';
-import { differences } from '../../src/import/index.ts';
+import { differences } from '../../src/gate/proposal/manifests.ts';
 import { findProgram } from '../../src/repository/files/programs.ts';
 import { readChange, repositoryAt } from '../../src/repository/index.ts';
 import { call, temporaryFolder } from '../cli/support.ts';

@@ -1,7 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { checkBans, FREE_MODULES } from './bans.ts';
-import { moduleOf } from './modules.ts';
 import { assertNone, LAYERS, parse, sources } from './sources.ts';
 
 const test = suite('tidy: bans');
@@ -11,7 +10,9 @@ function messages(text: string): string[] {
 }
 
 test('simulation, analysis and output code use no machine-dependent APIs', () => {
-  const bound = sources(...LAYERS).filter((file) => !FREE_MODULES.includes(moduleOf(file.path)));
+  const bound = sources(...LAYERS).filter(
+    (file) => !FREE_MODULES.some((path) => file.path.startsWith(`${path}/`)),
+  );
   assert.ok(bound.length > 100);
   assertNone(bound.flatMap(checkBans));
 });

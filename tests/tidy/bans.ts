@@ -75,7 +75,14 @@ const MATH_SAFE = new Set([
 ]);
 
 /** Modules that are exempt from the bans because they interact with the host. */
-export const FREE_MODULES = ['src/cli', 'src/executor', 'src/host', 'src/repository', 'src/study'];
+export const FREE_MODULES = [
+  'src/cli',
+  'src/executor',
+  'src/host',
+  'src/repository',
+  'src/study',
+  'src/gate/judge',
+];
 /** Modules that wait for runs. They may use `async`, and nothing else that is banned. */
 const WAITING_MODULES = ['src/plan', 'src/trial'];
 

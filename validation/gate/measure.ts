@@ -12,6 +12,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { withPart } from '../../scripts/page-part.ts';
+import { checkResults, gateStatus } from '../../src/gate/index.ts';
 import {
   decodeRun,
   encodeRun,
@@ -24,7 +25,7 @@ import {
   VERSION,
 } from '../../src/run/index.ts';
 import { initTemplate, parseScenario } from '../../src/scenario/index.ts';
-import { checkResults, gateStatus, type ResultSet } from '../../src/study/index.ts';
+import type { ResultSet } from '../../src/study/index.ts';
 
 const TRIALS = 'validation/gate/trials.csv';
 const COUNTS = 'validation/gate/counts.csv';

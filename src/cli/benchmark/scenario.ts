@@ -1,7 +1,8 @@
 /** Turns a benchmark's configuration and a command's flags into an ordinary scenario. */
 import { basename, dirname, parse, resolve } from 'node:path';
+import { hasNodes, layered, withAssumedCluster } from '../../gate/index.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/index.ts';
-import { hasNodes, type JsonMap, layered, withAssumedCluster } from '../../import/index.ts';
+import type { JsonMap } from '../../import/index.ts';
 import {
   type BenchmarkTool,
   type Problem,

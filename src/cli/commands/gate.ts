@@ -4,12 +4,17 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from '../../analyze/index.ts';
+import {
+  type CheckReport,
+  checkAnswer,
+  gateStatus,
+  type JudgedProposal,
+  judgeProposal,
+  lacksLoad,
+} from '../../gate/index.ts';
 import { UserError } from '../../host/index.ts';
-import { lacksLoad } from '../../import/index.ts';
-import { type CheckReport, checkAnswer } from '../../output/index.ts';
 import { PROFILES } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { gateStatus, type JudgedProposal, judgeProposal } from '../../study/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { flagsOf, quoteCommand, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';

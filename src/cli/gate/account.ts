@@ -1,15 +1,17 @@
 /** Joins the clusters' reports, and puts each changed file into exactly one state. */
 import { groupBy } from '../../../engine/core/index.ts';
-import type { Proposal, Remark } from '../../import/index.ts';
-import type {
-  CheckReport,
-  FileAccount,
-  LocatedRemark,
-  ProposalReport,
-} from '../../output/index.ts';
+import {
+  type CheckReport,
+  type FileAccount,
+  gateStatus,
+  type JudgedProposal,
+  type LocatedRemark,
+  type Proposal,
+  type ProposalReport,
+  type Remark,
+} from '../../gate/index.ts';
 import type { ClusterChange, FileRemark, RepositoryChange } from '../../repository/index.ts';
 import { printable } from '../../scenario/index.ts';
-import { gateStatus, type JudgedProposal } from '../../study/index.ts';
 
 /** Clusters whose scenarios are equal, with the runs of the first. */
 export interface JudgedCluster extends JudgedProposal {

@@ -1,9 +1,9 @@
 /** Judges stored results and scenarios with their own load. */
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
-import type { CheckReport } from '../../output/index.ts';
+import { type CheckReport, checkResults, type GateOptions } from '../../gate/index.ts';
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';
 import { expandExperiment, type ThresholdScenario } from '../../scenario/index.ts';
-import { checkResults, type GateOptions, type ResultSet, summarizeSet } from '../../study/index.ts';
+import { type ResultSet, summarizeSet } from '../../study/index.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { Benchmarks } from '../benchmark/scenario.ts';
 import { quoteCommand } from '../errors.ts';

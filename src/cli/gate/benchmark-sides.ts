@@ -1,5 +1,6 @@
 /** Prepares the sides of a gate when the benchmark itself is what changes. */
-import { hasBenchmark } from '../../import/index.ts';
+
+import { hasBenchmark } from '../../gate/index.ts';
 import { toolOf } from '../../scenario/index.ts';
 import type { Benchmarks } from '../benchmark/scenario.ts';
 import type { Io } from '../io.ts';

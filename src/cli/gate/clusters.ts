@@ -1,9 +1,9 @@
 /** Judges each cluster that a change of manifests reaches. */
 import { existsSync } from 'node:fs';
 import { groupBy } from '../../../engine/core/index.ts';
+import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/index.ts';
 import { listed } from '../../import/index.ts';
 import type { ClusterChange, RepositoryChange } from '../../repository/index.ts';
-import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../study/index.ts';
 import type { Io } from '../io.ts';
 import { accounted, type JudgedCluster } from './account.ts';
 import { changeOf, type RepositoryFlags, sideError } from './manifests.ts';

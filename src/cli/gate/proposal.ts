@@ -1,13 +1,14 @@
 /** Turns the two sides of a gate, and the scenario files below them, into one proposal. */
+
 import {
   hasNodes,
-  type JsonMap,
   layered,
   manifestProposal,
   manifestsOf,
   type Proposal,
   scenarioProposal,
-} from '../../import/index.ts';
+} from '../../gate/index.ts';
+import type { JsonMap } from '../../import/index.ts';
 import { LARGE_HOST } from '../../plan/index.ts';
 import type { ClusterChange } from '../../repository/index.ts';
 import { readPlain } from '../../scenario/index.ts';

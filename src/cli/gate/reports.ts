@@ -1,7 +1,6 @@
 /** Writes the reports of a gate for CI systems. */
 import { createHash } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
-import { UserError } from '../../host/index.ts';
 import {
   bencherJson,
   type CheckReport,
@@ -9,7 +8,8 @@ import {
   githubAnnotations,
   githubBenchmark,
   junitXml,
-} from '../../output/index.ts';
+} from '../../gate/index.ts';
+import { UserError } from '../../host/index.ts';
 import { checkReplaceable, type OutputKind, writeStudyFile } from '../replaceable.ts';
 import type { Reply } from '../reply.ts';
 

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { summarize } from '../../analyze/index.ts';
 import { createExecutor, type RunStore, tuneCompiler } from '../../executor/index.ts';
+import type { ChangeStudy } from '../../gate/index.ts';
 import type { Interrupts } from '../../host/index.ts';
 import { type JsonMap, profilesByName } from '../../import/index.ts';
 import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../run/index.ts';
@@ -14,7 +15,7 @@ import {
   parseScenarioData,
   type Scenario,
 } from '../../scenario/index.ts';
-import type { ChangeStudy, ResultSet } from '../../study/index.ts';
+import type { ResultSet } from '../../study/index.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, printProblems } from '../load.ts';

@@ -1,6 +1,6 @@
 /** The files of ClusterLoader2's report directory. */
 import type { BenchmarkReport } from '../../run/index.ts';
-import { xml } from '../ci.ts';
+import { xml } from '../render/xml.ts';
 import { secondsBetween } from './timestamps.ts';
 
 type Case = BenchmarkReport['steps'][number];

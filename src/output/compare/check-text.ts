@@ -3,8 +3,8 @@ import type { Change, Check, StepChange } from '../../analyze/index.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from '../diagnosis/threshold-label.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatValue } from '../format.ts';
-import { type ChangeText, changeText } from '../gate/change-text.ts';
-import { checkedChange } from '../gate/checked-change.ts';
+import { type ChangeText, changeText } from './change-text.ts';
+import { checkedChange } from './checked-change.ts';
 
 /** The most important first. Lost work comes before the latencies, which omit it. */
 const ORDER: readonly Change['kind'][] = [

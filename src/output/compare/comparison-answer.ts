@@ -29,9 +29,9 @@ import { causeText } from '../diagnosis/cause-text.ts';
 import type { Headline } from '../diagnosis/headline.ts';
 import { trialParagraphs, untriedParagraphs } from '../diagnosis/trial-text.ts';
 import { counted, formatShare, formatValue } from '../format.ts';
-import { harmCause } from '../gate/change-text.ts';
 import { storeExplanation } from '../store-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
+import { harmCause } from './change-text.ts';
 import { byImportance, checkText } from './check-text.ts';
 import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
 import {

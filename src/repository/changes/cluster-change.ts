@@ -1,5 +1,7 @@
 /** Collects the objects of one cluster on both sides, each with the files that changed it. */
-import { listed, type Manifest, type Manifests } from '../../import/index.ts';
+
+import type { Manifest, Manifests } from '../../gate/index.ts';
+import { listed } from '../../import/index.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { Causes } from './causes.ts';
 import { templateFinder } from './chart-sources.ts';

@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../../engine/core/index.ts';
-import type { Manifest } from '../../import/index.ts';
+import type { Manifest } from '../../gate/index.ts';
 import { cached } from '../cached.ts';
 import { IN_CLUSTER } from '../deployers/argo-application.ts';
 import { baseOf, isWithin, parentOf, sharedDepth } from '../files/paths.ts';

@@ -1,5 +1,7 @@
 /** Chooses the unchanged roots that the simulation of a change needs. */
-import { at, isOpaque, type Manifest } from '../../import/index.ts';
+
+import { isOpaque, type Manifest } from '../../gate/index.ts';
+import { at } from '../../import/index.ts';
 import { RELEASES } from '../deployers/deployers.ts';
 import { kindPattern, NODES, SETTINGS } from '../files/kinds.ts';
 import { parentOf } from '../files/paths.ts';

@@ -1,5 +1,7 @@
 /** Joins the objects of a cluster's roots. */
-import { keyOf, type Manifest, type Manifests, manifestsOf } from '../../import/index.ts';
+
+import { type Manifest, type Manifests, manifestsOf } from '../../gate/index.ts';
+import { keyOf } from '../../import/index.ts';
 import type { Deployed } from '../roots/deployed.ts';
 import type { Root } from '../roots/root.ts';
 

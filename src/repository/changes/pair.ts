@@ -1,11 +1,7 @@
 /** One root on both sides of a change. */
-import {
-  type Difference,
-  differences,
-  keyOf,
-  type Manifest,
-  manifestsOf,
-} from '../../import/index.ts';
+
+import { type Difference, differences, type Manifest, manifestsOf } from '../../gate/index.ts';
+import { keyOf } from '../../import/index.ts';
 import { Obstacle } from '../obstacle.ts';
 import { settled } from '../render/volatile.ts';
 import type { Root } from '../roots/root.ts';

@@ -1,12 +1,7 @@
 /** Says which changed files cannot be judged, why, and what to do. */
-import {
-  at,
-  changedKeys,
-  type Json,
-  keyOf,
-  type Manifest,
-  type Remark,
-} from '../../import/index.ts';
+
+import { changedKeys, type Manifest, type Remark } from '../../gate/index.ts';
+import { at, type Json, keyOf } from '../../import/index.ts';
 import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';

@@ -1,11 +1,12 @@
 /** Reads an Application of Argo CD. Each of its sources is a target. */
+
+import type { Manifest } from '../../gate/index.ts';
 import {
   at,
   compact,
   type Json,
   type JsonMap,
   listOf,
-  type Manifest,
   mapOf,
   publicUrl,
   textList,

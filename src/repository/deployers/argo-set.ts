@@ -1,12 +1,12 @@
 /** Expands an ApplicationSet of Argo CD to its Applications. */
+
+import { type Manifest, manifestOf } from '../../gate/index.ts';
 import {
   at,
   type Json,
   type JsonMap,
   keyOf,
   listOf,
-  type Manifest,
-  manifestOf,
   mapOf,
   textList,
   textOf,

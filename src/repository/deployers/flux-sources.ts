@@ -1,13 +1,7 @@
 /** Resolves the references of Flux's objects: sources, ConfigMaps and Secrets. */
-import {
-  at,
-  compact,
-  type Json,
-  listOf,
-  type Manifest,
-  textOf,
-  textsOf,
-} from '../../import/index.ts';
+
+import type { Manifest } from '../../gate/index.ts';
+import { at, compact, type Json, listOf, textOf, textsOf } from '../../import/index.ts';
 import { fromTop, isWithin, restOf } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { missing } from '../render/recipe.ts';

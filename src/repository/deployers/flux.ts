@@ -1,12 +1,12 @@
 /** Reads Flux's Kustomization and HelmRelease. */
 import { createHash } from 'node:crypto';
+import type { Manifest } from '../../gate/index.ts';
 import {
   at,
   compact,
   type Json,
   type JsonMap,
   listOf,
-  type Manifest,
   mapOf,
   textList,
   textOf,

@@ -1,5 +1,7 @@
 /** Flux's `postBuild` substitution (fluxcd/pkg, kustomize/kustomize_varsub.go). */
-import { at, type Json, type Manifest, manifestOf, parseManifest } from '../../import/index.ts';
+
+import { type Manifest, manifestOf } from '../../gate/index.ts';
+import { at, type Json, parseManifest } from '../../import/index.ts';
 import { matcher } from '../files/paths.ts';
 import { unsupported } from '../obstacle.ts';
 import { mapTexts } from '../render/recipe.ts';

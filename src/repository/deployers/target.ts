@@ -1,5 +1,7 @@
 /** What an object of Flux or Argo CD deploys. */
-import type { JsonMap, Manifest } from '../../import/index.ts';
+
+import type { Manifest } from '../../gate/index.ts';
+import type { JsonMap } from '../../import/index.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
 export interface DeployContext extends Workspace {

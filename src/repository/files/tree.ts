@@ -1,6 +1,7 @@
 /** One version of a repository. All reading goes through it, so no path can lead elsewhere. */
+
+import { type Manifests, readManifests } from '../../gate/index.ts';
 import { DATA_BYTES_MAX, textOfBytes, UserError } from '../../host/index.ts';
-import { type Manifests, readManifests } from '../../import/index.ts';
 import { cached } from '../cached.ts';
 import { Obstacle } from '../obstacle.ts';
 import { parentOf } from './paths.ts';

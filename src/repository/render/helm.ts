@@ -1,12 +1,7 @@
 /** Renders a release with `helm template`. */
-import {
-  at,
-  compact,
-  type JsonMap,
-  type Manifest,
-  manifestOf,
-  textOf,
-} from '../../import/index.ts';
+
+import { type Manifest, manifestOf } from '../../gate/index.ts';
+import { at, compact, type JsonMap, textOf } from '../../import/index.ts';
 import type { RemoteChart } from './chart-cache.ts';
 import { ChartFiles } from './chart-files.ts';
 import { inNamespace, missing, type Recipe, type Workspace } from './recipe.ts';

@@ -1,5 +1,6 @@
 /** Renders a kustomization with `kustomize build`. */
 import { posix } from 'node:path';
+import { type Manifest, manifestOf } from '../../gate/index.ts';
 import {
   at,
   compact,
@@ -7,8 +8,6 @@ import {
   type Json,
   type JsonMap,
   listOf,
-  type Manifest,
-  manifestOf,
   mapOf,
   textOf,
 } from '../../import/index.ts';

@@ -1,11 +1,11 @@
 /** How one part of a repository becomes objects. Making a recipe is cheap, and runs no tool. */
+
+import { type Manifest, manifestOf } from '../../gate/index.ts';
 import {
   at,
   isMap,
   type Json,
   type JsonMap,
-  type Manifest,
-  manifestOf,
   mapOf,
   NAMESPACED,
   parseManifest,

@@ -2,7 +2,9 @@
  * Removes the values that differ between two renderings of one version, such as passwords,
  * certificates and times. They are no change, and would make the simulation vary.
  */
-import { at, isMap, type Json, listOf, type Manifest, manifestOf } from '../../import/index.ts';
+
+import { type Manifest, manifestOf } from '../../gate/index.ts';
+import { at, isMap, type Json, listOf } from '../../import/index.ts';
 
 type Twice<T> = readonly [T, T];
 type Values = Twice<Json | undefined>;

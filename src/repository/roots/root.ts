@@ -1,6 +1,7 @@
 /** One unit of rendering: an entry, or a target of an object that another root renders. */
 
-import { at, type JsonMap, keyOf, type Manifest, mapOf, pathKey } from '../../import/index.ts';
+import type { Manifest } from '../../gate/index.ts';
+import { at, type JsonMap, keyOf, mapOf, pathKey } from '../../import/index.ts';
 import { cached } from '../cached.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { DeployContext, DeployTarget } from '../deployers/target.ts';

@@ -1,0 +1,40 @@
+/** Renders the workflow commands with which GitHub Actions marks lines of a pull request. */
+import type { CheckReport } from './ci.ts';
+import { accused, clusterReports, verdictOf } from './proposal-answer.ts';
+import type { Located } from './proposal-report.ts';
+
+/** GitHub shows this many annotations of each level for one step. */
+const PER_LEVEL_MAX = 10;
+
+const encoded = (text: string, special: RegExp): string =>
+  text.replace(special, (character) => encodeURIComponent(character));
+
+/** The escapes are those of actions/toolkit (packages/core/src/command.ts). */
+function command(level: string, { file, line, object }: Located, message: string): string {
+  const properties = Object.entries({ file, line: line || '', title: `wavetank ${object}`.trim() })
+    .filter(([, value]) => value !== '')
+    .map(([key, value]) => `${key}=${encoded(`${value}`, /[%\r\n:,]/g)}`);
+  return `::${level} ${properties.join(',')}::${encoded(message, /[%\r\n]/g)}\n`;
+}
+
+/** '' for a report that is not about manifests. */
+export function githubAnnotations(report: CheckReport): string {
+  const { proposal } = report;
+  if (proposal === undefined) return '';
+  const { unread, unjudged } = proposal;
+  const harms = clusterReports(report).flatMap(([own, cluster]) => {
+    const { doubt } = cluster;
+    const verdict = verdictOf(own, cluster);
+    const blamed = doubt?.kind === 'bound' ? doubt.clients : accused(cluster);
+    const example = doubt?.kind === 'bound' ? `\nDeclare it: ${doubt.clients[0].declaration}` : '';
+    const level = verdict.tone === 'bad' ? 'error' : 'warning';
+    return blamed.map((one) => command(level, one, verdict.text + example));
+  });
+  return [
+    harms,
+    unread.map((one) => command('warning', one, one.text)),
+    unjudged.map((one) => command('notice', one, `Not judged: ${one.text}`)),
+  ]
+    .flatMap((commands) => commands.slice(0, PER_LEVEL_MAX))
+    .join('');
+}

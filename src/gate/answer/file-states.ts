@@ -1,0 +1,85 @@
+/** Shows the state of each changed file, and what was not judged. */
+import { groupBy } from '../../../engine/core/index.ts';
+import {
+  counted,
+  type Fitted,
+  firstOf,
+  fitted,
+  lines,
+  paragraphs,
+  type Section,
+  section,
+} from '../../output/index.ts';
+import type { FileAccount, Located, LocatedRemark, ProposalReport } from './proposal-report.ts';
+
+const STATES = {
+  judged: 'judged',
+  withoutEffect: 'without effect',
+  unjudged: 'not judged',
+  leftOut: 'left out',
+} as const;
+const NAMES_MAX = 3;
+/** A job summary may have 1 MiB. */
+export const ROWS_MAX = 200;
+
+export function placeText({ file, object }: Located): string {
+  return file && object ? `${file} (${object})` : file || object;
+}
+
+export function listPart(label: string, texts: readonly string[], tone?: 'warn'): Fitted {
+  return fitted((items) => [paragraphs(label, firstOf(texts, Math.min(items, ROWS_MAX)), tone)]);
+}
+
+/** The objects of one file share a line if they have the same reason, and so do such files. */
+export function remarkTexts(remarks: readonly LocatedRemark[]): string[] {
+  const ofFiles = [...groupBy(remarks, ({ file, text }) => `${file}\n${text}`).values()].map(
+    (own) => {
+      const objects = own.flatMap(({ object, text }) => (text.includes(object) ? [] : object));
+      return { ...own[0], object: firstOf(objects, NAMES_MAX).join(', ') };
+    },
+  );
+  return [...groupBy(ofFiles, ({ object, text }) => `${object}\n${text}`).values()].map((own) => {
+    const file = firstOf(
+      own.map((one) => one.file),
+      NAMES_MAX,
+    ).join(', ');
+    return [placeText({ ...own[0], file }), `${own[0].text}.`].filter(Boolean).join(': ');
+  });
+}
+
+export function fileParts({ files }: ProposalReport): Fitted[] {
+  const part = (label: string, names: readonly string[] = []): Fitted =>
+    fitted((items) => [paragraphs(label, [firstOf(names, Math.min(items, ROWS_MAX)).join(', ')])]);
+  return [part('No effect', files?.withoutEffect), part('Left out', files?.leftOut)];
+}
+
+function statesOf(files: FileAccount | undefined): [state: string, names: readonly string[]][] {
+  const keys = ['judged', 'withoutEffect', 'unjudged', 'leftOut'] as const;
+  return files
+    ? keys.filter((key) => files[key].length > 0).map((key) => [STATES[key], files[key]])
+    : [];
+}
+
+/** '' if no file needs a line. */
+export function filesText({ files }: ProposalReport): string {
+  const counts = statesOf(files).map(([state, names]) => `${names.length} ${state}`);
+  return counts.length > 0 ? `Changed files: ${counts.join(', ')}.` : '';
+}
+
+export function filesSection({ files }: ProposalReport): Section {
+  return section(
+    'Changed files',
+    lines(...statesOf(files).flatMap(([state, names]) => names.map((name) => `${name}: ${state}`))),
+  );
+}
+
+/** Why nothing was simulated; '' if nothing has changed. */
+export function idleText({ files, unjudged }: ProposalReport): string {
+  const { withoutEffect = [], leftOut = [], docsAndCode = 0 } = files ?? {};
+  if (unjudged.length > 0)
+    return `wavetank cannot tell what the changes to ${counted(files?.unjudged.length || 1, 'file')} do`;
+  if (leftOut.length > 0) return 'the changes are in clusters or paths that you left out';
+  if (withoutEffect.length > 0)
+    return 'the changes have no effect on anything that wavetank models';
+  return docsAndCode > 0 ? 'only docs and source code have changed' : '';
+}

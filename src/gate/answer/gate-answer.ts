@@ -1,0 +1,131 @@
+/** The answer of `gate`: the verdict, its cause, and the checks with the failures first. */
+
+import {
+  type Answer,
+  answerNotes,
+  checkTable,
+  counted,
+  type Details,
+  type Fitted,
+  type Headline,
+  hasOutage,
+  hiddenRows,
+  illClause,
+  isGood,
+  type Paragraphs,
+  paragraphs,
+  screenOnly,
+  section,
+  span,
+  table,
+  unusedClause,
+  verdictTone,
+} from '../../output/index.ts';
+import { casesOf } from './cases.ts';
+import { causeOf, type GateCheck, gateChecks, triedOf, WEIGHTS } from './checks.ts';
+import type { CheckReport } from './ci.ts';
+
+const PASSES_MAX = 6;
+const MORE_RUNS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
+
+function passedHeadline({ summary, changes }: CheckReport, count: number): Headline {
+  const points = summary?.points ?? [];
+  const doubts = [illClause(points), (summary && unusedClause(summary)) ?? ''].filter(Boolean);
+  if (doubts.length > 0) {
+    const start = count === 0 ? 'No thresholds are set' : `Checks pass (${count} of ${count})`;
+    return {
+      text: `${start}, but ${doubts.join(', and ')}.`,
+      tone: hasOutage(points) ? 'bad' : 'warn',
+    };
+  }
+  if (count === 0) return { text: 'No verdict: the results have no thresholds.', tone: 'plain' };
+  const compared = changes.length > 0 ? ', and nothing is worse than the baseline allows' : '';
+  return { text: `Pass: ${count} of ${counted(count, 'check')} passed${compared}.`, tone: 'good' };
+}
+
+function headlineOf(report: CheckReport, checks: readonly GateCheck[], obstacle: string): Headline {
+  const [first] = checks;
+  const isFailed = first?.verdict === 'fail';
+  if (!isFailed && obstacle !== '') {
+    return { text: `Inconclusive (exit 98): ${obstacle}.`, tone: 'warn' };
+  }
+  if (first === undefined || first.verdict === 'pass') return passedHeadline(report, checks.length);
+  const points = report.summary?.points ?? [];
+  const isSaid = first.weight[0] === WEIGHTS.outage;
+  const outage = hasOutage(points) && !isSaid ? `${illClause(points)}; ` : '';
+  const found = `${outage}${first.clause}${first.axes && ` at ${first.axes}`}`;
+  if (isFailed) return { text: `Fail (exit 99): ${found}.`, tone: 'bad' };
+  const isNear = first.verdict === 'inconclusive' && first.change?.facts?.kind !== 'work';
+  const doubt = isNear && first.change ? `, not certainly ${first.row.remark}` : '';
+  return { text: `Inconclusive (exit 98): ${found}${doubt}.`, tone: 'warn' };
+}
+
+function explanationOf(
+  first: GateCheck | undefined,
+  obstacle: string,
+  report: CheckReport,
+): Paragraphs[] {
+  if (first === undefined || first.verdict === 'pass') return [];
+  const isFailed = first.verdict === 'fail';
+  if (!isFailed && obstacle !== '') return [];
+  const detail = paragraphs('Detail', [first.note && `${first.note}.`]);
+  const tried = triedOf(first, report);
+  if (tried !== null) return [...tried, detail];
+  const { cause, remedy, untried = '' } = causeOf(first, report);
+  // The note of an inconclusive check says how to decide it.
+  const open = first.verdict === 'inconclusive' && first.note === '' ? MORE_RUNS : '';
+  return [
+    paragraphs('Cause', [first.verdict === 'no-data' ? '' : cause]),
+    paragraphs('Try', [isFailed || first.verdict === 'overloaded' ? remedy : open]),
+    paragraphs('Not tried', [isFailed ? untried : ''], 'dim'),
+    detail,
+  ];
+}
+
+/** Why the gate cannot pass whatever its checks find; '' if it can. */
+export function obstacleOf({ incomplete = [], uncompared = '' }: CheckReport): string {
+  return incomplete.length > 0 ? 'the results are incomplete' : uncompared;
+}
+
+function checksTable(checks: readonly GateCheck[], bad: number): Fitted {
+  const rows = checks.map(({ row, axes }) => ({
+    ...row,
+    name: `${axes && `${axes}: `}${row.name}`,
+  }));
+  return screenOnly((items) => {
+    const count = Math.min(items, bad + PASSES_MAX);
+    const noun = count >= bad ? 'passing check' : 'check';
+    return [...checkTable(rows.slice(0, count)), hiddenRows(rows.length - count, noun)];
+  });
+}
+
+export function gateDetails(report: CheckReport): Details {
+  const cases = casesOf(report);
+  const bad = cases.filter(({ verdict }) => verdict !== 'pass').length;
+  const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
+  const rows = cases.map(({ verdict, axes = '', name, message }) => [
+    span(verdict, verdictTone(verdict)),
+    ...[axes, name, message],
+  ]);
+  const checks = table(['verdict', 'point', 'expected', 'found'], rows);
+  return { title: `wavetank: ${report.name}: ${head}`, sections: [section('Checks', checks)] };
+}
+
+export function gateAnswer(report: CheckReport, obstacle = obstacleOf(report)): Answer {
+  const { name, summary, skipped = [], uncompared = '', incomplete = [] } = report;
+  const checks = gateChecks(report);
+  const bad = checks.filter(({ row }) => !isGood(row)).length;
+  const passed = `${checks.length - bad} of ${counted(checks.length, 'check')} passed. `;
+  const isInVerdict = uncompared === obstacle && checks[0]?.verdict !== 'fail';
+  const warnings = [isInVerdict ? '' : uncompared && `${uncompared}.`, ...incomplete, ...skipped];
+  const notes = summary ? answerNotes(summary).filter(({ isProminent }) => isProminent) : [];
+  return {
+    verdict: headlineOf(report, checks, obstacle),
+    diagnosis: explanationOf(checks[0], obstacle, report),
+    blocks: [checksTable(checks, bad), paragraphs('Warning', warnings, 'warn')],
+    notes: notes.map((note) => ({ ...note, heading: undefined })),
+    footer: `${bad > 0 ? passed : ''}Results: ${name}.`,
+    more: 'Every check',
+    details: () => gateDetails(report),
+  };
+}

@@ -1,0 +1,299 @@
+/** The answer of `gate` for manifests: which object does harm, and how the rest was tested. */
+
+import { groupBy } from '../../../engine/core/index.ts';
+import {
+  type Answer,
+  type AnswerNote,
+  checkTable,
+  counted,
+  type Details,
+  type Fitted,
+  firstOf,
+  fitted,
+  formatCount,
+  hiddenRows,
+  isGood,
+  markOf,
+  type Part,
+  paragraphs,
+  type Span,
+  span,
+  table,
+  verbatim,
+} from '../../output/index.ts';
+import { causeOf, type GateCheck, gateChecks } from './checks.ts';
+import type { CheckReport } from './ci.ts';
+import { CIRCUMSTANCES } from './circumstances.ts';
+import {
+  fileParts,
+  filesSection,
+  filesText,
+  idleText,
+  listPart,
+  placeText,
+  ROWS_MAX,
+  remarkTexts,
+} from './file-states.ts';
+import { gateDetails } from './gate-answer.ts';
+import type { Doubt, JudgedChange, Located, ProposalReport } from './proposal-report.ts';
+
+const CHECKS_MAX = 5;
+const EFFECTS_MAX = 3;
+const NAMES_MAX = 3;
+const DOUBTS: Readonly<Record<Exclude<Doubt['kind'], 'bound'>, string>> = {
+  nodes: 'The size of the nodes is assumed. Pass your own with --over, or as Node objects.',
+  selector:
+    'The webhook has label selectors or conditions, which may skip Leases. To be sure, exclude ' +
+    'kube-system and kube-node-lease by the label kubernetes.io/metadata.name.',
+  baseline: 'The baseline misses this too, so the runs say little about the change.',
+};
+
+function namesText(all: readonly Located[]): string {
+  const files = [...groupBy(all, ({ file }) => file)].map(([file, own]) => {
+    const objects = firstOf(
+      own.map(({ object }) => object),
+      NAMES_MAX,
+    );
+    return placeText({ file, line: 0, object: objects.join(', ') });
+  });
+  return firstOf(files, NAMES_MAX).join(', ');
+}
+
+function harmClause({ clause, axes }: GateCheck): string {
+  return axes in CIRCUMSTANCES ? `${CIRCUMSTANCES[axes]}, ${clause}` : clause;
+}
+
+function nodesText({ nodes, hasAssumedNodes }: ProposalReport): string {
+  return `${formatCount(nodes)} ${hasAssumedNodes ? 'assumed ' : ''}node${nodes === 1 ? '' : 's'}`;
+}
+
+/** The changes that did the harm, or else those that may have. */
+export function accused({ changes }: ProposalReport): JudgedChange[] {
+  const guilty = changes.filter(({ role }) => role === 'guilty');
+  return guilty.length > 0 ? guilty : changes.filter(({ role }) => role === 'suspect');
+}
+
+function clustersText(all: readonly ProposalReport[]): string {
+  return firstOf(
+    all.flatMap(({ clusters = [] }) => clusters),
+    NAMES_MAX + 1,
+  ).join(', ');
+}
+
+/** The report of each cluster, the worst first. */
+export function clusterReports(report: CheckReport): [CheckReport, ProposalReport][] {
+  const { proposal } = report;
+  const others = (proposal?.others ?? []).flatMap((one): [CheckReport, ProposalReport][] =>
+    one.proposal ? [[one, { ...one.proposal, unread: [], unjudged: [] }]] : [],
+  );
+  return proposal ? [[report, proposal], ...others] : [];
+}
+
+function passedVerdict(proposal: ProposalReport): Span {
+  const all = [proposal, ...(proposal.others ?? []).flatMap((one) => one.proposal ?? [])];
+  const count = all.reduce((sum, { changes }) => sum + changes.length, 0);
+  const open = remarkTexts(proposal.unjudged).length;
+  if (count === 0) {
+    const why = idleText(proposal);
+    if (why === '') return span('Pass: nothing that wavetank models has changed.', 'good');
+    return span(`Nothing was judged: ${why}.`, open > 0 ? 'warn' : 'strong');
+  }
+  const names = clustersText(all);
+  const nodes = all.every((one) => nodesText(one) === nodesText(proposal))
+    ? ` on ${nodesText(proposal)}`
+    : '';
+  const text = `${counted(count, 'change')} did no harm${names && ` in ${names}`}${nodes}.`;
+  return open > 0
+    ? span(`Partly judged: ${text} Not judged: ${open}, listed below.`, 'warn')
+    : span(`Pass: ${text}`, 'good');
+}
+
+export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
+  const bad = gateChecks(report).filter(({ row }) => !isGood(row));
+  const names = clustersText([proposal]);
+  const where = names && `in ${names}, `;
+  const { doubt, unread } = proposal;
+  const [first] = bad;
+  const who = namesText(accused(proposal));
+  if (first?.verdict === 'fail')
+    return span(`Fail (exit 99): ${where}${who}: ${harmClause(first)}.`, 'bad');
+  const open = (text: string, start = where): Span =>
+    span(`Inconclusive (exit 98): ${start}${text}.`, 'warn');
+  if (unread.length > 0)
+    return open([unread[0].file, unread[0].text].filter(Boolean).join(': '), '');
+  if (report.uncompared) return open(report.uncompared, '');
+  if (first === undefined) return passedVerdict(proposal);
+  if (doubt?.kind === 'bound') {
+    const [{ reads }] = doubt.clients;
+    // What the client costs says more than which calls of the standard load were late.
+    const { clause } = bad.find(({ change }) => change?.facts?.kind === 'cpu') ?? first;
+    const harm = `on ${nodesText(proposal)}, ${clause}`;
+    return open(`${namesText(doubt.clients)} may list and watch ${reads}. If it does, ${harm}`);
+  }
+  if (doubt !== undefined) return open([who, harmClause(first)].filter(Boolean).join(': '));
+  return open(`${harmClause(first)}, and the runs cannot tell whether that is chance`);
+}
+
+function doubtParts(doubt: Doubt): Part[] {
+  if (doubt.kind !== 'bound') return [paragraphs('Doubt', [DOUBTS[doubt.kind]])];
+  const text =
+    'A permission is no proof. Declare what it really reads, in an annotation of the workload ' +
+    'or of its pod template. For example:';
+  return [paragraphs('Doubt', [text]), verbatim([`  ${doubt.clients[0].declaration}`])];
+}
+
+function triedText(proposal: ProposalReport): string {
+  const { changes, reruns } = proposal;
+  const count = accused(proposal).length;
+  if (reruns === 0) return '';
+  if (!changes.some(({ role }) => role === 'guilty')) {
+    return `${counted(reruns, 'rerun')} could not tell ${count} of the changes apart.`;
+  }
+  const which = count === 1 ? 'this one' : `these ${count}`;
+  return `Of ${changes.length} changes, ${counted(reruns, 'rerun')} traced the harm to ${which}.`;
+}
+
+/** The first line already says that the gate stopped the webhook. */
+function withoutOwnFault(check: GateCheck): GateCheck {
+  const { point, axes } = check;
+  if (point?.diagnosis === undefined || !(axes in CIRCUMSTANCES)) return check;
+  const causes = point.diagnosis.causes.filter(({ kind }) => kind !== 'fault');
+  return { ...check, point: { ...point, diagnosis: { ...point.diagnosis, causes } } };
+}
+
+function diagnosisOf(
+  report: CheckReport,
+  proposal: ProposalReport,
+  bad: readonly GateCheck[],
+): Part[] {
+  const [first] = bad;
+  if (first === undefined) return [];
+  const { doubt, rejected } = proposal;
+  if (first.verdict !== 'fail') {
+    return doubt
+      ? doubtParts(doubt)
+      : [
+          paragraphs('Try', [
+            first.verdict === 'no-data' ? `${first.note}.` : 'More paired runs, with --seeds.',
+          ]),
+        ];
+  }
+  const effects = accused(proposal).flatMap((change) => change.effects);
+  const files = [...new Set(accused(proposal).flatMap(({ causes = [] }) => causes))];
+  const isOneKind = bad.every(({ change }) => change?.facts?.kind === first.change?.facts?.kind);
+  const clients = firstOf(rejected, 2 * NAMES_MAX).join(', ');
+  const { cause, remedy } = causeOf(withoutOwnFault(first), report);
+  const full = bad.find(
+    ({ change, verdict }) =>
+      verdict === 'fail' && change?.facts?.kind === 'headroom' && 'quota' in change.facts,
+  );
+  const room = full && full !== first ? `${full.clause}.` : '';
+  return [
+    paragraphs('Change', [firstOf(effects, EFFECTS_MAX).join('; ')]),
+    paragraphs('From', [files.length > 1 ? firstOf(files, 2 * NAMES_MAX).join(', ') : '']),
+    paragraphs('Cause', [room, cause]),
+    paragraphs('Rejected', [clients && `These clients now get 429: ${clients}.`]),
+    paragraphs('Tried', [triedText(proposal)]),
+    paragraphs('', [isOneKind ? acceptText(first, remedy) : ''], 'dim'),
+  ];
+}
+
+function failedChecks(bad: readonly GateCheck[]): Fitted {
+  const rows = bad.map(({ row, axes }) => ({
+    ...row,
+    name: axes in CIRCUMSTANCES ? `${row.name}, ${CIRCUMSTANCES[axes]}` : row.name,
+  }));
+  return fitted((items) => {
+    const count = Math.min(items, CHECKS_MAX);
+    return [...checkTable(rows.slice(0, count)), hiddenRows(rows.length - count, 'check')];
+  });
+}
+
+/** Without a verdict on the whole, no change of it gets a tick. */
+function changeLine(
+  change: JudgedChange,
+  verdict: string,
+  isOpen: boolean,
+  cluster: string,
+): Span[] {
+  const { role, action, effects, exercised, object, file } = change;
+  const harm = role === 'guilty' && verdict === 'fail' ? 'fail' : 'inconclusive';
+  const what = firstOf([...(action === 'changed' ? [] : [action]), ...effects], EFFECTS_MAX);
+  const place = [object && file, cluster && `in ${cluster}`].filter(Boolean).join(', ');
+  const text = `${object || file}: ${what.join('; ') || action}${place && ` (${place})`}. Exercised by ${exercised}.`;
+  return [markOf(role === 'harmless' && !isOpen ? 'pass' : harm), span(text)];
+}
+
+function changesPart(report: CheckReport): Fitted {
+  const all = clusterReports(report);
+  const rows = all.flatMap(([own, proposal]) => {
+    const { verdict = 'pass' } = gateChecks(own).find(({ row }) => !isGood(row)) ?? {};
+    // The diagnosis has described a single change that fails.
+    if (verdict === 'fail' && proposal.changes.length === 1 && all.length === 1) return [];
+    const isOpen = verdict !== 'pass' && accused(proposal).length === 0;
+    const cluster = all.length > 1 ? clustersText([proposal]) : '';
+    return proposal.changes.map((one) => changeLine(one, verdict, isOpen, cluster));
+  });
+  return fitted((items) => {
+    const count = Math.min(items, ROWS_MAX);
+    return [table(['', ''], rows.slice(0, count)), hiddenRows(rows.length - count, 'change')];
+  });
+}
+
+/** The flag that lets a failing check pass, for a harm that can be intended. */
+function acceptText({ change }: GateCheck, remedy: string): string {
+  const { facts, before, after } = change ?? {};
+  if (facts?.kind === 'figure' && before && after && after > before) {
+    const percent = 10 * Math.ceil(11 * (after / before - 1));
+    return `If this is intended, accept it with --max-change ${percent}%.`;
+  }
+  const isSpare = facts?.kind === 'health' && facts.measure === 'spare';
+  return isSpare || ['cpu', 'memory', 'headroom'].includes(facts?.kind ?? '') ? remedy : '';
+}
+
+function notesOf({ cautions }: ProposalReport): AnswerNote[] {
+  return cautions.map((text) => ({ label: 'Caution', text, isProminent: true }));
+}
+
+export function proposalAnswer(report: CheckReport, proposal: ProposalReport): Answer {
+  const checks = gateChecks(report);
+  const [first] = checks;
+  const bad = checks.filter(({ row }) => !isGood(row));
+  const remarks = [
+    ...proposal.unread.slice(first?.verdict === 'fail' ? 0 : 1),
+    ...proposal.unjudged,
+  ];
+  const others = clusterReports(report)
+    .slice(1)
+    .map(([own, cluster]) => {
+      const { text, tone } = verdictOf(own, cluster);
+      return tone === 'good'
+        ? `No harm was found in ${clustersText([cluster]) || 'the rest'} on ${nodesText(cluster)}.`
+        : text;
+    });
+  const passed = `${checks.length - bad.length} of ${counted(checks.length, 'check')} passed`;
+  const runs = counted(proposal.seeds, 'paired run');
+  const isSimulated = proposal.seeds > 0;
+  const details = (): Details => {
+    const own = isSimulated ? gateDetails(report) : { title: '', sections: [] };
+    return { ...own, sections: [filesSection(proposal), ...own.sections] };
+  };
+  return {
+    verdict: verdictOf(report, proposal),
+    diagnosis: diagnosisOf(report, proposal, bad),
+    blocks: [
+      failedChecks(bad),
+      changesPart(report),
+      listPart('Other clusters', bad.length > 0 ? others : []),
+      listPart('Not judged', remarkTexts(remarks), 'warn'),
+      ...fileParts(proposal),
+      listPart('Assumed', proposal.assumptions),
+    ],
+    notes: notesOf(proposal),
+    footer:
+      `${filesText(proposal)} ${isSimulated ? `${passed} on ${nodesText(proposal)}, in ${runs}.` : 'Nothing was simulated.'}`.trim(),
+    more: isSimulated ? 'Every check' : 'Every file',
+    screenLines: 32,
+    ...((isSimulated || remarks.length > 1) && { details }),
+  };
+}

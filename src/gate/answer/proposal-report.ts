@@ -1,0 +1,102 @@
+/** What `gate` found about a change of manifests, besides its checks. */
+
+import type { CheckedChange } from '../../output/index.ts';
+import type { CheckReport } from './ci.ts';
+
+export interface Located {
+  /** '' if no file is concerned. */
+  readonly file: string;
+  /** 0 if it is not known. */
+  readonly line: number;
+  /** Such as 'Deployment shop/web'; '' for a whole file. */
+  readonly object: string;
+}
+
+/** An exercise, a part of a rollout, or the source of an API client's calls. */
+export type ExerciseWay =
+  | 'steady'
+  | 'standard'
+  | 'rollout'
+  | 'outage'
+  | 'refusal'
+  | 'crash'
+  | 'stall'
+  | 'scaling'
+  | `unfinished-${'rollout' | 'scaling'}`
+  | 'drain'
+  | 'calls'
+  | `${'declared' | 'preset' | 'bound'}-client`;
+
+/** Harm that the runs show and that does not count against the change. */
+export interface ToleratedHarm {
+  readonly reason: 'shared' | 'occasional' | 'no-spare' | 'within-limit';
+  readonly exercise: ExerciseWay;
+  readonly change: CheckedChange;
+}
+
+export interface JudgedChange extends Located {
+  readonly action: 'added' | 'changed' | 'removed';
+  /** The changed files that can be behind it. */
+  readonly causes?: readonly string[];
+  /** What it does to the scenario. */
+  readonly effects: readonly string[];
+  /** How the runs tested it. */
+  readonly exercised: string;
+  /** The same for programs. */
+  readonly ways?: readonly ExerciseWay[];
+  /** For the harm of the first failing check. A suspect could not be told apart from others. */
+  readonly role: 'guilty' | 'suspect' | 'harmless';
+}
+
+export interface LocatedRemark extends Located {
+  /** A `RemarkCode`. */
+  readonly code?: string;
+  readonly text: string;
+}
+
+export interface BoundClient extends Located {
+  /** What it may list and watch, as a noun phrase. */
+  readonly reads: string;
+  /** The annotation that declares what it does. */
+  readonly declaration: string;
+}
+
+/** Why a harm that was found is no proof. */
+export type Doubt =
+  | { readonly kind: 'bound'; readonly clients: readonly BoundClient[] }
+  | { readonly kind: 'nodes' | 'selector' | 'baseline' };
+
+/** Each changed file is in exactly one list. One that is judged only in part is `unjudged`. */
+export interface FileAccount {
+  readonly judged: readonly string[];
+  readonly withoutEffect: readonly string[];
+  readonly unjudged: readonly string[];
+  /** By the user's choice of clusters and paths. */
+  readonly leftOut: readonly string[];
+  readonly docsAndCode: number;
+}
+
+export interface ProposalReport {
+  /** The clusters that these runs stand for, if the repository names any. */
+  readonly clusters?: readonly string[];
+  /** The reports of its other clusters. None has a worse verdict. */
+  readonly others?: readonly CheckReport[];
+  readonly files?: FileAccount;
+  readonly changes: readonly JudgedChange[];
+  readonly unjudged: readonly LocatedRemark[];
+  /** What changed and could not be imported. */
+  readonly unread: readonly LocatedRemark[];
+  readonly assumptions: readonly string[];
+  readonly cautions: readonly string[];
+  /** The harms that `cautions` describes for this cluster. */
+  readonly tolerated?: readonly ToleratedHarm[];
+  readonly doubt?: Doubt;
+  /** The API clients that get 429 only after the change. */
+  readonly rejected: readonly string[];
+  readonly nodes: number;
+  readonly hasAssumedNodes: boolean;
+  /** The paired runs of the standard load; 0 if nothing was simulated. */
+  readonly seeds: number;
+  /** The combinations of changes that were run again to find the harmful ones. */
+  readonly reruns: number;
+}

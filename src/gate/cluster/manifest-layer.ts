@@ -1,0 +1,61 @@
+/** Imports manifests as a layer: only what they state, without the defaults of a scenario. */
+import {
+  at,
+  Collector,
+  compact,
+  type Diagnostic,
+  importCollected,
+  type JsonMap,
+  mapOf,
+  pathKey,
+  type Rejection,
+  setNameOf,
+  textOf,
+} from '../../import/index.ts';
+import type { Manifest } from '../proposal/manifests.ts';
+import { itemsAt, withKubernetes } from './merge.ts';
+
+export interface Layer {
+  /** The fields `etcd` and `kubernetes`. */
+  readonly fields: JsonMap;
+  /** `kubelet` and `kubeProxy`, which also apply to the nodes of a lower layer. */
+  readonly nodeSettings: JsonMap;
+  /** Keys of the workloads that leave their replicas to an autoscaler. */
+  readonly unscaled: ReadonlySet<string>;
+  /** The kinds of which the scenario has every object. */
+  readonly usedKinds: readonly string[];
+  readonly rejections: readonly Rejection[];
+  readonly notes: readonly Diagnostic[];
+}
+
+/** A set that stands for all objects of a kind must not replace the cluster's set of that kind. */
+function withOwnName(set: JsonMap): JsonMap {
+  const [kind, name] = [textOf(set.kind), textOf(set.name)];
+  const isMerged = kind === 'CustomResource' || name === setNameOf(kind);
+  return isMerged ? { ...set, name: `manifest-${name}` } : set;
+}
+
+export function layerOf(objects: readonly Manifest[]): Layer {
+  const collector = new Collector();
+  for (const { value, place } of objects) collector.object(value, place);
+  const options = { name: 'manifests', description: '', partial: false, isDataOnly: true };
+  const { value, kinds, notes } = importCollected(collector, options);
+  const scenario = mapOf(value);
+  const { members, ...etcd } = mapOf(scenario.etcd);
+  // Without any sign of the control plane, the import assumes one member.
+  const hasMembers = members !== 1 || at(scenario, 'kubernetes', 'controlPlane') !== undefined;
+  const sets = itemsAt(scenario, 'objects').map(withOwnName);
+  const { kubernetes } = withKubernetes(scenario, compact({ objects: sets }));
+  const { kubelet, kubeProxy } = collector.configuration;
+  const unscaled = objects
+    .filter((one) => at(one.value, 'spec', 'replicas') === undefined)
+    .map(({ kind, namespace, name }) => pathKey(kind, namespace, name));
+  return {
+    fields: compact({ etcd: hasMembers ? scenario.etcd : etcd, kubernetes }),
+    nodeSettings: compact({ kubelet, kubeProxy }),
+    unscaled: new Set(unscaled),
+    usedKinds: kinds.filter(({ used, read }) => used >= read).map(({ kind }) => kind),
+    rejections: collector.tally.rejections,
+    notes,
+  };
+}

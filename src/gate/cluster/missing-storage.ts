@@ -1,0 +1,37 @@
+/** Finds the storage that manifests use, and that is defined somewhere else. */
+import { at, type JsonMap, listOf, textOf } from '../../import/index.ts';
+import type { Layer } from './manifest-layer.ts';
+import { itemsAt, setKey } from './merge.ts';
+
+const DEFAULT_CLASS = 'standard';
+
+/**
+ * The StorageClasses that the manifests need and nothing defines. Once any class is known, another
+ * name is a mistake, and only the default class is assumed.
+ */
+export function missingClasses({ fields }: Layer, scenario: JsonMap): string[] {
+  const known = itemsAt(scenario, 'objects').flatMap(({ kind, name }) =>
+    kind === 'StorageClass' ? textOf(name) : [],
+  );
+  const asked = itemsAt(fields, 'objects')
+    .flatMap((set) => (set.kind === 'PersistentVolumeClaim' ? [set] : listOf(set.claims)))
+    .map((claim) => textOf(at(claim, 'storageClass'), DEFAULT_CLASS));
+  const isAssumed = (name: string): boolean =>
+    known.length === 0 || (name === DEFAULT_CLASS && !known.includes(name));
+  return [...new Set(asked)].filter(isAssumed);
+}
+
+/** The claims that the baseline mounts and lacks. It runs today, so they exist. */
+export function missingClaims({ fields }: Layer, scenario: JsonMap): JsonMap[] {
+  const sets = itemsAt(fields, 'objects');
+  const known = new Set([...sets, ...itemsAt(scenario, 'objects')].map(setKey));
+  const claims = sets.flatMap(({ namespace = 'default', template }) =>
+    listOf(at(template, 'spec', 'volumes')).flatMap((volume) => {
+      const name = at(volume, 'persistentVolumeClaim', 'claimName');
+      return name
+        ? { kind: 'PersistentVolumeClaim', name, namespace, accessMode: 'ReadWriteMany' }
+        : [];
+    }),
+  );
+  return claims.filter((claim) => known.size < known.add(setKey(claim)).size);
+}

@@ -1,0 +1,39 @@
+/** Reads and compares the object sets of scenarios that are given as data. */
+
+import { type JsonMap, numberOf, textOf } from '../../import/index.ts';
+import { WITH_PODS } from '../../scenario/index.ts';
+import { itemsAt, setKey } from './merge.ts';
+
+export interface SetChange {
+  readonly before?: JsonMap;
+  readonly after?: JsonMap;
+}
+
+/** The standard load creates about as many. */
+export const FEW_PODS = 100;
+
+export const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
+export const hasPods = (set: JsonMap): boolean => WITH_PODS.includes(kindOf(set));
+
+export function setsOf(scenario: JsonMap): Map<string, JsonMap> {
+  return new Map(itemsAt(scenario, 'objects').map((set) => [setKey(set), set]));
+}
+
+/** The most pods that a set runs at a time. */
+export function podsOf(set: JsonMap | undefined, nodes: number): number {
+  if (set === undefined || !hasPods(set)) return 0;
+  const each = kindOf(set) === 'DaemonSet' ? nodes : numberOf(set.parallelism ?? set.replicas, 1);
+  return numberOf(set.copies, 1) * each;
+}
+
+/** A Job runs once, so a small one is part of applying a change, not of the cluster after it. */
+export const isSmallJob = (set: JsonMap): boolean =>
+  kindOf(set) === 'Job' && podsOf(set, 0) <= FEW_PODS;
+
+/** The sets that differ in any way, even in size. */
+export function changedSets(before: JsonMap, after: JsonMap): SetChange[] {
+  const [earlier, now] = [before, after].map(setsOf);
+  return [...new Set([...now.keys(), ...earlier.keys()])]
+    .map((key) => ({ before: earlier.get(key), after: now.get(key) }))
+    .filter((one) => JSON.stringify(one.before) !== JSON.stringify(one.after));
+}

@@ -1,0 +1,122 @@
+/** Builds API calls that match the webhooks and FlowSchemas of a change. */
+import { resourceInfos } from '../../../spec/objects/index.ts';
+import { compact, type JsonMap, keyOf, textList, textOf } from '../../import/index.ts';
+import { itemsAt } from '../cluster/merge.ts';
+import { writesOf } from '../proposal/effects.ts';
+
+export interface MatchingCalls {
+  readonly kind: 'webhook' | 'FlowSchema';
+  readonly name: string;
+  readonly loads: readonly JsonMap[];
+  /** The priority levels of a FlowSchema. */
+  readonly levels?: readonly string[];
+  /** The rest describes a webhook. */
+  readonly writes?: string;
+  readonly failsClosed?: boolean;
+  readonly hasLeases?: boolean;
+  readonly hasAssumedLatency?: boolean;
+}
+
+const RATE = '2/s';
+/** A rule with many subjects gets calls from this many. */
+const USERS_MAX = 3;
+const VERBS = ['list', 'get', 'create', 'update', 'patch', 'delete', 'watch'];
+/** Calls on these resources start no other work. */
+const QUIET = ['configmaps', 'secrets', 'customresources'];
+
+function resourceOf(rule: JsonMap): string {
+  const given = textList(rule.resources);
+  const isAny = given.length === 0 || given.includes('*');
+  return QUIET.find((name) => isAny || given.includes(name)) ?? given[0];
+}
+
+function requestsOf(verb: string, resource: string): JsonMap {
+  const isNamespaced = resourceInfos.some((info) => info.name === resource && info.namespaced);
+  const scope = isNamespaced && (verb === 'list' || verb === 'watch') ? 'namespace' : undefined;
+  return compact({
+    verb,
+    resource,
+    scope,
+    ...(verb === 'watch' ? { clients: 1 } : { rate: RATE }),
+  });
+}
+
+function webhookCalls(webhook: JsonMap): MatchingCalls {
+  const name = textOf(webhook.name);
+  const [given, resources] = [textList(webhook.verbs), textList(webhook.resources)];
+  const has = (verb: string): boolean =>
+    given.length === 0 || given.includes('*') || given.includes(verb);
+  const verb = ['create', 'update', 'delete'].find(has) ?? 'create';
+  const isAny = resources.length === 0 || resources.includes('*');
+  return {
+    kind: 'webhook',
+    name,
+    loads: [{ name: `webhook-${name}`, requests: requestsOf(verb, resourceOf(webhook)) }],
+    writes: writesOf(webhook),
+    failsClosed: webhook.failurePolicy !== 'Ignore',
+    hasLeases: has('update') && (isAny || resources.includes('leases')),
+    hasAssumedLatency: webhook.latency === undefined,
+  };
+}
+
+/** A user in a group. A load cannot join the groups of an identity provider. */
+function memberOf(group: string): string[] {
+  const [, namespace = 'wavetank'] = /^system:serviceaccounts:(.+)/.exec(group) ?? [];
+  if (group.startsWith('system:serviceaccounts'))
+    return [`system:serviceaccount:${namespace}:caller`];
+  if (group === 'system:nodes') return ['system:node:caller'];
+  return group === '*' || group === 'system:authenticated' ? ['caller'] : [];
+}
+
+function schemaCalls(name: string, rules: readonly JsonMap[]): MatchingCalls {
+  const loads = rules.flatMap((rule) => {
+    const named = textList(rule.users).map((user) => (user === '*' ? 'caller' : user));
+    const verbs = textList(rule.verbs);
+    const verb = VERBS.find((one) => verbs.includes(one)) ?? VERBS[0];
+    return [...named, ...textList(rule.groups).flatMap(memberOf)]
+      .slice(0, USERS_MAX)
+      .map((user) => ({ user, requests: requestsOf(verb, resourceOf(rule)) }));
+  });
+  const distinct = [...new Map(loads.map((load) => [keyOf(load), load])).values()];
+  return {
+    kind: 'FlowSchema',
+    name,
+    levels: rules.map(({ priorityLevel }) => textOf(priorityLevel)),
+    loads: distinct.map((load, i) => ({
+      name: `flow-${name}${i === 0 ? '' : `-${i + 1}`}`,
+      ...load,
+    })),
+  };
+}
+
+/** The names of the items of a list that differ, or that only one side has. */
+function changedNames(before: readonly JsonMap[], after: readonly JsonMap[]): string[] {
+  const keyIn = (items: readonly JsonMap[], name: string): string =>
+    keyOf(items.filter((item) => item.name === name));
+  const names = new Set([...after, ...before].map(({ name }) => textOf(name)));
+  return [...names].filter((name) => keyIn(before, name) !== keyIn(after, name));
+}
+
+export function changedRules(before: JsonMap, after: JsonMap): MatchingCalls[] {
+  const both = (list: string): [JsonMap[], JsonMap[]] => [
+    itemsAt(before, 'kubeAPIServer', list),
+    itemsAt(after, 'kubeAPIServer', list),
+  ];
+  const [webhooks, schemas, levels] = ['webhooks', 'flowSchemas', 'priorityLevels'].map((list) =>
+    changedNames(...both(list)),
+  );
+  const rules = both('flowSchemas').reverse().flat();
+  const ofLevels = rules.filter(({ priorityLevel }) => levels.includes(textOf(priorityLevel)));
+  const names = new Set([...schemas, ...ofLevels.map(({ name }) => textOf(name))]);
+  return [
+    ...both('webhooks')[1]
+      .filter(({ name, kind }) => webhooks.includes(textOf(name)) && kind !== 'conversion')
+      .map(webhookCalls),
+    ...[...names].map((name) =>
+      schemaCalls(
+        name,
+        rules.filter((rule) => rule.name === name),
+      ),
+    ),
+  ];
+}

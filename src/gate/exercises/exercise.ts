@@ -1,0 +1,96 @@
+/** One way to try a change, and the parts that several exercises share. */
+
+import { type JsonMap, listOf, textOf } from '../../import/index.ts';
+import { parseUnit, type Scenario } from '../../scenario/index.ts';
+import { workersOf } from '../cluster/cluster.ts';
+import { itemsAt, layered, withKubernetes } from '../cluster/merge.ts';
+import type { MatchingCalls } from './calls.ts';
+import type { BudgetDrain } from './drains.ts';
+
+export interface AppliedWorkload {
+  readonly key: string;
+  /** Its namespace and name. */
+  readonly path: string;
+  /** How long its Pending pods may wait for its other pods to make room. */
+  readonly turnSeconds: number;
+  /** The name of the load that applies it. */
+  readonly load: string;
+  /** The key of the changed ResourceQuota that covers it. */
+  readonly quota?: string;
+  /** Only its replicas change, so its pods are not replaced. */
+  readonly isScaled: boolean;
+}
+
+export interface Exercise {
+  /**
+   * - `steady`: the cluster after the change, with only its own traffic.
+   * - `standard`: the cluster's own load and one fixed load.
+   * - `rollout`: the change is applied to the running baseline.
+   * - `outage`, `refusal`: the changed webhooks do not respond, or refuse connections.
+   * - `crash`, `stall`: the leaders' host crashes, or the disks of etcd stall.
+   */
+  readonly kind: 'steady' | 'standard' | 'rollout' | 'outage' | 'refusal' | 'crash' | 'stall';
+  /** Adds the exercise to one side's scenario. */
+  apply(scenario: JsonMap): JsonMap;
+  readonly workloads: readonly AppliedWorkload[];
+  readonly drains?: readonly BudgetDrain[];
+  /** The webhooks and FlowSchemas that get calls, or the webhooks that fail. */
+  readonly rules: readonly MatchingCalls[];
+  /** Shorter runs that come first. One that decides takes the place of the exercise. */
+  readonly previews?: readonly Preview[];
+}
+
+export interface Preview {
+  readonly exercise: Exercise;
+  /** When a pass decides. 'finished' means that all its steps have finished. */
+  readonly passDecides: 'always' | 'finished' | 'never';
+}
+
+/** Knows the settings that go on top of a proposal's scenarios. */
+export interface ScenarioSource {
+  /**
+   * Parses a scenario that is given as data, and throws if it is invalid. `isOwnRun` is false for a
+   * run that replaces the user's times, loads, faults and thresholds.
+   */
+  read(value: JsonMap, isOwnRun?: boolean): Scenario;
+  /** Whether `read` sets times, loads, faults or thresholds. */
+  readonly setsOwnRun?: boolean;
+  /** Whether `read` sets anything else. */
+  readonly setsCluster?: boolean;
+}
+
+export const NAMESPACE = 'wavetank';
+export const WARMUP_SECONDS = 2;
+
+export function secondsOf(value: JsonMap[string]): number | undefined {
+  const parsed = parseUnit('duration', textOf(value));
+  return 'value' in parsed ? parsed.value / 1e9 : undefined;
+}
+
+/** Small pods, which tolerate the taints that all of the baseline's workers have. */
+export function templateFor(baseline: JsonMap): JsonMap {
+  const isTainted = workersOf(baseline).every(({ taints }) => listOf(taints).length > 0);
+  const tolerations = isTainted ? [{ operator: 'Exists', effect: 'NoSchedule' }] : [];
+  return { cpu: '10m', memory: '16Mi', tolerations };
+}
+
+/** The steady part of the standard load, from which the database is forecast. */
+export function churnOf(template: JsonMap): JsonMap {
+  const churn = { pods: '1/s', replicas: 2, lifetime: '10s', namespaces: 1, template };
+  return { name: 'standard-churn', churn };
+}
+
+/** A short run without the faults and limits of the user, whose times belong to another run. */
+export function shortRun(
+  scenario: JsonMap,
+  seconds: number,
+  more: JsonMap,
+  warmup = WARMUP_SECONDS,
+): JsonMap {
+  const { faults: _, randomFaults: __, thresholds: ___, slos: ____, ...rest } = scenario;
+  const load = itemsAt(scenario, 'load').filter((one) =>
+    ['churn', 'requests', 'rollouts', 'watches'].some((kind) => kind in one && !('after' in one)),
+  );
+  const times = { warmup: `${warmup}s`, horizon: `${warmup + seconds}s` };
+  return layered(withKubernetes(rest, { load }), { ...times, ...more });
+}

@@ -1,0 +1,74 @@
+/** Finds how far the difference of two scenarios can reach beyond the objects that differ. */
+import { at, type JsonMap, keyOf, listOf, mapOf, numberOf } from '../../import/index.ts';
+import { nodesOf } from '../cluster/cluster.ts';
+import { withKubernetes } from '../cluster/merge.ts';
+import {
+  changedSets,
+  FEW_PODS,
+  isSmallJob,
+  kindOf,
+  podsOf,
+  type SetChange,
+} from '../cluster/sets.ts';
+import { signatureOf } from '../proposal/effects.ts';
+import { ROLLING } from '../proposal/manifests.ts';
+
+/**
+ * - `images`: the cluster is the same once its pods are replaced.
+ * - `workloads`: a few pods differ, too few to slow down other work.
+ * - `growth`: many pods are added.
+ * - `cluster`: anything else.
+ */
+export type ChangeExtent = 'images' | 'workloads' | 'growth' | 'cluster';
+
+/** A template of manifests has only these. Other fields can make a pod exit or restart. */
+const PLAIN_FIELDS = ['labels', 'spec', 'size'];
+
+function withoutImages(set: JsonMap = {}): string {
+  const spec = mapOf(at(set, 'template', 'spec'));
+  const [containers, initContainers] = [spec.containers, spec.initContainers].map((list) =>
+    listOf(list).map((one) => ({ ...mapOf(one), image: '' })),
+  );
+  const template = { ...mapOf(set.template), spec: { ...spec, containers, initContainers } };
+  return signatureOf({ ...set, template });
+}
+
+/** What a workload imposes on the pods of others, or on the control plane, while it runs. */
+function imposed(set: JsonMap = {}): string {
+  const template = mapOf(set.template);
+  const others = Object.entries(template).filter(([key]) => !PLAIN_FIELDS.includes(key));
+  const rules = ['podAffinity', 'podAntiAffinity'].map((key) => [
+    key,
+    at(template, 'spec', 'affinity', key),
+  ]);
+  return keyOf(Object.fromEntries([...others, ...rules]));
+}
+
+function isLocal({ before, after }: SetChange): boolean {
+  const kind = kindOf(after ?? before ?? {});
+  if (kind === 'Job') return after === undefined || isSmallJob(after);
+  if (kind === 'Service') return numberOf(after?.copies, 1) === 1;
+  return ROLLING.includes(kind) && (after === undefined || imposed(before) === imposed(after));
+}
+
+/** Whether anything but the lists of these names differs. */
+export function differsBeyond(lists: readonly string[], before: JsonMap, after: JsonMap): boolean {
+  const empty = Object.fromEntries(lists.map((name) => [name, []]));
+  return keyOf(withKubernetes(before, empty)) !== keyOf(withKubernetes(after, empty));
+}
+
+export function reachOf(before: JsonMap, after: JsonMap): ChangeExtent {
+  const changed = changedSets(before, after).filter(
+    (one) => !one.after?.template || withoutImages(one.before) !== withoutImages(one.after),
+  );
+  const nodes = nodesOf(after);
+  const added = changed.reduce(
+    (sum, one) => sum + Math.max(0, podsOf(one.after, nodes) - podsOf(one.before, nodes)),
+    0,
+  );
+  // One more DaemonSet is few, too.
+  if (added > FEW_PODS + nodes) return 'growth';
+  const isFew = changed.length <= FEW_PODS && changed.every(isLocal);
+  if (!isFew || differsBeyond(['objects'], before, after)) return 'cluster';
+  return changed.length > 0 ? 'workloads' : 'images';
+}

@@ -1,0 +1,77 @@
+/** Describes harm that the runs show and that does not count against the change. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { LOST_SHARE_MAX } from '../../analyze/index.ts';
+import {
+  type CheckedChange,
+  changeText,
+  counted,
+  formatShare,
+  healthClause,
+} from '../../output/index.ts';
+import { CIRCUMSTANCES } from '../answer/circumstances.ts';
+import type { ToleratedHarm } from '../answer/proposal-report.ts';
+import type { ChangeComparison } from './comparisons.ts';
+import { failsHost } from './exercise-checks.ts';
+
+/** Two elections with the same settings can differ by nearly this much. */
+const CHANCE = { factor: 1.5, seconds: 2 };
+
+const REASONS: Readonly<Record<ToleratedHarm['reason'], string>> = {
+  shared: 'With and without the change',
+  occasional: 'In some runs only',
+  'no-spare': 'No host is spare',
+  'within-limit': 'Slower, but within the limit',
+};
+
+/** Undefined unless both sides have the harm. */
+function sharedClause(change: CheckedChange, { trial }: ChangeComparison): string | undefined {
+  const { facts, before, after } = change;
+  if (!before || !after) return undefined;
+  if (facts?.kind === 'health' && facts.measure !== 'spare') {
+    const { signal, tolerance } = facts;
+    // A crash degrades every cluster, so only an outage is news.
+    const time = trial.exercise.kind === 'crash' ? signal.outage : signal;
+    const isLong = (time?.durationNs ?? 0) > tolerance.absolute * NS_PER_S;
+    return isLong && !(failsHost(trial.exercise) && signal.kind === 'endpoints')
+      ? healthClause(signal)
+      : undefined;
+  }
+  if (facts?.kind === 'work' && facts.lostKind && Math.min(before, after) > LOST_SHARE_MAX)
+    return `the share of ${facts.name} is ${formatShare(after)}`;
+  if (facts?.kind !== 'headroom') return undefined;
+  if (facts.of === 'pending') return `${counted(Math.ceil(after), 'pod')} can run on no node`;
+  const isBeyond = (value: number): boolean =>
+    facts.of === 'etcd' ? value < facts.limit : value > facts.limit;
+  const text = changeText(change);
+  return [before, after].every(isBeyond) ? `the ${text.name} is ${text.after}` : undefined;
+}
+
+function isSlower({ before, after }: CheckedChange): boolean {
+  return (after ?? 0) > CHANCE.factor * (before ?? 0) + CHANCE.seconds;
+}
+
+/** At most one for each reason and exercise, because one harm shows in many checks. */
+export function toleratedHarms(comparison: ChangeComparison): ToleratedHarm[] {
+  const { trial, changes, occasional = [], foreseen = [] } = comparison;
+  const passed = changes.filter(({ verdict }) => verdict === 'pass');
+  const slower =
+    failsHost(trial.exercise) && passed.length === changes.length ? passed.filter(isSlower) : [];
+  const sorts = [
+    ['shared', passed.filter((one) => sharedClause(one, comparison))],
+    ['occasional', occasional],
+    ['no-spare', foreseen],
+    ['within-limit', slower],
+  ] as const;
+  return sorts.flatMap(([reason, [change]]) =>
+    change ? { reason, exercise: trial.exercise.kind, change } : [],
+  );
+}
+
+export function cautionsOf(comparison: ChangeComparison): string[] {
+  return toleratedHarms(comparison).map(({ reason, exercise, change }) => {
+    const when = CIRCUMSTANCES[`exercise=${exercise}`];
+    const clause =
+      reason === 'shared' ? sharedClause(change, comparison) : changeText(change).clause;
+    return `${REASONS[reason]}: ${when ? `${when}, ` : ''}${clause}.`;
+  });
+}

@@ -1,0 +1,112 @@
+/** Runs one exercise on the baseline and on a version of the change, and checks the difference. */
+import { summarize } from '../../analyze/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import type { Exercise, ScenarioSource } from '../exercises/exercise.ts';
+import type { ManifestClient } from '../proposal/clients.ts';
+import type { ManifestChange, Proposal } from '../proposal/types.ts';
+import type { GateOptions } from './baseline.ts';
+import {
+  checkExercise,
+  comparesFigures,
+  type ExerciseChecks,
+  failsHost,
+} from './exercise-checks.ts';
+import { ABOUT, type SimulatedSide } from './side-checks.ts';
+
+export interface ChangeStudy extends ScenarioSource {
+  /** It must not simulate a run twice: the baseline is asked for often. */
+  simulate(scenarios: readonly Scenario[], label: string): Promise<RunResult[][]>;
+}
+
+/** One version of the change, under one exercise. */
+export interface ComparisonPlan {
+  readonly exercise: Exercise;
+  readonly applied: readonly ManifestChange[];
+  readonly bounded: readonly ManifestClient[];
+  readonly seeds: number;
+}
+
+export interface ChangeComparison extends ExerciseChecks {
+  readonly trial: ComparisonPlan;
+  /** Absent if the change shows no harm at all, so that the baseline did not have to run. */
+  readonly before?: SimulatedSide;
+  readonly after: SimulatedSide;
+}
+
+function showsNoHarm({ thresholds, inherited, changes }: ExerciseChecks): boolean {
+  return (
+    inherited.length === 0 &&
+    thresholds.every(({ threshold }) => threshold.verdict === 'pass') &&
+    changes.every(({ after }) => after === 0)
+  );
+}
+
+export class Comparisons {
+  readonly #proposal: Proposal;
+  readonly #study: ChangeStudy;
+  readonly #options: GateOptions;
+
+  constructor(proposal: Proposal, study: ChangeStudy, options: GateOptions) {
+    this.#proposal = proposal;
+    this.#study = study;
+    this.#options = options;
+  }
+
+  async of(trial: ComparisonPlan): Promise<ChangeComparison> {
+    const { exercise, applied } = trial;
+    if (!comparesFigures(exercise) && !failsHost(exercise)) {
+      const alone = await this.alone(trial);
+      if (alone !== undefined) return alone;
+    }
+    const [before, after] = await this.#sides(trial, [[], applied]);
+    return { ...checkExercise(exercise, before, after, this.#options), trial, before, after };
+  }
+
+  /** Runs only the change. Undefined if it shows harm, which the baseline may have too. */
+  async alone(trial: ComparisonPlan): Promise<ChangeComparison | undefined> {
+    const [after] = await this.#sides(trial, [trial.applied]);
+    const checks = checkExercise(trial.exercise, after, after, this.#options);
+    if (!showsNoHarm(checks)) return undefined;
+    const work = checks.changes.filter(({ facts }) => facts?.kind === 'work');
+    return { ...checks, changes: work.map((one) => ({ ...one, before: null })), trial, after };
+  }
+
+  async #sides(
+    { exercise, bounded, seeds }: ComparisonPlan,
+    versions: readonly ComparisonPlan['applied'][],
+  ): Promise<SimulatedSide[]> {
+    const values = versions.map((changes) => ({
+      ...exercise.apply(this.#proposal.scenarioWith(changes, bounded)),
+      replications: seeds,
+    }));
+    const scenarios = values.map((value) => this.#study.read(value, exercise.kind === 'standard'));
+    const all = await this.#study.simulate(scenarios, `gate, ${exercise.kind}`);
+    const axes: SimulatedSide['axes'] = comparesFigures(exercise)
+      ? {}
+      : { exercise: exercise.kind };
+    return scenarios.map((scenario, i) => {
+      const runs = all[i].map((run) => ({ ...run, point: 0 }));
+      const [point] = summarize(runs, [{ scenario, axes }], ABOUT).points;
+      return { axes, scenario, runs, point };
+    });
+  }
+}
+
+export function checksOf({
+  thresholds,
+  changes,
+}: ChangeComparison): { name: string; verdict: string }[] {
+  return [
+    ...thresholds.map(({ threshold: { metric, expect, verdict } }) => ({
+      name: `${metric} ${expect}`,
+      verdict,
+    })),
+    ...changes.map(({ text, verdict }) => ({ name: text, verdict })),
+  ];
+}
+
+export const fails = (comparison: ChangeComparison): boolean =>
+  checksOf(comparison).some(({ verdict }) => verdict === 'fail');
+export const passes = (comparison: ChangeComparison): boolean =>
+  checksOf(comparison).every(({ verdict }) => verdict === 'pass');

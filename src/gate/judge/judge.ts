@@ -1,0 +1,304 @@
+/** Judges a proposed change: exercises it on both sides, and finds the objects that do harm. */
+import { pendingPods } from '../../analyze/index.ts';
+import type { CheckedChange } from '../../output/index.ts';
+import { drainSteps, totalNodes } from '../../scenario/index.ts';
+import { type Blame, blame } from '../../trial/index.ts';
+import type { CheckReport } from '../answer/ci.ts';
+import type { Doubt } from '../answer/proposal-report.ts';
+import type { Exercise, Preview } from '../exercises/exercise.ts';
+import { exercisesOf } from '../exercises/selection.ts';
+import type { ManifestChange, Proposal } from '../proposal/types.ts';
+import type { GateOptions } from './baseline.ts';
+import {
+  type ChangeComparison,
+  type ChangeStudy,
+  type ComparisonPlan,
+  Comparisons,
+  checksOf,
+  fails,
+  passes,
+} from './comparisons.ts';
+import { comparesFigures, failsHost } from './exercise-checks.ts';
+import { boundClient, isAmong, nodesIn, proposalReport, stepSeconds, summaryOf } from './report.ts';
+import type { SimulatedSide } from './side-checks.ts';
+
+export type { ChangeStudy } from './comparisons.ts';
+
+export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'tolerances'> {
+  /** The paired runs of each exercise. By default they are added until the result is clear. */
+  readonly seeds?: number;
+}
+
+export interface JudgedProposal {
+  readonly report: CheckReport;
+  /** The runs of the standard load, or of the steady cluster; absent if nothing was simulated. */
+  readonly standard?: { readonly before: SimulatedSide; readonly after: SimulatedSide };
+}
+
+/** In a larger cluster, one run has enough samples, and takes long. */
+const SMALL_NODES_MAX = 100;
+const SEEDS = { few: 3, most: 10 };
+/** A mean of thousands of samples does not grow this much by chance. */
+const CLEAR_FACTOR = 1.5;
+const RERUNS_MAX = 12;
+
+/** The result of one exercise, and the reason if its harm is no proof. */
+type Finding = [ChangeComparison, Doubt?];
+type Accused = Pick<Blame<ManifestChange>, 'guilty' | 'undecided'>;
+type Guilt = Map<ManifestChange, 'guilty' | 'suspect'>;
+
+const isProof = ([comparison, doubt]: Finding): boolean => fails(comparison) && !doubt;
+
+/** Whether another run of a large cluster could differ: only a latency fails, and not by far. */
+function mayBeChance({ changes, inherited }: ChangeComparison): boolean {
+  const failed = changes.filter(({ verdict }) => verdict === 'fail');
+  if (failed.length === 0) return inherited.length === 0;
+  return failed.every(
+    ({ facts, before, after }) =>
+      facts?.kind === 'figure' &&
+      (facts.statistic !== 'mean' || (after ?? 0) < CLEAR_FACTOR * (before ?? Infinity)),
+  );
+}
+
+/** The harm that is no proof becomes inconclusive. */
+function doubted(comparison: ChangeComparison): ChangeComparison {
+  const open = <T extends { verdict: string }>(check: T): T =>
+    check.verdict === 'fail' ? { ...check, verdict: 'inconclusive' } : check;
+  const { thresholds, changes } = comparison;
+  return {
+    ...comparison,
+    thresholds: thresholds.map((one) => ({ ...one, threshold: open(one.threshold) })),
+    changes: changes.map(open),
+  };
+}
+
+/** The requests of the pods are known without a run, so this is never chance. */
+const overfillsNodes = ({ facts, verdict }: CheckedChange): boolean =>
+  verdict === 'fail' && facts?.kind === 'headroom' && 'quota' in facts && facts.quota === '';
+
+/** Harm after which nobody needs to know what else a change does. */
+function isSevere(change: CheckedChange): boolean {
+  const { facts, verdict } = change;
+  if (verdict !== 'fail') return false;
+  if (facts?.kind === 'headroom') return facts.of === 'pending' || overfillsNodes(change);
+  return facts?.kind === 'health' ? facts.measure === 'outage' : facts?.kind === 'work';
+}
+
+function hasFinished({ trial, after }: ChangeComparison): boolean {
+  const steps = [
+    ...trial.exercise.workloads.map(({ load }) => load),
+    ...drainSteps(after.scenario).keys(),
+  ];
+  return steps.every((step) => stepSeconds(step, after) !== undefined);
+}
+
+function lacksRoom({ before, after, changes }: ChangeComparison): boolean {
+  if (before === undefined) return false;
+  const preempted = (after.point.pods?.victims ?? 0) > (before.point.pods?.victims ?? 0);
+  return (
+    preempted ||
+    changes.some(overfillsNodes) ||
+    pendingPods(after.point) > pendingPods(before.point)
+  );
+}
+
+class Judge {
+  reruns = 0;
+  readonly #proposal: Proposal;
+  readonly #comparisons: Comparisons;
+  readonly #study: ChangeStudy;
+  readonly #seeds: number | undefined;
+
+  constructor(proposal: Proposal, study: ChangeStudy, options: ChangeOptions) {
+    this.#proposal = proposal;
+    this.#study = study;
+    this.#comparisons = new Comparisons(proposal, study, options);
+    this.#seeds = options.seeds;
+  }
+
+  /** Undefined if the shorter run does not decide. */
+  async #previewed(
+    { exercise, passDecides }: Preview,
+    applied: readonly ManifestChange[],
+  ): Promise<ChangeComparison | undefined> {
+    const trial = { exercise, applied, bounded: [], seeds: this.#seeds ?? 1 };
+    if (!comparesFigures(exercise)) {
+      const found = await this.#comparisons.alone(trial);
+      return found && (passDecides === 'always' || hasFinished(found)) ? found : undefined;
+    }
+    const found = await this.#comparisons.of(trial);
+    if (found.changes.some(overfillsNodes)) {
+      // The rest of so short a run shows only how the scheduler starts on the Pending pods.
+      const changes = found.changes.filter(overfillsNodes);
+      return { ...found, thresholds: [], changes };
+    }
+    return passDecides === 'always' && passes(found) && found.inherited.length === 0
+      ? found
+      : undefined;
+  }
+
+  /** Adds time and paired runs while a result may be chance. After a failure, it adds no runs. */
+  async #settled(
+    trial: Omit<ComparisonPlan, 'seeds'>,
+    isDecided: boolean,
+  ): Promise<ChangeComparison> {
+    const { exercise, applied } = trial;
+    for (const preview of exercise.previews ?? []) {
+      const found = await this.#previewed(preview, applied);
+      if (found !== undefined) return found;
+    }
+    const withSeeds = (seeds: number): Promise<ChangeComparison> =>
+      this.#comparisons.of({ ...trial, seeds });
+    if (this.#seeds !== undefined) return withSeeds(this.#seeds);
+    const own = this.#study.read(this.#proposal.scenarioWith([]));
+    const isSmall = totalNodes(own.kubernetes?.nodeGroups ?? []) <= SMALL_NODES_MAX;
+    // With few nodes, chance decides whether a stall delays a heartbeat for long enough.
+    const first = ['standard', 'stall'].includes(exercise.kind) && isSmall ? SEEDS.few : 1;
+    const hasThresholds = exercise.kind === 'standard' && own.thresholds.length > 0;
+    let found = await withSeeds(Math.max(first, hasThresholds ? own.replications : 1));
+    if (passes(found) || (isDecided && !failsHost(exercise))) return found;
+    if (found.trial.seeds < SEEDS.few && (isSmall || mayBeChance(found) || failsHost(exercise)))
+      found = await withSeeds(SEEDS.few);
+    const isOpen = !passes(found) && !fails(found) && found.trial.seeds < SEEDS.most;
+    return isOpen && isSmall ? withSeeds(SEEDS.most) : found;
+  }
+
+  async #run(
+    exercise: Exercise,
+    applied: readonly ManifestChange[],
+    isDecided: boolean,
+  ): Promise<Finding> {
+    const { clients, nodes, selectiveWebhooks } = this.#proposal;
+    const bounded =
+      exercise.kind === 'standard' ? clients.filter((one) => one.source === 'bound') : [];
+    let found = await this.#settled({ exercise, applied, bounded }, isDecided);
+    if (!passes(found) && bounded.length > 0) {
+      const certain = await this.#settled({ exercise, applied, bounded: [] }, isDecided);
+      if (passes(certain)) {
+        const { guilty, undecided } = await this.#blame(found, bounded, (some) => ({
+          bounded: some,
+        }));
+        const named = [guilty, undecided, bounded].find(({ length }) => length > 0) ?? [];
+        return [found, { kind: 'bound', clients: named.map(boundClient) }];
+      }
+      found = certain;
+    }
+    if (!fails(found)) return [found];
+    const placesPods = comparesFigures(exercise) || exercise.kind === 'rollout';
+    if (placesPods && nodes === 'assumed' && lacksRoom(found)) return [found, { kind: 'nodes' }];
+    const covering = exercise.rules.filter(({ hasLeases }) => hasLeases);
+    const isSelective =
+      covering.length > 0 && covering.every((rule) => isAmong(rule, selectiveWebhooks));
+    return !placesPods && isSelective ? [found, { kind: 'selector' }] : [found];
+  }
+
+  /**
+   * Finds the suspects without which a failing check passes. If several cause the same harm,
+   * leaving one out does not help, so those are then tried alone.
+   */
+  async #blame<Suspect>(
+    harm: ChangeComparison,
+    suspects: readonly Suspect[],
+    trialWith: (kept: readonly Suspect[]) => Partial<ComparisonPlan>,
+  ): Promise<Blame<Suspect>> {
+    const failing = (comparison: ChangeComparison): string[] =>
+      checksOf(comparison).flatMap(({ name, verdict }) => (verdict === 'fail' ? name : []));
+    const names = failing(harm);
+    const remaining = async (kept: readonly Suspect[]): Promise<number | null> => {
+      if (kept.length === 0 || kept.length === suspects.length) return kept.length && names.length;
+      if (this.reruns >= RERUNS_MAX) return null;
+      this.reruns++;
+      const found = await this.#comparisons.of({ ...harm.trial, ...trialWith(kept), seeds: 1 });
+      return failing(found).filter((name) => names.includes(name)).length;
+    };
+    const needed = await blame(suspects, async (without) => {
+      const left = await remaining(suspects.filter((one) => !without.includes(one)));
+      return left === null ? null : left === 0;
+    });
+    if (needed.guilty.length > 0) return needed;
+    const enough = await blame(needed.undecided, async (alone) => {
+      const left = await remaining(alone);
+      return left === null ? null : left > 0;
+    });
+    return enough.guilty.length > 0 ? enough : needed;
+  }
+
+  async #guiltOf([harm, doubt]: Finding): Promise<Accused> {
+    const { applied } = harm.trial;
+    if (doubt?.kind !== 'bound') return this.#blame(harm, applied, (kept) => ({ applied: kept }));
+    const named = doubt.clients.map(({ object }) => object);
+    return { guilty: [], undecided: applied.filter(({ object }) => named.includes(object)) };
+  }
+
+  /**
+   * Runs the exercises. A change is decided once it does severe harm. The other changes go on
+   * without it, so that its harm does not hide theirs.
+   */
+  async all(): Promise<{ found: Finding[]; guilt: Guilt }> {
+    const found: Finding[] = [];
+    const blamed = new Map<Finding, Accused>();
+    const done = new Set<Exercise['kind']>();
+    let open = this.#proposal.changes;
+    const remaining = (): Exercise[] =>
+      open.length === 0
+        ? []
+        : exercisesOf(this.#proposal, this.#study, open).filter(({ kind }) => !done.has(kind));
+    let queue = remaining();
+    for (let exercise = queue.shift(); exercise; exercise = queue.shift()) {
+      const finding = await this.#run(exercise, open, found.some(isProof));
+      const [comparison, doubt] = finding;
+      found.push(finding);
+      // A steady run that lacks room says nothing about what the others do to the standard load.
+      done.add(
+        comparison.trial.exercise.kind === 'steady' && fails(comparison) ? 'steady' : exercise.kind,
+      );
+      if (!fails(comparison) && !doubt) continue;
+      const { guilty, undecided } = await this.#guiltOf(finding);
+      blamed.set(finding, { guilty, undecided });
+      if (
+        !comparison.changes.some(isSevere) ||
+        (doubt && doubt.kind !== 'nodes') ||
+        guilty.length === 0
+      )
+        continue;
+      open = open.filter((one) => !guilty.includes(one));
+      queue = remaining();
+    }
+    const guilt: Guilt = new Map();
+    for (const [finding, { guilty, undecided }] of blamed) {
+      for (const one of [...guilty, ...undecided]) guilt.set(one, guilt.get(one) ?? 'suspect');
+      if (isProof(finding) || !found.some(isProof))
+        for (const one of guilty) guilt.set(one, 'guilty');
+    }
+    return { found, guilt };
+  }
+}
+
+export async function judgeProposal(
+  proposal: Proposal,
+  study: ChangeStudy,
+  options: ChangeOptions,
+): Promise<JudgedProposal> {
+  const judge = new Judge(proposal, study, options);
+  const { found, guilt } = await judge.all();
+  const harmful = found.find(isProof) ?? found.find(([, doubt]) => doubt);
+  const all = found.map(([comparison, doubt]) => (doubt ? doubted(comparison) : comparison));
+  const inherited = all.flatMap((one) => doubted({ ...one, thresholds: one.inherited }).thresholds);
+  const doubt = harmful?.[1] ?? (inherited.length > 0 ? { kind: 'baseline' as const } : undefined);
+  const report: CheckReport = {
+    name: '',
+    thresholds: [...all.flatMap(({ thresholds }) => thresholds), ...inherited],
+    changes: all.flatMap(({ changes }) => changes),
+    durations: all.flatMap(({ durations }) => durations),
+    ...(proposal.unread.length > 0 && { uncompared: proposal.unread[0].text }),
+    ...(all.length > 0 && { summary: summaryOf(all) }),
+    proposal: {
+      ...proposalReport(proposal, study, all, guilt),
+      doubt,
+      nodes: all.length > 0 ? nodesIn(all[0]) : 0,
+      reruns: judge.reruns,
+    },
+  };
+  const { before, after } = all[0] ?? {};
+  return { report, standard: before && { before, after } };
+}

@@ -1,0 +1,33 @@
+/** Names the keys in which two values differ. A string can be a secret, so none is shown. */
+
+import { at, isMap, type Json, keyOf, listed, listOf, mapOf } from '../../import/index.ts';
+import { printable } from '../../scenario/index.ts';
+
+const STEPS_MAX = 4;
+/** Even a number below such a key is not shown. */
+const SECRET = /pass|secret|token|credential|\bpin\b|stringData/i;
+
+const isPublic = (value: Json | undefined): boolean =>
+  ['number', 'boolean', 'undefined'].includes(typeof value);
+
+function keysAt(path: readonly string[], before?: Json, after?: Json): string[] {
+  if (keyOf(before) === keyOf(after)) return [];
+  const both = [before, after].filter((one) => one !== undefined);
+  let inner: string[] = [];
+  if (both.every(isMap)) {
+    const keys = new Set(both.flatMap((one) => Object.keys(mapOf(one))));
+    inner = [...keys].flatMap((key) => keysAt([...path, key], at(before, key), at(after, key)));
+  } else if (listOf(before).length === listOf(after).length) {
+    inner = listOf(after).flatMap((item, i) => keysAt(path, listOf(before)[i], item));
+  }
+  if (inner.length > 0 || path.length === 0) return inner;
+  const name = path.slice(-STEPS_MAX).join('.');
+  const isShown = isPublic(before) && isPublic(after) && !SECRET.test(path.join('.'));
+  return [isShown ? `${name} ${before ?? 'unset'} → ${after ?? 'unset'}` : name];
+}
+
+/** Such as 'changes replicaCount 2 → 5, image.tag'; '' if no key differs. */
+export function changedKeys(before: Json | undefined, after: Json | undefined): string {
+  const keys = keysAt([], before, after);
+  return keys.length === 0 ? '' : printable(`changes ${listed(keys, 6)}`);
+}

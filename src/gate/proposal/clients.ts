@@ -1,0 +1,180 @@
+/**
+ * Finds the API clients among workloads. What a client does comes from its own annotation, or else
+ * from the preset of a known add-on, or else from all that its RBAC rules let it list and watch.
+ */
+import { resourceInfos } from '../../../spec/objects/index.ts';
+import {
+  at,
+  compact,
+  isMap,
+  type Json,
+  type JsonMap,
+  listOf,
+  numberOf,
+  simulatedResources,
+  textList,
+  textOf,
+  textsOf,
+} from '../../import/index.ts';
+import { parseManifest } from '../../scenario/index.ts';
+import { type Manifest, ROLLING } from './manifests.ts';
+
+export interface ManifestClient {
+  /** The workload, such as 'DaemonSet logging/agent'. */
+  readonly object: string;
+  readonly file: string;
+  readonly line: number;
+  readonly source: 'declared' | 'preset' | 'bound';
+  /** Its entry in `kubernetes.agents`. */
+  readonly agent: JsonMap;
+  /** For a bound: the annotation that would replace it, as an example to edit. */
+  readonly declaration: string;
+  /** Roles that it is bound to and that the manifests do not define. */
+  readonly unknownRoles: readonly string[];
+}
+
+const ANNOTATION = 'wavetank/client';
+const RESOURCES = resourceInfos.map(({ name }) => name);
+const CUSTOM = 'customresources';
+
+/** Patterns of 'KIND NAME IMAGE'. An add-on of another kind than its preset has no match. */
+const PRESETS: Readonly<Record<string, RegExp>> = {
+  argocd: /^(Deployment|StatefulSet) \S*application-controller \S*\/argocd[:@]/,
+  'cert-manager': /^Deployment \S+ \S*\/cert-manager-controller[:@]/,
+  cilium: /^DaemonSet \S+ (\S*\/)?cilium\/cilium[:@]/,
+  coredns: /^Deployment \S+ (\S*\/)?coredns[:@]/,
+  flux: /^Deployment \S+ (\S*\/)?fluxcd\/[\w-]+-controller[:@]/,
+  istiod: /^Deployment \S+ \S*istio[\w-]*\/pilot[:@]/,
+  'kube-state-metrics': /^(Deployment|StatefulSet) \S+ (\S*\/)?kube-state-metrics[:@]/,
+  prometheus: /^(Deployment|StatefulSet) \S+ (\S*\/)?prom(etheus)?\/prometheus[:@]/,
+};
+
+const reading = (resources: readonly string[]): Json[] => [{ verbs: ['list'], resources }];
+/** The default roles (plugin/pkg/auth/authorizer/rbac/bootstrappolicy). `view` omits Secrets. */
+const BUILT_IN_ROLES: ReadonlyMap<string, readonly Json[]> = new Map([
+  ['cluster-admin', reading(['*'])],
+  ['admin', reading(['*'])],
+  ['edit', reading(['*'])],
+  ['view', reading(RESOURCES.filter((name) => name !== 'secrets'))],
+  ['system:auth-delegator', []],
+  ['extension-apiserver-authentication-reader', []],
+]);
+
+function isSubject(subject: Json, binding: Manifest, namespace: string, account: string): boolean {
+  const [kind, name] = [textOf(at(subject, 'kind')), textOf(at(subject, 'name'))];
+  if (kind === 'User') return name === `system:serviceaccount:${namespace}:${account}`;
+  if (kind === 'ServiceAccount') {
+    return name === account && textOf(at(subject, 'namespace'), binding.namespace) === namespace;
+  }
+  const accounts = 'system:serviceaccounts';
+  return [accounts, `${accounts}:${namespace}`, 'system:authenticated'].includes(name);
+}
+
+/** The rules of the role that a binding refers to; undefined if that role is not known. */
+function rulesOf(binding: Manifest, rbac: readonly Manifest[]): readonly Json[] | undefined {
+  const [kind, name] = ['kind', 'name'].map((key) => textOf(at(binding.value, 'roleRef', key)));
+  const role = rbac.find(
+    (one) =>
+      one.kind === kind &&
+      one.name === name &&
+      (kind === 'ClusterRole' || one.namespace === binding.namespace),
+  );
+  if (role === undefined) return BUILT_IN_ROLES.get(name);
+  const selectors = listOf(at(role.value, 'aggregationRule', 'clusterRoleSelectors'));
+  const isAggregated = ({ kind, value }: Manifest): boolean =>
+    kind === 'ClusterRole' &&
+    selectors.some((selector) =>
+      Object.entries(textsOf(at(selector, 'matchLabels'))).every(
+        ([key, wanted]) => textOf(at(value, 'metadata', 'labels', key)) === wanted,
+      ),
+    );
+  return [role, ...rbac.filter(isAggregated)].flatMap(({ value }) => listOf(at(value, 'rules')));
+}
+
+/** One entry for each resource that the rules let it list or watch, so custom ones repeat. */
+function listable(rules: readonly Json[]): string[] {
+  return rules.flatMap((rule) => {
+    const mayList = textList(at(rule, 'verbs')).some((verb) => /^(list|watch|\*)$/.test(verb));
+    if (!mayList || listOf(at(rule, 'resourceNames')).length > 0) return [];
+    return textList(at(rule, 'resources'))
+      .filter((name) => !name.includes('/'))
+      .flatMap((name) => simulatedResources(rule, name));
+  });
+}
+
+function boundOf(bindings: readonly Manifest[], rbac: readonly Manifest[]): JsonMap {
+  const [everywhere, inNamespace] = ['ClusterRoleBinding', 'RoleBinding'].map((kind) =>
+    listable(bindings.flatMap((one) => (one.kind === kind ? (rulesOf(one, rbac) ?? []) : []))),
+  );
+  const among = (names: readonly string[]): string[] =>
+    RESOURCES.filter((name) => names.includes(name) || names.includes('*'));
+  const lists = among(everywhere);
+  const isNamespaced = (name: string): boolean =>
+    resourceInfos.some((info) => info.name === name && info.namespaced);
+  const calls = among(inNamespace)
+    .filter((name) => !lists.includes(name) && isNamespaced(name))
+    .map((resource) => ({ verb: 'watch', resource, scope: 'namespace', clients: 1 }));
+  const custom = everywhere.filter((name) => name === CUSTOM).length;
+  const crds = everywhere.includes('*') ? 'unlimited' : custom || undefined;
+  return compact({ lists, calls, crds, encoding: lists.length > 0 ? 'json' : undefined });
+}
+
+/** The fields of the annotation. As in `agents`, a single value names a preset. */
+function declaredOf({ value }: Manifest): JsonMap | undefined {
+  const text = [value, at(value, 'spec', 'template')]
+    .map((one) => at(one, 'metadata', 'annotations', ANNOTATION))
+    .find((one) => one !== undefined);
+  if (text === undefined) return undefined;
+  const parsed = parseManifest(textOf(text)).value;
+  return isMap(parsed) ? parsed : { preset: textOf(text) };
+}
+
+function presetOf({ kind, name }: Manifest, pod: Json | undefined): string | undefined {
+  const texts = listOf(at(pod, 'containers')).map(
+    (container) => `${kind} ${name} ${textOf(at(container, 'image'))}:`,
+  );
+  return Object.keys(PRESETS).find((preset) => texts.some((text) => PRESETS[preset].test(text)));
+}
+
+function declarationOf(isDaemon: boolean, bound: JsonMap): string {
+  const lists = textList(bound.lists);
+  const fields =
+    isDaemon && lists.includes('pods')
+      ? '{ lists: [pods], ownNodeOnly: true }'
+      : `{ lists: [${lists.slice(0, 2).join(', ')}] }`;
+  return `${ANNOTATION}: "${fields}"`;
+}
+
+function clientOf(workload: Manifest, rbac: readonly Manifest[]): ManifestClient[] {
+  const { kind, namespace, name, value, place } = workload;
+  const pod = at(value, 'spec', 'template', 'spec');
+  const account = textOf(at(pod, 'serviceAccountName') ?? at(pod, 'serviceAccount'), 'default');
+  const bindings = rbac.filter((one) =>
+    listOf(at(one.value, 'subjects')).some((who) => isSubject(who, one, namespace, account)),
+  );
+  const [declared, preset] = [declaredOf(workload), presetOf(workload, pod)];
+  const source = declared ? 'declared' : preset ? 'preset' : 'bound';
+  const fields = declared ?? (preset ? { preset } : boundOf(bindings, rbac));
+  const unknownRoles = (source === 'bound' ? bindings : [])
+    .filter((one) => rulesOf(one, rbac) === undefined)
+    .map((one) => textOf(at(one.value, 'roleRef', 'name')));
+  const count = numberOf(at(value, 'spec', 'replicas'), 1);
+  const isIdle = Object.keys(fields).length + unknownRoles.length === 0 && source === 'bound';
+  if (isIdle || count === 0) return [];
+  const isDaemon = kind === 'DaemonSet';
+  const agent = {
+    ...(isDaemon ? { kind: 'daemon' } : { kind: 'deployment', count }),
+    user: `system:serviceaccount:${namespace}:${account}`,
+    ...fields,
+    name: `${namespace}-${name}`,
+  };
+  const [object, declaration] = [`${kind} ${namespace}/${name}`, declarationOf(isDaemon, fields)];
+  return [{ object, file: place.file, line: place.line, source, agent, declaration, unknownRoles }];
+}
+
+export function clientsOf(objects: readonly Manifest[]): ManifestClient[] {
+  const rbac = objects.filter(({ kind }) => /^(Cluster)?Role(Binding)?$/.test(kind));
+  return objects
+    .filter(({ kind, isRepeat }) => ROLLING.includes(kind) && !isRepeat)
+    .flatMap((workload) => clientOf(workload, rbac));
+}

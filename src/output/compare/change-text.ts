@@ -1,0 +1,143 @@
+/** Turns a change from the baseline into text. */
+import type { HeadroomChange, HealthChange, Tolerance, UseChange } from '../../analyze/index.ts';
+import { formatCores } from '../cluster-lines.ts';
+import { healthClause, healthName } from '../diagnosis/health-text.ts';
+import { figureLabel, thresholdSubject } from '../diagnosis/threshold-label.ts';
+import { counted, formatBytes, formatSeconds, formatShare, formatValue } from '../format.ts';
+import { fullClause, spanText } from '../store-text.ts';
+import type { CheckedChange } from './checked-change.ts';
+
+export interface ChangeText {
+  /** The name in a table. */
+  readonly name: string;
+  readonly before: string;
+  readonly after: string;
+  /** The allowed change, such as '<= +5%'. */
+  readonly limit: string;
+  /** What changed, without a capital or a full stop. */
+  readonly clause: string;
+}
+
+const cores = (value: number): string => `${formatCores(value)} cores`;
+const USE = {
+  cpu: { name: 'CPU', format: cores },
+  memory: { name: 'peak memory', format: formatBytes },
+} as const;
+const MEASURES = {
+  outage: { suffix: ', outage', format: formatSeconds },
+  ill: { suffix: ', time in ill health', format: formatSeconds },
+  missing: { suffix: ', share missing', format: formatShare },
+  spare: { suffix: '', format: String },
+} as const;
+
+function moved(subject: string, isUp: boolean, before: string, after: string): string {
+  if (before === after) return `${subject} stays near ${after}`;
+  return `${subject} ${isUp ? 'rises' : 'falls'} from ${before} to ${after}`;
+}
+
+export function percentLimit({ relative }: Tolerance): string {
+  return `${Number((relative * 100).toPrecision(12))}%`;
+}
+
+function growthLimit(tolerance: Tolerance, format: (value: number) => string): string {
+  if (tolerance.absolute === Infinity) return 'any';
+  return `<= +${percentLimit(tolerance)} or +${format(tolerance.absolute)}`;
+}
+
+function useText(change: UseChange): ChangeText {
+  const { name: resource, format } = USE[change.kind];
+  const name = `${resource} of ${change.component}`;
+  const [before, after] = [change.before, change.after].map((value) => format(value));
+  const clause = moved(name, change.after > change.before, before, after);
+  return { name, before, after, limit: growthLimit(change.tolerance, format), clause };
+}
+
+function healthText(change: HealthChange): ChangeText {
+  const { signal, measure, tolerance } = change;
+  const { suffix, format } = MEASURES[measure];
+  const name = `${healthName(signal)}${suffix}`;
+  const [before, after] = [change.before, change.after].map((value) => format(value));
+  const isUp = change.after > change.before;
+  if (measure === 'spare') {
+    const lost = Math.max(tolerance.absolute, tolerance.relative * change.before);
+    const limit = `>= ${Math.max(0, Math.ceil(change.before - lost))}`;
+    const clause = `the cluster survives the loss of ${after} ${signal.subject} instead of ${before}`;
+    return { name, before, after, limit, clause };
+  }
+  const isNew = isUp && change.before === 0;
+  const clause = isNew ? healthClause(signal) : moved(`${name},`, isUp, before, after);
+  return { name, before, after, limit: growthLimit(tolerance, format), clause };
+}
+
+export function harmText(change: UseChange | HealthChange): ChangeText {
+  return change.kind === 'health' ? healthText(change) : useText(change);
+}
+
+const REQUESTED = { cpu: 'CPU', memory: 'memory', pods: 'pod slots' } as const;
+
+export function headroomText(change: HeadroomChange): ChangeText {
+  if (change.of === 'etcd') {
+    const [before, after] = [change.before, change.after].map((seconds) =>
+      seconds === null ? 'never' : spanText(seconds),
+    );
+    const limit = `>= ${spanText(change.limit)}`;
+    const isMoved = change.before !== null && change.after !== null && before !== after;
+    const clause = `${fullClause(change.store)}${isMoved ? `, against ${before} before` : ''}`;
+    return { name: 'time until etcd is full', before, after, limit, clause };
+  }
+  if (change.of === 'pending') {
+    const [before, after] = [change.before, change.after].map((pods) => `${Math.round(pods)}`);
+    const why = change.reason && ` (${change.reason})`;
+    const clause = `${counted(Math.round(change.after), 'pod')} can run on no node${why}, against ${before} before`;
+    return { name: 'pods that fit on no node', before, after, limit: 'no more', clause };
+  }
+  const [before, after] = [change.before, change.after].map(formatShare);
+  const whole = change.quota === '' ? 'the nodes' : `the ResourceQuota ${change.quota}`;
+  const what = `${REQUESTED[change.of]} of ${whole}`;
+  const left = change.after > 1 ? 'it leaves no room' : 'it leaves little room';
+  const clause =
+    change.after < change.before
+      ? `pods request ${after} of the ${what}, down from ${before}`
+      : `${left}: pods request ${after} of the ${what}${change.before > 0 ? `, up from ${before}` : ''}`;
+  return {
+    name: `requested ${what}`,
+    before,
+    after,
+    limit: `<= ${formatShare(change.limit)}`,
+    clause,
+  };
+}
+
+export function changeText(change: CheckedChange): ChangeText {
+  const { facts, unit, text, verdict, note } = change;
+  if (facts?.kind === 'headroom') return headroomText(facts);
+  if (facts?.kind === 'health' || facts?.kind === 'cpu' || facts?.kind === 'memory') {
+    return harmText(facts);
+  }
+  const [before, after] = [change.before, change.after].map((value) => formatValue(value, unit));
+  const isFigure = facts?.kind === 'figure';
+  const window = isFigure && facts.window !== 'all' ? ` in ${facts.window}` : '';
+  const own = facts?.kind === 'work' ? facts.name : text;
+  const name = isFigure ? `${figureLabel(facts.metric, facts.statistic)}${window}` : own;
+  const subject = isFigure ? thresholdSubject(facts) : name;
+  const limit = facts !== undefined && 'limit' in facts ? facts.limit : '';
+  const isKnown = change.before !== null && change.after !== null;
+  let clause = isKnown
+    ? moved(subject, change.after > change.before, before, after)
+    : `${subject} ${verdict === 'fail' ? 'is worse' : 'cannot be compared'}`;
+  if (facts?.kind === 'work' && note !== '') clause = note;
+  return { name, before, after, limit, clause };
+}
+
+/** What a change of CPU, memory or redundancy comes from, as a sentence; '' if it is not known. */
+export function harmCause(change: UseChange | HealthChange): string {
+  if (change.kind === 'health') {
+    const fewer = (change.fewer ?? []).map((one) => `${one.name} ${one.before} → ${one.after}`);
+    if (fewer.length > 0) return `Fewer replicas: ${fewer.join(', ')}.`;
+    return change.measure === 'spare' ? 'The replicas share fewer hosts.' : '';
+  }
+  const { grown, kind, component } = change;
+  if (grown === null) return '';
+  const { format } = USE[kind];
+  return `The largest growth in ${component} is ${grown.name}: +${format(grown.amount)}.`;
+}

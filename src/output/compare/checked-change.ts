@@ -1,0 +1,114 @@
+/** Gives a judged change the name and the limit that it has in the reports of `gate`. */
+import {
+  type Cause,
+  type Check,
+  type FigureChange,
+  type HeadroomChange,
+  type HealthChange,
+  type JudgedStep,
+  stepSelector,
+  type ThresholdResult,
+  type UseChange,
+  WHOLE_RUN,
+} from '../../analyze/index.ts';
+import { sloTitle } from '../../scenario/index.ts';
+import { inWindow } from '../figures.ts';
+import { formatValue } from '../format.ts';
+import { harmText, headroomText, percentLimit } from './change-text.ts';
+
+/** The statistic of a threshold. */
+interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'window'> {
+  readonly kind: 'figure';
+  readonly limit: string;
+  /** Where the added time went, if a latency fails. */
+  readonly causes?: readonly Cause[];
+}
+
+interface WorkFacts {
+  readonly kind: 'work';
+  readonly lostKind?: string;
+  readonly name: string;
+  readonly limit: string;
+}
+
+/** A change from the baseline, with its verdict. */
+export interface CheckedChange {
+  readonly axes: string;
+  readonly text: string;
+  readonly verdict: ThresholdResult['verdict'];
+  readonly before: number | null;
+  readonly after: number | null;
+  readonly unit: ThresholdResult['unit'];
+  readonly note: string;
+  /** What was compared. */
+  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange | HeadroomChange;
+}
+
+type Described = Pick<CheckedChange, 'text' | 'unit' | 'note' | 'facts'>;
+type Valued = Exclude<Check, { kind: 'threshold' }>;
+/** Finds where the added time of a latency went. */
+type CausesOf = (metric: string) => readonly Cause[];
+
+const UNITS = {
+  outage: 's',
+  ill: 's',
+  missing: 'ratio',
+  spare: '1',
+  cpu: '1',
+  memory: 'bytes',
+} as const;
+const NEAR_LIMIT = 'the interval includes the limit; raise `replications` in the scenario';
+
+function ofFigure(change: FigureChange, causesOf: CausesOf): Described {
+  const { kind, metric, statistic, window, tolerance, smallerIsBetter, unit, note } = change;
+  const slack = tolerance.absolute > 0 ? ` or +${formatValue(tolerance.absolute, unit)}` : '';
+  const limit = `${smallerIsBetter ? '<= +' : '>= -'}${percentLimit(tolerance)}${slack}`;
+  const text = `${sloTitle(metric)} ${statistic} ${limit}${inWindow(window)}`;
+  const causes =
+    change.verdict === 'fail' && unit === 's' && smallerIsBetter ? causesOf(metric) : [];
+  return { text, unit, note, facts: { kind, metric, statistic, window, limit, causes } };
+}
+
+function ofStep({ load, tolerance, verdict }: JudgedStep, causesOf: CausesOf): Described {
+  const metric = stepSelector(load);
+  const limit = `<= +${percentLimit(tolerance)} or +${tolerance.absolute} s`;
+  const causes = verdict === 'fail' ? causesOf(metric) : [];
+  return {
+    text: `${metric} mean ${limit}`,
+    unit: 's',
+    note: verdict === 'inconclusive' ? NEAR_LIMIT : '',
+    facts: { kind: 'figure', metric, statistic: 'mean', window: WHOLE_RUN, limit, causes },
+  };
+}
+
+function described(change: Valued, causesOf: CausesOf): Described {
+  switch (change.kind) {
+    case 'figure':
+      return ofFigure(change, causesOf);
+    case 'step':
+      return ofStep(change, causesOf);
+    case 'work': {
+      const { kind, name, limit, lostKind, unit, note } = change;
+      return { text: `${name} ${limit}`, unit, note, facts: { kind, name, limit, lostKind } };
+    }
+    case 'headroom': {
+      const { name, limit } = headroomText(change);
+      const unit = change.of === 'etcd' ? 's' : change.of === 'pending' ? '1' : 'ratio';
+      return { text: `${name} ${limit}`, unit, note: '', facts: change };
+    }
+    default: {
+      const { name, limit } = harmText(change);
+      const unit = UNITS[change.kind === 'health' ? change.measure : change.kind];
+      return { text: `${name} ${limit}`, unit, note: '', facts: change };
+    }
+  }
+}
+
+export function checkedChange(
+  change: Valued,
+  axes = '',
+  causesOf: CausesOf = () => [],
+): CheckedChange {
+  const { verdict, before, after } = change;
+  return { axes, verdict, before, after, ...described(change, causesOf) };
+}
