@@ -8,6 +8,7 @@ import {
   type Pod,
   type PodSpec,
   pathOf,
+  SYSTEM_NAMESPACES,
   type Uids,
 } from '../../spec/objects/index.ts';
 import type { KubernetesScenario, ObjectSetScenario } from '../../spec/scenario/index.ts';
@@ -28,7 +29,6 @@ export type Settle = (
   known: { readonly namespaces: readonly string[]; readonly unbound: ReadonlySet<string> },
 ) => readonly KubeObject[];
 
-const NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 const NAMESPACE_BYTES = 600;
 
 export class InitialState {
@@ -204,7 +204,7 @@ class KnownPlaces {
 
 /** The system namespaces, and those of the scenario's objects and loads. */
 export function namespacesOf(kubernetes: KubernetesScenario): Set<string> {
-  const names = new Set(NAMESPACES);
+  const names = new Set(SYSTEM_NAMESPACES);
   const addSet = (set: ObjectSetScenario) => {
     if (set.kind === 'Namespace') return;
     for (let copy = 0; copy < Math.min(set.copies, set.namespaces); copy++) {

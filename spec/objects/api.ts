@@ -86,6 +86,10 @@ export interface ApiCall {
    * with that reason (422, or 409 for a binding).
    */
   readonly mutate?: (current: KubeObject) => KubeObject | null | string;
+  /** Why validation refuses the body (422). The models' objects lack the fields to decide it. */
+  readonly refusal?: string;
+  /** create: answers 404 if the namespace does not exist. Other calls assume that it does. */
+  readonly needsNamespace?: boolean;
   /** delete, patch: UID precondition. Fails with 409 if another object has the name. */
   readonly uid?: number;
   /**
@@ -136,6 +140,9 @@ export interface ApiCall {
    */
   readonly isRoutine?: boolean;
 }
+
+/** The reason of a 404 for a create. */
+export const NAMESPACE_NOT_FOUND = 'its namespace does not exist';
 
 export interface ApiResult {
   /** HTTP status; 0 = no response (see `reason`). */

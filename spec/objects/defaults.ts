@@ -84,3 +84,11 @@ export const SCORED_DEFAULTS = { cpuMilli: 100, memoryBytes: 200 * 1024 * 1024 }
 
 /** `revisionHistoryLimit` of a Deployment, and `successfulJobsHistoryLimit` of a CronJob. */
 export const DEFAULT_HISTORY = { revisions: 10, jobs: 3 } as const;
+
+/** The API server creates these itself. */
+export const SYSTEM_NAMESPACES: readonly string[] = [
+  'default',
+  'kube-system',
+  'kube-public',
+  'kube-node-lease',
+];

@@ -16,6 +16,8 @@ export interface ObjectDraft {
   /** Null for a kind of which only the size matters. */
   readonly set: ObjectSetScenario | null;
   readonly schema?: ObjectOf<'customresourcedefinitions'>['schema'];
+  /** Why the API server refuses it, whatever its name. */
+  readonly refusal?: string;
   /** Renders it again, so that large manifests need not stay in memory. */
   manifest(): TemplateValues;
 }
@@ -44,6 +46,8 @@ export interface ManifestSource {
   /** With `labels`, the objects and their pods are labelled as kube-burner does. */
   objects(rendering: Rendering, labels: Labels | null): Rendered<ObjectDraft>;
   patches(rendering: Rendering, type: PatchType): Rendered<ObjectPatch>;
+  /** Why the API server refuses this name, which a tool can set after rendering. */
+  nameRefusal(object: Pick<ObjectDraft, 'kind' | 'name' | 'generatesName'>): string | undefined;
   /** Stands for an object that the benchmark did not create. Only its labels are known. */
   foreign(kind: KindRef, labels: Labels): ObjectDraft;
   /** What the manifests so far had that is not modelled. */

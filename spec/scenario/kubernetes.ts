@@ -394,6 +394,8 @@ export interface PodTemplateScenario {
   readonly imagePresent: boolean;
   /** The `pod-template-hash` of a rendered manifest. */
   readonly hash?: string;
+  /** Why the API server refuses an object with this template. */
+  readonly refusal?: string;
 }
 
 /** A load that external clients put on the cluster during the run. */

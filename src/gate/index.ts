@@ -17,7 +17,7 @@ export type { ChangeStudy } from './judge/comparisons.ts';
 export type { ChangeOptions, JudgedProposal } from './judge/judge.ts';
 export { judgeProposal } from './judge/judge.ts';
 export { changedKeys } from './proposal/changed-keys.ts';
-export type { Difference, Manifest, Manifests } from './proposal/manifests.ts';
+export type { Applying, Difference, Manifest, Manifests } from './proposal/manifests.ts';
 export { differences, manifestOf, manifestsOf, readManifests } from './proposal/manifests.ts';
 export { manifestProposal, scenarioProposal } from './proposal/proposal.ts';
 export { isOpaque } from './proposal/remarks.ts';

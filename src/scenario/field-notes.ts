@@ -1,5 +1,6 @@
 /** Finds the fields of a file that have no effect in their scenario, or that are approximated. */
 import type { FieldNote, Scenario } from '../../spec/scenario/index.ts';
+import { acceptedAnyway } from './api-rules/object-sets.ts';
 import type { MapNode } from './document.ts';
 import type { BaseValue } from './fields/scenario.ts';
 import type { Reader } from './read.ts';
@@ -13,7 +14,7 @@ export function withFieldNotes(
   reader: Reader,
 ): Scenario {
   if (reader.options.problems.any) return scenario;
-  const fieldNotes: FieldNote[] = [];
+  const fieldNotes: FieldNote[] = scenario.kubernetes ? acceptedAnyway(scenario.kubernetes) : [];
   walkWritten(root, base, ({ field, value, own, path }) => {
     if (!(field.needs ?? field.approximations)) return true;
     // A printed scenario spells out every default.

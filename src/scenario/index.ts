@@ -217,6 +217,14 @@ export {
   componentOfProcess,
 } from '../../spec/scenario/index.ts';
 export { formatUnit, parseUnit } from '../../spec/units/index.ts';
+export type { ApiRefusal } from './api-rules/manifest-field.ts';
+export {
+  apiRefusals,
+  contentRefusals,
+  looksLikePlaceholder,
+  nameRefusals,
+  refusalText,
+} from './api-rules/refusals.ts';
 export { withoutCredentialSetting } from './benchmark/credentials.ts';
 export { isShortName } from './benchmark/short-names.ts';
 export { canonicalContents, canonicalScenario } from './canonical.ts';

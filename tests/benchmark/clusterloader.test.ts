@@ -251,9 +251,9 @@ test('a threshold that is not read makes the test inconclusive', () => {
   assert.equal(outcome('start, labelSelector: a = b', 'gather'), [0, 'M']);
 });
 
-test('a count from a variable that is not set makes the test inconclusive', () => {
+test('a count from a variable that is not set is refused', () => {
   const r = run(config([phase('deployment.yml', 1)]));
-  assert.equal([r.exit, r.skipped], [98, ['spec.replicas in deployment.yml']]);
+  assert.equal([r.exit, r.skipped], [99, []]);
 });
 
 test.run();

@@ -227,7 +227,8 @@ test("a job's name cannot choose the path of a result file", () => {
   const { names } = run(
     `${latency('9s')}jobs:\n${job('qps: 5', 'pod.yml').replace('make', '"../a\\"b"')}`,
   );
-  assert.ok(names.includes('podLatencyMeasurement-.._a_b.json'), names.join());
+  // The name is also a label of every object, so the API server refuses the pod.
+  assert.equal(names, ['jobSummary.json', 'skipped.json']);
 });
 
 test('a configuration can be in flow style', () => {
@@ -239,10 +240,7 @@ test('the result lists what a patch does not apply', () => {
     ['strategic-merge', 'metadata: {labels: {$patch: replace}}', '$patch: replace in p'],
     ['json', '[{op: replace, path: /spec/replica, value: 9}]', 'operation 1 in p'],
     ['merge', 'spec: {}\n---\nspec: {replicas: 5}', 'later documents of p'],
-    ['merge', 'spec: {replicas: many}', 'spec.replicas in p'],
-    ['merge', 'spec: {replicas: -1}', 'spec.replicas in p'],
-    ['merge', 'spec: {template: {spec: {containers: [{}]}}}', 'the patch of a Deployment'],
-    ['merge', 'spec: {template: null}', 'containers of a Deployment'],
+    ['merge', 'spec: {template: {spec: {preemptionPolicy: Soon} } }', 'the patch of a Deployment'],
   ]) {
     const patch = `kind: Deployment, objectTemplate: p, patchType: application/${type}-patch+json`;
     const config = `jobs:\n${job('qps: 50', WEB)}${later('patch', patch)}`;
@@ -262,14 +260,13 @@ test('the result lists a sleep that does not count', () => {
 });
 
 test('the result lists jobs, objects and measurements that do nothing', () => {
-  const map = '{apiVersion: v1, kind: ConfigMap}';
+  const map = '{apiVersion: v1, kind: ConfigMap, metadata: {name: m} }';
   const r = run(
     `${latency('1s')}jobs:\n${job('jobIterations: 2', 'm')}${later('read', 'kind: Configmap', 'churnConfig: {cycles: 1}')}`,
     { files: { m: `${map}\n{{if .Iteration}}---\n${map}{{end}}` } },
   );
   assert.equal(r.skipped, [
     'churn of read',
-    'metadata.name in m',
     'later documents of m',
     'podLatency of make',
     'Configmap in read',

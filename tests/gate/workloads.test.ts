@@ -68,7 +68,7 @@ function chart(tag: number) {
     ),
     'web.yaml': web({}, pod(tag)),
     'claim.yaml': claim,
-    'job.yaml': inStore('batch/v1', 'Job', { spec: job(tag) }),
+    'job.yaml': inStore('batch/v1', 'Job', { spec: job(tag, { ttlSecondsAfterFinished: 600 }) }),
     'cron.yaml': inStore('batch/v1', 'CronJob', {
       spec: { schedule: '* * * * *', jobTemplate: { spec: job(tag) } },
     }),

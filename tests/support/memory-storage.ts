@@ -155,6 +155,10 @@ class MemoryResource implements ResourceStorage {
     };
   }
 
+  has(path: string): boolean {
+    return this.#objects.has(path);
+  }
+
   get objectCount(): number {
     return this.#objects.size;
   }

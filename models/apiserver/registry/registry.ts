@@ -8,7 +8,7 @@
  *
  * A dry run reads the object from etcd instead of writing it (registry/generic/registry/dryrun.go).
  *
- * Not modelled: field validation, managed fields, version conversion; the memory of full
+ * Not modelled: managed fields, version conversion; the memory of full
  * objects that etcd returns for metadata-only requests.
  */
 import {
@@ -17,6 +17,7 @@ import {
   isBundle,
   type KubeObject,
   METADATA_BYTES,
+  NAMESPACE_NOT_FOUND,
   type Namespace,
   type Pod,
   type Service,
@@ -215,6 +216,10 @@ export class ObjectRegistry {
     const { object } = call;
     if (object === undefined) {
       this.#owner.onDone(request, 400, 'BadRequest', null);
+      return;
+    }
+    if (call.needsNamespace && !this.#links.storage.of('namespaces').has(object.meta.namespace)) {
+      this.#owner.onDone(request, 404, NAMESPACE_NOT_FOUND, null);
       return;
     }
     if (this.#isTerminating(object.meta.namespace)) {

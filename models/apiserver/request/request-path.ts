@@ -480,6 +480,10 @@ export class RequestPath implements RequestDriver {
       links.serveWatch(request);
       return;
     }
+    if (request.call.refusal !== undefined) {
+      this.#respond(request, 422, request.call.refusal, null);
+      return;
+    }
     if (kind.mutating && links.webhooks.callsOf(request) > 0) this.#callWebhooks(request);
     else this.#checkQuota(request);
   }

@@ -101,6 +101,12 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     return cacher === null || cacher.size === 0 ? 0 : Math.ceil(cacher.bytes / cacher.size);
   }
 
+  has(path: string): boolean {
+    const { contents } = this.stored.cluster.shared;
+    const key = contents.find(this.stored.group, path);
+    return key >= 0 && contents.value(key) !== null;
+  }
+
   recordEtcd(operation: EtcdOperation, durationNs: number, calls: number): void {
     let tally = this.#tallies.get(operation);
     if (tally === undefined) {

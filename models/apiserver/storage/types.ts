@@ -200,6 +200,8 @@ export interface ResourceStorage {
   /** Average bytes of an object, as the size estimator knows it; 0 not yet known. */
   readonly averageBytes: number;
 
+  /** Whether etcd has the object now. It takes no simulated time. */
+  has(path: string): boolean;
   create(object: KubeObject, options: CreateOptions, done: StoreDone): void;
   /** `GuaranteedUpdate`: from the cached version, retried with the current one on a conflict. */
   update(

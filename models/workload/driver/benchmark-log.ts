@@ -61,9 +61,9 @@ export class BenchmarkLog {
     this.#step.failure ||= `${report.name}: ${error}`;
   }
 
-  /** Lists a part that turns out to do nothing. The verdict stays. */
-  skip(part: SkippedPart['part'], name: string, reason: string): void {
-    this.#skipped.set(name, { part, name, reason, isCheck: false });
+  /** Lists a part that turns out to do nothing. Only a check changes the verdict. */
+  skip(part: SkippedPart['part'], name: string, reason: string, isCheck = false): void {
+    this.#skipped.set(name, { part, name, reason, isCheck });
   }
 
   figure(figure: BenchmarkFigure, name: string, value: number): void {

@@ -3,7 +3,12 @@
  * calls, paces actions, runs them side by side and polls.
  */
 import type { Process, Simulation, Stream, Waitable } from '../../../engine/core/index.ts';
-import type { ApiCall, ApiResult, KubeObject } from '../../../spec/objects/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  type KubeObject,
+  NAMESPACE_NOT_FOUND,
+} from '../../../spec/objects/index.ts';
 import type { Pace } from '../../../spec/scenario/index.ts';
 import { WaitGroup } from '../../client-go/index.ts';
 import type { LoadWorld } from '../loads.ts';
@@ -53,12 +58,21 @@ export class Driver {
     return response!;
   }
 
-  /** The call that creates the object. Its pods count as wanted from now on. */
-  creation(object: KubeObject): ApiCall {
+  /** The call that creates the object. Unless it is refused, its pods are wanted from now on. */
+  creation(object: KubeObject, checks: Pick<ApiCall, 'refusal' | 'needsNamespace'> = {}): ApiCall {
     const { resource, meta } = object;
-    this.world.work.requested(object);
-    this.world.timeline.requested(object, this.sim.nowNs);
-    return { verb: 'create', resource, namespace: meta.namespace, object, aboutUid: meta.uid };
+    if (checks.refusal === undefined) {
+      this.world.work.requested(object);
+      this.world.timeline.requested(object, this.sim.nowNs);
+    }
+    return {
+      verb: 'create',
+      resource,
+      namespace: meta.namespace,
+      object,
+      aboutUid: meta.uid,
+      ...checks,
+    };
   }
 
   /** Starts a process beside the caller. `group` waits for it. */
@@ -153,5 +167,6 @@ function* inGroup(process: Process, group: WaitGroup): Process {
 
 /** 'HTTP 503', or the error of the connection. */
 export function statusOf({ code, reason }: ApiResult): string {
+  if (code === 422 || reason === NAMESPACE_NOT_FOUND) return `HTTP ${code} (${reason})`;
   return code === 0 ? reason : `HTTP ${code}`;
 }

@@ -61,15 +61,24 @@ export class ScenarioStep {
   #create(set: ObjectSetScenario, copy: number): void {
     const { sim, world } = this.#driver;
     for (const object of objectsOf(set, copy, world.uids, sim.nowNs)) {
-      this.#send(this.#driver.creation(object), object.meta.path, 'ready');
+      const call = this.#driver.creation(object, {
+        refusal: object.resource === 'services' ? undefined : set.template?.refusal,
+        needsNamespace: object.meta.namespace !== '',
+      });
+      this.#send(call, object.meta.path, 'ready');
     }
   }
 
   #change(load: Changing, set: ObjectSetScenario, copy: number): void {
     const { name: resource } = resourceOf(set);
     const path = copyPath(set, copy);
+    const refusal = load.template?.refusal;
     const patch = (mutate: ApiCall['mutate'], goal: GoalKind): void =>
-      this.#send({ verb: 'patch', resource, path, mutate, bodyBytes: PATCH_BYTES }, path, goal);
+      this.#send(
+        { verb: 'patch', resource, path, mutate, refusal, bodyBytes: PATCH_BYTES },
+        path,
+        goal,
+      );
     if (load.kind === 'read') this.#send({ verb: 'get', resource, path }, path, 'answered');
     else if (load.kind === 'patch') patch(touched, 'answered');
     else if (load.kind === 'scale') patch(scaledTo(this.#replicas(load), set.kind), 'scaled');

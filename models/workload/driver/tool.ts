@@ -34,6 +34,7 @@ import { isTransient } from '../retry-loop.ts';
 import type { BenchmarkLog } from './benchmark-log.ts';
 import { Drafts, scopeOf } from './drafts.ts';
 import type { Driver, Task } from './driver.ts';
+import { KnownNamespaces } from './known-namespaces.ts';
 import type { Limiter } from './limiter.ts';
 
 /** One of a tool's clientsets. The dynamic one sends JSON. */
@@ -79,6 +80,7 @@ export class Tool {
   readonly drafts: Drafts;
   readonly client: ApiClient;
   readonly #parts: ToolParts;
+  readonly #namespaces: KnownNamespaces;
   #cpuFreeNs = 0;
   #inFlight = 0;
   #connections = 1;
@@ -90,6 +92,7 @@ export class Tool {
     this.driver = parts.driver;
     this.log = parts.log;
     this.client = parts.client;
+    this.#namespaces = new KnownNamespaces(parts.driver.world.pathsOf('namespaces'), parts.log);
     this.drafts = new Drafts(parts.manifests, parts.driver.world.uids);
   }
 
@@ -165,9 +168,17 @@ export class Tool {
     namespace: string,
     retries: Retries,
   ): Task<ApiResult> {
-    const call = (): ApiCall =>
-      this.driver.creation(this.drafts.newObject(draft, namespace, this.nowNs));
-    return this.call(client, call, retries);
+    const call = (): ApiCall => {
+      const object = this.drafts.newObject(draft, namespace, this.nowNs);
+      return this.driver.creation(object, {
+        refusal: this.#parts.manifests.nameRefusal(draft) ?? draft.refusal,
+        needsNamespace: this.#namespaces.isKnown(object.meta.namespace),
+      });
+    };
+    const request = this.call(client, call, retries);
+    return draft.kind.resource === 'namespaces'
+      ? this.#namespaces.creating(draft.name, request)
+      : request;
   }
 
   createNamespace(
@@ -176,9 +187,16 @@ export class Tool {
     labels: Labels,
     retries: Retries,
   ): Task<ApiResult> {
+    const resource = 'namespaces';
     const meta = metaOf(this.driver.world.uids, this.nowNs, { name, labels });
-    const object = activeNamespace(meta, resourceInfo('namespaces').typicalBytes);
-    return this.call(client, { verb: 'create', resource: 'namespaces', object }, retries);
+    const object = activeNamespace(meta, resourceInfo(resource).typicalBytes);
+    const refusal = this.#parts.manifests.nameRefusal({
+      kind: builtIn(resource),
+      name,
+      generatesName: false,
+    });
+    const request = this.call(client, { verb: 'create', resource, object, refusal }, retries);
+    return this.#namespaces.creating(name, request);
   }
 
   /** A consistent list; null if it fails. It reads no page after one that `isEnough` accepts. */

@@ -33,6 +33,14 @@ export interface ManifestFile {
   readonly isInDirectory: boolean;
 }
 
+/** How a deployer sends an object to the API server. */
+export interface Applying {
+  /** It deletes an object that cannot be updated, and creates it again. */
+  readonly recreates: boolean;
+  readonly createsNamespace: boolean;
+  readonly isChart: boolean;
+}
+
 export interface Manifest {
   readonly key: string;
   readonly kind: string;
@@ -46,6 +54,7 @@ export interface Manifest {
   readonly firstFile?: string;
   /** The changed files that it is rendered from. */
   readonly causes?: readonly string[];
+  readonly applying?: Applying;
   /** Set for a file that was skipped. Its value is then a hash of its text. */
   readonly skipped?: ParseFailure;
 }
@@ -86,6 +95,13 @@ export function manifestOf(value: Json, place: Place, path = place.file): Manife
     place,
     isRepeat: false,
   };
+}
+
+/** Whether one of these annotations or labels has a matching value. */
+export function hasMarker({ value }: Manifest, markers: Readonly<Record<string, RegExp>>): boolean {
+  return Object.entries(markers).some(([key, pattern]) =>
+    ['annotations', 'labels'].some((map) => pattern.test(textOf(at(value, 'metadata', map, key)))),
+  );
 }
 
 /** Numbers the objects that have the same identity. */

@@ -14,6 +14,7 @@ import { printable } from '../../scenario/index.ts';
 import { type ClusterChoice, ImportedCluster } from '../cluster/cluster.ts';
 import { type Layer, layerOf } from '../cluster/manifest-layer.ts';
 import { layered } from '../cluster/merge.ts';
+import { admissionOf } from './admission.ts';
 import { clientsOf, type ManifestClient } from './clients.ts';
 import { effectsBetween, signatureOf } from './effects.ts';
 import { type Difference, differences, type Manifests, ROLLING, undone } from './manifests.ts';
@@ -138,6 +139,21 @@ const agentsKey = (clients: readonly ManifestClient[], object: string): string =
   keyOf(clients.find((one) => one.object === object)?.agent);
 
 export function manifestProposal(
+  baseline: Manifests,
+  proposed: Manifests,
+  choice: ClusterChoice,
+): Proposal {
+  const { applied, unread, unjudged, assumptions } = admissionOf(baseline, proposed);
+  const proposal = appliedProposal(baseline, applied, choice);
+  return {
+    ...proposal,
+    unread: [...unread, ...proposal.unread],
+    unjudged: [...unjudged, ...proposal.unjudged],
+    assumptions: [...proposal.assumptions, ...assumptions],
+  };
+}
+
+function appliedProposal(
   baseline: Manifests,
   proposed: Manifests,
   choice: ClusterChoice,

@@ -22,6 +22,7 @@ export interface ManifestChange {
 /** Why a change was not judged. */
 export type RemarkCode =
   | 'rejected'
+  | 'missing-namespace'
   | 'defined-twice'
   | 'import-warning'
   | 'unknown-roles'

@@ -16,9 +16,12 @@ import type {
 } from '../../../spec/scenario/index.ts';
 import {
   BenchmarkError,
+  contentRefusals,
   documentsOf,
   type FileReader,
   kindRefOf,
+  nameRefusals,
+  refusalText,
   TemplateFiles,
 } from '../../scenario/index.ts';
 import { crdSchemaOf } from '../kubernetes/crds.ts';
@@ -31,6 +34,7 @@ import {
   textOf,
   textsOf,
 } from '../kubernetes/json.ts';
+import { kindOf } from '../kubernetes/kinds.ts';
 import { ObjectSets } from './object-sets.ts';
 import { ignoredDirectives, operationsWithoutTarget, patched } from './patches.ts';
 import { objectBytes } from './sizes.ts';
@@ -71,6 +75,9 @@ export class BenchmarkManifests implements ManifestSource {
   readonly #skipped = new Map<string, SkippedPart>();
   readonly #parsed = new Map<string, readonly Json[]>();
   readonly #bytes = new WeakMap<JsonMap, number>();
+  readonly #refusals = new WeakMap<JsonMap, string | undefined>();
+  /** The manifests of foreign objects, which have only labels and patched fields. */
+  readonly #partial = new WeakSet<JsonMap>();
   #cached = 0;
 
   constructor(benchmark: BenchmarkScenario, initial: readonly ObjectSetScenario[]) {
@@ -115,10 +122,40 @@ export class BenchmarkManifests implements ManifestSource {
         const manifest = labelled(mapOf(item), labels);
         const context = { clusterKinds: this.#clusterKinds, isCreated: true };
         const kind = kindRefOf(textOf(manifest.apiVersion), textOf(manifest.kind), context);
-        return this.#draft(kind, manifest, this.#again(rendering, labels, i), true);
+        const refusal = this.#refusalOf(manifest);
+        const again = this.#again(rendering, labels, i);
+        return { ...this.#draft(kind, manifest, again, refusal === undefined), refusal };
       });
       return { items: drafts, draws };
     });
+  }
+
+  #refusalOf(manifest: JsonMap): string | undefined {
+    if (!this.#refusals.has(manifest))
+      this.#refusals.set(
+        manifest,
+        refusalText(contentRefusals({ kind: kindOf(manifest), manifest })),
+      );
+    return this.#refusals.get(manifest);
+  }
+
+  nameRefusal({
+    kind,
+    name,
+    generatesName,
+  }: Pick<ObjectDraft, 'kind' | 'name' | 'generatesName'>): string | undefined {
+    const metadata = generatesName ? { generateName: name } : { name };
+    const ruled = kind.resource === 'customresources' ? '' : kind.kind;
+    return refusalText(nameRefusals({ kind: ruled, manifest: { metadata } }));
+  }
+
+  #patchRefusal(stored: JsonMap, manifest: JsonMap): string | undefined {
+    const all = contentRefusals({ kind: kindOf(manifest), manifest, stored });
+    if (!this.#partial.has(stored)) return refusalText(all);
+    this.#partial.add(manifest);
+    return refusalText(
+      all.filter(({ rule }) => ['type', 'format', 'range', 'size'].includes(rule)),
+    );
   }
 
   #again(rendering: Rendering, labels: Labels | null, document: number): () => JsonMap {
@@ -144,6 +181,7 @@ export class BenchmarkManifests implements ManifestSource {
 
   foreign(kind: KindRef, labels: Labels): ObjectDraft {
     const value = { kind: kind.kind, metadata: { labels } };
+    this.#partial.add(value);
     return this.#draft(kind, value, () => value, false);
   }
 
@@ -178,6 +216,8 @@ export class BenchmarkManifests implements ManifestSource {
       this.#skip(`operation ${position} in ${file}`, reason);
     }
     if (isSame(before, after)) return null;
+    const refusal = this.#patchRefusal(before, after);
+    if (refusal !== undefined) return refusal;
     const changesSpec = !isSame(before.spec, after.spec);
     const { kind, resource } = old.kind;
     if (

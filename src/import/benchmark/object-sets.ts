@@ -116,8 +116,6 @@ export class ObjectSets {
 
   #behaviourOf(kind: string, spec: JsonMap): JsonMap {
     const containers = listOf(spec.containers).map(mapOf);
-    if (containers.length === 0)
-      this.#skip(`containers of a ${kind}`, 'missing, so a real API server rejects the object');
     const { runsFor, hasUnreadSleep } = runTimeOf(kind, spec);
     if (runsFor === undefined && kindIs(kind, 'batch'))
       this.#skip(`the command of a ${kind}`, 'its pods run for 10 s');

@@ -3,6 +3,7 @@
  */
 
 import {
+  nameRefusals,
   PODS_IN_ALL_MAX,
   type PodTemplateScenario,
   readPodSpec,
@@ -21,9 +22,8 @@ const STOPS_AFTER_NS = 1e9;
 const CPU_USE = 0.5;
 const MEMORY_USE = 0.8;
 
-/** Name rules from apimachinery pkg/util/validation `IsDNS1123Subdomain` and `IsDNS1123Label`. */
-const POD_NAME = /^(?=.{1,253}$)[a-z\d]([-a-z\d]*[a-z\d])?(\.[a-z\d]([-a-z\d]*[a-z\d])?)*$/;
-const NAMESPACE = /^[a-z\d]([-a-z\d]{0,61}[a-z\d])?$/;
+const isValidName = (kind: string, name: string): boolean =>
+  nameRefusals({ kind, manifest: { metadata: { name } } }).length === 0;
 
 const pathOf = ({ namespace, name }: TraceArrival) => `${namespace}/${name}`;
 
@@ -47,10 +47,10 @@ export class Arrivals {
 
   add(arrival: TraceArrival, place: Place): void {
     const reason = 'an invalid object name';
-    if (!POD_NAME.test(arrival.name)) {
+    if (!isValidName('Pod', arrival.name)) {
       const expected = 'a pod name has up to 253 characters: a-z, 0-9, and - or . between them';
       this.#tally.refuse(TRACE_KIND, reason, place, arrival.name, expected);
-    } else if (!NAMESPACE.test(arrival.namespace)) {
+    } else if (!isValidName('Namespace', arrival.namespace)) {
       const expected = 'a namespace has up to 63 characters: a-z, 0-9, and - between them';
       this.#tally.refuse(TRACE_KIND, reason, place, pathOf(arrival), expected);
     } else this.#kept.push({ arrival, place });

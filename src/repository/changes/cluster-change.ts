@@ -2,6 +2,7 @@
 
 import type { Manifest, Manifests } from '../../gate/index.ts';
 import { listed } from '../../import/index.ts';
+import { applyingOf } from '../deployers/applying.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { Causes } from './causes.ts';
 import { templateFinder } from './chart-sources.ts';
@@ -35,6 +36,7 @@ function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manife
   return sides.map((side, i) => {
     const owned = pairs.flatMap((pair) => {
       const root = [pair.before, pair.after][i] ?? pair.root;
+      const applying = applyingOf(root.definition?.object, root.draft);
       const altered = new Set(
         (pair.differs ? pair.differences : []).map(
           ({ before, after }) => [before, after][i]?.value,
@@ -50,7 +52,12 @@ function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manife
           const place = { ...one.place, file: reach.nameOf(file), line };
           return {
             root,
-            object: { ...one, place, causes: own.map((cause) => reach.nameOf(cause.path)) },
+            object: {
+              ...one,
+              place,
+              applying,
+              causes: own.map((cause) => reach.nameOf(cause.path)),
+            },
           };
         });
     });

@@ -14,6 +14,10 @@ export type GlobalSettings = Omit<BurnerPlan, 'jobs'>;
 const MINUTE_NS = 60 * NS_PER_S;
 const CLOSINGS = ['afterJob', 'afterJobPause', 'afterMeasurements'] as const;
 
+/** The tool leaves room for the number that it appends. */
+const shortened = (namespace: string): string =>
+  namespace.length > 62 ? namespace.slice(0, 57) : namespace;
+
 /** Version 1 had these as fields of the job. */
 function earlierChurnOf(job: Settings): BurnerChurn | null {
   job.ignore('churnDeletionStrategy');
@@ -86,7 +90,7 @@ export function jobSettingsOf(job: Settings, global: GlobalSettings): JobSetting
     pauseNs: job.durationNs('jobPause'),
     qps: Math.max(0, job.number('qps', 0)) || 5,
     burst: Math.max(0, job.number('burst', 0)) || 10,
-    namespace: job.text('namespace', ''),
+    namespace: shortened(job.text('namespace', '')),
     namespaceLabels: job.labels('namespaceLabels'),
     namespacedIterations: job.boolean('namespacedIterations', true),
     iterationsPerNamespace: job.count('iterationsPerNamespace', 1, 1),

@@ -100,7 +100,7 @@ function samplesOf(
   }
   if (Object.keys(selectedLabels(object)).length === 0) object.wrong('labelSelector', 'is missing');
   const kind = survey.kind(object.text('apiVersion', 'v1'), object.text('kind'));
-  if (first !== null) survey.samplePatch(first, kind);
+  if (first !== null) survey.samplePatch(first);
   return [{ kind, hasNamespace: false }];
 }
 

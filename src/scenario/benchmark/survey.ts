@@ -1,6 +1,6 @@
 /** Collects what both readers find beside the plan: kinds, checks and skipped parts. */
 import { createStream, type Stream } from '../../../engine/core/index.ts';
-import { isPauseImage, type ResourceName, resourceIs } from '../../../spec/objects/index.ts';
+import { isPauseImage, type ResourceName } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkCheck,
   BenchmarkFigure,
@@ -11,7 +11,7 @@ import type {
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
 import { kindRefOf } from './kinds.ts';
-import { isValues, Settings } from './settings.ts';
+import { Settings } from './settings.ts';
 import { documentsOf, type TemplateFiles } from './template-files.ts';
 
 export interface SampleObject {
@@ -57,26 +57,14 @@ export class Survey {
   }
 
   /** Renders one instance of a patch, so that its errors show before the run. */
-  samplePatch(use: TemplateUse, kind: KindRef): void {
-    this.#checkCounts(this.#first(this.#documents(use), use.file), kind, use.file);
+  samplePatch(use: TemplateUse): void {
+    this.#first(this.#documents(use), use.file);
   }
 
   #first(documents: readonly WrittenValue[], file: string): WrittenValue | undefined {
     if (documents.length > 1)
       this.skip('field', `later documents of ${file}`, 'only the first is read', false);
     return documents[0];
-  }
-
-  /** A variable that is not set renders as `<no value>`, for which the model takes the default. */
-  #checkCounts(manifest: WrittenValue | undefined, { resource }: KindRef, file: string): void {
-    const spec = isValues(manifest) ? manifest.spec : undefined;
-    if (!resourceIs(resource, 'workload') || !isValues(spec)) return;
-    for (const field of ['replicas', 'parallelism', 'completions']) {
-      const count = spec[field] ?? 0;
-      if (Number.isInteger(count) && Number(count) >= 0) continue;
-      const reason = 'not a whole number of 0 or more, so a real API server rejects it';
-      this.skip('field', `spec.${field} in ${file}`, reason, true);
-    }
   }
 
   kind(apiVersion: string, kind: string, isCreated = false): KindRef {
@@ -89,7 +77,6 @@ export class Survey {
       const manifest = new Settings(document, use.file);
       const kind = this.kind(manifest.text('apiVersion'), manifest.text('kind'), true);
       this.#resources.add(kind.resource);
-      this.#checkCounts(document, kind, use.file);
       for (const [, image] of JSON.stringify(document).matchAll(/"image":"([^"]*)"/g)) {
         if (isPauseImage(image)) this.#pauseImages.add(image);
         else this.#runsPrograms = true;

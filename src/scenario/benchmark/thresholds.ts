@@ -28,6 +28,15 @@ function expectationOf({ figure, limit }: BenchmarkCheck): string {
   return `max <= ${figure === 'polls' ? limit : formatUnit('duration', limit)}`;
 }
 
+/** Whether it uses namespaces that the tool does not create. The run shows if they are known. */
+function namesNamespaces({ plan }: BenchmarkScenario): boolean {
+  if (plan.tool === 'kube-burner')
+    return plan.jobs.some(({ objects }) => objects.some(({ hasNamespace }) => hasNamespace));
+  const own = new Set(['', ...plan.namespaces]);
+  const phases = plan.steps.flatMap((step) => step.phases);
+  return phases.some(({ namespaces }) => namespaces.some((name) => !own.has(name)));
+}
+
 /** It also starts the benchmark after the warm-up, in which nothing is measured. */
 export function withBenchmarkChecks(scenario: Scenario): Scenario {
   const { kubernetes, warmupNs, horizonNs } = scenario;
@@ -37,7 +46,8 @@ export function withBenchmarkChecks(scenario: Scenario): Scenario {
     metric: `${BENCHMARK_METRICS[check.figure]}{figure="${check.name}"}`,
     expect: expectationOf(check),
   }));
-  if (!benchmark.allowsSkipped && benchmark.skipped.some(({ isCheck }) => isCheck)) {
+  const maySkip = benchmark.skipped.some(({ isCheck }) => isCheck) || namesNamespaces(benchmark);
+  if (!benchmark.allowsSkipped && maySkip) {
     checks.push({ metric: BENCHMARK_METRICS.skipped, expect: 'max <= 0' });
   }
   // A printed scenario has them already.

@@ -18,7 +18,9 @@ import {
   type Toleration,
 } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../../../spec/scenario/index.ts';
+import { podSpecRefusal } from '../api-rules/object-sets.ts';
 import type { Checker } from '../checker.ts';
+import { plainOf } from '../document.ts';
 import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import {
   type ObjectSetValue,
@@ -175,7 +177,9 @@ function templateWithSpec(
     },
     restartPolicy: job ? 'Never' : 'Always',
   });
+  const refusal = podSpecRefusal(plainOf(checker.nodeAt(`${path}.spec`)!));
   return {
+    ...(refusal !== undefined && { refusal }),
     labels,
     spec: { ...spec, ...metadataOf(value) },
     bytes: value.size,

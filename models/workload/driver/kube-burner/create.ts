@@ -39,10 +39,6 @@ function* createReplicas(
     const draft =
       drafts[object.document] ??
       (yield* tool.abort(`${object.template?.file} has fewer objects in iteration ${iteration}`));
-    if (draft.name === '') {
-      const reason = 'missing, so a real API server rejects the object';
-      tool.log.skip('field', `metadata.name in ${object.template?.file}`, reason);
-    }
     if (drafts.length > documents) {
       const reason = 'the first iteration renders fewer, and decides how many are created';
       tool.log.skip('field', `later documents of ${object.template?.file}`, reason);

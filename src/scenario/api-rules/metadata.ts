@@ -1,0 +1,105 @@
+/** Names, labels and annotations (kubernetes/apimachinery pkg/util/validation). */
+import type { ManifestField } from './manifest-field.ts';
+
+interface TextFormat {
+  readonly pattern: RegExp;
+  readonly charsMax: number;
+  readonly allowed: string;
+}
+
+const LABEL = '[a-z\\d]([-a-z\\d]*[a-z\\d])?';
+const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`;
+const WORD = '[A-Za-z\\d]([-\\w.]{0,61}[A-Za-z\\d])?';
+
+export const DNS_LABEL: TextFormat = {
+  pattern: new RegExp(`^${LABEL}$`),
+  charsMax: 63,
+  allowed: 'a-z, 0-9, and - between them',
+};
+const DNS_SUBDOMAIN: TextFormat = {
+  pattern: new RegExp(`^${SUBDOMAIN}$`),
+  charsMax: 253,
+  allowed: 'a-z, 0-9, and - or . between them',
+};
+export const PORT_NAME: TextFormat = {
+  pattern: /^(?=.*[a-z])[a-z\d]+(-[a-z\d]+)*$/,
+  charsMax: 15,
+  allowed: 'a-z, 0-9, and - between them, with at least one letter',
+};
+const LABEL_VALUE: TextFormat = {
+  pattern: new RegExp(`^${WORD}$`),
+  charsMax: 63,
+  allowed: 'letters, digits, and - _ or . between them',
+};
+const PATH_SEGMENT: TextFormat = {
+  pattern: /^[^/%]+$/,
+  charsMax: Infinity,
+  allowed: 'characters other than / and %',
+};
+const QUALIFIED_KEY = new RegExp(`^((?=[^/]{1,253}/)${SUBDOMAIN}/)?${WORD}$`);
+const ANNOTATIONS_BYTES_MAX = 262_144;
+/** A generated name is at most this much of its prefix, and five random characters. */
+const PREFIX_CHARS_MAX = 58;
+
+const WITH_SUBDOMAIN = `Pod Deployment ReplicaSet ReplicationController DaemonSet ConfigMap Secret
+  ServiceAccount Ingress NetworkPolicy PersistentVolume PersistentVolumeClaim StorageClass Node
+  PriorityClass ResourceQuota LimitRange HorizontalPodAutoscaler Lease
+  MutatingWebhookConfiguration ValidatingWebhookConfiguration`.split(/\s+/);
+
+const NAME_FORMATS: ReadonlyMap<string, TextFormat> = new Map([
+  ...WITH_SUBDOMAIN.map((kind) => [kind, DNS_SUBDOMAIN] as const),
+  ['Namespace', DNS_LABEL],
+  ['Service', DNS_LABEL],
+  ['StatefulSet', DNS_LABEL],
+  // A Job's name becomes a label of its pods, and a CronJob adds 11 characters for each Job.
+  ['Job', { ...DNS_SUBDOMAIN, charsMax: 63 }],
+  ['CronJob', { ...DNS_SUBDOMAIN, charsMax: 52 }],
+]);
+
+export const utf8Bytes = (text: string): number => new TextEncoder().encode(text).length;
+
+export function checkFormat(
+  field: ManifestField,
+  { pattern, charsMax, allowed }: TextFormat,
+): void {
+  const { text } = field;
+  if (text.length > charsMax) field.refuse('format', `has more than ${charsMax} characters`);
+  else if (text !== '' && !pattern.test(text)) field.refuse('format', `can have only ${allowed}`);
+}
+
+export function checkName(kind: string, metadata: ManifestField): void {
+  const format = NAME_FORMATS.get(kind) ?? PATH_SEGMENT;
+  const name = metadata.at('name');
+  const prefix = metadata.at('generateName');
+  if (name.text !== '' || prefix.text === '') checkFormat(name.require(), format);
+  else checkFormat(prefix.holding(`${prefix.text.slice(0, PREFIX_CHARS_MAX)}xxxxx`), format);
+  checkFormat(metadata.at('namespace'), DNS_LABEL);
+}
+
+function refuseKey(map: ManifestField, key: string): void {
+  map
+    .holding(key)
+    .refuse('format', 'has a key that is not [DOMAIN/]NAME, with a NAME of up to 63 characters');
+}
+
+export function checkLabels(labels: ManifestField): void {
+  for (const key of labels.keys) {
+    if (!QUALIFIED_KEY.test(key)) refuseKey(labels, key);
+    const value = labels.at(key);
+    value.expectString();
+    checkFormat(value, LABEL_VALUE);
+  }
+}
+
+export function checkMetadata(metadata: ManifestField): void {
+  checkLabels(metadata.at('labels'));
+  const annotations = metadata.at('annotations');
+  let bytes = 0;
+  for (const key of annotations.keys) {
+    const value = annotations.at(key);
+    if (QUALIFIED_KEY.test(key.toLowerCase())) value.expectString();
+    else refuseKey(annotations, key);
+    bytes += key.length + utf8Bytes(value.text);
+  }
+  if (bytes > ANNOTATIONS_BYTES_MAX) annotations.refuse('size', 'is larger than 256 KiB');
+}

@@ -1,0 +1,62 @@
+/**
+ * Decides what kube-apiserver refuses, for the gate, benchmarks and steps.
+ *
+ * Left out: most fields that no model reads, the schemas of custom resources, admission policies.
+ *
+ * Evidence: the answers of kube-apiserver 1.34 in validation/api-server/refusals.md.
+ */
+import { KIND_RULES } from './kinds.ts';
+import { type ApiRefusal, type Inspection, ManifestField } from './manifest-field.ts';
+import { checkMetadata, checkName } from './metadata.ts';
+import { checkUpdate } from './updates.ts';
+
+export interface ApiWrite {
+  /** A custom kind must differ from every built-in one. */
+  readonly kind: string;
+  readonly manifest: unknown;
+  /** The manifest of the object that it updates. */
+  readonly stored?: unknown;
+  readonly isPlaceholder?: Inspection['isPlaceholder'];
+}
+
+/** `${NAME}`, `$(NAME)`, `$NAME`, `{{ name }}`, `<name>`, `__NAME__`, `%NAME%` or `SOME_NAME`. */
+const PLACEHOLDER =
+  /\$[{(A-Za-z_]|[{#]\{|<[\w -]+>|__\w+__|[%@]\w+[%@]|^[A-Z]{2,}([_-][A-Z]+)+(-|$)/;
+
+/** Whether the text has a form that deployment scripts replace. */
+export function looksLikePlaceholder(text: string): boolean {
+  return !text.includes('\n') && PLACEHOLDER.test(text);
+}
+
+function inspect(
+  { manifest, isPlaceholder = () => false }: ApiWrite,
+  check: (object: ManifestField) => void,
+): ApiRefusal[] {
+  const refusals: ApiRefusal[] = [];
+  check(new ManifestField(manifest, '', { refusals, isPlaceholder }));
+  return refusals;
+}
+
+/** Checks only the name and the namespace, which a client often sets itself. */
+export function nameRefusals(write: ApiWrite): ApiRefusal[] {
+  return inspect(write, (object) => checkName(write.kind, object.at('metadata')));
+}
+
+/** Checks all but the name and the namespace. */
+export function contentRefusals(write: ApiWrite): ApiRefusal[] {
+  const { kind, stored } = write;
+  return inspect(write, (object) => {
+    if (stored !== undefined) checkUpdate(kind, object.holding(stored), object);
+    checkMetadata(object.at('metadata'));
+    KIND_RULES.get(kind)?.(object);
+  });
+}
+
+export function apiRefusals(write: ApiWrite): ApiRefusal[] {
+  return [...nameRefusals(write), ...contentRefusals(write)];
+}
+
+/** The first refusal as a clause; undefined if there is none. */
+export function refusalText([first]: readonly ApiRefusal[]): string | undefined {
+  return first && `${first.field} ${first.text}`;
+}

@@ -1,0 +1,40 @@
+/** Sends each refusal case to a real API server on loopback, and prints its answers as CSV. */
+import { stringify } from 'csv-stringify/sync';
+import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { type RefusalCase, refusalCases } from '../refusal-cases.ts';
+
+const [bin, port] = process.argv.slice(2);
+const OF_CLUSTER = /^(Namespace|Cluster.*|.*Class|.*Configuration)$/;
+
+function collectionOf({ kind, manifest }: RefusalCase): string {
+  const { apiVersion } = Object(manifest);
+  const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
+  const scope = OF_CLUSTER.test(kind) ? '' : '/namespaces/default';
+  return `${group}${scope}/${kind.toLowerCase()}${kind.endsWith('s') ? 'es' : 's'}`;
+}
+
+// No controller manager runs, so nothing creates the default service account.
+const apiServerFlags = '--disable-admission-plugins=ServiceAccount';
+const plane = new ControlPlane(bin, Number(port), { apiServerFlags });
+try {
+  await plane.startApiServer(0);
+  const api = plane.client('admin');
+  const send = (method: string, path: string, body: object) =>
+    api.send(method, path, body, 'application/json');
+  const rows = [];
+  for (const one of refusalCases()) {
+    const { kind, name, manifest, stored } = one;
+    const path = collectionOf(one);
+    let answer = await send('POST', path, stored ?? manifest);
+    if (stored !== undefined) {
+      if (answer.code !== 201) throw new Error(`${kind} ${name}: ${answer.text}`);
+      answer = await send('PATCH', `${path}/${Object(stored).metadata.name}`, manifest);
+    }
+    const causes: { field: string }[] = JSON.parse(answer.text).details?.causes ?? [];
+    const fields = [...new Set(causes.map(({ field }) => field))].join(' ');
+    rows.push({ kind, name, code: answer.code, fields });
+  }
+  process.stdout.write(stringify(rows, { header: true }));
+} finally {
+  await plane.stop();
+}
