@@ -34,6 +34,8 @@ export type WorkState =
   | 'excused'
   /** A pod that fits on no node, although no fault has taken its nodes away. */
   | 'unschedulable'
+  /** Waiting for a component that is not simulated, such as another scheduler. */
+  | 'unsimulated'
   /** Continuous work that is being served, such as an open watch. */
   | 'served';
 

@@ -34,6 +34,8 @@ export class Step {
   /** NaN until every part has succeeded. */
   endedNs = Number.NaN;
   failure = '';
+  /** Why its end shows nothing, as a part of it was not simulated; otherwise ''. */
+  unsimulated = '';
   readonly #ctx: ModelContext;
   /** Describes each unfinished part, oldest first. */
   readonly #open = new Set<{ readonly text: string }>();
@@ -162,8 +164,10 @@ export class LoadSteps {
       const waitedNs = (step.endedNs || nowNs) - step.beganNs || 0;
       if (step.isFinished) {
         isReported = true;
-        durations?.record(waitedNs);
-        account.succeeded();
+        if (step.unsimulated === '') {
+          durations?.record(waitedNs);
+          account.succeeded();
+        } else account.ended.add('unsimulated', step.unsimulated, waitedNs);
         return;
       }
       const isLost = load.mustFinish && (step.failure !== '' || nowNs >= sim.horizonNs);

@@ -30,6 +30,10 @@ export interface BenchmarkScenario {
   readonly pauseImages: readonly string[];
   /** The custom kinds that its CRDs define as cluster-scoped. */
   readonly clusterKinds: readonly string[];
+  /** The custom kinds that it creates, whose operators do not run. Absent if there are none. */
+  readonly operatorKinds?: readonly string[];
+  /** Whether every node counts as having the labels that its pods ask for. */
+  readonly assumesNodeLabels?: true;
   readonly checks: readonly BenchmarkCheck[];
   readonly skipped: readonly SkippedPart[];
   /** Whether the verdict leaves skipped checks out. */
@@ -39,7 +43,7 @@ export interface BenchmarkScenario {
 }
 
 export interface SkippedPart {
-  readonly part: 'step' | 'hook' | 'wait' | 'kind' | 'measurement' | 'field';
+  readonly part: 'step' | 'hook' | 'wait' | 'kind' | 'measurement' | 'field' | 'label';
   readonly name: string;
   readonly reason: string;
   /** Whether it can fail a real run. */

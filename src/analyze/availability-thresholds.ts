@@ -3,6 +3,7 @@
  * thresholds apply to whole periods, with one value per replication. The interval over those values
  * decides, as for any other threshold.
  */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { parseSelector } from '../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../scenario/index.ts';
@@ -10,7 +11,8 @@ import type { PeriodService } from './availability.ts';
 import type { AvailabilityEstimate } from './availability-estimates.ts';
 import { unitOfName } from './metric-row.ts';
 import { isWorseFigure, readExpectation } from './verdicts/expectation.ts';
-import { expectedOf, judgeByValues, NO_DATA, type ThresholdResult } from './verdicts/thresholds.ts';
+import { type CountedResult, withSamples } from './verdicts/sample-count.ts';
+import { expectedOf, judgeByValues, NO_DATA } from './verdicts/thresholds.ts';
 
 /** Computes a metric of one service in one period. */
 type OfPeriod = (service: PeriodService, estimate: AvailabilityEstimate) => number | null;
@@ -36,7 +38,7 @@ export function evaluateAvailabilityThreshold(
   threshold: ThresholdScenario,
   estimates: readonly AvailabilityEstimate[],
   periods: readonly (readonly PeriodService[])[],
-): ThresholdResult {
+): CountedResult {
   const expectation = readExpectation(threshold.expect);
   const { name } = parseSelector(threshold.metric);
   const unit = expectation.statistic === 'availability' ? 'ratio' : unitOfName(name);
@@ -49,10 +51,8 @@ export function evaluateAvailabilityThreshold(
     if (a === null || a.value === null || b.value === null) return a ?? b;
     return isWorseFigure(b.value, a.value, expectation.operator, expected.limit) ? b : a;
   }, null);
-  return {
-    ...expected,
-    ...(worst ?? { ...NO_DATA, note: 'no availability metric matches' }),
-  };
+  const judgement = worst ?? { ...NO_DATA, note: 'no availability metric matches' };
+  return withSamples({ ...expected, ...judgement }, judgement.replications);
 }
 
 /** Returns one value per replication for each service that the selector matches. */

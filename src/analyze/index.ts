@@ -290,6 +290,7 @@ export {
   metricChanges,
 } from './verdicts/metric-changes.ts';
 export type { Tolerance } from './verdicts/regression.ts';
+export { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 export {
   type JudgedStep,
   type StepChange,
@@ -310,7 +311,7 @@ export {
 } from './verdicts/thresholds.ts';
 export { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from './verdicts/tolerances.ts';
 export type { UseChange } from './verdicts/use-changes.ts';
-export { VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
+export { isMiss, VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';
 export {
   countText,
@@ -319,6 +320,7 @@ export {
   lostWork,
   lostWorkText,
   offeredWork,
+  unsimulatedText,
   type WorkSummary,
   workName,
 } from './verdicts/work.ts';

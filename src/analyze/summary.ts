@@ -35,12 +35,8 @@ import { latencyByStage, type OperationStages } from './stages.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { countKnown, type Estimate, Estimator } from './statistics/estimate.ts';
 import { type QuantileInterval, quantileInterval } from './statistics/output-analysis.ts';
-import {
-  type ExitStatus,
-  evaluateThreshold,
-  exitStatusOf,
-  type ThresholdResult,
-} from './verdicts/thresholds.ts';
+import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
+import { type ExitStatus, exitStatusOf, type ThresholdResult } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
 import { type WorkSummary, workOf } from './verdicts/work.ts';
 
@@ -233,7 +229,7 @@ function summarizePoint(
       interrupted: run.interrupted,
     })),
     metrics: summarizeMetrics(runs),
-    thresholds: point.scenario.thresholds.map((t) => evaluateThreshold(t, runs, overload)),
+    thresholds: evaluateThresholds(point.scenario, runs, overload),
     stages: latencyByStage(runs.map((run) => run.metrics)),
     bottlenecks: rankBottlenecks(
       runs.map((run) => run.metrics.resources),

@@ -1,5 +1,5 @@
 /** Tries the causes and remedies of a summary's worst point, for the commands that simulate. */
-import { hasMisses, type PointSummary, type Summary } from '../analyze/index.ts';
+import { hasMisses, isMiss, type PointSummary, type Summary } from '../analyze/index.ts';
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import { RunFailure, type RunResult } from '../run/index.ts';
 import { isHealthThreshold, isOpenEnded } from '../scenario/index.ts';
@@ -28,7 +28,7 @@ async function simulate(
 
 /** Ill health is intended if an experiment passes, or if a threshold on health does. */
 function isIntended({ thresholds }: PointSummary, { experiment }: Loaded): boolean {
-  const passes = thresholds.every(({ verdict }) => verdict === 'pass');
+  const passes = thresholds.every(({ verdict }) => !isMiss(verdict));
   return passes && (experiment !== null || thresholds.some(isHealthThreshold));
 }
 

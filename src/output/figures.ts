@@ -74,11 +74,6 @@ export function relativeSpread(
   return `± ${percent < 10 ? percent.toFixed(1) : percent.toFixed(0)} %`;
 }
 
-/** Whether a threshold passed only because its metric had no samples. */
-function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
-  return verdict === 'pass' && value === null && sparse === undefined;
-}
-
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */
 export function thresholdValue(threshold: ThresholdResult): string {
   const measured = measuredValue(threshold);
@@ -93,7 +88,7 @@ export function thresholdValue(threshold: ThresholdResult): string {
 function measuredValue(threshold: ThresholdResult): string {
   const { value, sparse, unit } = threshold;
   if (value === null && sparse !== undefined) return `≈ ${formatValue(sparse.estimate, unit)}`;
-  return isUntested(threshold) ? 'no samples' : formatValue(value, unit);
+  return threshold.reason === 'no-samples' ? 'no samples' : formatValue(value, unit);
 }
 
 /** The 95 % interval of a threshold's figure, or the one bound that few samples give. */

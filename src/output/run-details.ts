@@ -2,6 +2,7 @@
 
 import { groupBy, isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
 import {
+  isMiss,
   logfmt,
   type MetricSummary,
   overloadedSince,
@@ -178,10 +179,10 @@ function experimentThresholds(summary: Summary): Section[] {
   );
   const rows = [...groups.values()].map((group) => {
     const passed = group.filter(({ threshold }) => threshold.verdict === 'pass').length;
-    const broken = group.find(({ threshold }) => threshold.verdict !== 'pass');
+    const broken = group.find(({ threshold }) => isMiss(threshold.verdict));
     const [{ threshold }] = group;
     return [
-      span(`${passed} of ${group.length}`, passed === group.length ? 'good' : 'bad'),
+      span(`${passed} of ${group.length}`, broken ? 'bad' : passed > 0 ? 'good' : 'dim'),
       span(threshold.expect, 'strong'),
       threshold.window,
       span(metricLabel(threshold.metric), 'dim'),

@@ -64,6 +64,7 @@ const VERDICTS: Readonly<Record<Verdict, Span>> = {
   fail: { text: '✗ fail', tone: 'bad' },
   inconclusive: { text: '? inconclusive', tone: 'warn' },
   'no-data': { text: '? no data', tone: 'warn' },
+  untested: { text: '· untested', tone: 'dim' },
   overloaded: { text: '! overloaded', tone: 'bad' },
 };
 

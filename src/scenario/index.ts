@@ -27,7 +27,14 @@ export { IDEAL_CLOCK } from './build.ts';
 export { hasProduction } from './kubernetes/added-nodes.ts';
 export { readObjectSet } from './kubernetes/object-set-value.ts';
 export { type ManifestError, parseManifest } from './kubernetes/parse-manifest.ts';
-export { ALL_STEPS_DONE, ALL_WORK_DONE, HEALTHY, isHealthThreshold, sloTitle } from './slos.ts';
+export {
+  ALL_STEPS_DONE,
+  ALL_WORK_DONE,
+  HEALTHY,
+  isHealthThreshold,
+  POD_STARTUP_SLO,
+  sloTitle,
+} from './slos.ts';
 export interface ParseOptions {
   /** Name of the file, for messages. */
   readonly file: string;

@@ -43,6 +43,11 @@ export const ALL_STEPS_DONE = {
 /** Allows no ill health. */
 export const HEALTHY = { metric: HEALTH_METRIC, expect: 'max <= 0s' } as const;
 
+export const POD_STARTUP_SLO = {
+  metric: 'wavetank_schedulable_pod_startup_duration_seconds',
+  expect: 'p99 <= 5s',
+} as const;
+
 const sigScalability: readonly Slo[] = [
   {
     title: 'API latency: writes of one object',
@@ -64,11 +69,7 @@ const sigScalability: readonly Slo[] = [
   },
   // Covers stateless pods that were schedulable at creation, excluding image pulls and init
   // containers. It starts at creationTimestamp, whose 1 s resolution adds 0.5 s on average.
-  {
-    title: 'Start-up of schedulable pods',
-    metric: 'wavetank_schedulable_pod_startup_duration_seconds',
-    expect: 'p99 <= 5s',
-  },
+  { title: 'Start-up of schedulable pods', ...POD_STARTUP_SLO },
   {
     title: 'API availability (/readyz)',
     metric: 'wavetank_readyz_polls_total',

@@ -2,6 +2,7 @@
 import {
   type CapacityVerdict,
   hasFaults,
+  isMiss,
   isOverloaded,
   isStationary,
   lacksSamples,
@@ -115,7 +116,7 @@ async function judgeFully(
     const { replications, horizonNs } = judged.scenario;
     const longerNs = (horizonNs - warmupNs) * GROWTH;
     let next = { ...judged.scenario, replications: Math.min(seedsMax, replications * GROWTH) };
-    const open = judged.summary.thresholds.filter(({ verdict }) => verdict !== 'pass');
+    const open = judged.summary.thresholds.filter(({ verdict }) => isMiss(verdict));
     if (lacksSamples(judged.summary) && longerNs <= longestNs) {
       next = withTimes(judged.scenario, warmupNs, warmupNs + longerNs);
     } else if (replications >= seedsMax || open.every(({ verdict }) => verdict === 'no-data'))

@@ -23,6 +23,7 @@ import { PodHealth, type PodOwner, type ServingGroup } from '../health/pod-healt
 import { isIdlePod } from '../idle-objects.ts';
 import type { Timeline } from '../timeline.ts';
 import { ObjectAccounts, stateAfter } from './accounts.ts';
+import { BenchmarkPods } from './benchmark-pods.ts';
 import { hasWorkload, isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
 import { LoadBalancers } from './load-balancers.ts';
 import { LostNodes } from './lost-nodes.ts';
@@ -44,14 +45,13 @@ interface Deletion {
 export class ObjectWork {
   readonly health: PodHealth;
   readonly goals = new ObjectGoals();
-  /** Counts the pods that were created, deleted, or changed their readiness. */
-  podChanges = 0;
+  readonly benchmarkPods = new BenchmarkPods();
   readonly #ctx: ModelContext;
   readonly #bare = new BarePods();
   readonly #accounts: ObjectAccounts;
   readonly #lostNodes = new LostNodes();
   readonly #balancers: LoadBalancers | null;
-  readonly #starts: PodStarts;
+  readonly starts: PodStarts;
   /** A Deployment is also listed under the uids of its ReplicaSets. */
   readonly #workloads = new Map<number, WorkloadProgress>();
   readonly #cronJobs = new Map<number, CronJob>();
@@ -65,11 +65,13 @@ export class ObjectWork {
     const schedulers = scheduler.profiles.map(({ schedulerName }) => schedulerName);
     this.#ctx = ctx;
     this.#accounts = new ObjectAccounts(ctx.metrics);
-    this.#starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
+    this.starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
     this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);
     ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
     const unfitNs = autoscaler === null ? WORK_DEADLINE_NS : PROVISION_NS;
-    this.health = new PodHealth(ctx, (nowNs) => this.#overdueOwners(nowNs, unfitNs));
+    this.health = new PodHealth(ctx, this.benchmarkPods, (nowNs) =>
+      this.#overdueOwners(nowNs, unfitNs),
+    );
   }
 
   /** The pods whose health is judged with this one; undefined once its workload is gone. */
@@ -84,7 +86,7 @@ export class ObjectWork {
 
   #overdueOwners(nowNs: number, unfitNs: number): Set<PodOwner | undefined> {
     const owners = new Set<PodOwner | undefined>();
-    this.#starts.eachOverdue(nowNs, unfitNs, (pod, fits) => {
+    this.starts.eachOverdue(nowNs, unfitNs, (pod, fits) => {
       // Batch pods may queue for room.
       if (fits || pod.spec.restartPolicy === 'Always') owners.add(this.#podOwnerOf(pod));
     });
@@ -107,7 +109,7 @@ export class ObjectWork {
       const pod = object as Pod;
       this.#ownerOf(pod)?.count(pod, 1);
       this.#countBare(pod, 1);
-      if (pod.nodeName === '') this.#starts.begin(pod, 0, true);
+      if (pod.nodeName === '') this.starts.begin(pod, 0, true);
     }
     for (const workload of new Set(this.#workloads.values())) {
       workload.settle();
@@ -174,12 +176,12 @@ export class ObjectWork {
 
   #podChanged(uid: number, before: Pod | null, after: Pod | null): void {
     const { nowNs } = this.#ctx.sim;
-    if (before?.status.ready !== after?.status.ready) this.podChanges++;
+    this.benchmarkPods.changed(before, after, nowNs);
     if (before === null && after !== null) {
       this.#sentPods.delete(uid);
-      this.#starts.begin(after, nowNs, false);
+      this.starts.begin(after, nowNs, false);
     }
-    const hasFailed = this.#starts.changed(uid, after, nowNs);
+    const hasFailed = this.starts.changed(uid, after, nowNs);
     if (hasFailed) this.#ctx.metrics.intervals.count('pod_startup/errors');
     const earlier = this.#ownerOf(before);
     const owner = this.#ownerOf(after);
@@ -216,7 +218,7 @@ export class ObjectWork {
 
   #report(nowNs: number): void {
     const accounts = this.#accounts;
-    const overdue: KubeObject[] = this.#starts.report(nowNs);
+    const overdue: KubeObject[] = this.starts.report(nowNs);
     for (const { object, sinceNs, allowedNs } of this.#deletions.values()) {
       const waitedNs = nowNs - sinceNs;
       accounts.deletions.open.add(stateAfter(waitedNs, allowedNs), 'still Terminating', waitedNs);

@@ -37,7 +37,7 @@ function probeNs(probe: Probe | null): number {
 }
 
 /** The time that a pod's own init containers and probes take. */
-function designedNs({ initContainers, containers }: PodSpec): number {
+export function designedNs({ initContainers, containers }: PodSpec): number {
   const finite = (ns: number): number => (ns < Infinity ? ns : 0);
   const readyNs = ({ behaviour, startupProbe, readinessProbe }: Container): number =>
     finite(behaviour.readyAfterNs) + probeNs(startupProbe) + probeNs(readinessProbe);
@@ -103,7 +103,7 @@ export class PodStarts {
       const waitedNs = nowNs - start.sinceNs;
       const [state, cause] = this.#stateOf(start, waitedNs);
       // An initial pod that is unschedulable does not count as unfinished work.
-      if (start.isInitial && state === 'unschedulable') continue;
+      if (start.isInitial && (state === 'unschedulable' || state === 'unsimulated')) continue;
       this.#accountOf(start).open.add(state, cause, waitedNs);
       if (state === 'waiting' && waitedNs > WORK_DEADLINE_NS) overdue.push(start.pod);
     }
@@ -127,6 +127,26 @@ export class PodStarts {
     }
   }
 
+  /** What a pod waits for that is not simulated; '' if nothing. */
+  missingFor({ spec, nodeName }: Pod): string {
+    if (nodeName !== '') return '';
+    const [gate] = spec.schedulingGates;
+    if (gate !== undefined) return `the scheduling gate "${gate}", which nothing removes`;
+    if (this.#schedulers.includes(spec.schedulerName)) return '';
+    return `the scheduler "${spec.schedulerName}", which the simulated cluster does not have`;
+  }
+
+  /** The same, if it holds for every pod that is starting in these namespaces. */
+  missingIn(namespaces: ReadonlySet<string>): string {
+    let missing = '';
+    for (const { pod } of this.#starts.values()) {
+      if (!namespaces.has(pod.meta.namespace)) continue;
+      missing = this.missingFor(pod);
+      if (missing === '') break;
+    }
+    return missing;
+  }
+
   #accountOf({ pod, isInitial }: Start): WorkAccount {
     return isInitial ? this.#accounts.pendingPods : this.#accounts.pods(pod.spec);
   }
@@ -137,9 +157,8 @@ export class PodStarts {
     const volumesNs = hasState(spec) ? SLOW_STEP_NS : 0;
     const unfitNs = Math.max(0, progress.unfitUntilNs - sinceNs);
     if (nodeName === '') {
-      if (spec.schedulingGates.length > 0 || !this.#schedulers.includes(spec.schedulerName)) {
-        return ['unschedulable', 'gated or without a scheduler'];
-      }
+      const missing = this.missingFor(pod);
+      if (missing !== '') return ['unsimulated', `wait for ${missing}`];
       if (unfitNs < Infinity) {
         const allowedNs = unfitNs + (progress.hasNode ? volumesNs : 0);
         return [stateAfter(waitedNs, allowedNs), 'not scheduled'];

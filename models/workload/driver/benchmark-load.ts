@@ -33,7 +33,8 @@ export class BenchmarkLoad {
     this.#step = world.steps.of(load);
     this.#tool = new Tool(ctx, {
       driver,
-      log: new BenchmarkLog(ctx, this.#step),
+      log: new BenchmarkLog(ctx, this.#step, load.benchmark.allowsSkipped),
+      benchmark: load.benchmark,
       manifests: this.#manifests,
       client: world.library.client({ ...options, name: `${options.name}/informers`, isPool: true }),
       cpuCapacity: world.driverCpuCapacity,
@@ -58,7 +59,10 @@ export class BenchmarkLoad {
     if (atNs >= sim.horizonNs) return;
     sim.scheduleAt(
       Math.max(atNs, sim.nowNs),
-      sim.eventType('benchmark/abort', () => log.finish(reason)),
+      sim.eventType('benchmark/abort', () => {
+        log.blame({ kind: 'timeout', text: reason });
+        log.finish(reason);
+      }),
     );
   }
 

@@ -4,9 +4,12 @@ import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { BenchmarkCheck, BenchmarkFigure, SkippedPart } from '../../../spec/scenario/index.ts';
 import { type PartEnd, STEP_HELP, type Step } from '../steps.ts';
 import type {
+  BenchmarkFailure,
   BenchmarkReport,
+  CheckSamples,
   MeasurementSummary,
   PodLatencyReport,
+  SampleGap,
   StepReport,
 } from './report.ts';
 
@@ -19,6 +22,13 @@ const HELP: Readonly<Record<BenchmarkFigure, string>> = {
   polls: "Failures per million of ClusterLoader2's polls of /readyz.",
 };
 
+export interface MeasuredFigure {
+  readonly value: number;
+  readonly samples: number;
+  /** It applies if there are no samples. */
+  readonly gap: SampleGap;
+}
+
 export class BenchmarkLog {
   readonly podLatencies: PodLatencyReport[] = [];
   readonly #summaries: MeasurementSummary[] = [];
@@ -28,9 +38,13 @@ export class BenchmarkLog {
   readonly #ctx: ModelContext;
   readonly #step: Step;
   readonly #end: PartEnd;
+  readonly #checks: CheckSamples[] = [];
+  readonly #allowsSkipped: boolean;
+  #failure: BenchmarkFailure | undefined;
   #abort = 'the run ended before the benchmark did';
 
-  constructor(ctx: ModelContext, step: Step) {
+  constructor(ctx: ModelContext, step: Step, allowsSkipped: boolean) {
+    this.#allowsSkipped = allowsSkipped;
     this.#ctx = ctx;
     this.#step = step;
     this.#durations = [step.name];
@@ -61,6 +75,19 @@ export class BenchmarkLog {
     this.#step.failure ||= `${report.name}: ${error}`;
   }
 
+  /** Call it before the failure that it explains. Only the first failure keeps its reason. */
+  blame(failure: BenchmarkFailure): void {
+    if (this.#step.failure === '') this.#failure ??= failure;
+  }
+
+  /** Ends a wait that the model cannot satisfy. That is neither a pass nor a failure. */
+  giveUp(report: StepReport, reason: string): void {
+    const name = `in ${report.name}`;
+    report.skipped = reason;
+    this.#skipped.set(name, { part: 'wait', name, reason, isCheck: true });
+    if (!this.#allowsSkipped) this.#step.unsimulated ||= `has a wait that cannot end: ${reason}`;
+  }
+
   /** Lists a part that turns out to do nothing. Only a check changes the verdict. */
   skip(part: SkippedPart['part'], name: string, reason: string, isCheck = false): void {
     this.#skipped.set(name, { part, name, reason, isCheck });
@@ -74,7 +101,18 @@ export class BenchmarkLog {
   }
 
   /** A threshold of the scenario judges the figure. The error is for the tool's own files. */
-  check(report: StepReport, { figure, name, limit }: BenchmarkCheck, value: number): void {
+  check(
+    report: StepReport,
+    { figure, name, limit }: BenchmarkCheck,
+    { value, samples, gap }: MeasuredFigure,
+  ): void {
+    if (samples === 0) {
+      const isOwed = gap.isOwed && !this.#allowsSkipped;
+      this.#checks.push({ name, samples, gap: { ...gap, isOwed } });
+      if (gap.isOwed) report.skipped ??= gap.reason;
+      return;
+    }
+    this.#checks.push({ name, samples });
     this.figure(figure, name, value);
     if (figure === 'throughput' ? value >= limit : Math.floor(value) <= limit) return;
     const isCount = figure === 'throughput' || figure === 'polls';
@@ -108,6 +146,8 @@ export class BenchmarkLog {
       summaries: this.#summaries,
       skipped: [...skipped, ...this.#skipped.values()],
       abort,
+      checks: this.#checks,
+      ...(this.#failure && { failure: this.#failure }),
     };
   }
 }

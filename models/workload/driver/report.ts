@@ -11,6 +11,30 @@ export interface BenchmarkReport {
   readonly skipped: readonly SkippedPart[];
   /** Why it ended early; '' if it ran to its end. */
   readonly abort: string;
+  /** It is absent in results of earlier versions. */
+  readonly checks?: readonly CheckSamples[];
+  /** The reason for its first failure, if the tool knows it. */
+  readonly failure?: BenchmarkFailure;
+}
+
+export interface BenchmarkFailure {
+  /** `files`: it would fail on any cluster. */
+  readonly kind: 'files' | 'timeout';
+  readonly text: string;
+}
+
+/** The samples behind one evaluation of a tool's threshold. */
+export interface CheckSamples {
+  readonly name: string;
+  readonly samples: number;
+  readonly gap?: SampleGap;
+}
+
+/** Why a check has no samples. */
+export interface SampleGap {
+  readonly reason: string;
+  /** Whether the load should have given some. */
+  readonly isOwed: boolean;
 }
 
 export interface StepReport {

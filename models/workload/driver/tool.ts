@@ -1,4 +1,5 @@
 /** What both benchmark tools add to the driver: templates, CPU time, retries and informers. */
+
 import type { Process, Waitable } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
@@ -12,6 +13,7 @@ import {
   resourceInfo,
 } from '../../../spec/objects/index.ts';
 import type {
+  BenchmarkScenario,
   KindRef,
   ManifestSource,
   ObjectDraft,
@@ -36,6 +38,7 @@ import { Drafts, scopeOf } from './drafts.ts';
 import type { Driver, Task } from './driver.ts';
 import { KnownNamespaces } from './known-namespaces.ts';
 import type { Limiter } from './limiter.ts';
+import type { SampleGap } from './report.ts';
 
 /** One of a tool's clientsets. The dynamic one sends JSON. */
 export interface Clientset {
@@ -57,6 +60,7 @@ export interface Watch<R extends ResourceName> {
 }
 
 export interface ToolParts {
+  readonly benchmark: BenchmarkScenario;
   readonly driver: Driver;
   readonly log: BenchmarkLog;
   readonly manifests: ManifestSource;
@@ -77,10 +81,13 @@ export class Tool {
   readonly ctx: ModelContext;
   readonly driver: Driver;
   readonly log: BenchmarkLog;
+  readonly benchmark: BenchmarkScenario;
   readonly drafts: Drafts;
   readonly client: ApiClient;
   readonly #parts: ToolParts;
   readonly #namespaces: KnownNamespaces;
+  /** Counts the created objects from which pods can follow. */
+  podSources = 0;
   #cpuFreeNs = 0;
   #inFlight = 0;
   #connections = 1;
@@ -91,6 +98,7 @@ export class Tool {
     this.#parts = parts;
     this.driver = parts.driver;
     this.log = parts.log;
+    this.benchmark = parts.benchmark;
     this.client = parts.client;
     this.#namespaces = new KnownNamespaces(parts.driver.world.pathsOf('namespaces'), parts.log);
     this.drafts = new Drafts(parts.manifests, parts.driver.world.uids);
@@ -106,6 +114,25 @@ export class Tool {
     for (;;) yield FOREVER;
   }
 
+  /** What the model lacks to start the benchmark's pods, or to create them; '' if nothing. */
+  whyUnsimulated(lacksObjects: boolean): string {
+    const { starts, benchmarkPods } = this.driver.world.work;
+    const missing = starts.missingIn(benchmarkPods.namespaces);
+    if (missing !== '') return `pods wait for ${missing}`;
+    const kinds = lacksObjects ? this.benchmark.operatorKinds : undefined;
+    return kinds === undefined ? '' : `no operator is simulated for ${kinds.join(', ')}`;
+  }
+
+  /** Why a measurement saw no pod. It began when `podSources` was `sourcesBefore`. */
+  podGap(sourcesBefore: number): SampleGap {
+    const isOwed = this.podSources > sourcesBefore;
+    if (!isOwed) return { reason: 'the benchmark created no pods during the measurement', isOwed };
+    return {
+      reason: this.whyUnsimulated(true) || 'its selector matched no pod that started',
+      isOwed,
+    };
+  }
+
   /** Queues CPU work, and returns the time until it is done. */
   #work(constant: string, times = 1): number {
     const workNs = (this.ctx.constants.get(`driver.${constant}`) * times) / this.#parts.cpuCapacity;
@@ -115,7 +142,10 @@ export class Tool {
 
   *#render<T>(use: TemplateUse, render: (rendering: Rendering) => Rendered<T>): Task<readonly T[]> {
     const rendered = render({ use, seed: this.driver.random.u32(), nowNs: this.nowNs });
-    if ('error' in rendered) return yield* this.abort(rendered.error);
+    if ('error' in rendered) {
+      this.log.blame({ kind: 'files', text: rendered.error });
+      return yield* this.abort(rendered.error);
+    }
     this.#work('drawNs', rendered.draws);
     yield this.#work('renderNs');
     return rendered.items;
@@ -168,6 +198,9 @@ export class Tool {
     namespace: string,
     retries: Retries,
   ): Task<ApiResult> {
+    this.driver.world.work.benchmarkPods.namespaces.add(namespace);
+    if (draft.set?.template || this.benchmark.operatorKinds?.includes(draft.kind.kind))
+      this.podSources++;
     const call = (): ApiCall => {
       const object = this.drafts.newObject(draft, namespace, this.nowNs);
       return this.driver.creation(object, {

@@ -3,6 +3,7 @@
  * that nobody deleted until it has as many again, and while it waits for overdue pods. Pods that a
  * rollout, a scale-up or a drain starts within their deadline are ordinary.
  */
+
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import {
   type HealthReading,
@@ -14,6 +15,7 @@ import {
   worstHealthFirst,
 } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import type { BenchmarkPods } from '../accounts/benchmark-pods.ts';
 
 /** Workloads that are reported by name. If more are ill, one signal covers all workloads. */
 const NAMED_MAX = 3;
@@ -65,6 +67,7 @@ const SEARCH_PAUSE_NS = 1e6;
 
 export class PodHealth {
   readonly #sim: ModelContext['sim'];
+  readonly #benchmarkPods: BenchmarkPods;
   readonly #overdueOwners: (nowNs: number) => ReadonlySet<PodOwner | undefined>;
   readonly #groups = new Map<PodOwner, ServingGroup>();
   /** Groups with fewer serving pods than they want. */
@@ -80,9 +83,11 @@ export class PodHealth {
 
   constructor(
     { sim, metrics }: ModelContext,
+    benchmarkPods: BenchmarkPods,
     overdueOwners: (nowNs: number) => ReadonlySet<PodOwner | undefined>,
   ) {
     this.#sim = sim;
+    this.#benchmarkPods = benchmarkPods;
     this.#overdueOwners = overdueOwners;
     metrics.health.onRow((nowNs) => this.#findLate(nowNs));
     metrics.health.add((window) => this.#records(window));
@@ -187,6 +192,8 @@ export class PodHealth {
     let overdue: ReadonlySet<PodOwner | undefined> | undefined;
     for (const group of this.#short) {
       if (!group.isLate && nowNs - group.progressNs <= WORK_DEADLINE_NS) continue;
+      // A benchmark builds up a queue on purpose.
+      if (!group.isLate && this.#benchmarkPods.areStarting(group.owner.namespace, nowNs)) continue;
       overdue ??= this.#overdueOwners(nowNs);
       const isLate = overdue.has(group.owner) || group.owner.owesOverduePods(nowNs);
       if (isLate === group.isLate) continue;

@@ -120,7 +120,16 @@ export interface LoadCause {
   readonly remedy: Remedy;
 }
 
+/** A benchmark fails because of its own files, or of a timeout that no long wait explains. */
+export interface BenchmarkCause {
+  readonly kind: 'benchmark';
+  readonly name: 'files' | 'timeout';
+  readonly text: string;
+  readonly remedy: null;
+}
+
 export type Cause =
+  | BenchmarkCause
   | SettingCause
   | LoadCause
   | LimitCause

@@ -10,10 +10,12 @@ import {
   HEALTH_METRIC,
   LOST_SHARE_MAX,
   type Segment,
+  STEP_WORK,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
+import { ALL_STEPS_DONE } from '../../scenario/index.ts';
 import type { Recovery } from '../recovery/types.ts';
 import { loopBreakers } from '../remedies/loop-breakers.ts';
 import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
@@ -39,6 +41,8 @@ const FAULTS_MAX = 3;
 const OTHERS_MAX = 3;
 /** Misses of each kind. Later ones rarely have another cause, and each takes time to trace. */
 const MISSES_MAX = 4;
+/** A pod takes about this long to start on an idle cluster. */
+const LONG_WAIT_SECONDS = 2;
 
 /** A fault adds its delay to any hardware, so lifting these limits is no remedy for it. */
 const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
@@ -58,6 +62,7 @@ interface Miss {
   readonly window?: Segment;
   /** When it began, if that is known without the evidence. */
   readonly sinceNs?: number | null;
+  readonly isOfStep?: boolean;
   evidence(tracer: WaitTracer): Evidence | null;
 }
 
@@ -97,7 +102,19 @@ function causesOfMiss(miss: Miss, runs: readonly RunResult[], scenario: Scenario
   const waits = isStopped || evidence === null ? [] : causesOfEvidence(tracer, evidence);
   const isEarlier = Math.min(...whenNs) < faults[0]?.atNs;
   const limits = stop === null ? waits : isOfAgent(stop) ? [...waits, stop] : [stop, ...waits];
-  return [...(isEarlier ? [] : faults.slice(-FAULTS_MAX)), ...limits];
+  const causes = [...(isEarlier ? [] : faults.slice(-FAULTS_MAX)), ...limits];
+  return miss.isOfStep ? withBenchmarkFailure(causes, runs) : causes;
+}
+
+/** Pods always wait somewhere. That explains no mistake in the files, and few timeouts. */
+function withBenchmarkFailure(causes: Cause[], runs: readonly RunResult[]): Cause[] {
+  const [failure] = runs.flatMap(({ benchmark }) => benchmark?.failure ?? []);
+  if (failure === undefined) return causes;
+  const isLong = (one: BindingLimit): boolean =>
+    one.effect !== 'wait' || one.seconds >= LONG_WAIT_SECONDS;
+  const long = causes.filter((cause) => !('path' in cause) || cause.path.some(isLong));
+  if (failure.kind === 'timeout' && long.length > 0) return long;
+  return [{ kind: 'benchmark', name: failure.kind, text: failure.text, remedy: null }];
 }
 
 /** Whether two causes are the same limit or event. */
@@ -159,12 +176,18 @@ export function causesOf(
     .map(
       (threshold): Miss => ({
         window: threshold,
+        isOfStep: threshold.metric === ALL_STEPS_DONE.metric,
         evidence: (tracer) => thresholdEvidence(tracer, threshold),
       }),
     );
   const ofWork = work
     .filter((one) => lostShare(one) > LOST_SHARE_MAX)
-    .map((one): Miss => ({ evidence: (tracer) => lostWorkEvidence(tracer, one) }));
+    .map(
+      (one): Miss => ({
+        isOfStep: one.kind === STEP_WORK,
+        evidence: (tracer) => lostWorkEvidence(tracer, one),
+      }),
+    );
   const traced = (misses: readonly Miss[]): Cause[][] =>
     misses.slice(0, MISSES_MAX).map((miss) => causesOfMiss(miss, runs, scenario));
   const uses = missed.flatMap((threshold) => useCause(threshold, runs)).slice(0, 1);

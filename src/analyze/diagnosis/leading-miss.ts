@@ -1,14 +1,15 @@
 /** Chooses the miss that an answer names and explains first. */
+
 import { LOST_SHARE_MAX, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
 import type { PointSummary } from '../summary.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
-import { worstFirst } from '../verdicts/verdict-order.ts';
+import { isMiss, worstFirst } from '../verdicts/verdict-order.ts';
 import { lostShare, lostWork, offeredWork, type WorkSummary } from '../verdicts/work.ts';
 
 /** The thresholds that do not pass, worst first. */
 export function missedThresholds({ thresholds }: PointSummary): ThresholdResult[] {
-  return worstFirst(thresholds).filter(({ verdict }) => verdict !== 'pass');
+  return worstFirst(thresholds).filter(({ verdict }) => isMiss(verdict));
 }
 
 /** Losing this share of one kind of work is as bad as a value of twice its limit. */

@@ -81,7 +81,11 @@ const METRICS: readonly (readonly [Measured, names: string])[] = [
     { work: 'pods' },
     `wavetank_pod_startup_duration_seconds wavetank_pod_startup_sli_duration_seconds
      wavetank_pods_serving wavetank_pods_started_total
-     ${BENCHMARK_METRICS.podLatency} ${BENCHMARK_METRICS.throughput}`,
+     ${BENCHMARK_METRICS.podLatency}`,
+  ],
+  [
+    { work: 'pods', stages: ['created', 'popped', 'scheduled', 'bound'] },
+    BENCHMARK_METRICS.throughput,
   ],
   [{ work: 'pods', isSchedulable: true }, 'wavetank_schedulable_pod_startup_duration_seconds'],
   [

@@ -31,6 +31,7 @@ import { type CallView, MEASURED, type Measured } from './measured-work.ts';
 import type { LabelFilter } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
+const BINDING_SLOW_NS = NS_PER_S / 5;
 const PODS: MissedWork = { kind: 'pods', load: '' };
 const API_CALLS: MissedWork = { kind: 'API calls', load: '' };
 const ETCD_REQUESTS: MissedWork = { kind: 'etcd requests', load: '' };
@@ -226,7 +227,8 @@ function startupEvidence(
   const unschedulable = everyStage && (stages === undefined || stages.includes('popped'));
   const isRate = slowNs === 0;
   const query = {
-    slowNs: slowNs || WORK_DEADLINE_NS / 2,
+    // A rate of bindings is limited long before a pod is late.
+    slowNs: slowNs || (stages?.includes('created') ? BINDING_SLOW_NS : WORK_DEADLINE_NS / 2),
     fromRequest: isRate,
     unschedulable,
     everyStage,

@@ -9,6 +9,7 @@ import { diagnose } from '../diagnosis/diagnose.ts';
 import { MISSING_PODS_MAX } from '../notes/run-notes.ts';
 import type { PointSummary } from '../summary.ts';
 import { evaluateThreshold } from '../verdicts/thresholds.ts';
+import { isMiss } from '../verdicts/verdict-order.ts';
 import { WHOLE_RUN } from '../verdicts/window.ts';
 import { offeredWork, type WorkSummary } from '../verdicts/work.ts';
 
@@ -108,7 +109,7 @@ export function pointVerdict(summary: PointSummary): CapacityVerdict {
   if (lacksPods(summary)) return 'bad';
   const verdicts = summary.thresholds.map(({ verdict }) => verdict);
   if (verdicts.includes('fail') || verdicts.includes('overloaded')) return 'bad';
-  return verdicts.every((verdict) => verdict === 'pass') ? 'good' : 'undecided';
+  return verdicts.some(isMiss) ? 'undecided' : 'good';
 }
 
 /** Whether a queue grows without bound, in which case a longer run could only be worse. */
@@ -120,7 +121,7 @@ export function isOverloaded({ thresholds }: PointSummary): boolean {
 export function lacksSamples({ thresholds }: PointSummary): boolean {
   return thresholds.some(
     ({ verdict, reason }) =>
-      verdict !== 'pass' && (reason === 'few-samples' || reason === 'no-samples'),
+      isMiss(verdict) && (reason === 'few-samples' || reason === 'no-samples'),
   );
 }
 

@@ -88,3 +88,8 @@ export function readExpectation(text: string): Expectation {
   const word = /^\s*([\w.]+)/.exec(text)?.[1] ?? aggregate.kind;
   return { ...statisticOf(word, operator), limit: value, duration: unit === 'ns' };
 }
+
+/** Whether the statistic adds events up, and so has a value without any. */
+export function isTotal({ statistic }: Expectation): boolean {
+  return statistic === 'count' || statistic === 'rate' || statistic === 'sum';
+}

@@ -1,4 +1,5 @@
 /** The one judge of changes. `gate`, `compare` and `advise` only select and word what it finds. */
+
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { type MetricComparison, pairBySeed } from '../compare.ts';
@@ -9,9 +10,10 @@ import { type Goal, type GoalChange, goalChange } from './goal-changes.ts';
 import { type HeadroomChange, headroomChanges } from './headroom-changes.ts';
 import { type HealthChange, healthChanges } from './health-changes.ts';
 import { type MetricChange, metricChanges } from './metric-changes.ts';
+import { evaluateThresholds } from './scenario-thresholds.ts';
 import { type JudgedStep, stepChanges } from './step-changes.ts';
 import { type ThresholdChange, thresholdChanges } from './threshold-changes.ts';
-import { evaluateThreshold, type ThresholdResult } from './thresholds.ts';
+import type { ThresholdResult } from './thresholds.ts';
 import type { Trend } from './trend.ts';
 import { type UseChange, useChanges } from './use-changes.ts';
 import { type WorkChange, workChanges } from './work-changes.ts';
@@ -42,7 +44,7 @@ export type Change = Check | MetricChange | GoalChange;
 function thresholdsOf({ scenario, runs, point }: JudgedSide): readonly ThresholdResult[] {
   if (point !== undefined) return point.thresholds;
   const overload = findOverload(runs);
-  return scenario.thresholds.map((threshold) => evaluateThreshold(threshold, runs, overload));
+  return evaluateThresholds(scenario, runs, overload);
 }
 
 /**

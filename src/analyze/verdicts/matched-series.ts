@@ -96,35 +96,6 @@ export function selectorWith(name: string, matchers: Selector['matchers']): Sele
   return parseSelector(parts.length === 0 ? name : `${name}{${parts.join()}}`);
 }
 
-const OUTCOME_LABELS = ['code', 'outcome', 'result', 'reason'];
-
-/**
- * The series of an outcome, such as `code="401"`, is created by its first event. So it counts as
- * zero if the same counter has other outcomes. Any other label that matches nothing may be a typo.
- */
-export function matchOutcomes(
-  runs: readonly { readonly metrics: MetricsResult }[],
-  { name, matchers }: Selector,
-  belongs: SeriesFilter,
-  window: WindowScenario,
-  { statistic }: Expectation,
-): Matched[] {
-  const matched = runs.map((run) => match(run.metrics, belongs, window));
-  const others = matchers.filter(({ label }) => !OUTCOME_LABELS.includes(label));
-  const isCount = ['count', 'rate', 'sum'].includes(statistic);
-  if (!isCount || others.length === matchers.length || matched.some(({ kind }) => kind !== 'none'))
-    return matched;
-  const wider = selectorWith(name, others);
-  const outcomes = matchers.filter((one) => !others.includes(one));
-  const isCounted = runs.some(({ metrics }) =>
-    metrics.counters.some(
-      (counter) => wider.matches(counter) && outcomes.every(({ label }) => label in counter.labels),
-    ),
-  );
-  const zero = { kind: 'counter', total: 0, good: 0, hasOutcome: true } as const;
-  return isCounted ? matched.map((one) => ({ ...zero, window: one.window })) : matched;
-}
-
 /** Whether the match has no events or samples. A gauge always has a value. */
 export function isEmpty(m: Matched): boolean {
   if (m.kind === 'tally') return m.data.total === 0;

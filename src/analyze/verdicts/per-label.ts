@@ -4,7 +4,7 @@
  *
  * A series with too few samples for the percentile passes if no sample exceeds the limit. The
  * number of such series is reported, because more samples might exceed it. A known metric with no
- * series also passes, because no such event occurred.
+ * series is untested, because no such event occurred.
  */
 
 import { compareText } from '../../../engine/core/index.ts';
@@ -17,7 +17,8 @@ import {
 import { logfmt } from '../labels.ts';
 import { isWorseFigure } from './expectation.ts';
 import type { SeriesFilter } from './matched-series.ts';
-import type { ThresholdResult, Verdict } from './thresholds.ts';
+import type { CountedResult } from './sample-count.ts';
+import type { Verdict } from './thresholds.ts';
 import { VERDICT_ORDER } from './verdict-order.ts';
 
 interface Series {
@@ -67,13 +68,13 @@ export function labelsOf(
 export interface JudgedSeries {
   /** For example `resource=pods verb=LIST`. */
   readonly labels: string;
-  readonly result: ThresholdResult;
+  readonly result: CountedResult;
   /** True if the series has too few samples to decide and none violates the limit. */
   readonly thin: boolean;
 }
 
 /** Returns the result of the worst series that has data; null if none has data. */
-export function worstSeries(judged: readonly JudgedSeries[]): ThresholdResult | null {
+export function worstSeries(judged: readonly JudgedSeries[]): CountedResult | null {
   const known = judged.filter(({ result }) => result.verdict !== 'no-data');
   if (known.length === 0) return null;
   const thin = known.filter((series) => series.thin).length;

@@ -1,6 +1,8 @@
 /** Compares the verdicts of the thresholds that both sides have. */
+
 import { isBeyondLimit, type ThresholdResult } from './thresholds.ts';
 import { SAME, type Trend } from './trend.ts';
+import { isMiss } from './verdict-order.ts';
 
 export interface ThresholdChange extends Trend {
   readonly kind: 'threshold';
@@ -16,7 +18,7 @@ function turnOf(before: ThresholdResult, after: ThresholdResult): Trend {
   if (misses(before) === misses(after)) return SAME;
   // A value beyond the limit on both sides turns only because its interval got narrower or wider.
   if (isBeyondLimit(misses(after) ? before : after)) return SAME;
-  const isCertain = before.verdict === 'pass' || after.verdict === 'pass';
+  const isCertain = !isMiss(before.verdict) || !isMiss(after.verdict);
   return { trend: misses(after) ? 'worse' : 'better', isCertain };
 }
 

@@ -42,19 +42,22 @@ import {
   readExpectation,
   statisticOf,
 } from './expectation.ts';
-import {
-  isEmpty,
-  type Matched,
-  match,
-  matchOutcomes,
-  type SeriesFilter,
-  valuesIn,
-} from './matched-series.ts';
+import { isEmpty, type Matched, match, type SeriesFilter, valuesIn } from './matched-series.ts';
 import { type JudgedSeries, labelsOf, seriesByLabels, worstSeries } from './per-label.ts';
+import {
+  type CountedResult,
+  samplesIn,
+  untested,
+  withOwedSamples,
+  withSamples,
+} from './sample-count.ts';
+import { matchWithZeros } from './silent-counters.ts';
+import { isMiss } from './verdict-order.ts';
 import { isMeasured, selectSegments, WHOLE_RUN } from './window.ts';
 import { judgeCompletion, withHangs, withLostWork, withoutSamples } from './work-verdict.ts';
 
-export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
+/** `untested`: no load concerns the threshold. It is no pass, and leaves the exit code alone. */
+export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded' | 'untested';
 
 /** Why a threshold has its verdict, where the value and the limit do not show it. */
 export type VerdictReason =
@@ -63,6 +66,8 @@ export type VerdictReason =
   | 'no-samples'
   /** The threshold names a metric, label or window that the runs do not have. */
   | 'not-measured'
+  /** The work waits for a component that the cluster lacks, such as another scheduler. */
+  | 'not-simulated'
   /** The confidence interval includes the limit. */
   | 'near-limit'
   | 'bimodal'
@@ -91,6 +96,8 @@ export interface ThresholdResult {
   readonly high: number | null;
   /** Replications with a value. */
   readonly replications: number;
+  /** Samples of all runs; above 0 for a pass. It is absent in results of earlier versions. */
+  readonly samples?: number;
   /** The reason for the verdict if the numbers do not make it obvious; otherwise ''. */
   readonly note: string;
   /** The same for programs. It is absent if there is none, and in results of earlier versions. */
@@ -115,7 +122,7 @@ export function evaluateThreshold(
   runs: readonly RunResult[],
   overload: Overload,
   moreRuns = MORE_SEEDS,
-): ThresholdResult {
+): CountedResult {
   return evaluateExpectation(
     threshold,
     readExpectation(threshold.expect),
@@ -132,11 +139,22 @@ export function evaluateExpectation(
   runs: readonly RunResult[],
   overload: Overload,
   moreRuns = MORE_SEEDS,
-): ThresholdResult {
+): CountedResult {
+  const result = judgeMetric(threshold, expectation, runs, overload, moreRuns);
+  return withOwedSamples(result, runs, parseSelector(threshold.metric).matches);
+}
+
+function judgeMetric(
+  threshold: ThresholdScenario,
+  expectation: Expectation,
+  runs: readonly RunResult[],
+  overload: Overload,
+  moreRuns: string,
+): CountedResult {
   const selector = parseSelector(threshold.metric);
   const independent = independentOf(runs);
   const judgeSeries = (belongs: SeriesFilter, labels: string): JudgedSeries => {
-    const matched = matchOutcomes(runs, selector, belongs, threshold.window, expectation);
+    const matched = matchWithZeros(runs, selector, belongs, threshold.window, expectation);
     const judged = evaluateMatched(
       threshold,
       expectation,
@@ -152,7 +170,8 @@ export function evaluateExpectation(
       : null;
     const ofSamples = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own, moreRuns);
     const thin = isThin(matched, expectation, ofSamples);
-    const result = withHangs(withLostWork(ofSamples, runs, belongs, matched), runs);
+    const withLosses = withHangs(withLostWork(ofSamples, runs, belongs, matched), runs);
+    const result = withSamples(withLosses, samplesIn(matched, expectation));
     return { labels, result, thin: thin && result.unfinished === undefined };
   };
   const each = threshold.each === undefined ? '' : ` each(${threshold.each.join(', ')})`;
@@ -161,11 +180,12 @@ export function evaluateExpectation(
     ...withoutData(judgeSeries(selector.matches, '').result),
     metric,
   });
-  const unmeasured = (note: string): ThresholdResult => ({ ...undecided(), ...notMeasured(note) });
+  const unmeasured = (note: string) => withSamples({ ...undecided(), ...notMeasured(note) }, 0);
   const { fromNs, toNs } = threshold.window;
   if (endedBefore(runs, fromNs)) return unmeasured('the benchmark ended before this window');
   if (selector.name === HEALTH_METRIC) {
-    return judgeHealth({ ...expectedOf(threshold, expectation, 's'), ...NO_DATA }, runs, selector);
+    const empty = { ...expectedOf(threshold, expectation, 's'), ...NO_DATA };
+    return withSamples(judgeHealth(empty, runs, selector), runs.length);
   }
   if (selector.name === BENCHMARK_METRICS.skipped) return judgeSkipped(undecided(), runs);
   const measured = runs.some(({ metrics }) => isMeasured(metrics.segments, fromNs, toNs));
@@ -177,30 +197,29 @@ export function evaluateExpectation(
     isEmpty(match(run.metrics, selector.matches, threshold.window)),
   );
   const lost = nothing ? withoutSamples(judgeSeries(selector.matches, '').result, runs) : null;
-  if (lost?.unfinished !== undefined) return { ...lost, metric };
+  if (lost?.unfinished !== undefined) return withSamples({ ...lost, metric }, 0);
   if (threshold.each === undefined) return judgeSeries(selector.matches, '').result;
   const groups = seriesByLabels(runs, selector, threshold.each);
   const labels = labelsOf(runs, selector.name);
-  if (labels === null) return unmeasured('no metric matches');
+  if (labels === null) return { ...judgeSeries(selector.matches, '').result, metric };
   const selected = groups.length === 0 ? selector.matchers.map(({ label }) => label) : [];
   const unknown = [...threshold.each, ...selected].find((label) => !labels.has(label));
   if (unknown !== undefined) return unmeasured(`${selector.name} has no label ${unknown}`);
   const judged = groups.map(([text, belongs]) => judgeSeries(belongs, text));
   const result = worstSeries(judged) ?? judgeSeries(selector.matches, '').result;
   if (!nothing || result.verdict !== 'no-data') return { ...result, metric };
-  return { ...result, metric, ...NO_EVENT };
+  return untested({ ...result, metric });
 }
-
-const NO_EVENT = { verdict: 'pass', note: 'no such event occurred', reason: 'no-samples' } as const;
 
 function endedBefore(runs: readonly RunResult[], atNs: number): boolean {
   return runs.length > 0 && runs.every((run) => run.endedEarly && run.simulatedNs <= atNs);
 }
 
 /** A check of a benchmark that was skipped neither passes nor fails. */
-function judgeSkipped(empty: ThresholdResult, runs: readonly RunResult[]): ThresholdResult {
+function judgeSkipped(empty: ThresholdResult, runs: readonly RunResult[]): CountedResult {
   const value = runs[0]?.benchmark?.skipped.filter(({ isCheck }) => isCheck).length ?? 0;
-  return { ...empty, value, note: '', verdict: value === 0 ? 'pass' : 'no-data' };
+  const verdict = value === 0 ? 'pass' : 'no-data';
+  return withSamples({ ...empty, value, note: '', verdict }, runs.length);
 }
 
 function withoutData(result: ThresholdResult): ThresholdResult {
@@ -507,5 +526,5 @@ export type ExitStatus = 0 | 98 | 99;
  */
 export function exitStatusOf(verdicts: readonly Verdict[]): ExitStatus {
   if (verdicts.includes('fail')) return 99;
-  return verdicts.every((verdict) => verdict === 'pass') ? 0 : 98;
+  return verdicts.some(isMiss) ? 98 : 0;
 }

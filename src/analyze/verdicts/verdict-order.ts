@@ -8,7 +8,13 @@ export const VERDICT_ORDER: readonly Verdict[] = [
   'no-data',
   'inconclusive',
   'pass',
+  'untested',
 ];
+
+/** Whether the verdict keeps a command from exiting with 0. */
+export function isMiss(verdict: Verdict): boolean {
+  return verdict !== 'pass' && verdict !== 'untested';
+}
 
 /** Sorts a copy. Equal verdicts keep their order. */
 export function worstFirst<T extends { readonly verdict: Verdict }>(all: readonly T[]): T[] {

@@ -1,4 +1,5 @@
 /** Counts failed and unfinished work against thresholds. It can only make a verdict worse. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   countBelow,
@@ -11,6 +12,7 @@ import type { RunResult } from '../../run/index.ts';
 import { wilsonInterval } from '../statistics/sparse-quantile.ts';
 import { isUpper, judge, statisticOf } from './expectation.ts';
 import { type Matched, match, type SeriesFilter } from './matched-series.ts';
+import { type CountedResult, untested, withSamples } from './sample-count.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
 import {
   LOST_SHARE_MAX,
@@ -43,21 +45,22 @@ export function judgeCompletion(
   empty: ThresholdResult,
   runs: readonly RunResult[],
   belongs: SeriesFilter,
-): ThresholdResult {
+): CountedResult {
   const accounts = runs.flatMap(({ metrics }) => metrics.work ?? []);
   if (runs.some(({ metrics }) => metrics.work === undefined)) {
     const note = 'these results are from an earlier version; run the scenario again';
-    return { ...empty, note, reason: 'not-measured' };
+    return withSamples({ ...empty, note, reason: 'not-measured' }, 0);
   }
   const isKnown = accounts.some(({ labels }) => belongs({ name: WORK_METRIC, labels }));
   if (!isKnown && empty.metric.includes('{')) {
-    return { ...empty, note: 'no metric matches', reason: 'not-measured' };
+    return withSamples({ ...empty, note: 'no metric matches', reason: 'not-measured' }, 0);
   }
   const work = workOf(runs, { window: empty, belongs });
-  const value = work.length === 0 ? 1 : 1 - lostShare(work[0]);
+  if (work.length === 0) return untested(empty, 'no work was offered');
+  const value = 1 - lostShare(work[0]);
   const verdict = judge(value, value, empty.operator, empty.limit);
-  if (work.length === 0) return { ...empty, verdict, note: 'no work was offered' };
-  const result = { ...empty, verdict, value, replications: runs.length };
+  const due = Math.round(sumWork(work, (one) => one.succeeded + lostWork(one)) * runs.length);
+  const result = withSamples({ ...empty, verdict, value, replications: runs.length }, due);
   return value === 1 ? result : { ...result, note: reasonOf(work), reason: 'lost-work' };
 }
 

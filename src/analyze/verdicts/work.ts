@@ -2,6 +2,7 @@
 import { compareText } from '../../../engine/core/index.ts';
 import {
   countBelow,
+  LOST_SHARE_MAX,
   type MetricsResult,
   STEP_WORK,
   WORK_METRIC,
@@ -31,6 +32,8 @@ export interface WorkSummary {
   readonly pending: number;
   /** Pods that cannot fit by design. They count neither as done nor as lost. */
   readonly unschedulable: number;
+  /** The part of `unschedulable` that waits for something that is not simulated. */
+  readonly unsimulated?: { readonly cause: string; readonly count: number };
   /** Why work was lost, most frequent first. */
   readonly causes: readonly { readonly cause: string; readonly count: number }[];
 }
@@ -43,8 +46,9 @@ export interface WorkQuery {
   readonly limitNs?: number;
 }
 
-type Count = Exclude<keyof WorkSummary, 'kind' | 'load' | 'causes'>;
-type Totals = Record<Count, number> & WorkResult['labels'] & { causes: Map<string, number> };
+type Count = Exclude<keyof WorkSummary, 'kind' | 'load' | 'causes' | 'unsimulated'>;
+type Totals = Record<Count, number> &
+  WorkResult['labels'] & { causes: Map<string, number>; unsimulated?: WorkSummary['unsimulated'] };
 
 const NOTHING: Readonly<Record<Count, number>> = {
   succeeded: 0,
@@ -58,7 +62,10 @@ const NOTHING: Readonly<Record<Count, number>> = {
 function addGroup(totals: Totals, group: WorkGroup, limitNs: number, countsAll: boolean): void {
   const { state, cause, waits } = group;
   if (state === 'served') totals.succeeded += waits.total;
-  else if (state === 'excused' && !countsAll) totals.pending += waits.total;
+  else if (state === 'unsimulated') {
+    totals.unschedulable += waits.total;
+    totals.unsimulated = { cause, count: (totals.unsimulated?.count ?? 0) + waits.total };
+  } else if (state === 'excused' && !countsAll) totals.pending += waits.total;
   else if (state === 'unschedulable' && !countsAll) totals.unschedulable += waits.total;
   else {
     const isFinal = state === 'failed' || state === 'skipped';
@@ -114,6 +121,7 @@ function meanPerRun(totals: Totals, runs: number): WorkSummary {
     .map(([cause, count]) => ({ cause, count: count / runs }));
   const work = { ...totals, causes };
   for (const count of Object.keys(NOTHING) as Count[]) work[count] /= runs;
+  work.unsimulated &&= { ...work.unsimulated, count: work.unsimulated.count / runs };
   return work;
 }
 
@@ -153,4 +161,25 @@ export function lostWorkText(work: WorkSummary): string {
   const whole = `${countText(lostWork(work))} of ${countText(offeredWork(work))} ${workName(work)}`;
   if (causes.length === 1) return `${whole} ${causes[0].cause}`;
   return `${whole} not done: ${causes.map((c) => `${countText(c.count)} ${c.cause}`).join(', ')}`;
+}
+
+/** Names work of which more than a small share was not simulated; '' if there is none. */
+export function unsimulatedText(all: readonly WorkSummary[]): string {
+  for (const work of all) {
+    const { cause = '', count = 0 } = work.unsimulated ?? {};
+    if (count <= LOST_SHARE_MAX * offeredWork(work)) continue;
+    if (work.kind === STEP_WORK) return `step "${work.load}" ${cause}`;
+    return `${countText(count)} of ${countText(offeredWork(work))} ${workName(work)} ${cause}`;
+  }
+  return '';
+}
+
+/** Why work without a success gave no samples. */
+export function idleWorkText(work: WorkSummary): string {
+  if (lostWork(work) > 0) return lostWorkText(work);
+  if (work.kind === STEP_WORK) return `step "${work.load}" has not finished`;
+  const whole = `of ${countText(offeredWork(work))} ${workName(work)}`;
+  return work.unschedulable > 0
+    ? `${countText(work.unschedulable)} ${whole} fit on no node`
+    : `none ${whole} had finished when the window ended`;
 }

@@ -5,7 +5,7 @@ import {
   causesOfChange,
   type ExitStatus,
   evaluateExpectation,
-  evaluateThreshold,
+  evaluateThresholds,
   exitStatusOf,
   findOverload,
   hasHealth,
@@ -105,15 +105,19 @@ export function checkResults(set: ResultSet, options: GateOptions): CheckReport 
   const { baseline } = options;
   const sides = set.points.map((side) => {
     const overload = findOverload(side.runs);
-    const thresholds = (options.thresholds ?? side.scenario.thresholds).map((threshold) =>
-      evaluateThreshold(threshold, side.runs, overload, MORE_RUNS),
-    );
+    const scenario = {
+      ...side.scenario,
+      thresholds: options.thresholds ?? side.scenario.thresholds,
+    };
+    const thresholds = evaluateThresholds(scenario, side.runs, overload, MORE_RUNS);
     return { ...side, point: { thresholds } };
   });
   const report = {
     name: set.name,
     thresholds: sides.flatMap(({ axes, point }) =>
-      point.thresholds.map((threshold) => ({ axes: logfmt(axes), threshold })),
+      point.thresholds
+        .filter(({ verdict }) => verdict !== 'untested')
+        .map((threshold) => ({ axes: logfmt(axes), threshold })),
     ),
     changes: [],
     durations: set.points.flatMap(checkedDurations),

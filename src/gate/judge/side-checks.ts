@@ -35,7 +35,9 @@ export function checkSides(
   );
   const isInherited = ({ threshold }: Checked): boolean =>
     threshold.verdict === 'fail' && failedBefore.includes(threshold);
-  const all = after.point.thresholds.map((threshold) => ({ axes: logfmt(after.axes), threshold }));
+  const all = after.point.thresholds
+    .filter(({ verdict }) => verdict !== 'untested')
+    .map((threshold) => ({ axes: logfmt(after.axes), threshold }));
   return {
     thresholds: all.filter((one) => !isInherited(one)),
     inherited: all.filter(isInherited),

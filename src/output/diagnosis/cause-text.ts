@@ -85,6 +85,12 @@ function sentencesOf(cause: Cause): string[] {
       return cause.loops.map(loopText);
     case 'clock':
       return [clockText(cause)];
+    case 'benchmark':
+      return [
+        cause.name === 'files'
+          ? `the benchmark's files are wrong: ${cause.text}`
+          : `the benchmark's timeout ended first: ${cause.text}`,
+      ];
     case 'application':
       return [`pods spend ${formatSeconds(cause.seconds)} in their own init containers and probes`];
     case 'use': {

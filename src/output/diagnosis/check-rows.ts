@@ -32,6 +32,7 @@ const MARKS: Readonly<Record<Verdict | HealthState, readonly [string, Tone]>> = 
   'no-data': ['?', 'warn'],
   inconclusive: ['?', 'warn'],
   pass: ['✓', 'good'],
+  untested: ['·', 'dim'],
   healthy: ['✓', 'good'],
 };
 
@@ -46,7 +47,7 @@ export function verdictTone(verdict: string): Tone {
 }
 
 export function isGood({ state }: Pick<CheckRow, 'state'>): boolean {
-  return state === null || state === 'pass' || state === 'healthy';
+  return state === null || state === 'pass' || state === 'untested' || state === 'healthy';
 }
 
 export function thresholdRow(threshold: ThresholdResult): CheckRow {
@@ -82,6 +83,7 @@ export function checkRows(point: PointSummary): CheckRow[] {
     ...missedThresholds(point).map(thresholdRow),
     ...ill.filter(({ state }) => state !== 'outage'),
     ...point.thresholds.filter(({ verdict }) => verdict === 'pass').map(thresholdRow),
+    ...point.thresholds.filter(({ verdict }) => verdict === 'untested').map(thresholdRow),
   ];
 }
 

@@ -4,6 +4,7 @@ import {
   type Headroom,
   isAllWork,
   isBeyondLimit,
+  isMiss,
   leadingMiss,
   type PointSummary,
   QUEUE_MEAN_MIN,
@@ -37,7 +38,7 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
       room.remedy === undefined ? '' : `${tryText(room.remedy)} \`wavetank advise\` tries it.`;
     return [paragraphs('Bottleneck', [text], 'warn'), paragraphs('Try', [remedy])];
   }
-  if ((verdict ?? 'pass') !== 'pass') return [];
+  if (verdict !== null && isMiss(verdict)) return [];
   if (room.used > UTILIZATION_HIGH) {
     return [paragraphs('Fullest', [`${text} Writes are batched, and none queue.`])];
   }
@@ -58,7 +59,7 @@ export function seriesNote({ note, worstSeries }: ThresholdResult): string {
 /** The note of the threshold that the first line names, unless it adds nothing to that line. */
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);
-  if (miss === undefined || isAllWork(miss, point)) return '';
+  if (miss === undefined || isAllWork(miss, point) || miss.reason === 'not-simulated') return '';
   if (miss.reason === 'lost-work') return isBeyondLimit(miss) ? '' : screenNote(miss);
   const [ill] = illHealth(point);
   if (ill !== undefined && (ill.state === 'outage' || isHealthThreshold(miss))) return '';

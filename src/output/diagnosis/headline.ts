@@ -16,6 +16,7 @@ import {
   missedThresholds,
   type PointSummary,
   type ThresholdResult,
+  unsimulatedText,
   worstFirst,
   worstWork,
 } from '../../analyze/index.ts';
@@ -81,6 +82,7 @@ export function placeOf(point: PointSummary, points: readonly PointSummary[]): s
 
 /** What a threshold that does not pass found, without a capital or a full stop. */
 export function missClause(threshold: ThresholdResult, point: Pick<PointSummary, 'work'>): string {
+  if (threshold.reason === 'not-simulated') return threshold.note;
   if (isAllWork(threshold, point)) return lostWorkText(worstWork(point));
   const step = point.work?.find((one) => one.kind === STEP_WORK && lostWork(one) > 0);
   const isOfSteps = threshold.metric === ALL_STEPS_DONE.metric && threshold.reason === 'lost-work';
@@ -166,27 +168,29 @@ export function lostClause(points: readonly PointSummary[]): string {
   const [worst] = points
     .flatMap((point) => (point.work ?? []).slice(0, 1).map((work) => ({ point, work })))
     .sort((a, b) => lostShare(b.work) - lostShare(a.work));
-  if (worst === undefined || lostShare(worst.work) <= LOST_SHARE_MAX) return '';
+  if (worst === undefined || lostShare(worst.work) <= LOST_SHARE_MAX)
+    return unsimulatedText(points.flatMap(({ work = [] }) => work));
   return `${lostWorkText(worst.work)}${placeOf(worst.point, points)}`;
 }
 
 function passedHeadline(points: readonly PointSummary[], { unused }: HeadlineOptions): Headline {
-  const count = points.flatMap(({ thresholds }) => thresholds).length;
+  const all = points.flatMap(({ thresholds }) => thresholds);
+  const count = all.filter(({ verdict }) => verdict === 'pass').length;
+  const none = all.length === 0 ? 'No thresholds are set' : 'No threshold was tested';
   const where = points.length > 1 ? ` at ${points.length} points` : '';
   const doubts = [illClause(points) || lostClause(points), unused ?? ''].filter(Boolean);
   if (doubts.length > 0) {
     const starts =
-      count === 0
-        ? ['No thresholds are set']
-        : [`Thresholds pass (${count} of ${count})`, 'Thresholds pass'];
+      count === 0 ? [none] : [`Thresholds pass (${count} of ${count})`, 'Thresholds pass'];
     const texts = starts.map((start) => `${start}, but ${doubts.join(', and ')}.`);
     const text = texts.find(({ length }) => length <= SCREEN_COLUMNS) ?? texts[0];
     return { text, tone: hasOutage(points) ? 'bad' : 'warn' };
   }
   const isKnown = points.every((point) => diagnosisOf(point).health.length > 0);
   const health = isKnown ? ', and the cluster stayed healthy' : '';
-  if (count === 0) return { text: `No thresholds are set${health}.`, tone: 'plain' };
-  const passed = `${count} of ${counted(count, 'threshold')} passed`;
+  if (count === 0) return { text: `${none}${health}.`, tone: 'plain' };
+  const untested = count < all.length ? ` (${all.length - count} more untested)` : '';
+  const passed = `${count} of ${counted(count, 'threshold')} passed${untested}`;
   return { text: `Pass: ${passed}${where}${health}.`, tone: 'good' };
 }
 

@@ -1,5 +1,6 @@
 /** The table of an answer about several points. */
 import {
+  isMiss,
   POD_STARTUP_METRIC,
   type PointSummary,
   REQUEST_METRIC,
@@ -68,7 +69,7 @@ function thresholdColumns(thresholds: readonly ThresholdResult[]): PointColumn[]
     cell: (point) => {
       const [own] = worstFirst(point.thresholds.filter((one) => thresholdLabel(one) === head));
       if (own === undefined) return none;
-      return span(thresholdValue(own), own.verdict === 'pass' ? 'plain' : markOf(own.verdict).tone);
+      return span(thresholdValue(own), !isMiss(own.verdict) ? 'plain' : markOf(own.verdict).tone);
     },
   }));
 }

@@ -6,15 +6,18 @@ import {
   type DroppedRemedy,
   hasRecovered,
   isBeyondLimit,
+  isMiss,
   type Measure,
   type Move,
   type Remedy,
   runsToDecide,
   type Suspect,
+  type ThresholdResult,
   type Trial,
   type TriedRemedy,
   workName,
 } from '../../analyze/index.ts';
+import { benchmarkFigureName } from '../../scenario/index.ts';
 import { lines, type Paragraphs, paragraphs, type Section, section, verbatim } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatValue, inWords } from '../format.ts';
@@ -70,9 +73,14 @@ function suspectNames(suspects: readonly Suspect[]): string[] {
   );
 }
 
+/** No change of the load or the cluster gives it a verdict. */
+function isSkipped({ metric, reason }: ThresholdResult): boolean {
+  return reason === 'not-simulated' || benchmarkFigureName(metric) !== undefined;
+}
+
 /** How to get a verdict, if the rerun was too short to show a pass. */
 function wayOn({ thresholds, after }: TriedRemedy, runs: number): string {
-  const empty = thresholds.find(({ verdict }) => verdict === 'no-data');
+  const empty = thresholds.find((one) => one.verdict === 'no-data' && !isSkipped(one));
   if (after.verdict === 'no-data' && empty)
     return `For a verdict, add a load that gives ${thresholdSubject(empty)}, or drop that threshold.`;
   if (after.verdict !== 'inconclusive') return '';
@@ -86,7 +94,7 @@ function wayOn({ thresholds, after }: TriedRemedy, runs: number): string {
 
 function outcomeText({ thresholds, after }: TriedRemedy): string {
   const failed = thresholds.filter(({ verdict }) => verdict === 'fail');
-  const open = thresholds.filter(({ verdict }) => verdict !== 'pass').length;
+  const open = thresholds.filter(({ verdict }) => isMiss(verdict)).length;
   if (failed.length > 0) {
     const which =
       failed.length > 1
@@ -98,7 +106,7 @@ function outcomeText({ thresholds, after }: TriedRemedy): string {
   if (thresholds.length === 0)
     return isIll ? 'but some ill health remains' : 'and the cluster stays healthy';
   const isGone = !isIll && !thresholds.some(isBeyondLimit) && after.verdict !== 'overloaded';
-  if (isGone && open > 0)
+  if (isGone && open > 0 && !thresholds.some((one) => isMiss(one.verdict) && isSkipped(one)))
     return `and the misses are gone, but the run has too few samples for ${counted(open, 'threshold')}`;
   const passed = open === 0 ? 'all thresholds pass' : `no threshold fails (${open} inconclusive)`;
   return `and ${passed}${isIll ? '; some ill health remains' : ''}`;

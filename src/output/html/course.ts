@@ -1,6 +1,8 @@
 /** Draws what happened in one run: faults, steps and ill health above the figure that missed. */
+
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import type { PointSummary } from '../../analyze/index.ts';
+import { isMiss } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { illHealth } from '../diagnosis/headline.ts';
 import { healthName, healthValue } from '../diagnosis/health-text.ts';
@@ -84,7 +86,7 @@ function periodsOf(state: Period['state'], edgesNs: readonly number[] = []): Per
 function healthLanes({ health = [], simulatedNs }: RunResult, point: PointSummary): CourseLane[] {
   const ill = illHealth(point);
   // A green lane would contradict a threshold that misses.
-  const isWell = ill.length === 0 && point.thresholds.every(({ verdict }) => verdict === 'pass');
+  const isWell = ill.length === 0 && point.thresholds.every(({ verdict }) => !isMiss(verdict));
   if (isWell && health.length > 0) {
     return [{ group: 'health', label: 'healthy', periods: periodsOf('healthy', [0, simulatedNs]) }];
   }

@@ -1,5 +1,6 @@
 /** Selects a report's charts and places them next to its tables. */
 
+import { isMiss } from '../../analyze/index.ts';
 import { leadingPoint } from '../diagnosis/headline.ts';
 import { busyBars } from './busy-bars.ts';
 import { course } from './course.ts';
@@ -52,7 +53,7 @@ export interface DetailedPoint {
 }
 
 function detailedPoints(points: readonly ReportPoint[]): DetailedPoint[] {
-  const bad = points.filter(({ summary }) => summary.thresholds.some((t) => t.verdict !== 'pass'));
+  const bad = points.filter(({ summary }) => summary.thresholds.some((t) => isMiss(t.verdict)));
   const chosen = new Set([
     ...spreadOut(bad, DETAILED_MAX / 2),
     ...spreadOut(points, DETAILED_MAX / 2),

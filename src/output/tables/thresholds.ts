@@ -33,7 +33,8 @@ export const thresholdsTable: ResultTable<Row> = {
       'verdict',
       '',
       '`pass`; `fail`; `inconclusive` (the interval includes the limit); `no-data`; ' +
-        '`overloaded` (queues are still growing at the horizon).',
+        '`overloaded` (queues are still growing at the horizon); ' +
+        '`untested` (no load concerns it).',
       (r) => r.threshold.verdict,
     ),
     column('value', 'unit', 'Mean over the replications.', (r) => r.threshold.value),

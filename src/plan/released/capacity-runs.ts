@@ -1,4 +1,5 @@
 /** The fields of a `CapacityAnswer` that describe the runs of a search. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   bottlenecksOf,
@@ -7,6 +8,7 @@ import {
   growthAfter,
   type Headroom,
   headroomOf,
+  isMiss,
   isNodeCount,
   missingPods,
 } from '../../analyze/index.ts';
@@ -145,7 +147,7 @@ export function described(
     decidedBy,
     bottlenecks,
     fullestIsConstant: isConstant(bottlenecks[0], searched),
-    open: open.filter(({ verdict }) => verdict !== 'pass'),
+    open: open.filter(({ verdict }) => isMiss(verdict)),
     evidence: atGood && {
       seeds: atGood.scenario.replications,
       seconds: atGood.scenario.horizonNs / NS_PER_S,

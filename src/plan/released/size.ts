@@ -6,6 +6,7 @@ import {
   bottlenecksOf,
   forecastOf,
   headroomOf,
+  isMiss,
   missingPods,
   nodeCount,
 } from '../../analyze/index.ts';
@@ -108,7 +109,7 @@ function ofRuns({ attempts, probes, first, basis }: SimulatedSize, isGood: boole
     rows: [...probes.map((probe) => rowOf(probe, largeHosts(basis).size, 'probe')), ...rows],
     use: rows[rows.length - 1].use,
     fullest: bottlenecksOf(summary, scenario)[0] ?? null,
-    missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
+    missed: summary.thresholds.filter((threshold) => isMiss(threshold.verdict)),
     missingPods: missingPods(summary),
     seeds: scenario.replications,
     seconds: scenario.horizonNs / NS_PER_S,

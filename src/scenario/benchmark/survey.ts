@@ -19,7 +19,16 @@ export interface SampleObject {
   readonly hasNamespace: boolean;
 }
 
-type Findings = 'resources' | 'pauseImages' | 'clusterKinds' | 'checks' | 'skipped';
+type Findings =
+  | 'resources'
+  | 'pauseImages'
+  | 'clusterKinds'
+  | 'operatorKinds'
+  | 'checks'
+  | 'skipped';
+
+/** An API version outside the groups of Kubernetes itself. */
+const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 
 export class Survey {
   readonly files: TemplateFiles;
@@ -29,6 +38,7 @@ export class Survey {
   readonly #pauseImages = new Set<string>();
   /** Whether each kind that the benchmark's CRDs define is cluster-scoped. */
   readonly #defined = new Map<string, boolean>();
+  readonly #operatorKinds = new Set<string>();
   readonly #checks = new Map<string, BenchmarkCheck>();
   readonly #skipped = new Map<string, SkippedPart>();
   #runsPrograms = false;
@@ -77,6 +87,7 @@ export class Survey {
       const manifest = new Settings(document, use.file);
       const kind = this.kind(manifest.text('apiVersion'), manifest.text('kind'), true);
       this.#resources.add(kind.resource);
+      if (CUSTOM_GROUP.test(manifest.text('apiVersion'))) this.#operatorKinds.add(kind.kind);
       for (const [, image] of JSON.stringify(document).matchAll(/"image":"([^"]*)"/g)) {
         if (isPauseImage(image)) this.#pauseImages.add(image);
         else this.#runsPrograms = true;
@@ -127,6 +138,7 @@ export class Survey {
       resources: [...this.#resources],
       pauseImages: [...this.#pauseImages],
       clusterKinds: this.#clusterKinds(),
+      ...(this.#operatorKinds.size > 0 && { operatorKinds: [...this.#operatorKinds] }),
       checks: [...this.#checks.values()],
       skipped: [...this.#skipped.values()],
     };

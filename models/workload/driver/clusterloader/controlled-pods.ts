@@ -2,6 +2,7 @@
  * WaitForControlledPodsRunning. After each change of a workload's spec, a checker counts its pods
  * every 5 s. It reads informers, so its polls send no requests.
  */
+
 import type { Process } from '../../../../engine/core/index.ts';
 import {
   controllerOf,
@@ -16,6 +17,7 @@ import type { LoaderCallOf } from '../../../../spec/scenario/index.ts';
 import { WaitGroup } from '../../../client-go/index.ts';
 import type { Workload } from '../../accounts/desired-state.ts';
 import type { Task } from '../driver.ts';
+import { awaitObjects, type FailedWait, reportWait } from '../object-wait.ts';
 import type { StepReport } from '../report.ts';
 import { builtIn, type Tool, type Watch } from '../tool.ts';
 import { type Framework, POLL_NS, RETRIES, type Started } from './framework.ts';
@@ -102,6 +104,10 @@ function wantedPods(workload: Workload): number {
   return workload.status.desired || (workload.status.observedGeneration > 0 ? 0 : Number.NaN);
 }
 
+interface Checker {
+  failed: FailedWait | null;
+}
+
 class ControlledPods {
   readonly watch: Watch<Workload['resource']>;
   readonly #framework: Framework;
@@ -109,7 +115,9 @@ class ControlledPods {
   readonly #call: Call;
   readonly #running = new WaitGroup();
   /** The latest checker of each workload, until it succeeds. */
-  readonly #checkers = new Map<string, { timeout: string }>();
+  readonly #checkers = new Map<string, Checker>();
+  /** Before a gather, a later step can still unblock the pods. */
+  #isGathering = false;
 
   constructor(framework: Framework, index: PodIndex, call: Call) {
     this.#framework = framework;
@@ -130,23 +138,28 @@ class ControlledPods {
   *#check(workload: Workload): Process {
     const { timeoutNs, margin, checksUpdates, selection } = this.#call;
     const { path } = workload.meta;
-    const checker = { timeout: '' };
+    const checker: Checker = { failed: null };
     this.#checkers.set(path, checker);
     const isReplaced = (): boolean => this.#checkers.get(path) !== checker;
-    let state = 'was never checked';
-    const isDone = yield* this.#framework.tool.driver.poll(
-      { intervalNs: POLL_NS, timeoutNs },
-      () => {
+    checker.failed = yield* awaitObjects(this.#framework.tool, {
+      intervalNs: POLL_NS,
+      timeoutNs,
+      timeoutName: 'operationTimeout',
+      obstacle: () => {
         const latest = this.watch.informer.get(path);
         const wanted = latest === undefined ? 0 : wantedPods(latest);
         const { active, ready } = this.#index.countsOf(workload, checksUpdates);
-        state =
+        if (isReplaced() || (ready >= wanted - margin && active <= wanted)) return null;
+        const state =
           ready < wanted ? `has ${ready} of ${wanted} pods running` : `still has ${active} pods`;
-        return isReplaced() || (ready >= wanted - margin && active <= wanted);
+        return {
+          text: `${selection.kind.kind} ${path} ${state}`,
+          count: ready + active,
+          endsByItself: !this.#isGathering,
+        };
       },
-    );
-    if (!isDone) checker.timeout = `${selection.kind.kind} ${path} ${state} after operationTimeout`;
-    else if (!isReplaced()) this.#checkers.delete(path);
+    });
+    if (checker.failed === null && !isReplaced()) this.#checkers.delete(path);
   }
 
   *gather({ selection, syncTimeoutNs }: Call, report: StepReport): Process {
@@ -165,8 +178,10 @@ class ControlledPods {
     ) {
       return tool.log.fail(report, 'its informer did not catch up within syncTimeout');
     }
+    this.#isGathering = true;
     yield this.#running;
-    for (const { timeout } of this.#checkers.values()) if (timeout) tool.log.fail(report, timeout);
+    this.#isGathering = false;
+    for (const { failed } of this.#checkers.values()) yield* reportWait(tool, report, failed);
   }
 }
 

@@ -12,6 +12,8 @@ interface PodTimes {
   readonly createNs: number;
   scheduleNs: number;
   runNs: number;
+  /** When it was deleted or ended; Infinity while it is pending. NaN if it cannot start here. */
+  waitEndNs: number;
 }
 
 function startupData(pods: readonly PodTimes[]): object {
@@ -34,19 +36,37 @@ export function* startPodStartup(
 ): Task<Started<'PodStartupLatency'>> {
   const watch = tool.watch('pods', start.selection);
   const times = new Map<string, PodTimes>();
-  const seen = ({ meta, spec, status, nodeName }: Pod): void => {
+  const sourcesBefore = tool.podSources;
+  const endWait = (pod: PodTimes): void => {
+    pod.waitEndNs = Math.min(pod.waitEndNs, tool.nowNs);
+  };
+  const seen = (latest: Pod): PodTimes => {
+    const { meta, spec, status, nodeName } = latest;
     let pod = times.get(meta.path);
     if (pod === undefined) {
       const isStateful = spec.volumes.some(
         ({ kind }) => kind === 'persistentVolumeClaim' || kind === 'hostPath',
       );
-      pod = { isStateful, createNs: tool.nowNs, scheduleNs: Number.NaN, runNs: Number.NaN };
+      const waitEndNs = tool.driver.world.work.starts.missingFor(latest) ? Number.NaN : Infinity;
+      pod = {
+        isStateful,
+        createNs: tool.nowNs,
+        scheduleNs: Number.NaN,
+        runNs: Number.NaN,
+        waitEndNs,
+      };
       times.set(meta.path, pod);
     }
     if (nodeName !== '') pod.scheduleNs ||= tool.nowNs;
     if (status.phase === 'Running') pod.runNs ||= tool.nowNs;
+    if (status.phase !== 'Pending') endWait(pod);
+    return pod;
   };
-  watch.informer.addHandlers({ onAdd: seen, onUpdate: seen });
+  watch.informer.addHandlers({
+    onAdd: seen,
+    onUpdate: seen,
+    onDelete: (pod) => endWait(seen(pod)),
+  });
   yield* watch.sync();
   return ({ identifier, checks }, report) => {
     const all = [...times.values()];
@@ -61,18 +81,20 @@ export function* startPodStartup(
       tool.log.summary(`${prefix}PodStartupLatency_${identifier}`, startupData(pods));
       return pods.map((pod) => pod.runNs - pod.createNs).filter((ns) => ns >= 0);
     });
-    // The tool leaves out pods that have not started. Here they count against the threshold.
-    const pending = [...watch.informer.values()].filter(({ status }) => status.phase === 'Pending');
-    samples.push(
-      samples[0].concat(pending.map(({ meta }) => tool.nowNs - times.get(meta.path)!.createNs)),
-    );
+    // The tool leaves out pods that have not started. Here they can show a miss, but not a pass.
+    const [started] = samples;
+    const waited = all
+      .filter((pod) => Number.isNaN(pod.runNs) && !Number.isNaN(pod.waitEndNs))
+      .map((pod) => Math.min(pod.waitEndNs, tool.nowNs) - pod.createNs);
+    samples.push(started.concat(waited));
     watch.stop();
     for (const check of checks) {
-      tool.log.check(
-        report,
-        check,
-        Math.max(...samples.map((one) => quantileOfValues(one, check.quantile))),
-      );
+      const value = Math.max(...samples.map((one) => quantileOfValues(one, check.quantile)));
+      tool.log.check(report, check, {
+        value,
+        samples: started.length + (value > check.limit ? waited.length : 0),
+        gap: tool.podGap(sourcesBefore),
+      });
     }
     return null;
   };
@@ -84,6 +106,7 @@ export function* startThroughput(
 ): Task<Started<'SchedulingThroughput'>> {
   const watch = tool.watch('pods', start.selection);
   const rates: number[] = [];
+  const sourcesBefore = tool.podSources;
   let [added, isRunning] = [0, true];
   const count = (pod: Pod | null, old?: Pod): void => {
     added += Number(Boolean(pod?.nodeName)) - Number(Boolean(old?.nodeName));
@@ -110,7 +133,15 @@ export function* startThroughput(
     );
     tool.log.summary('SchedulingThroughput', { perc50, perc90, perc99, max });
     if (check === null) tool.log.figure('throughput', `peak of ${identifier}`, Math.max(0, max));
-    else tool.log.check(report, check, Math.max(0, max));
+    else {
+      // The tool fails a peak of 0, so that is a sample unless the model is the reason.
+      const samples = max <= 0 && tool.whyUnsimulated(true) !== '' ? 0 : Math.max(1, rates.length);
+      tool.log.check(report, check, {
+        value: Math.max(0, max),
+        samples,
+        gap: tool.podGap(sourcesBefore),
+      });
+    }
     return null;
   };
 }

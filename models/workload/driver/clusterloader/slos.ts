@@ -26,6 +26,9 @@ function callItem(series: HistogramSeries): object {
 const worstP99Ns = (all: readonly HistogramSeries[]): number =>
   Math.max(0, ...all.map((series) => series.quantileNs(0.99)));
 
+const countOf = (all: readonly HistogramSeries[]): number =>
+  all.reduce((sum, { count }) => sum + count, 0);
+
 export function startApiLatency(tool: Tool): Started<'APIResponsivenessPrometheus'> {
   const reader = new HistogramReader(tool, 'apiserver_request_sli_duration_seconds');
   return ({ isSimple, summaryName, allowedSlowCalls, checks }, report) => {
@@ -40,11 +43,12 @@ export function startApiLatency(tool: Tool): Started<'APIResponsivenessPrometheu
         allowedSlowCalls > 0 &&
         slowCount(call) <= allowedSlowCalls &&
         call.quantileNs(0.99) > check.limit;
-      tool.log.check(
-        report,
-        check,
-        worstP99Ns(calls.filter((one) => judgeOf(one) === check && !isExcused(one))),
-      );
+      const judged = calls.filter((one) => judgeOf(one) === check);
+      tool.log.check(report, check, {
+        value: worstP99Ns(judged.filter((one) => !isExcused(one))),
+        samples: countOf(judged),
+        gap: { reason: 'no such call was made', isOwed: false },
+      });
     }
     return null;
   };
@@ -54,8 +58,14 @@ export function startProgramming(tool: Tool): Started<'NetworkProgrammingLatency
   const reader = new HistogramReader(tool, 'kubeproxy_network_programming_duration_seconds');
   return ({ method, check }, report) => {
     const all = reader.finish(true);
+    const gap = {
+      reason: 'no kube-proxy has programmed an endpoint',
+      isOwed: tool.benchmark.resources.includes('services'),
+    };
+    if (check !== null)
+      tool.log.check(report, check, { value: worstP99Ns(all), samples: countOf(all), gap });
     if (all.length === 0) {
-      report.skipped = 'no kube-proxy has programmed an endpoint';
+      report.skipped = gap.reason;
       return null;
     }
     const worstNs = (quantile: number): number =>
@@ -64,7 +74,6 @@ export function startProgramming(tool: Tool): Started<'NetworkProgrammingLatency
       version: 'v1',
       dataItems: [latencyItem(worstNs, { Metric: method })],
     });
-    if (check !== null) tool.log.check(report, check, worstNs(0.99));
     return null;
   };
 }
@@ -101,7 +110,9 @@ export function startAvailability(
       longestUnavailablePeriod: `${(longest * intervalNs) / 1e9}s`,
     };
     tool.log.summary(call.method, { clusterMetrics, hostMetrics: null });
-    if (call.check !== null) tool.log.check(report, call.check, share * 1e6);
+    const gap = { reason: 'it was gathered before its first poll', isOwed: true };
+    if (call.check !== null)
+      tool.log.check(report, call.check, { value: share * 1e6, samples: lost + succeeded, gap });
     return null;
   };
 }

@@ -1,4 +1,5 @@
 /** ClusterLoader2's waits for Jobs, and for a number of pods, claims or volumes. */
+
 import { NS_PER_S, type Process } from '../../../../engine/core/index.ts';
 import {
   creationTimestampNs,
@@ -10,6 +11,7 @@ import {
 } from '../../../../spec/objects/index.ts';
 import type { LoaderCallOf } from '../../../../spec/scenario/index.ts';
 import type { Task } from '../driver.ts';
+import { awaitObjects, reportWait } from '../object-wait.ts';
 import type { StepReport } from '../report.ts';
 import type { Tool } from '../tool.ts';
 import { isRunning } from './controlled-pods.ts';
@@ -31,19 +33,26 @@ export function* waitForCount(
 ): Process {
   const { resource, kind } = call.selection.kind;
   const watch = tool.watch(resource, call.selection);
-  let count = 0;
   yield* watch.sync();
-  const isDone = yield* tool.driver.poll(call, () => {
-    const all: KubeObject[] = [...watch.informer.values()];
-    const others = all.filter((one) => !isCounted(one));
-    count = all.length - others.length;
-    return count === call.count && (resource !== 'pods' || (others as Pod[]).every(isTerminal));
+  const failed = yield* awaitObjects(tool, {
+    intervalNs: call.intervalNs,
+    timeoutNs: call.timeoutNs,
+    timeoutName: 'the timeout',
+    obstacle() {
+      const all: KubeObject[] = [...watch.informer.values()];
+      const others = all.filter((one) => !isCounted(one));
+      const count = all.length - others.length;
+      if (count === call.count && (resource !== 'pods' || (others as Pod[]).every(isTerminal)))
+        return null;
+      return {
+        text: `${count} of ${call.count} ${kind} objects are ready`,
+        count,
+        lacksObjects: others.length === 0 && count < call.count,
+      };
+    },
   });
   watch.stop();
-  if (isDone) return;
-  const error = `${count} of ${call.count} ${kind} objects are ready after the timeout`;
-  if (call.isFatal) yield* tool.abort(`${report.name}: ${error}`);
-  tool.log.fail(report, error);
+  yield* reportWait(tool, report, failed, call.isFatal);
 }
 
 /** A Job's timestamps have whole seconds. */
@@ -70,15 +79,21 @@ export function* startJobWait(
   yield* watch.sync();
   return function* ({ method, identifier, selection, timeoutNs }, report) {
     if (method === 'WaitForFinishedJobs') yield* tool.list(typed, selection, { retries: RETRIES });
-    const isDone = yield* tool.driver.poll(
-      { intervalNs: NS_PER_S, timeoutNs },
-      () => open().length === 0,
-    );
-    if (!isDone)
-      tool.log.fail(
-        report,
-        `${open().length} of ${jobs.size} Jobs have not finished after the timeout`,
-      );
+    const failed = yield* awaitObjects(tool, {
+      intervalNs: NS_PER_S,
+      timeoutNs,
+      timeoutName: 'the timeout',
+      obstacle() {
+        const left = open();
+        if (left.length === 0) return null;
+        return {
+          text: `${left.length} of ${jobs.size} Jobs have not finished`,
+          count: left.length,
+          endsByItself: left.some(({ spec }) => spec.activeDeadlineNs < Infinity),
+        };
+      },
+    });
+    yield* reportWait(tool, report, failed);
     if (method === 'WaitForFinishedJobs') return;
     watch.stop();
     tool.log.summary(`${method}_${identifier}`, lifecycleData([...jobs.values()]));

@@ -11,6 +11,8 @@ const VERIFIED_PAGE = 500;
 
 export function* createObject(ex: Executor, draft: ObjectDraft, namespace: string): Process {
   const result = yield* ex.tool.create(ex.dynamic, draft, namespace, ex.retries);
+  if (result.code === 409 && !ex.takenNames.has(draft.kind.kind))
+    ex.takenNames.set(draft.kind.kind, `${namespace && `${namespace}/`}${draft.name}`);
   if (isSuccess(result) || result.code === 409) return;
   ex.fail(
     `the creation of ${draft.kind.kind} ${namespace && `${namespace}/`}${draft.name} got ${statusOf(result)}`,
@@ -123,6 +125,11 @@ export function* verify(ex: Executor, iterations: number): Process {
     const wanted =
       object.replicas * (object.runOnce ? 1 : Math.ceil(iterations / object.repeatEvery));
     if (found === wanted || !errorOnVerify || object.hasTemplatedKind) continue;
+    const taken = ex.takenNames.get(object.kind.kind);
+    if (taken !== undefined) {
+      const text = `several ${object.kind.kind} objects have the name ${taken}`;
+      ex.tool.log.blame({ kind: 'files', text });
+    }
     ex.fail(`verification found ${found} of ${wanted} ${object.kind.kind} objects`);
   }
 }

@@ -61,8 +61,8 @@ export class Executor {
   readonly namedNamespaces = new Map<BurnerObject, Set<string>>();
   /** The objects that need no further wait. */
   readonly ready = new Set<BurnerObject>();
-  /** When a wait last saw a change. */
-  progressNs = 0;
+  /** For each kind, the first object that could not be created because its name was taken. */
+  readonly takenNames = new Map<string, string>();
   /** Adds a share of the job to the progress of the run. */
   advance: (share: number) => void = () => {};
   report: StepReport;

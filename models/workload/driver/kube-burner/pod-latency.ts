@@ -44,11 +44,16 @@ export class PodLatency {
   /** It only adds load: the times come from the timeline. */
   readonly #events: Reflector;
   readonly #rows = new Map<number, PodLatencyRow>();
+  /** Pods that were created and deleted during the measurement, and never became ready. */
+  readonly #abandoned: PodLatencyRow[] = [];
+  readonly #sourcesBefore: number;
 
   constructor({ tool, job, plan }: Executor, checks: readonly PodLatencyCheck[]) {
     this.#tool = tool;
     this.#job = job.name;
     this.#checks = checks;
+    this.#sourcesBefore = tool.podSources;
+    const startNs = tool.nowNs;
     this.#events = tool.driver.world.library.reflector(tool.client, 'events', {}, NO_SINK);
     this.#pods = tool.watch('pods', select(builtIn('pods'), { [LABEL.run]: plan.uuid }), 'json');
     this.#pods.informer.addHandlers({
@@ -56,7 +61,18 @@ export class PodLatency {
         const { uid } = pod.meta;
         if (pod.status.ready && !this.#rows.has(uid)) this.#rows.set(uid, this.#rowOf(pod));
       },
+      onDelete: (pod) => {
+        if (pod.meta.createdNs >= startNs && this.#isWaiting(pod))
+          this.#abandoned.push(this.#rowOf(pod));
+      },
     });
+  }
+
+  #isWaiting(pod: Pod): boolean {
+    const { readySinceNs, phase } = pod.status;
+    if (this.#rows.has(pod.meta.uid) || !Number.isNaN(readySinceNs) || phase === 'Succeeded')
+      return false;
+    return this.#tool.driver.world.work.starts.missingFor(pod) === '';
   }
 
   start(): Process {
@@ -95,10 +111,11 @@ export class PodLatency {
   stop(report: StepReport): void {
     const { log, nowNs } = this.#tool;
     const pods = [...this.#rows.values()];
-    const waiting = [...this.#pods.informer.values()].filter(
-      ({ status }) => Number.isNaN(status.readySinceNs) && status.phase !== 'Succeeded',
+    const waiting = [...this.#pods.informer.values()].filter((pod) => this.#isWaiting(pod));
+    const all = pods.concat(
+      this.#abandoned,
+      waiting.map((pod) => this.#rowOf(pod)),
     );
-    const all = pods.concat(waiting.map((pod) => this.#rowOf(pod)));
     this.#pods.stop();
     this.#events.end();
     if (all.length === 0 && this.#checks.length > 0)
@@ -107,7 +124,10 @@ export class PodLatency {
       const values = [pods, all].map(
         (rows) => statisticsOf(rows, check.condition)[check.statistic],
       );
-      log.check(report, check, Math.max(...values) * NS_PER_MS);
+      const value = Math.max(...values) * NS_PER_MS;
+      // A pod that has not started can show a miss, but not a pass.
+      const samples = value > check.limit ? all.length : pods.length;
+      log.check(report, check, { value, samples, gap: this.#tool.podGap(this.#sourcesBefore) });
     }
     if (pods.length === 0) return;
     const conditions = Object.keys(pods[0].ms) as PodCondition[];

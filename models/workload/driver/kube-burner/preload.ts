@@ -48,7 +48,8 @@ export function* preloadImages(ex: Executor, preLoad: NonNullable<BurnerJob['pre
     name: 'preload',
     namespace: NAMESPACE,
   });
-  const spec = { ...PLAIN_POD_SPEC, containers, nodeSelector: preLoad.nodeLabels };
+  const nodeSelector = tool.benchmark.assumesNodeLabels ? {} : preLoad.nodeLabels;
+  const spec = { ...PLAIN_POD_SPEC, containers, nodeSelector };
   const blank = idleObject('daemonsets', meta, BYTES, spec) as DaemonSet;
   const template = { labels, spec, bytes: BYTES, hash: 'v1' };
   const set: DaemonSet = {

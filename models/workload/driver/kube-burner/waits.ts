@@ -1,13 +1,13 @@
 /** kube-burner's waits, which list the objects once a second (pkg/burner/waiters.go). */
+
 import { NS_PER_S, type Process } from '../../../../engine/core/index.ts';
-import type { Job, KubeObject, ObjectOf, ResourceWith } from '../../../../spec/objects/index.ts';
+import type { KubeObject, ObjectOf, ResourceWith } from '../../../../spec/objects/index.ts';
 import type { BurnerObject, ObjectSelection } from '../../../../spec/scenario/index.ts';
 import type { Task } from '../driver.ts';
+import { awaitObjects, reportWait } from '../object-wait.ts';
 import type { Clientset } from '../tool.ts';
 import { type Executor, LABEL, select } from './executor.ts';
 
-/** The tool would poll on for up to four hours, which takes minutes to simulate. */
-const STALL_MINUTES = 15;
 const POD_PAGE = 1000;
 
 function isPending(listed: KubeObject): boolean {
@@ -29,13 +29,6 @@ function isPending(listed: KubeObject): boolean {
   }
 }
 
-/** A Job whose pods will end makes progress without a write. */
-function isWorking(object: KubeObject): boolean {
-  if (object.resource !== 'jobs') return false;
-  const { spec, status } = object as Job;
-  return status.ready > 0 && spec.template.spec.containers[0].behaviour.runsForNs < Infinity;
-}
-
 interface Wait {
   readonly state: 'ready' | 'deleted';
   readonly intervalNs: number;
@@ -46,25 +39,25 @@ interface Wait {
 
 function* waitUntil(ex: Executor, { kind }: ObjectSelection, wait: Wait): Process {
   const { tool } = ex;
-  let seen = '';
-  let obstacle = `no list of ${kind.kind} objects succeeded`;
-  ex.progressNs = tool.nowNs;
-  const isDone = yield* tool.driver.poll({ ...wait, isImmediate: true }, function* () {
-    const pending = yield* wait.pending();
-    if (pending === null) return false;
-    if (pending.length === 0) return true;
-    const more = pending.length > 1 ? ` (and ${pending.length - 1} more)` : '';
-    obstacle = `${kind.kind} ${pending[0].meta.path} is not ${wait.state}${more}`;
-    const state = `${pending.length} ${tool.driver.world.work.podChanges}`;
-    if (state !== seen || pending.some(isWorking)) ex.progressNs = tool.nowNs;
-    seen = state;
-    if (wait.state === 'deleted' || tool.nowNs - ex.progressNs < STALL_MINUTES * 60 * NS_PER_S)
-      return false;
-    return yield* tool.abort(
-      `${ex.job.name}: ${obstacle} after ${STALL_MINUTES} minutes without progress`,
-    );
+  const failed = yield* awaitObjects(tool, {
+    intervalNs: wait.intervalNs,
+    timeoutNs: wait.timeoutNs,
+    timeoutName: 'maxWaitTimeout',
+    isImmediate: true,
+    *obstacle() {
+      const pending = yield* wait.pending();
+      if (pending === null)
+        return { text: `no list of ${kind.kind} objects succeeded`, count: 0, endsByItself: true };
+      if (pending.length === 0) return null;
+      const more = pending.length > 1 ? ` (and ${pending.length - 1} more)` : '';
+      return {
+        text: `${kind.kind} ${pending[0].meta.path} is not ${wait.state}${more}`,
+        count: pending.length,
+        endsByItself: wait.state === 'deleted',
+      };
+    },
   });
-  if (!isDone) ex.fail(`${obstacle} after maxWaitTimeout`);
+  yield* reportWait(tool, ex.report, failed);
 }
 
 export function waitForDeletion(
