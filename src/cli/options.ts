@@ -88,8 +88,8 @@ export function examples(lines: ReadonlyArray<readonly [command: string, what: s
   return `\nExamples:\n${rows.join('\n')}`;
 }
 
-export const setOption = (): Option =>
-  new Option('-s, --set <path=value>', 'override a scenario field (repeatable)')
+export const setOption = (help = 'override a scenario field'): Option =>
+  new Option('-s, --set <path=value>', `${help} (repeatable)`)
     .argParser(assignment)
     .default([], 'none');
 

@@ -96,6 +96,7 @@ function parseRoot(
     reader: options.reader ?? noReader,
     variables: options.variables,
     listsSettings: options.listsSettings,
+    printed: options.printed,
   });
   const overrides: Override[] = [];
   for (const override of options.overrides ?? []) {
@@ -233,7 +234,7 @@ export {
   refusalText,
 } from './api-rules/refusals.ts';
 export { withoutCredentialSetting } from './benchmark/credentials.ts';
-export { isShortName } from './benchmark/short-names.ts';
+export { isShortName, setsVariable } from './benchmark/short-names.ts';
 export { canonicalContents, canonicalScenario } from './canonical.ts';
 export type { KnownConstants } from './checker.ts';
 export { SERIES_ROWS_USUAL } from './checks.ts';
@@ -271,7 +272,7 @@ export {
 export { flagNamesOf, isKubernetesFlag, UNLIMITED_QPS } from './kubernetes/flags.ts';
 export { GROW_PATH, growthMax, growthTo } from './kubernetes/grow.ts';
 export { scaledLoad } from './kubernetes/grow-load.ts';
-export { grownCounts, workerGroups } from './kubernetes/grow-nodes.ts';
+export { grownCounts, nodeName, workerGroups } from './kubernetes/grow-nodes.ts';
 export { callGroupSize, isAggregated } from './kubernetes/heartbeat-cohort.ts';
 export { WITH_PODS } from './kubernetes/kind-fields.ts';
 export { PODS_IN_ALL_MAX } from './kubernetes/limits.ts';

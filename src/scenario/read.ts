@@ -29,6 +29,7 @@ export interface ReadOptions {
   readonly profiles: Profiles;
   readonly reader: FileReader;
   readonly variables?: TemplateValues;
+  readonly printed?: boolean;
   readonly listsSettings?: boolean;
   /** Parses a profile file that a distribution names. It uses a `Reader` itself. */
   readonly parseProfile: typeof parseDiskProfile;

@@ -1,11 +1,9 @@
 /** The types of patch, on manifests. */
+
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  ignoredDirectives,
-  operationsWithoutTarget,
-  patched,
-} from '../../src/import/benchmark/patches.ts';
+import { operationsWithoutTarget, patched } from '../../src/import/benchmark/patches.ts';
+import type { JsonMap } from '../../src/import/kubernetes/json.ts';
 
 const test = suite('patches');
 
@@ -40,21 +38,17 @@ test('a JSON patch applies its operations in order, or not at all', () => {
   assert.is(patched(POD, { labels: {} }, 'json'), null);
 });
 
-test('every directive is reported, except the deletion of an item by its key', () => {
-  assert.equal(ignoredDirectives({ a: [{ name: 'y', $patch: 'delete' }], $ref: 'x' }), []);
-  const patch = {
-    a: [{ $patch: 'replace' }],
-    b: { $patch: 'delete', $retainKeys: [] },
-    '$setElementOrder/a': [],
-    '$deleteFromPrimitiveList/c': [],
-  };
-  assert.equal(ignoredDirectives(patch), [
-    '$patch: replace',
-    '$patch: delete',
-    '$retainKeys',
-    '$setElementOrder',
-    '$deleteFromPrimitiveList',
-  ]);
+test('a strategic merge patch follows its directives', () => {
+  const target = { list: [{ name: 'x' }, { name: 'y' }], map: { a: 1, b: 2 }, words: ['a', 'b'] };
+  const check = (patch: JsonMap, changed: JsonMap) =>
+    assert.equal(patched(target, patch, 'strategic'), { ...target, ...changed });
+  check({ list: [{ name: 'z' }, { $patch: 'replace' }] }, { list: [{ name: 'z' }] });
+  check({ map: { $patch: 'replace', c: 3 } }, { map: { c: 3 } });
+  check({ map: { $patch: 'delete' } }, { map: {} });
+  check({ map: { $retainKeys: ['b', 'c'], c: 3 } }, { map: { b: 2, c: 3 } });
+  check({ '$deleteFromPrimitiveList/words': ['a'] }, { words: ['b'] });
+  const list = [{ name: 'y' }, { name: 'x' }];
+  check({ '$setElementOrder/list': list }, { list });
 });
 
 test('an operation has a target if an earlier one has added it', () => {

@@ -37,6 +37,7 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 const CODES = {
   file: [
     'skipped-checks',
+    'assumed-labels',
     'skipped-parts',
     'not-in-version',
     'overridden-flag',

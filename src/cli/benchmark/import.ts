@@ -1,7 +1,7 @@
 /** `wavetank import` for a benchmark: one scenario that needs no other file and no environment. */
 import { readTextFile, sizeOfFile, UserError } from '../../host/index.ts';
 import { counted, span } from '../../output/index.ts';
-import { benchmarkOf, toolOf } from '../../scenario/index.ts';
+import { benchmarkOf, setsVariable, toolOf } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -16,6 +16,7 @@ import { storedText } from './stored.ts';
 interface BenchmarkImportOptions extends TakesBenchmarks {
   readonly out: string;
   readonly name?: string;
+  readonly set?: readonly string[];
   readonly cluster?: boolean;
   readonly fromPrometheus?: readonly string[];
   readonly output: string;
@@ -40,7 +41,15 @@ export function isBenchmarkImport(
 
 export function importBenchmark(
   files: readonly string[],
-  { out, name, benchmarks, cluster, fromPrometheus, output }: BenchmarkImportOptions,
+  {
+    out,
+    name,
+    set: given = [],
+    benchmarks,
+    cluster,
+    fromPrometheus,
+    output,
+  }: BenchmarkImportOptions,
   io: Io,
 ): CommandOutcome {
   if (files.length !== 1 || cluster || fromPrometheus || output === 'json') {
@@ -49,15 +58,17 @@ export function importBenchmark(
       'Import the cluster first, and pass its scenario with --over.',
     );
   }
-  const set = name === undefined ? [] : [`metadata.name=${JSON.stringify(name)}`];
+  const set = name === undefined ? given : [...given, `metadata.name=${JSON.stringify(name)}`];
   const loaded = loadScenario(files[0], { set, benchmarks }, io);
   if (loaded === null) return EXIT.invalidScenario;
   // Only the long form includes the disk profiles and samples that the cluster references.
-  const text = Object.keys(loaded.files).length > 0 ? printedConfig(loaded) : storedText(loaded);
+  // It also has the fields that -s has changed.
+  const isLong = Object.keys(loaded.files).length > 0 || !given.every(setsVariable);
+  const text = isLong ? printedConfig(loaded) : storedText(loaded);
   if (out === '-') return { raw: text };
   writeWithBackup(out, text, io);
-  const { plan, files: read, given } = benchmarkOf(loaded.points[0].scenario)!;
-  const parts = `${counted(Object.keys(read).length, 'file')} and ${counted(Object.keys(given).length, 'variable')}`;
+  const { plan, files: read, given: variables } = benchmarkOf(loaded.points[0].scenario)!;
+  const parts = `${counted(Object.keys(read).length, 'file')} and ${counted(Object.keys(variables).length, 'variable')}`;
   const verdict = span(`Imported a ${plan.tool} benchmark with ${parts}.`);
   return { answers: [{ verdict, footer: `Wrote ${out}. Next: ${quoteCommand(['run', out])}` }] };
 }

@@ -34,13 +34,14 @@ import {
 } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
 import { withSource } from '../observed/source-options.ts';
-import { durationNs, examples, type Finish } from '../options.ts';
+import { durationNs, examples, type Finish, setOption } from '../options.ts';
 import { withRendering } from '../render-options.ts';
 import { type RenderedFlags, renderedInputs } from '../rendered-inputs.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 
 export interface ImportCommandOptions extends TakesBenchmarks, SourceOptions, RenderedFlags {
+  readonly set?: readonly string[];
   readonly out: string;
   readonly name?: string;
   readonly partial?: boolean;
@@ -179,6 +180,7 @@ export async function importCommand(
   const { out, fromPrometheus = [] } = options;
   if (out !== '-') refuseOtherFiles(out, 'Scenario');
   if (isBenchmarkImport(files, options)) return importBenchmark(files, options, io);
+  if (options.set?.length) options.benchmarks?.refuseFlags(files[0] ?? 'the cluster', ['--set']);
   const name = options.name ?? (basename(out).replace(/\.ya?ml$|^-$/, '') || 'imported');
   if (options.save !== undefined) checkSavable(options.save);
   const { dump, metrics, captures } = await readInputs(files, name, options, io);
@@ -240,6 +242,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .option('--save <dir>', 'keep what was read from the cluster or Prometheus, without secrets')
     .option('--out <file>', "output file; '-' is stdout", 'scenario.yaml')
     .option('--name <name>', 'scenario name (default: the file name)')
+    .addOption(setOption('set a variable or field of a benchmark'))
     .option('--only-cluster <name>', 'which cluster of a repository to import')
     .option('--partial', 'accept a truncated dump', false)
     .addOption(

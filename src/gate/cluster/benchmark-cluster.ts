@@ -1,6 +1,12 @@
 /** The cluster that `--nodes` assumes below a benchmark. */
 import { at, type JsonMap } from '../../import/index.ts';
-import { FOR_BENCHMARKS, THREE_HOSTS, TUNED, TUNED_FROM_NODES } from './cluster.ts';
+import {
+  FOR_BENCHMARKS,
+  THREE_HOSTS,
+  TUNED,
+  TUNED_FROM_NODES,
+  withAssumedLabels,
+} from './cluster.ts';
 import { layered } from './merge.ts';
 
 const HOSTS = [
@@ -35,7 +41,10 @@ export function withAssumedCluster(
   };
   const texts = ['workers of 8 cores and 32 GiB', ...assumed.map(({ text }) => text)];
   return {
-    scenario: [...assumed.map(({ layer }) => layer), workers, stated].reduce(layered, {}),
+    scenario: [...assumed.map(({ layer }) => layer), workers, withAssumedLabels(stated)].reduce(
+      layered,
+      {},
+    ),
     description: `Assumed for --nodes ${nodes}: ${texts.join('; ')}.`,
   };
 }

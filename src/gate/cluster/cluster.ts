@@ -76,6 +76,17 @@ export const FOR_BENCHMARKS = {
 export const hasBenchmark = (scenario: JsonMap): boolean =>
   itemsAt(scenario, 'load').some((load) => 'benchmark' in load);
 
+/** Lets assumed nodes have the labels that a benchmark asks for. */
+export function withAssumedLabels(scenario: JsonMap): JsonMap {
+  const load = itemsAt(scenario, 'load').map((one) => {
+    const { benchmark } = one;
+    if (benchmark === undefined) return one;
+    const fields = typeof benchmark === 'string' ? { config: benchmark } : mapOf(benchmark);
+    return { ...one, benchmark: { assumeNodeLabels: true, ...fields } };
+  });
+  return withKubernetes(scenario, { load });
+}
+
 const countOf = (groups: readonly JsonMap[]): number =>
   groups.reduce((sum, { count }) => sum + numberOf(count, 0), 0);
 
@@ -228,7 +239,11 @@ export class ImportedCluster {
       production: this.#profile,
     });
     const defaults = [lacksHosts ? THREE_HOSTS : {}, ...tuned.map(({ layer }) => layer)];
-    this.#lower = [...defaults, { kubernetes }, scenario].reduce(layered, FRAME);
+    this.#lower = [
+      ...defaults,
+      { kubernetes },
+      expected ? withAssumedLabels(scenario) : scenario,
+    ].reduce(layered, FRAME);
   }
 
   get #isAssumed(): boolean {

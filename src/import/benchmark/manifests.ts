@@ -5,10 +5,10 @@ import type { Labels } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkScenario,
   KindRef,
+  KubernetesScenario,
   ManifestSource,
   ObjectDraft,
   ObjectPatch,
-  ObjectSetScenario,
   PatchType,
   Rendered,
   Rendering,
@@ -35,8 +35,9 @@ import {
   textsOf,
 } from '../kubernetes/json.ts';
 import { kindOf } from '../kubernetes/kinds.ts';
+import { AssumedLabels } from './assumed-labels.ts';
 import { ObjectSets } from './object-sets.ts';
-import { ignoredDirectives, operationsWithoutTarget, patched } from './patches.ts';
+import { operationsWithoutTarget, patched } from './patches.ts';
 import { objectBytes } from './sizes.ts';
 
 /** Characters of rendered text whose documents are kept. Namespaces often get the same text. */
@@ -80,7 +81,7 @@ export class BenchmarkManifests implements ManifestSource {
   readonly #partial = new WeakSet<JsonMap>();
   #cached = 0;
 
-  constructor(benchmark: BenchmarkScenario, initial: readonly ObjectSetScenario[]) {
+  constructor(benchmark: BenchmarkScenario, { objects, nodeGroups }: KubernetesScenario) {
     const { plan, config, files, variables } = benchmark;
     const reader: FileReader = (path) =>
       Object.hasOwn(files, path)
@@ -89,7 +90,13 @@ export class BenchmarkManifests implements ManifestSource {
     this.#files = new TemplateFiles(plan.tool, config, reader, variables);
     this.#files.libraries = benchmark.libraries;
     this.#clusterKinds = benchmark.clusterKinds;
-    this.#sets = new ObjectSets(initial, (name, reason) => this.#skip(name, reason));
+    const labels =
+      benchmark.assumesNodeLabels &&
+      new AssumedLabels(nodeGroups, (name) => {
+        const reason = 'every node is assumed to meet the rules on it';
+        this.#skipped.set(name, { part: 'label', name, reason, isCheck: false });
+      });
+    this.#sets = new ObjectSets(objects, (name, reason) => this.#skip(name, reason), labels);
   }
 
   #skip(name: string, reason: string): void {
@@ -189,9 +196,6 @@ export class BenchmarkManifests implements ManifestSource {
     const { file } = rendering.use;
     return attempt(file, () => {
       const { items, draws } = this.#documents(rendering);
-      for (const directive of type === 'strategic' ? items.flatMap(ignoredDirectives) : []) {
-        this.#skip(`${directive} in ${file}`, 'the directive is not applied; use a JSON patch');
-      }
       const patches = items.map(
         (patch): ObjectPatch => ({
           bytes: jsonBytes(patch),

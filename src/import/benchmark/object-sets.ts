@@ -1,4 +1,5 @@
 /** Converts one rendered manifest to an object set, with the readers of the importer. */
+
 import { hashText } from '../../../engine/core/index.ts';
 import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
@@ -21,10 +22,12 @@ import { StorageCollector } from '../kubernetes/storage.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
 import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
 import { podTemplateOf } from '../kubernetes/workloads.ts';
+import type { AssumedLabels } from './assumed-labels.ts';
 import { podBytes } from './sizes.ts';
 
 export class ObjectSets {
   readonly #skip: (field: string, reason: string) => void;
+  readonly #labels: AssumedLabels | undefined;
   readonly #priorities = new PriorityClasses();
   readonly #storage = new StorageCollector();
   /** The cluster's first StorageClass stands for its default one. */
@@ -37,7 +40,9 @@ export class ObjectSets {
   constructor(
     initial: readonly ObjectSetScenario[],
     skip: (field: string, reason: string) => void,
+    labels?: AssumedLabels,
   ) {
+    this.#labels = labels;
     this.#skip = skip;
     this.#defaultClass = initial.find(({ kind }) => kind === 'StorageClass')?.name;
   }
@@ -133,7 +138,12 @@ export class ObjectSets {
     if (problem !== undefined) {
       throw new BenchmarkError(`${problem.path.replace(/^object\./, '')}: ${problem.message}`);
     }
-    this.#known.set(key, set);
-    return set;
+    const { template } = set;
+    const placed =
+      template && this.#labels
+        ? { ...set, template: { ...template, spec: this.#labels.applied(template.spec) } }
+        : set;
+    this.#known.set(key, placed);
+    return placed;
   }
 }

@@ -22,8 +22,10 @@ function mergeKeyOf(patch: readonly Json[]): string | undefined {
 }
 
 function mergedList(target: readonly Json[], patch: readonly Json[]): Json {
+  const plain = patch.filter((item) => at(item, '$patch') === undefined);
+  if (patch.some((item) => at(item, '$patch') === 'replace')) return plain;
   const key = mergeKeyOf(patch);
-  if (key === undefined) return patch;
+  if (key === undefined) return plain;
   const items = new Map(target.map((item) => [at(item, key), item]));
   for (const item of patch) {
     if (at(item, '$patch') === 'delete') items.delete(at(item, key));
@@ -32,15 +34,45 @@ function mergedList(target: readonly Json[], patch: readonly Json[]): Json {
   return [...items.values()];
 }
 
-/** RFC 7386, and with `mergesLists` a strategic merge. */
-function merged(target: Json | undefined, patch: Json, mergesLists: boolean): Json {
-  if (Array.isArray(patch) && mergesLists) return mergedList(listOf(target), patch);
+/** Items that the order does not name come last. */
+function ordered(items: readonly Json[], order: readonly Json[]): Json[] {
+  const key = mergeKeyOf(order);
+  const idOf = (item: Json): Json | undefined => (key === undefined ? item : at(item, key));
+  const ranks = new Map(order.map((item, i) => [idOf(item), i]));
+  const rankOf = (item: Json): number => ranks.get(idOf(item)) ?? order.length;
+  return [...items].sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Applies the directives that act on the fields of a mapping, after these are merged. */
+function applyDirectives(entries: Map<string, Json | undefined>, patch: JsonMap): void {
+  for (const [key, value] of Object.entries(patch)) {
+    const [directive, field] = key.split('/');
+    const named = listOf(value);
+    const list = entries.get(field);
+    if (directive === '$retainKeys') {
+      for (const name of entries.keys()) if (!named.includes(name)) entries.delete(name);
+    } else if (directive === '$deleteFromPrimitiveList' && Array.isArray(list)) {
+      const kept = list.filter((item) => !named.includes(item));
+      entries.set(field, kept);
+    } else if (directive === '$setElementOrder' && Array.isArray(list)) {
+      entries.set(field, ordered(list, named));
+    }
+  }
+}
+
+/** RFC 7386, or a strategic merge as in apimachinery's pkg/util/strategicpatch. */
+function merged(target: Json | undefined, patch: Json, isStrategic: boolean): Json {
+  if (Array.isArray(patch) && isStrategic) return mergedList(listOf(target), patch);
   if (!isMap(patch)) return patch;
-  const entries = new Map(Object.entries(mapOf(target)));
+  if (isStrategic && patch.$patch === 'delete') return {};
+  const isReplaced = isStrategic && patch.$patch === 'replace';
+  const entries = new Map(isReplaced ? [] : Object.entries(mapOf(target)));
   for (const [key, value = null] of Object.entries(patch)) {
-    if (value !== null) entries.set(key, merged(entries.get(key), value, mergesLists));
+    if (isStrategic && DIRECTIVE.test(key)) continue;
+    if (value !== null) entries.set(key, merged(entries.get(key), value, isStrategic));
     else if (entries.get(key) !== null) entries.delete(key);
   }
+  if (isStrategic) applyDirectives(entries, patch);
   return Object.fromEntries(entries);
 }
 
@@ -101,20 +133,6 @@ export function patched(manifest: JsonMap, patch: Json, type: PatchType): JsonMa
     manifest,
   );
   return isMap(result) ? result : null;
-}
-
-/** The directives of a strategic merge patch that `patched` treats as ordinary fields. */
-export function ignoredDirectives(patch: Json | undefined): string[] {
-  if (Array.isArray(patch)) {
-    const deletes = mergeKeyOf(patch) !== undefined;
-    return patch
-      .filter((item) => !(deletes && at(item, '$patch') === 'delete'))
-      .flatMap(ignoredDirectives);
-  }
-  return Object.entries(mapOf(patch)).flatMap(([key, value]) => {
-    if (key === '$patch' && (value === 'replace' || value === 'delete')) return `$patch: ${value}`;
-    return DIRECTIVE.exec(key)?.[0] ?? ignoredDirectives(value);
-  });
 }
 
 /** The positions, from 1, of a JSON patch's operations that replace or remove a missing field. */

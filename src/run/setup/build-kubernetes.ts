@@ -525,7 +525,7 @@ class Base {
       pathsOf: (resource: ResourceName) => [...(this.#preloaded.get(resource)?.keys ?? [])],
       objectsOf: (resource: ResourceName) => this.#preloaded.get(resource)?.items ?? [],
       library: this.library,
-      manifestsOf: (benchmark) => new BenchmarkManifests(benchmark, objects),
+      manifestsOf: (benchmark) => new BenchmarkManifests(benchmark, this.kubernetes),
       driverCpuCapacity: cores * cpuSpeed,
     };
     for (const agent of agents) agent.useObjects(world);

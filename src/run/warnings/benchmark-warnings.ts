@@ -32,7 +32,7 @@ export function benchmarkWarnings(
   const { allowsSkipped, defaulted = [] } = benchmarkOf(scenario) ?? {};
   const warnings: RunWarning[] = [];
   const [checks, others] = [true, false].map((isCheck) =>
-    skipped.filter((one) => one.isCheck === isCheck),
+    skipped.filter((one) => one.isCheck === isCheck && one.part !== 'label'),
   );
   if (checks.length > 0) {
     const clause = `${checks.length} of the benchmark's checks ${checks.length > 1 ? 'were' : 'was'} skipped`;
@@ -47,6 +47,11 @@ export function benchmarkWarnings(
     const message = `Not simulated as written: ${listed(others)}.`;
     const hint = hasResults ? 'skipped.json has the reasons.' : reasonsOf(others);
     warnings.push({ code: 'skipped-parts', message, hint });
+  }
+  const labels = skipped.filter(({ part }) => part === 'label').map(({ name }) => name);
+  if (labels.length > 0) {
+    const message = `The nodes are assumed to have the labels that pods ask for: ${labels.join(', ')}.`;
+    warnings.push({ code: 'assumed-labels', message, hint: 'To use your own nodes, add --over.' });
   }
   if (defaulted.length > 0) {
     const message = `${defaulted.length} variables have the defaults of kube-burner-ocp's flags.`;

@@ -16,7 +16,7 @@ export const DNS_LABEL: TextFormat = {
   charsMax: 63,
   allowed: 'a-z, 0-9, and - between them',
 };
-const DNS_SUBDOMAIN: TextFormat = {
+export const DNS_SUBDOMAIN: TextFormat = {
   pattern: new RegExp(`^${SUBDOMAIN}$`),
   charsMax: 253,
   allowed: 'a-z, 0-9, and - or . between them',

@@ -44,14 +44,11 @@ const ACTIONS: Readonly<Record<Method, readonly string[] | null>> = {
   NetworkProgrammingLatency: USUAL,
 };
 
-/** The methods that have a threshold. */
-const JUDGED: readonly Method[] = [
-  'PodStartupLatency',
-  'SchedulingThroughput',
-  'APIResponsivenessPrometheus',
-  'NetworkProgrammingLatency',
-  'APIAvailability',
-];
+/** Parameters that change what the tool judges, and that the model lacks. */
+const UNMODELLED: Readonly<Partial<Record<Method, readonly string[]>>> = {
+  PodStartupLatency: ['mapEventsByOrder'],
+  APIAvailability: ['useHostInternalIPs', 'useHostPublicIPs'],
+};
 
 function isModelled(method: string): method is Method {
   return Object.hasOwn(ACTIONS, method);
@@ -195,13 +192,14 @@ export class MeasurementReader {
     const all = this.#calls.flatMap(({ method, identifier, params }) =>
       params.fields().map(({ name, value, isRead }) => {
         const key = JSON.stringify([method, identifier, name, value]);
-        return { method, name: `${name} of ${identifier || method}`, key, isRead };
+        const isCheck = UNMODELLED[method]?.includes(name) === true && String(value) !== 'false';
+        return { name: `${name} of ${identifier || method}`, key, isRead, isCheck };
       }),
     );
     const read = new Set(all.filter(({ isRead }) => isRead).map(({ key }) => key));
-    for (const { method, name } of all.filter(({ key }) => !read.has(key))) {
+    for (const { name, isCheck } of all.filter(({ key }) => !read.has(key))) {
       const reason = 'not read: unknown, given to the wrong action, or never gathered';
-      this.#survey.skip('field', name, reason, JUDGED.includes(method));
+      this.#survey.skip('field', name, isCheck ? 'not modelled' : reason, isCheck);
     }
   }
 

@@ -1,4 +1,5 @@
 /** Reads a rendered ClusterLoader2 test and its modules into a plan. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { selectorOf } from '../../../spec/objects/index.ts';
 import type {
@@ -9,6 +10,7 @@ import type {
   LoaderStep,
   Pace,
 } from '../../../spec/scenario/index.ts';
+import { topLevelValues } from '../flow-style.ts';
 import { MeasurementReader } from './clusterloader-measurements.ts';
 import type { Settings } from './settings.ts';
 import type { Survey } from './survey.ts';
@@ -54,6 +56,17 @@ function tuningSetOf(set: Settings): [string, Pace] {
 
 function numbered(prefix: string, first: number, last: number): string[] {
   return Array.from({ length: last - first + 1 }, (_, i) => `${prefix}-${first + i}`);
+}
+
+/** A top-level field of a template. Its lines can be indented, or start with an action. */
+function typeFieldOf(document: string, field: 'apiVersion' | 'kind'): string | undefined {
+  const text = document.replace(/\{\{(?!\{).*?\}\}/gs, '');
+  const indent = /^ *(?=[^\s#])/m.exec(text)?.[0] ?? '';
+  const unindented = text.replace(new RegExp(`^${indent}`, 'gm'), '');
+  // In flow style, a nested field can also start a line.
+  const isFlow = /^\s*\{/.test(text.replace(/^\s*#.*/gm, ''));
+  const [value] = topLevelValues(isFlow ? text.replace(/^/gm, ' ') : unindented, field);
+  return /^[\w./-]+$/.test(value ?? '') ? value : undefined;
 }
 
 class StepReader {
@@ -115,8 +128,9 @@ class StepReader {
     const pace =
       this.#paces.get(phase.text('tuningSet')) ??
       phase.wrong('tuningSet', `must be one of ${[...this.#paces.keys()].join(', ')}`);
-    const sampled = replicas > 0 ? namespaces[0] : undefined;
-    const bundle = phase.list('objectBundle').map((object) => this.#object(object, sampled));
+    const bundle = phase
+      .list('objectBundle')
+      .map((object) => this.#object(object, namespaces, replicas));
     return { namespaces, replicas, pace, bundle };
   }
 
@@ -128,16 +142,17 @@ class StepReader {
     return phase.has('namespaceRange') ? names : [''];
   }
 
-  /** A phase that only deletes has no `namespace` here, as it may lack the template's values. */
-  #object(object: Settings, namespace: string | undefined): LoaderObject {
+  /** A phase that only deletes renders no sample, as it may lack the template's values. */
+  #object(object: Settings, namespaces: readonly string[], replicas: number): LoaderObject {
     const basename = object.text('basename');
     const file = this.#survey.files.pathOf(object.text('objectTemplatePath'));
     const values = { ...object.values('templateFillMap'), BaseName: basename };
     const template = { file, values, missingKey: 'default' } as const;
-    if (namespace !== undefined) {
-      const first = { ...values, Index: 0, Name: `${basename}-0`, Namespace: namespace };
-      this.#survey.sample({ ...template, values: first });
-    }
+    const [namespace] = namespaces;
+    const copies = replicas * namespaces.length;
+    const first = { ...values, Index: 0, Name: `${basename}-0`, Namespace: namespace };
+    const samples = copies > 0 ? this.#survey.sample({ ...template, values: first }) : [];
+    this.#survey.population.set(`${namespace} ${basename} ${file}`, copies, samples);
     const options = 'listUnknownObjectOptions';
     const labels = object.group(options).group('labelSelector').labels('matchLabels');
     const kinds = this.#kindsOf(file);
@@ -151,11 +166,8 @@ class StepReader {
       .text(file)
       .split(/^---/m)
       .flatMap((document) => {
-        const [version = 'v1', kind] = ['apiVersion', 'kind'].map((field) => {
-          const value = ` *: *["']?([\\w./-]+)`;
-          const outermost = new RegExp(`^${field}${value}`, 'm').exec(document);
-          return (outermost ?? new RegExp(`\\b${field}["']?${value}`).exec(document))?.[1];
-        });
+        const version = typeFieldOf(document, 'apiVersion') ?? 'v1';
+        const kind = typeFieldOf(document, 'kind');
         return kind === undefined ? [] : this.#survey.kind(version, kind, true);
       });
   }

@@ -10,7 +10,7 @@ import type {
 import type { Settings } from './settings.ts';
 import type { SampleObject, Survey } from './survey.ts';
 
-export interface JobContext extends Pick<BurnerJob, 'name' | 'type'> {
+export interface JobContext extends Pick<BurnerJob, 'name' | 'type' | 'iterations'> {
   readonly uuid: string;
   readonly missingKey: TemplateUse['missingKey'];
   /** Whether the job waits for its objects at all. */
@@ -101,7 +101,7 @@ function samplesOf(
   if (Object.keys(selectedLabels(object)).length === 0) object.wrong('labelSelector', 'is missing');
   const kind = survey.kind(object.text('apiVersion', 'v1'), object.text('kind'));
   if (first !== null) survey.samplePatch(first);
-  return [{ kind, hasNamespace: false }];
+  return [{ kind, hasNamespace: false, pods: 0 }];
 }
 
 /** One entry of `objects` gives an object for each document of its template. */
@@ -132,9 +132,14 @@ export function burnerObjectsOf(object: Settings, job: JobContext, survey: Surve
       pauseAfterNs: group.durationNs('pauseAfterGC'),
     },
   };
-  return samplesOf(object, template, job, survey).map((sample, document) => ({
+  const samples = samplesOf(object, template, job, survey);
+  const times = shared.runOnce ? 1 : Math.ceil(job.iterations / shared.repeatEvery);
+  if (job.type === 'create') survey.population.set(object, replicas * times, samples);
+  if (shared.group.gc) survey.population.set(object, 0, []);
+  return samples.map((sample, document) => ({
     ...shared,
-    ...sample,
+    kind: sample.kind,
+    hasNamespace: sample.hasNamespace,
     document,
     wait: waitOf(object, sample.kind, job, survey),
   }));

@@ -1,4 +1,5 @@
 /** Reads a rendered kube-burner configuration into a plan. */
+import { DNS_SUBDOMAIN } from '../api-rules/metadata.ts';
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { selectorOf } from '../../../spec/objects/index.ts';
 import type { BurnerJob, BurnerPlan, PodLatencyCheck } from '../../../spec/scenario/index.ts';
@@ -57,6 +58,17 @@ function skipEndpoints(config: Settings, survey: Survey): void {
   }
 }
 
+/** As `validateDNS1123` in pkg/config/config.go. */
+function checkNames(job: Settings, type: BurnerJob['type'], survey: Survey): void {
+  const hasNamespace = type === 'create' && job.text('namespace', '') !== '';
+  for (const field of hasNamespace ? ['name', 'namespace'] : ['name']) {
+    const text = job.text(field);
+    if (text.length <= DNS_SUBDOMAIN.charsMax && DNS_SUBDOMAIN.pattern.test(text)) continue;
+    const hint = "kube-burner takes only lower-case letters, digits, '-' and '.'";
+    survey.refuse(`${job.file}: ${job.path}.${field} is not a DNS subdomain`, hint);
+  }
+}
+
 function jobOf(
   written: Settings,
   global: GlobalSettings,
@@ -68,6 +80,7 @@ function jobOf(
   const context: JobContext = {
     name,
     type,
+    iterations: job.rounds.at(-1) ?? job.iterations,
     uuid: global.uuid,
     missingKey: written.boolean('defaultMissingKeysWithZero') ? 'zero' : 'error',
     waits:
@@ -87,6 +100,8 @@ function jobOf(
     survey.skip('step', `churn of ${name}`, 'it needs a create job without incrementalLoad', false);
   }
   skipHooks(written, survey);
+  checkNames(written, type, survey);
+  if (type === 'delete' || job.gc || job.rounds.length > 0) survey.population.clear();
   return {
     ...job,
     objects,

@@ -24,6 +24,8 @@ export interface BenchmarkContext {
   /** Worker nodes, after `grow`. */
   readonly nodes: number;
   readonly seed: string;
+  /** Stored results must open, even if their benchmark is now refused. */
+  readonly isStored?: boolean;
 }
 
 /** The run's UUID follows from the seed. */
@@ -45,7 +47,8 @@ interface ToolReader {
 const READERS: Readonly<Record<BenchmarkTool, ToolReader>> = {
   'kube-burner': {
     variables: (text, given, { seed }) => withOcpFlags(text, { ...given, UUID: uuidOf(seed) }),
-    plan: (config, survey, { seed }) => burnerPlanOf(survey.settings(config), uuidOf(seed), survey),
+    plan: (config, survey, { seed }) =>
+      burnerPlanOf(survey.settings(config, { hasUniqueKeys: true }), uuidOf(seed), survey),
   },
   clusterloader2: {
     variables: (_, given, { nodes }) => ({
@@ -99,9 +102,10 @@ function readWith(
   }
   const { variables, defaulted } = READERS[tool].variables(read.text, inputs.variables, context);
   const files = new TemplateFiles(tool, config, reader, variables);
-  const survey = new Survey(files, context.seed);
+  const survey = new Survey(files, context);
   const missingKey = value.allowMissing ? 'zero' : 'error';
   const plan = READERS[tool].plan({ file: config, values: variables, missingKey }, survey, context);
+  survey.checkSize(config);
   const benchmark = {
     config,
     given: inputs.variables,
@@ -112,6 +116,7 @@ function readWith(
     plan,
     ...survey.findings(),
     allowsSkipped: value.allowSkipped,
+    ...(value.assumeNodeLabels && { assumesNodeLabels: true as const }),
   };
   return { inputs, benchmark, samples: survey.samples, included: [...files.included] };
 }

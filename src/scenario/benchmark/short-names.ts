@@ -28,3 +28,9 @@ export function fullPath(root: MapNode, path: string): string {
   });
   return `kubernetes.nodeGroups[${Math.max(0, counts.indexOf(Math.max(...counts)))}].count`;
 }
+
+/** Whether `NAME=VALUE` sets a variable of the benchmark, and no field of the scenario. */
+export function setsVariable(assignment: string): boolean {
+  const [path] = assignment.split('=');
+  return isShortName(path) && !NODES_NAME.test(path);
+}

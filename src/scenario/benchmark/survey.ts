@@ -1,4 +1,5 @@
 /** Collects what both readers find beside the plan: kinds, checks and skipped parts. */
+
 import { createStream, type Stream } from '../../../engine/core/index.ts';
 import { isPauseImage, type ResourceName } from '../../../spec/objects/index.ts';
 import type {
@@ -10,13 +11,18 @@ import type {
   TemplateUse,
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
+import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../kubernetes/limits.ts';
+import { repeatedKeyOf } from '../kubernetes/parse-manifest.ts';
 import { kindRefOf } from './kinds.ts';
-import { Settings } from './settings.ts';
+import { Population } from './population.ts';
+import type { BenchmarkContext } from './read.ts';
+import { BenchmarkError, Settings } from './settings.ts';
 import { documentsOf, type TemplateFiles } from './template-files.ts';
 
 export interface SampleObject {
   readonly kind: KindRef;
   readonly hasNamespace: boolean;
+  readonly pods: number;
 }
 
 type Findings =
@@ -33,6 +39,8 @@ const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 export class Survey {
   readonly files: TemplateFiles;
   readonly samples: WrittenValue[] = [];
+  readonly population: Population;
+  readonly #isStored: boolean;
   readonly #stream: Stream;
   readonly #resources = new Set<ResourceName>();
   readonly #pauseImages = new Set<string>();
@@ -43,27 +51,49 @@ export class Survey {
   readonly #skipped = new Map<string, SkippedPart>();
   #runsPrograms = false;
 
-  constructor(files: TemplateFiles, seed: string) {
+  constructor(files: TemplateFiles, { seed, nodes, isStored = false }: BenchmarkContext) {
+    this.population = new Population(nodes);
+    this.#isStored = isStored;
     this.files = files;
     this.#stream = createStream(seed, 'benchmark/configuration');
   }
 
   /** Renders an object template or a patch. */
   #documents(use: TemplateUse): WrittenValue[] {
-    const documents = this.#render(use);
+    const documents = documentsOf(this.#render(use), use.file);
     this.samples.push(...documents);
     return documents;
   }
 
-  #render(use: TemplateUse): WrittenValue[] {
-    return documentsOf(
-      this.files.render(use, () => this.#stream.uniform()),
-      use.file,
-    );
+  #render(use: TemplateUse): string {
+    return this.files.render(use, () => this.#stream.uniform());
   }
 
-  settings(use: TemplateUse): Settings {
-    return new Settings(this.#first(this.#render(use), use.file), use.file);
+  settings(use: TemplateUse, { hasUniqueKeys } = { hasUniqueKeys: false }): Settings {
+    const text = this.#render(use);
+    const documents = documentsOf(text, use.file);
+    const repeated = hasUniqueKeys ? repeatedKeyOf(text) : undefined;
+    if (repeated !== undefined)
+      this.refuse(
+        `${use.file}: the key ${repeated} is repeated`,
+        'the tool refuses this too; keep one',
+      );
+    return new Settings(this.#first(documents, use.file), use.file);
+  }
+
+  /** For a mistake that does not keep the rest from being read. */
+  refuse(message: string, hint: string): void {
+    if (!this.#isStored) throw new BenchmarkError(message, hint);
+  }
+
+  checkSize(config: string): void {
+    const limits = { pods: PODS_IN_ALL_MAX, objects: OBJECTS_IN_ALL_MAX };
+    for (const what of ['pods', 'objects'] as const) {
+      const count = this.population.peak[what];
+      if (count <= limits[what]) continue;
+      const message = `${config}: too many ${what} in total: ${count}; the limit is ${limits[what]}`;
+      this.refuse(message, 'lower its iterations or replicas');
+    }
   }
 
   /** Renders one instance of a patch, so that its errors show before the run. */
@@ -98,7 +128,11 @@ export class Survey {
       } else if (kind.resource === 'customresources' && !this.#defined.has(kind.kind)) {
         this.skip('kind', kind.kind, 'stored by size, but nothing acts on it', false);
       }
-      return { kind, hasNamespace: manifest.group('metadata').text('namespace', '') !== '' };
+      return {
+        kind,
+        hasNamespace: manifest.group('metadata').text('namespace', '') !== '',
+        pods: this.population.podsOf(kind, document),
+      };
     });
   }
 

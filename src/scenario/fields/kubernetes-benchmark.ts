@@ -25,6 +25,11 @@ const benchmarkFields = {
     default: 'false',
     flag: 'kube-burner --allow-missing',
   }),
+  assumeNodeLabels: field.boolean({
+    description:
+      'If its pods ask for a node label that no node has, every node counts as having it.',
+    default: 'false',
+  }),
   allowSkipped: field.boolean({
     description: 'Leave skipped checks out of the verdict. Otherwise they make it inconclusive.',
     default: 'false',

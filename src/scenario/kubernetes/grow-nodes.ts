@@ -41,7 +41,7 @@ export function grownCounts(groups: readonly Group[], factor: number): number[] 
   });
 }
 
-function nodeName({ name, names }: NodeGroupScenario, index: number): string {
+export function nodeName({ name, names }: NodeGroupScenario, index: number): string {
   if (names.length === 0) return `${name}-${index}`;
   return cloneName(names[index % names.length], Math.floor(index / names.length));
 }

@@ -14,7 +14,7 @@ import { setsOf } from './names.ts';
 
 export const NODES_IN_ALL_MAX = 2_000_000;
 export const PODS_IN_ALL_MAX = 10_000_000;
-const OBJECTS_IN_ALL_MAX = 20_000_000;
+export const OBJECTS_IN_ALL_MAX = 20_000_000;
 
 /** A CronJob counts as one running Job. */
 function podsOf(set: ObjectSetScenario, nodes: number): number {

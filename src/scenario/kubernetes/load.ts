@@ -158,7 +158,12 @@ export function benchmarkLoadOf(
 ): LoadScenario | null {
   if (value.benchmark === undefined || checker.bad(`${path}.benchmark`)) return null;
   try {
-    const benchmark = readBenchmark(value.benchmark, context, checker.reader.options);
+    const { options } = checker.reader;
+    const benchmark = readBenchmark(
+      value.benchmark,
+      { ...context, isStored: options.printed },
+      options,
+    );
     const { plan } = benchmark;
     const timeoutNs = 'requestTimeoutNs' in plan ? plan.requestTimeoutNs : Infinity;
     // The tool's program has its own retries.

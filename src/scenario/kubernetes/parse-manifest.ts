@@ -73,3 +73,18 @@ export function parseManifest(text: string): { value?: WrittenValue; error?: Man
     return { error: { message: error instanceof Error ? error.message : UNEXPECTED, offset: 0 } };
   }
 }
+
+/** The first key that a mapping of the first document has twice. Go's yaml.v3 refuses that. */
+export function repeatedKeyOf(text: string): string | undefined {
+  let repeated: string | undefined;
+  visit(parseDocument(text, { schema: 'failsafe', uniqueKeys: false, logLevel: 'silent' }), {
+    Map(_, { items }) {
+      const seen = new Set<string>();
+      for (const key of items.map((item) => String(item.key))) {
+        if (seen.has(key)) repeated ??= key;
+        seen.add(key);
+      }
+    },
+  });
+  return repeated;
+}
