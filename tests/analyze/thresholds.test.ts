@@ -335,10 +335,10 @@ test('a series with few samples passes with a note if no sample exceeds the limi
   assert.equal(evaluate(each(API, 'p99 < 30ms'), 2, rare).verdict, 'fail');
 });
 
-test('a per-label threshold without matching series passes only if the metric exists', () => {
+test('a per-label threshold without matching series is untested if the metric exists', () => {
   const some = calls([['GET', 'pods', MS, 1000]]);
   const none = evaluate(each(`${API}{verb="LIST"}`, 'p99 < 1ms'), 2, some);
-  assert.equal(none.verdict, 'pass');
+  assert.equal(none.verdict, 'untested');
   assert.equal(none.note, 'no such event occurred');
   assert.equal(evaluate(each('apiserver_requests', 'p99 < 1ms'), 2, some).verdict, 'no-data');
 });

@@ -131,7 +131,7 @@ test('a per-label threshold on an unsupported statistic gives no-data instead of
   assert.equal(verdict(ERRORS, 'max == 0', 'code', withErrors(9, 9)), 'no-data');
   assert.equal(verdict(SERVING, 'p99 < 5', 'app', serving(100)), 'no-data');
   assert.equal(verdict(LATENCY, 'availability > 99%', 'verb', withAnswers(5)), 'no-data');
-  assert.equal(verdict(LATENCY, 'p99 < 1s', 'verb', withAnswers(0)), 'pass');
+  assert.equal(verdict(LATENCY, 'p99 < 1s', 'verb', withAnswers(0)), 'untested');
 });
 
 test('a duration limit on a metric that is not a duration gives no-data', () => {

@@ -238,22 +238,77 @@ test('an empty range of namespaces is an error, because the phase would create n
   ]);
 });
 
-test('a threshold that is not read makes the test inconclusive', () => {
+test('a parameter that the tool ignores is a note, and a selector without pods is inconclusive', () => {
   const outcome = (...calls: string[]) => {
     const [start, ...rest] = calls.map((one) => measure('PodStartupLatency', `action: ${one}`));
-    const r = run(config([start, phase('pod.yml', 1), ...rest]));
+    const r = run(config([start, phase('pod.yml', 1), measure('Sleep', 'duration: 3s'), ...rest]));
     return [r.exit, ...r.skipped];
   };
   assert.equal(outcome('start, threshold: 9s', 'gather, threshold: 9s'), [0]);
-  assert.equal(outcome('start, treshold: 1ms', 'gather'), [98, 'treshold of M']);
-  assert.equal(outcome('start', 'gather, threshold: 1ms'), [98, 'threshold of M']);
-  assert.equal(outcome('start, threshold: 1ms'), [98, 'threshold of M']);
-  assert.equal(outcome('start, labelSelector: a = b', 'gather'), [0, 'M']);
+  assert.equal(outcome('start, treshold: 1ms', 'gather'), [0, 'treshold of M']);
+  assert.equal(outcome('start', 'gather, threshold: 1ms'), [0, 'threshold of M']);
+  assert.equal(outcome('start, threshold: 1ms'), [0, 'threshold of M']);
+  assert.equal(outcome('start, labelSelector: a = b', 'gather'), [98, 'M']);
 });
 
 test('a count from a variable that is not set is refused', () => {
   const r = run(config([phase('deployment.yml', 1)]));
   assert.equal([r.exit, r.skipped], [99, []]);
+});
+
+test('pods that were deleted before they started count with their wait', () => {
+  const exitAfter = (duration: string) => {
+    const sleep = measure('Sleep', `duration: ${duration}`);
+    const steps = [phase('stuck.yml', 1), sleep, phase('stuck.yml', 0), sleep];
+    return run(config(around('PodStartupLatency', 'threshold: 5s', ...steps))).exit;
+  };
+  assert.equal([exitAfter('1s'), exitAfter('6s')], [98, 99]);
+});
+
+test('a wait for an operator or for another scheduler neither passes nor fails', () => {
+  const wait = measure('WaitForRunningPods', 'desiredPodCount: 2, timeout: 10s');
+  const text = config(around('PodStartupLatency', 'threshold: 5s', phase('o', 1), wait));
+  for (const o of [
+    '{apiVersion: a.example/v1, kind: Other}',
+    '{apiVersion: v1, kind: Pod, spec: {schedulerName: other, containers: [{name: a, image: b}]}}',
+  ]) {
+    const { point, exit } = run(text, { files: { o } });
+    assert.equal([exit, ...point.thresholds.map((one) => one.verdict)], [98, 'no-data', 'no-data']);
+    for (const { note } of point.thresholds) assert.match(note, /other/i);
+    assert.is(run(text, { files: { o }, benchmark: { allowSkipped: true } }).exit, 0);
+  }
+});
+
+test('a wait ends after 15 minutes without progress, unless a pod is still due to end', () => {
+  const sleeping = (time: string) => {
+    const pod = `{restartPolicy: Never, containers: [{name: a, image: b, args: [sleep, ${time}]}]}`;
+    const o = `{apiVersion: batch/v1, kind: Job, spec: {template: {spec: ${pod} } } }`;
+    return run(config(around('WaitForFinishedJobs', 'timeout: 3h', phase('o', 1))), {
+      files: { o },
+    });
+  };
+  const endless = sleeping('infinity');
+  assertNear(endless.result.simulatedNs / 1e9, 900, 920);
+  assert.equal([endless.exit, sleeping('16m').exit], [99, 0]);
+});
+
+test('a low scheduling throughput is not blamed on what follows the binding', () => {
+  const steps = [phase('pod.yml', 100), measure('Sleep', 'duration: 10s')];
+  const params = 'threshold: 400, measurmentInterval: 1s';
+  const r = run(config(around('SchedulingThroughput', params, ...steps), 'qpsLoad: {qps: 500}'));
+  const [{ kind, name }] = r.point.diagnosis!.causes;
+  assert.equal([kind, name], ['rate-limit', 'kube-scheduler']);
+});
+
+test('the kind of a template is the one at its top level', () => {
+  for (const o of [
+    '{data: {kind: Secret}, metadata: {name: {{.Name}} }, apiVersion: v1, kind: ConfigMap}',
+    '{{$a := 1}}\n{"data": {\n"kind": "Secret"},\n"apiVersion": "v1", "kind": "ConfigMap"}',
+    '  data:\n    kind: Secret\n  apiVersion: v1\n  kind: ConfigMap',
+  ]) {
+    const r = run(config([phase('o', 1), phase('o', 0)]), { files: { o } });
+    assert.is(r.calls('delete', 'configmaps'), 2, o);
+  }
 });
 
 test.run();

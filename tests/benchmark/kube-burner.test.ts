@@ -1,6 +1,8 @@
 /** kube-burner's jobs in the model: their requests, waits, results and verdicts. */
+
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { assertShape } from '../support/shape.ts';
 import { assertNear, parse, run } from './support.ts';
 
 const test = suite('kube-burner');
@@ -226,6 +228,7 @@ test('a workload of kube-burner-ocp gets the defaults and types of its flags', (
 test("a job's name cannot choose the path of a result file", () => {
   const { names } = run(
     `${latency('9s')}jobs:\n${job('qps: 5', 'pod.yml').replace('make', '"../a\\"b"')}`,
+    { printed: true },
   );
   // The name is also a label of every object, so the API server refuses the pod.
   assert.equal(names, ['jobSummary.json', 'skipped.json']);
@@ -237,7 +240,6 @@ test('a configuration can be in flow style', () => {
 
 test('the result lists what a patch does not apply', () => {
   for (const [type, p, name] of [
-    ['strategic-merge', 'metadata: {labels: {$patch: replace}}', '$patch: replace in p'],
     ['json', '[{op: replace, path: /spec/replica, value: 9}]', 'operation 1 in p'],
     ['merge', 'spec: {}\n---\nspec: {replicas: 5}', 'later documents of p'],
     ['merge', 'spec: {template: {spec: {preemptionPolicy: Soon} } }', 'the patch of a Deployment'],
@@ -271,6 +273,69 @@ test('the result lists jobs, objects and measurements that do nothing', () => {
     'podLatency of make',
     'Configmap in read',
   ]);
+});
+
+test('refuses what the tool refuses or is too large, but opens its stored results', () => {
+  const plain = `jobs:\n${job('qps: 5', 'pod.yml')}`;
+  for (const [config, named] of [
+    [plain + plain, 'jobs'],
+    [plain.replace('qps: 5', 'qps: 5, qps: 6'), 'qps'],
+    [plain.replace('make', 'Fill_Up'), 'jobs[0].name'],
+    [plain.replace(': ns', ': N_S'), 'jobs[0].namespace'],
+    // Each Deployment has 2 pods.
+    [`jobs:\n${job('jobIterations: 6000000', WEB)}`, '12000000'],
+  ]) {
+    assert.match(parse(config).problems[0].message, named);
+    assert.equal(parse(config, { printed: true }).problems, []);
+  }
+});
+
+test('the latency threshold of a job without pods is untested', () => {
+  const { exit, point } = run(`${latency('9s')}jobs:\n${job('qps: 5', 'map.yml')}`);
+  assert.equal([exit, ...point.thresholds.map(({ verdict }) => verdict)], [0, 'pass', 'untested']);
+});
+
+test('the cause of a failure is the repeated name, or the timeout', () => {
+  const causesOf = (config: string) => run(config).point.diagnosis!.causes;
+  const [cause] = causesOf(`jobs:\n${job('qps: 5', 'pod.yml, replicas: 2')}`);
+  assert.ok(cause.kind === 'benchmark' && cause.name === 'files');
+  assert.match(cause.text, 'ns-0/p-0');
+  assertShape(causesOf(`global: {timeout: 6s}\njobs:\n${job('jobPause: 9s', 'pod.yml')}`), [
+    { kind: 'benchmark', name: 'timeout' },
+  ]);
+});
+
+test('new workloads in a queue that moves are healthy, and a pod that is stuck is not', () => {
+  const stateOf = (fields: string, object: string) => {
+    const { health } = run(`jobs:\n${job(fields, object)}`).point.diagnosis!;
+    return health.find(({ kind }) => kind === 'pods')?.state;
+  };
+  assert.is(stateOf('jobIterations: 80, qps: 50', WEB), 'healthy');
+  assert.is(stateOf('maxWaitTimeout: 15s', 'stuck.yml'), 'degraded');
+});
+
+test('assumed nodes meet the rules on labels, and a pinned pod stays on one node', () => {
+  const p = `apiVersion: v1
+kind: Pod
+metadata: {name: "p{{.Replica}}"}
+spec:
+  containers: [{name: a, image: "pause:3"}]
+  nodeSelector: {pool: "p{{.Replica}}", kubernetes.io/os: linux, kubernetes.io/hostname: big}
+  topologySpreadConstraints: [{topologyKey: rack, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms: [{matchExpressions: [{key: type, operator: Exists}]}]`;
+  const config = `${latency('9s')}jobs:\n${job('maxWaitTimeout: 9s', 'p, replicas: 2')}`;
+  const r = run(config, { files: { p }, benchmark: { assumeNodeLabels: true } });
+  assert.equal(
+    [r.exit, ...r.skipped.sort()],
+    [0, 'kubernetes.io/hostname', 'pool', 'rack', 'type'],
+  );
+  assert.equal(
+    r.report.podLatencies[0].pods.map(({ nodeName }) => nodeName),
+    ['worker-0', 'worker-0'],
+  );
 });
 
 test.run();

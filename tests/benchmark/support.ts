@@ -38,9 +38,11 @@ interface Options {
   readonly files?: Record<string, string>;
   readonly benchmark?: object;
   readonly set?: string[];
+  /** Reads it as the scenario of stored results. */
+  readonly printed?: boolean;
 }
 
-export function parse(config: string, { files, benchmark, set = [] }: Options = {}) {
+export function parse(config: string, { files, benchmark, set = [], printed }: Options = {}) {
   const all: Record<string, string> = { ...TEMPLATES, ...files, 'config.yml': config };
   const scenario = {
     apiVersion: 'wavetank/v1alpha1',
@@ -58,6 +60,7 @@ export function parse(config: string, { files, benchmark, set = [] }: Options = 
     reader,
     profiles: profilesByName,
     overrides: set,
+    printed,
   });
 }
 

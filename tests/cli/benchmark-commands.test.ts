@@ -85,6 +85,20 @@ const USER_DATA = write(
   'SERVER: https://u:hunter2k@es.example\nPLAIN: hunter2l\nUNUSED: hunter2m\nAPI_KEY: hunter2n\nnested: {name: kept, other: hunter2o}\n',
 );
 
+test('import keeps the variables and fields of -s, which only a benchmark takes', async () => {
+  const config = write('set/config.yml', 'jobs: [{name: a, jobPause: {{ .PAUSE }} }]');
+  for (const nodes of [2, 3]) {
+    const out = at(`set/${nodes}.yaml`);
+    const set = ['-s', 'PAUSE=7s', ...(nodes === 2 ? [] : ['-s', `nodes=${nodes}`])];
+    await printed(0, 'import', config, '--nodes', '2', ...set, '--out', out);
+    const scenario = parseFile(out, { set: [], benchmarks: new Benchmarks() }).scenario!;
+    assertShape(benchmarkOf(scenario), { given: { PAUSE: '7s' }, assumesNodeLabels: true });
+    assert.equal(scenario.kubernetes!.nodeGroups[0].count, nodes);
+  }
+  const dump = write('set/node.yaml', 'apiVersion: v1\nkind: Node');
+  assert.match(await printed(2, 'import', dump, '-s', 'A=1'), /--set/);
+});
+
 test('both examples are valid, and their imports give the same results', async () => {
   await printed(0, 'validate', BURNER, LOADER);
   for (const [i, config] of [BURNER, LOADER].entries()) {

@@ -189,6 +189,8 @@ export const OBJECT_CASES: Table = {
     'rollout.template.cpu': `9; ${load('rollout: {target: web, template: {}}')}`,
     'patch.target': `other; ${OBJECTS}[1]={name: other, copies: 2}; ${load('patch: {target: web}')}`,
     'read.target': `other; ${OBJECTS}[1]={name: other, copies: 2}; ${load('read: {target: web}')}`,
+    'benchmark.assumeNodeLabels':
+      'true; .files={a: "jobs: [{name: a, namespace: a, preLoadImages: false, objects: [{objectTemplate: p}]}]", p: "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {a: b}, containers: [{name: a, image: b}]}}"}',
     'benchmark.config': 'b',
     'benchmark.variables': '{PAUSE: 2s}',
     'benchmark.files': '{a: "jobs: [{name: a}]"}',

@@ -2,7 +2,7 @@
 
 import * as assert from 'node:assert/strict';
 import {
-  evaluateThreshold,
+  evaluateThresholds,
   exitStatusOf,
   findOverload,
   type PointSummary,
@@ -59,7 +59,7 @@ export function judged(text: string, overrides: readonly string[] = []): JudgedR
   assert.ok(scenario !== null, problems.map(renderProblem).join('\n'));
   const run = runToEnd(startRun(planRuns([scenario])[0]));
   const overload = findOverload([run]);
-  const thresholds = scenario.thresholds.map((one) => evaluateThreshold(one, [run], overload));
+  const thresholds = evaluateThresholds(scenario, [run], overload);
   const exitStatus = exitStatusOf(thresholds.map(({ verdict }) => verdict));
   const failed = thresholds.filter(({ verdict }) => verdict === 'fail');
   const reasons = failed.map(({ metric, note }) => `${metric}: ${note}`).join('\n');

@@ -8,7 +8,7 @@ import type { Tool } from './tool.ts';
 const STALL_MINUTES = 15;
 
 /** What a wait still waits for. */
-export interface Obstacle {
+interface Obstacle {
   /** 'Pod a/b is not ready'. */
   readonly text: string;
   /** The number of objects. A change of it is progress. */
@@ -19,7 +19,7 @@ export interface Obstacle {
   readonly lacksObjects?: boolean;
 }
 
-export interface ObjectWait extends Polling {
+interface ObjectWait extends Polling {
   /** The tool's name for the timeout. */
   readonly timeoutName: string;
   /** Null once the wait is over. */

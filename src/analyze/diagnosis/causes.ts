@@ -22,7 +22,7 @@ import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
 import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
-import { lostShare } from '../verdicts/work.ts';
+import { lostShare, type WorkSummary } from '../verdicts/work.ts';
 import type { BindingLimit, Cause, FaultCause, UseCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { faultCauses, isFinal, isOfAgent, stopCause } from './event-causes.ts';
@@ -64,6 +64,13 @@ interface Miss {
   readonly sinceNs?: number | null;
   readonly isOfStep?: boolean;
   evidence(tracer: WaitTracer): Evidence | null;
+}
+
+function missOfWork(work: WorkSummary): Miss {
+  return {
+    isOfStep: work.kind === STEP_WORK,
+    evidence: (tracer) => lostWorkEvidence(tracer, work),
+  };
 }
 
 /** A threshold that is undecided counts if its estimate is beyond the limit. */
@@ -180,14 +187,7 @@ export function causesOf(
         evidence: (tracer) => thresholdEvidence(tracer, threshold),
       }),
     );
-  const ofWork = work
-    .filter((one) => lostShare(one) > LOST_SHARE_MAX)
-    .map(
-      (one): Miss => ({
-        isOfStep: one.kind === STEP_WORK,
-        evidence: (tracer) => lostWorkEvidence(tracer, one),
-      }),
-    );
+  const ofWork = work.filter((one) => lostShare(one) > LOST_SHARE_MAX).map(missOfWork);
   const traced = (misses: readonly Miss[]): Cause[][] =>
     misses.slice(0, MISSES_MAX).map((miss) => causesOfMiss(miss, runs, scenario));
   const uses = missed.flatMap((threshold) => useCause(threshold, runs)).slice(0, 1);

@@ -89,7 +89,7 @@ function sentencesOf(cause: Cause): string[] {
       return [
         cause.name === 'files'
           ? `the benchmark's files are wrong: ${cause.text}`
-          : `the benchmark's timeout ended first: ${cause.text}`,
+          : "the benchmark's timeout is too short for what it waits for. No pod waited long for a limit",
       ];
     case 'application':
       return [`pods spend ${formatSeconds(cause.seconds)} in their own init containers and probes`];

@@ -8,7 +8,7 @@ export interface PopulationSize {
   readonly pods: number;
 }
 
-export class Population {
+export class BenchmarkPopulation {
   readonly peak = { objects: 0, pods: 0 };
   readonly #nodes: number;
   readonly #groups = new Map<unknown, PopulationSize>();

@@ -14,7 +14,7 @@ import type {
 import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../kubernetes/limits.ts';
 import { repeatedKeyOf } from '../kubernetes/parse-manifest.ts';
 import { kindRefOf } from './kinds.ts';
-import { Population } from './population.ts';
+import { BenchmarkPopulation } from './population.ts';
 import type { BenchmarkContext } from './read.ts';
 import { BenchmarkError, Settings } from './settings.ts';
 import { documentsOf, type TemplateFiles } from './template-files.ts';
@@ -39,7 +39,7 @@ const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 export class Survey {
   readonly files: TemplateFiles;
   readonly samples: WrittenValue[] = [];
-  readonly population: Population;
+  readonly population: BenchmarkPopulation;
   readonly #isStored: boolean;
   readonly #stream: Stream;
   readonly #resources = new Set<ResourceName>();
@@ -52,7 +52,7 @@ export class Survey {
   #runsPrograms = false;
 
   constructor(files: TemplateFiles, { seed, nodes, isStored = false }: BenchmarkContext) {
-    this.population = new Population(nodes);
+    this.population = new BenchmarkPopulation(nodes);
     this.#isStored = isStored;
     this.files = files;
     this.#stream = createStream(seed, 'benchmark/configuration');
