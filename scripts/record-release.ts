@@ -36,6 +36,7 @@ const KEPT = /^stored\/|^confirmed\/[^/]+$|\.yaml$|^experiments.*\.csv$/;
 /** Tables that no command reads, and the cached runs of studies. */
 const LARGE = [
   /\/(timeseries|histograms|metrics|summary|constants)\.csv$/,
+  /^stored\/cluster-\w+\/(baseline\/|.*\.csv$)/,
   /^stored\/(?!run|cluster|shard).*\/runs\//,
 ];
 const NOT_IN_RELEASE =

@@ -18,6 +18,8 @@ export const STORING = [
   `size cluster.yaml --estimate ${JSON_OUT} stored/size`,
   `size cluster.yaml ${JSON_OUT} confirmed`,
   `size --nodes 10,20 --estimate ${JSON_OUT} stored/sizes`,
+  `gate flux/change --baseline flux/base --seeds 1 ${FAST} --out stored/cluster-gate`,
+  `run benchmarks/kube-burner/config.yml --over benchmarks/cluster.yaml ${JSON_OUT} stored/cluster-benchmark`,
 ];
 
 /** Runs with a kubectl script that prints a fixed cluster, and only when recording. */

@@ -26,7 +26,7 @@ export type Run = (argv: string[]) => Promise<{ readonly code: number; readonly 
 export const FIXTURES = 'tests/testdata/released';
 
 export function copyInputs(root: string, folder: string): void {
-  for (const name of ['calibrate', 'import', 'prometheus']) {
+  for (const name of ['calibrate', 'import', 'prometheus', 'flux', 'benchmarks']) {
     cpSync(join(root, 'examples', name), join(folder, name), { recursive: true });
   }
   for (const name of ['tiny.yaml', 'cluster.yaml', 'new-pod.yaml', 'needs-setting.yaml']) {

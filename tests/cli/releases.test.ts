@@ -138,14 +138,18 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
   test(`${commit}: its stored results open, and a new result can replace them`, async () => {
     enter(`${commit}-stored`, files);
     // With the current runs at hand, the studies need not simulate again.
-    for (const line of STORING.filter((one) => !/^(run|sweep) /.test(one))) {
+    for (const line of STORING.filter((one) => !/^(run|sweep|gate) /.test(one))) {
       const runs = `${line.split(' ').at(-1)}/runs`;
       const current = join(path, 'now', runs);
       if (existsSync(current)) cpSync(current, runs, { recursive: true });
     }
     const capture = 'stored/capture/capture.json' in files ? ['import stored/capture'] : [];
+    const reports = ['gate', 'benchmark']
+      .filter((name) => `stored/cluster-${name}/manifest.json` in files)
+      .map((name) => `report stored/cluster-${name} --out ${name}.html`);
+    const storing = STORING.filter((one) => one in outcomes);
     const failed: string[] = [];
-    for (const line of [...OPENING, ...capture, ...STORING.filter((one) => one in outcomes)]) {
+    for (const line of [...OPENING, ...capture, ...reports, ...storing]) {
       const { code, err } = await call(line.split(' '));
       if (code !== (now.get(line)?.code ?? 0)) failed.push(`${line}: exit ${code}\n${err}`);
     }
