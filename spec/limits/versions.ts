@@ -3,6 +3,9 @@
  * what the binaries accept, which tests/diagnosis/real-binaries.test.ts checks.
  */
 
+/** The minor versions that are modelled. A later one is simulated as the last. */
+export const MODELLED_MINORS = { first: 28, last: 37 } as const;
+
 /** The first minor version of flags that 1.28 lacks. 35 stands for an unknown one after 1.34. */
 const FLAGS_SINCE: Readonly<Record<number, string>> = {
   29: 'allow-metric-labels-manifest authentication-config authorization-config',

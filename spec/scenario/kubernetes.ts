@@ -52,7 +52,7 @@ export interface KubernetesScenario {
   readonly gaps?: readonly CaptureGap[];
   /** Absent if the control plane runs on own hosts. */
   readonly provider?: ManagedProvider;
-  /** Minor version, '1.28' to '1.37'; selects defaults and mechanisms. */
+  /** Minor version, '1.28' or later; selects defaults and mechanisms. */
   readonly version: string;
   /** Probes of the etcd members on control-plane hosts. */
   readonly etcdProbes: ProbesScenario;

@@ -39,6 +39,16 @@ async function inFolder(use: (path: string) => Promise<void>): Promise<void> {
   }
 }
 
+test('a Kubernetes version after the modelled ones is accepted, with a note', () => {
+  const noteOf = (version: string) =>
+    parse(`${CLUSTER}  version: ${version}\n`).scenario?.fieldNotes?.find(
+      ({ path }) => path === 'kubernetes.version',
+    );
+  assert.equal(noteOf('1.37'), undefined);
+  for (const version of ['1.38', '1.40', 'v1.45.1'])
+    assert.match(`${noteOf(version)?.text}`, /1\.37/);
+});
+
 test('validate and run name the field and what it needs, but not a default', () =>
   inFolder(async (path) => {
     const file = join(path, 'notes.yaml');

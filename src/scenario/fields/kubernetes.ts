@@ -1,6 +1,7 @@
 /** Fields of a Kubernetes cluster: its control plane, nodes, objects and load. */
 
-import { resourceNames } from '../../../spec/objects/index.ts';
+import { MODELLED_MINORS } from '../../../spec/limits/index.ts';
+import { minorVersion, resourceNames } from '../../../spec/objects/index.ts';
 import { MANAGED_PROVIDERS } from '../../../spec/scenario/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
@@ -513,9 +514,16 @@ const readyzPollerGroup: Group<typeof readyzPollerFields> = {
 
 export const kubernetesFields = {
   version: field.string({
-    description: 'Kubernetes minor version, 1.28 to 1.37. Selects defaults and behaviour.',
+    description:
+      'Kubernetes minor version, 1.28 or later. Selects defaults and behaviour, up to those of 1.37.',
     default: '1.35',
     example: '"1.32"',
+    approximations: ({ value }) =>
+      minorVersion(String(value)) > MODELLED_MINORS.last
+        ? [
+            `${value} gets the defaults and behaviour of 1.${MODELLED_MINORS.last}, the latest modelled version`,
+          ]
+        : [],
   }),
   provider: field.choice(MANAGED_PROVIDERS, {
     description:

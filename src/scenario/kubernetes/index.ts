@@ -1,6 +1,6 @@
 /** Converts the parsed Kubernetes part of a scenario to model input. */
 
-import { SYNC_FLAGS } from '../../../spec/limits/index.ts';
+import { MODELLED_MINORS, SYNC_FLAGS } from '../../../spec/limits/index.ts';
 import { type ContainerImage, minorVersion } from '../../../spec/objects/index.ts';
 import type {
   ApiServerGate,
@@ -40,8 +40,6 @@ import { accumulationOf, uptimeOf } from './uptime.ts';
 import { writtenOf } from './written.ts';
 
 const S = 1e9;
-const FIRST_MINOR = 28;
-const LAST_MINOR = 37;
 
 const apiServerGates: readonly ApiServerGate[] = [
   'APIResponseCompression',
@@ -90,9 +88,9 @@ export function kubernetesOf(
   const value = withProduction(given, nodes, checker);
   const { distribution = 'kubeadm' } = value.controlPlane;
   const minor = minorVersion(value.version);
-  if (minor < FIRST_MINOR || minor > LAST_MINOR) {
+  if (minor < MODELLED_MINORS.first) {
     checker.at(`${path}.version`, 'WT1204', `Kubernetes ${value.version} is not modelled`, {
-      expected: `one of 1.${FIRST_MINOR} to 1.${LAST_MINOR}`,
+      expected: `1.${MODELLED_MINORS.first} or later`,
     });
   }
   const parts = new Parts(value, context, checker);
