@@ -18,6 +18,11 @@ const LARGER_DATABASE: CitedSource = {
   url: 'https://aws.amazon.com/about-aws/whats-new/2026/11/amazon-eks-provisioned-control-plane-larger-etcd-database/',
   readOn: '2026-12-30',
 };
+const ALL_TIERS: CitedSource = {
+  title: "EKS PCP Tier Sizing & Performance Validation Guide (a third party's copy of AWS's table)",
+  url: 'https://devfloor9.github.io/engineering-playbook/en/docs/eks-best-practices/control-plane-scaling/eks-pcp-tier-sizing-validation',
+  readOn: '2027-01-01',
+};
 
 const STANDARD: Tier = {
   name: 'Standard',
@@ -35,29 +40,31 @@ function provisioned(
   name: string,
   seats: number,
   podsPerSecond: number,
-  database = limit('databaseBytes', 16e9, PROVISIONED),
+  source = PROVISIONED,
+  database = limit('databaseBytes', 16e9, source),
 ): Tier {
   return {
     name,
     note: 'Provisioned Control Plane. The seats are those of 1.30; later versions may have more.',
     limits: [
       database,
-      limit('largestTypeBytes', null, PROVISIONED),
-      limit('watches', null, PROVISIONED),
-      limit('seats', seats, PROVISIONED),
-      limit('podsScheduledPerSecond', podsPerSecond, PROVISIONED),
+      limit('largestTypeBytes', null, source),
+      limit('watches', null, source),
+      limit('seats', seats, source),
+      limit('podsScheduledPerSecond', podsPerSecond, source),
     ],
   };
 }
 
-/** 8XL is left out: these pages lack its seats and pod rate, so it would seem to hold any load. */
 export function eksTiers(cluster: ManagedCluster): Tier[] {
   if (!isAtLeast(cluster, 30)) return [STANDARD];
   const larger = limit('databaseBytes', 24e9, LARGER_DATABASE, 'from 1.34; 16 GB before');
+  const database = isAtLeast(cluster, 34) ? larger : undefined;
   return [
     STANDARD,
     provisioned('XL', 1700, 167),
     provisioned('2XL', 3400, 283),
-    provisioned('4XL', 6800, 400, isAtLeast(cluster, 34) ? larger : undefined),
+    provisioned('4XL', 6800, 400, PROVISIONED, database),
+    provisioned('8XL', 13_600, 400, ALL_TIERS, database),
   ];
 }
