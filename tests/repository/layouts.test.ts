@@ -241,7 +241,7 @@ for (const [name, file, expected, key] of [
     (v: string) =>
       `${source('GitRepository', { url: URL, ref: { branch: v } })}---\n${sync('web', './shop')}`,
     'effect-unknown',
-    'source.ref.branch',
+    'GitRepository.spec.ref.branch',
   ],
   [
     'another revision',

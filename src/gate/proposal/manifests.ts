@@ -55,6 +55,8 @@ export interface Manifest {
   /** The changed files that it is rendered from. */
   readonly causes?: readonly string[];
   readonly applying?: Applying;
+  /** The data of the Secrets that went into its rendering, on either side. */
+  readonly secrets?: readonly string[];
   /** Set for a file that was skipped. Its value is then a hash of its text. */
   readonly skipped?: ParseFailure;
 }

@@ -19,6 +19,7 @@ import { clientsOf, type ManifestClient } from './clients.ts';
 import { effectsBetween, signatureOf } from './effects.ts';
 import { type Difference, differences, type Manifests, ROLLING, undone } from './manifests.ts';
 import { isOpaque, newWarnings, rejectionsOf, unjudgedOf } from './remarks.ts';
+import { publicEffects } from './secret-values.ts';
 import type { ManifestChange, Proposal, Remark } from './types.ts';
 
 const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
@@ -238,7 +239,6 @@ function importedProposal(
         changes.filter((one) => !applied.includes(one)),
         bounded,
       ),
-    effectsOf: (change) =>
-      effectsBetween(scenarioWithout(changes.filter((one) => one === change)), scenarioWithout([])),
+    effectsOf: (change) => publicEffects(change, changes, scenarioWithout),
   };
 }

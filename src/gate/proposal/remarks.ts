@@ -146,6 +146,7 @@ export function unjudgedOf(change: Difference): Remark[] {
   if (keyOf(earlier) === keyOf(now) || isRead) return [];
   const ofOpaque = one.kind === '' ? 'not-kubernetes' : 'operator';
   const code = isOpaque(one) ? ofOpaque : 'not-modelled';
-  const what = action === 'changed' ? changedKeys(earlier, now) : action;
+  const what =
+    action === 'changed' ? changedKeys(earlier, now, Boolean(one.secrets?.length)) : action;
   return [{ code, change, text: [what, REASONS[code]].filter(Boolean).join('; ') }];
 }

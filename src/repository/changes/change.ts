@@ -1,9 +1,11 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
 import type { Diagnostic } from '../../import/index.ts';
+import { listed } from '../../import/index.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
 import type { Repository } from '../files/tree.ts';
 import { Causes } from './causes.ts';
+import { isSnapshot } from './chart-tests.ts';
 import { type ClusterChange, clusterChange } from './cluster-change.ts';
 import { clustersOf, type RepositoryCluster } from './clusters.ts';
 import { contextOf } from './context.ts';
@@ -92,13 +94,25 @@ function affected(
   return found.filter((one) => !found.some((other) => covers(other, one)));
 }
 
+function cautionsOf(reach: Reach): string[] {
+  const closed = [...reach.head.tree.files]
+    .filter(([path, file]) => file.obstacle && !reach.changed.has(path))
+    .filter(([path]) => reach.isInScope(path) && !/(^|\/)\./.test(path))
+    .map(([, { name, obstacle }]) => `${name} is unchanged and not read: ${obstacle?.message}.`);
+  const untried = reach.untried.map(({ root }) => reach.nameOf(root.entry.file));
+  if (untried.length === 0) return closed;
+  return [...closed, `The chart has too many test values. Not tried: ${listed(untried, 2)}.`];
+}
+
 export function readChange(
   repository: Repository,
   options: RepositoryReadOptions,
 ): RepositoryChange {
   const { reach, excluded } = reachOf(repository, options);
   const { head, changed } = reach;
-  const reached = reach.reached.filter((pair) => !isUnusable(reach, pair));
+  const reached = reach.reached.filter(
+    (pair) => !isUnusable(reach, pair) && !isSnapshot(reach, pair.root),
+  );
   const { used, isPartial } = contextOf(reach);
   const wanted = new Set([...reached, ...used.filter((pair) => !isUnusable(reach, pair))]);
   const all = clustersOf(reach, wanted);
@@ -110,10 +124,6 @@ export function readChange(
     .filter(([path, { name }]) => reach.isInScope(path) || read.has(name))
     .filter(([path, { isGiven }]) => !isGiven || head.tree.has(path));
   const files = counted.filter(([path]) => reach.needsLine(path));
-  const closed = [...head.tree.files].filter(
-    ([path, file]) =>
-      file.obstacle && !changed.has(path) && reach.isInScope(path) && !/(^|\/)\./.test(path),
-  );
   const hasObjects = ({ isPlain, entry }: Pair['root']): boolean =>
     !isPlain || head.tree.manifests(entry.file).objects.length > 0;
   return {
@@ -126,9 +136,7 @@ export function readChange(
     remarks: files
       .filter(([, { name }]) => !read.has(name))
       .map(([path, file]) => ({ ...remarkOfFile(reach, path, file), path: file.name })),
-    cautions: closed.map(
-      ([, { name, obstacle }]) => `${name} is unchanged and not read: ${obstacle?.message}.`,
-    ),
+    cautions: cautionsOf(reach),
     errors: reached.flatMap((pair) => errorsOf(reach, pair)),
     isEmpty: !head.entries.some(hasObjects),
   };

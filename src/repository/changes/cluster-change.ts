@@ -4,6 +4,9 @@ import type { Manifest, Manifests } from '../../gate/index.ts';
 import { listed } from '../../import/index.ts';
 import { applyingOf } from '../deployers/applying.ts';
 import { targetsOf } from '../deployers/deployers.ts';
+import { fieldsOfKind } from '../fields/object-fields.ts';
+import { kindPattern } from '../files/kinds.ts';
+import { parentOf } from '../files/paths.ts';
 import type { Causes } from './causes.ts';
 import { templateFinder } from './chart-sources.ts';
 import type { RepositoryCluster } from './clusters.ts';
@@ -11,6 +14,7 @@ import { isRedeployed, joined } from './objects.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 import { type FileRemark, remarksOfRoot } from './remarks.ts';
+import { secretsOf } from './secrets.ts';
 
 export interface ClusterChange extends Pick<RepositoryCluster, 'name' | 'within'> {
   readonly before: Manifests;
@@ -20,6 +24,8 @@ export interface ClusterChange extends Pick<RepositoryCluster, 'name' | 'within'
   readonly remarks: readonly FileRemark[];
   readonly assumptions: readonly string[];
 }
+
+const OBJECTS = kindPattern('\\w+');
 
 function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manifests[] {
   const templateOf = templateFinder();
@@ -32,7 +38,7 @@ function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manife
   // Such an object is judged by what it deploys.
   const isFollowed = (one: Manifest): boolean =>
     targetsOf(one).length > 0 ||
-    (one.kind !== 'Secret' && one.kind !== 'ConfigMap' && followed.has(nameWithKind(one)));
+    (fieldsOfKind(one) !== undefined && followed.has(nameWithKind(one)));
   return sides.map((side, i) => {
     const owned = pairs.flatMap((pair) => {
       const root = [pair.before, pair.after][i] ?? pair.root;
@@ -42,6 +48,7 @@ function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manife
           ({ before, after }) => [before, after][i]?.value,
         ),
       );
+      const secrets = pair.differs ? secretsOf(pair) : [];
       return pair.objects[i]
         .filter((object) => !isFollowed(object) && !isRedeployed(side, { object, root }))
         .map((one) => {
@@ -56,6 +63,7 @@ function objectsOf(reach: Reach, causes: Causes, pairs: readonly Pair[]): Manife
               ...one,
               place,
               applying,
+              secrets,
               causes: own.map((cause) => reach.nameOf(cause.path)),
             },
           };
@@ -76,6 +84,29 @@ function assumptionsOf(reached: readonly Pair[]): string[] {
   ];
 }
 
+function layoutAssumptions(
+  reach: Reach,
+  pairs: readonly Pair[],
+  environments: readonly string[],
+): string[] {
+  const assumptions: string[] = [];
+  if (environments.length > 1) {
+    assumptions.push(
+      `The environments ${listed(environments)} share the nodes. --cluster judges one alone.`,
+    );
+  }
+  const samples = reach.head.entries
+    .filter(({ entry, isLooseChart }) => entry.isSample && entry.isInScope && !isLooseChart)
+    .filter((root) => root.has(OBJECTS))
+    .map(({ entry }) => parentOf(reach.nameOf(entry.file)));
+  if (samples.length > 0 && pairs.every(({ root }) => !root.entry.isSample)) {
+    assumptions.push(
+      `The tests or examples in ${listed([...new Set(samples)])} are not deployed. To count a directory, pass it too.`,
+    );
+  }
+  return assumptions;
+}
+
 /** A root that only moved to another file has not changed. */
 function hasMoved(pair: Pair, others: readonly Pair[]): boolean {
   const { root, before, after } = pair;
@@ -94,7 +125,7 @@ function hasMoved(pair: Pair, others: readonly Pair[]): boolean {
 export function clusterChange(
   reach: Reach,
   causes: Causes,
-  { name, within, pairs }: RepositoryCluster,
+  { name, within, pairs, environments }: RepositoryCluster,
 ): ClusterChange {
   const own = pairs.filter(({ differs }) => differs);
   const [before, after] = objectsOf(reach, causes, pairs);
@@ -108,6 +139,6 @@ export function clusterChange(
     after,
     files: own.flatMap((pair) => reach.changedInputs(pair)).map((path) => reach.nameOf(path)),
     remarks: remarks.map((one) => ({ ...one, path: reach.nameOf(one.path) })),
-    assumptions: assumptionsOf(own),
+    assumptions: [...assumptionsOf(own), ...layoutAssumptions(reach, pairs, environments)],
   };
 }

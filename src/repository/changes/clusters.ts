@@ -4,14 +4,13 @@
  */
 
 import { groupBy } from '../../../engine/core/index.ts';
-import type { Manifest } from '../../gate/index.ts';
 import { cached } from '../cached.ts';
 import { IN_CLUSTER } from '../deployers/argo-application.ts';
 import { baseOf, isWithin, parentOf, sharedDepth } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { isEnvironment } from '../roots/conventions.ts';
 import type { Entry } from '../roots/entries.ts';
-import { REPEATABLE } from './objects.ts';
+import { identityOf } from '../roots/identity.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 
@@ -20,6 +19,8 @@ export interface RepositoryCluster {
   /** For one of several alternatives within a cluster, the name of that. Otherwise `name`. */
   readonly within: string;
   readonly isSample: boolean;
+  /** The environments that are namespaces of this cluster. */
+  readonly environments: readonly string[];
   readonly own: readonly Pair[];
   /** With the roots that it shares. */
   readonly pairs: readonly Pair[];
@@ -31,15 +32,6 @@ interface Member {
   /** The identities of its objects, before and after. */
   readonly keys: readonly ReadonlySet<string>[];
   name: string;
-}
-
-const ONE_PER_CLUSTER = ['ClusterConfiguration', 'ClusterConfig'];
-
-function identityOf({ kind, name, namespace }: Manifest): string[] {
-  if (ONE_PER_CLUSTER.includes(kind)) return [kind];
-  return name === '' || kind === '' || REPEATABLE.test(kind)
-    ? []
-    : [`${kind} ${namespace}/${name}`];
 }
 
 /** The first directory of its path that the other one lacks, or else its own place. */
@@ -104,6 +96,27 @@ function split(
   }
 }
 
+/** Whether the repository has one set of nodes for all of its environments. */
+export function mayShareNodes(reach: Reach): boolean {
+  const roots = reach.pairs.map(({ root }) => root).filter(({ entry }) => !entry.isSample);
+  const named = roots.filter(({ entry }) => entry.cluster !== '');
+  return (
+    new Set(named.map(({ entry }) => entry.cluster)).size > 1 &&
+    named.every((root) => root.entry.mayBeNamespace && !root.hasNodes) &&
+    roots.some((root) => root.hasNodes)
+  );
+}
+
+/** Makes the environments one cluster, unless two define the same object. Returns their names. */
+function joinEnvironments(members: readonly Member[]): string[] {
+  const named = members.filter(({ entry }) => entry.cluster !== '' && !entry.isSample);
+  const names = [...new Set(named.map(({ name }) => name))];
+  const joined = named.map((one) => ({ ...one, name: '' }));
+  if (names.length < 2 || [0, 1].some((side) => clashes(joined, side).length > 0)) return [];
+  for (const one of named) one.name = '';
+  return names.sort();
+}
+
 /** Every cluster that has a name, with the `wanted` roots. The one named '' has what all share. */
 export function clustersOf(reach: Reach, wanted: ReadonlySet<Pair>): RepositoryCluster[] {
   const all = reach.pairs;
@@ -116,6 +129,7 @@ export function clustersOf(reach: Reach, wanted: ReadonlySet<Pair>): RepositoryC
     );
     members.set(file, { entry, keys, name: entry.isSample ? parentOf(file) : entry.cluster });
   }
+  const environments = mayShareNodes(reach) ? joinEnvironments([...members.values()]) : [];
   // `web/east` and `db/east` are one cluster, unless they clash too.
   for (const nameOf of [baseOf, String, String])
     split([...members.values()], [reach.base.tree, reach.head.tree], nameOf);
@@ -129,12 +143,16 @@ export function clustersOf(reach: Reach, wanted: ReadonlySet<Pair>): RepositoryC
   const ownOf = (name: string): Pair[] =>
     (named.get(name) ?? []).filter((pair) => wanted.has(pair));
   const names = new Set([...named.keys(), ...all.map(({ root }) => root.entry.cluster)]);
-  return [...names].sort().map((name) => {
-    const own = ownOf(name);
-    const { entry, destination } = own[0]?.root ?? {};
-    const isSample = entry?.isSample === true;
-    const within = destination ?? (entry?.cluster || name);
-    const pairs = isSample ? own : [...new Set(['', within, name])].flatMap(ownOf);
-    return { name, within, isSample, own, pairs };
-  });
+  const clusters = [...names]
+    .filter((name) => !environments.includes(name))
+    .sort()
+    .map((name) => {
+      const own = ownOf(name);
+      const { entry, destination } = own[0]?.root ?? {};
+      const isSample = entry?.isSample === true;
+      const within = destination ?? (name && (entry?.cluster || name));
+      const pairs = isSample ? own : [...new Set(['', within, name])].flatMap(ownOf);
+      return { name, within, isSample, environments: isSample ? [] : environments, own, pairs };
+    });
+  return clusters.sort((a, b) => Number(a.isSample) - Number(b.isSample));
 }

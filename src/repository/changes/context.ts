@@ -3,9 +3,10 @@
 import { isOpaque, type Manifest } from '../../gate/index.ts';
 import { at } from '../../import/index.ts';
 import { RELEASES } from '../deployers/deployers.ts';
-import { kindPattern, NODES, SETTINGS } from '../files/kinds.ts';
+import { kindPattern, SETTINGS } from '../files/kinds.ts';
 import { parentOf } from '../files/paths.ts';
 import type { Root } from '../roots/root.ts';
+import { mayShareNodes } from './clusters.ts';
 import type { Pair } from './pair.ts';
 import { type Reach, wordPattern } from './reach.ts';
 
@@ -27,10 +28,12 @@ export interface Context {
   readonly isPartial: boolean;
 }
 
-function mayShareCluster(one: Root, changed: Root): boolean {
+function mayShareCluster(one: Root, changed: Root, sharesNodes: boolean): boolean {
   if (one.entry.isSample || changed.entry.isSample)
     return parentOf(one.entry.file) === parentOf(changed.entry.file);
-  const [a, b] = [one, changed].map(({ destination, entry }) => destination ?? entry.cluster);
+  const [a, b] = [one, changed].map(
+    ({ destination, entry }) => destination ?? (sharesNodes ? '' : entry.cluster),
+  );
   return a === b || a === '' || b === '';
 }
 
@@ -72,19 +75,18 @@ export function contextOf(reach: Reach): Context {
   const objects = reached
     .flatMap(({ changedObjects }) => changedObjects)
     .filter((one) => !isOpaque(one));
+  const sharesNodes = mayShareNodes(reach);
   const others = (): Pair[] =>
     reach.pairs.filter(({ root, differs }) => {
       if (differs || root.isLooseChart) return false;
       const isWanted =
         reach.isPassed(root) || reached.some((one) => one.root.entry.file === root.entry.file);
-      return isWanted && reached.some((one) => mayShareCluster(root, one.root));
+      return isWanted && reached.some((one) => mayShareCluster(root, one.root, sharesNodes));
     });
   const plain = others().filter(({ root }) => root.isPlain);
   if (objects.length === 0) return { used: plain, isPartial: false };
   const all = [...reached, ...others()];
-  const hasNodes = all.some(
-    ({ root }) => root.has(NODES) && root.objects.some(({ kind }) => NODES.test(`kind: ${kind}`)),
-  );
+  const hasNodes = all.some(({ root }) => root.hasNodes);
   const needs = hasNodes ? [() => true] : needsOf(objects, all);
   const select = (): Pair[] => {
     const local = others().filter(

@@ -3,10 +3,8 @@
 import { type Manifest, type Manifests, manifestsOf } from '../../gate/index.ts';
 import { keyOf } from '../../import/index.ts';
 import type { Deployed } from '../roots/deployed.ts';
+import { REPEATABLE } from '../roots/identity.ts';
 import type { Root } from '../roots/root.ts';
-
-/** Several parts of one cluster often define these. */
-export const REPEATABLE = /^(Namespace|CustomResourceDefinition|PriorityClass|\w+Repository)$/;
 
 export interface Owned {
   readonly object: Manifest;

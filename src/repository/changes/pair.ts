@@ -1,7 +1,7 @@
 /** One root on both sides of a change. */
 
 import { type Difference, differences, type Manifest, manifestsOf } from '../../gate/index.ts';
-import { keyOf } from '../../import/index.ts';
+import { keyOf, listed } from '../../import/index.ts';
 import { Obstacle } from '../obstacle.ts';
 import { settled } from '../render/volatile.ts';
 import type { Root } from '../roots/root.ts';
@@ -39,15 +39,26 @@ export class Pair {
   get obstacle(): Obstacle | undefined {
     const [earlier, now] = [this.before?.render(), this.after?.render()];
     if (now instanceof Obstacle) return now;
-    if (!(earlier instanceof Obstacle)) return undefined;
+    if (!(earlier instanceof Obstacle)) return this.unsetVariables;
     const { draft, isPlain } = this.before ?? this.root;
     const wasAbsent = isPlain || (draft.inputs.length === 0 && !draft.isVolatile);
     if (earlier.kind === 'invalid' && wasAbsent) return undefined;
     return now ? new Obstacle(earlier.kind, `in the baseline, ${earlier.message}`) : earlier;
   }
 
+  /** A baseline with an unset variable shows that the cluster accepts them. */
+  get unsetVariables(): Obstacle | undefined {
+    const [earlier, now] = [this.before, this.after].map(
+      (root) => root?.rendered.flatMap(({ unsetVariables = [] }) => unsetVariables) ?? [],
+    );
+    if (earlier.length > 0 || now.length === 0 || !this.root.recipe.requiresVariables?.())
+      return undefined;
+    const reason = `nothing sets the variable ${listed([...new Set(now)])}, so Flux fails the build`;
+    return new Obstacle('invalid', `${reason}. Set it, give it a default, or escape it with $$`);
+  }
+
   get objects(): Both {
-    this.#objects ??= this.obstacle ? [[], []] : this.#settled();
+    this.#objects ??= this.obstacle ? [[], []] : this.#applied();
     return this.#objects;
   }
 
@@ -61,9 +72,19 @@ export class Pair {
     return this.differences.flatMap(({ before, after }) => after ?? before ?? []);
   }
 
+  /** An object that the tool starts to skip stays as it was. */
+  #applied(): Both {
+    const [earlier, now] = this.#settled();
+    const before = earlier.filter((one) => !this.before?.skips(one));
+    const after = now.flatMap((one) =>
+      this.after?.skips(one) ? before.filter(({ key }) => key === one.key) : one,
+    );
+    return [before, after];
+  }
+
   #settled(): Both {
     const [earlier, now] = [this.before, this.after].map((root): Both => {
-      const first = root?.objects ?? [];
+      const first = root?.rendered ?? [];
       const second = root?.render(2) ?? first;
       return [first, second instanceof Obstacle ? first : second];
     });

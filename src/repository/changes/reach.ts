@@ -1,12 +1,16 @@
 /** Opens the roots that a change can reach, and no others. */
+
 import { cached } from '../cached.ts';
 import { RELEASES } from '../deployers/deployers.ts';
 import { isDocsOrCode } from '../files/kinds.ts';
-import { isWithin } from '../files/paths.ts';
+import { baseOf, isWithin } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
+import { VALUES_SCHEMA } from '../render/chart-files.ts';
 import type { Deployed } from '../roots/deployed.ts';
 import type { Entry } from '../roots/entries.ts';
+import { DECLARES_VERSION } from '../roots/kube-versions.ts';
 import type { Root } from '../roots/root.ts';
+import { testValuesOf } from './chart-tests.ts';
 import { Pair } from './pair.ts';
 
 /** What a HelmRelease can refer to. */
@@ -27,6 +31,8 @@ export class Reach {
   readonly changed: ReadonlyMap<string, TreeFile>;
   /** The roots whose objects may differ. */
   readonly reached: readonly Pair[];
+  /** The test values of changed charts that are beyond a limit. */
+  readonly untried: readonly Pair[];
   readonly #scopes: readonly string[];
   readonly #pairs = new Map<string, Pair>();
 
@@ -52,7 +58,10 @@ export class Reach {
     const reached = (): Pair[] =>
       this.pairs.filter((pair) => this.#isReached(pair) && !this.#isSpare(pair));
     this.openAll(reached);
-    this.reached = reached();
+    const direct = reached();
+    const { chosen, untried } = testValuesOf(this, direct);
+    this.reached = [...direct, ...chosen];
+    this.untried = untried;
   }
 
   get pairs(): Pair[] {
@@ -107,7 +116,11 @@ export class Reach {
 
   needsLine(path: string): boolean {
     const file = this.changed.get(path);
-    const isDeployed = HIDDEN_YAML.test(path) && this.head.readersOf(path).length > 0;
+    const readers = this.head.readersOf(path);
+    const isDeployed =
+      baseOf(path) === VALUES_SCHEMA
+        ? readers.some(({ isLooseChart }) => !isLooseChart)
+        : HIDDEN_YAML.test(path) && readers.length > 0;
     return file !== undefined && (isDeployed || !isDocsOrCode(path, file));
   }
 
@@ -162,8 +175,11 @@ export class Reach {
         pattern.test(JSON.stringify([substitute, patches])),
       );
     };
+    const mayUpgrade = [...this.changed].some(
+      ([path, file]) => this.needsLine(path) && file.has(DECLARES_VERSION),
+    );
     return this.pairs.filter(
-      ({ root }) => root.has(RELEASES) && (root.has(mention) || isMentioned(root)),
+      ({ root }) => root.has(RELEASES) && (mayUpgrade || root.has(mention) || isMentioned(root)),
     );
   }
 

@@ -6,8 +6,11 @@ import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';
 import { type Causes, type FileCause, TEMPLATE } from './causes.ts';
+import { isSnapshot } from './chart-tests.ts';
+import { doubtsOf, UNKNOWN } from './doubts.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
+import { secretsOf } from './secrets.ts';
 
 export interface FileRemark extends FileCause {
   readonly code: Remark['code'];
@@ -19,9 +22,8 @@ export interface FileRemark extends FileCause {
 
 const TEMPLATE_NAME =
   /\.(j2|jinja2?|template|tpl|tmpl|gotmpl|tftpl|erb|jsonnet|libsonnet|cue|ytt)(\.ya?ml)?$/;
-const ASKS_CLUSTER = /\blookup\s+"|\.Capabilities\.|\.Release\.IsUpgrade/;
+const MAKES_SECRETS = /\bsecretGenerator\b/;
 const RENDER = 'Render it, and gate the output';
-const UNKNOWN = 'the repository does not show the effect. Review it yourself';
 
 function valueAt({ base, head }: Reach, path: string): (Json | undefined)[] {
   return [base, head].map(({ tree }) => {
@@ -31,16 +33,17 @@ function valueAt({ base, head }: Reach, path: string): (Json | undefined)[] {
   });
 }
 
-function keysOfFile(reach: Reach, path: string): string {
+function keysOfFile(reach: Reach, path: string, isSecret = false): string {
   const [before, after] = /\.(ya?ml|json|lock)$/.test(path) ? valueAt(reach, path) : [];
-  return before === undefined || after === undefined ? '' : changedKeys(before, after);
+  return before === undefined || after === undefined ? '' : changedKeys(before, after, isSecret);
 }
 
-function keysOfRoot({ before, after }: Pair): string {
+function keysOfRoot({ before, after }: Pair, mayHoldSecrets: boolean): string {
   if (before === undefined || after === undefined) return before ? 'removed' : 'added';
   return changedKeys(
     { ...before.unknown, ...before.recipe.settings },
     { ...after.unknown, ...after.recipe.settings },
+    mayHoldSecrets,
   );
 }
 
@@ -48,9 +51,9 @@ const sentence = (keys: string, reason: string): string =>
   [keys, reason].filter(Boolean).join('; ');
 
 /** Whether the change breaks the rendering. A new chart may need values from its users. */
-function isBroken({ root, before, after, obstacle }: Pair): boolean {
-  if (obstacle?.kind !== 'invalid' || !(after?.render() instanceof Obstacle) || root.entry.isSample)
-    return false;
+function isBroken({ root, before, after, obstacle, unsetVariables }: Pair): boolean {
+  const fails = after?.render() instanceof Obstacle || unsetVariables !== undefined;
+  if (obstacle?.kind !== 'invalid' || !fails || root.entry.isSample) return false;
   return before ? !(before.render() instanceof Obstacle) : !root.isLooseChart;
 }
 
@@ -78,7 +81,8 @@ function unusedInChart(reach: Reach, pair: Pair): FileRemark[] {
   const { entry, draft, isLooseChart } = pair.root;
   const text = isLooseChart
     ? "the edit does not show with the chart's own values. Commit a values file that uses it"
-    : 'the edit does not show without a cluster, which the template asks. Review it yourself';
+    : 'the edit does not show without a cluster, which the chart asks. Review it yourself';
+  const asksCluster = (): boolean => (draft.questions?.() ?? []).length > 0;
   return (draft.isVolatile ? reach.changedInputs(pair) : [])
     .filter(
       (path) =>
@@ -86,7 +90,7 @@ function unusedInChart(reach: Reach, pair: Pair): FileRemark[] {
     )
     .filter(
       (path) =>
-        (isLooseChart || reach.changed.get(path)?.has(ASKS_CLUSTER)) && !isVisible(reach, path),
+        (isLooseChart || (path.includes('templates/') && asksCluster())) && !isVisible(reach, path),
     )
     .map((path) => ({ code: 'unused-in-chart', path, line: 0, object: '', text }));
 }
@@ -103,19 +107,25 @@ function reachesMissingPart(reach: Reach, pair: Pair, path: string): boolean {
   return paths.some((steps) => keyOf(at(before, ...steps)) !== keyOf(at(after, ...steps)));
 }
 
-export function remarksOfRoot(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
+/** About a root that is not rendered in full, or whose change no rendering shows. */
+function missingParts(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
   const { root, before, obstacle } = pair;
   const omitted = root.recipe.omitted ?? before?.recipe.omitted;
   const reason = (obstacle ?? omitted)?.message ?? (pair.differsInUnknown ? UNKNOWN : undefined);
-  if (reason === undefined) return unusedInChart(reach, pair);
+  if (reason === undefined) return [];
   const { kind } = obstacle ?? omitted ?? {};
   const isBlocking = kind === 'tool' || isBroken(pair);
   const own = reach.changedInputs(pair);
   const all = obstacle || pair.differsInUnknown ? causes.ofRoot(pair) : causes.shared(pair);
-  const remarks = all
-    .filter(({ path }) => isBlocking || reachesMissingPart(reach, pair, path))
+  const mayHoldSecrets = secretsOf(pair).length > 0 || root.has(MAKES_SECRETS);
+  return all
+    .filter(
+      ({ path }) => isBlocking || pair.differsInUnknown || reachesMissingPart(reach, pair, path),
+    )
     .map((cause): FileRemark => {
-      const keys = own.includes(cause.path) ? keysOfFile(reach, cause.path) : keysOfRoot(pair);
+      const keys = own.includes(cause.path)
+        ? keysOfFile(reach, cause.path, mayHoldSecrets)
+        : keysOfRoot(pair, mayHoldSecrets);
       return {
         ...cause,
         code: kind ? `render-${kind}` : 'effect-unknown',
@@ -124,7 +134,17 @@ export function remarksOfRoot(reach: Reach, causes: Causes, pair: Pair): FileRem
         isBlocking,
       };
     });
-  return obstacle ? remarks : [...remarks, ...unusedInChart(reach, pair)];
+}
+
+export function remarksOfRoot(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
+  const missing = missingParts(reach, causes, pair);
+  if (pair.obstacle) return missing;
+  const doubts = doubtsOf(reach, causes, pair).flatMap(({ files, object, text }) =>
+    files
+      .filter(({ path }) => reach.needsLine(path) && !missing.some((one) => one.path === path))
+      .map((file): FileRemark => ({ ...file, code: 'effect-unknown', object, text })),
+  );
+  return [...missing, ...doubts, ...unusedInChart(reach, pair)];
 }
 
 /** Whether a file that does not parse, or parses to nonsense, is a template of some tool. */
@@ -154,6 +174,8 @@ export function remarkOfFile(reach: Reach, path: string, file: TreeFile): FileRe
       'no overlay or chart that is deployed includes it. If you apply it, list it in one',
     );
   }
+  if (reach.reached.some(({ root }) => root.entry.file === path && isSnapshot(reach, root)))
+    return remark('not-deployed', "a test's copy of what a chart renders. --exclude hides it");
   if (/\.(tf|tfvars|hcl|bicep|nix)$/.test(path))
     return remark(
       'other-tool',

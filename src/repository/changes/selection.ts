@@ -1,18 +1,21 @@
 /** Applies the user's choice of paths, and opens both sides of a repository. */
+
 import { holdsObjects } from '../files/kinds.ts';
 import { baseOf, isWithin, matcher, parentOf, restOf } from '../files/paths.ts';
 import { type Repository, Tree, type TreeFile } from '../files/tree.ts';
-import { type RenderToolOptions, Tools } from '../render/tools.ts';
+import { type RenderHooks, type RenderToolOptions, Tools } from '../render/tools.ts';
 import { Deployed } from '../roots/deployed.ts';
+import type { GivenVersion } from '../roots/kube-versions.ts';
 import { Reach } from './reach.ts';
 
-export interface RepositoryReadOptions extends RenderToolOptions {
+export interface RepositoryReadOptions extends RenderToolOptions, RenderHooks {
   /** Globs of files and directories. */
   readonly exclude?: readonly string[];
   /** The clusters that the user has named. A directory of such a name is that cluster. */
   readonly names?: readonly string[];
   /** The clusters that the user leaves out. */
   readonly skipped?: readonly string[];
+  readonly kubeVersions?: readonly GivenVersion[];
   /** Whether a file, by the name that messages show, is no part of the repository. */
   isForeign?(name: string): boolean;
 }
@@ -77,10 +80,16 @@ export function reachOf(
       for (const side of [before, after]) side.set(path, earlier ?? file);
     }
   }
+  // New test values install nothing new. They show what the change does to a user of such values.
+  for (const [path, file] of changed) {
+    const chart = path.replace(/(?<=^|\/)ci\/[^/]*values\.ya?ml$/, 'Chart.yaml');
+    if (!before.has(path) && before.has(chart)) before.set(path, file);
+  }
   const shared = { tools: new Tools(options, top), remotes, renderings: new Map() };
   const selection = {
     scopes,
     names: [...(options.names ?? []), ...(options.skipped ?? [])],
+    kubeVersions: options.kubeVersions ?? [],
     isExcluded,
   };
   const [base, head] = [before, after].map(

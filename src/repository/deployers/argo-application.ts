@@ -12,12 +12,13 @@ import {
   textList,
   textOf,
 } from '../../import/index.ts';
+import { ARGO_SOURCE } from '../fields/argo-fields.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { childOf, fromTop, matcher, resolved, restOf } from '../files/paths.ts';
 import { unsupported } from '../obstacle.ts';
 import { mappingAt } from '../render/chart-files.ts';
 import { helmRecipe, type Release, type ValuesFile } from '../render/helm.ts';
-import { kustomizeRecipe } from '../render/kustomize.ts';
+import { existingComponents, kustomizeRecipe } from '../render/kustomize.ts';
 import { kustomizationIn } from '../render/overlay-files.ts';
 import {
   blocked,
@@ -28,16 +29,14 @@ import {
   type Recipe,
   yamlValue,
 } from '../render/recipe.ts';
+import { type Application, withEnvironment } from './argo-environment.ts';
 import { ELSEWHERE } from './flux-sources.ts';
+import { isSkippedByArgo } from './skipped.ts';
 import { type DeployContext, type DeployTarget, isOwnUrl } from './target.ts';
 
 export const IN_CLUSTER = { name: 'in-cluster', server: 'https://kubernetes.default.svc' };
 
-interface Application {
-  readonly name: string;
-  readonly namespace: string;
-  readonly sources: readonly JsonMap[];
-}
+const SKIP_MARKER = /\+argocd:skip-file-rendering/;
 
 function destinationOf(destination: Json | undefined): string | undefined {
   const server = publicUrl(textOf(at(destination, 'server')));
@@ -109,16 +108,9 @@ function imageOf(text: string): JsonMap {
   return compact({ name: old ?? name, newName: old && name, newTag, digest });
 }
 
-function editsOf(kustomize: JsonMap): JsonMap {
-  const {
-    namespace,
-    namePrefix,
-    nameSuffix,
-    commonAnnotations,
-    commonLabels,
-    patches,
-    components,
-  } = kustomize;
+function editsOf({ tree }: DeployContext, directory: string, kustomize: JsonMap): JsonMap {
+  const { namespace, namePrefix, nameSuffix, commonAnnotations, commonLabels, patches } = kustomize;
+  const components = existingComponents(tree, directory, kustomize);
   const labels = commonLabels && [
     {
       pairs: commonLabels,
@@ -157,11 +149,16 @@ function directoryRecipe({ tree }: DeployContext, directory: string, options: Js
     const file = tree.files.get(path);
     return /\.(ya?ml|json)$/.test(path) && file !== undefined && holdsObjects(file);
   });
-  const recipe = plainRecipe(tree, manifests, directory);
+  const applied = manifests.filter((path) => !tree.files.get(path)?.has(SKIP_MARKER));
+  const recipe = {
+    ...plainRecipe(tree, applied, directory),
+    inputs: manifests,
+    settings: compact({ skipped: manifests.filter((path) => !applied.includes(path)) }),
+  };
   if (!paths.some((path) => path.endsWith('.jsonnet'))) return recipe;
   return {
     ...recipe,
-    settings: options,
+    settings: { ...recipe.settings, ...options },
     omitted: unsupported('its Jsonnet files are not rendered'),
   };
 }
@@ -181,7 +178,11 @@ function localRecipe(
     );
   }
   if (!source.directory && kustomizationIn(tree, directory) !== undefined && !source.helm) {
-    return kustomizeRecipe(context, directory, editsOf(mapOf(source.kustomize)));
+    return kustomizeRecipe(
+      context,
+      directory,
+      editsOf(context, directory, mapOf(source.kustomize)),
+    );
   }
   if (tree.has(childOf(directory, 'Chart.yaml')))
     return chartRecipe(context, application, directory, mapOf(source.helm));
@@ -201,7 +202,12 @@ function sourceRecipe(context: DeployContext, application: Application, source: 
       name: url.startsWith('oci:') && url.endsWith(`/${name}`) ? '' : name,
       version,
     };
-    return chartRecipe(context, application, chart, mapOf(source.helm));
+    return chartRecipe(
+      context,
+      application,
+      chart,
+      mapOf(withEnvironment(application, source).helm),
+    );
   }
   const directory = fromTop(textOf(source.path));
   if (!isOwnUrl(context, url, directory)) throw ELSEWHERE;
@@ -211,7 +217,9 @@ function sourceRecipe(context: DeployContext, application: Application, source: 
   const overrides = ['', `-${application.name}`]
     .map((suffix) => childOf(directory, `.argocd-source${suffix}.yaml`))
     .filter((path) => tree.has(path));
-  const overridden = overrides.map((path) => mappingAt(tree, path)).reduce(merged, source);
+  const layers = overrides.map((path) => mappingAt(tree, path));
+  context.classify('.argocd-source', ARGO_SOURCE, layers);
+  const overridden = withEnvironment(application, layers.reduce(merged, source));
   const recipe = localRecipe(context, application, directory, overridden);
   return inNamespace(
     { ...recipe, inputs: [...recipe.inputs, ...overrides] },
@@ -224,11 +232,17 @@ export function argoApplication({ name, value }: Manifest): DeployTarget[] {
   const given =
     listOf(several).length > 0 ? listOf(several) : [source ?? at(sourceHydrator, 'drySource')];
   const sources = given.map((one) => mapOf(one));
-  const application = { name, namespace: textOf(at(destination, 'namespace')), sources };
+  const application = {
+    name,
+    namespace: textOf(at(destination, 'namespace')),
+    project: textOf(at(value, 'spec', 'project')),
+    sources,
+  };
   return sources
     .filter(({ ref, path, chart }) => !ref || path || chart)
     .map((one) => ({
       destination: destinationOf(destination),
+      skips: isSkippedByArgo,
       recipe: (context) => sourceRecipe(context, application, one),
     }));
 }

@@ -141,7 +141,7 @@ class Generators {
     const all = files ? tree.below('') : tree.directories.filter((path) => !/(^|\/)\./.test(path));
     const paths = all.filter((path) => isIncluded(path) && !isExcluded(path));
     if (!isOwnUrl(this.#context, textOf(repoURL), paths[0] ?? null)) throw ELSEWHERE;
-    this.#context.unknown({ revision });
+    this.#context.unknown({ repoURL, revision });
     const prefix = textOf(pathParamPrefix);
     if (!files) return paths.map((path) => this.#pathParameters(path, '', prefix));
     return paths.flatMap((path) => {

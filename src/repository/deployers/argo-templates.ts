@@ -10,6 +10,18 @@ export type Fill = (value: Json, all: readonly JsonMap[]) => Json[];
 const FIELD = /\{\{\s*((?:\.\w+)+)\s*\}\}/g;
 /** Argo CD's own function, as a template. */
 const NORMALIZE = '{{ regexReplaceAll "[^-a-z0-9.]" (lower .) "-" | trunc 253 | trimAll "-." }}';
+const SLUGIFY = /(?<![\w."$])slugify\b(?:\s+(\d+)(?:\s+(true|false))?)?/g;
+
+/** Argo CD's `slugify`, as a template. A smart cut ends at a whole word. */
+function slugTemplate(charsMax: number, isSmart: boolean): string {
+  const name = `include "normalize" .${isSmart ? '' : ` | trunc ${charsMax}`}`;
+  const words = `regexReplaceAll "-[^-]*$" (trunc ${charsMax + 1} $slug) ""`;
+  return [
+    `{{ $slug := regexReplaceAll "[-.]+" (${name}) "-" | trimAll "-" }}`,
+    `{{ if gt (len $slug) ${charsMax} }}{{ ${words} | trunc ${charsMax} }}`,
+    '{{ else }}{{ $slug }}{{ end }}',
+  ].join('');
+}
 
 /** Without `goTemplate`, the name of a nested parameter has dots. */
 export function flattened(value: Json | undefined, prefix = ''): [string, string][] {
@@ -33,16 +45,25 @@ function filledByHelm(
   texts: readonly string[],
   all: readonly JsonMap[],
 ): (readonly string[])[] {
+  const templates = new Map([['normalize', NORMALIZE]]);
+  const includeSlug = (_: string, charsMax = '50', isSmart = 'true'): string => {
+    const name = `slug-${charsMax}-${isSmart}`;
+    templates.set(name, slugTemplate(Number(charsMax), isSmart === 'true'));
+    return `include "${name}"`;
+  };
   const withIncludes = (text: string): string =>
     text.replace(/\{\{.*?\}\}/gs, (action) =>
-      action.replace(/(?<![\w."$])normalize\b/g, 'include "normalize"'),
+      action
+        .replace(/(?<![\w."$])normalize\b/g, 'include "normalize"')
+        .replace(SLUGIFY, includeSlug),
     );
-  const defined = texts.map((text, i) => `{{ define "t${i}" }}${withIncludes(text)}{{ end }}`);
+  for (const [i, text] of texts.entries()) templates.set(`t${i}`, withIncludes(text));
+  const defined = [...templates].map(([name, text]) => `{{ define "${name}" }}${text}{{ end }}`);
   const row = texts.map((_, i) => `(include "t${i}" .)`).join(' ');
   const files = {
     'Chart.yaml': 'apiVersion: v2\nname: set\nversion: 1.0.0\n',
     'values.yaml': JSON.stringify({ all }),
-    'templates/_texts.tpl': `{{ define "normalize" }}${NORMALIZE}{{ end }}${defined.join('')}`,
+    'templates/_texts.tpl': defined.join(''),
     'templates/rows.yaml': `rows:\n{{ range .Values.all }}- {{ list ${row} | toJson }}\n{{ end }}`,
   };
   const staged = new Map(

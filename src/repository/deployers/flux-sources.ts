@@ -1,7 +1,7 @@
 /** Resolves the references of Flux's objects: sources, ConfigMaps and Secrets. */
 
 import type { Manifest } from '../../gate/index.ts';
-import { at, compact, type Json, listOf, textOf, textsOf } from '../../import/index.ts';
+import { at, compact, type Json, listOf, mapOf, textOf, textsOf } from '../../import/index.ts';
 import { fromTop, isWithin, restOf } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { missing } from '../render/recipe.ts';
@@ -70,10 +70,9 @@ export function pathInSource(
   const path = fromTop(written);
   const [kind, name] = ['kind', 'name'].map((key) => textOf(at(reference, key)));
   const source = referred(context, owner, reference);
-  const [url, ref, ignore, include] = ['url', 'ref', 'ignore', 'include'].map((key) =>
-    at(source?.value, 'spec', key),
-  );
-  context.unknown({ source: compact({ url, ref, ignore, include }) });
+  const { url, ref } = mapOf(at(source?.value, 'spec'));
+  // These fields of an OCIRepository are followed only to a chart.
+  if (kind === 'OCIRepository') context.unknown({ source: compact({ url, ref }) });
   if (path === null) throw missing(tree, path, 'its path');
   if (source?.kind === 'ArtifactGenerator') return copiedFrom(context, source, name, path);
   const isOwn =

@@ -1,4 +1,5 @@
 /** Reads Flux's Kustomization and HelmRelease. */
+
 import { createHash } from 'node:crypto';
 import type { Manifest } from '../../gate/index.ts';
 import {
@@ -12,13 +13,16 @@ import {
   textOf,
   textsOf,
 } from '../../import/index.ts';
-import { fromTop, resolved } from '../files/paths.ts';
+import { fromTop } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
+import { mappingAt } from '../render/chart-files.ts';
 import { helmRecipe, type Release } from '../render/helm.ts';
-import { kustomizeRecipe, postRendered } from '../render/kustomize.ts';
+import { existingComponents, kustomizeRecipe, postRendered } from '../render/kustomize.ts';
+import { kustomizationIn } from '../render/overlay-files.ts';
 import { merged, type Recipe, yamlValue } from '../render/recipe.ts';
 import { dataOf, pathInSource, referred } from './flux-sources.ts';
-import { substituted } from './substitute.ts';
+import { isSkippedByFlux } from './skipped.ts';
+import { isStrict, substituted } from './substitute.ts';
 import type { DeployContext, DeployTarget } from './target.ts';
 
 const RELEASE_NAME_CHARS_MAX = 53;
@@ -66,7 +70,8 @@ function withVariables(context: DeployContext, owner: Manifest, recipe: Recipe):
     return [];
   });
   const all = [...entries, ...Object.entries(textsOf(at(postBuild, 'substitute')))];
-  if (all.length === 0 && isComplete) return recipe;
+  const isAlways = at(postBuild, 'substituteStrategy') === 'Always';
+  if (all.length === 0 && isComplete && !isAlways) return recipe;
   const values = new Map(
     all
       .filter(([name]) => used.has(name))
@@ -75,24 +80,39 @@ function withVariables(context: DeployContext, owner: Manifest, recipe: Recipe):
   return {
     ...recipe,
     settings: { ...recipe.settings, substitute: Object.fromEntries(values), isComplete },
+    requiresVariables: () => isStrict(context.tree),
     run: () => recipe.run().map((one) => substituted(one, { values, isComplete })),
   };
+}
+
+/** Flux merges an image into the kustomization's entry of that name. Tag and digest are a unit. */
+function mergedImages({ tree }: DeployContext, directory: string, spec: JsonMap): JsonMap[] {
+  const file = kustomizationIn(tree, directory);
+  const earlier = file === undefined ? [] : listOf(mappingAt(tree, file).images);
+  return listOf(spec.images).map((given) => {
+    const image = compact(mapOf(given));
+    const own = mapOf(earlier.find((one) => at(one, 'name') === image.name));
+    const { newTag, digest } = (image.newTag ?? image.digest) === undefined ? own : image;
+    return compact({ ...own, ...image, newTag, digest });
+  });
 }
 
 export function fluxKustomization(owner: Manifest): DeployTarget[] {
   const spec = specOf(owner);
   const recipe = (context: DeployContext): Recipe => {
     const directory = pathInSource(context, owner, spec.sourceRef, textOf(spec.path));
-    const { targetNamespace: namespace, namePrefix, nameSuffix, suspend, commonMetadata } = spec;
-    context.unknown({ suspend: suspend === true, commonMetadata });
-    const components = textList(spec.components).filter(
-      (path) => !spec.ignoreMissingComponents || context.tree.has(resolved(directory, path) ?? ''),
-    );
-    const edits = compact({ ...patchEdits(spec), namespace, namePrefix, nameSuffix, components });
+    const edits = compact({
+      ...patchEdits(spec),
+      images: mergedImages(context, directory, spec),
+      namespace: spec.targetNamespace,
+      namePrefix: spec.namePrefix,
+      nameSuffix: spec.nameSuffix,
+      components: existingComponents(context.tree, directory, spec),
+    });
     return kustomizeRecipe(context, directory, edits);
   };
   const complete: DeployTarget['complete'] = (context, made) => withVariables(context, owner, made);
-  return [{ destination: destinationOf(spec), recipe, complete }];
+  return [{ destination: destinationOf(spec), recipe, complete, skips: isSkippedByFlux }];
 }
 
 function sourceOf(context: DeployContext, owner: Manifest, reference: Json | undefined): Manifest {
@@ -131,22 +151,31 @@ function chartOf(
 }
 
 /** Inline values win over `valuesFrom`, except over an entry with a `targetPath`. */
-function valuesOf(context: DeployContext, owner: Manifest): Pick<Release, 'values' | 'set'> {
+function valuesOf(
+  context: DeployContext,
+  owner: Manifest,
+): Pick<Release, 'values' | 'set' | 'setLiteral'> {
   const spec = specOf(owner);
   const layers: JsonMap[] = [];
   const set = new Map<string, string>();
+  const setLiteral = new Map<string, string>();
   for (const reference of listOf(spec.valuesFrom)) {
     const source = referred(context, owner, reference);
     const key = textOf(at(reference, 'valuesKey'), 'values.yaml');
     const text = new Map(source && dataOf(source)).get(key) ?? null;
     const path = textOf(at(reference, 'targetPath'));
     if (text === null) noteUnread(context, 'valuesFrom', reference);
+    const target = at(reference, 'literal') === true ? setLiteral : set;
     // A chart often requires the password that such an entry sets.
     if (path !== '' && (text !== null || !at(reference, 'optional')))
-      set.set(path, text ?? 'unknown');
+      target.set(path, text ?? 'unknown');
     else if (text !== null) layers.push(mapOf(yamlValue(text, 'an entry of valuesFrom')));
   }
-  return { values: [...layers, mapOf(spec.values)].reduce(merged), set: Object.fromEntries(set) };
+  return {
+    values: [...layers, mapOf(spec.values)].reduce(merged),
+    set: Object.fromEntries(set),
+    setLiteral: Object.fromEntries(setLiteral),
+  };
 }
 
 /** helm-controller shortens a long name with its hash. */
@@ -161,13 +190,13 @@ function releaseNameOf(owner: Manifest): string {
 export function helmRelease(owner: Manifest): DeployTarget[] {
   const spec = specOf(owner);
   const recipe = (context: DeployContext): Recipe => {
-    context.unknown({ suspend: spec.suspend === true });
     const release = {
       ...valuesOf(context, owner),
       ...chartOf(context, owner),
       name: releaseNameOf(owner),
       namespace: textOf(spec.targetNamespace) || owner.namespace || 'default',
-      skipsCrds: at(spec.install, 'crds') === 'Skip',
+      skipsCrds: at(spec.install, 'crds') === 'Skip' || at(spec.install, 'skipCRDs') === true,
+      replacesDefaults: true,
     };
     return listOf(spec.postRenderers).reduce<Recipe>(
       (made, one) => postRendered(context, made, patchEdits(mapOf(at(one, 'kustomize')))),

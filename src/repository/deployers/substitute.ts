@@ -3,7 +3,9 @@
 import { type Manifest, manifestOf } from '../../gate/index.ts';
 import { at, type Json, parseManifest } from '../../import/index.ts';
 import { matcher } from '../files/paths.ts';
+import type { Tree } from '../files/tree.ts';
 import { unsupported } from '../obstacle.ts';
+import type { RenderedObject } from '../render/recipe.ts';
 import { mapTexts } from '../render/recipe.ts';
 
 export interface Variables {
@@ -17,6 +19,16 @@ const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute';
 /** An escape, or a variable whose argument may have variables itself. */
 const VARIABLE = /\$\$|\$\{(#?)([A-Za-z_]\w*)((?:[^{}]|\{[^{}]*\})*)\}/g;
 const OPERATOR = /^(:?[-=]|:|\^\^?|,,?|##?|%%?|\/[/#%]?|)(.*)$/s;
+
+const STRICT = /StrictPostBuildSubstitutions=true/;
+const LENIENT = /StrictPostBuildSubstitutions=false|\/kustomize-controller:v(0|1\.[0-8])\./;
+
+/** Whether an unset variable fails the build, as by default from kustomize-controller 1.9. */
+export function isStrict(tree: Tree): boolean {
+  const has = (pattern: RegExp): boolean =>
+    [...tree.files].some(([path, file]) => /\.ya?ml$/.test(path) && file.has(pattern));
+  return has(STRICT) || !has(LENIENT);
+}
 
 function trimmed(value: string, operator: string, pattern: string): string {
   const matches = matcher(pattern, true);
@@ -50,33 +62,33 @@ function applied(value: string, operator: string, argument: string): string {
 }
 
 /** A variable with an unknown value stays as it is written, unless it has a default. */
-function expanded(text: string, variables: Variables): string {
+function expanded(text: string, variables: Variables, unset: Set<string>): string {
   return text.replace(VARIABLE, (all, isLength: string, name: string, rest: string) => {
     if (all === '$$') return '$';
     const [, operator, argument] = OPERATOR.exec(rest) ?? [];
     const value = variables.values.get(name);
-    const isUnknown = value === undefined && !variables.isComplete && !/[-=]/.test(operator);
-    if (value === null || isUnknown) return all;
+    const isUnset = value === undefined && !/[-=]/.test(operator);
+    if (value === null || (isUnset && !variables.isComplete)) return all;
+    if (isUnset) unset.add(name);
     return isLength
       ? `${value?.length ?? 0}`
-      : applied(value ?? '', operator, expanded(argument, variables));
+      : applied(value ?? '', operator, expanded(argument, variables, unset));
   });
 }
 
 /** Flux substitutes in YAML without needless quotes, so a result can be a number or a list. */
-export function substituted(one: Manifest, variables: Variables): Manifest {
+export function substituted(one: Manifest, variables: Variables): RenderedObject {
   const isOff = ['labels', 'annotations'].some(
     (key) => at(one.value, 'metadata', key, SWITCH) === 'disabled',
   );
   if (isOff || !JSON.stringify(one.value).includes('${')) return one;
+  const unset = new Set<string>();
   const ofText = (text: string): Json => {
-    const result = expanded(text, variables);
+    const result = expanded(text, variables, unset);
     if (result === text || /\n|: | #|^[^\w$]/.test(text)) return result;
     const { value = result } = parseManifest(result);
     return value;
   };
-  return manifestOf(
-    mapTexts(one.value, ofText, (key) => expanded(key, variables)),
-    one.place,
-  );
+  const value = mapTexts(one.value, ofText, (key) => expanded(key, variables, unset));
+  return { ...manifestOf(value, one.place), unsetVariables: [...unset] };
 }

@@ -1,7 +1,8 @@
 /** What an object of Flux or Argo CD deploys. */
 
 import type { Manifest } from '../../gate/index.ts';
-import type { JsonMap } from '../../import/index.ts';
+import type { Json, JsonMap } from '../../import/index.ts';
+import type { FieldTable } from '../fields/field-table.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
 export interface DeployContext extends Workspace {
@@ -10,12 +11,16 @@ export interface DeployContext extends Workspace {
   find(kind: string, namespace: string, name: string): Manifest | undefined;
   /** Records a setting whose effect the repository does not show. A change to it is not judged. */
   unknown(settings: JsonMap, assumption?: string): void;
+  /** Records the fields of `value` that no reader follows. `owner` names it in messages. */
+  classify(owner: string, table: FieldTable, value: Json): void;
 }
 
 export interface DeployTarget {
   /** The cluster, if it is not the one that has the deploying object. */
   readonly destination?: string;
   recipe(context: DeployContext): Recipe;
+  /** Whether the tool leaves this rendered object as it is in the cluster. */
+  skips?(object: Manifest): boolean;
   /** A last step, which needs objects that other targets may deploy. It reads no more files. */
   complete?(context: DeployContext, recipe: Recipe): Recipe;
 }

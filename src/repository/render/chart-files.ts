@@ -1,6 +1,6 @@
 /** Collects the files of a chart and of its dependencies, as `helm dependency build` would. */
 import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../../import/index.ts';
-import { baseOf, childOf, resolved, restOf } from '../files/paths.ts';
+import { baseOf, childOf, matcher, resolved, restOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { type Obstacle, unsupported } from '../obstacle.ts';
 import { notFetched, type RemoteChart } from './chart-cache.ts';
@@ -9,11 +9,28 @@ import type { Staged } from './tools.ts';
 
 const DEPTH_MAX = 6;
 const CHARTS_MAX = 500;
-/** Files of a chart that count only if a release names them. */
+/** Files of a chart that count only if a release or a template names them. */
 export const OTHER_VALUES = /^(?!values\.yaml$)([^/]*values[^/]*|(ci|values)\/[^/]+)\.ya?ml$/;
+export const VALUES_SCHEMA = 'values.schema.json';
+const READS_FILES = /\.Files\b/;
+const USES_VERSION = /Capabilities|kubeVersion/;
 
 export function mappingAt(tree: Tree, path: string): JsonMap {
   return mapOf(tree.manifests(path).objects[0]?.value);
+}
+
+/** Whether a template may read a file with `.Files`: a string is its path, start or pattern. */
+function readByTemplates(tree: Tree, directory: string, values: string): (name: string) => boolean {
+  const readers = tree
+    .below(childOf(directory, 'templates'))
+    .filter((path) => tree.files.get(path)?.has(READS_FILES));
+  if (readers.length === 0) return () => false;
+  const defaults = JSON.stringify(mappingAt(tree, childOf(directory, 'values.yaml')));
+  const patterns = [values, defaults, ...readers.map((path) => tree.text(path))]
+    .flatMap((text) => text.match(/(?<=["`])[\w./*%{},-]+(?=["`])/g) ?? [])
+    .filter((text) => /values.|ci\/|\.ya?ml$/.test(text))
+    .map((text) => matcher(`${text.replace(/%\w/g, '*')}*`, true));
+  return (name) => patterns.some((matches) => matches(name));
 }
 
 export class ChartFiles {
@@ -26,11 +43,24 @@ export class ChartFiles {
   /** Each directory for helm, with its directory in the repository or its remote chart. */
   readonly #parts = new Map<string, string | RemoteChart>();
   readonly #rewritten = new Map<string, Staged>();
+  readonly #values: string;
 
-  constructor(workspace: Workspace, chart: string | RemoteChart) {
+  /** `values` are those of the release, as JSON. They can name a file of the chart. */
+  constructor(workspace: Workspace, chart: string | RemoteChart, values: string) {
+    this.#values = values;
     this.#workspace = workspace;
     if (typeof chart === 'string') this.#add('chart', chart, 0);
     else this.#parts.set('chart', chart);
+  }
+
+  /** False if the version of Kubernetes cannot change what is rendered. */
+  get mayUseVersion(): boolean {
+    const { tree, tools } = this.#workspace;
+    const hasRemotePart = [...this.#parts.values()].some((part) => typeof part !== 'string');
+    if (hasRemotePart) return tools.charts !== undefined;
+    return this.inputs.some(
+      (path) => path.endsWith('.tgz') || tree.files.get(path)?.has(USES_VERSION),
+    );
   }
 
   #add(staged: string, directory: string, depth: number): void {
@@ -42,8 +72,10 @@ export class ChartFiles {
     }
     if (this.obstacle) return;
     this.#parts.set(staged, directory);
+    const isRead = readByTemplates(tree, directory, this.#values);
     for (const path of tree.below(directory)) {
-      if (!OTHER_VALUES.test(restOf(directory, path))) this.inputs.push(path);
+      const inChart = restOf(directory, path);
+      if (!OTHER_VALUES.test(inChart) || isRead(inChart)) this.inputs.push(path);
     }
     const name = tree.has(file('requirements.yaml')) ? 'requirements' : 'Chart';
     const metadata = mappingAt(tree, file(`${name}.yaml`));

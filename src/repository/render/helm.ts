@@ -2,8 +2,10 @@
 
 import { type Manifest, manifestOf } from '../../gate/index.ts';
 import { at, compact, type JsonMap, textOf } from '../../import/index.ts';
+import { ASSUMED_APIS, builtInApis } from './api-versions.ts';
 import type { RemoteChart } from './chart-cache.ts';
 import { ChartFiles } from './chart-files.ts';
+import { questionsIn } from './chart-inputs.ts';
 import { inNamespace, missing, type Recipe, type Workspace } from './recipe.ts';
 import type { Staged } from './tools.ts';
 
@@ -26,6 +28,9 @@ export interface Release {
   readonly lastFiles?: readonly ValuesFile[];
   readonly set?: JsonMap;
   readonly setString?: JsonMap;
+  readonly setLiteral?: JsonMap;
+  /** With any of `valuesFiles`, the chart's values.yaml counts only if it is one of them. */
+  readonly replacesDefaults?: boolean;
   readonly skipsCrds?: boolean;
   readonly kubeVersion?: string;
   readonly apiVersions?: readonly string[];
@@ -33,11 +38,10 @@ export interface Release {
 
 /** Helm's own default depends on its version. */
 const KUBE_VERSION = '1.35.0';
-/** Charts ask the cluster for these, and some fail without them. */
-const API_VERSIONS = `monitoring.coreos.com/v1 monitoring.coreos.com/v1/ServiceMonitor
-  cert-manager.io/v1 gateway.networking.k8s.io/v1 gateway.networking.k8s.io/v1/HTTPRoute
-  policy/v1/PodDisruptionBudget autoscaling/v2/HorizontalPodAutoscaler
-  networking.k8s.io/v1/Ingress batch/v1/CronJob`.split(/\s+/);
+
+function knownApis({ kubeVersion, apiVersions = [] }: Release): string[] {
+  return [...builtInApis(kubeVersion || KUBE_VERSION), ...apiVersions];
+}
 
 function setWords(flag: string, values: JsonMap = {}): string[] {
   return Object.entries(values).map(([key, value]) => {
@@ -72,18 +76,25 @@ function rendered(workspace: Workspace, release: Release, chart: ChartFiles): Ma
     files.set(`values/layer-${i}.yaml`, file);
     return `--values=values/layer-${i}.yaml`;
   });
+  // One layer always holds the inline values.
+  if (release.replacesDefaults && values.length > 1) files.delete('chart/values.yaml');
   const words = [
     'template',
     `--namespace=${release.namespace}`,
     `--kube-version=${release.kubeVersion || KUBE_VERSION}`,
-    `--api-versions=${[...API_VERSIONS, ...(release.apiVersions ?? [])]}`,
+    `--api-versions=${[...ASSUMED_APIS, ...knownApis(release)]}`,
     // A schema can refer to any URL or file.
     '--skip-schema-validation',
     ...(release.skipsCrds ? [] : ['--include-crds']),
     ...values,
     ...setWords('set', release.set),
     ...setWords('set-string', release.setString),
-    ...['--', release.name, './chart'],
+    ...Object.entries(release.setLiteral ?? {}).map(
+      ([key, text]) => `--set-literal=${key}=${text}`,
+    ),
+    '--',
+    release.name,
+    './chart',
   ];
   const { tools } = workspace;
   let file = '';
@@ -95,8 +106,10 @@ function rendered(workspace: Workspace, release: Release, chart: ChartFiles): Ma
   });
 }
 
-export function helmRecipe(workspace: Workspace, release: Release): Recipe {
-  const chart = new ChartFiles(workspace, release.chart);
+export function helmRecipe(workspace: Workspace, given: Release): Recipe {
+  const chart = new ChartFiles(workspace, given.chart, JSON.stringify([given.values, given.set]));
+  const kubeVersion = given.kubeVersion || (chart.mayUseVersion ? workspace.kubeVersion() : '');
+  const release = { ...given, kubeVersion };
   const named = [...(release.valuesFiles ?? []), ...(release.lastFiles ?? [])];
   const valuesFiles = named.flatMap(({ path, isOfChart }) =>
     path !== null && !isOfChart && workspace.tree.files.has(path) ? path : [],
@@ -108,6 +121,8 @@ export function helmRecipe(workspace: Workspace, release: Release): Recipe {
     omitted: chart.omitted,
     omittedKeys: chart.omittedKeys,
     isVolatile: true,
+    questions: () =>
+      questionsIn(chart.staged(), { apis: knownApis(release), hasVersion: Boolean(kubeVersion) }),
     run: () => rendered(workspace, release, chart),
   };
   return inNamespace(recipe, release.namespace);

@@ -1,4 +1,5 @@
 /** Renders a kustomization with `kustomize build`. */
+
 import { posix } from 'node:path';
 import { type Manifest, manifestOf } from '../../gate/index.ts';
 import {
@@ -9,10 +10,11 @@ import {
   type JsonMap,
   listOf,
   mapOf,
+  textList,
   textOf,
 } from '../../import/index.ts';
 import { holdsObjects } from '../files/kinds.ts';
-import { childOf, restOf } from '../files/paths.ts';
+import { childOf, resolved, restOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle } from '../obstacle.ts';
 import { fieldsIn, kustomizationIn, OverlayFiles } from './overlay-files.ts';
@@ -20,6 +22,23 @@ import { blocked, objectsIn, type Recipe, type Workspace } from './recipe.ts';
 import type { Staged, Tools } from './tools.ts';
 
 const ORIGIN = 'config.kubernetes.io/origin';
+const LOCAL_CONFIG = 'config.kubernetes.io/local-config';
+
+/** kustomize prints no such object. */
+function isLocalConfig({ value }: Manifest): boolean {
+  return textOf(at(value, 'metadata', 'annotations', LOCAL_CONFIG), 'false') !== 'false';
+}
+
+/** Flux and Argo CD have the same two options. */
+export function existingComponents(
+  tree: Tree,
+  directory: string,
+  { components, ignoreMissingComponents }: JsonMap,
+): string[] {
+  return textList(components).filter(
+    (path) => !ignoreMissingComponents || tree.has(resolved(directory, path) ?? ''),
+  );
+}
 
 /** What Flux lists for a directory without a kustomization. */
 function resourcesBelow(tree: Tree, directory: string): string[] {
@@ -65,7 +84,10 @@ function withTargets(fields: JsonMap, read: (name: string) => string, tools: Too
 }
 
 function built({ tree, tools }: Workspace, overlay: OverlayFiles): Manifest[] {
-  if (!overlay.transforms) return overlay.resources.flatMap((path) => objectsIn(tree, path));
+  if (!overlay.transforms)
+    return overlay.resources
+      .flatMap((path) => objectsIn(tree, path))
+      .filter((one) => !isLocalConfig(one));
   const files = new Map<string, Staged>([...overlay.files].map(([name, file]) => [name, file()]));
   for (const [directory, fields] of overlay.kustomizations) {
     const read = (name: string): string => `${files.get(`${directory}/${name}`)?.content ?? ''}`;
@@ -84,13 +106,15 @@ function built({ tree, tools }: Workspace, overlay: OverlayFiles): Manifest[] {
 }
 
 function recipeOf(workspace: Workspace, overlay: OverlayFiles, settings: JsonMap): Recipe {
-  const { inputs, obstacle, omitted, isVolatile } = overlay;
+  const { inputs, obstacle, omitted, charts } = overlay;
+  const kubeVersions = charts.flatMap((chart) => textOf(chart.settings.kubeVersion) || []);
   if (obstacle) return blocked(obstacle, settings, [...inputs]);
   return {
     inputs: [...inputs],
-    settings,
+    settings: { ...settings, ...compact({ kubeVersions }) },
+    questions: () => charts.flatMap((chart) => chart.questions?.() ?? []),
     omitted,
-    isVolatile,
+    isVolatile: charts.length > 0,
     run: () => built(workspace, overlay),
   };
 }

@@ -1,10 +1,25 @@
 /** Reads an entry of a kustomization's `helmCharts`. kustomize itself must not call helm. */
+
 import { at, type Json, type JsonMap, mapOf, textList, textOf } from '../../import/index.ts';
+import { fields as fieldTable, unreadFields } from '../fields/field-table.ts';
 import { resolved } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
+import type { Obstacle } from '../obstacle.ts';
 import { unsupported } from '../obstacle.ts';
 import type { Release } from './helm.ts';
 import { missing } from './recipe.ts';
+
+const CHART_FIELDS = fieldTable({
+  read: `name repo version releaseName namespace valuesFile valuesInline valuesMerge
+    additionalValuesFiles includeCRDs kubeVersion apiVersions`,
+  inert: 'debug skipTests',
+  unsupported: 'devel nameTemplate skipHooks',
+});
+
+export function unsupportedInChart(entry: Json): Obstacle | undefined {
+  const [name] = unreadFields(CHART_FIELDS, entry).unsupported;
+  return name ? unsupported(`the field ${name} of helmCharts is not supported`) : undefined;
+}
 
 export function releaseOfOverlay(
   tree: Tree,

@@ -12,7 +12,7 @@ import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle, unsupported } from '../obstacle.ts';
 import { notFetched } from './chart-cache.ts';
 import { helmRecipe } from './helm.ts';
-import { releaseOfOverlay } from './overlay-charts.ts';
+import { releaseOfOverlay, unsupportedInChart } from './overlay-charts.ts';
 import { missing, objectsIn, type Recipe, type Workspace } from './recipe.ts';
 import type { Staged } from './tools.ts';
 
@@ -49,9 +49,10 @@ export class OverlayFiles {
   /** By their directories for kustomize. The first one is built. */
   readonly kustomizations = new Map<string, JsonMap>();
   readonly files = new Map<string, () => Staged>();
+  /** The charts whose objects are among the resources. */
+  readonly charts: Recipe[] = [];
   /** False if the kustomizations only list files. */
   transforms = false;
-  isVolatile = false;
   obstacle: Obstacle | undefined;
   omitted: Obstacle | undefined;
   readonly #workspace: Workspace;
@@ -74,6 +75,7 @@ export class OverlayFiles {
       const { tree, tools } = this.#workspace;
       const release = releaseOfOverlay(tree, directory, fields, chart);
       const recipe = helmRecipe(this.#workspace, release);
+      this.omitted ??= unsupportedInChart(chart);
       const isThere = typeof release.chart === 'string' || tools.charts !== undefined;
       return [
         isThere
@@ -189,7 +191,7 @@ export class OverlayFiles {
   #rendered(place: Place, recipe: Recipe): string {
     for (const path of recipe.inputs) this.inputs.add(path);
     this.omitted ??= recipe.omitted;
-    this.isVolatile ||= recipe.isVolatile === true;
+    if (recipe.isVolatile) this.charts.push(recipe);
     const content = (): string =>
       recipe
         .run()

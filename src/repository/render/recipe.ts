@@ -12,7 +12,13 @@ import {
 } from '../../import/index.ts';
 import type { Tree } from '../files/tree.ts';
 import { Obstacle, unsupported } from '../obstacle.ts';
+import type { ClusterQuestion } from './chart-inputs.ts';
 import type { Tools } from './tools.ts';
+
+export interface RenderedObject extends Manifest {
+  /** Its variables that have neither a value nor a default. They were left empty. */
+  readonly unsetVariables?: readonly string[];
+}
 
 export interface Recipe {
   /** The files that it reads. With `settings`, they decide the result. */
@@ -26,13 +32,19 @@ export interface Recipe {
   readonly omittedKeys?: readonly string[];
   /** Helm templates can draw random values and read the clock. */
   readonly isVolatile?: boolean;
+  /** Whether an unset variable fails the real build. */
+  requiresVariables?(): boolean;
+  /** What its charts ask that only a real cluster can answer. Call it only if `run` succeeds. */
+  questions?(): readonly ClusterQuestion[];
   /** The file of an object is its source in the tree, or ''. Throws an `Obstacle`. */
-  run(): readonly Manifest[];
+  run(): readonly RenderedObject[];
 }
 
 export interface Workspace {
   readonly tree: Tree;
   readonly tools: Tools;
+  /** The Kubernetes version of the cluster, such as '1.36.2'; '' if it is not known. */
+  kubeVersion(): string;
 }
 
 export function blocked(

@@ -21,6 +21,13 @@ export interface RenderToolOptions {
   readonly renderTimeout?: number;
 }
 
+export interface RenderHooks {
+  /** Where the tools get their directories. By default, the temporary directory. */
+  readonly scratch?: string;
+  /** Called before anything is written for a run of a tool. */
+  readonly onRun?: () => void;
+}
+
 export interface Staged {
   readonly content: Buffer | string;
   /** Its path in the repository, if it has one. */
@@ -44,13 +51,15 @@ const MISSING = {
 export class Tools {
   /** Absent without --fetch-charts. */
   readonly charts: ChartCache | undefined;
+  readonly #hooks: RenderHooks;
   readonly #path: string[];
   readonly #timeoutMs: number;
   readonly #parsed = new Map<string, readonly Json[]>();
   #leftMs: number;
   #leftBytes = RUNS_AT_THE_LIMIT.output * OUTPUT_MIB_MAX * 2 ** 20;
 
-  constructor(options: RenderToolOptions, workTree?: string) {
+  constructor(options: RenderToolOptions & RenderHooks, workTree?: string) {
+    this.#hooks = options;
     this.#path = trustedPath(workTree);
     this.#timeoutMs = Math.max(1, Math.round((options.renderTimeout ?? RENDER_TIMEOUT_NS) / 1e6));
     this.#leftMs = RUNS_AT_THE_LIMIT.time * this.#timeoutMs;
@@ -63,7 +72,8 @@ export class Tools {
     if (this.#leftMs <= 0 || this.#leftBytes <= 0) {
       throw new Obstacle('tool', 'all renderings together are over their limit. Use --exclude');
     }
-    const cwd = mkdtempSync(join(tmpdir(), 'wavetank-render-'));
+    this.#hooks.onRun?.();
+    const cwd = mkdtempSync(join(this.#hooks.scratch ?? tmpdir(), 'wavetank-render-'));
     const startMs = performance.now();
     try {
       for (const [name, { content }] of files) {

@@ -27,12 +27,13 @@ export function clusterOfPath(
   return given ?? listed ?? (isPlain ? '' : (segments.find(isEnvironment) ?? ''));
 }
 
-/** Whether a file is among tests or examples, which are part of no cluster. */
-export function isSample(path: string): boolean {
+/** The outermost directory of a path whose name suggests that nothing in it is deployed. */
+export function sampleDirectoryOf(path: string): string | undefined {
   const segments = parentOf(path).split('/');
-  return segments.some(
+  const index = segments.findIndex(
     (name, i) => SAMPLES.test(name) && !LIST_OF_CLUSTERS.test(segments[i - 1] ?? ''),
   );
+  return index < 0 ? undefined : segments.slice(0, index + 1).join('/');
 }
 
 export function isTestOverlay(path: string): boolean {

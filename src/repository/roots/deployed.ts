@@ -2,6 +2,7 @@
  * The roots of one version of a repository. At first only those that can deploy other directories
  * are rendered. The HelmReleases within a root are found when it is opened.
  */
+
 import { UserError } from '../../host/index.ts';
 import { cached } from '../cached.ts';
 import { DEPLOYS } from '../deployers/deployers.ts';
@@ -9,6 +10,7 @@ import { holdsObjects, SETTINGS } from '../files/kinds.ts';
 import { fromTop, isWithin, parentOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { type Entry, entriesOf, type RootSelection } from './entries.ts';
+import { type KubeVersion, kubeVersionOf } from './kube-versions.ts';
 import { Lookup } from './lookup.ts';
 import { Root, type Surroundings } from './root.ts';
 
@@ -26,9 +28,15 @@ export class Deployed {
   readonly #opened = new Set<Root>();
   readonly #isExcluded: RootSelection['isExcluded'];
 
-  constructor(given: Omit<Surroundings, 'find'>, selection: RootSelection) {
+  constructor(given: Omit<Surroundings, 'find' | 'kubeVersion'>, selection: RootSelection) {
     const lookup = new Lookup(given.tree, this.roots);
-    const around: Surroundings = { ...given, find: (...reference) => lookup.find(...reference) };
+    const versions = new Map<string, KubeVersion>();
+    const around: Surroundings = {
+      ...given,
+      find: (...reference) => lookup.find(...reference),
+      kubeVersion: (cluster) =>
+        cached(versions, cluster, () => kubeVersionOf(given.tree, cluster, selection.kubeVersions)),
+    };
     this.tree = given.tree;
     this.#isExcluded = selection.isExcluded;
     this.#add(entriesOf(this.tree, selection).map((entry) => new Root(around, entry)));

@@ -1,4 +1,5 @@
 /** Finds what someone may apply by hand or from CI: overlays, charts and plain files. */
+
 import { textOf } from '../../import/index.ts';
 import { DEPLOYS, RELEASES } from '../deployers/deployers.ts';
 import { isDocsOrCode, isManifestName, mayBeImportable } from '../files/kinds.ts';
@@ -9,7 +10,9 @@ import { helmRecipe } from '../render/helm.ts';
 import { kustomizeRecipe } from '../render/kustomize.ts';
 import { KUSTOMIZATION_NAMES } from '../render/overlay-files.ts';
 import { plainRecipe, type Recipe, type Workspace } from '../render/recipe.ts';
-import { clusterOfPath, isEnvironment, isSample, isTestOverlay } from './conventions.ts';
+import { clusterOfPath, isEnvironment, isTestOverlay, sampleDirectoryOf } from './conventions.ts';
+import type { GivenVersion } from './kube-versions.ts';
+import { withDeployedSamples } from './samples.ts';
 
 export interface Entry {
   /** 'values' is a chart with another values file. A 'part' cannot be applied by itself. */
@@ -18,6 +21,9 @@ export interface Entry {
   readonly file: string;
   /** '' if its path names no cluster. */
   readonly cluster: string;
+  /** The name of its cluster is a guess, and can be that of a namespace. */
+  readonly mayBeNamespace: boolean;
+  /** A test or an example, which is part of no cluster. */
   readonly isSample: boolean;
   readonly isInScope: boolean;
   readonly recipe: (workspace: Workspace) => Recipe;
@@ -27,6 +33,7 @@ export interface RootSelection {
   readonly scopes: readonly string[];
   /** The clusters that the user has named. */
   readonly names: readonly string[];
+  readonly kubeVersions: readonly GivenVersion[];
   isExcluded(path: string): boolean;
 }
 
@@ -82,8 +89,9 @@ function readingOf(
 }
 
 export function entriesOf(tree: Tree, { scopes, names, isExcluded }: RootSelection): Entry[] {
-  return tree.below('').flatMap((file): Entry[] => {
-    const scope = scopes.find((one) => isWithin(one, file));
+  const innermostFirst = [...scopes].sort((a, b) => b.length - a.length);
+  const entries = tree.below('').flatMap((file): Entry[] => {
+    const scope = innermostFirst.find((one) => isWithin(one, file));
     const reading = isExcluded(file) ? undefined : readingOf(tree, file, scope !== undefined);
     if (reading === undefined) return [];
     const isPlain = reading.kind === 'plain' && !tree.files.get(file)?.has(DEPLOYS);
@@ -93,16 +101,18 @@ export function entriesOf(tree: Tree, { scopes, names, isExcluded }: RootSelecti
     const cluster = isNamed ? suffix : clusterOfPath(file, names, isPlain);
     const isOfTests =
       (reading.kind === 'overlay' && cluster === '' && isTestOverlay(restOf(scope ?? '', file))) ||
-      isSample(restOf(scope ?? '', file)) ||
+      sampleDirectoryOf(restOf(scope ?? '', file)) !== undefined ||
       (suffix !== '' && baseOf(parentOf(file)) === 'ci');
     return [
       {
         ...reading,
         file,
         cluster,
+        mayBeNamespace: !names.includes(cluster) && !`/${file}`.includes(`/clusters/${cluster}/`),
         isSample: isOfTests && !names.includes(cluster),
         isInScope: scope !== undefined,
       },
     ];
   });
+  return withDeployedSamples(tree, entries);
 }

@@ -6,7 +6,7 @@ import { cached } from '../cached.ts';
 import { kindPattern } from '../files/kinds.ts';
 import { sharedDepth } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
-import { clusterOfPath, isSample } from './conventions.ts';
+import { clusterOfPath, sampleDirectoryOf } from './conventions.ts';
 import type { Found, Root } from './root.ts';
 
 const SOURCES = /source\.(toolkit|extensions)\.fluxcd\.io\/v/;
@@ -59,7 +59,7 @@ export class Lookup {
       .sort((a, b) => nearest(a.entry.file, b.entry.file));
     const object = files
       .filter((path) => !cluster || ['', cluster].includes(clusterOfPath(path, [cluster], false)))
-      .filter((path) => !isSample(path) || isSample(file))
+      .filter((path) => !sampleDirectoryOf(path) || sampleDirectoryOf(file))
       .sort(nearest)
       .flatMap((path) => this.#tree.manifests(path).objects)
       .find(isWanted);

@@ -1,16 +1,21 @@
 /** One unit of rendering: an entry, or a target of an object that another root renders. */
 
 import type { Manifest } from '../../gate/index.ts';
-import { at, type JsonMap, keyOf, mapOf, pathKey } from '../../import/index.ts';
+import { at, compact, type JsonMap, keyOf, mapOf, pathKey } from '../../import/index.ts';
 import { cached } from '../cached.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { DeployContext, DeployTarget } from '../deployers/target.ts';
+import { unreadFields } from '../fields/field-table.ts';
+import { fieldsOfKind, unreadAnnotations } from '../fields/object-fields.ts';
+import { NODES } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle } from '../obstacle.ts';
+import type { RenderedObject } from '../render/recipe.ts';
 import { blocked, merged, type Recipe, type Workspace } from '../render/recipe.ts';
 import type { Entry } from './entries.ts';
+import type { KubeVersion } from './kube-versions.ts';
 
-export type RootRendering = readonly Manifest[] | Obstacle;
+export type RootRendering = readonly RenderedObject[] | Obstacle;
 
 /** An object, with the root that renders it if there is one. */
 export interface Found {
@@ -18,11 +23,12 @@ export interface Found {
   readonly root?: Root;
 }
 
-export interface Surroundings extends Workspace {
+export interface Surroundings extends Pick<Workspace, 'tree' | 'tools'> {
   readonly remotes: readonly string[];
   /** Both sides share it, so that equal inputs are rendered once. */
   readonly renderings: Map<string, RootRendering>;
   find(from: Root, kind: string, namespace: string, name: string): Found | undefined;
+  kubeVersion(cluster: string): KubeVersion;
 }
 
 export class Root {
@@ -37,6 +43,9 @@ export class Root {
   /** The other objects that its recipe has read. */
   readonly referents: Found[] = [];
   readonly assumptions = new Set<string>();
+  /** The fields with which the real tool may deploy something else. */
+  readonly unsupported = new Set<string>();
+  /** The settings whose effect the rendering does not show. */
   unknown: JsonMap = {};
   /** True while its recipe looks for other objects, which it then cannot provide itself. */
   isBusy = false;
@@ -106,9 +115,22 @@ export class Root {
     return result instanceof Obstacle && result.kind === 'invalid' ? (omitted ?? result) : result;
   }
 
+  /** What is applied. */
   get objects(): readonly Manifest[] {
+    return this.rendered.filter((one) => !this.skips(one));
+  }
+
+  get rendered(): readonly RenderedObject[] {
     const result = this.render();
     return result instanceof Obstacle ? [] : result;
+  }
+
+  skips(object: Manifest): boolean {
+    return this.#target.skips?.(object) ?? false;
+  }
+
+  get hasNodes(): boolean {
+    return this.has(NODES) && this.objects.some(({ kind }) => NODES.test(`kind: ${kind}`));
   }
 
   has(pattern: RegExp): boolean {
@@ -132,20 +154,52 @@ export class Root {
     );
   }
 
-  #made(make: (context: DeployContext) => Recipe): Recipe {
+  #context(): DeployContext {
     const { tree, tools, remotes } = this.#around;
-    const find: DeployContext['find'] = (kind, namespace, name) => {
-      const found = this.#around.find(this, kind, namespace, name);
-      if (found !== undefined) this.referents.push(found);
-      return found?.object;
+    return {
+      tree,
+      tools,
+      remotes,
+      find: (kind, namespace, name) => {
+        const found = this.#around.find(this, kind, namespace, name);
+        if (found !== undefined) this.referents.push(found);
+        return found?.object;
+      },
+      kubeVersion: () => {
+        const { version, object } = this.#around.kubeVersion(
+          this.destination ?? this.entry.cluster,
+        );
+        if (object !== undefined) this.referents.push({ object });
+        return version;
+      },
+      unknown: (settings, assumption) => {
+        this.unknown = merged(this.unknown, settings);
+        if (assumption !== undefined) this.assumptions.add(assumption);
+      },
+      classify: (owner, table, value) => {
+        const { values, unsupported } = unreadFields(table, value);
+        this.unknown = merged(this.unknown, compact({ [owner]: values }));
+        for (const path of unsupported) this.unsupported.add(`${owner}.${path}`);
+      },
     };
-    const unknown: DeployContext['unknown'] = (settings, assumption) => {
-      this.unknown = merged(this.unknown, settings);
-      if (assumption !== undefined) this.assumptions.add(assumption);
-    };
+  }
+
+  /** Records what no reader follows in its definition and its sources. */
+  #classify(context: DeployContext): void {
+    for (const { object } of this.definition ? [this.definition, ...this.referents] : []) {
+      const table = fieldsOfKind(object);
+      if (table === undefined) continue;
+      context.classify(object.kind, table, object.value);
+      for (const name of unreadAnnotations(object).unsupported) this.unsupported.add(name);
+    }
+  }
+
+  #made(make: (context: DeployContext) => Recipe): Recipe {
+    const context = this.#context();
     this.isBusy = true;
-    const result = attempt(() => make({ tree, tools, remotes, find, unknown }));
+    const result = attempt(() => make(context));
     this.isBusy = false;
+    this.#classify(context);
     if (!(result instanceof Obstacle)) return result;
     const read = this.referents.map(({ object }) => [object.name, object.value]);
     return blocked(result, {
