@@ -29,13 +29,14 @@ const common = {
   metafile: true,
 };
 
-/** cli.mjs, worker.mjs and index.mjs share chunks, so that a command loads only what it needs. */
+/** The entry points share chunks, so that a command loads only what it needs. */
 export function nodeOptions(outdir) {
   return {
     ...common,
     entryPoints: {
       cli: 'src/cli/entry.ts',
       worker: 'src/executor/worker.ts',
+      renderer: 'src/cli/rendering/renderer.ts',
       index: 'src/index.ts',
     },
     outdir,

@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 const NODE_MAJOR_MIN = 20;
-const BUILT = ['cli.mjs', 'worker.mjs', 'index.mjs', 'browser.mjs'];
+const BUILT = ['cli.mjs', 'worker.mjs', 'renderer.mjs', 'index.mjs', 'browser.mjs'];
 const SOURCES = ['engine', 'spec', 'models', 'src', 'scripts/build.mjs', 'package-lock.json'];
 
 function mtimeMs(path) {

@@ -106,6 +106,16 @@ export function replaceResults(folder: string, files: readonly OutputFile[]): vo
   writeFilesAtomically(folder, files, stale ? [...outdated, REPORT] : outdated);
 }
 
+/** Removes the results, unless the user has edited one of their files. */
+export function removeResults(folder: string): void {
+  const present = readManifestListing(folder)?.files.filter(({ name }) =>
+    isOccupied(join(folder, name)),
+  );
+  if (!present?.every((entry) => isUnchanged(folder, entry))) return;
+  writeResults(folder, [], []);
+  writeFilesAtomically(folder, [], [MANIFEST]);
+}
+
 /**
  * Writes the output files and the stored runs for compare, gate and report, or nothing on error.
  */

@@ -41,15 +41,25 @@ export class ProgressDisplay {
   update(fraction: number, detail: string): void {
     const nowMs = this.#io.nowMs();
     if (fraction > 0) this.#moved ??= { ms: nowMs, fraction };
-    if (nowMs < this.#nextMs) return;
-    const left = this.#left(fraction, nowMs);
+    if (nowMs >= this.#nextMs) this.#show(nowMs, detail + this.#left(fraction, nowMs), fraction);
+  }
+
+  /** For a job whose size is not known. */
+  report(detail: string): void {
+    const nowMs = this.#io.nowMs();
+    if (nowMs >= this.#nextMs)
+      this.#show(nowMs, `${formatDuration(nowMs - this.#startMs)}, ${detail}`);
+  }
+
+  #show(nowMs: number, detail: string, fraction?: number): void {
     if (this.#io.errColumns > 0) {
       this.#nextMs = nowMs + BAR_EVERY_MS;
-      this.#bar ??= this.#startBar();
-      this.#bar.update(Math.floor(fraction * STEPS), { detail, left });
+      this.#bar ??= this.#startBar(fraction !== undefined);
+      this.#bar.update(Math.floor((fraction ?? 0) * STEPS), { detail });
     } else {
       this.#nextMs = nowMs + LINE_EVERY_MS;
-      this.#io.err(`${this.#label}: ${Math.floor(fraction * 100)} %, ${detail}${left}\n`);
+      const share = fraction === undefined ? '' : `${Math.floor(fraction * 100)} %, `;
+      this.#io.err(`${this.#label}: ${share}${detail}\n`);
     }
   }
 
@@ -70,9 +80,9 @@ export class ProgressDisplay {
     return this.#io.nowMs() - this.#startMs;
   }
 
-  #startBar(): cliProgress.SingleBar {
+  #startBar(hasSize: boolean): cliProgress.SingleBar {
     const bar = new cliProgress.SingleBar({
-      format: `${this.#label} {bar} {percentage} % | {detail}{left}`,
+      format: `${this.#label}${hasSize ? ' {bar} {percentage} %' : ''} | {detail}`,
       barsize: Math.max(10, Math.min(30, this.#io.errColumns - 60)),
       barCompleteChar: '█',
       barIncompleteChar: '░',
@@ -82,7 +92,7 @@ export class ProgressDisplay {
       linewrap: false,
       stream: process.stderr,
     });
-    bar.start(STEPS, 0, { detail: '', left: '' });
+    bar.start(STEPS, 0, { detail: '' });
     return bar;
   }
 }

@@ -2,17 +2,15 @@
 
 import { basename } from 'node:path';
 import { groupBy } from '../../engine/core/index.ts';
-import { isDirectory, sizeOfFile, UserError } from '../host/index.ts';
+import { isDirectory, UserError } from '../host/index.ts';
 import { type Diagnostic, type ImportInput, listed } from '../import/index.ts';
-import {
-  DEPLOYS,
-  isInside,
-  RELEASES,
-  type RenderToolOptions,
-  readDeployment,
-} from '../repository/index.ts';
+import type { RepositoryDeployment } from '../repository/index.ts';
+import { DEPLOYS, isInside, RELEASES, type RenderToolOptions } from '../repository/index.ts';
 import { type CaptureGap, COMPONENTS, printable } from '../scenario/index.ts';
+import type { Io } from './io.ts';
 import { headOf } from './listed-files.ts';
+import { jobOptions } from './rendering/jobs.ts';
+import { render } from './rendering/render.ts';
 
 export interface RenderedFlags extends RenderToolOptions {
   readonly exclude?: readonly string[];
@@ -27,30 +25,29 @@ export interface RenderedInputs {
   readonly gaps: readonly CaptureGap[];
 }
 
-/** A larger file is the dump of a cluster, which is streamed. */
-const RENDERED_BYTES_MAX = 32 * 2 ** 20;
-
 function needsRendering(path: string): boolean {
   if (/^(kustomization\.ya?ml|Chart\.yaml)$/.test(basename(path))) return true;
   const head = /\.ya?ml$/.test(path) ? headOf(path) : '';
   return (DEPLOYS.test(head) || RELEASES.test(head)) && !/^ +resourceVersion:/m.test(head);
 }
 
-export function renderedInputs(
+export async function renderedInputs(
   given: readonly string[],
   paths: readonly string[],
   flags: RenderedFlags,
-): RenderedInputs {
+  io: Io,
+): Promise<RenderedInputs> {
   const { onlyCluster, exclude = [] } = flags;
   const isSelected = onlyCluster !== undefined || exclude.length > 0;
-  const isForeign = (name: string): boolean => sizeOfFile(name) > RENDERED_BYTES_MAX;
-  const all = given
-    .filter(
-      (name) =>
-        isDirectory(name) &&
-        paths.some((path) => isInside(name, path) && (isSelected || needsRendering(path))),
-    )
-    .map((name) => readDeployment(name, onlyCluster, { ...flags, isForeign }));
+  const directories = given.filter(
+    (name) =>
+      isDirectory(name) &&
+      paths.some((path) => isInside(name, path) && (isSelected || needsRendering(path))),
+  );
+  const options = jobOptions(flags);
+  const all: RepositoryDeployment[] = [];
+  for (const directory of directories)
+    all.push(await render({ kind: 'deployment', options, directory, cluster: onlyCluster }, io));
   const names = all.flatMap((one) => one.names);
   if (onlyCluster !== undefined && !names.includes(onlyCluster)) {
     const message = printable(`--only-cluster: the input has no cluster '${onlyCluster}'`);

@@ -21,6 +21,7 @@ import { EXIT } from '../exit-codes.ts';
 import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
 import { isBenchmarkSide, onCluster } from '../gate/benchmark-sides.ts';
 import { judgeClusters, type SelectionFlags } from '../gate/clusters.ts';
+import { removeEarlierVerdicts } from '../gate/earlier-verdicts.ts';
 import { ErrorLog } from '../gate/error-log.ts';
 import type { RepositoryFlags } from '../gate/manifests.ts';
 import { type ClusterFlags, plainScenario, proposalOfScenario } from '../gate/proposal.ts';
@@ -166,8 +167,8 @@ async function judged(
       uncompared: `${base}, so nothing was compared`,
     };
   }
-  const ofScenario = (): Promise<JudgedProposal> => {
-    const { proposal, sources } = proposalOfScenario(head, base ?? head, options, io);
+  const ofScenario = async (): Promise<JudgedProposal> => {
+    const { proposal, sources } = await proposalOfScenario(head, base ?? head, options, io);
     simulation.sources = sources;
     return judgeProposal(proposal, simulation, options);
   };
@@ -197,6 +198,7 @@ async function gateCommand(
   const { io } = log;
   const simulation = new GateSimulation(given, io);
   try {
+    removeEarlierVerdicts(given, [...paths, ...given.baseline, ...given.over]);
     const tolerances = given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES);
     const options = { ...given, tolerances };
     const report = await judged(paths, options, simulation, io);

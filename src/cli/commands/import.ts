@@ -39,6 +39,7 @@ import { withRendering } from '../render-options.ts';
 import { type RenderedFlags, renderedInputs } from '../rendered-inputs.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
+import { Interrupted } from '../workbench/study.ts';
 
 export interface ImportCommandOptions extends TakesBenchmarks, SourceOptions, RenderedFlags {
   readonly set?: readonly string[];
@@ -146,7 +147,7 @@ async function readInputs(
     io,
   );
   const metrics = captures.flatMap((capture) => capture.metrics);
-  const rendered = renderedInputs(files, paths, options);
+  const rendered = await renderedInputs(files, paths, options, io);
   printNotes(rendered.notes, io);
   function* inputs(): Generator<ImportInput> {
     for (const page of captures.flatMap(({ pages }) => pages)) {
@@ -183,7 +184,11 @@ export async function importCommand(
   if (options.set?.length) options.benchmarks?.refuseFlags(files[0] ?? 'the cluster', ['--set']);
   const name = options.name ?? (basename(out).replace(/\.ya?ml$|^-$/, '') || 'imported');
   if (options.save !== undefined) checkSavable(options.save);
-  const { dump, metrics, captures } = await readInputs(files, name, options, io);
+  const inputs = await readInputs(files, name, options, io).catch((error) => {
+    if (!(error instanceof Interrupted)) throw error;
+  });
+  if (inputs === undefined) return EXIT.interrupted;
+  const { dump, metrics, captures } = inputs;
   const refuse = (): number => {
     io.err(`wavetank: ${options.save === undefined ? 'nothing' : 'no scenario'} was written\n`);
     return EXIT.invalidScenario;

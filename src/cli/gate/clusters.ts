@@ -1,27 +1,45 @@
 /** Judges each cluster that a change of manifests reaches. */
+
 import { existsSync } from 'node:fs';
 import { groupBy } from '../../../engine/core/index.ts';
 import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/index.ts';
-import { listed } from '../../import/index.ts';
-import type { ClusterChange, RepositoryChange } from '../../repository/index.ts';
+import { at, listed, textOf } from '../../import/index.ts';
+import type { ClusterChange, GivenVersion, RepositoryChange } from '../../repository/index.ts';
 import type { Io } from '../io.ts';
 import { accounted, type JudgedCluster } from './account.ts';
 import { changeOf, type RepositoryFlags, sideError } from './manifests.ts';
-import { type ClusterFlags, layersOf, proposalOfCluster } from './proposal.ts';
-import type { ManifestSide, Side } from './sides.ts';
-import type { GateSimulation } from './simulation.ts';
+import { type ClusterFlags, layersOf, plainScenario, proposalOfCluster } from './proposal.ts';
+import type { ManifestSide, ScenarioSide, Side } from './sides.ts';
+import type { GateSimulation, SimulationFlags } from './simulation.ts';
 
 export interface SelectionFlags {
   readonly cluster: readonly string[];
   readonly skipCluster: readonly string[];
 }
 
-type Flags = SelectionFlags & RepositoryFlags & ClusterFlags & ChangeOptions;
+type Flags = SelectionFlags & RepositoryFlags & ClusterFlags & ChangeOptions & SimulationFlags;
 
 /** CLUSTER=FILE, unless a file has that whole name. */
 function layerOf(text: string): { cluster?: string; file: string } {
   const [, cluster, file = text] = (!existsSync(text) && /^([^=]+)=(.+)$/.exec(text)) || [];
   return { cluster, file };
+}
+
+/** The Kubernetes versions of --over and -s, which charts can ask for. */
+function givenVersions(
+  files: readonly ScenarioSide[],
+  { over, set }: Flags,
+  io: Io,
+): GivenVersion[] {
+  const ofLayers = over.map((text, i) => ({
+    version: textOf(at(plainScenario(files[i], io), 'kubernetes', 'version')),
+    cluster: layerOf(text).cluster,
+  }));
+  const overrides = set.map((text) => ({
+    version: /^kubernetes\.version=["']?(.+)/.exec(text)?.[1] ?? '',
+    isOverride: true,
+  }));
+  return [...ofLayers, ...overrides].filter(({ version }) => version !== '');
 }
 
 /** A mistyped name would judge nothing, or judge on assumed nodes. */
@@ -47,10 +65,16 @@ export async function judgeClusters(
   const over = layers.map(({ file }) => file);
   const files = layersOf({ ...flags, over }, io);
   const wanted = [...flags.cluster, ...layers.flatMap(({ cluster }) => cluster ?? [])];
-  const change = changeOf(
+  const change = await changeOf(
     head,
     base,
-    { ...flags, over, names: wanted, skipped: flags.skipCluster },
+    {
+      ...flags,
+      over,
+      names: wanted,
+      skipped: flags.skipCluster,
+      kubeVersions: givenVersions(files, flags, io),
+    },
     io,
   );
   checkNames(wanted, change);

@@ -1,17 +1,16 @@
 /** Reads the manifests of both sides as they are deployed. */
-import { resolve } from 'node:path';
+
 import { UserError } from '../../host/index.ts';
 import {
-  isInside,
   type RenderToolOptions,
   type RepositoryChange,
-  type RepositoryReadOptions,
-  readChange,
   repositoryOn,
 } from '../../repository/index.ts';
 import { printable } from '../../scenario/index.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
+import { type ChangeJob, type JobOptions, jobOptions } from '../rendering/jobs.ts';
+import { render } from '../rendering/render.ts';
 import { InvalidScenario } from '../workbench/study.ts';
 import { type ReportFlags, reportFiles } from './reports.ts';
 import type { ManifestSide, Side } from './sides.ts';
@@ -32,30 +31,24 @@ export function sideError(message: string, path: string, hint: string): UserErro
 }
 
 /** Without manifests as the baseline, everything in `head` is added. */
-export function changeOf(
+export async function changeOf(
   head: ManifestSide,
   base: Side | undefined,
-  flags: RepositoryFlags & RepositoryReadOptions,
+  flags: RepositoryFlags & JobOptions,
   io: Io,
-): RepositoryChange {
+): Promise<RepositoryChange> {
   const earlier = base?.kind === 'manifests' ? base : undefined;
   const repository = earlier?.repository ?? repositoryOn(head.paths, earlier?.paths ?? []);
-  const { chartCache, fetchCharts, out, over, stepSummary = '' } = flags;
-  // An edit of a committed layer applies to both sides, so it is reported as not judged.
-  const layers = over.filter(
-    (path) =>
-      ![...repository.base.files.values()].some(({ name }) => resolve(name) === resolve(path)),
-  );
-  const own = new Set(
-    [...reportFiles(flags).map(([path]) => path), ...layers, stepSummary].map((path) =>
-      resolve(path),
-    ),
-  );
-  const isForeign = (name: string): boolean =>
-    own.has(resolve(name)) ||
-    (!!out && isInside(out, name) && /\.(xml|md|csv|log)$/.test(name)) ||
-    (!!fetchCharts && !!chartCache && isInside(chartCache, name));
-  const change = readChange(repository, { ...flags, isForeign });
+  const job: ChangeJob = {
+    kind: 'change',
+    options: jobOptions(flags),
+    head: head.paths,
+    base: earlier?.ref ?? earlier?.paths ?? [],
+    reports: [...reportFiles(flags).map(([path]) => path), flags.stepSummary ?? ''],
+    out: flags.out,
+    over: flags.over,
+  };
+  const change = await render(job, io, repository);
   if (change.errors.length > 0) {
     printNotes(change.errors, io);
     io.err(`wavetank: cannot read ${printable(head.name)}, so nothing was judged\n`);

@@ -83,13 +83,13 @@ export function proposalOfCluster(
   return { proposal: manifestProposal(before, after, choice), sources };
 }
 
-function scenarioOfManifests(
+async function scenarioOfManifests(
   side: ManifestSide,
   below: readonly ScenarioSide[],
   flags: ClusterFlags & RepositoryFlags,
   io: Io,
-): JsonMap {
-  const { clusters } = changeOf(side, undefined, flags, io);
+): Promise<JsonMap> {
+  const { clusters } = await changeOf(side, undefined, flags, io);
   const objects = manifestsOf(clusters.flatMap(({ after }) => after.objects));
   const remarks = clusters.flatMap(({ remarks }) => remarks);
   printNotes(
@@ -106,12 +106,12 @@ function scenarioOfManifests(
 }
 
 /** For a scenario or stored results as the change. */
-export function proposalOfScenario(
+export async function proposalOfScenario(
   head: Side,
   base: Side,
   flags: ClusterFlags & RepositoryFlags,
   io: Io,
-): Proposed {
+): Promise<Proposed> {
   const below = layersOf(flags, io);
   const stored = base.kind === 'manifests' ? [] : [asScenario(base)];
   if ((flags.nodes ?? flags.profile) !== undefined) {
@@ -126,7 +126,7 @@ export function proposalOfScenario(
   const proposed = asScenario(head);
   const baseline =
     base.kind === 'manifests'
-      ? scenarioOfManifests(base, below, flags, io)
+      ? await scenarioOfManifests(base, below, flags, io)
       : clusterOf([...stored, ...below], flags, io);
   const scenario = clusterOf([proposed, ...below], flags, io);
   return {

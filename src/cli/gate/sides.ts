@@ -32,7 +32,8 @@ export interface ManifestSide {
   readonly kind: 'manifests';
   readonly name: string;
   readonly paths: readonly GivenPath[];
-  /** For a baseline from git: both sides. */
+  /** For a baseline from git: its ref, and both sides. */
+  readonly ref?: string;
   readonly repository?: Repository;
 }
 
@@ -146,5 +147,5 @@ export function readSideAt(ref: string, head: Side): Side {
   const repository = repositoryAt(ref, head.paths);
   const earlier = names.filter((_, i) => repository.base.has(repository.scopes[i]));
   const name = `${names.join(', ')} at ${ref}`;
-  return { kind: 'manifests', name, paths: earlier.map((one) => ({ name: one })), repository };
+  return { kind: 'manifests', name, paths: earlier.map((one) => ({ name: one })), ref, repository };
 }
