@@ -17,8 +17,10 @@ export interface BenchmarkScenario {
   readonly config: string;
   /** The text of every file that was read, by path. */
   readonly files: Readonly<Record<string, string>>;
-  /** The user's variables that the templates need, with filler in place of credentials. */
+  /** The user's variables that the templates use. Like the files, they can hold credentials. */
   readonly given: TemplateValues;
+  /** It comes from results, whose filler can change its objects. */
+  readonly lacksValues?: true;
   /** With those that the tool adds. */
   readonly variables: TemplateValues;
   /** Templates that only define others. */

@@ -43,6 +43,12 @@ export function flagsOf(
   });
 }
 
+/** `NAME=` or `...variables.NAME=`, and then anything but a small number. */
+const VARIABLE = /((?:^|^-s|^--set=|@|\.variables\.)\w+=)(?![\d.,]{1,5}[a-z]{0,2}$).+/s;
+
+/** After a crash, nothing tells which of a benchmark's variables are credentials. */
+const withoutVariables = (word: string): string => word.replace(VARIABLE, '$1VALUE');
+
 function reportUserError(error: UserError, io: Io): ExitCode {
   const { red, bold } = io.errColors;
   io.err(`${red(bold(error.code))} ${error.message}\n`);
@@ -64,7 +70,7 @@ function reportRunFailure(error: RunFailure, argv: readonly string[], io: Io): E
   io.err(`  seed            ${data.seed}\n`);
   io.err(`  simulated time  ${data.simulatedNs / NS_PER_S} s (${data.simulatedNs} ns)\n`);
   io.err(`  events          ${data.eventCount}\n`);
-  io.err(`  repeat          ${quoteCommand(argv)}\n`);
+  io.err(`  repeat          ${quoteCommand(argv.map(withoutVariables))}\n`);
   io.err('This is a bug in wavetank. Please report it with the lines above and the scenario.\n');
   // This is a bug in wavetank, so include the stack trace for the bug report.
   if (data.stack !== '') io.err(`${io.errColors.dim(data.stack)}\n`);
@@ -77,6 +83,6 @@ export function reportError(error: unknown, argv: readonly string[], io: Io): Ex
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   io.err(`${io.errColors.red(io.errColors.bold('internal error:'))} ${stack}\n`);
   io.err(`  version  ${VERSION}, node ${process.version}\n`);
-  io.err(`  repeat   ${quoteCommand(argv)}\n`);
+  io.err(`  repeat   ${quoteCommand(argv.map(withoutVariables))}\n`);
   return EXIT.bug;
 }

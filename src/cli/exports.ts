@@ -3,6 +3,7 @@
 import { assert } from '../../engine/core/index.ts';
 import { sortRuns } from '../analyze/index.ts';
 import { type OutputFile, UserError } from '../host/index.ts';
+import { printConfig } from '../import/index.ts';
 import {
   type Answer,
   answerPage,
@@ -18,7 +19,6 @@ import {
   svgFile,
 } from '../output/index.ts';
 import { knownConstants, type RunResult } from '../run/index.ts';
-import { printConfig } from '../scenario/index.ts';
 import { type ResultSet, summarizeSet } from '../study/index.ts';
 import { checkExports, loadParquet, loadPng, placeOf } from './check-exports.ts';
 import {

@@ -9,13 +9,10 @@ import type { Printer, Reply } from './reply.ts';
 
 /** `onReply` gets the command's result as data, before it is printed. */
 export async function main(
-  words: readonly string[],
+  argv: readonly string[],
   given: Streams,
   onReply?: (reply: Reply) => void,
 ): Promise<number> {
-  const argv = words.some((word) => word.includes('='))
-    ? (await import('./benchmark/arguments.ts')).withoutCredentialArguments(words)
-    : words;
   const io = hidingPasswords(given, argv);
   let printer: Printer | undefined;
   const early: CommandIo['early'] = (start) => printer?.early(start);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
 import type { Summary } from '../analyze/index.ts';
 import type { OutputFile } from '../host/index.ts';
+import { printConfigs } from '../import/index.ts';
 import {
   benchmarkFiles,
   type CsvFile,
@@ -15,7 +16,6 @@ import {
   sequenceDiagram,
 } from '../output/index.ts';
 import { knownConstants } from '../run/index.ts';
-import { printConfig } from '../scenario/index.ts';
 import type { Executed } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Loaded } from './load.ts';
@@ -35,7 +35,10 @@ export function defaultFolder(name: string): string {
 /** Every scenario with all defaults filled in, as YAML documents. */
 export function printedConfig(loaded: Written): string {
   const constants = knownConstants();
-  return loaded.points.map(({ scenario }) => printConfig(scenario, { constants })).join('---\n');
+  return printConfigs(
+    loaded.points.map(({ scenario }) => scenario),
+    { constants },
+  ).join('---\n');
 }
 
 /** Returns a run's output files: the selected CSV files, the sequence diagram and manifest.json. */

@@ -379,6 +379,7 @@ export {
   calibrate,
   calibrationText,
   namedProfiles,
+  printConfig,
   profilesByName,
   profileYaml,
 } from '../import/index.ts';
@@ -544,7 +545,6 @@ export {
   type Problem,
   type Profiles,
   parseDiskProfile,
-  printConfig,
   problemCodes,
   renderProblem,
   type Scenario,

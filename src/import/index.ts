@@ -84,6 +84,9 @@ export {
   type Use,
   withoutTarget,
 } from './prometheus/index.ts';
+export { printConfig, printConfigs } from './redaction/print.ts';
+export { Redaction } from './redaction/redaction.ts';
+export { isSimpleWord, wordsOf } from './redaction/words.ts';
 export {
   linesOfChunks,
   nodeGroupsOf,

@@ -233,8 +233,10 @@ export {
   nameRefusals,
   refusalText,
 } from './api-rules/refusals.ts';
-export { withoutCredentialSetting } from './benchmark/credentials.ts';
+export { type BenchmarkInputs, readAgain } from './benchmark/read.ts';
+export { NO_VARIABLES, variablesKey } from './benchmark/redacted.ts';
 export { isShortName, setsVariable } from './benchmark/short-names.ts';
+export type { BenchmarkReading } from './benchmark/used-variables.ts';
 export { canonicalContents, canonicalScenario } from './canonical.ts';
 export type { KnownConstants } from './checker.ts';
 export { SERIES_ROWS_USUAL } from './checks.ts';
@@ -285,7 +287,7 @@ export { type Sleep, sleepOf } from './kubernetes/sleep.ts';
 export { nearestName } from './nearest.ts';
 export { asRun, isOpenEnded, nominalHorizonNs } from './open-ended.ts';
 export { OPERATION_POOLS, OPERATIONS, type Operation } from './operations.ts';
-export { printConfig } from './print-config.ts';
+export { type PrintOptions, printConfig } from './print-config.ts';
 export { distributionNode } from './print-distribution.ts';
 export { printYaml, type YamlValue } from './print-yaml.ts';
 export { type Problem, renderProblem } from './problem.ts';

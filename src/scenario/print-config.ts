@@ -37,6 +37,7 @@ export interface PrintOptions {
   readonly constants?: KnownConstants;
 }
 
+/** It prints a benchmark's credentials. For output, use the `printConfig` of src/import. */
 export function printConfig(scenario: Scenario, options: PrintOptions = {}): string {
   const comments: Record<string, string> = {};
   for (const [name, field] of Object.entries(baseFields)) comments[name] = field.description;

@@ -5,6 +5,8 @@ export interface Token {
   readonly kind: 'text' | 'open' | 'close' | 'eof' | (typeof PATTERNS)[number][0];
   readonly text: string;
   readonly line: number;
+  /** Where it starts in the template. */
+  readonly offset: number;
   /** Whether space precedes it: `.a.b` is a chain, and `.a .b` is two operands. */
   readonly spaced: boolean;
 }
@@ -57,7 +59,13 @@ export class Lexer {
 
   private emit(kind: Token['kind'], end: number): void {
     const { text, at, line } = this;
-    this.tokens.push({ kind, text: text.slice(at, end), line, spaced: isSpace(text[at - 1]) });
+    this.tokens.push({
+      kind,
+      text: text.slice(at, end),
+      line,
+      offset: at,
+      spaced: isSpace(text[at - 1]),
+    });
     this.moveTo(end);
   }
 
@@ -93,7 +101,7 @@ export class Lexer {
         throw new TemplateError(this.file, line, detail);
       }
     }
-    this.tokens.push({ kind: 'close', text: '}}', line, spaced: true });
+    this.tokens.push({ kind: 'close', text: '}}', line, offset: this.at, spaced: true });
   }
 
   private takeToken(): boolean {

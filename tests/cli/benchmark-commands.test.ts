@@ -170,7 +170,6 @@ test('no password reaches a file or a message', async () => {
       ...out('compare'),
     ),
     await printed(0, 'gate', SECRETS, ...flags, ...out('gate')),
-    await printed(0, 'import', SECRETS, ...flags, ...out('imported.yaml')),
     await printed(104, 'run', SECRETS, ...flags, ...set, '-s', 'etcd.members=x'),
     await printed(2, 'run', SECRETS, ...OVER, '--user-data', write('bad.yml', 'A: *hunter2r')),
   ];
@@ -182,10 +181,24 @@ test('no password reaches a file or a message', async () => {
       );
   }
   assert.equal(texts.join().match(/hunter2.|aHVudGVy/g), null);
-  assert.match(read('leaks/imported.yaml'), /name: kept, other: x{8} /);
 });
 
-test('a job for a worker has no password or unused variable, and gives the same run', () => {
+test('an import warns of the files that it embeds, and hides variables and included files', async () => {
+  const { out, err } = await call([
+    'import',
+    SECRETS,
+    ...OVER,
+    '--user-data',
+    USER_DATA,
+    '--out',
+    '-',
+  ]);
+  assert.match(err, /warning: config\.yml, secret\.yml/);
+  assert.match(out, /name: kept/);
+  assert.doesNotMatch(out, /hunter2[gk-o]/);
+});
+
+test('a job for a worker has no unused variable, and gives the same run', () => {
   const benchmarks = new Benchmarks(
     { nodes: 2, userData: USER_DATA },
     { HOME: '/hunter2s', DB_PASSWORD: 'hunter2t' },
@@ -201,7 +214,7 @@ test('a job for a worker has no password or unused variable, and gives the same 
   const [plan] = planRuns([scenario]);
   const key = contentKey(scenario, plan.seed);
   const batch = packBatch('sweep', [{ key, plan }]);
-  assert.doesNotMatch(JSON.stringify([batch, scenario]), /hunter2/);
+  assert.doesNotMatch(JSON.stringify([batch, scenario]), /hunter2[ms]/);
   assert.equal(contentKey(unpackBatch(batch).runs[0].plan.scenario, plan.seed), key);
 });
 

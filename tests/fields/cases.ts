@@ -49,6 +49,7 @@ export const WITHOUT_EFFECT: Table = {
   'workload.connections': NOTED,
   'kubernetes.nodeGroups.runtime.kind': NOTED,
   'kubernetes.kubeAPIServer.readinessProbe.failureThreshold': NOTED,
+  'kubernetes.load.benchmark.redactedFor': VERDICT,
   'kubernetes.load.benchmark.allowMissing': 'decides whether a file is valid',
   'kubernetes.load.benchmark.allowSkipped': VERDICT,
   slos: VERDICT,

@@ -171,7 +171,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'src/import': {
     what: 'measurements, dumps and traces to profiles and scenarios',
-    code: ['engine/core', 'engine/dist', 'src/scenario', 'spec/objects'],
+    code: ['engine/core', 'engine/dist', 'src/scenario', 'src/template', 'spec/objects'],
   },
   'src/run': {
     what: 'builds the cluster of a scenario and drives it',

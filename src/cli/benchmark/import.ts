@@ -1,11 +1,13 @@
 /** `wavetank import` for a benchmark: one scenario that needs no other file and no environment. */
 import { readTextFile, sizeOfFile, UserError } from '../../host/index.ts';
+import { type Diagnostic, keyOf, Redaction } from '../../import/index.ts';
 import { counted, span } from '../../output/index.ts';
-import { benchmarkOf, setsVariable, toolOf } from '../../scenario/index.ts';
+import { benchmarkOf, setsVariable, type TemplateValues, toolOf } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
+import { printNotes } from '../notes.ts';
 import { writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { printedConfig } from '../results.ts';
@@ -39,6 +41,23 @@ export function isBenchmarkImport(
   }
 }
 
+function warningsOf({ keptFiles, inputs }: Redaction, given: TemplateValues): Diagnostic[] {
+  if (keptFiles.length === 0) return [];
+  const embedded: Diagnostic = {
+    level: 'warning',
+    file: keptFiles.join(', '),
+    message: 'embedded as written, with any password, because other variables can use any part',
+    hint: 'Check the files and variables in the scenario for credentials before you share it.',
+  };
+  const filled = Object.keys(given).filter(
+    (name) => keyOf(given[name]) !== keyOf(inputs.variables[name]),
+  );
+  if (filled.length === 0) return [embedded];
+  const message = `filler replaces words of ${filled.join(', ')}, which this run does not read`;
+  const hint = 'If you change other variables, set these again.';
+  return [embedded, { level: 'warning', file: '', message, hint }];
+}
+
 export function importBenchmark(
   files: readonly string[],
   {
@@ -64,7 +83,11 @@ export function importBenchmark(
   // Only the long form includes the disk profiles and samples that the cluster references.
   // It also has the fields that -s has changed.
   const isLong = Object.keys(loaded.files).length > 0 || !given.every(setsVariable);
-  const text = isLong ? printedConfig(loaded) : storedText(loaded);
+  const source = isLong ? { ...loaded, text: printedConfig(loaded), composed: undefined } : loaded;
+  const scenarios = loaded.points.map(({ scenario }) => scenario);
+  const redaction = new Redaction(scenarios, { staysRunnable: true });
+  const text = storedText(source, redaction);
+  printNotes(warningsOf(redaction, benchmarkOf(scenarios[0])!.given), io);
   if (out === '-') return { raw: text };
   writeWithBackup(out, text, io);
   const { plan, files: read, given: variables } = benchmarkOf(loaded.points[0].scenario)!;

@@ -1,6 +1,7 @@
 /** `wavetank compare`: measures a change's effect, paired by seed, and checks it against gates. */
 
 import type { Command } from 'commander';
+import type { ScenarioPoint } from '../../analyze/index.ts';
 import {
   clusterSize,
   exitStatusOf,
@@ -24,6 +25,7 @@ import {
   WarmUps,
 } from '../../study/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
+import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
@@ -46,7 +48,13 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { allOf, readSetting, resultsOf, simulatePoints } from '../workbench/result-set.ts';
+import {
+  allOf,
+  readSetting,
+  resultsOf,
+  simulatePoints,
+  splitOverrides,
+} from '../workbench/result-set.ts';
 import { Interrupted, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {
@@ -132,13 +140,21 @@ async function compareCommand(
       hint: 'Set a field of one scenario with FILE@path=value.',
     });
   }
+  const sides = names.map(splitOverrides);
+  const points = settings.flatMap((one): readonly ScenarioPoint[] => one.points);
+  const shown = new ShownSettings(
+    points,
+    options.set,
+    sides.flatMap(({ set }) => set),
+  );
+  const labels = sides.map(({ file, set }) => [file, ...shown.of(set)].join('@'));
   return studyIn(options, io, async (study) => {
     const sets: ResultSet[] = [];
     for (const [i, setting] of settings.entries()) {
       const set =
         'modelRevision' in setting
           ? setting
-          : await resultsOf(names[i], setting, { ...options, ...study }, study.signal, io);
+          : await resultsOf(labels[i], setting, { ...options, ...study }, study.signal, io);
       if (set === null) throw new Interrupted();
       sets.push(set);
     }
@@ -159,7 +175,7 @@ async function compareCommand(
     for (const other of others) {
       compared.push(await compareSets(first, other, { gates, uncertainty, rerun }, study));
     }
-    return tell(names, sets, compared, options, io);
+    return tell(labels, sets, compared, { ...options, set: shown.of(options.set) }, io);
   });
 }
 

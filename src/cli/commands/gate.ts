@@ -16,6 +16,7 @@ import { UserError } from '../../host/index.ts';
 import { PROFILES } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
+import { shownOptions } from '../benchmark/shown-settings.ts';
 import { flagsOf, quoteCommand, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
@@ -176,7 +177,11 @@ async function judged(
     ? judgeClusters(head, base, options, simulation, io)
     : ofScenario());
   if (standard)
-    await simulation.write([standard.after], [standard.before], repeatOf(paths, options));
+    await simulation.write(
+      [standard.after],
+      [standard.before],
+      repeatOf(paths, shownOptions(options, [standard.after])),
+    );
   const isRefused =
     options.strict && report.proposal?.unjudged.length && gateStatus(report) === EXIT.good;
   const uncompared = isRefused

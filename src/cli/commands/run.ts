@@ -16,6 +16,7 @@ import {
 import { MODEL_REVISION, type QueueName, type RunResult, VERSION } from '../../run/index.ts';
 import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
+import { shownOptions } from '../benchmark/shown-settings.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
 import { quoteCommand } from '../errors.ts';
 import { execute } from '../execute.ts';
@@ -230,7 +231,7 @@ async function runCommand(
         'samples.',
     });
   }
-  const command = repeatCommand(file, options);
+  const command = repeatCommand(file, shownOptions(options, loaded.points));
   return runLoaded(loaded, command, options, io);
 }
 

@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { killable } from '../../host/index.ts';
 import { span } from '../../output/index.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
+import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';
 import { claimResults } from '../earlier-results.ts';
 import { type Executed, execute } from '../execute.ts';
@@ -59,6 +60,7 @@ const MANY_RUNS = 200;
 interface Job {
   readonly file: string;
   readonly loaded: Loaded;
+  readonly shown: ShownSettings;
   readonly folder: string;
   readonly options: SweepCommandOptions;
   readonly signal: AbortSignal;
@@ -79,7 +81,7 @@ function tellReused(reused: number, runs: number, io: Io): void {
 }
 
 async function simulate(
-  { file, loaded, folder, options, signal }: Job,
+  { file, loaded, shown, folder, options, signal }: Job,
   io: CommandIo,
 ): Promise<CommandOutcome> {
   const store = new DirectoryStore(folder);
@@ -100,7 +102,11 @@ async function simulate(
     io.err(more.text);
   }
   tellReused(ran.reused, plans.length, io);
-  const command = sweepCommandLine(file, options, untilArguments(options));
+  const command = sweepCommandLine(
+    file,
+    { ...options, set: shown.of(options.set) },
+    untilArguments(options),
+  );
   const given = { loaded: { ...loaded, points }, folder, store, command, interrupted };
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
@@ -119,14 +125,14 @@ async function simulate(
 }
 
 async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOutcome> {
-  const { file, loaded, folder, options, signal } = job;
+  const { file, loaded, shown, folder, options, signal } = job;
   const all = plansOf(loaded);
   const keys = keysOf(all);
   const dealt = assignShards(keys, shard.count);
   const plans = all.filter((_, i) => dealt.get(keys[i]) === shard.index);
   const { set, seeds, seed, antithetic, sample, quick, jobs, executor } = options;
-  const source = { text: storedText(loaded), files: loaded.files };
-  const plan = { set, seeds, seed, antithetic, sample, quick };
+  const source = { text: storedText(loaded, shown.redaction), files: loaded.files };
+  const plan = { set: shown.of(set), seeds, seed, antithetic, sample, quick };
   writeShardFile(folder, { shard, runs: runsHash(keys), file, plan, source });
   const label = `${loaded.name} ${shard.index}/${shard.count}`;
   const store = new DirectoryStore(folder);
@@ -147,15 +153,17 @@ async function sweepCommand(
   io: CommandIo,
 ): Promise<CommandOutcome> {
   checkFileNames(options.files ?? []);
-  const loaded = loadSweep(file, options, io);
-  if (loaded === null) return EXIT.invalidScenario;
+  const read = loadSweep(file, options, io);
+  if (read === null) return EXIT.invalidScenario;
+  const shown = new ShownSettings(read.points, options.set);
+  const loaded = { ...read, points: shown.points };
   const { shard } = options;
   const part = shard === undefined ? '' : `-${shard.index}-of-${shard.count}`;
   const folder = options.out ?? defaultFolder(`${loaded.name}-sweep${part}`);
   const unlock = await claimResults(folder, 'sweep', options);
   const interrupts = io.interrupts(() => undefined);
   try {
-    const job = { file, loaded, folder, options, signal: interrupts.signal };
+    const job = { file, loaded, shown, folder, options, signal: interrupts.signal };
     return await (shard === undefined ? simulate(job, io) : simulateShard(job, shard, io));
   } finally {
     interrupts.dispose();

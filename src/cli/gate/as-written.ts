@@ -2,7 +2,7 @@
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
 import { type CheckReport, checkResults, type GateOptions } from '../../gate/index.ts';
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';
-import { expandExperiment, type ThresholdScenario } from '../../scenario/index.ts';
+import { benchmarkOf, expandExperiment, type ThresholdScenario } from '../../scenario/index.ts';
 import { type ResultSet, summarizeSet } from '../../study/index.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { Benchmarks } from '../benchmark/scenario.ts';
@@ -72,6 +72,8 @@ async function comparable(
     return 'the baseline is not comparable';
   }
   const scenarios = baseline.points.map((point) => point.scenario);
+  if (scenarios.some((one) => benchmarkOf(one)?.lacksValues))
+    return "the baseline's results do not store a value that its benchmark needs";
   const antithetic = baseline.points.some(({ runs }) =>
     runs.some(({ seed }) => isAntitheticSeed(seed)),
   );

@@ -69,6 +69,17 @@ function attempt<T>(prefix: string, act: () => T): T | { readonly error: string 
 const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
+export function templateFilesOf(benchmark: BenchmarkScenario): TemplateFiles {
+  const { plan, config, files, variables } = benchmark;
+  const reader: FileReader = (path) =>
+    Object.hasOwn(files, path)
+      ? { text: files[path] }
+      : { error: `${path} is not loaded, because the first iteration does not read it` };
+  const templates = new TemplateFiles(plan.tool, config, reader, variables);
+  templates.libraries = benchmark.libraries;
+  return templates;
+}
+
 export class BenchmarkManifests implements ManifestSource {
   readonly #files: TemplateFiles;
   readonly #sets: ObjectSets;
@@ -81,14 +92,11 @@ export class BenchmarkManifests implements ManifestSource {
   readonly #partial = new WeakSet<JsonMap>();
   #cached = 0;
 
-  constructor(benchmark: BenchmarkScenario, { objects, nodeGroups }: KubernetesScenario) {
-    const { plan, config, files, variables } = benchmark;
-    const reader: FileReader = (path) =>
-      Object.hasOwn(files, path)
-        ? { text: files[path] }
-        : { error: `${path} is not loaded, because the first iteration does not read it` };
-    this.#files = new TemplateFiles(plan.tool, config, reader, variables);
-    this.#files.libraries = benchmark.libraries;
+  constructor(
+    benchmark: BenchmarkScenario,
+    { objects, nodeGroups }: Pick<KubernetesScenario, 'objects' | 'nodeGroups'>,
+  ) {
+    this.#files = templateFilesOf(benchmark);
     this.#clusterKinds = benchmark.clusterKinds;
     const labels =
       benchmark.assumesNodeLabels &&

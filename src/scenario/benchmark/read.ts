@@ -4,21 +4,23 @@ import type {
   BenchmarkPlan,
   BenchmarkScenario,
   BenchmarkTool,
+  Scenario,
   TemplateUse,
   TemplateValues,
 } from '../../../spec/scenario/index.ts';
 import type { FileReader } from '../distribution.ts';
 import type { BenchmarkValue } from '../fields/kubernetes-benchmark.ts';
-import { plainYaml } from '../saved-text.ts';
+import { CONTROL, plainYaml } from '../saved-text.ts';
 import { loaderPlanOf } from './clusterloader.ts';
-import { withoutCredentials, withoutCredentialValues } from './credentials.ts';
 import { burnerPlanOf } from './kube-burner.ts';
 import { withOcpFlags } from './kube-burner-ocp.ts';
-import { type Inputs, type Reading, withNeededInputs } from './needed-inputs.ts';
+import { withRedactionCheck } from './redacted.ts';
 import { BenchmarkError } from './settings.ts';
 import { Survey } from './survey.ts';
-import { TemplateFiles } from './template-files.ts';
+import { type RenderedFile, TemplateFiles } from './template-files.ts';
+import { benchmarkOf } from './thresholds.ts';
 import { toolOf } from './tools.ts';
+import { type BenchmarkReading, withUsedVariables } from './used-variables.ts';
 
 export interface BenchmarkContext {
   /** Worker nodes, after `grow`. */
@@ -60,6 +62,9 @@ const READERS: Readonly<Record<BenchmarkTool, ToolReader>> = {
   },
 };
 
+/** YAML cannot hold control characters, which an included binary file can have. */
+const plainFile = (text: string): string => plainYaml(text).replace(new RegExp(CONTROL, 'gu'), 'x');
+
 /** Throws a `BenchmarkError` for the first mistake. */
 export function readBenchmark(
   value: BenchmarkValue,
@@ -72,27 +77,46 @@ export function readBenchmark(
   const cleaned: FileReader = (path) => {
     if (!known.has(path)) {
       const read = isInline(path) ? { text: value.files[path] } : outside.reader(path, beside);
-      known.set(path, 'text' in read ? { text: withoutCredentials(plainYaml(read.text)) } : read);
+      known.set(path, 'text' in read ? { text: plainFile(read.text) } : read);
     }
     return known.get(path)!;
   };
   const given = Object.entries({ ...outside.variables, ...value.variables }).sort(([a], [b]) =>
     compareText(a, b),
   );
-  const variables = withoutCredentialValues(Object.fromEntries(given));
-  return withNeededInputs(variables, (inputs) => readWith(inputs, value, context, cleaned))
-    .benchmark;
+  const benchmark = withUsedVariables(Object.fromEntries(given), (variables) =>
+    readWith(variables, value, context, cleaned),
+  );
+  return withRedactionCheck(benchmark, value.redactedFor);
+}
+
+export interface BenchmarkInputs {
+  readonly variables: TemplateValues;
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** Reads the benchmark of a scenario from other inputs. Throws a `BenchmarkError`. */
+export function readAgain(
+  scenario: Scenario,
+  { variables, files }: BenchmarkInputs,
+): BenchmarkReading {
+  const { plan } = benchmarkOf(scenario)!;
+  // The cast is safe: the fields of a benchmark are printed as they were read.
+  const loads = scenario.kubernetes?.written.load as readonly { benchmark?: BenchmarkValue }[];
+  const [value] = loads.flatMap(({ benchmark }) => benchmark ?? []);
+  const context = { nodes: 'nodes' in plan ? plan.nodes : 1, seed: scenario.seed, isStored: true };
+  return readWith(variables, value, context, (path) =>
+    Object.hasOwn(files, path) ? { text: files[path] } : { error: `there is no ${path}` },
+  );
 }
 
 function readWith(
-  inputs: Inputs,
+  given: TemplateValues,
   value: BenchmarkValue,
   context: BenchmarkContext,
-  original: FileReader,
-): Reading {
+  reader: FileReader,
+): BenchmarkReading {
   const { config } = value;
-  const reader: FileReader = (path) =>
-    Object.hasOwn(inputs.files, path) ? { text: inputs.files[path] } : original(path);
   const read = reader(config);
   if ('error' in read) throw new BenchmarkError(read.error);
   const tool = toolOf(read.text);
@@ -100,15 +124,17 @@ function readWith(
     const hint = 'kube-burner needs `jobs`, and ClusterLoader2 needs `steps`';
     throw new BenchmarkError(`${config} is not the configuration of a benchmark`, hint);
   }
-  const { variables, defaulted } = READERS[tool].variables(read.text, inputs.variables, context);
+  const { variables, defaulted } = READERS[tool].variables(read.text, given, context);
   const files = new TemplateFiles(tool, config, reader, variables);
   const survey = new Survey(files, context);
+  const rendered: RenderedFile[] = [];
+  files.onRendered = (one) => rendered.push(one);
   const missingKey = value.allowMissing ? 'zero' : 'error';
   const plan = READERS[tool].plan({ file: config, values: variables, missingKey }, survey, context);
   survey.checkSize(config);
   const benchmark = {
     config,
-    given: inputs.variables,
+    given,
     files: files.texts,
     libraries: files.libraries,
     variables,
@@ -118,5 +144,5 @@ function readWith(
     allowsSkipped: value.allowSkipped,
     ...(value.assumeNodeLabels && { assumesNodeLabels: true as const }),
   };
-  return { inputs, benchmark, samples: survey.samples, included: [...files.included] };
+  return { benchmark, rendered };
 }

@@ -38,7 +38,6 @@ const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 
 export class Survey {
   readonly files: TemplateFiles;
-  readonly samples: WrittenValue[] = [];
   readonly population: BenchmarkPopulation;
   readonly #isStored: boolean;
   readonly #stream: Stream;
@@ -60,9 +59,7 @@ export class Survey {
 
   /** Renders an object template or a patch. */
   #documents(use: TemplateUse): WrittenValue[] {
-    const documents = documentsOf(this.#render(use), use.file);
-    this.samples.push(...documents);
-    return documents;
+    return documentsOf(this.#render(use), use.file);
   }
 
   #render(use: TemplateUse): string {

@@ -11,11 +11,16 @@ import { parseManifest } from '../kubernetes/parse-manifest.ts';
 import { BenchmarkError } from './settings.ts';
 import { TOOL_RULES } from './tools.ts';
 
+export interface RenderedFile {
+  readonly file: string;
+  readonly text: string;
+}
+
 export class TemplateFiles {
   /** The files that were read, by path. */
   readonly texts: Record<string, string> = {};
-  /** Those that a function read. */
-  readonly included = new Set<string>();
+  /** Called with each text that it renders. */
+  onRendered: ((rendered: RenderedFile) => void) | undefined;
   libraries: readonly string[] = [];
   readonly #tool: BenchmarkTool;
   readonly #directory: string;
@@ -52,14 +57,12 @@ export class TemplateFiles {
 
   render({ file, values, missingKey }: TemplateUse, random: () => number, nowNs = 0): string {
     const env = this.#variables;
-    const readFile = (name: string): string => {
-      const path = this.pathOf(name);
-      this.included.add(path);
-      return this.text(path);
-    };
+    const readFile = (name: string): string => this.text(this.pathOf(name));
     try {
       const data = TOOL_RULES[this.#tool].sharesVariables ? { ...env, ...values } : values;
-      return this.#template(file).render(data, { missingKey, random, readFile, env, nowNs });
+      const text = this.#template(file).render(data, { missingKey, random, readFile, env, nowNs });
+      this.onRendered?.({ file, text });
+      return text;
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
       const where =

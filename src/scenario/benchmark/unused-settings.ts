@@ -3,9 +3,9 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
 import { nearestName } from '../nearest.ts';
 import type { Reader } from '../read.ts';
-import { namesIn } from './needed-inputs.ts';
 import { isShortName, NODES_NAME } from './short-names.ts';
 import { benchmarkOf } from './thresholds.ts';
+import { namesIn } from './used-variables.ts';
 
 export function checkShortNames(
   scenario: Scenario,

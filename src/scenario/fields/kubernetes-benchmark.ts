@@ -20,6 +20,11 @@ const benchmarkFields = {
     keys: 'path',
     example: '{ data.txt: text }',
   }),
+  redactedFor: field.string({
+    description:
+      'Set in results, whose files have filler: a hash of the variables. With other variables, a run is inconclusive.',
+    example: 'none',
+  }),
   allowMissing: field.boolean({
     description: 'kube-burner: a variable that is not set is no error.',
     default: 'false',

@@ -17,7 +17,7 @@ type Written = Readonly<Record<string, WrittenValue>>;
 /** Lists longer than this are printed without their default values. */
 const SPELT_OUT_MAX = 50;
 
-/** A printed benchmark needs no files or environment, and has no credentials. */
+/** A printed benchmark needs no files or environment. */
 function withStoredBenchmark(
   value: KubernetesValue,
   loads: readonly LoadScenario[],

@@ -1,0 +1,75 @@
+/** Which words of a benchmark are stored. Nothing is simulated. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { ShownSettings } from '../../src/cli/benchmark/shown-settings.ts';
+import { parsePrinted } from '../../src/cli/load.ts';
+import { printConfig, Redaction } from '../../src/import/index.ts';
+import { benchmarkOf, type Scenario } from '../../src/scenario/index.ts';
+import { assertNames } from '../support/names.ts';
+import { parse } from './support.ts';
+
+const test = suite('benchmarks: redaction');
+const CONFIG = `jobs:
+- {name: a, namespace: a, jobIterations: 9, objects: [{objectTemplate: p, inputVars: {v: "{{ .V }}"} }]}
+`;
+const pod = (label: string, script = 'true') => `apiVersion: v1
+kind: Pod
+metadata: {name: a, labels: {auth: "${label}"} }
+spec: {restartPolicy: Never, containers: [{name: a, image: a, command: [sh, -c, "${script}"]}]}`;
+const read = (p: string, V = 'hunter2a') =>
+  parse(CONFIG, { files: { p }, benchmark: { variables: { V } } }).scenario!;
+const stored = (scenario: Scenario, ...set: string[]) =>
+  benchmarkOf(parsePrinted(printConfig(scenario), 'stored', {}, set).scenario!)!;
+
+test('keeps a label that only a later object has', () => {
+  const p = pod('{{ if eq .Iteration 5 }}{{ .v }}{{ else }}oidc{{ end }}');
+  const { given, files, lacksValues } = stored(read(p, 'green-pool-2'));
+  assert.deepEqual([given, lacksValues], [{ V: 'green-pool-2' }, undefined]);
+  assertNames(files.p, 'oidc');
+});
+
+test('keeps the sleep of a command, and hides its other words', () => {
+  const { files } = stored(read(pod('a', 'echo hunter2b && sleep 3600')));
+  assertNames(files.p, 'sleep', '3600');
+  assert.doesNotMatch(files.p, /hunter/);
+});
+
+test('keeps what a patch changes in the models', () => {
+  const job = `- {name: b, jobType: patch, objects: [{kind: Pod, objectTemplate: q, labelSelector: {a: b},
+    patchType: application/json-patch+json}]}`;
+  const q = `[{op: replace, path: /metadata/labels/auth, value: second-value},
+    {op: add, path: /metadata/annotations, value: {a: hunter2b} }]`;
+  const { scenario } = parse(CONFIG + job, {
+    files: { p: pod('a'), q },
+    benchmark: { variables: { V: 1 } },
+  });
+  assert.equal(stored(scenario!).files.q.replace(/x{7}./, 'hunter2b'), q);
+});
+
+test('hides a password whose checksum is a label, and a run of the stored form is not judged', () => {
+  const { given, lacksValues, skipped } = stored(read(pod('{{ sha256sum .v | trunc 8 }}')));
+  assert.notEqual(given.V, 'hunter2a');
+  assert.deepEqual([lacksValues, skipped.at(-1)?.isCheck], [true, true]);
+});
+
+test('other variables can reach filler only through the logic of a template', () => {
+  const branching = read(pod('{{ if eq .v `on` }}first{{ else }}second{{ end }}'), 'off');
+  const plain = read(pod('{{ .v }}'), 'off');
+  assert.deepEqual(
+    [branching, plain].map((one) => stored(one, 'V=on').lacksValues),
+    [true, undefined],
+  );
+  assert.deepEqual(
+    [branching, plain].map((one) => new Redaction([one], { staysRunnable: true }).keptFiles),
+    [['config.yml', 'p'], []],
+  );
+});
+
+test("a sweep's axes keep plain words, and hide others that the models do not get", () => {
+  const values = ['fast', '20000', 'hunter2a'];
+  const points = values.map((V) => ({ axes: { V }, scenario: read(pod('a'), V) }));
+  const shown = new ShownSettings(points, [`V=${values}`]);
+  assert.match(shown.points.map(({ axes }) => axes?.V).join(), /^fast,20000,x{7}.$/);
+});
+
+test.run();
