@@ -11,6 +11,7 @@ import type {
   ApiCall,
   ApiEndpoint,
   CustomResourceDefinition,
+  PodSpec,
   ServedWatch,
   ServerRequest,
 } from '../../spec/objects/index.ts';
@@ -44,7 +45,7 @@ import { RequestKinds } from './request/request-kinds.ts';
 import { type PathLinks, RequestPath } from './request/request-path.ts';
 import { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage } from './storage/types.ts';
-import type { ApiServerShared } from './types.ts';
+import type { AdmissionObstacle, ApiServerShared } from './types.ts';
 import { relistCosts } from './watch/relist-costs.ts';
 import { WatchHandler } from './watch/watch-handler.ts';
 import { ServerWatch, WatchTable } from './watch/watches.ts';
@@ -153,7 +154,7 @@ export class ApiServer implements ApiEndpoint {
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
-    this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario));
+    this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario), options.webhookServices);
     this.metricsServer = new MetricsServer(constants, this.storage);
     this.#identity = new IdentityLease(sim, this, options.uids);
     const streamEnded = (connection: number) => this.#streamEnded(connection);
@@ -449,6 +450,14 @@ export class ApiServer implements ApiEndpoint {
     }
   }
 
+  /** What would refuse this pod now. It sends no request. */
+  obstacleTo(namespace: string, spec: PodSpec): AdmissionObstacle | null {
+    const webhook = this.webhooks.refusingPodsIn(namespace);
+    if (webhook !== undefined) return { kind: 'webhook', name: webhook };
+    const quota = this.#links.quota.exceededBy(namespace, spec);
+    return quota === undefined ? null : { kind: 'ResourceQuota', name: quota };
+  }
+
   #tell(kind: 'reset' | 'goaway', connection: number): void {
     for (const listener of this.#listeners) listener(kind, connection);
   }
@@ -485,6 +494,7 @@ export class ApiServer implements ApiEndpoint {
         {
           eventTtlNs: scenario.eventTtlNs,
           ...links,
+          budgetDecisions: this.#shared.budgetDecisions,
           services: new ServiceAllocator(constants, storage, timers, options.version),
           collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
         },
@@ -496,6 +506,7 @@ export class ApiServer implements ApiEndpoint {
       quota: new QuotaAdmission({
         storage,
         metrics,
+        decisions: this.#shared.quotaDecisions,
         clock: sim,
         timers,
         instance: this.name,

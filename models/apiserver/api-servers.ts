@@ -2,6 +2,7 @@
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
+import { Decisions, type ObjectDecisions } from './admission/decisions.ts';
 import { Defaulting } from './admission/defaulting.ts';
 import type { Webhook, WebhookOutage } from './admission/webhooks.ts';
 import { ApiServer } from './api-server.ts';
@@ -11,10 +12,14 @@ import type { ApiServersOptions } from './types.ts';
 export class ApiServers {
   readonly replicas: readonly ApiServer[];
   readonly #supervisors: readonly Supervisor[];
+  readonly #decisions: readonly Decisions[];
 
   constructor(ctx: ModelContext, scenario: ApiServerScenario, options: ApiServersOptions) {
     const { sim, metrics, constants } = ctx;
-    const shared = { sim, metrics, constants, scenario, options };
+    const quotaDecisions = new Decisions('ResourceQuota', sim);
+    const budgetDecisions = new Decisions('PodDisruptionBudget', sim);
+    this.#decisions = [quotaDecisions, budgetDecisions];
+    const shared = { sim, metrics, constants, scenario, options, quotaDecisions, budgetDecisions };
     const defaulting = new Defaulting(scenario.admissionPlugins);
     this.replicas = scenario.replicas.map(
       (replica, i) => new ApiServer(shared, replica, i, defaulting),
@@ -28,6 +33,10 @@ export class ApiServers {
   start(): void {
     for (const replica of this.replicas) replica.start(true);
     for (const supervisor of this.#supervisors) supervisor.start();
+  }
+
+  decisions(): ObjectDecisions[] {
+    return this.#decisions.flatMap((one) => one.report());
   }
 
   replica(name: string): ApiServer {

@@ -2,7 +2,9 @@
  * Models kube-apiserver: request path, priority and fairness, webhooks, limits, process lifecycle.
  */
 
+export type { ObjectDecisions } from './admission/decisions.ts';
 export { Defaulting } from './admission/defaulting.ts';
+export { WebhookServices } from './admission/webhook-services.ts';
 export type { WebhookOutage } from './admission/webhooks.ts';
 export { ApiServer, type ServerState } from './api-server.ts';
 export { ApiServers } from './api-servers.ts';
@@ -18,4 +20,4 @@ export { apiServerLimits } from './limits.ts';
 export { crdCost } from './process/installed-crds.ts';
 export { type EtcdStorageOptions, etcdStorage, ObjectStore } from './storage/index.ts';
 export { CONSISTENCY_CHECK_MINOR } from './storage/replica-storage.ts';
-export type { ApiServersOptions, ReplicaStorageOptions } from './types.ts';
+export type { AdmissionObstacle, ApiServersOptions, ReplicaStorageOptions } from './types.ts';

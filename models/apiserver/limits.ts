@@ -57,11 +57,13 @@ function largerQuota({ scenario, names: [path], factor }: Binding): Remedy | nul
     (set) => set.kind === 'ResourceQuota' && (name === set.name || name.startsWith(`${set.name}-`)),
   );
   if (index < 0) return null;
-  const { pods, cpuMilli, memoryBytes } = sets[index].hard;
+  const { pods, cpuMilli, memoryBytes, limits: ofLimits } = sets[index].hard;
   const limits = [
     { field: 'pods', from: pods, suffix: '', unit: '1' },
     { field: 'cpu', from: cpuMilli / 1000, suffix: '', unit: '1' },
     { field: 'memory', from: memoryBytes, suffix: 'B', unit: 'bytes' },
+    { field: 'cpuLimits', from: (ofLimits?.cpuMilli ?? Infinity) / 1000, suffix: '', unit: '1' },
+    { field: 'memoryLimits', from: ofLimits?.memoryBytes ?? Infinity, suffix: 'B', unit: 'bytes' },
   ] as const;
   const finite = limits.filter(({ from }) => from < Infinity);
   const raised = (from: number): number => Math.max(1, generous(from, factor));

@@ -3,6 +3,8 @@ import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ClusterObserver, Uids } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
+import type { Decisions } from './admission/decisions.ts';
+import type { WebhookServices } from './admission/webhook-services.ts';
 import type { ReplicaCpu, ReplicaStorage, Transformer } from './storage/types.ts';
 
 export interface ReplicaStorageOptions {
@@ -23,6 +25,8 @@ export interface ApiServersOptions {
   readonly observer: ClusterObserver;
   /** If absent, all credentials are always valid. */
   readonly credentials?: Credentials;
+  /** If absent, the Service of a webhook always responds. */
+  readonly webhookServices?: WebhookServices;
   /** Minor version, '1.34'. */
   readonly version: string;
   /** Creates one replica's storage on the shared etcd. */
@@ -33,4 +37,12 @@ export interface ApiServersOptions {
 export interface ApiServerShared extends ModelContext {
   readonly scenario: ApiServerScenario;
   readonly options: ApiServersOptions;
+  readonly quotaDecisions: Decisions;
+  readonly budgetDecisions: Decisions;
+}
+
+/** What refuses new pods. */
+export interface AdmissionObstacle {
+  readonly kind: 'webhook' | 'ResourceQuota';
+  readonly name: string;
 }

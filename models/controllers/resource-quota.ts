@@ -8,12 +8,12 @@
  */
 
 import {
-  addResources,
   isBeingDeleted,
   isTerminal,
-  NO_RESOURCES,
   type Pod,
   type ResourceQuota,
+  unusedQuota,
+  usedWith,
 } from '../../spec/objects/index.ts';
 import type { ApiClient, Informer, WorkQueue } from '../client-go/index.ts';
 import { cost } from './constants.ts';
@@ -84,12 +84,14 @@ export class ResourceQuotaController implements Controller {
     if (quota === undefined) return '';
     const pods = [...this.#env.pods.byIndex(INDEX_NAMESPACE, quota.meta.namespace)];
     yield this.#env.work(listerNs(this.#env, pods.length + 1));
-    const used = usageOf(pods, this.#env.sim.nowNs);
+    const used = usageOf(quota, pods, this.#env.sim.nowNs);
     const old = quota.used;
     const same =
       old.pods === used.pods &&
       old.requests.cpuMilli === used.requests.cpuMilli &&
-      old.requests.memoryBytes === used.requests.memoryBytes;
+      old.requests.memoryBytes === used.requests.memoryBytes &&
+      old.limits?.cpuMilli === used.limits?.cpuMilli &&
+      old.limits?.memoryBytes === used.limits?.memoryBytes;
     if (same) return '';
     const next: ResourceQuota = { ...quota, resourceVersion: 0, used };
     return yield* perform(this.#client, statusCall(next, quota));
@@ -106,13 +108,12 @@ function isCharged(pod: Pod, nowNs: number): boolean {
   return !isBeingDeleted(pod) || nowNs <= pod.meta.deletedNs + 2 * pod.meta.deletionGraceNs;
 }
 
-export function usageOf(pods: readonly Pod[], nowNs: number): ResourceQuota['used'] {
-  let count = 0;
-  let requests = NO_RESOURCES;
-  for (const pod of pods) {
-    if (!isCharged(pod, nowNs)) continue;
-    count++;
-    requests = addResources(requests, pod.spec.requests);
-  }
-  return { pods: count, requests };
+export function usageOf(
+  quota: ResourceQuota,
+  pods: readonly Pod[],
+  nowNs: number,
+): ResourceQuota['used'] {
+  let used = unusedQuota(quota.hardLimits);
+  for (const pod of pods) if (isCharged(pod, nowNs)) used = usedWith(used, pod.spec);
+  return used;
 }

@@ -2,6 +2,7 @@
 
 export { ObjectWork } from './accounts/object-work.ts';
 export { RELIST_NS, SLOW_STEP_NS } from './accounts/pod-starts.ts';
+export type { WorkloadOutcome } from './accounts/workload-progress.ts';
 export { Agent } from './agents.ts';
 export { driverConstants } from './driver/constants.ts';
 export type { BenchmarkReport } from './driver/report.ts';

@@ -99,6 +99,10 @@ export class LifecycleLog implements ClusterWitness {
     for (const pod of [...(this.#servingOn.get(node) ?? [])]) this.#stops(pod, true);
   }
 
+  isServing(pod: Pod): boolean {
+    return this.#serving.has(pod.meta.uid);
+  }
+
   podServes(pod: Pod, serves: boolean): void {
     const { uid } = pod.meta;
     if (serves === this.#serving.has(uid)) return;

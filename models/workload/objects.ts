@@ -38,6 +38,7 @@ import {
   sameNamedMeta,
   selectorOf,
   type Uids,
+  unusedQuota,
   withLabel,
   withMeta,
 } from '../../spec/objects/index.ts';
@@ -452,12 +453,14 @@ class CopyMaker {
   }
 
   #quota(): ResourceQuota {
-    const { pods, ...requests } = this.#set.hard;
+    const { pods, limits, ...requests } = this.#set.hard;
+    const hardLimits = limits && { ...NO_RESOURCES, ...limits };
     return {
       ...this.#base('resourcequotas'),
       hardPods: pods,
       hardRequests: { ...NO_RESOURCES, ...requests, ephemeralBytes: Infinity },
-      used: { pods: 0, requests: NO_RESOURCES },
+      ...(hardLimits && { hardLimits }),
+      used: unusedQuota(hardLimits),
     };
   }
 

@@ -16,6 +16,7 @@ export * from './node-labels.ts';
 export * from './object-cache.ts';
 export * from './object-table.ts';
 export * from './observer.ts';
+export { unusedQuota, usedWith } from './quota-usage.ts';
 export * from './resources.ts';
 export * from './rollout-status.ts';
 export { parseLabelSelector } from './selector-syntax.ts';

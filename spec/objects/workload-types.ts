@@ -326,7 +326,13 @@ export interface ResourceQuota extends KubeObject {
   readonly resource: 'resourcequotas';
   readonly hardPods: number;
   readonly hardRequests: ResourceList | null;
-  readonly used: { readonly pods: number; readonly requests: ResourceList };
+  /** Absent, like `used.limits`, if the quota does not count the limits of containers. */
+  readonly hardLimits?: ResourceList;
+  readonly used: {
+    readonly pods: number;
+    readonly requests: ResourceList;
+    readonly limits?: ResourceList;
+  };
 }
 
 /** The size of a CRD. Bytes and fields are sums over its versions. */

@@ -182,6 +182,8 @@ export interface WebhookScenario {
   readonly exceptNamespaces?: readonly string[];
   /** Whether writes to subresources, such as `status`, call it too. */
   readonly subresources?: true;
+  /** The namespace and name of its Service. Absent: it runs outside the cluster. */
+  readonly service?: string;
 }
 
 /** An APF priority level that overrides or adds to the bootstrap configuration. */
@@ -339,7 +341,13 @@ export interface ObjectSetScenario {
   /** Node affinity of a volume, or of a claim's existing volume; null if unspecified. */
   readonly volume: Pick<PersistentVolume['spec'], 'nodeAffinity'> | null;
   /** ResourceQuota limits; Infinity means no limit. */
-  readonly hard: { readonly pods: number; readonly cpuMilli: number; readonly memoryBytes: number };
+  readonly hard: {
+    readonly pods: number;
+    readonly cpuMilli: number;
+    readonly memoryBytes: number;
+    /** Absent if the quota does not count the limits of containers. */
+    readonly limits?: { readonly cpuMilli: number; readonly memoryBytes: number };
+  };
   readonly completions: number;
   readonly parallelism: number;
   readonly everyNs: number;

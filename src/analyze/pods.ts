@@ -5,7 +5,7 @@
 
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import { type CounterResult, sumOf } from '../../engine/metrics/index.ts';
-import { podStages } from '../../spec/objects/index.ts';
+import { podStages, type SchedulingAttempt } from '../../spec/objects/index.ts';
 import type { PodCounts, PodReport, RunResult } from '../run/index.ts';
 import { counterSum, tallyData } from './metric-row.ts';
 import { selectSegments } from './verdicts/window.ts';
@@ -20,6 +20,7 @@ const QUOTA_METRIC = 'wavetank_quota_refused_pods_total';
 const VICTIMS_METRIC = 'scheduler_preemption_victims';
 
 const REASONS_MAX = 3;
+const BEFORE_AFFINITY = ['NodeUnschedulable', 'NodeName', 'TaintToleration'];
 const BOUND = podStages.indexOf('bound');
 
 export interface PodSummary extends PodCounts {
@@ -130,11 +131,22 @@ function isRefusedPod({ name, labels }: CounterResult): boolean {
   );
 }
 
-/** `PLUGIN: REASON` of the filter that rejected most nodes in a pod's last attempt; '' if none. */
-export function filterReason({ last }: PodReport): string {
-  if (last === null || last.removed.length === 0) return '';
-  const worst = last.removed.reduce((a, b) => (b.nodes > a.nodes ? b : a));
-  return `${worst.plugin}: ${worst.reason}`;
+/**
+ * The filter that rejected most nodes in a pod's last attempt. The nodes that the pod does not
+ * select count only if it selects none: a DaemonSet's pod selects one node of the cluster.
+ */
+export function decidingFilter({ last }: PodReport): SchedulingAttempt['removed'][number] | null {
+  if (last === null || last.removed.length === 0) return null;
+  const ofSelected = last.removed.filter(({ plugin }) => plugin !== 'NodeAffinity');
+  // These filters run before NodeAffinity, so they also reject nodes that the pod does not select.
+  const selectsAny = ofSelected.some(({ plugin }) => !BEFORE_AFFINITY.includes(plugin));
+  return (selectsAny ? ofSelected : last.removed).reduce((a, b) => (b.nodes > a.nodes ? b : a));
+}
+
+/** `PLUGIN: REASON` of the deciding filter; '' if none. */
+export function filterReason(pod: PodReport): string {
+  const filter = decidingFilter(pod);
+  return filter === null ? '' : `${filter.plugin}: ${filter.reason}`;
 }
 
 /** Counts unscheduled pods by their filter reason. */

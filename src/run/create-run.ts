@@ -224,6 +224,7 @@ class ClusterRun implements Run {
       health: this.#metrics.health.records({ fromNs: this.#scenario.warmupNs, toNs: endNs }),
       outages: end.outages,
       timeline: end.timeline ?? null,
+      ...(end.objects && { objects: end.objects }),
       demand: end.demand ?? [],
       ...(end.diskLoad && { diskLoad: end.diskLoad }),
       ...(end.benchmark && { benchmark: end.benchmark }),

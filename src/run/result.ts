@@ -2,10 +2,15 @@
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import type { MetricsResult, RunHealth } from '../../engine/metrics/index.ts';
+import type { AdmissionObstacle, ObjectDecisions } from '../../models/apiserver/index.ts';
 import type { DiskLoad } from '../../models/etcd/index.ts';
 import type { OutageResult } from '../../models/faults/index.ts';
 import type { ReplicaDemand } from '../../models/machine/index.ts';
-import type { BenchmarkReport, TimelineReport } from '../../models/workload/index.ts';
+import type {
+  BenchmarkReport,
+  TimelineReport,
+  WorkloadOutcome,
+} from '../../models/workload/index.ts';
 
 export type { OutageResult } from '../../models/faults/index.ts';
 export type { CauseDemand, ReplicaDemand } from '../../models/machine/index.ts';
@@ -25,6 +30,17 @@ export interface RunWarning {
   readonly clause?: string;
   /** The flow schemas that cannot match any request, if the warning is about those. */
   readonly flowSchemas?: readonly string[];
+}
+
+export interface WorkloadResult extends WorkloadOutcome {
+  /** What would refuse its next pod at the end of the run. */
+  readonly obstacle: AdmissionObstacle | null;
+}
+
+/** What single objects did during the whole run. An object that did nothing is not listed. */
+export interface ObjectResults {
+  readonly workloads: readonly WorkloadResult[];
+  readonly decisions: readonly ObjectDecisions[];
 }
 
 export interface RunResult {
@@ -47,6 +63,8 @@ export interface RunResult {
   readonly outages: readonly OutageResult[];
   /** Per-pod and per-message records; null if the scenario has no Kubernetes. */
   readonly timeline: TimelineReport | null;
+  /** Absent without Kubernetes, and in results of earlier versions. */
+  readonly objects?: ObjectResults;
   /** CPU and memory by cause. Results of earlier versions do not have it. */
   readonly demand?: readonly ReplicaDemand[];
   /** What etcd's writes ask of a disk. Results of earlier versions do not have it. */

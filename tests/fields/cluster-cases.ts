@@ -127,6 +127,7 @@ export const CLUSTER_CASES: Table = {
     'webhooks.subresources': '; .resources=[pods]; .verbs=[update]',
     'webhooks.namespaces': '[other]',
     'webhooks.exceptNamespaces': '[default]',
+    'webhooks.service': 'default/missing',
     'webhooks.latency': '5ms',
     'webhooks.timeout': '1s; .latency=2s',
     'webhooks.failurePolicy': '; .timeout=1s; .latency=2s',

@@ -1,4 +1,6 @@
 /** Cases for the fields of objects, loads, agents and `production`. See cases.ts. */
+
+import { TEMPLATE } from '../../src/repository/changes/causes.ts';
 import {
   API,
   BALANCER,
@@ -122,6 +124,8 @@ export const OBJECT_CASES: Table = {
     'hard.pods': '2',
     'hard.cpu': '200m',
     'hard.memory': '256MiB',
+    'hard.cpuLimits': `200m; ${TEMPLATE}={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
+    'hard.memoryLimits': `256MiB; ${TEMPLATE}={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
     'claims.name': `other; ${OBJECTS}[3]={kind: PersistentVolumeClaim, name: data-web-0}`,
     'claims.size': '20GiB',
   }),

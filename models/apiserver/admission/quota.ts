@@ -4,17 +4,26 @@
  * turn. Pods that arrive during these writes are batched into the next ones
  * (`quotaEvaluator.checkQuotas`).
  *
- * Not modelled: quotas on other objects and on storage, scopes.
+ * Not modelled: quotas on other objects and on storage, scopes, and the refusal of a container
+ * that lacks a value which the quota counts.
  */
 
 import type { Counter, Metrics } from '../../../engine/metrics/index.ts';
 import type { KubeObject } from '../../../spec/objects/index.ts';
-import { addResources, type Pod, type ResourceQuota } from '../../../spec/objects/index.ts';
+import {
+  NO_RESOURCES,
+  type Pod,
+  type PodSpec,
+  type ResourceList,
+  type ResourceQuota,
+  usedWith,
+} from '../../../spec/objects/index.ts';
 import type { Cacher } from '../cacher/types.ts';
 import type { Request } from '../request/request.ts';
 import { refuse } from '../request/request-waits.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreCode, StoreOptions } from '../storage/types.ts';
+import type { Decisions } from './decisions.ts';
 
 const NO_PRECONDITIONS = { uid: 0, resourceVersion: 0 };
 /** controller.go `checkQuotas`: a write and three retries; then the create is answered with 409. */
@@ -28,6 +37,7 @@ const WAIT_NS_MAX = 10e9;
 export interface QuotaOptions {
   readonly storage: ReplicaStorage;
   readonly metrics: Metrics;
+  readonly decisions: Decisions;
   readonly clock: { readonly nowNs: number };
   /** Timers that are cancelled when the process exits. */
   readonly timers: CpuTasks;
@@ -98,6 +108,13 @@ export class QuotaAdmission {
     return true;
   }
 
+  /** The path of a quota that has no room for this pod now. */
+  exceededBy(namespace: string, spec: PodSpec): string | undefined {
+    if (!this.#isOn) return undefined;
+    const quotas = this.#quotasOf(namespace)?.flatMap((path) => this.#known(path));
+    return quotas?.find((quota) => isExceeded(withPod(quota, spec)))?.meta.path;
+  }
+
   reset(): void {
     this.#evaluations.clear();
     this.#written.clear();
@@ -142,6 +159,7 @@ export class QuotaAdmission {
         const quota = refusedBy.get(waiter);
         if (quota !== undefined && waiter.request !== null) {
           this.#refusalsOf(quota).add();
+          this.#o.decisions.refuse(quota);
           refuse(waiter.request, this.#o.metrics.waits.place('resource-quota', quota));
         }
         this.#decide(waiter, quota === undefined ? code : 'refused');
@@ -190,6 +208,7 @@ export class QuotaAdmission {
         return;
       } else this.#written.set(path, object as ResourceQuota);
       const fitting = waiters.filter((waiter) => !refusedBy.has(waiter));
+      if (code === 'ok') this.#o.decisions.allow(path, fitting.length);
       this.#charge(others, fitting, refusedBy, done);
     });
   }
@@ -216,7 +235,7 @@ function take(
 ): KubeObject | string {
   let charged = quotas;
   for (const waiter of waiters) {
-    const after = charged.map((quota) => withPod(quota, waiter.pod));
+    const after = charged.map((quota) => withPod(quota, waiter.pod.spec));
     const full = after.find(isExceeded);
     if (full === undefined) {
       charged = after;
@@ -226,24 +245,29 @@ function take(
   return charged === quotas ? 'exceeded quota' : charged[0];
 }
 
-function withPod(quota: ResourceQuota, { spec }: Pod): ResourceQuota {
-  const { pods, requests } = quota.used;
-  const used = { pods: pods + 1, requests: addResources(requests, spec.requests) };
-  return { ...quota, resourceVersion: 0, used };
+function withPod(quota: ResourceQuota, spec: PodSpec): ResourceQuota {
+  return { ...quota, resourceVersion: 0, used: usedWith(quota.used, spec) };
 }
 
-function isExceeded({ used, hardPods, hardRequests: hard }: ResourceQuota): boolean {
-  if (used.pods > hardPods) return true;
+function isAbove(used: ResourceList, hard: ResourceList | null): boolean {
   return (
     hard !== null &&
-    (used.requests.cpuMilli > hard.cpuMilli ||
-      used.requests.memoryBytes > hard.memoryBytes ||
-      used.requests.ephemeralBytes > hard.ephemeralBytes)
+    (used.cpuMilli > hard.cpuMilli ||
+      used.memoryBytes > hard.memoryBytes ||
+      used.ephemeralBytes > hard.ephemeralBytes)
+  );
+}
+
+function isExceeded({ used, hardPods, hardRequests, hardLimits }: ResourceQuota): boolean {
+  return (
+    used.pods > hardPods ||
+    isAbove(used.requests, hardRequests) ||
+    isAbove(used.limits ?? NO_RESOURCES, hardLimits ?? null)
   );
 }
 
 /** A quota without pod limits is neither checked nor updated (the evaluator's `Matches`). */
-function limitsPods({ hardPods, hardRequests: hard }: ResourceQuota): boolean {
+function limitsPods({ hardPods, hardRequests: hard, hardLimits }: ResourceQuota): boolean {
   const limits = hard === null ? [] : [hard.cpuMilli, hard.memoryBytes, hard.ephemeralBytes];
-  return Math.min(hardPods, ...limits) < Infinity;
+  return hardLimits !== undefined || Math.min(hardPods, ...limits) < Infinity;
 }

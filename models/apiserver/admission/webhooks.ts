@@ -2,7 +2,8 @@
  * Models admission webhooks (kubernetes/apiserver pkg/admission/plugin/webhook). Mutating webhooks
  * run sequentially in name order; those that request reinvocation then run again. Validating
  * webhooks run in parallel, and a failure is reported once all have responded. A webhook runs
- * outside the modelled hosts: it is a latency distribution and an optional outage.
+ * outside the modelled hosts: it is a latency distribution and an optional outage. One with a
+ * `service` also fails while that Service has no ready pod.
  *
  * A conversion webhook represents custom resources stored in a different version than clients use
  * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
@@ -16,10 +17,12 @@ import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
 import { type Counter, NO_PLACE, type Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { resourceInfo } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 import { namespaceOf } from '../flow-control/bootstrap.ts';
 import type { Request } from '../request/request.ts';
 import type { RequestKind } from '../request/request-kinds.ts';
+import type { WebhookServices } from './webhook-services.ts';
 
 export const WEBHOOK_BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
 
@@ -44,7 +47,9 @@ export class Webhook {
   readonly options: WebhookScenario;
   /** Its place in the wait profiles. */
   readonly place: number;
+  /** Set by a fault. */
   outage: WebhookOutage = 'none';
+  readonly #services: WebhookServices | undefined;
   readonly #stream: Stream;
   #latency: Sampler;
   readonly #admitted: Tally;
@@ -52,7 +57,13 @@ export class Webhook {
   readonly #failedOpen: Counter;
   readonly #failedClosed: Counter;
 
-  constructor(ctx: ModelContext, instance: string, options: WebhookScenario) {
+  constructor(
+    ctx: ModelContext,
+    instance: string,
+    options: WebhookScenario,
+    services?: WebhookServices,
+  ) {
+    this.#services = services;
     this.options = options;
     const { name, kind } = options;
     const type = KINDS[kind];
@@ -82,7 +93,7 @@ export class Webhook {
   }
 
   /** `namespace` is '' for a cluster-scoped object, which a namespace selector never skips. */
-  matches(kind: RequestKind, namespace: string): boolean {
+  matches(kind: Pick<RequestKind, 'verb' | 'info' | 'subresource'>, namespace: string): boolean {
     const { resources, verbs, subresources, namespaces, exceptNamespaces } = this.options;
     if (kind.subresource !== '' && !subresources) return false;
     if (exceptNamespaces?.includes(namespace)) return false;
@@ -93,12 +104,19 @@ export class Webhook {
     return operation !== null && verbs.some((v) => v === '*' || v === operation);
   }
 
+  get currentOutage(): WebhookOutage {
+    const { service } = this.options;
+    if (this.outage !== 'none' || service === undefined) return this.outage;
+    return this.#services?.outageOf(service) ?? 'none';
+  }
+
   /** Returns the duration of one call (ns), or `-duration - 1` if it fails the request. */
   call(atNs: number): number {
     const { timeoutNs } = this.options;
-    let ns = this.outage === 'refused' ? 0 : this.#latency.next(atNs);
-    if (this.outage === 'timeout') ns = timeoutNs;
-    const failed = this.outage !== 'none' || ns > timeoutNs;
+    const outage = this.currentOutage;
+    let ns = outage === 'refused' ? 0 : this.#latency.next(atNs);
+    if (outage === 'timeout') ns = timeoutNs;
+    const failed = outage !== 'none' || ns > timeoutNs;
     ns = Math.min(ns, timeoutNs);
     (failed ? this.#rejected : this.#admitted).record(ns);
     if (!failed) return ns;
@@ -158,9 +176,14 @@ export class WebhookTable {
   readonly #known = new Map<string, Map<RequestKind, Matching>>();
   readonly #admission: WebhookOutcome = { ns: 0, failed: '', place: NO_PLACE, slowestNs: 0 };
 
-  constructor(ctx: ModelContext, instance: string, scenarios: readonly WebhookScenario[]) {
+  constructor(
+    ctx: ModelContext,
+    instance: string,
+    scenarios: readonly WebhookScenario[],
+    services?: WebhookServices,
+  ) {
     const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
-    this.all = sorted.map((scenario) => new Webhook(ctx, instance, scenario));
+    this.all = sorted.map((scenario) => new Webhook(ctx, instance, scenario, services));
     this.#conversions = this.all.filter((w) => w.options.kind === 'conversion').length;
     const named = scenarios.flatMap((one) => [one.namespaces ?? [], one.exceptNamespaces ?? []]);
     for (const name of ['', OTHER_NAMESPACES, ...named.flat()]) this.#known.set(name, new Map());
@@ -175,6 +198,17 @@ export class WebhookTable {
       if (resources.some((name) => name === kind.info.name)) return webhook;
     }
     return null;
+  }
+
+  /** The name of a webhook that is down, and would therefore refuse a new pod now. */
+  refusingPodsIn(namespace: string): string | undefined {
+    const creation = { verb: 'create', info: resourceInfo('pods'), subresource: '' } as const;
+    return this.all.find(
+      (webhook) =>
+        webhook.options.failurePolicy === 'Fail' &&
+        webhook.matches(creation, namespace) &&
+        webhook.currentOutage !== 'none',
+    )?.options.name;
   }
 
   /** Number of webhook calls that the request makes. */

@@ -14,6 +14,7 @@ import {
   type PodDisruptionBudget,
   type Service,
 } from '../../../spec/objects/index.ts';
+import type { Decisions } from '../admission/decisions.ts';
 import type { Request } from '../request/request.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreResult } from '../storage/types.ts';
@@ -40,6 +41,7 @@ export interface RemovalLinks {
   readonly timers: CpuTasks;
   readonly services: ServiceAllocator;
   readonly evictionJitter: Stream;
+  readonly budgetDecisions: Decisions;
 }
 
 export interface RemovalOwner {
@@ -54,6 +56,7 @@ export class Removal {
   readonly #timers: CpuTasks;
   readonly #services: ServiceAllocator;
   readonly #jitter: Stream;
+  readonly #decisions: Decisions;
   readonly #owner: RemovalOwner;
 
   constructor(links: RemovalLinks, owner: RemovalOwner) {
@@ -62,6 +65,7 @@ export class Removal {
     this.#timers = links.timers;
     this.#services = links.services;
     this.#jitter = links.evictionJitter;
+    this.#decisions = links.budgetDecisions;
     this.#owner = owner;
   }
 
@@ -210,6 +214,7 @@ export class Removal {
     const all = items as readonly PodDisruptionBudget[];
     const budgets = all.filter(({ spec }) => matches(spec.selector, pod.meta.labels));
     if (budgets.length > 1) {
+      for (const { meta } of budgets) this.#decisions.refuse(meta.path);
       this.#owner.onDone(request, 500, 'InternalError', null);
     } else if (budgets.length === 0 || (!pod.status.ready && isHealthy(budgets[0]))) {
       this.#write(request, STEP_CONDITION);
@@ -230,6 +235,7 @@ export class Removal {
   /** Decrements the disruption budget, conditional on the resourceVersion that was read. */
   #spend(request: Request, budget: PodDisruptionBudget): void {
     if (budget.status.disruptionsAllowed < 1) {
+      this.#decisions.refuse(budget.meta.path);
       this.#owner.onDone(request, 429, 'TooManyRequests', null);
       return;
     }
@@ -248,6 +254,7 @@ export class Removal {
     } else if (result.code !== 'ok') {
       this.#owner.finish(request, result);
     } else {
+      this.#decisions.allow(request.path);
       const pod = request.object!;
       request.path = pod.meta.path;
       request.uid = pod.meta.uid;

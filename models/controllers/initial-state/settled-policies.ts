@@ -112,7 +112,7 @@ function settledQuota(quota: ResourceQuota, { podsIn, pending }: SettledPods): R
   const { namespace } = quota.meta;
   const waiting = pending.filter(({ meta }) => meta.namespace === namespace);
   const pods = [...(podsIn.get(namespace) ?? []), ...waiting];
-  return { ...quota, used: usageOf(pods, 0) };
+  return { ...quota, used: usageOf(quota, pods, 0) };
 }
 
 function settledScaler(

@@ -80,6 +80,11 @@ export class ObjectWork {
     return owner && this.health.groupOf(owner);
   }
 
+  /** The workloads that still exist, and whose pods have changed or are missing. */
+  get touchedWorkloads(): WorkloadProgress[] {
+    return [...new Set(this.#workloads.values())].filter(({ isUntouched }) => !isUntouched);
+  }
+
   #podOwnerOf(pod: Pod): PodOwner | undefined {
     return this.#ownerOf(pod) ?? (hasWorkload(pod) ? undefined : this.#bare);
   }

@@ -3,7 +3,14 @@
  * still owes: pods to create or delete, a rollout, or the end of a Job.
  */
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
-import { isBeingDeleted, isTerminal, type Pod, resourceIs } from '../../../spec/objects/index.ts';
+import {
+  isBeingDeleted,
+  isTerminal,
+  type Pod,
+  type PodSpec,
+  resourceInfo,
+  resourceIs,
+} from '../../../spec/objects/index.ts';
 import type { PodOwner } from '../health/pod-health.ts';
 import { type ObjectAccounts, stateAfter } from './accounts.ts';
 import { isPaced, isRolledOut, pauseNs, type Workload, wantedPods } from './desired-state.ts';
@@ -11,6 +18,24 @@ import { isPaced, isRolledOut, pauseNs, type Workload, wantedPods } from './desi
 export const NEVER_CREATED = 'never created';
 /** The default of progressDeadlineSeconds. */
 const PROGRESS_DEADLINE_NS = 600e9;
+
+/** What the pods of one workload did during a run, and its state at the end. */
+export interface WorkloadOutcome {
+  readonly kind: string;
+  /** Its namespace and name. */
+  readonly path: string;
+  /** Pods that became ready or completed. */
+  readonly started: number;
+  readonly deleted: number;
+  readonly wanted: number;
+  readonly ready: number;
+  /** Pods that exist and are not ready. */
+  readonly unready: number;
+  /** Whether a rollout is not complete. */
+  readonly isRolling: boolean;
+  /** The time since one of its pods last changed state. */
+  readonly idleNs: number;
+}
 
 export class WorkloadProgress implements PodOwner {
   /** Owner uids of the workload's pods: its own uid and those of its ReplicaSets. */
@@ -22,6 +47,8 @@ export class WorkloadProgress implements PodOwner {
   #unready = 0;
   #terminating = 0;
   #completed: number;
+  #started = 0;
+  #deleted = 0;
   /** Missing pods that nobody owes: from before the run, or of a terminating namespace. */
   #unowed = 0;
   /** Pods to create, oldest first. */
@@ -77,6 +104,29 @@ export class WorkloadProgress implements PodOwner {
     return this.#object.resource === 'jobs';
   }
 
+  get podSpec(): PodSpec {
+    return this.#object.spec.template.spec;
+  }
+
+  /** Whether it had its pods from the start, and kept them. */
+  get isUntouched(): boolean {
+    return this.#started + this.#deleted + this.#rollouts === 0 && this.isScaled;
+  }
+
+  outcome(nowNs: number): WorkloadOutcome {
+    return {
+      kind: resourceInfo(this.#object.resource).kind,
+      path: this.path,
+      started: this.#started,
+      deleted: this.#deleted,
+      wanted: this.wanted,
+      ready: this.ready,
+      unready: this.#unready,
+      isRolling: this.isRolling,
+      idleNs: nowNs - this.#progressNs,
+    };
+  }
+
   owesOverduePods(nowNs: number): boolean {
     const [oldest] = this.#owed;
     return oldest !== undefined && this.#owedForNs(oldest.sinceNs, nowNs, false) > WORK_DEADLINE_NS;
@@ -109,6 +159,8 @@ export class WorkloadProgress implements PodOwner {
     if (active === this.#active && unready === this.#unready && terminating === this.#terminating)
       return;
     if (this.#active < active && after?.status.phase === 'Succeeded') this.#completed++;
+    if (hasRun(after) && !hasRun(before)) this.#started++;
+    if (after === null) this.#deleted++;
     if (isEnding && this.#active < active) this.#unowed++;
     this.#progressNs = nowNs;
     this.#reconcile(nowNs, false);
@@ -197,4 +249,8 @@ export class WorkloadProgress implements PodOwner {
     const isRunning = this.#active > this.#unready;
     jobs.open.add(stateAfter(stalledNs, isRunning ? runsNs : 0), 'without progress', stalledNs);
   }
+}
+
+function hasRun(pod: Pod | null): boolean {
+  return pod !== null && (pod.status.ready || pod.status.phase === 'Succeeded');
 }

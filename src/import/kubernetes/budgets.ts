@@ -65,7 +65,7 @@ function labelsFor(
   return having(common).length === covered.length ? common : null;
 }
 
-function requirementOf(value: Json): SelectorRequirement {
+export function requirementOf(value: Json): SelectorRequirement {
   const operator = OPERATORS.find((known) => known === at(value, 'operator')) ?? 'In';
   const values = listOf(at(value, 'values')).map((text) => textOf(text));
   return { key: textOf(at(value, 'key')), operator, values };

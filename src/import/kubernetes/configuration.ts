@@ -35,7 +35,7 @@ import { unmodelled, unread } from './omissions.ts';
 import { textList } from './resource-rules.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
 import type { NoteTaker } from './tally.ts';
-import { webhooksOf } from './webhooks.ts';
+import { type ImportedWebhook, webhooksOf } from './webhooks.ts';
 
 export const PROGRAMS = [...COMPONENTS, 'cloud-controller-manager'] as const;
 export type ComponentKey = (typeof PROGRAMS)[number];
@@ -108,7 +108,7 @@ export class Configuration {
   kubeProxy: JsonMap = {};
   scheduler: JsonMap = {};
   hasSchedulerFile = false;
-  readonly webhooks: JsonMap[] = [];
+  readonly webhooks: ImportedWebhook[] = [];
   readonly #webhookNames = new Set<string>();
 
   /** Returns the number of replicas of a component found in the input. */
@@ -342,7 +342,8 @@ export class Configuration {
 
   webhookConfiguration(kind: 'mutating' | 'validating', value: JsonMap, note: NoteTaker): void {
     for (const webhook of webhooksOf(kind, value, note)) {
-      this.webhooks.push({ ...webhook, name: this.#freeName(textOf(webhook.name)) });
+      const name = this.#freeName(textOf(webhook.fields.name));
+      this.webhooks.push({ ...webhook, fields: { ...webhook.fields, name } });
     }
   }
 

@@ -88,6 +88,7 @@ const WEBHOOKS = {
     ...keys(`name rules timeoutSeconds failurePolicy reinvocationPolicy namespaceSelector
       objectSelector`),
     matchConditions: keys('name'),
+    clientConfig: { service: keys('namespace name') },
   },
 };
 const WHOLE_SPEC = keys('spec');

@@ -1,4 +1,4 @@
-/** Imports ResourceQuota limits on pods and on their CPU and memory requests. */
+/** Imports ResourceQuota limits on pods and on their CPU and memory. */
 import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../scenario/index.ts';
 import { at, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import type { NoteTaker } from './tally.ts';
@@ -16,7 +16,9 @@ export function quotaFields(spec: Json | undefined, note: NoteTaker): JsonMap {
     else if (name === 'pods') hard.pods = unitsOf(nano);
     else if (name === 'cpu') hard.cpu = formatUnit('cpu', milliOf(nano));
     else if (name === 'memory') hard.memory = formatUnit('bytes', unitsOf(nano));
-    else note('only quotas on pods and on cpu and memory requests are enforced', key);
+    else if (name === 'limits.cpu') hard.cpuLimits = formatUnit('cpu', milliOf(nano));
+    else if (name === 'limits.memory') hard.memoryLimits = formatUnit('bytes', unitsOf(nano));
+    else note('only quotas on pods, cpu and memory are enforced', key);
   }
   return { hard };
 }

@@ -26,12 +26,15 @@ import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './other-obje
 import { withNodeNames } from './pod-spec.ts';
 import { repaired, type ValidScenario } from './repair.ts';
 import type { ImportTally } from './tally.ts';
+import { withServer } from './webhook-servers.ts';
 import { WorkloadIndex } from './workload-index.ts';
 import { type ImportedWorkload, pathKey } from './workloads.ts';
 
 export interface ScenarioOptions {
   /** The caller needs no YAML, which takes longer than the rest of an import. */
   readonly isDataOnly?: boolean;
+  /** Equal workloads are not merged into one set, so each keeps its name. */
+  readonly keepsNames?: boolean;
   readonly name: string;
   readonly description: string;
 }
@@ -69,7 +72,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
   noteMissingSchedulers(roots, collector);
   noteUnreadFiles(configuration, tally);
   const sets = [
-    ...workloadSets(roots, collector.nodes.names, collector),
+    ...workloadSets(roots, collector.nodes.names, collector, options),
     ...otherSets(others, byKey, collector.crds.kinds, tally),
   ];
   const kubernetes = compact({
@@ -82,7 +85,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
       audit: auditOf(configuration),
       encryption: configuration.encryption,
       ...configuration.goRuntime,
-      webhooks: configuration.webhooks,
+      webhooks: configuration.webhooks.map((one) => withServer(one, others, index)),
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
       flowSchemas: flowSchemasOf(collector.flowSchemas, collector.priorityLevels, tally),
     }),
@@ -243,6 +246,7 @@ function workloadSets(
   roots: readonly ImportedWorkload[],
   nodes: ReadonlySet<string>,
   { others, tally }: Collector,
+  { keepsNames }: ScenarioOptions,
 ): readonly JsonMap[] {
   // Autoscalers refer to their targets by name, so those workloads are not merged.
   const referred = new Set<string>();
@@ -267,7 +271,7 @@ function workloadSets(
     const isNamed =
       referred.has(root.key) ||
       root.fields.claims !== undefined ||
-      (root.kind === 'Pod' && own > 1);
+      (root.kind === 'Pod' ? own > 1 : keepsNames);
     const apart = isNamed ? root.key : apartAs(root);
     const key = keyOf([set, apart]);
     const known = merged.get(key);

@@ -1,5 +1,8 @@
 /** Imports webhook configurations: which webhook is called for which operations and resources. */
-import { LABEL_NAME } from '../../../spec/objects/index.ts';
+
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { LABEL_NAME, requirementHolds } from '../../../spec/objects/index.ts';
+import { requirementOf } from './budgets.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
 import type { NoteTaker } from './tally.ts';
@@ -11,12 +14,20 @@ export const LATENCY_ANNOTATION = 'wavetank/latency';
 /** They hold the Leases of the control plane and the nodes, which carry no labels of a team. */
 const SYSTEM_NAMESPACES = ['kube-system', 'kube-node-lease'];
 
+export interface ImportedWebhook {
+  /** Its entry in a scenario, still without a Service. */
+  readonly fields: JsonMap;
+  /** Its entry in the configuration. */
+  readonly source: Json;
+  readonly note: NoteTaker;
+}
+
 /** Converts each webhook to one scenario entry per set of operations, all with the same name. */
 export function webhooksOf(
   kind: 'mutating' | 'validating',
   value: JsonMap,
   note: NoteTaker,
-): readonly JsonMap[] {
+): readonly ImportedWebhook[] {
   return listOf(value.webhooks).flatMap((webhook) => {
     const name = textOf(at(webhook, 'name'));
     const rules = listOf(at(webhook, 'rules'));
@@ -31,8 +42,10 @@ export function webhooksOf(
       );
     }
     const timeout = numberOf(at(webhook, 'timeoutSeconds'), 10);
-    return calls.map((call) =>
-      compact({
+    return calls.map((call) => ({
+      source: webhook,
+      note,
+      fields: compact({
         name,
         kind,
         ...call,
@@ -43,7 +56,7 @@ export function webhooksOf(
         failurePolicy: at(webhook, 'failurePolicy'),
         reinvocation: at(webhook, 'reinvocationPolicy') === 'IfNeeded' ? true : undefined,
       }),
-    );
+    }));
   });
 }
 
@@ -83,6 +96,28 @@ function isSelective(webhook: Json): boolean {
 /** Whether a real cluster may skip the webhook for calls that the scenario sends to it. */
 export function maySkipMore(webhook: Json): boolean {
   return labelTermsOf(webhook).length > 0 || hasConditions(webhook);
+}
+
+function selects(terms: readonly Term[], labels: Labels): boolean {
+  return terms.every((term) => requirementHolds(requirementOf({ ...term }), labels[term.key]));
+}
+
+/**
+ * Whether a webhook's label selectors and conditions cover a pod; undefined if the input does not
+ * show it. Without its Namespace object, a namespace is assumed not to have opted in.
+ */
+export function coversPod(
+  webhook: Json,
+  pod: Labels,
+  namespace: Labels | undefined,
+): boolean | undefined {
+  const ofNamespace = termsOf(at(webhook, 'namespaceSelector')).filter(
+    ({ key }) => key !== LABEL_NAME,
+  );
+  if (!selects(termsOf(at(webhook, 'objectSelector')), pod)) return false;
+  if (!selects(ofNamespace, namespace ?? {})) return false;
+  const mayOptOut = namespace === undefined && ofNamespace.length > 0;
+  return mayOptOut || hasConditions(webhook) ? undefined : true;
 }
 
 function namespacesOf(webhook: Json): JsonMap {

@@ -1,7 +1,12 @@
 /** Builds a Kubernetes cluster: etcd, API servers, components, nodes, load and faults. */
 
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { ApiServers, etcdStorage, ObjectStore } from '../../../models/apiserver/index.ts';
+import {
+  ApiServers,
+  etcdStorage,
+  ObjectStore,
+  WebhookServices,
+} from '../../../models/apiserver/index.ts';
 import { ClientLibrary, type LibraryOptions } from '../../../models/client-go/index.ts';
 import {
   Cloud,
@@ -63,7 +68,7 @@ import type {
 import { BenchmarkManifests } from '../../import/index.ts';
 import { callGroupSize, IDEAL_CLOCK, isAggregated } from '../../scenario/index.ts';
 import { asObject, Invariants } from '../checks/invariants.ts';
-import type { RunWarning } from '../result.ts';
+import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import {
@@ -124,8 +129,7 @@ export function buildKubernetes(
   const k3s = kubernetes.distribution === 'k3s' ? createK3s(ctx, base, components, leases) : [];
   const objects = initial.objectsWith(ofNodes, leases);
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
-  const { unplaced, overfull } = initial;
-  for (const pod of unplaced) timeline.pendingAtStart(pod);
+  for (const pod of initial.unplaced) timeline.pendingAtStart(pod);
   const steps = new LoadSteps(ctx, kubernetes.load, drainSteps(scenario));
   const loads = base.createLoads(agents, steps, scenario);
   const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
@@ -154,14 +158,15 @@ export function buildKubernetes(
     finish: () => ({
       demand: [...base.hosts.values()].flatMap((host) => host.demand()),
       benchmark: loads.map((load) => load.report()).find(Boolean),
+      objects: base.objectResults(),
       diskLoad: base.diskLoad?.(),
       outages: outages.results(ctx.metrics.eventRows),
       timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
-        ...unplacedWarning(unplaced.length - initial.leftPending),
-        ...overfullWarning(overfull),
+        ...unplacedWarning(initial.unplaced.length - initial.leftPending),
+        ...overfullWarning(initial.overfull),
         ...startingJobsWarning(kubernetes.objects),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
@@ -334,6 +339,7 @@ class Base {
   readonly kubernetes: KubernetesScenario;
   readonly hosts: ReadonlyMap<string, Host>;
   readonly #work: ObjectWork;
+  readonly #webhookServices: WebhookServices;
   readonly #store: ObjectStore;
   #preloaded = new Map<ResourceName, ObjectTable>();
 
@@ -368,7 +374,9 @@ class Base {
     this.etcd.onCampaign(() => this.outages.onCampaign());
     this.etcd.onLeader(() => this.outages.onElected());
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
+    this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog);
     this.servers = new ApiServers(ctx, apiServer, {
+      webhookServices: this.#webhookServices,
       hosts: this.hosts,
       uids: this.uids,
       observer: this.timeline,
@@ -422,16 +430,29 @@ class Base {
     this.etcd.shared.contents.listener = (previous, value) => {
       invariants.listener(previous, value);
       lifecycleLog.changed(asObject(previous), asObject(value));
-      this.#work.changed(asObject(previous), asObject(value));
+      this.#changed(asObject(previous), asObject(value));
       if (asObject(value)?.resource === 'customresourcedefinitions') this.#followCrds([]);
     };
     this.etcd.recovery.onRestored(({ changes, keysLost }) => {
       invariants.restored(changes);
-      for (const { before, after } of changes)
-        this.#work.changed(asObject(before), asObject(after));
+      for (const { before, after } of changes) this.#changed(asObject(before), asObject(after));
       this.outages.onObjectsLost(keysLost);
     });
     return invariants;
+  }
+
+  #changed(before: KubeObject | null, after: KubeObject | null): void {
+    this.#work.changed(before, after);
+    this.#webhookServices.changed(before, after);
+  }
+
+  objectResults(): ObjectResults {
+    const [server] = this.servers.replicas;
+    const workloads = this.#work.touchedWorkloads.map((workload) => ({
+      ...workload.outcome(this.#ctx.sim.nowNs),
+      obstacle: server.obstacleTo(workload.namespace, workload.podSpec),
+    }));
+    return { workloads, decisions: this.servers.decisions() };
   }
 
   #followCrds(initial: readonly CustomResourceDefinition[]): void {
@@ -506,7 +527,10 @@ class Base {
   preload(snapshot: Snapshot, objects: readonly KubeObject[]): void {
     this.#preloaded = snapshot.tablesOf(objects);
     for (const [resource, table] of this.#preloaded) this.#store.share(resource, table);
-    for (const object of objects) this.#store.preload(object);
+    for (const object of objects) {
+      this.#store.preload(object);
+      this.#webhookServices.changed(null, object);
+    }
   }
 
   createLoads(agents: readonly Agent[], steps: LoadSteps, { hosts }: Scenario): RunningLoad[] {

@@ -4,11 +4,18 @@ import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { DiskLoad } from '../../../models/etcd/index.ts';
 import type { ReplicaDemand } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { BenchmarkReport, OutageResult, RunWarning, TimelineReport } from '../result.ts';
+import type {
+  BenchmarkReport,
+  ObjectResults,
+  OutageResult,
+  RunWarning,
+  TimelineReport,
+} from '../result.ts';
 
 export interface ClusterEnd {
   readonly outages: readonly OutageResult[];
   readonly timeline?: TimelineReport;
+  readonly objects?: ObjectResults;
   readonly demand?: readonly ReplicaDemand[];
   readonly diskLoad?: DiskLoad;
   readonly benchmark?: BenchmarkReport;

@@ -213,6 +213,16 @@ const hardFields = {
   pods: field.number({ description: 'Maximum number of non-terminal pods.', ...NO_LIMIT }),
   cpu: field.cpu({ description: 'Maximum total CPU requests.', ...NO_LIMIT }),
   memory: field.bytes({ description: 'Maximum total memory requests.', ...NO_LIMIT }),
+  cpuLimits: field.cpu({
+    description: 'Maximum total CPU limits.',
+    flag: 'limits.cpu',
+    ...NO_LIMIT,
+  }),
+  memoryLimits: field.bytes({
+    description: 'Maximum total memory limits.',
+    flag: 'limits.memory',
+    ...NO_LIMIT,
+  }),
 };
 
 export const objectSetFields = {

@@ -96,6 +96,13 @@ const webhookFields = {
   }),
   namespaces: texts('Only these namespaces trigger it, and cluster-scoped objects.', 'shop'),
   exceptNamespaces: texts('Namespaces that do not trigger it.', 'kube-system'),
+  service: field.string({
+    description:
+      'Its Service, as NAMESPACE/NAME. Calls fail while that Service is missing or has no ready pod.',
+    defaultNote: 'it runs outside the cluster',
+    example: 'policy/webhook',
+    flag: 'clientConfig.service',
+  }),
   latency: field.distribution('duration', {
     description: 'Latency of one call, including connection setup.',
     default: '{ lognormal: { p50: 5ms, p99: 50ms } }',

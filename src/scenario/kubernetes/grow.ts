@@ -1,7 +1,11 @@
 /** `kubernetes.grow`: multiplies the nodes, objects and load of a resolved cluster together. */
 
 import { setsByTarget } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type {
+  KubernetesScenario,
+  ObjectSetScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import { podCount, totalNodes } from './counts.ts';
@@ -10,6 +14,7 @@ import { grownGroups, nodeClones, workerGroups } from './grow-nodes.ts';
 import { clonesOf } from './grow-objects.ts';
 import { isWithinLimits, NODES_IN_ALL_MAX, PODS_IN_ALL_MAX } from './limits.ts';
 import { setsOf } from './names.ts';
+import { workloadsServed } from './sample-objects.ts';
 
 export const GROW_PATH = 'kubernetes.grow';
 /** Maximum object sets. All are serialized into one string, whose length V8 limits. */
@@ -65,7 +70,8 @@ export function grown(
     if (one.kind === 'rollouts') return objects.filter(({ name }) => name === one.only);
     return ('target' in one && targets.get(one.target)) || [];
   });
-  const clones = clonesOf(setsOf(own), factor, nodeClones(nodeGroups), new Set(loaded));
+  const needed = new Set([...loaded, ...webhookServers(cluster)]);
+  const clones = clonesOf(setsOf(own), factor, nodeClones(nodeGroups), needed);
   const growth = { factor, workers: totalNodes(workerGroups(nodeGroups)), clones, targets };
   const result: KubernetesScenario = {
     ...cluster,
@@ -111,4 +117,13 @@ export function growthTo({ nodeGroups }: KubernetesScenario, nodes: number): num
   const workers = totalNodes(workerGroups(nodeGroups));
   const wanted = nodes - (totalNodes(nodeGroups) - workers);
   return workers > 0 && wanted > 0 ? wanted / workers : null;
+}
+
+/** The Services of webhooks and the workloads behind them. Without these, every call would fail. */
+function webhookServers({ apiServer, objects }: KubernetesScenario): ObjectSetScenario[] {
+  const paths = new Set(apiServer.webhooks.map(({ service }) => service));
+  const services = objects.filter(({ namespace, name }) => paths.has(`${namespace}/${name}`));
+  if (services.length === 0) return [];
+  const served = workloadsServed(objects);
+  return services.flatMap((set) => [set, ...(served.get(set) ?? [])]);
 }

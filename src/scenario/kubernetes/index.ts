@@ -500,7 +500,7 @@ function concurrentSyncs(flags: FlagReader): Record<string, number> {
 }
 
 function webhookOf(value: WebhookValue): WebhookScenario {
-  const { resources, verbs, namespaces, exceptNamespaces } = value;
+  const { resources, verbs, namespaces, exceptNamespaces, service } = value;
   return {
     name: value.name,
     kind: value.kind,
@@ -513,6 +513,7 @@ function webhookOf(value: WebhookValue): WebhookScenario {
     ...(namespaces.length > 0 && { namespaces }),
     ...(exceptNamespaces.length > 0 && { exceptNamespaces }),
     ...(value.subresources && { subresources: true }),
+    ...(service && { service: service.includes('/') ? service : `default/${service}` }),
   };
 }
 

@@ -287,6 +287,12 @@ function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
   };
 }
 
+function hardOf(hard: ObjectSetValue['hard']): ObjectSetScenario['hard'] {
+  const requests = { pods: hard.pods, cpuMilli: hard.cpu, memoryBytes: hard.memory };
+  if (Math.min(hard.cpuLimits, hard.memoryLimits) === Infinity) return requests;
+  return { ...requests, limits: { cpuMilli: hard.cpuLimits, memoryBytes: hard.memoryLimits } };
+}
+
 function controlsOf(value: ObjectSetValue) {
   const { successfulJobsHistoryLimit, revisionHistoryLimit, spread } = value;
   return {
@@ -346,7 +352,7 @@ export function objectSetOf(
         : intOrFraction(value.minAvailable, `${path}.minAvailable`, checker),
     podManagementPolicy: value.podManagementPolicy,
     ...storageOf(value, path, checker),
-    hard: { pods: value.hard.pods, cpuMilli: value.hard.cpu, memoryBytes: value.hard.memory },
+    hard: hardOf(value.hard),
     completions: value.completions ?? value.replicas,
     parallelism: value.parallelism ?? value.replicas,
     everyNs: value.every,

@@ -1,0 +1,61 @@
+/** Connects webhooks to the workloads of the input that serve them. */
+
+import { at, isMap, type Json, type JsonMap, textOf, textsOf } from './json.ts';
+import type { OtherObject } from './other-objects.ts';
+import { textList } from './resource-rules.ts';
+import { coversPod, type ImportedWebhook } from './webhooks.ts';
+import type { WorkloadIndex } from './workload-index.ts';
+
+/** The namespace and name of a webhook's Service; '' for a webhook with a URL. */
+export function servicePathOf({ source }: ImportedWebhook): string {
+  const service = at(source, 'clientConfig', 'service');
+  if (!isMap(service)) return '';
+  return `${textOf(service.namespace, 'default')}/${textOf(service.name)}`;
+}
+
+/** Whether new pods of a namespace wait for a webhook of a scenario. */
+export function admitsPodsOf(webhook: JsonMap, namespace: string): boolean {
+  const allows = (list: Json | undefined, wanted: string): boolean =>
+    textList(list).length === 0 || textList(list).some((one) => one === wanted || one === '*');
+  return (
+    allows(webhook.resources, 'pods') &&
+    allows(webhook.verbs, 'create') &&
+    allows(webhook.namespaces, namespace) &&
+    !textList(webhook.exceptNamespaces).includes(namespace)
+  );
+}
+
+/**
+ * Returns a webhook's scenario entry. It names its Service only if the input has that Service and a
+ * workload behind it, because the server can be deployed from elsewhere.
+ *
+ * A scenario has no label selectors. If they spare the server's own pods, the entry leaves out the
+ * server's namespace. Otherwise the simulated webhook would block its own restart.
+ */
+export function withServer(
+  webhook: ImportedWebhook,
+  others: readonly OtherObject[],
+  index: WorkloadIndex,
+): JsonMap {
+  const { fields, source, note } = webhook;
+  const path = servicePathOf(webhook);
+  const service = others.find(
+    (one) => one.kind === 'Service' && `${one.namespace}/${one.name}` === path,
+  );
+  if (service === undefined) return fields;
+  const { namespace } = service;
+  const [server] = index.having(namespace, textsOf(service.fields?.selector));
+  if (server === undefined) return fields;
+  const served = { ...fields, service: path };
+  if (fields.failurePolicy === 'Ignore' || !admitsPodsOf(fields, namespace)) return served;
+  const home = others.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
+  const isCovered = coversPod(source, server.labels, home && textsOf(home.fields?.labels));
+  if (isCovered) return served;
+  if (isCovered === undefined) {
+    note(
+      "its selectors or conditions are assumed to spare its own server's pods",
+      textOf(fields.name),
+    );
+  }
+  return { ...served, exceptNamespaces: [...textList(fields.exceptNamespaces), namespace] };
+}
