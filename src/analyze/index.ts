@@ -201,6 +201,7 @@ export { closedLoopRates, type StoreGrowth, storeGrowth } from './planning/store
 export {
   API_REQUESTS_METRIC,
   boundNs,
+  decidingFilter,
   filterReason,
   POD_STARTUP,
   POD_STARTUP_METRIC,

@@ -10,7 +10,7 @@ export type { FileAccount, LocatedRemark, ProposalReport } from './answer/propos
 export { withAssumedCluster } from './cluster/benchmark-cluster.ts';
 export { hasBenchmark, hasNodes } from './cluster/cluster.ts';
 export { layered } from './cluster/merge.ts';
-export { lacksLoad } from './exercises/selection.ts';
+export { lacksLoad } from './exercises/standard.ts';
 export type { GateOptions } from './judge/baseline.ts';
 export { checkResults, gateStatus } from './judge/baseline.ts';
 export type { ChangeStudy } from './judge/comparisons.ts';

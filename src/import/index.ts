@@ -45,6 +45,7 @@ export { nodeLabelsAskedFor } from './kubernetes/pod-spec.ts';
 export { publicList } from './kubernetes/public-objects.ts';
 export { simulatedResources, textList } from './kubernetes/resource-rules.ts';
 export type { Rejection } from './kubernetes/tally.ts';
+export { admitsPods, admitsPodsOf, servicePathOf } from './kubernetes/webhook-servers.ts';
 export { maySkipMore } from './kubernetes/webhooks.ts';
 export { pathKey } from './kubernetes/workloads.ts';
 export { listed } from './listed.ts';

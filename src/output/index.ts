@@ -17,6 +17,8 @@ export {
   comparisonFiles,
   type StepRow,
 } from './compare/comparison-details.ts';
+export type { StallCause, StallFacts } from './compare/stall-text.ts';
+export { stallClause, stallRemedy } from './compare/stall-text.ts';
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
 export { causeText, remedyText } from './diagnosis/cause-text.ts';

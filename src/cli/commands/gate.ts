@@ -205,7 +205,8 @@ async function gateCommand(
   try {
     removeEarlierVerdicts(given, [...paths, ...given.baseline, ...given.over]);
     const tolerances = given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES);
-    const options = { ...given, tolerances };
+    const needsDurations = (given.benchmark ?? given.bencher) !== undefined;
+    const options = { ...given, tolerances, needsDurations };
     const report = await judged(paths, options, simulation, io);
     writeReports(report, options);
     return {

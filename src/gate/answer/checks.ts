@@ -20,6 +20,7 @@ import {
   type Paragraphs,
   remedyText,
   screenNote,
+  stallRemedy,
   thresholdRow,
   trialParagraphs,
   untriedText,
@@ -55,7 +56,15 @@ export const WEIGHTS = {
   change: 1,
 } as const;
 /** Of the checks that pass, the changes of a threshold's value and of resources say most. */
-const PASS_WEIGHTS = { figure: 3, memory: 2, cpu: 2, health: 1, headroom: 1, work: -1 } as const;
+const PASS_WEIGHTS = {
+  figure: 3,
+  memory: 2,
+  cpu: 2,
+  health: 1,
+  headroom: 1,
+  work: -1,
+  stall: -1,
+} as const;
 const ACCEPT = 'If this is intended, accept it with --tolerance';
 
 function pointAt({ summary }: CheckReport, axes: string): PointSummary | undefined {
@@ -89,6 +98,7 @@ function thresholdCheck({ axes, threshold }: Checked, report: CheckReport): Gate
 
 function changeWeight({ verdict, facts, before, after }: CheckedChange): GateCheck['weight'] {
   if (verdict === 'pass') return [PASS_WEIGHTS[facts?.kind ?? 'figure'], 0];
+  if (facts?.kind === 'stall') return [WEIGHTS.outage, 0];
   if (facts?.kind === 'work') return [WEIGHTS.work, 0];
   if (facts?.kind === 'headroom') return [WEIGHTS.headroom, facts.of === 'pending' ? 0 : 1];
   if (facts?.kind === 'health') {
@@ -150,6 +160,8 @@ export function causeOf(
     return { cause: harmCause(facts), remedy };
   }
   if (facts?.kind === 'headroom') return { cause: '', remedy: `${ACCEPT} headroom=any.` };
+  if (facts?.kind === 'stall')
+    return { cause: '', remedy: `${stallRemedy(facts)} ${ACCEPT} health=any.`.trim() };
   if (point === undefined) return { cause: '', remedy: '' };
   const own = diagnosisOf(point);
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];

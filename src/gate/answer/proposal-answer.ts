@@ -24,6 +24,7 @@ import {
 import { causeOf, type GateCheck, gateChecks } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { CIRCUMSTANCES } from './circumstances.ts';
+import { tickOf } from './evidence.ts';
 import {
   fileParts,
   filesSection,
@@ -91,8 +92,14 @@ export function clusterReports(report: CheckReport): [CheckReport, ProposalRepor
 
 function passedVerdict(proposal: ProposalReport): Span {
   const all = [proposal, ...(proposal.others ?? []).flatMap((one) => one.proposal ?? [])];
-  const count = all.reduce((sum, { changes }) => sum + changes.length, 0);
+  const count = all.flatMap(({ changes }) => changes).filter((one) => tickOf(one, proposal)).length;
   const open = remarkTexts(proposal.unjudged).length;
+  if (count === 0 && all.some(({ changes }) => changes.some(({ evidence }) => evidence))) {
+    return span(
+      `Partly judged: the runs showed no harm, but no change was tried in full. Not judged: ${open}, listed below.`,
+      'warn',
+    );
+  }
   if (count === 0) {
     const why = idleText(proposal);
     if (why === '') return span('Pass: nothing that wavetank models has changed.', 'good');
@@ -209,22 +216,14 @@ function failedChecks(bad: readonly GateCheck[]): Fitted {
   });
 }
 
-/** Without a verdict on the whole, no change of it gets a tick. */
-function changeLine(
-  change: JudgedChange,
-  verdict: string,
-  isOpen: boolean,
-  cluster: string,
-): Span[] {
-  const { role, action, effects, exercised, object, file } = change;
-  const harm = role === 'guilty' && verdict === 'fail' ? 'fail' : 'inconclusive';
+function changeSentences(change: JudgedChange, cluster: string): string {
+  const { action, effects, exercised, object, file } = change;
   const what = firstOf([...(action === 'changed' ? [] : [action]), ...effects], EFFECTS_MAX);
   const place = [object && file, cluster && `in ${cluster}`].filter(Boolean).join(', ');
-  const text = `${object || file}: ${what.join('; ') || action}${place && ` (${place})`}. Exercised by ${exercised}.`;
-  return [markOf(role === 'harmless' && !isOpen ? 'pass' : harm), span(text)];
+  return `${object || file}: ${what.join('; ') || action}${place && ` (${place})`}. Exercised by ${exercised}.`;
 }
 
-function changesPart(report: CheckReport): Fitted {
+function changesPart(report: CheckReport, whole: ProposalReport): Fitted {
   const all = clusterReports(report);
   const rows = all.flatMap(([own, proposal]) => {
     const { verdict = 'pass' } = gateChecks(own).find(({ row }) => !isGood(row)) ?? {};
@@ -232,7 +231,16 @@ function changesPart(report: CheckReport): Fitted {
     if (verdict === 'fail' && proposal.changes.length === 1 && all.length === 1) return [];
     const isOpen = verdict !== 'pass' && accused(proposal).length === 0;
     const cluster = all.length > 1 ? clustersText([proposal]) : '';
-    return proposal.changes.map((one) => changeLine(one, verdict, isOpen, cluster));
+    return proposal.changes.flatMap((change) => {
+      const text = changeSentences(change, cluster);
+      if (change.role === 'guilty' && verdict === 'fail') return [[markOf('fail'), span(text)]];
+      // Without a verdict on the whole, no change of it gets a tick.
+      if (change.role !== 'harmless' || isOpen) return [[markOf('inconclusive'), span(text)]];
+      const tick = tickOf(change, whole);
+      if (tick) return [[markOf('pass'), span(`${text} ${tick.text}.`)]];
+      // It is listed as not judged. If a part of it was tried, this line shows that part.
+      return change.evidence ? [[markOf(null), span(text)]] : [];
+    });
   });
   return fitted((items) => {
     const count = Math.min(items, ROWS_MAX);
@@ -248,7 +256,9 @@ function acceptText({ change }: GateCheck, remedy: string): string {
     return `If this is intended, accept it with --max-change ${percent}%.`;
   }
   const isSpare = facts?.kind === 'health' && facts.measure === 'spare';
-  return isSpare || ['cpu', 'memory', 'headroom'].includes(facts?.kind ?? '') ? remedy : '';
+  return isSpare || ['cpu', 'memory', 'headroom', 'stall'].includes(facts?.kind ?? '')
+    ? remedy
+    : '';
 }
 
 function notesOf({ cautions }: ProposalReport): AnswerNote[] {
@@ -283,7 +293,7 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
     diagnosis: diagnosisOf(report, proposal, bad),
     blocks: [
       failedChecks(bad),
-      changesPart(report),
+      changesPart(report, proposal),
       listPart('Other clusters', bad.length > 0 ? others : []),
       listPart('Not judged', remarkTexts(remarks), 'warn'),
       ...fileParts(proposal),

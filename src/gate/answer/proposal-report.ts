@@ -2,6 +2,7 @@
 
 import type { CheckedChange } from '../../output/index.ts';
 import type { CheckReport } from './ci.ts';
+import type { Evidence } from './evidence.ts';
 
 export interface Located {
   /** '' if no file is concerned. */
@@ -23,13 +24,16 @@ export type ExerciseWay =
   | 'stall'
   | 'scaling'
   | `unfinished-${'rollout' | 'scaling'}`
+  | 'restart'
   | 'drain'
+  | 'loss'
+  | 'overlap'
   | 'calls'
   | `${'declared' | 'preset' | 'bound'}-client`;
 
 /** Harm that the runs show and that does not count against the change. */
 export interface ToleratedHarm {
-  readonly reason: 'shared' | 'occasional' | 'no-spare' | 'within-limit';
+  readonly reason: 'shared' | 'occasional' | 'no-spare' | 'within-limit' | 'accepted';
   readonly exercise: ExerciseWay;
   readonly change: CheckedChange;
 }
@@ -46,6 +50,8 @@ export interface JudgedChange extends Located {
   readonly ways?: readonly ExerciseWay[];
   /** For the harm of the first failing check. A suspect could not be told apart from others. */
   readonly role: 'guilty' | 'suspect' | 'harmless';
+  /** Only a harmless change can have it, and only a change that has it can get a tick. */
+  readonly evidence?: Evidence;
 }
 
 export interface LocatedRemark extends Located {
@@ -90,6 +96,8 @@ export interface ProposalReport {
   readonly cautions: readonly string[];
   /** The harms that `cautions` describes for this cluster. */
   readonly tolerated?: readonly ToleratedHarm[];
+  /** The workloads that are down while their node is drained, because they have one pod. */
+  readonly drainGaps?: readonly string[];
   readonly doubt?: Doubt;
   /** The API clients that get 429 only after the change. */
   readonly rejected: readonly string[];

@@ -1,5 +1,6 @@
 /** Chooses the cluster on which a change is judged, and fills in what nobody has stated. */
 
+import type { Labels } from '../../../engine/metrics/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
 import {
   at,
@@ -13,13 +14,15 @@ import {
   textOf,
   textsOf,
 } from '../../import/index.ts';
-import { grownCounts, milliOf, parseQuantity, workerGroups } from '../../scenario/index.ts';
+import { grownCounts, workerGroups } from '../../scenario/index.ts';
 import type { Proposal } from '../proposal/types.ts';
+import { assumedDevices } from './assumed-devices.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 import { missingClaims, missingClasses } from './missing-storage.ts';
 import { laidOver, withValidPlacements } from './overlay.ts';
-import { kindOf, podsOf } from './sets.ts';
+import { kindOf, podsOf, requestOf } from './sets.ts';
+import { withLostServers } from './webhook-servers.ts';
 
 export interface ClusterChoice {
   /** The user's scenario files, merged. */
@@ -93,18 +96,8 @@ const countOf = (groups: readonly JsonMap[]): number =>
 export const nodesOf = (scenario: JsonMap): number => countOf(itemsAt(scenario, 'nodeGroups'));
 export const hasNodes = (scenario: JsonMap): boolean => nodesOf(scenario) > 0;
 
-function requestOf(set: JsonMap, resource: string): number {
-  if (resource === 'pods') return 1;
-  return listOf(at(set, 'template', 'spec', 'containers')).reduce((sum: number, container) => {
-    const [request, limit] = ['requests', 'limits'].map((key) =>
-      at(container, 'resources', key, resource),
-    );
-    return sum + milliOf(parseQuantity(textOf(request ?? limit)) ?? 0n) / 1000;
-  }, 0);
-}
-
 /** The baseline runs today, so its cluster has room for it. */
-function nodesFor(baseline: JsonMap): number {
+export function nodesFor(baseline: JsonMap): number {
   const sets = itemsAt(baseline, 'objects').filter((set) => !kindIs(kindOf(set), 'batch'));
   const needed = Object.entries(NODE_ROOM).map(([resource, room]) => {
     const shares = sets.map((set) => podsOf(set, 0) * Math.min(1, requestOf(set, resource) / room));
@@ -149,8 +142,13 @@ export function withNodesAtMost(scenario: JsonMap, nodes: number): JsonMap {
   return withKubernetes(scenario, { nodeGroups, objects });
 }
 
-export function firstWorker(scenario: JsonMap): string {
-  const group = workersOf(scenario).find(({ count }) => count !== 0);
+/** It prefers a worker that has these labels. */
+export function firstWorker(scenario: JsonMap, labels: Labels = {}): string {
+  const groups = workersOf(scenario).filter(({ count }) => count !== 0);
+  const wanted = Object.entries(labels).filter(([key]) => !AUTOMATIC.test(key));
+  const group =
+    groups.find((one) => wanted.every(([key, value]) => at(one, 'labels', key) === value)) ??
+    groups.at(0);
   return textOf(listOf(group?.names)[0], `${textOf(group?.name, 'node')}-0`);
 }
 
@@ -194,6 +192,7 @@ export class ImportedCluster {
   /** Hosts and nodes that only the change states. The baseline runs on them too. */
   readonly #firstNodes: JsonMap | undefined;
   readonly #claims: readonly JsonMap[];
+  readonly #devices: readonly string[];
   readonly #lower: JsonMap;
   readonly #profile: string | undefined;
   readonly #tuned: readonly string[];
@@ -226,9 +225,12 @@ export class ImportedCluster {
     );
     this.#tuned = tuned.map(({ text }) => text);
     const expected = this.nodes === 'assumed' && hasBenchmark(scenario) ? FOR_BENCHMARKS : null;
+    const extended = this.nodes === 'assumed' ? assumedDevices([base, head]) : {};
+    this.#devices = Object.keys(extended);
     const worker = {
       name: 'worker',
       count: nodes ?? nodesFor(base.fields),
+      ...compact({ extended }),
       ...(expected && { labels: expected.labels }),
     };
     const lacksHosts =
@@ -258,7 +260,7 @@ export class ImportedCluster {
   with(given: Layer): JsonMap {
     const claims = { kubernetes: { objects: this.#claims } };
     const layer = { ...given, fields: layered(claims, given.fields) };
-    const scenario = this.#withNodes(layer);
+    const scenario = withLostServers(this.#withNodes(layer), layer, this.#base);
     const objects = missingClasses(layer, scenario).map((name) => ({ kind: 'StorageClass', name }));
     return layered(scenario, { kubernetes: { objects } });
   }
@@ -302,6 +304,7 @@ export class ImportedCluster {
       labels.length > 0
         ? `Every node meets the rules on the labels ${listed([...new Set(labels)])}.`
         : '',
+      this.#devices.length > 0 ? `Every node has enough of ${listed(this.#devices)}.` : '',
       claims.length > 0 ? `The PersistentVolumeClaim ${listed(claims)} exists elsewhere.` : '',
       classes.length > 0 ? `A CSI driver serves the StorageClass ${listed(classes)}.` : '',
     ].filter(Boolean);

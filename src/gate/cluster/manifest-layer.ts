@@ -9,10 +9,13 @@ import {
   mapOf,
   pathKey,
   type Rejection,
+  servicePathOf,
   setNameOf,
   textOf,
 } from '../../import/index.ts';
 import type { Manifest } from '../proposal/manifests.ts';
+import { withMinimumReplicas } from './autoscaled.ts';
+import { isHeldJob } from './held-jobs.ts';
 import { itemsAt, withKubernetes } from './merge.ts';
 
 export interface Layer {
@@ -22,6 +25,8 @@ export interface Layer {
   readonly nodeSettings: JsonMap;
   /** Keys of the workloads that leave their replicas to an autoscaler. */
   readonly unscaled: ReadonlySet<string>;
+  /** The Service that each webhook names, even if the manifests lack it. */
+  readonly webhookServices: ReadonlyMap<string, string>;
   /** The kinds of which the scenario has every object. */
   readonly usedKinds: readonly string[];
   readonly rejections: readonly Rejection[];
@@ -37,8 +42,16 @@ function withOwnName(set: JsonMap): JsonMap {
 
 export function layerOf(objects: readonly Manifest[]): Layer {
   const collector = new Collector();
-  for (const { value, place } of objects) collector.object(value, place);
-  const options = { name: 'manifests', description: '', partial: false, isDataOnly: true };
+  for (const one of withMinimumReplicas(objects)) {
+    if (!isHeldJob(one)) collector.object(one.value, one.place);
+  }
+  const options = {
+    name: 'manifests',
+    description: '',
+    partial: false,
+    isDataOnly: true,
+    keepsNames: true,
+  };
   const { value, kinds, notes } = importCollected(collector, options);
   const scenario = mapOf(value);
   const { members, ...etcd } = mapOf(scenario.etcd);
@@ -46,7 +59,7 @@ export function layerOf(objects: readonly Manifest[]): Layer {
   const hasMembers = members !== 1 || at(scenario, 'kubernetes', 'controlPlane') !== undefined;
   const sets = itemsAt(scenario, 'objects').map(withOwnName);
   const { kubernetes } = withKubernetes(scenario, compact({ objects: sets }));
-  const { kubelet, kubeProxy } = collector.configuration;
+  const { kubelet, kubeProxy, webhooks } = collector.configuration;
   const unscaled = objects
     .filter((one) => at(one.value, 'spec', 'replicas') === undefined)
     .map(({ kind, namespace, name }) => pathKey(kind, namespace, name));
@@ -54,6 +67,7 @@ export function layerOf(objects: readonly Manifest[]): Layer {
     fields: compact({ etcd: hasMembers ? scenario.etcd : etcd, kubernetes }),
     nodeSettings: compact({ kubelet, kubeProxy }),
     unscaled: new Set(unscaled),
+    webhookServices: new Map(webhooks.map((one) => [textOf(one.fields.name), servicePathOf(one)])),
     usedKinds: kinds.filter(({ used, read }) => used >= read).map(({ kind }) => kind),
     rejections: collector.tally.rejections,
     notes,

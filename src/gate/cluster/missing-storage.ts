@@ -2,8 +2,8 @@
 import { at, type JsonMap, listOf, textOf } from '../../import/index.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, setKey } from './merge.ts';
-
-const DEFAULT_CLASS = 'standard';
+import { DEFAULT_CLASS, mountedClaims } from './relations.ts';
+import { namespaceOf } from './sets.ts';
 
 /**
  * The StorageClasses that the manifests need and nothing defines. Once any class is known, another
@@ -25,13 +25,17 @@ export function missingClasses({ fields }: Layer, scenario: JsonMap): string[] {
 export function missingClaims({ fields }: Layer, scenario: JsonMap): JsonMap[] {
   const sets = itemsAt(fields, 'objects');
   const known = new Set([...sets, ...itemsAt(scenario, 'objects')].map(setKey));
-  const claims = sets.flatMap(({ namespace = 'default', template }) =>
-    listOf(at(template, 'spec', 'volumes')).flatMap((volume) => {
-      const name = at(volume, 'persistentVolumeClaim', 'claimName');
-      return name
-        ? { kind: 'PersistentVolumeClaim', name, namespace, accessMode: 'ReadWriteMany' }
-        : [];
-    }),
-  );
-  return claims.filter((claim) => known.size < known.add(setKey(claim)).size);
+  const missing = new Map<string, JsonMap>();
+  for (const set of sets) {
+    for (const name of mountedClaims(set)) {
+      const claim = {
+        kind: 'PersistentVolumeClaim',
+        name,
+        namespace: namespaceOf(set),
+        accessMode: 'ReadWriteMany',
+      };
+      if (!known.has(setKey(claim))) missing.set(setKey(claim), claim);
+    }
+  }
+  return [...missing.values()];
 }

@@ -1,7 +1,7 @@
 /** Reads and compares the object sets of scenarios that are given as data. */
 
-import { type JsonMap, numberOf, textOf } from '../../import/index.ts';
-import { WITH_PODS } from '../../scenario/index.ts';
+import { at, type JsonMap, listOf, numberOf, textOf } from '../../import/index.ts';
+import { milliOf, parseQuantity, WITH_PODS } from '../../scenario/index.ts';
 import { itemsAt, setKey } from './merge.ts';
 
 export interface SetChange {
@@ -13,6 +13,8 @@ export interface SetChange {
 export const FEW_PODS = 100;
 
 export const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
+export const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
+export const nameOf = (set: JsonMap): string => textOf(set.name, kindOf(set).toLowerCase());
 export const hasPods = (set: JsonMap): boolean => WITH_PODS.includes(kindOf(set));
 
 export function setsOf(scenario: JsonMap): Map<string, JsonMap> {
@@ -36,4 +38,15 @@ export function changedSets(before: JsonMap, after: JsonMap): SetChange[] {
   return [...new Set([...now.keys(), ...earlier.keys()])]
     .map((key) => ({ before: earlier.get(key), after: now.get(key) }))
     .filter((one) => JSON.stringify(one.before) !== JSON.stringify(one.after));
+}
+
+/** What one pod requests, in cores, bytes or devices. */
+export function requestOf(set: JsonMap, resource: string): number {
+  if (resource === 'pods') return 1;
+  return listOf(at(set, 'template', 'spec', 'containers')).reduce((sum: number, container) => {
+    const [request, limit] = ['requests', 'limits'].map((key) =>
+      at(container, 'resources', key, resource),
+    );
+    return sum + milliOf(parseQuantity(textOf(request ?? limit)) ?? 0n) / 1000;
+  }, 0);
 }

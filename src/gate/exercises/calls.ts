@@ -2,6 +2,7 @@
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { compact, type JsonMap, keyOf, textList, textOf } from '../../import/index.ts';
 import { itemsAt } from '../cluster/merge.ts';
+import { withServersUp } from '../cluster/webhook-servers.ts';
 import { writesOf } from '../proposal/effects.ts';
 
 export interface MatchingCalls {
@@ -15,6 +16,8 @@ export interface MatchingCalls {
   readonly failsClosed?: boolean;
   readonly hasLeases?: boolean;
   readonly hasAssumedLatency?: boolean;
+  /** Its Service, if no workload is behind it. */
+  readonly emptyService?: string;
 }
 
 const RATE = '2/s';
@@ -56,6 +59,7 @@ function webhookCalls(webhook: JsonMap): MatchingCalls {
     failsClosed: webhook.failurePolicy !== 'Ignore',
     hasLeases: has('update') && (isAny || resources.includes('leases')),
     hasAssumedLatency: webhook.latency === undefined,
+    emptyService: textOf(webhook.service) || undefined,
   };
 }
 
@@ -97,7 +101,9 @@ function changedNames(before: readonly JsonMap[], after: readonly JsonMap[]): st
   return [...names].filter((name) => keyIn(before, name) !== keyIn(after, name));
 }
 
-export function changedRules(before: JsonMap, after: JsonMap): MatchingCalls[] {
+/** A webhook has also changed if it has lost its server. */
+export function changedRules(baseline: JsonMap, proposed: JsonMap): MatchingCalls[] {
+  const [before, after] = [baseline, proposed].map(withServersUp);
   const both = (list: string): [JsonMap[], JsonMap[]] => [
     itemsAt(before, 'kubeAPIServer', list),
     itemsAt(after, 'kubeAPIServer', list),

@@ -1,69 +1,40 @@
-/** Drains a node that runs a pod of each changed PodDisruptionBudget. */
+/** Chooses the nodes to drain, so that each workload has a pod on one of them. */
 
-import { kindIs } from '../../../spec/objects/index.ts';
-import { at, type JsonMap, keyOf, textList, textOf, textsOf } from '../../import/index.ts';
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { at, type JsonMap, textList, textsOf } from '../../import/index.ts';
 import { firstWorker } from '../cluster/cluster.ts';
-import { itemsAt, setKey } from '../cluster/merge.ts';
-import { replacementSeconds } from './pace.ts';
+import { podsOf } from '../cluster/sets.ts';
+import { START } from './exercise.ts';
 
-export interface BudgetDrain {
-  /** The keys of the budget and of a workload that it protects. */
-  readonly budget: string;
-  readonly workload: string;
-  readonly node: string;
-  /** About how long it takes if the node has a few of the pods, and they go one at a time. */
-  readonly seconds: number;
+/** They are drained at once, so more would test the spare room and not the workloads. */
+const NODES_MAX = 3;
+
+export class DrainedNodes {
+  readonly #scenario: JsonMap;
+  readonly #names = new Set<string>();
+
+  constructor(scenario: JsonMap) {
+    this.#scenario = scenario;
+  }
+
+  get faults(): JsonMap[] {
+    return [...this.#names].map((node) => ({
+      name: `drain-${node}`,
+      at: START,
+      drain: `node/${node}`,
+    }));
+  }
+
+  /** Returns the workload with a pod on a drained node, unless that would need too many nodes. */
+  under(set: JsonMap): JsonMap {
+    const placed = textList(set.nodes).slice(0, podsOf(set, 0)).filter(Boolean);
+    if (placed.some((node) => this.#names.has(node))) return set;
+    const node = placed[0] ?? firstWorker(this.#scenario, nodeSelectorOf(set));
+    if (this.#names.size < NODES_MAX) this.#names.add(node);
+    return placed.length === 0 && this.#names.has(node) ? { ...set, nodes: [node] } : set;
+  }
 }
 
-const PODS_ON_NODE = 3;
-
-function protects(budget: JsonMap, set: JsonMap): boolean {
-  const labels = textsOf(at(set, 'template', 'labels'));
-  return (
-    kindIs(textOf(set.kind, 'Deployment'), 'replicated') &&
-    textOf(set.namespace, 'default') === textOf(budget.namespace, 'default') &&
-    Object.entries(textsOf(budget.selector)).every(([key, value]) => labels[key] === value)
-  );
-}
-
-/** A workload in `rolling` is left out, because its rollout would share the budget. */
-export function drainsOf(
-  before: JsonMap,
-  after: JsonMap,
-  rolling: readonly string[],
-): BudgetDrain[] {
-  const known = new Set(itemsAt(before, 'objects').map(keyOf));
-  const sets = itemsAt(after, 'objects');
-  const first = firstWorker(after);
-  return sets
-    .filter((set) => set.kind === 'PodDisruptionBudget' && !known.has(keyOf(set)))
-    .flatMap((budget) => {
-      const set = sets.find((one) => protects(budget, one) && !rolling.includes(setKey(one)));
-      if (set === undefined) return [];
-      return {
-        budget: setKey(budget),
-        workload: setKey(set),
-        node: textList(set.nodes)[0] || first,
-        seconds: PODS_ON_NODE * replacementSeconds(set),
-      };
-    });
-}
-
-/** The objects with a pod of each workload on its node, and the faults that drain those. */
-export function draining(
-  objects: readonly JsonMap[],
-  drains: readonly BudgetDrain[],
-  start: string,
-) {
-  const placed = objects.map((set) => {
-    const drain = drains.find(({ workload }) => workload === setKey(set));
-    return drain && set.nodes === undefined ? { ...set, nodes: [drain.node] } : set;
-  });
-  const nodes = new Set(drains.map(({ node }) => node));
-  const faults = [...nodes].map((node) => ({
-    name: `drain-${node}`,
-    at: start,
-    drain: `node/${node}`,
-  }));
-  return { objects: placed, faults };
+function nodeSelectorOf({ template }: JsonMap): Labels {
+  return textsOf(at(template, 'spec', 'nodeSelector') ?? at(template, 'nodeSelector'));
 }

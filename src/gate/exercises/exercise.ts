@@ -5,21 +5,30 @@ import { parseUnit, type Scenario } from '../../scenario/index.ts';
 import { workersOf } from '../cluster/cluster.ts';
 import { itemsAt, layered, withKubernetes } from '../cluster/merge.ts';
 import type { MatchingCalls } from './calls.ts';
-import type { BudgetDrain } from './drains.ts';
 
 export interface AppliedWorkload {
   readonly key: string;
-  /** Its namespace and name. */
-  readonly path: string;
+  /** Its object set in the run. A CronJob runs as a Job. */
+  readonly set: JsonMap;
   /** How long its Pending pods may wait for its other pods to make room. */
   readonly turnSeconds: number;
   /** The name of the load that applies it. */
   readonly load: string;
-  /** The key of the changed ResourceQuota that covers it. */
-  readonly quota?: string;
   /** Only its replicas change, so its pods are not replaced. */
   readonly isScaled: boolean;
 }
+
+/**
+ * The operations that follow a merge sooner or later. They start from the changed cluster.
+ * - `restart`: the workloads roll out once more.
+ * - `drain`: a node with a pod of each is drained.
+ * - `loss`: they have lost all their pods, which must be created again.
+ * - `overlap`: a CronJob has as many runs at once as its schedule gives it.
+ */
+const ROUTINE_KINDS = ['restart', 'drain', 'loss', 'overlap'] as const;
+export type RoutineKind = (typeof ROUTINE_KINDS)[number];
+
+export const isRoutine = ({ kind }: Exercise): boolean => ROUTINE_KINDS.some((one) => one === kind);
 
 export interface Exercise {
   /**
@@ -29,13 +38,24 @@ export interface Exercise {
    * - `outage`, `refusal`: the changed webhooks do not respond, or refuse connections.
    * - `crash`, `stall`: the leaders' host crashes, or the disks of etcd stall.
    */
-  readonly kind: 'steady' | 'standard' | 'rollout' | 'outage' | 'refusal' | 'crash' | 'stall';
+  readonly kind:
+    | 'steady'
+    | 'standard'
+    | 'rollout'
+    | 'outage'
+    | 'refusal'
+    | 'crash'
+    | 'stall'
+    | RoutineKind;
   /** Adds the exercise to one side's scenario. */
   apply(scenario: JsonMap): JsonMap;
   readonly workloads: readonly AppliedWorkload[];
-  readonly drains?: readonly BudgetDrain[];
+  /** In a drain: the PodDisruptionBudgets that select its workloads. */
+  readonly budgets?: readonly JsonMap[];
   /** The webhooks and FlowSchemas that get calls, or the webhooks that fail. */
   readonly rules: readonly MatchingCalls[];
+  /** The change cannot affect this run, so one run of the change stands for both sides. */
+  readonly hasEqualSides?: boolean;
   /** Shorter runs that come first. One that decides takes the place of the exercise. */
   readonly previews?: readonly Preview[];
 }
@@ -61,6 +81,9 @@ export interface ScenarioSource {
 
 export const NAMESPACE = 'wavetank';
 export const WARMUP_SECONDS = 2;
+/** A run that compares no latency needs only its first lists behind it. */
+export const SHORT_WARMUP_SECONDS = 1;
+export const START = `${SHORT_WARMUP_SECONDS}s`;
 
 export function secondsOf(value: JsonMap[string]): number | undefined {
   const parsed = parseUnit('duration', textOf(value));
@@ -93,4 +116,16 @@ export function shortRun(
   );
   const times = { warmup: `${warmup}s`, horizon: `${warmup + seconds}s` };
   return layered(withKubernetes(rest, { load }), { ...times, ...more });
+}
+
+/** The exercise and its previews, on a scenario that is prepared first. */
+export function prepared(exercise: Exercise, prepare: (scenario: JsonMap) => JsonMap): Exercise {
+  return {
+    ...exercise,
+    apply: (scenario) => exercise.apply(prepare(scenario)),
+    previews: exercise.previews?.map((one) => ({
+      ...one,
+      exercise: prepared(one.exercise, prepare),
+    })),
+  };
 }

@@ -2,6 +2,7 @@
 
 import { kindIs } from '../../../spec/objects/index.ts';
 import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../../import/index.ts';
+import { mountedClaims } from '../cluster/relations.ts';
 import { isSmallJob, kindOf } from '../cluster/sets.ts';
 import { secondsOf } from './exercise.ts';
 
@@ -10,6 +11,17 @@ const START_SECONDS = 3;
 const VOLUME_SECONDS = 20;
 const PROBE_PERIOD_SECONDS = 10;
 const JOB_SECONDS = 10;
+
+/** Longer than the scheduler's longest back-off, which is 10 s. */
+const STALL_SECONDS = 15;
+
+export const hasVolumes = (set: JsonMap): boolean =>
+  listOf(set.claims).length + mountedClaims(set).length > 0;
+
+/** A workload whose pods start at once is stuck if none has changed its state for this long. */
+export function stallSeconds(set: JsonMap): number {
+  return STALL_SECONDS + (hasVolumes(set) ? 3 * VOLUME_SECONDS : 0);
+}
 
 /** From the deletion of one pod until its successor is available. */
 export function replacementSeconds(set: JsonMap): number {
@@ -25,7 +37,7 @@ export function replacementSeconds(set: JsonMap): number {
   const measured = ['readyAfter', 'readinessProbe', 'stopsAfter'].map(
     (key) => secondsOf(template[key]) ?? 0,
   );
-  const volumes = listOf(set.claims).length > 0 ? VOLUME_SECONDS : 0;
+  const volumes = hasVolumes(set) ? VOLUME_SECONDS : 0;
   const waits = [...probes, ...measured, volumes, numberOf(set.minReadySeconds, 0)];
   return waits.reduce((sum, seconds) => sum + seconds, START_SECONDS);
 }

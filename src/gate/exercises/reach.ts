@@ -1,5 +1,7 @@
 /** Finds how far the difference of two scenarios can reach beyond the objects that differ. */
-import { at, type JsonMap, keyOf, listOf, mapOf, numberOf } from '../../import/index.ts';
+
+import { parseUnit } from '../../../spec/units/index.ts';
+import { at, type JsonMap, keyOf, listOf, mapOf, numberOf, textOf } from '../../import/index.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { withKubernetes } from '../cluster/merge.ts';
 import {
@@ -21,6 +23,7 @@ import { ROLLING } from '../proposal/manifests.ts';
  */
 export type ChangeExtent = 'images' | 'workloads' | 'growth' | 'cluster';
 
+const EDIT_BYTES_MAX = 1000;
 /** A template of manifests has only these. Other fields can make a pod exit or restart. */
 const PLAIN_FIELDS = ['labels', 'spec', 'size'];
 
@@ -71,4 +74,18 @@ export function reachOf(before: JsonMap, after: JsonMap): ChangeExtent {
   const isFew = changed.length <= FEW_PODS && changed.every(isLocal);
   if (!isFew || differsBeyond(['objects'], before, after)) return 'cluster';
   return changed.length > 0 ? 'workloads' : 'images';
+}
+
+function bytesOf(set: JsonMap = {}): number {
+  const parsed = parseUnit('bytes', textOf(set.size));
+  return 'value' in parsed ? parsed.value * numberOf(set.copies, 1) : 0;
+}
+
+/** Whether all pods keep their size, and no set grows by more than an edit of its manifest. */
+export function hasSameSizes(earlier: JsonMap, now: JsonMap): boolean {
+  return changedSets(earlier, now).every(
+    ({ before, after }) =>
+      at(before, 'template', 'size') === at(after, 'template', 'size') &&
+      bytesOf(after) - bytesOf(before) <= EDIT_BYTES_MAX,
+  );
 }

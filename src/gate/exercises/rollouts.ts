@@ -3,33 +3,48 @@
 import { at, compact, type JsonMap, keyOf, mapOf, textOf } from '../../import/index.ts';
 import { WITH_PODS } from '../../scenario/index.ts';
 import { nodesOf } from '../cluster/cluster.ts';
-import { itemsAt, setKey } from '../cluster/merge.ts';
-import { changedSets, hasPods, kindOf, podsOf, setsOf } from '../cluster/sets.ts';
+import { itemsAt, setKey, withKubernetes } from '../cluster/merge.ts';
+import {
+  changedSets,
+  hasPods,
+  kindOf,
+  nameOf,
+  namespaceOf,
+  podsOf,
+  setsOf,
+} from '../cluster/sets.ts';
 import { signatureOf } from '../proposal/effects.ts';
 import { ROLLING } from '../proposal/manifests.ts';
+import type { MatchingCalls } from './calls.ts';
 import type { AppliedWorkload } from './exercise.ts';
+import { type Exercise, type Preview, SHORT_WARMUP_SECONDS, START, shortRun } from './exercise.ts';
 import { pacedSeconds, turnSeconds } from './pace.ts';
 
 /** Kinds whose pods are never updated, so a new version is created. */
 const CREATED = WITH_PODS.filter((kind) => !ROLLING.includes(kind));
-/** The workloads that one changed ResourceQuota restarts. */
-const PER_QUOTA_MAX = 3;
+
+/** A call is overdue after 5 s, so a shorter run would show none. */
+const ROLLOUT_SECONDS_MIN = 6;
+const ROLLOUT_SECONDS = 45;
+const ROLLOUT_SECONDS_MAX = 600;
 
 /** The default rate limits. */
 const CONTROLLER_QPS = 20;
 const SCHEDULER_QPS = 50;
 /** A create, a delete, and a share of the status updates. */
-const CALLS_PER_REPLACEMENT = 3;
-
-const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
+export const CALLS_PER_REPLACEMENT = 3;
 
 export function controllerQps(scenario: JsonMap): number {
   const flag = at(scenario, 'kubernetes', 'kubeControllerManager', 'extraArgs', 'kube-api-qps');
   return Number(textOf(flag)) > 0 ? Number(textOf(flag)) : CONTROLLER_QPS;
 }
 
-/** A CronJob may not be due during the run, so one of its Jobs is created. */
-function createdFrom({ nodes: _, pending: __, ...set }: JsonMap): JsonMap {
+/**
+ * A CronJob may not be due during the run, so one of its Jobs is created. A finished Job is kept,
+ * so that the result counts its pods.
+ */
+export function createdFrom(given: JsonMap): JsonMap {
+  const { nodes: _, pending: __, ttlSecondsAfterFinished: ___, ...set } = given;
   if (kindOf(set) !== 'CronJob') return set;
   const { name, namespace, template, replicas, completions, parallelism, copies } = set;
   const job = { name: `${textOf(name)}-manual`, namespace, template, copies };
@@ -37,13 +52,13 @@ function createdFrom({ nodes: _, pending: __, ...set }: JsonMap): JsonMap {
 }
 
 /** A load finds its target by namespace and name, so workloads that share both get other names. */
-function distinctNames(sets: readonly JsonMap[]): Map<string, string> {
+export function distinctNames(sets: readonly JsonMap[]): Map<string, string> {
   const taken = new Set<string>();
   const names = new Map<string, string>();
   for (const kind of [...ROLLING, ...CREATED]) {
     for (const set of sets.filter((one) => kindOf(one) === kind)) {
       if (names.has(setKey(set))) continue;
-      const name = textOf(set.name, kind.toLowerCase());
+      const name = nameOf(set);
       const path = `${namespaceOf(set)}/${name}`;
       names.set(setKey(set), taken.has(path) ? `${name}-as-${kind.toLowerCase()}` : name);
       taken.add(path);
@@ -52,7 +67,34 @@ function distinctNames(sets: readonly JsonMap[]): Map<string, string> {
   return names;
 }
 
-export class Rollouts {
+/** The sets of `after` that are new, or that differ in more than their size. */
+export function editedSets(
+  before: JsonMap,
+  after: JsonMap,
+  restarted: readonly string[],
+): JsonMap[] {
+  const edited = new Set(
+    changedSets(before, after)
+      .filter((one) => signatureOf(one.before ?? {}) !== signatureOf(one.after ?? {}))
+      .map((one) => one.after),
+  );
+  return itemsAt(after, 'objects').filter(
+    (set) => edited.has(set) || restarted.includes(setKey(set)),
+  );
+}
+
+/** `names` is from `distinctNames`. */
+export function appliedWorkload(set: JsonMap, names: ReadonlyMap<string, string>): AppliedWorkload {
+  return {
+    key: setKey(set),
+    set: createdFrom({ ...set, name: names.get(setKey(set)) ?? nameOf(set) }),
+    turnSeconds: turnSeconds(set),
+    load: `${kindOf(set).toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
+    isScaled: false,
+  };
+}
+
+class Rollouts {
   readonly workloads: readonly AppliedWorkload[];
   /** How long the controllers and the scheduler may take for the new pods. */
   readonly busySeconds: number;
@@ -60,43 +102,24 @@ export class Rollouts {
   readonly pacedSeconds: number;
   readonly #before: ReadonlyMap<string, JsonMap>;
   readonly #names: ReadonlyMap<string, string>;
-  readonly #start: string;
 
-  constructor(before: JsonMap, after: JsonMap, restarted: readonly string[], start: string) {
+  constructor(before: JsonMap, after: JsonMap, restarted: readonly string[]) {
     this.#before = setsOf(before);
-    this.#start = start;
     const sets = itemsAt(after, 'objects');
     this.#names = distinctNames([...sets, ...this.#before.values()]);
-    const edited = new Set(changedSets(before, after).map((one) => one.after));
-    const isChanged = (set: JsonMap, except: JsonMap = {}): boolean =>
-      restarted.includes(setKey(set)) ||
-      (edited.has(set) &&
-        signatureOf({ ...set, ...except }) !==
-          signatureOf({ ...this.#before.get(setKey(set)), ...except }));
-    const quotas = sets.filter((set) => kindOf(set) === 'ResourceQuota' && isChanged(set));
-    const limited = new Map(
-      quotas.flatMap((quota) =>
-        sets
-          .filter((set) => ROLLING.includes(kindOf(set)) && namespaceOf(set) === namespaceOf(quota))
-          .slice(0, PER_QUOTA_MAX)
-          .map((set) => [set, setKey(quota)]),
-      ),
-    );
-    const changed = sets.filter((set) => hasPods(set) && isChanged(set));
-    const all = [...new Set([...changed, ...limited.keys()])];
+    const all = editedSets(before, after, restarted).filter(hasPods);
     const isScaled = (set: JsonMap): boolean =>
-      ROLLING.includes(kindOf(set)) && !limited.has(set) && !isChanged(set, { replicas: 0 });
+      ROLLING.includes(kindOf(set)) &&
+      !restarted.includes(setKey(set)) &&
+      signatureOf({ ...set, replicas: 0 }) ===
+        signatureOf({ ...this.#before.get(setKey(set)), replicas: 0 });
     const isReplaced = (set: JsonMap): boolean => this.#before.has(setKey(set)) && !isScaled(set);
     const nodes = nodesOf(after);
     const pods = all.reduce((sum, set) => sum + this.#workOf(set, nodes, isReplaced(set)), 0);
     this.pacedSeconds = Math.max(0, ...all.map((set) => pacedSeconds(set, nodes, isReplaced(set))));
     this.busySeconds = pods / Math.min(SCHEDULER_QPS, controllerQps(after));
     this.workloads = all.map((set) => ({
-      key: setKey(set),
-      path: `${namespaceOf(set)}/${this.#names.get(setKey(set))}`,
-      turnSeconds: turnSeconds(set),
-      load: `${kindOf(set).toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
-      quota: limited.get(set),
+      ...appliedWorkload(set, this.#names),
       isScaled: isScaled(set),
     }));
   }
@@ -118,7 +141,7 @@ export class Rollouts {
       const [workload, old] = [workloads.get(key), this.#before.get(key)];
       if (workload === undefined) return [set];
       const { load: name, isScaled } = workload;
-      const start = this.#start;
+      const start = START;
       if (old === undefined || CREATED.includes(kindOf(set))) {
         load.push({ name, start, create: createdFrom(set) });
         return kindOf(set) === 'CronJob' ? [set] : [];
@@ -135,4 +158,44 @@ export class Rollouts {
     });
     return { objects, load };
   }
+}
+
+/** Empty if the change has nothing to apply. */
+export function rolloutOf(
+  before: JsonMap,
+  after: JsonMap,
+  restarted: readonly string[],
+  rules: readonly MatchingCalls[],
+): Exercise[] {
+  const rollouts = new Rollouts(before, after, restarted);
+  const { workloads, busySeconds, pacedSeconds: paced } = rollouts;
+  if (workloads.length + rules.length === 0) return [];
+  const calls = rules.flatMap(({ loads }) => loads);
+  const lasting = (seconds: number): Exercise => {
+    const apply = (scenario: JsonMap): JsonMap => {
+      const { objects, load } = rollouts.toward(scenario);
+      const more = { kubernetes: { load: [...load, ...calls] } };
+      return shortRun(
+        withKubernetes(scenario, { objects }),
+        Math.ceil(seconds),
+        more,
+        SHORT_WARMUP_SECONDS,
+      );
+    };
+    return { kind: 'rollout', apply, workloads, rules };
+  };
+  // Work that still queues at the end counts as lost, so the run outlasts the queues.
+  const busy = ROLLOUT_SECONDS / 2 + 1.3 * busySeconds;
+  const [usual, longest] = [busy, busy + 2 * paced].map((seconds) =>
+    Math.max(ROLLOUT_SECONDS, Math.min(seconds, ROLLOUT_SECONDS_MAX)),
+  );
+  const expected = Math.max(ROLLOUT_SECONDS_MIN, busySeconds + paced);
+  const previews: Preview[] = [];
+  // A long queue is most of the work, which a miss would repeat. A priority level fills slowly.
+  const isWorthTrying = busySeconds < ROLLOUT_SECONDS_MIN && expected < (2 / 3) * usual;
+  if (isWorthTrying && rules.every(({ kind }) => kind === 'webhook'))
+    previews.push({ exercise: lasting(expected), passDecides: 'finished' });
+  // A rollout that waits for slow pods can look stuck, so it fails only once it had time to end.
+  if (usual < longest) previews.push({ exercise: lasting(usual), passDecides: 'always' });
+  return [{ ...lasting(longest), previews }];
 }

@@ -7,11 +7,13 @@ import {
   counted,
   formatShare,
   healthClause,
+  stallClause,
 } from '../../output/index.ts';
 import { CIRCUMSTANCES } from '../answer/circumstances.ts';
 import type { ToleratedHarm } from '../answer/proposal-report.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import { failsHost } from './exercise-checks.ts';
+import { outcomesOf } from './run-objects.ts';
 
 /** Two elections with the same settings can differ by nearly this much. */
 const CHANCE = { factor: 1.5, seconds: 2 };
@@ -21,12 +23,14 @@ const REASONS: Readonly<Record<ToleratedHarm['reason'], string>> = {
   occasional: 'In some runs only',
   'no-spare': 'No host is spare',
   'within-limit': 'Slower, but within the limit',
+  accepted: 'Not counted as harm',
 };
 
 /** Undefined unless both sides have the harm. */
 function sharedClause(change: CheckedChange, { trial }: ChangeComparison): string | undefined {
   const { facts, before, after } = change;
   if (!before || !after) return undefined;
+  if (facts?.kind === 'stall') return stallClause(facts);
   if (facts?.kind === 'health' && facts.measure !== 'spare') {
     const { signal, tolerance } = facts;
     // A crash degrades every cluster, so only an outage is news.
@@ -61,6 +65,10 @@ export function toleratedHarms(comparison: ChangeComparison): ToleratedHarm[] {
     ['occasional', occasional],
     ['no-spare', foreseen],
     ['within-limit', slower],
+    [
+      'accepted',
+      passed.filter(({ facts, before, after }) => facts?.kind === 'stall' && after && !before),
+    ],
   ] as const;
   return sorts.flatMap(([reason, [change]]) =>
     change ? { reason, exercise: trial.exercise.kind, change } : [],
@@ -74,4 +82,14 @@ export function cautionsOf(comparison: ChangeComparison): string[] {
       reason === 'shared' ? sharedClause(change, comparison) : changeText(change).clause;
     return `${REASONS[reason]}: ${when ? `${when}, ` : ''}${clause}.`;
   });
+}
+
+/** The workloads whose only pod a drain has evicted. */
+export function drainGaps({ trial: { exercise }, after }: ChangeComparison): string[] {
+  if (exercise.kind !== 'drain') return [];
+  return exercise.workloads
+    .filter(({ set }) =>
+      outcomesOf(set, after.runs[0]).some(({ wanted, deleted }) => wanted === 1 && deleted > 0),
+    )
+    .map(({ key }) => key);
 }

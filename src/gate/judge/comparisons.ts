@@ -2,10 +2,12 @@
 import { summarize } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import type { Checked } from '../answer/ci.ts';
 import type { Exercise, ScenarioSource } from '../exercises/exercise.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import type { GateOptions } from './baseline.ts';
+import { checkedDurations } from './baseline.ts';
 import {
   checkExercise,
   comparesFigures,
@@ -59,7 +61,8 @@ export class Comparisons {
       const alone = await this.alone(trial);
       if (alone !== undefined) return alone;
     }
-    const [before, after] = await this.#sides(trial, [[], applied]);
+    const versions = exercise.hasEqualSides ? [applied] : [[], applied];
+    const [before, after = before] = await this.#sides(trial, versions);
     return { ...checkExercise(exercise, before, after, this.#options), trial, before, after };
   }
 
@@ -68,8 +71,16 @@ export class Comparisons {
     const [after] = await this.#sides(trial, [trial.applied]);
     const checks = checkExercise(trial.exercise, after, after, this.#options);
     if (!showsNoHarm(checks)) return undefined;
-    const work = checks.changes.filter(({ facts }) => facts?.kind === 'work');
+    const work = checks.changes.filter(
+      ({ facts }) => facts?.kind === 'work' || facts?.kind === 'stall',
+    );
     return { ...checks, changes: work.map((one) => ({ ...one, before: null })), trial, after };
+  }
+
+  /** Runs only the change, and judges nothing. */
+  async durations(trial: ComparisonPlan): Promise<Checked[]> {
+    const [after] = await this.#sides(trial, [trial.applied]);
+    return checkedDurations(after);
   }
 
   async #sides(

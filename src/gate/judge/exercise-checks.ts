@@ -2,9 +2,11 @@
 import { DEFAULT_TOLERANCES, type HealthKind } from '../../analyze/index.ts';
 import type { CheckedChange } from '../../output/index.ts';
 import type { Exercise } from '../exercises/exercise.ts';
+import { isRoutine } from '../exercises/exercise.ts';
 import type { GateOptions } from './baseline.ts';
 import { stuckPods } from './queued-pods.ts';
 import { checkSides, type SideChecks, type SimulatedSide } from './side-checks.ts';
+import { stallChecks } from './stalls.ts';
 
 type Kind = Exercise['kind'];
 
@@ -114,6 +116,8 @@ export function checkExercise(
 ): ExerciseChecks {
   const { kind } = exercise;
   const none = { thresholds: [], inherited: [], durations: [] };
+  if (isRoutine(exercise))
+    return { ...none, changes: stallChecks(exercise, before, after, options) };
   if (failsHost(exercise)) return { ...none, ...hostFailureChecks(kind, before, after, options) };
   if (kind in SIGNALS) return { ...none, changes: failureChanges(kind, before, after, options) };
   const checks = checkSides(before, after, options);

@@ -1,11 +1,10 @@
-/** Judges a proposed change: exercises it on both sides, and finds the objects that do harm. */
-import { pendingPods } from '../../analyze/index.ts';
 import type { CheckedChange } from '../../output/index.ts';
 import { drainSteps, totalNodes } from '../../scenario/index.ts';
 import { type Blame, blame } from '../../trial/index.ts';
-import type { CheckReport } from '../answer/ci.ts';
+import type { Checked, CheckReport } from '../answer/ci.ts';
 import type { Doubt } from '../answer/proposal-report.ts';
 import type { Exercise, Preview } from '../exercises/exercise.ts';
+import { isRoutine } from '../exercises/exercise.ts';
 import { exercisesOf } from '../exercises/selection.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import type { GateOptions } from './baseline.ts';
@@ -19,14 +18,26 @@ import {
   passes,
 } from './comparisons.ts';
 import { comparesFigures, failsHost } from './exercise-checks.ts';
-import { boundClient, isAmong, nodesIn, proposalReport, stepSeconds, summaryOf } from './report.ts';
+import { boundClient, proposalReport, summaryOf } from './report.ts';
+import {
+  isSettled,
+  needsOwnPort,
+  nodesIn,
+  outcomesOf,
+  stepSeconds,
+  unplacedPods,
+} from './run-objects.ts';
 import type { SimulatedSide } from './side-checks.ts';
+import { dependsOnNodes } from './stalls.ts';
+import { isAmong } from './subject.ts';
 
 export type { ChangeStudy } from './comparisons.ts';
 
 export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'tolerances'> {
   /** The paired runs of each exercise. By default they are added until the result is clear. */
   readonly seeds?: number;
+  /** Whether the report must have the durations of the standard load, for a benchmark file. */
+  readonly needsDurations?: boolean;
 }
 
 export interface JudgedProposal {
@@ -42,12 +53,16 @@ const SEEDS = { few: 3, most: 10 };
 const CLEAR_FACTOR = 1.5;
 const RERUNS_MAX = 12;
 
-/** The result of one exercise, and the reason if its harm is no proof. */
-type Finding = [ChangeComparison, Doubt?];
+/** The result of one exercise. */
+interface Finding {
+  readonly comparison: ChangeComparison;
+  /** Why its harm is no proof. */
+  readonly doubt?: Doubt;
+}
 type Accused = Pick<Blame<ManifestChange>, 'guilty' | 'undecided'>;
 type Guilt = Map<ManifestChange, 'guilty' | 'suspect'>;
 
-const isProof = ([comparison, doubt]: Finding): boolean => fails(comparison) && !doubt;
+const isProof = ({ comparison, doubt }: Finding): boolean => fails(comparison) && !doubt;
 
 /** Whether another run of a large cluster could differ: only a latency fails, and not by far. */
 function mayBeChance({ changes, inherited }: ChangeComparison): boolean {
@@ -80,26 +95,33 @@ const overfillsNodes = ({ facts, verdict }: CheckedChange): boolean =>
 function isSevere(change: CheckedChange): boolean {
   const { facts, verdict } = change;
   if (verdict !== 'fail') return false;
+  if (facts?.kind === 'stall') return true;
   if (facts?.kind === 'headroom') return facts.of === 'pending' || overfillsNodes(change);
   return facts?.kind === 'health' ? facts.measure === 'outage' : facts?.kind === 'work';
 }
 
-function hasFinished({ trial, after }: ChangeComparison): boolean {
-  const steps = [
-    ...trial.exercise.workloads.map(({ load }) => load),
-    ...drainSteps(after.scenario).keys(),
-  ];
-  return steps.every((step) => stepSeconds(step, after) !== undefined);
+function hasFinished({ trial: { exercise }, after }: ChangeComparison): boolean {
+  const hasEnded = (step: string): boolean => stepSeconds(step, after) !== undefined;
+  if (!isRoutine(exercise)) return exercise.workloads.every(({ load }) => hasEnded(load));
+  const outcomes = exercise.workloads.flatMap(({ set }) =>
+    after.runs.flatMap((run) => outcomesOf(set, run)),
+  );
+  return outcomes.every(isSettled) && [...drainSteps(after.scenario).keys()].every(hasEnded);
 }
 
-function lacksRoom({ before, after, changes }: ChangeComparison): boolean {
+/** Whether the harm may be gone on other nodes. */
+function lacksRoom({ trial, before, after, changes }: ChangeComparison): boolean {
   if (before === undefined) return false;
+  if (isRoutine(trial.exercise)) {
+    return changes.every(
+      ({ verdict, facts }) =>
+        verdict !== 'fail' || (facts?.kind === 'stall' && dependsOnNodes(facts)),
+    );
+  }
+  const pending = ({ runs }: SimulatedSide): number =>
+    runs.flatMap((run) => unplacedPods(run).filter((pod) => !needsOwnPort(pod, run))).length;
   const preempted = (after.point.pods?.victims ?? 0) > (before.point.pods?.victims ?? 0);
-  return (
-    preempted ||
-    changes.some(overfillsNodes) ||
-    pendingPods(after.point) > pendingPods(before.point)
-  );
+  return preempted || changes.some(overfillsNodes) || pending(after) > pending(before);
 }
 
 class Judge {
@@ -150,6 +172,8 @@ class Judge {
     const withSeeds = (seeds: number): Promise<ChangeComparison> =>
       this.#comparisons.of({ ...trial, seeds });
     if (this.#seeds !== undefined) return withSeeds(this.#seeds);
+    // A workload that is stuck stays stuck, so one run shows it.
+    if (isRoutine(exercise)) return withSeeds(1);
     const own = this.#study.read(this.#proposal.scenarioWith([]));
     const isSmall = totalNodes(own.kubernetes?.nodeGroups ?? []) <= SMALL_NODES_MAX;
     // With few nodes, chance decides whether a stall delays a heartbeat for long enough.
@@ -168,7 +192,7 @@ class Judge {
     applied: readonly ManifestChange[],
     isDecided: boolean,
   ): Promise<Finding> {
-    const { clients, nodes, selectiveWebhooks } = this.#proposal;
+    const { clients } = this.#proposal;
     const bounded =
       exercise.kind === 'standard' ? clients.filter((one) => one.source === 'bound') : [];
     let found = await this.#settled({ exercise, applied, bounded }, isDecided);
@@ -179,17 +203,23 @@ class Judge {
           bounded: some,
         }));
         const named = [guilty, undecided, bounded].find(({ length }) => length > 0) ?? [];
-        return [found, { kind: 'bound', clients: named.map(boundClient) }];
+        return { comparison: found, doubt: { kind: 'bound', clients: named.map(boundClient) } };
       }
       found = certain;
     }
-    if (!fails(found)) return [found];
-    const placesPods = comparesFigures(exercise) || exercise.kind === 'rollout';
-    if (placesPods && nodes === 'assumed' && lacksRoom(found)) return [found, { kind: 'nodes' }];
+    return { comparison: found, doubt: fails(found) ? this.#doubtAbout(found) : undefined };
+  }
+
+  #doubtAbout(harm: ChangeComparison): Doubt | undefined {
+    const { nodes, selectiveWebhooks } = this.#proposal;
+    const { exercise } = harm.trial;
+    if (comparesFigures(exercise) || exercise.kind === 'rollout' || isRoutine(exercise)) {
+      return nodes === 'assumed' && lacksRoom(harm) ? { kind: 'nodes' } : undefined;
+    }
     const covering = exercise.rules.filter(({ hasLeases }) => hasLeases);
     const isSelective =
       covering.length > 0 && covering.every((rule) => isAmong(rule, selectiveWebhooks));
-    return !placesPods && isSelective ? [found, { kind: 'selector' }] : [found];
+    return isSelective ? { kind: 'selector' } : undefined;
   }
 
   /**
@@ -223,11 +253,22 @@ class Judge {
     return enough.guilty.length > 0 ? enough : needed;
   }
 
-  async #guiltOf([harm, doubt]: Finding): Promise<Accused> {
+  async #guiltOf({ comparison: harm, doubt }: Finding): Promise<Accused> {
     const { applied } = harm.trial;
     if (doubt?.kind !== 'bound') return this.#blame(harm, applied, (kept) => ({ applied: kept }));
     const named = doubt.clients.map(({ object }) => object);
     return { guilty: [], undecided: applied.filter(({ object }) => named.includes(object)) };
+  }
+
+  /** For a change that was decided without the standard load. The verdict does not use them. */
+  standardDurations(): Promise<Checked[]> {
+    const [exercise] = exercisesOf(this.#proposal, this.#study);
+    return this.#comparisons.durations({
+      exercise,
+      applied: this.#proposal.changes,
+      bounded: [],
+      seeds: this.#seeds ?? 1,
+    });
   }
 
   /**
@@ -246,7 +287,7 @@ class Judge {
     let queue = remaining();
     for (let exercise = queue.shift(); exercise; exercise = queue.shift()) {
       const finding = await this.#run(exercise, open, found.some(isProof));
-      const [comparison, doubt] = finding;
+      const { comparison, doubt } = finding;
       found.push(finding);
       // A steady run that lacks room says nothing about what the others do to the standard load.
       done.add(
@@ -281,15 +322,18 @@ export async function judgeProposal(
 ): Promise<JudgedProposal> {
   const judge = new Judge(proposal, study, options);
   const { found, guilt } = await judge.all();
-  const harmful = found.find(isProof) ?? found.find(([, doubt]) => doubt);
-  const all = found.map(([comparison, doubt]) => (doubt ? doubted(comparison) : comparison));
+  const harmful = found.find(isProof) ?? found.find(({ doubt }) => doubt);
+  const all = found.map(({ comparison, doubt }) => (doubt ? doubted(comparison) : comparison));
   const inherited = all.flatMap((one) => doubted({ ...one, thresholds: one.inherited }).thresholds);
-  const doubt = harmful?.[1] ?? (inherited.length > 0 ? { kind: 'baseline' as const } : undefined);
+  const doubt =
+    harmful?.doubt ?? (inherited.length > 0 ? { kind: 'baseline' as const } : undefined);
+  const durations = all.flatMap((one) => one.durations);
+  const lacksDurations = options.needsDurations && all.length > 0 && durations.length === 0;
   const report: CheckReport = {
     name: '',
     thresholds: [...all.flatMap(({ thresholds }) => thresholds), ...inherited],
     changes: all.flatMap(({ changes }) => changes),
-    durations: all.flatMap(({ durations }) => durations),
+    durations: lacksDurations ? await judge.standardDurations() : durations,
     ...(proposal.unread.length > 0 && { uncompared: proposal.unread[0].text }),
     ...(all.length > 0 && { summary: summaryOf(all) }),
     proposal: {

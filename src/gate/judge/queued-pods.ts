@@ -1,24 +1,22 @@
 /** Tells pods that wait for their turn from pods that fit on no node. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { boundNs, filterReason } from '../../analyze/index.ts';
-import type { PodReport, RunResult } from '../../run/index.ts';
+import { boundNs } from '../../analyze/index.ts';
+import type { RunResult, WorkloadResult } from '../../run/index.ts';
 import type { Exercise } from '../exercises/exercise.ts';
+import { outcomesOf, unplacedPods, workloadOfPod } from './run-objects.ts';
 
 /** The pods that are Pending at the end, unless their workload has just placed another pod. */
-export function stuckPods({ workloads }: Exercise, { timeline, simulatedNs }: RunResult): number {
-  // The name of a pod starts with that of its workload, which can start with that of another.
-  const longestFirst = [...workloads].sort((a, b) => b.path.length - a.path.length);
-  const ownerOf = (pod: PodReport) =>
-    longestFirst.find(({ path }) => pod.path.startsWith(`${path}-`));
-  const pods = timeline?.pods ?? [];
-  const moving = new Set(
-    pods.flatMap((pod) => {
-      const owner = ownerOf(pod);
-      const agoNs = simulatedNs - (boundNs(pod) ?? -Infinity);
-      return owner && agoNs < owner.turnSeconds * NS_PER_S ? [owner.key] : [];
-    }),
+export function stuckPods({ workloads }: Exercise, run: RunResult): number {
+  const turnsNs = new Map<WorkloadResult | undefined, number>(
+    workloads.flatMap(({ set, turnSeconds }) =>
+      outcomesOf(set, run).map((one) => [one, turnSeconds * NS_PER_S]),
+    ),
   );
-  return pods
-    .filter((pod) => pod.nodeName === '' && pod.deletedNs === null && filterReason(pod) !== '')
-    .filter((pod) => !moving.has(ownerOf(pod)?.key ?? '')).length;
+  const moving = new Set<WorkloadResult | undefined>();
+  for (const pod of run.timeline?.pods ?? []) {
+    const owner = workloadOfPod(pod, run);
+    const agoNs = run.simulatedNs - (boundNs(pod) ?? -Infinity);
+    if (agoNs < (turnsNs.get(owner) ?? 0)) moving.add(owner);
+  }
+  return unplacedPods(run).filter((pod) => !moving.has(workloadOfPod(pod, run))).length;
 }

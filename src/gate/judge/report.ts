@@ -1,62 +1,43 @@
 /** Describes how each change was exercised, and what the runs assumed or left out. */
-import {
-  figureValues,
-  type PointSummary,
-  type Summary,
-  stepSelector,
-  summarize,
-} from '../../analyze/index.ts';
-import { listed } from '../../import/index.ts';
-import { counted, formatSeconds, inWords } from '../../output/index.ts';
-import { printable, totalNodes } from '../../scenario/index.ts';
+
+import { groupBy } from '../../../engine/core/index.ts';
+import { type Summary, summarize } from '../../analyze/index.ts';
+import { at, listed } from '../../import/index.ts';
+import { formatCount, formatSeconds, inWords } from '../../output/index.ts';
+import { printable } from '../../scenario/index.ts';
+import { isNamedBy } from '../answer/evidence.ts';
 import type {
   BoundClient,
-  ExerciseWay,
   JudgedChange,
   LocatedRemark,
   ProposalReport,
 } from '../answer/proposal-report.ts';
-import type { Exercise, ScenarioSource } from '../exercises/exercise.ts';
+import { podsOf } from '../cluster/sets.ts';
+import type { MatchingCalls } from '../exercises/calls.ts';
+import type { ScenarioSource } from '../exercises/exercise.ts';
 import { changedFailureSettings } from '../exercises/failures.ts';
+import {
+  concurrentRuns,
+  mayOverlap,
+  OVERLAP_PODS_MAX,
+  periodSeconds,
+} from '../exercises/overlap.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
 import type { ManifestChange, Proposal, Remark } from '../proposal/types.ts';
-import { cautionsOf, toleratedHarms } from './cautions.ts';
+import { cautionsOf, drainGaps, toleratedHarms } from './cautions.ts';
 import { type ChangeComparison, fails } from './comparisons.ts';
-import { comparesFigures, failsHost } from './exercise-checks.ts';
+import { callsTo, evidenceFor } from './counts.ts';
+import { comparesFigures } from './exercise-checks.ts';
+import { nodesIn, stepSeconds } from './run-objects.ts';
 import { ABOUT, type SimulatedSide } from './side-checks.ts';
-
-type Rule = Exercise['rules'][number];
-type Way = readonly [way: ExerciseWay, text: string];
+import { type Subject, subjectsOf } from './subject.ts';
+import { EXERCISE_NAMES, generalWays, ownWays } from './ways.ts';
 
 /** Each needs one more import, and an answer shows no more. */
 const DESCRIBED_MAX = 8;
-const CALL_METRICS = {
-  webhook: ['apiserver_admission_webhook_admission_duration_seconds', 'name'],
-  FlowSchema: ['apiserver_flowcontrol_request_wait_duration_seconds', 'flow_schema'],
-} as const;
+const SHORT_PERIOD_SECONDS = 900;
+const ROLE_RANKS = { guilty: 4, suspect: 2, harmless: 0 } as const;
 const REJECTIONS = 'apiserver_flowcontrol_rejected_requests_total';
-const SOURCES = {
-  declared: 'the lists and watches that it declares',
-  preset: 'the traffic of the known add-on',
-  bound: 'every list and watch that its RBAC rules allow',
-} as const;
-const FAILURES: Partial<Record<Exercise['kind'], string>> = {
-  outage: 'an outage',
-  refusal: 'refused connections',
-  crash: 'a host crash',
-  stall: 'a disk stall',
-};
-/** Of the workloads that one change restarts, this many are named. */
-const ROLLOUTS_MAX = 3;
-
-export const nodesIn = ({ after }: ChangeComparison): number =>
-  totalNodes(after.scenario.kubernetes?.nodeGroups ?? []);
-
-/** The duration of a step in the first run; undefined unless it finished in every run. */
-export function stepSeconds(step: string, { runs }: SimulatedSide): number | undefined {
-  const { values } = figureValues(stepSelector(step), 'mean', runs);
-  return values.includes(null) ? undefined : (values[0] ?? undefined);
-}
 
 function readsOf({ agent }: ManifestClient): string {
   const lists = Array.isArray(agent.lists) ? agent.lists.map(String) : [];
@@ -73,63 +54,6 @@ export function boundClient(client: ManifestClient): BoundClient {
     declaration,
     reads: readsOf(client),
   };
-}
-
-function callsTo({ kind, name }: Rule, { metrics }: PointSummary): number {
-  const [metric, label] = CALL_METRICS[kind];
-  const own = metrics.filter((one) => one.name === metric && one.labels[label] === name);
-  return Math.round(own.reduce((sum, { estimates }) => sum + (estimates.count?.mean ?? 0), 0));
-}
-
-/** The import adds a number to a name that repeats. */
-export function isAmong({ name }: Rule, names: readonly string[]): boolean {
-  return names.includes(name) || names.includes(name.replace(/-\d+$/, ''));
-}
-
-function rulesOf({ object, names }: ManifestChange, { trial }: ChangeComparison): Rule[] {
-  const [kind] = object.split(' ');
-  return trial.exercise.rules.filter((rule) => {
-    if (kind === '') return true;
-    if (kind === 'PriorityLevelConfiguration') return rule.levels?.includes(names[0]);
-    return kind.toLowerCase().includes(rule.kind.toLowerCase()) && isAmong(rule, names);
-  });
-}
-
-function exercisedBy(change: ManifestChange, comparison: ChangeComparison): Way[] {
-  const { trial, after } = comparison;
-  const rules = rulesOf(change, comparison);
-  const failure = FAILURES[trial.exercise.kind];
-  if (failure !== undefined) return rules.length > 0 ? [[trial.exercise.kind, failure]] : [];
-  const calls = rules.reduce((sum, rule) => sum + callsTo(rule, after.point), 0);
-  const workloads = trial.exercise.workloads.filter(({ key, quota }) =>
-    [key, quota, ''].includes(change.object),
-  );
-  return [
-    ...workloads.slice(0, ROLLOUTS_MAX).map(({ load, isScaled }): Way => {
-      const seconds = stepSeconds(load, after);
-      const way = isScaled ? 'scaling' : 'rollout';
-      return seconds
-        ? [way, `a ${way} of ${formatSeconds(seconds)}`]
-        : [`unfinished-${way}`, `a ${way} that outlasts the run`];
-    }),
-    ...(trial.exercise.drains?.some(({ budget }) => budget === change.object)
-      ? [['drain', 'a drain'] as const]
-      : []),
-    ...(calls > 0 ? [['calls', counted(calls, 'matching call')] as const] : []),
-  ];
-}
-
-/** The runs that try the whole cluster with the change in it, and not the change by name. */
-function generalWays(own: readonly ChangeComparison[]): Way[] {
-  const exercises = own.map(({ trial }) => trial.exercise);
-  const isLoaded = exercises.some(({ kind }) => kind === 'standard');
-  const failures = exercises
-    .filter(failsHost)
-    .flatMap(({ kind }): Way[] => (FAILURES[kind] ? [[kind, FAILURES[kind]]] : []));
-  return [
-    isLoaded ? ['standard', 'the standard load'] : ['steady', 'a short run of the changed cluster'],
-    ...failures,
-  ];
 }
 
 /** The components, agents and users of loads that got a response of 429. */
@@ -151,7 +75,7 @@ function located({ code, change, text }: Remark): LocatedRemark {
   return { code, file, line, object, text };
 }
 
-function untested(
+function idleFlags(
   changes: readonly JudgedChange[],
   all: readonly ChangeComparison[],
 ): LocatedRemark[] {
@@ -159,7 +83,7 @@ function untested(
     ...scenario.etcd.flagsWithoutEffect,
     ...(scenario.kubernetes?.flagsWithoutEffect ?? []),
   ]);
-  const ofFlags = changes.flatMap(({ file, line, object, effects }) =>
+  return changes.flatMap(({ file, line, object, effects }) =>
     effects.flatMap((effect): LocatedRemark | [] => {
       const flag = /--(\S+)/.exec(effect)?.[1];
       if (flag === undefined) return [];
@@ -169,34 +93,50 @@ function untested(
         : [];
     }),
   );
-  const unmatched = all
-    .filter(({ trial }) => trial.exercise.kind === 'rollout')
-    .flatMap(({ trial, before, after }) =>
-      trial.exercise.rules.filter((rule) =>
-        [before, after].every((side) => !side || callsTo(rule, side.point) === 0),
-      ),
-    )
+}
+
+/** A configuration can have several webhooks, and each needs its own calls. */
+function unmatchedRules(
+  rules: readonly MatchingCalls[],
+  subjects: readonly Subject[],
+  all: readonly ChangeComparison[],
+): LocatedRemark[] {
+  const sides = all.flatMap(({ before, after }) => (before ? [before, after] : [after]));
+  return rules
+    .filter((rule) => sides.every((side) => callsTo(rule, side) === 0))
     .map(({ kind, name }) =>
-      located({ code: 'not-tried', text: printable(`no call matched the ${kind} ${name}`) }),
-    );
-  const drained = all
-    .flatMap(({ trial }) => trial.exercise.drains ?? [])
-    .map(({ budget }) => budget);
-  const budgets = changes
-    .filter(
-      ({ object, action }) => object.startsWith('PodDisruptionBudget ') && action !== 'removed',
-    )
-    .filter(({ object }) => !drained.includes(object))
-    .map(
-      ({ file, line, object }): LocatedRemark => ({
+      located({
         code: 'not-tried',
-        file,
-        line,
-        object,
-        text: 'no drain was tried',
+        change: subjects.find(
+          (one) =>
+            one.change.kind !== 'PriorityLevelConfiguration' &&
+            one.rules?.some((rule) => rule.name === name),
+        )?.change,
+        text: printable(`no call matched the ${kind} ${name}`),
       }),
     );
-  return [...ofFlags, ...unmatched, ...budgets];
+}
+
+function cutOverlaps(subjects: readonly Subject[]): LocatedRemark[] {
+  const text = `its runs pile up to more than the ${formatCount(OVERLAP_PODS_MAX)} pods that were tried`;
+  return subjects
+    .filter(({ set }) => mayOverlap(set) && concurrentRuns(set) * podsOf(set, 0) > OVERLAP_PODS_MAX)
+    .map(({ change }) => located({ code: 'not-tried', change, text }));
+}
+
+/** Manifests rarely show how long a run takes. A long period leaves time for any likely run. */
+function unboundedCronJobs(subjects: readonly Subject[]): string[] {
+  return subjects
+    .filter(
+      ({ set }) => set.template && mayOverlap(set) && periodSeconds(set) <= SHORT_PERIOD_SECONDS,
+    )
+    .filter(
+      ({ set }) => (set.activeDeadlineSeconds ?? at(set, 'template', 'runsFor')) === undefined,
+    )
+    .map(
+      ({ change, set }) =>
+        `Runs of ${change.object} pile up if they take longer than ${formatSeconds(periodSeconds(set))}. concurrencyPolicy: Forbid prevents that.`,
+    );
 }
 
 function untriedSettings(
@@ -215,7 +155,7 @@ function untriedSettings(
 
 function unfinishedOf(all: readonly ChangeComparison[]): string[] {
   const keys = all
-    .filter((one) => !fails(one))
+    .filter((one) => one.trial.exercise.kind === 'rollout' && !fails(one))
     .flatMap(({ trial, after }) =>
       trial.exercise.workloads.flatMap(({ key, load }) =>
         stepSeconds(load, after) === undefined ? key : [],
@@ -225,17 +165,19 @@ function unfinishedOf(all: readonly ChangeComparison[]): string[] {
 }
 
 function shrinkingOf(all: readonly ChangeComparison[]): string[] {
-  const smaller = all.find(
-    (one) => one.trial.exercise.kind in FAILURES && nodesIn(one) < nodesIn(all[0]),
+  const smaller = all.filter(
+    (one) => nodesIn(one) < nodesIn(all[0]) && one.trial.exercise.kind !== 'standard',
   );
-  return smaller
-    ? [
-        `Failures were tried on ${nodesIn(smaller)} nodes. With your own cluster in --over, they use all nodes.`,
-      ]
-    : [];
+  return [...groupBy(smaller, (one) => formatCount(nodesIn(one)))].map(([nodes, own]) => {
+    const names = inWords(own.map(({ trial }) => EXERCISE_NAMES[trial.exercise.kind]));
+    return `${nodes} nodes were enough for ${names}. With --over, all nodes are used.`;
+  });
 }
 
-function assumptionsOf({ assumptions, clients }: Proposal, rules: readonly Rule[]): string[] {
+function assumptionsOf(
+  { assumptions, clients }: Proposal,
+  rules: readonly MatchingCalls[],
+): string[] {
   const assumed = rules.filter((rule) => rule.hasAssumedLatency).map(({ name }) => name);
   const presets = clients.filter(({ source }) => source === 'preset');
   return [
@@ -268,45 +210,81 @@ export function summaryOf(all: readonly ChangeComparison[]): Summary {
   return { ...summary, points };
 }
 
+/** Whether the object itself is newly stuck, even if the reruns have blamed another change. */
+function isStuck({ object }: ManifestChange, all: readonly ChangeComparison[]): boolean {
+  return all.some(({ changes }) =>
+    changes.some(
+      ({ facts, verdict }) =>
+        verdict !== 'pass' && facts?.kind === 'stall' && facts.object === object,
+    ),
+  );
+}
+
+/** The changes, the harmful ones first, and a remark for each that nothing has tried. */
+function judgedChanges(
+  proposal: Proposal,
+  subjects: readonly Subject[],
+  all: readonly ChangeComparison[],
+  guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
+): { changes: JudgedChange[]; untried: LocatedRemark[] } {
+  const described = subjects.map((subject) => {
+    const { change } = subject;
+    const own = all.filter(({ trial }) => trial.applied.includes(change));
+    const ways = ownWays(subject, own, proposal.clients);
+    const role = guilt.get(change) ?? (isStuck(change, all) ? 'suspect' : 'harmless');
+    return { subject, role, own, ways, rank: ROLE_RANKS[role] + Math.min(1, ways.length) };
+  });
+  const untried: LocatedRemark[] = [];
+  const changes = described
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ subject, role, own, ways }, i): JudgedChange => {
+      const { change } = subject;
+      const { file, line, object, action } = change;
+      const isRole = action !== 'changed' && /^(Cluster)?Role/.test(change.kind);
+      const used = ways.length > 0 ? ways : generalWays(own);
+      const found = role === 'harmless' ? evidenceFor(subject, own) : undefined;
+      if (typeof found === 'string')
+        untried.push(located({ code: 'not-tried', change, text: found }));
+      return {
+        file,
+        line,
+        object,
+        action,
+        effects: i < DESCRIBED_MAX && !isRole ? proposal.effectsOf(change) : [],
+        exercised: inWords(used.map(({ text }) => text)),
+        ways: used.map(({ way }) => way),
+        role,
+        evidence: typeof found === 'string' ? undefined : found,
+      };
+    });
+  return { changes, untried };
+}
+
+function webhookCaution({ name, writes, failsClosed, emptyService }: MatchingCalls): string[] {
+  if (emptyService)
+    return [`No pod is behind ${emptyService}, the Service of the webhook ${name}.`];
+  return failsClosed ? [`While ${name} is down, ${writes} fails.`] : [];
+}
+
 export function proposalReport(
   proposal: Proposal,
   source: ScenarioSource,
   all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
 ): Omit<ProposalReport, 'nodes' | 'reruns'> {
-  const described = proposal.changes.map((change) => {
-    const client = proposal.clients.find(({ object }) => object === change.object);
-    const own = all.filter(({ trial }) => trial.applied.includes(change));
-    const ways = own.flatMap((comparison) => exercisedBy(change, comparison));
-    const role = guilt.get(change) ?? 'harmless';
-    const isStarted = client && own.some(({ trial }) => trial.exercise.kind === 'standard');
-    if (isStarted) ways.push([`${client.source}-client`, SOURCES[client.source]]);
-    return { change, role, own, ways };
-  });
-  const rank = ({ role, ways }: (typeof described)[number]): number =>
-    (role === 'guilty' ? 4 : role === 'suspect' ? 2 : 0) + Math.min(1, ways.length);
-  const changes = described
-    .sort((a, b) => rank(b) - rank(a))
-    .map(({ change, role, own, ways }, i): JudgedChange => {
-      const { file, line, object, action } = change;
-      const isRole = action !== 'changed' && /^(Cluster)?Role/.test(object);
-      const effects = i < DESCRIBED_MAX && !isRole ? proposal.effectsOf(change) : [];
-      const used = ways.length > 0 ? ways : generalWays(own);
-      const exercised = inWords(used.map(([, text]) => text));
-      return {
-        file,
-        line,
-        object,
-        action,
-        effects,
-        exercised,
-        ways: used.map(([way]) => way),
-        role,
-      };
-    });
   const rules = all.flatMap(({ trial: { exercise } }) =>
     exercise.kind === 'rollout' ? exercise.rules : [],
   );
+  const subjects = subjectsOf(proposal, rules);
+  const { changes, untried } = judgedChanges(proposal, subjects, all, guilt);
+  const remarks = [
+    ...idleFlags(changes, all),
+    ...unmatchedRules(rules, subjects, all),
+    ...cutOverlaps(subjects),
+    ...untriedSettings(proposal, source, all),
+    ...proposal.unjudged.map(located),
+  ];
+  const gaps = all.flatMap(drainGaps);
   const rejected = all
     .filter(fails)
     .flatMap(({ before, after }) =>
@@ -314,20 +292,19 @@ export function proposalReport(
     );
   return {
     changes,
-    unjudged: [
-      ...untested(changes, all),
-      ...untriedSettings(proposal, source, all),
-      ...proposal.unjudged.map(located),
-    ],
+    unjudged: [...untried.filter((one) => !isNamedBy(remarks, one)), ...remarks],
     unread: proposal.unread.map(located),
     assumptions: all.length > 0 ? [...assumptionsOf(proposal, rules), ...shrinkingOf(all)] : [],
     cautions: [
       ...new Set(all.flatMap(cautionsOf)),
       ...unfinishedOf(all),
-      ...rules
-        .filter(({ failsClosed }) => failsClosed)
-        .map(({ name, writes }) => `While ${name} is down, ${writes} fails.`),
+      ...rules.flatMap(webhookCaution),
+      ...unboundedCronJobs(subjects),
+      ...(gaps.length > 0
+        ? [`A drain stops the only pod of ${listed(gaps)} before the next one starts.`]
+        : []),
     ].map(printable),
+    drainGaps: gaps.map(printable),
     tolerated: all.flatMap(toleratedHarms),
     rejected: [...new Set(rejected)].map(printable),
     hasAssumedNodes: proposal.nodes === 'assumed',

@@ -4,7 +4,7 @@ import type { CheckedChange } from '../../output/index.ts';
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';
 import { changeLimits, type ResultPoint } from '../../study/index.ts';
 import type { Checked } from '../answer/ci.ts';
-import { STANDARD_STEPS } from '../exercises/selection.ts';
+import { STANDARD_STEPS } from '../exercises/standard.ts';
 import { checkedDurations, type GateOptions, gatedChanges } from './baseline.ts';
 
 export interface SimulatedSide extends ResultPoint {

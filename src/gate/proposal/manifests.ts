@@ -167,7 +167,7 @@ function differenceOf(before: Manifest | undefined, after: Manifest | undefined)
   const names = webhooks.length > 0 ? webhooks : [name];
   const file = printable(place.file);
   const causes = [...new Set([after, before].flatMap((side) => side?.causes ?? []))].map(printable);
-  return [{ key, object, file, causes, line, names, action, before, after }];
+  return [{ key, object, kind, namespace, file, causes, line, names, action, before, after }];
 }
 
 /** Comments, formatting, the order of keys and the file of an object make no difference. */

@@ -12,6 +12,7 @@ import {
 } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
 import { type ClusterChoice, ImportedCluster } from '../cluster/cluster.ts';
+import { isHeldJob } from '../cluster/held-jobs.ts';
 import { type Layer, layerOf } from '../cluster/manifest-layer.ts';
 import { layered } from '../cluster/merge.ts';
 import { admissionOf } from './admission.ts';
@@ -43,6 +44,8 @@ export function scenarioProposal(before: JsonMap, after: JsonMap, file: string):
   const change: ManifestChange = {
     key: file,
     object: '',
+    kind: '',
+    namespace: '',
     file: printable(file),
     line: 0,
     names: [],
@@ -107,6 +110,7 @@ function modelledOf(
 ): Difference[] {
   const isCertain = (one: Difference): boolean => {
     const { before, after } = one;
+    if (after && isHeldJob(after)) return false;
     const isResized = one.action !== 'changed' || Math.abs(growthOf(one)) > RESIZED_BYTES;
     const isUsed = (after ? head : base).usedKinds.includes((after ?? before)?.kind ?? '');
     return restarts(one) || (isResized && isUsed);

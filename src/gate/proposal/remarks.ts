@@ -15,6 +15,7 @@ import {
   provisioningToolOf,
 } from '../../import/index.ts';
 import { hasTopLevel, printable } from '../../scenario/index.ts';
+import { isHeldJob } from '../cluster/held-jobs.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { changedKeys } from './changed-keys.ts';
 import type { Difference, Manifest } from './manifests.ts';
@@ -139,6 +140,11 @@ export function unjudgedOf(change: Difference): Remark[] {
     return [{ code: 'other-tool', change, text: `${other.message}. --exclude hides it` }];
   if (at(one.value, 'sops'))
     return [{ code: 'encrypted', change, text: 'it is encrypted. Review it yourself' }];
+  if (after && isHeldJob(after)) {
+    const text =
+      'it waits for Kueue or another controller, which is not modelled. Review it yourself';
+    return [{ code: 'operator', change, text }];
+  }
   const [earlier, now] = [before, after].map((side) =>
     isMap(side?.value) && one.kind ? { ...side.value, metadata: null } : side?.value,
   );

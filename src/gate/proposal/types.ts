@@ -7,6 +7,9 @@ export interface ManifestChange {
   readonly key: string;
   /** Such as 'Deployment shop/web'; '' for a whole file. */
   readonly object: string;
+  /** Both are '' if it has none. */
+  readonly kind: string;
+  readonly namespace: string;
   readonly file: string;
   /** 0 if it is not known, or if the object is removed. */
   readonly line: number;

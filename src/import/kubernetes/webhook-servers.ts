@@ -13,13 +13,23 @@ export function servicePathOf({ source }: ImportedWebhook): string {
   return `${textOf(service.namespace, 'default')}/${textOf(service.name)}`;
 }
 
-/** Whether new pods of a namespace wait for a webhook of a scenario. */
-export function admitsPodsOf(webhook: JsonMap, namespace: string): boolean {
-  const allows = (list: Json | undefined, wanted: string): boolean =>
-    textList(list).length === 0 || textList(list).some((one) => one === wanted || one === '*');
+function allows(list: Json | undefined, wanted: string): boolean {
+  const texts = textList(list);
+  return texts.length === 0 || texts.includes(wanted) || texts.includes('*');
+}
+
+/** Whether new pods wait for a webhook of a scenario. */
+export function admitsPods(webhook: JsonMap): boolean {
   return (
+    webhook.kind !== 'conversion' &&
     allows(webhook.resources, 'pods') &&
-    allows(webhook.verbs, 'create') &&
+    allows(webhook.verbs, 'create')
+  );
+}
+
+export function admitsPodsOf(webhook: JsonMap, namespace: string): boolean {
+  return (
+    admitsPods(webhook) &&
     allows(webhook.namespaces, namespace) &&
     !textList(webhook.exceptNamespaces).includes(namespace)
   );

@@ -6,6 +6,7 @@ import { figureLabel, thresholdSubject } from '../diagnosis/threshold-label.ts';
 import { counted, formatBytes, formatSeconds, formatShare, formatValue } from '../format.ts';
 import { fullClause, spanText } from '../store-text.ts';
 import type { CheckedChange } from './checked-change.ts';
+import { stallClause } from './stall-text.ts';
 
 export interface ChangeText {
   /** The name in a table. */
@@ -110,6 +111,18 @@ export function headroomText(change: HeadroomChange): ChangeText {
 
 export function changeText(change: CheckedChange): ChangeText {
   const { facts, unit, text, verdict, note } = change;
+  if (facts?.kind === 'stall') {
+    const [before, after] = [change.before, change.after].map((stuck) =>
+      stuck ? 'stuck' : 'not stuck',
+    );
+    return {
+      name: facts.object,
+      before: change.before === null ? '-' : before,
+      after,
+      limit: '',
+      clause: stallClause(facts),
+    };
+  }
   if (facts?.kind === 'headroom') return headroomText(facts);
   if (facts?.kind === 'health' || facts?.kind === 'cpu' || facts?.kind === 'memory') {
     return harmText(facts);

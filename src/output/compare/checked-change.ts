@@ -15,6 +15,7 @@ import { sloTitle } from '../../scenario/index.ts';
 import { inWindow } from '../figures.ts';
 import { formatValue } from '../format.ts';
 import { harmText, headroomText, percentLimit } from './change-text.ts';
+import type { StallFacts } from './stall-text.ts';
 
 /** The statistic of a threshold. */
 interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'window'> {
@@ -41,7 +42,7 @@ export interface CheckedChange {
   readonly unit: ThresholdResult['unit'];
   readonly note: string;
   /** What was compared. */
-  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange | HeadroomChange;
+  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange | HeadroomChange | StallFacts;
 }
 
 type Described = Pick<CheckedChange, 'text' | 'unit' | 'note' | 'facts'>;

@@ -1,0 +1,53 @@
+/** What a tick stands on: a count of what the changed object did in the runs. */
+
+import { counted } from '../../output/index.ts';
+import type { JudgedChange, Located, ProposalReport } from './proposal-report.ts';
+
+/** `requests` is for a setting or a stored object, which acts on the whole cluster. */
+export type EvidenceUnit =
+  | 'pods-ran'
+  | 'pods-stopped'
+  | 'pods-charged'
+  | 'evictions'
+  | 'calls'
+  | 'requests';
+
+const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
+  'pods-ran': (count) => `${counted(count, 'pod')} started`,
+  'pods-stopped': (count) => `${counted(count, 'pod')} stopped`,
+  'pods-charged': (count) => `${counted(count, 'pod')} admitted`,
+  evictions: (count) => `${counted(count, 'eviction')} allowed`,
+  calls: (count) => `${counted(count, 'call')} matched`,
+  requests: (count) => `${counted(count, 'API request')} served`,
+};
+
+/** The constructor is private, so no evidence exists without a count above 0. */
+export class Evidence {
+  readonly unit: EvidenceUnit;
+  readonly count: number;
+
+  private constructor(unit: EvidenceUnit, count: number) {
+    this.unit = unit;
+    this.count = count;
+  }
+
+  static of(unit: EvidenceUnit, count: number): Evidence | undefined {
+    return count > 0 ? new Evidence(unit, Math.ceil(count)) : undefined;
+  }
+
+  get text(): string {
+    return TEXTS[this.unit](this.count);
+  }
+}
+
+/** Whether a remark is about this object. */
+export function isNamedBy(remarks: readonly Located[], { file, object }: Located): boolean {
+  return remarks.some((one) => one.object === object && one.file === file);
+}
+
+/** The evidence of a change that gets a tick. `whole` has the remarks of all clusters. */
+export function tickOf(change: JudgedChange, whole: ProposalReport): Evidence | undefined {
+  return isNamedBy(whole.unjudged, change) || isNamedBy(whole.unread, change)
+    ? undefined
+    : change.evidence;
+}

@@ -1,0 +1,89 @@
+/** Counts what a changed object did in the runs, which decides whether it can get a tick. */
+
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
+import { Evidence } from '../answer/evidence.ts';
+import { kindOf, podsOf } from '../cluster/sets.ts';
+import type { MatchingCalls } from '../exercises/calls.ts';
+import type { AppliedWorkload } from '../exercises/exercise.ts';
+import type { ChangeComparison } from './comparisons.ts';
+import { decisionsOf, outcomesOf, stepSeconds } from './run-objects.ts';
+import type { SimulatedSide } from './side-checks.ts';
+import type { Subject } from './subject.ts';
+
+const CALL_METRICS = {
+  webhook: { metric: 'apiserver_admission_webhook_admission_duration_seconds', label: 'name' },
+  FlowSchema: {
+    metric: 'apiserver_flowcontrol_request_wait_duration_seconds',
+    label: 'flow_schema',
+  },
+} as const;
+
+function total<T>(items: readonly T[], count: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + count(item), 0);
+}
+
+function countOf(
+  { point }: SimulatedSide,
+  metric: string,
+  isWanted: (labels: Labels) => boolean,
+): number {
+  const series = point.metrics.filter(({ name, labels }) => name === metric && isWanted(labels));
+  return total(series, ({ estimates }) => estimates.count?.mean ?? 0);
+}
+
+export function callsTo(
+  { kind, name }: Pick<MatchingCalls, 'kind' | 'name'>,
+  side: SimulatedSide,
+): number {
+  const { metric, label } = CALL_METRICS[kind];
+  return countOf(side, metric, (labels) => labels[label] === name);
+}
+
+function startedPods({ set, load }: AppliedWorkload, side: SimulatedSide): number {
+  if (kindOf(set) === 'Pod') return stepSeconds(load, side) === undefined ? 0 : podsOf(set, 0);
+  return total(outcomesOf(set, side.runs[0]), ({ started }) => started);
+}
+
+/** They count only for a workload that is scaled to zero. */
+function stoppedPods({ set }: AppliedWorkload, side: SimulatedSide): number {
+  return podsOf(set, 1) > 0 ? 0 : total(outcomesOf(set, side.runs[0]), ({ deleted }) => deleted);
+}
+
+/** The evidence of the runs that have the change, or the reason why there is none. */
+export function evidenceFor(
+  { change, set, workloads, rules }: Subject,
+  own: readonly ChangeComparison[],
+): Evidence | string {
+  const sides = own.map(({ after }) => after);
+  if (rules !== undefined) {
+    const calls = total(sides, (side) => total(rules, (rule) => callsTo(rule, side)));
+    return Evidence.of('calls', calls) ?? 'no call matched it';
+  }
+  if (workloads === undefined) {
+    const served = total(sides, (side) =>
+      countOf(side, API_REQUESTS_METRIC, ({ code }) => code.startsWith('2')),
+    );
+    return Evidence.of('requests', served) ?? 'no request was served';
+  }
+  if (workloads.length === 0)
+    return 'it acts on no known pod. Add the workloads, or your cluster with --over';
+  const allowed = total(sides, ({ runs }) =>
+    total(decisionsOf(set, runs[0]), (one) => one.allowed),
+  );
+  if (change.kind === 'ResourceQuota')
+    return Evidence.of('pods-charged', allowed) ?? 'no pod was charged to it';
+  if (change.kind === 'PodDisruptionBudget')
+    return Evidence.of('evictions', allowed) ?? 'no eviction went through it';
+  const pods = (count: typeof startedPods): number =>
+    total(own, ({ trial, after }) =>
+      total(trial.exercise.workloads, (one) =>
+        workloads.includes(one.key) ? count(one, after) : 0,
+      ),
+    );
+  return (
+    Evidence.of('pods-ran', pods(startedPods)) ??
+    Evidence.of('pods-stopped', pods(stoppedPods)) ??
+    'none of its pods started in any run'
+  );
+}

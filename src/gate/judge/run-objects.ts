@@ -1,0 +1,65 @@
+/** Finds what a run recorded about the objects of a set. */
+
+import type { PodReport } from '../../../models/workload/index.ts';
+import { decidingFilter, figureValues, stepSelector } from '../../analyze/index.ts';
+import { type Json, type JsonMap, numberOf } from '../../import/index.ts';
+import type { ObjectResults, RunResult, WorkloadResult } from '../../run/index.ts';
+import { totalNodes } from '../../scenario/index.ts';
+import { kindOf, nameOf, namespaceOf } from '../cluster/sets.ts';
+import type { ChangeComparison } from './comparisons.ts';
+import type { SimulatedSide } from './side-checks.ts';
+
+/** The copies of a set, and the namespaces that they are spread over, end in a number. */
+function isCopyOf(set: JsonMap, { kind, path }: { kind: string; path: string }): boolean {
+  if (kind !== kindOf(set)) return false;
+  const [namespace, name] = path.split('/');
+  const stemOf = (text: string, count: Json | undefined): string =>
+    numberOf(count, 1) > 1 ? text.replace(/-\d+$/, '') : text;
+  return (
+    stemOf(namespace, set.namespaces) === namespaceOf(set) &&
+    stemOf(name, set.copies) === nameOf(set)
+  );
+}
+
+export function outcomesOf(set: JsonMap, { objects }: RunResult): WorkloadResult[] {
+  return objects?.workloads.filter((one) => isCopyOf(set, one)) ?? [];
+}
+
+export function decisionsOf(set: JsonMap, { objects }: RunResult): ObjectResults['decisions'] {
+  return objects?.decisions.filter((one) => isCopyOf(set, one)) ?? [];
+}
+
+export const isSettled = ({ ready, wanted, isRolling }: WorkloadResult): boolean =>
+  ready >= wanted && !isRolling;
+
+/** The workload of a pod. Its name starts with that workload's, which can start with another's. */
+export function workloadOfPod(
+  { path }: PodReport,
+  { objects }: RunResult,
+): WorkloadResult | undefined {
+  const candidates = objects?.workloads.filter((one) => path.startsWith(`${one.path}-`)) ?? [];
+  return candidates.sort((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** The pods that the scheduler has tried and could not place by the end of the run. */
+export function unplacedPods({ timeline }: RunResult): PodReport[] {
+  return (timeline?.pods ?? []).filter(
+    (pod) => pod.nodeName === '' && pod.deletedNs === null && decidingFilter(pod) !== null,
+  );
+}
+
+/** Whether it is a DaemonSet's extra pod that waits for a host port. No other node would help. */
+export function needsOwnPort(pod: PodReport, run: RunResult): boolean {
+  if (decidingFilter(pod)?.plugin !== 'NodePorts') return false;
+  const owner = workloadOfPod(pod, run);
+  return owner?.kind === 'DaemonSet' && owner.ready >= owner.wanted;
+}
+
+export const nodesIn = ({ after }: ChangeComparison): number =>
+  totalNodes(after.scenario.kubernetes?.nodeGroups ?? []);
+
+/** The duration of a step in the first run; undefined unless it finished in every run. */
+export function stepSeconds(step: string, { runs }: SimulatedSide): number | undefined {
+  const { values } = figureValues(stepSelector(step), 'mean', runs);
+  return values.includes(null) ? undefined : (values[0] ?? undefined);
+}

@@ -1,0 +1,82 @@
+/** Finds the parts of a scenario that stand for one changed object. */
+import { at, compact, type JsonMap, textOf } from '../../import/index.ts';
+import { setKey } from '../cluster/merge.ts';
+import { actsOnPods, workloadsUnder } from '../cluster/relations.ts';
+import { hasPods, setsOf } from '../cluster/sets.ts';
+import { webhooksIn } from '../cluster/webhook-servers.ts';
+import type { MatchingCalls } from '../exercises/calls.ts';
+import type { ManifestChange, Proposal } from '../proposal/types.ts';
+
+export interface Subject {
+  readonly change: ManifestChange;
+  /** Its object set, with only a kind and a name if the scenario has none. */
+  readonly set: JsonMap;
+  /** The keys of the workloads through which it acts; undefined if it does not act through pods. */
+  readonly workloads: readonly string[] | undefined;
+  /** Its webhooks or FlowSchemas. */
+  readonly rules: readonly Pick<MatchingCalls, 'kind' | 'name'>[] | undefined;
+}
+
+/** The import adds a number to a name that repeats. */
+export function isAmong({ name }: { readonly name: string }, names: readonly string[]): boolean {
+  return names.includes(name) || names.includes(name.replace(/-\d+$/, ''));
+}
+
+function rulesOf(
+  { kind, names }: ManifestChange,
+  changed: readonly MatchingCalls[],
+  after: JsonMap,
+): Subject['rules'] {
+  const schemas = changed.filter((rule) => rule.kind === 'FlowSchema');
+  if (kind === 'FlowSchema') return schemas.filter((rule) => isAmong(rule, names));
+  if (kind === 'PriorityLevelConfiguration')
+    return schemas.filter(({ levels }) => levels?.includes(names[0]));
+  if (!kind.endsWith('WebhookConfiguration')) return undefined;
+  return webhooksIn(after)
+    .map(({ name }) => ({ kind: 'webhook' as const, name: textOf(name) }))
+    .filter((rule) => isAmong(rule, names));
+}
+
+function workloadsOf(
+  { kind, object, names }: ManifestChange,
+  set: JsonMap,
+  sets: ReadonlyMap<string, JsonMap>,
+): string[] | undefined {
+  const all = [...sets.values()];
+  if (actsOnPods(kind)) return workloadsUnder(set, all).map(setKey);
+  if (kind === 'PriorityClass') {
+    return all
+      .filter((one) => hasPods(one) && (at(one, 'template', 'spec', 'priority') ?? 0) === set.value)
+      .map(setKey);
+  }
+  if (!hasPods(set)) return undefined;
+  // The import completes a generateName.
+  if (names[0] === '') return [...sets.keys()].filter((key) => key.startsWith(object));
+  // A static pod of the control plane has no set. It stands for the flags of a component.
+  return kind === 'Pod' && !sets.has(setKey(set)) ? undefined : [setKey(set)];
+}
+
+export function subjectsOf(
+  { changes, scenarioWith }: Proposal,
+  changed: readonly MatchingCalls[],
+): Subject[] {
+  if (changes.length === 0) return [];
+  const after = scenarioWith(changes);
+  const sets = setsOf(after);
+  return changes.map((change) => {
+    const { kind, namespace, names, action, isOpaque } = change;
+    const named = compact({
+      kind: kind === 'ReplicationController' ? 'ReplicaSet' : kind,
+      namespace,
+      name: names[0],
+    });
+    const set = sets.get(setKey(named)) ?? named;
+    const isGeneral = action === 'removed' || kind === '' || isOpaque;
+    return {
+      change,
+      set,
+      workloads: isGeneral ? undefined : workloadsOf(change, set, sets),
+      rules: isGeneral ? undefined : rulesOf(change, changed, after),
+    };
+  });
+}
