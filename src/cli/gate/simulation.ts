@@ -79,6 +79,10 @@ export class GateSimulation implements ChangeStudy {
     return this.#flags.set.some((one) => !isOfTheRun(one));
   }
 
+  get storesRuns(): boolean {
+    return this.#flags.out !== undefined;
+  }
+
   parse(
     text: string,
     file: string,

@@ -54,8 +54,8 @@ export interface Exercise {
   readonly budgets?: readonly JsonMap[];
   /** The webhooks and FlowSchemas that get calls, or the webhooks that fail. */
   readonly rules: readonly MatchingCalls[];
-  /** The change cannot affect this run, so one run of the change stands for both sides. */
-  readonly hasEqualSides?: boolean;
+  /** The change cannot move the use of CPU or memory, so a healthy run of it needs no baseline. */
+  readonly isNegligible?: boolean;
   /** Shorter runs that come first. One that decides takes the place of the exercise. */
   readonly previews?: readonly Preview[];
 }
@@ -77,6 +77,8 @@ export interface ScenarioSource {
   readonly setsOwnRun?: boolean;
   /** Whether `read` sets anything else. */
   readonly setsCluster?: boolean;
+  /** Whether the runs of both sides are written to disk. */
+  readonly storesRuns?: boolean;
 }
 
 export const NAMESPACE = 'wavetank';

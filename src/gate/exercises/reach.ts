@@ -23,7 +23,7 @@ import { ROLLING } from '../proposal/manifests.ts';
  */
 export type ChangeExtent = 'images' | 'workloads' | 'growth' | 'cluster';
 
-const EDIT_BYTES_MAX = 1000;
+const EDIT_BYTES_MAX = 10_000;
 /** A template of manifests has only these. Other fields can make a pod exit or restart. */
 const PLAIN_FIELDS = ['labels', 'spec', 'size'];
 
@@ -50,7 +50,8 @@ function imposed(set: JsonMap = {}): string {
 function isLocal({ before, after }: SetChange): boolean {
   const kind = kindOf(after ?? before ?? {});
   if (kind === 'Job') return after === undefined || isSmallJob(after);
-  if (kind === 'Service') return numberOf(after?.copies, 1) === 1;
+  // They act only on the pods that the routine exercises try.
+  if (['Service', 'PodDisruptionBudget'].includes(kind)) return numberOf(after?.copies, 1) === 1;
   return ROLLING.includes(kind) && (after === undefined || imposed(before) === imposed(after));
 }
 
@@ -60,17 +61,26 @@ export function differsBeyond(lists: readonly string[], before: JsonMap, after: 
   return keyOf(withKubernetes(before, empty)) !== keyOf(withKubernetes(after, empty));
 }
 
+function addedPods(changed: readonly SetChange[], nodes: number): number {
+  return changed.reduce(
+    (sum, one) => sum + Math.max(0, podsOf(one.after, nodes) - podsOf(one.before, nodes)),
+    0,
+  );
+}
+
+/** Whether the change adds at most one pod for every ten nodes. */
+export function isTinyShare(before: JsonMap, after: JsonMap): boolean {
+  const nodes = nodesOf(after);
+  return addedPods(changedSets(before, after), nodes) <= nodes / 10;
+}
+
 export function reachOf(before: JsonMap, after: JsonMap): ChangeExtent {
   const changed = changedSets(before, after).filter(
     (one) => !one.after?.template || withoutImages(one.before) !== withoutImages(one.after),
   );
   const nodes = nodesOf(after);
-  const added = changed.reduce(
-    (sum, one) => sum + Math.max(0, podsOf(one.after, nodes) - podsOf(one.before, nodes)),
-    0,
-  );
   // One more DaemonSet is few, too.
-  if (added > FEW_PODS + nodes) return 'growth';
+  if (addedPods(changed, nodes) > FEW_PODS + nodes) return 'growth';
   const isFew = changed.length <= FEW_PODS && changed.every(isLocal);
   if (!isFew || differsBeyond(['objects'], before, after)) return 'cluster';
   return changed.length > 0 ? 'workloads' : 'images';

@@ -19,7 +19,7 @@ import {
   templateFor,
   WARMUP_SECONDS,
 } from './exercise.ts';
-import { hasSameSizes, reachOf } from './reach.ts';
+import { hasSameSizes, isTinyShare, reachOf } from './reach.ts';
 import { controllerQps } from './rollouts.ts';
 
 export const STANDARD_STEPS = ['create', 'roll-out', 'scale', 'delete'].map(
@@ -126,8 +126,10 @@ function steadyPreviews(
       isEnough ? compact({ slos: scenario.slos }) : {},
       SHORT_WARMUP_SECONDS,
     );
-  const hasEqualSides = reach === 'images' && !isLoaded && hasSameSizes(before, after);
-  const exercise: Exercise = { kind: 'steady', apply, workloads: [], rules: [], hasEqualSides };
+  // Stored results show the baseline's pods, so only for new images can one run stand for both.
+  const isAlike = reach === 'images' || (!source.storesRuns && isTinyShare(before, after));
+  const isNegligible = isEnough && isAlike && !isLoaded && hasSameSizes(before, after);
+  const exercise: Exercise = { kind: 'steady', apply, workloads: [], rules: [], isNegligible };
   return [{ exercise, passDecides: isEnough ? 'always' : 'never' }];
 }
 

@@ -1,5 +1,6 @@
 /** Runs one exercise on the baseline and on a version of the change, and checks the difference. */
-import { summarize } from '../../analyze/index.ts';
+import { pendingPods, summarize } from '../../analyze/index.ts';
+import { illHealth } from '../../output/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import type { Checked } from '../answer/ci.ts';
@@ -61,8 +62,9 @@ export class Comparisons {
       const alone = await this.alone(trial);
       if (alone !== undefined) return alone;
     }
-    const versions = exercise.hasEqualSides ? [applied] : [[], applied];
-    const [before, after = before] = await this.#sides(trial, versions);
+    const unpaired = exercise.isNegligible ? await this.#withOneRun(trial) : undefined;
+    if (unpaired !== undefined) return unpaired;
+    const [before, after] = await this.#sides(trial, [[], applied]);
     return { ...checkExercise(exercise, before, after, this.#options), trial, before, after };
   }
 
@@ -83,15 +85,33 @@ export class Comparisons {
     return checkedDurations(after);
   }
 
-  async #sides(
+  /**
+   * Builds the cluster once. Headroom follows from the two scenarios, so it is still compared.
+   * Undefined if the run has ill health or Pending pods, which the baseline may have too.
+   */
+  async #withOneRun(trial: ComparisonPlan): Promise<ChangeComparison | undefined> {
+    const [after] = await this.#sides(trial, [trial.applied]);
+    if (illHealth(after.point).length > 0 || pendingPods(after.point) > 0) return undefined;
+    const before = { ...after, scenario: this.#scenarioOf(trial, []) };
+    const checks = checkExercise(trial.exercise, before, after, this.#options);
+    const changes = checks.changes.filter(({ facts }) => facts?.kind === 'headroom');
+    return { ...checks, changes, trial, before, after };
+  }
+
+  #scenarioOf(
     { exercise, bounded, seeds }: ComparisonPlan,
+    changes: ComparisonPlan['applied'],
+  ): Scenario {
+    const value = exercise.apply(this.#proposal.scenarioWith(changes, bounded));
+    return this.#study.read({ ...value, replications: seeds }, exercise.kind === 'standard');
+  }
+
+  async #sides(
+    trial: ComparisonPlan,
     versions: readonly ComparisonPlan['applied'][],
   ): Promise<SimulatedSide[]> {
-    const values = versions.map((changes) => ({
-      ...exercise.apply(this.#proposal.scenarioWith(changes, bounded)),
-      replications: seeds,
-    }));
-    const scenarios = values.map((value) => this.#study.read(value, exercise.kind === 'standard'));
+    const { exercise } = trial;
+    const scenarios = versions.map((changes) => this.#scenarioOf(trial, changes));
     const all = await this.#study.simulate(scenarios, `gate, ${exercise.kind}`);
     const axes: SimulatedSide['axes'] = comparesFigures(exercise)
       ? {}
