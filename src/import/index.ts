@@ -37,6 +37,7 @@ export {
   textsOf,
 } from './kubernetes/json.ts';
 export { groupOf, isBuiltInGroup, kindOf } from './kubernetes/kinds.ts';
+export { LimitRanges } from './kubernetes/limit-ranges.ts';
 export { itemsOf } from './kubernetes/list-items.ts';
 export { setNameOf } from './kubernetes/other-objects.ts';
 export { otherToolOfObject } from './kubernetes/other-tools.ts';
@@ -47,7 +48,7 @@ export { simulatedResources, textList } from './kubernetes/resource-rules.ts';
 export type { Rejection } from './kubernetes/tally.ts';
 export { admitsPods, admitsPodsOf, servicePathOf } from './kubernetes/webhook-servers.ts';
 export { maySkipMore } from './kubernetes/webhooks.ts';
-export { pathKey } from './kubernetes/workloads.ts';
+export { pathKey, podTemplateOf } from './kubernetes/workloads.ts';
 export { listed } from './listed.ts';
 export { type CalibrateCode, calibrateCodes } from './problems.ts';
 export { profileYaml } from './profile-yaml.ts';

@@ -226,6 +226,7 @@ export {
 } from '../../spec/scenario/index.ts';
 export { formatUnit, parseUnit } from '../../spec/units/index.ts';
 export type { ApiRefusal } from './api-rules/manifest-field.ts';
+export { limitRangeDemand, quotaDemand } from './api-rules/namespace-policies.ts';
 export {
   apiRefusals,
   contentRefusals,

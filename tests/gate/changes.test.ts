@@ -46,7 +46,14 @@ const leaseCondition = { matchConditions: [{ name: 'no-leases', expression: 'tru
 
 const NO_ROOM = { facts: { kind: 'headroom', of: 'cpu', quota: '', after: above(1) } } as const;
 const rolledOut = (object: string, file: string): Shape<GateFindings> => ({
-  changes: [{ object, file: fileNamed(file), action: 'added', ways: ['rollout'] }],
+  changes: [
+    {
+      object,
+      file: fileNamed(file),
+      action: 'added',
+      ways: including('rollout', 'restart', 'loss'),
+    },
+  ],
 });
 
 const CASES: [name: string, files: Files, code: number, expected: Shape<GateFindings>][] = [
@@ -55,7 +62,7 @@ const CASES: [name: string, files: Files, code: number, expected: Shape<GateFind
     { 'web.yaml': web().replace('web:1', 'web:2') },
     0,
     {
-      changes: [{ file: fileNamed('web.yaml'), ways: ['rollout'] }],
+      changes: [{ file: fileNamed('web.yaml'), ways: ['rollout', 'restart', 'drain', 'loss'] }],
       effects: ['image registry.test/web:1 → registry.test/web:2'],
     },
   ],
@@ -247,7 +254,7 @@ const CASES: [name: string, files: Files, code: number, expected: Shape<GateFind
     {
       accused: ['pdb.yaml'],
       ways: ['drain'],
-      harm: { exercise: 'rollout', facts: { kind: 'work' } },
+      harm: { exercise: 'drain', facts: { obstacle: { kind: 'budget' } } },
     },
   ],
   [

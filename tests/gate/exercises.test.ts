@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { layered } from '../../src/gate/cluster/merge.ts';
+import { isRoutine } from '../../src/gate/exercises/exercise.ts';
 import { exercisesOf } from '../../src/gate/exercises/selection.ts';
 import { scenarioProposal } from '../../src/gate/proposal/proposal.ts';
 import type { JsonMap } from '../../src/import/index.ts';
@@ -54,22 +55,22 @@ function chosen(kubernetes: JsonMap, own: JsonMap = {}, setsOwnRun = false): str
 }
 
 test('leaves out the standard load for an image or a few replicas', () => {
-  assert.equal(chosen(web(2, 'web:2')), 'steady rollout');
-  assert.equal(chosen(web(20)), 'steady rollout');
-  assert.equal(chosen(web(300)), 'standard rollout');
+  assert.equal(chosen(web(2, 'web:2')), 'steady rollout restart drain loss');
+  assert.equal(chosen(web(20)), 'steady rollout restart drain loss');
+  assert.equal(chosen(web(300)), 'standard rollout restart drain loss');
 });
 
 test("runs the user's load if the change can move it, and always checks the user's limits", () => {
-  assert.equal(chosen(web(2, 'web:2'), LOAD), 'steady rollout');
-  assert.equal(chosen(web(3), LOAD), 'standard rollout');
-  assert.equal(chosen(web(2, 'web:2'), LIMIT), 'standard rollout');
-  assert.equal(chosen(web(3), {}, true), 'standard rollout');
+  assert.equal(chosen(web(2, 'web:2'), LOAD), 'steady rollout restart drain loss');
+  assert.equal(chosen(web(3), LOAD), 'standard rollout restart drain loss');
+  assert.equal(chosen(web(2, 'web:2'), LIMIT), 'standard rollout restart drain loss');
+  assert.equal(chosen(web(3), {}, true), 'standard rollout restart drain loss');
 });
 
 test('tries a webhook while it is down if it fails closed or covers Leases', () => {
-  assert.equal(chosen(hook('Ignore', 'pods')), 'standard rollout');
+  assert.equal(chosen(hook('Ignore', 'pods')), 'standard rollout restart drain loss');
   assert.equal(chosen(hook('Ignore', 'leases')), 'standard rollout outage');
-  assert.equal(chosen(hook('Fail', 'pods')), 'standard rollout outage refusal');
+  assert.equal(chosen(hook('Fail', 'pods')), 'standard rollout restart drain loss outage refusal');
 });
 
 test('crashes a host only if a setting for failures gets another value', () => {
@@ -84,9 +85,9 @@ test('tries failures on fewer nodes only if the cluster is assumed', () => {
   const sizes = (nodes: 'assumed' | 'scenario', cores: number) => {
     const before = layered(BASE, { kubernetes: { ...workers(3000), controlPlane: { cores } } });
     const after = layered(before, { kubernetes: hook('Fail', 'pods') });
-    return exercisesOf({ ...scenarioProposal(before, after, file), nodes }, { read }).map(
-      ({ apply }) => totalNodes(read(apply(after)).kubernetes?.nodeGroups ?? []),
-    );
+    return exercisesOf({ ...scenarioProposal(before, after, file), nodes }, { read })
+      .filter((one) => !isRoutine(one))
+      .map(({ apply }) => totalNodes(read(apply(after)).kubernetes?.nodeGroups ?? []));
   };
   assert.deepEqual(sizes('assumed', 96), [3000, 3000, 50, 50]);
   assert.deepEqual(sizes('assumed', 8), [3000, 3000, 3000, 3000]);

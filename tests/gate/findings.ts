@@ -1,6 +1,7 @@
 /** What `gate` found about a change of manifests, in the terms of the tests' tables. */
 import { basename } from 'node:path';
 import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
+import { tickOf } from '../../src/gate/answer/evidence.ts';
 import { accused } from '../../src/gate/answer/proposal-answer.ts';
 import type { Printed } from '../cli/support.ts';
 import { proposalOf, reportOf } from '../cli/typed-answers.ts';
@@ -28,6 +29,7 @@ export function findingsOf(printed: Printed) {
     /** The harm that the first line names. */
     harm: harms.at(0),
     accused: [...new Set(accused(proposal).map(({ file }) => basename(file)))],
+    ticked: proposal.changes.filter((one) => tickOf(one, proposal)).map(({ object }) => object),
     effects: proposal.changes.flatMap(({ effects }) => effects),
     ways: [...new Set(proposal.changes.flatMap(({ ways = [] }) => ways))],
   };

@@ -148,7 +148,7 @@ const CASES: GateCase[] = [
     name: 'a new readiness delay of 15 min',
     after: webWith({}, pod(2, slow(900))),
     code: 0,
-    has: { ways: ['unfinished-rollout'] },
+    has: { ways: ['unfinished-rollout', 'restart', 'drain', 'loss'] },
   },
   {
     name: 'a readiness delay of a workload that is recreated',
@@ -156,11 +156,11 @@ const CASES: GateCase[] = [
     code: 0,
   },
   {
-    name: 'scaling to one pod on each node',
+    name: 'scaling to one pod on each node, which leaves none for the next rollout',
     before: { 'nodes.yaml': nodes(3, 3), ...webWith({ replicas: 2 }, apart('web')) },
     after: webWith({ replicas: 3 }, apart('web')),
-    code: 0,
-    has: { ways: ['scaling'] },
+    code: 99,
+    has: { ways: ['scaling', 'restart'], harm: { exercise: 'restart' } },
   },
   {
     name: 'scaling beyond one pod on each node',
@@ -194,9 +194,12 @@ const CASES: GateCase[] = [
     code: 0,
   },
   {
-    name: 'a Deployment that gets a claim',
+    name: 'a Deployment that gets a claim and is recreated',
     before: webWith({ replicas: 1 }),
-    after: { 'claim.yaml': claim, ...webWith({ replicas: 1 }, { volumes }) },
+    after: {
+      'claim.yaml': claim,
+      ...webWith({ replicas: 1, strategy: { type: 'Recreate' } }, { volumes }),
+    },
     code: 0,
   },
   {

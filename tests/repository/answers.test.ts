@@ -213,7 +213,7 @@ test("shows the part of a long image that changed, and the manifest's field name
 test('assumed nodes are in any zone that a workload selects', async () => {
   const pinned = web({ replicas: 1 }, { nodeSelector: { 'topology.kubernetes.io/zone': 'attic' } });
   await expect(repository({ 'README.md': '' }, { 'web.yaml': pinned }), 0, {
-    ways: ['rollout'],
+    ways: ['rollout', 'restart', 'drain', 'loss'],
     assumptions: including((text) => text.includes('topology.kubernetes.io/zone')),
   });
 });
@@ -227,7 +227,7 @@ test('a claim that the baseline mounts exists, and a mistyped one does not', asy
   });
   const top = repository({ ...SMALL, ...mounting('data', 1) }, mounting('data', 2));
   await expect(top, 0, {
-    ways: ['scaling'],
+    ways: ['scaling', 'restart', 'drain', 'loss'],
     assumptions: including((text) => /\bdata\b/.test(text)),
   });
   assert.match(await expect(put(top, mounting('dtaa', 1)), 99, { accused: ['web.yaml'] }), /dtaa/);

@@ -15,6 +15,7 @@ import {
   type Manifests,
 } from './manifests.ts';
 import { namespaceRemarks } from './namespaces.ts';
+import { podNeedRemarks } from './pod-needs.ts';
 import type { Proposal, Remark } from './types.ts';
 
 export interface AdmittedChange extends Pick<Proposal, 'unread' | 'unjudged' | 'assumptions'> {
@@ -106,11 +107,13 @@ export function admissionOf(baseline: Manifests, proposed: Manifests): AdmittedC
     refused.has(one.key) ? (refused.get(one.key)?.before ?? []) : one,
   );
   const { removed, unknown } = namespaceRemarks(baseline, proposed, changes);
+  const applied = { ...proposed, objects };
+  const needs = podNeedRemarks(baseline, applied);
   const assumption = `Invalid in the baseline too, and simulated as accepted: ${listed(repaired, 2)}.`;
   return {
-    applied: { ...proposed, objects },
-    unread: [...unread, ...removed],
-    unjudged: unknown,
+    applied,
+    unread: [...unread, ...removed, ...needs.unread],
+    unjudged: [...unknown, ...needs.unjudged],
     assumptions: repaired.length > 0 ? [printable(assumption)] : [],
   };
 }

@@ -26,6 +26,7 @@ export interface ManifestChange {
 export type RemarkCode =
   | 'rejected'
   | 'missing-namespace'
+  | 'pod-refused'
   | 'defined-twice'
   | 'import-warning'
   | 'unknown-roles'
