@@ -131,16 +131,26 @@ function isRefusedPod({ name, labels }: CounterResult): boolean {
   );
 }
 
+type FilterCount = SchedulingAttempt['removed'][number];
+
+/** Whether the nodes are meant for other pods. Kubernetes' own taints mark a node that is ill. */
+function isByDesign({ plugin, reason }: FilterCount): boolean {
+  return (
+    plugin === 'NodeAffinity' ||
+    (plugin === 'TaintToleration' && !reason.includes('{node.kubernetes.io/'))
+  );
+}
+
 /**
- * The filter that rejected most nodes in a pod's last attempt. The nodes that the pod does not
- * select count only if it selects none: a DaemonSet's pod selects one node of the cluster.
+ * The filter that rejected most nodes in a pod's last attempt. Nodes that are meant for other pods
+ * count only if all are: a DaemonSet's pod, for example, selects one node of the cluster.
  */
-export function decidingFilter({ last }: PodReport): SchedulingAttempt['removed'][number] | null {
+export function decidingFilter({ last }: PodReport): FilterCount | null {
   if (last === null || last.removed.length === 0) return null;
-  const ofSelected = last.removed.filter(({ plugin }) => plugin !== 'NodeAffinity');
-  // These filters run before NodeAffinity, so they also reject nodes that the pod does not select.
-  const selectsAny = ofSelected.some(({ plugin }) => !BEFORE_AFFINITY.includes(plugin));
-  return (selectsAny ? ofSelected : last.removed).reduce((a, b) => (b.nodes > a.nodes ? b : a));
+  const others = last.removed.filter((one) => !isByDesign(one));
+  // These filters run first, so they also reject nodes that are meant for other pods.
+  const hasOwnNodes = others.some(({ plugin }) => !BEFORE_AFFINITY.includes(plugin));
+  return (hasOwnNodes ? others : last.removed).reduce((a, b) => (b.nodes > a.nodes ? b : a));
 }
 
 /** `PLUGIN: REASON` of the deciding filter; '' if none. */

@@ -142,14 +142,25 @@ export function withNodesAtMost(scenario: JsonMap, nodes: number): JsonMap {
   return withKubernetes(scenario, { nodeGroups, objects });
 }
 
-/** It prefers a worker that has these labels. */
-export function firstWorker(scenario: JsonMap, labels: Labels = {}): string {
+function nodeNameOf(group: JsonMap | undefined, index: number): string {
+  return textOf(listOf(group?.names)[index], `${textOf(group?.name, 'node')}-${index}`);
+}
+
+export function firstWorker(scenario: JsonMap): string {
+  return nodeNameOf(
+    workersOf(scenario).find(({ count }) => count !== 0),
+    0,
+  );
+}
+
+/** The initial placement reaches this worker last. It prefers a group with these labels. */
+export function lastWorker(scenario: JsonMap, labels: Labels): string {
   const groups = workersOf(scenario).filter(({ count }) => count !== 0);
   const wanted = Object.entries(labels).filter(([key]) => !AUTOMATIC.test(key));
-  const group =
-    groups.find((one) => wanted.every(([key, value]) => at(one, 'labels', key) === value)) ??
-    groups.at(0);
-  return textOf(listOf(group?.names)[0], `${textOf(group?.name, 'node')}-0`);
+  const hasLabels = (one: JsonMap): boolean =>
+    wanted.every(([key, value]) => at(one, 'labels', key) === value);
+  const group = groups.findLast(hasLabels) ?? groups.at(-1);
+  return nodeNameOf(group, numberOf(group?.count, 1) - 1);
 }
 
 /** The node labels that a set asks for and that no node has. An import keeps only some labels. */

@@ -2,7 +2,7 @@
 
 import type { Labels } from '../../../engine/metrics/index.ts';
 import { at, type JsonMap, textList, textsOf } from '../../import/index.ts';
-import { firstWorker } from '../cluster/cluster.ts';
+import { lastWorker } from '../cluster/cluster.ts';
 import { podsOf } from '../cluster/sets.ts';
 import { START } from './exercise.ts';
 
@@ -29,7 +29,7 @@ export class DrainedNodes {
   under(set: JsonMap): JsonMap {
     const placed = textList(set.nodes).slice(0, podsOf(set, 0)).filter(Boolean);
     if (placed.some((node) => this.#names.has(node))) return set;
-    const node = placed[0] ?? firstWorker(this.#scenario, nodeSelectorOf(set));
+    const node = placed[0] ?? lastWorker(this.#scenario, nodeSelectorOf(set));
     if (this.#names.size < NODES_MAX) this.#names.add(node);
     return placed.length === 0 && this.#names.has(node) ? { ...set, nodes: [node] } : set;
   }

@@ -75,13 +75,21 @@ export function toleratedHarms(comparison: ChangeComparison): ToleratedHarm[] {
   );
 }
 
-export function cautionsOf(comparison: ChangeComparison): string[] {
-  return toleratedHarms(comparison).map(({ reason, exercise, change }) => {
-    const when = CIRCUMSTANCES[`exercise=${exercise}`];
-    const clause =
-      reason === 'shared' ? sharedClause(change, comparison) : changeText(change).clause;
-    return `${REASONS[reason]}: ${when ? `${when}, ` : ''}${clause}.`;
-  });
+/** An object that is stuck on the same obstacle in several exercises is named once. */
+export function cautionsOf(all: readonly ChangeComparison[]): string[] {
+  const texts = new Map<string, string>();
+  for (const comparison of all) {
+    for (const { reason, exercise, change } of toleratedHarms(comparison)) {
+      const { facts } = change;
+      const when = CIRCUMSTANCES[`exercise=${exercise}`];
+      const clause =
+        reason === 'shared' ? sharedClause(change, comparison) : changeText(change).clause;
+      const text = `${REASONS[reason]}: ${when ? `${when}, ` : ''}${clause}.`;
+      const key = facts?.kind === 'stall' ? `${facts.object} ${facts.obstacle?.kind}` : text;
+      if (!texts.has(key)) texts.set(key, text);
+    }
+  }
+  return [...texts.values()];
 }
 
 /** The workloads whose only pod a drain has evicted. */

@@ -296,7 +296,7 @@ export function proposalReport(
     unread: proposal.unread.map(located),
     assumptions: all.length > 0 ? [...assumptionsOf(proposal, rules), ...shrinkingOf(all)] : [],
     cautions: [
-      ...new Set(all.flatMap(cautionsOf)),
+      ...cautionsOf(all),
       ...unfinishedOf(all),
       ...rules.flatMap(webhookCaution),
       ...unboundedCronJobs(subjects),

@@ -1,7 +1,7 @@
 /** Chooses the unchanged roots that the simulation of a change needs. */
 
 import { isOpaque, type Manifest } from '../../gate/index.ts';
-import { at } from '../../import/index.ts';
+import { at, listOf, textOf, textsOf } from '../../import/index.ts';
 import { RELEASES } from '../deployers/deployers.ts';
 import { kindPattern, SETTINGS } from '../files/kinds.ts';
 import { parentOf } from '../files/paths.ts';
@@ -13,6 +13,10 @@ import { type Reach, wordPattern } from './reach.ts';
 const RULES = kindPattern('FlowSchema PriorityLevelConfiguration \\w+WebhookConfiguration');
 const QUOTA = kindPattern('ResourceQuota');
 const LIMIT_RANGE = kindPattern('LimitRange');
+/** These select a workload, or are served by it. */
+const ATTACHED = kindPattern(
+  'PodDisruptionBudget HorizontalPodAutoscaler ScaledObject \\w+WebhookConfiguration',
+);
 const BINDING = kindPattern('ClusterRoleBinding');
 const CLAIM = kindPattern('PersistentVolumeClaim');
 const PRIORITY = kindPattern('PriorityClass');
@@ -37,6 +41,19 @@ function mayShareCluster(one: Root, changed: Root, sharesNodes: boolean): boolea
   return a === b || a === '' || b === '';
 }
 
+/** The name of a workload or Service, and the label values of its pods. */
+function namesToSelect({ kind, name, value }: Manifest): string[] {
+  const labels = at(value, 'spec', 'selector', 'matchLabels');
+  if (labels === undefined && kind !== 'Service') return [];
+  return [name, ...Object.values(textsOf(labels))].filter(Boolean);
+}
+
+function webhookServices({ value }: Manifest): string[] {
+  return listOf(at(value, 'webhooks')).flatMap(
+    (one) => textOf(at(one, 'clientConfig', 'service', 'name')) || [],
+  );
+}
+
 /** What makes an unchanged root matter to the changed objects, the most important first. */
 function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Root) => boolean)[] {
   const mention = wordPattern(
@@ -54,6 +71,8 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
   const [priorities, accounts, claims] = ['priorityClass', 'serviceAccount', 'claim'].map((field) =>
     wordPattern(text.match(new RegExp(`(?<="${field}Name":")[^"]+`, 'g')) ?? []),
   );
+  const selected = wordPattern(objects.flatMap(namesToSelect));
+  const servers = wordPattern(objects.flatMap(webhookServices));
   return [
     (root) => root.has(SETTINGS),
     (root) => root.has(QUOTA) && isNear(root),
@@ -61,6 +80,8 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
     (root) => root.has(PRIORITY) && root.has(priorities),
     (root) => root.has(CLAIM) && root.has(claims),
     (root) => root.has(BINDING) && root.has(accounts) && isNear(root),
+    (root) => root.has(ATTACHED) && isNear(root) && root.has(selected),
+    (root) => root.has(servers),
     (root) => !isRoutine && root.has(RULES),
     (root) => needsNeighbours && isNear(root),
   ];
