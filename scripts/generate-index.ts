@@ -14,7 +14,9 @@ export function indexPage(root: string, io: Io): string {
   const entry = /^- \[([\w-]+)\]\(\1\/README\.md\).*(?:\n {2}.*)*/gm;
   return readFileSync(join(root, INDEX), 'utf8').replace(entry, (_, name: string) => {
     const { question, verdict } = loadExperiment(root, name, io);
-    const rows = readTable(join(root, 'results/golden'), name);
+    const rows = readTable(join(root, 'results/golden'), name).filter(
+      (row) => row.verdict !== 'untested',
+    );
     const passed = rows.filter((row) => row.verdict === 'pass').length;
     const count = `${passed} of ${rows.length}`;
     const answer =

@@ -26,7 +26,9 @@ export function summaryText(directory: string): string {
  */
 export function digestRow(experiment: string, size: Size, directory: string): Row {
   const runs = [...readTable(directory, 'runs'), ...readTable(directory, 'windows')];
-  const verdicts = readTable(directory, 'thresholds').map((row) => row.verdict);
+  const verdicts = readTable(directory, 'thresholds')
+    .map((row) => row.verdict)
+    .filter((verdict) => verdict !== 'untested');
   const passed = verdicts.filter((verdict) => verdict === 'pass').length;
   const failed = verdicts.filter((verdict) => verdict === 'fail').length;
   return {

@@ -2,6 +2,7 @@
 
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { hasMisses } from '../../src/analyze/index.ts';
 import { assertShape } from '../support/shape.ts';
 import { assertNear, parse, run } from './support.ts';
 
@@ -336,6 +337,11 @@ spec:
     r.report.podLatencies[0].pods.map(({ nodeName }) => nodeName),
     ['worker-0', 'worker-0'],
   );
+});
+
+test('a skipped check is no miss for which a remedy is sought', () => {
+  const { exit, point } = run(`jobs:\n${job('beforeCleanup: script', 'map.yml')}`);
+  assert.equal([exit, hasMisses(point)], [98, false]);
 });
 
 test.run();

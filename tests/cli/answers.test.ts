@@ -118,7 +118,7 @@ test('a dead node pool is in the first line, and the report draws it as down', a
   const printed = await run(file, '--out', 'report');
   assert.equal(printed.code, 0);
   assertShape(diagnosisOf(printed), {
-    verdict: 'pass',
+    verdict: 'untested',
     causes: [{ kind: 'fault', name: 'cut', nodes: { killed: 2, of: 3 } }],
     health: including(
       { subject: 'web', state: 'outage', worst: 0, wanted: 4, sinceNs: 2e9, recovered: false },

@@ -55,10 +55,10 @@ test('a long sweep shows a sample of its points, and one that fails', async () =
   assert.match(out, /✓ pass[\s\S]*✗ fail[\s\S]*and \d+ more points/);
 });
 
-test('SLOs have titles, and one that passes without samples is reported', async () => {
-  const short = ['-s', 'horizon=15s', '--out', join(folder, 'slos')];
+test('SLOs have titles, and one without samples gets no tick', async () => {
+  const short = ['-s', 'horizon=15s', '--details', '--out', join(folder, 'slos')];
   const { out } = await call(['run', 'first-cluster', ...short]);
-  assert.match(out, /✓ +API latency: lists, p99 +no samples +<= 30 s$/m);
+  assert.match(out, /· +API latency: lists, p99 +no samples +<= 30 s$/m);
 });
 
 test('help groups the commands, and the earlier names still work', async () => {

@@ -74,7 +74,8 @@ function thresholdReading(threshold: ThresholdResult): Reading {
   const harmOf = (of: number): number =>
     isShare ? 1 - of : isUpper(operator) ? of : operator[0] === '>' ? -of : Math.abs(of - limit);
   const [harm, allowed] = [harmOf(value), harmOf(limit)];
-  const isMissed = isBeyondLimit(threshold);
+  // No remedy helps with a check that was skipped or not simulated.
+  const isMissed = verdict !== 'no-data' && isBeyondLimit(threshold);
   const isFar = isShare
     ? harm > allowed + LOST_SHARE_LARGE
     : harm - allowed >= FAR_SHARE * Math.max(Math.abs(harm), Math.abs(allowed));

@@ -29,13 +29,16 @@ function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSumm
 }
 
 function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
-  const { room, causes, verdict } = diagnosisOf(point);
+  const { room, causes, verdict, trial } = diagnosisOf(point);
   const isWell = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
   if (room === null || !isWell) return [];
   const text = `${resourceText(room)}${place}.`;
   if (isBottleneck(room, point)) {
+    // After reruns, the paragraphs of the trial have the remedy.
     const remedy =
-      room.remedy === undefined ? '' : `${tryText(room.remedy)} \`wavetank advise\` tries it.`;
+      room.remedy === undefined || trial !== undefined
+        ? ''
+        : `${tryText(room.remedy)} \`wavetank advise\` tries it.`;
     return [paragraphs('Bottleneck', [text], 'warn'), paragraphs('Try', [remedy])];
   }
   if (verdict !== null && isMiss(verdict)) return [];

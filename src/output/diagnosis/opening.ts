@@ -2,7 +2,7 @@
 import type { PointSummary, Summary } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Answer, type Block, hiddenRows } from '../answer.ts';
-import { type CheckRow, checkTable, isGood } from './check-rows.ts';
+import { type CheckRow, checkTable } from './check-rows.ts';
 import { explanation } from './explanation.ts';
 import { diagnosisOf, type HeadlineOptions, headline, illHealth } from './headline.ts';
 import { unusedClause } from './note-text.ts';
@@ -21,7 +21,7 @@ export function opening(
 export function firstRows(rows: readonly CheckRow[], count: number): Block[] {
   const hidden = rows.slice(count).filter(({ state }) => state !== null);
   if (hidden.length === 1 && rows[count] === hidden[0]) return checkTable(rows.slice(0, count + 1));
-  const noun = hidden.every(isGood) ? 'passing threshold' : 'check';
+  const noun = hidden.every(({ state }) => state === 'pass') ? 'passing threshold' : 'check';
   return [...checkTable(rows.slice(0, count)), hiddenRows(hidden.length, noun)];
 }
 
