@@ -129,6 +129,7 @@ test('a dead node pool is in the first line, and the report draws it as down', a
   record(answerText(printed));
   await call(['gate', at('out'), '--junit', at('junit.xml')]);
   assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value="[^"]*\bweb\b/);
+  assert.match(readFileSync(at('junit.xml'), 'utf8'), /errors="0".*<skipped/s);
   const html = readFileSync(at('out/report.html'), 'utf8');
   assert.match(html, /<dd><p>[^<]*&quot;cut&quot;.*<\/header>/);
   assert.deepEqual(/<p class="verdict (\w+)">([^<]*)/.exec(html)?.slice(1), [

@@ -87,6 +87,13 @@ export function casesOf(report: CheckReport): Case[] {
             message: changeFound(check.change),
           }),
     })),
+    ...(report.untested ?? []).map(({ axes, threshold }) => ({
+      suite: suite(axes, ''),
+      axes,
+      name: thresholdName(threshold),
+      verdict: threshold.verdict,
+      message: found(threshold),
+    })),
     ...(proposal?.others ?? []).flatMap((one) => casesOf({ ...one, name: report.name })),
   ];
 }

@@ -26,6 +26,8 @@ export interface Checked {
 export interface CheckReport {
   readonly name: string;
   readonly thresholds: readonly Checked[];
+  /** The thresholds that no load concerns. They are listed, and decide nothing. */
+  readonly untested?: readonly Checked[];
   readonly changes: readonly CheckedChange[];
   /** The durations of the steps. They have no limit, and go only into benchmark files. */
   readonly durations?: readonly Checked[];
@@ -64,7 +66,7 @@ export function junitXml(report: CheckReport): string {
   const cases = casesOf(report);
   const failed = (of: readonly Case[]) => of.filter((c) => c.verdict === 'fail').length;
   const undecided = (of: readonly Case[]) =>
-    of.filter((c) => c.verdict !== 'fail' && c.verdict !== 'pass').length;
+    of.filter((c) => !['fail', 'pass', 'untested'].includes(c.verdict)).length;
   const counts = (of: readonly Case[], skipped = 0) =>
     `tests="${of.length + skipped}" failures="${failed(of)}" errors="${undecided(of)}"`;
   const { verdict, notes = [] } = checkAnswer(report);
@@ -81,6 +83,10 @@ export function junitXml(report: CheckReport): string {
       const head = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;
       if (verdict === 'pass') {
         lines.push(`${head}/>`);
+        continue;
+      }
+      if (verdict === 'untested') {
+        lines.push(`${head}><skipped message="${xml(message)}"/></testcase>`);
         continue;
       }
       const tag = verdict === 'fail' ? 'failure' : 'error';

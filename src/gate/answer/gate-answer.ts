@@ -28,16 +28,19 @@ import type { CheckReport } from './ci.ts';
 const PASSES_MAX = 6;
 const MORE_RUNS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
 
-function passedHeadline({ summary, changes }: CheckReport, count: number): Headline {
+function passedHeadline({ summary, changes, untested = [] }: CheckReport, count: number): Headline {
   const points = summary?.points ?? [];
   const doubts = [illClause(points), (summary && unusedClause(summary)) ?? ''].filter(Boolean);
   if (doubts.length > 0) {
-    const start = count === 0 ? 'No thresholds are set' : `Checks pass (${count} of ${count})`;
+    const none = untested.length > 0 ? 'No threshold was tested' : 'No thresholds are set';
+    const start = count === 0 ? none : `Checks pass (${count} of ${count})`;
     return {
       text: `${start}, but ${doubts.join(', and ')}.`,
       tone: hasOutage(points) ? 'bad' : 'warn',
     };
   }
+  if (count === 0 && untested.length > 0)
+    return { text: 'No verdict: no threshold was tested.', tone: 'plain' };
   if (count === 0) return { text: 'No verdict: the results have no thresholds.', tone: 'plain' };
   const compared = changes.length > 0 ? ', and nothing is worse than the baseline allows' : '';
   return { text: `Pass: ${count} of ${counted(count, 'check')} passed${compared}.`, tone: 'good' };
@@ -101,7 +104,7 @@ function checksTable(checks: readonly GateCheck[], bad: number): Fitted {
 
 export function gateDetails(report: CheckReport): Details {
   const cases = casesOf(report);
-  const bad = cases.filter(({ verdict }) => verdict !== 'pass').length;
+  const bad = cases.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'untested').length;
   const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
   const rows = cases.map(({ verdict, axes = '', name, message }) => [
     span(verdict, verdictTone(verdict)),

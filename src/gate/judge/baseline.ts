@@ -112,13 +112,14 @@ export function checkResults(set: ResultSet, options: GateOptions): CheckReport 
     const thresholds = evaluateThresholds(scenario, side.runs, overload, MORE_RUNS);
     return { ...side, point: { thresholds } };
   });
+  const checked = sides.flatMap(({ axes, point }) =>
+    point.thresholds.map((threshold) => ({ axes: logfmt(axes), threshold })),
+  );
+  const untested = checked.filter(({ threshold }) => threshold.verdict === 'untested');
   const report = {
     name: set.name,
-    thresholds: sides.flatMap(({ axes, point }) =>
-      point.thresholds
-        .filter(({ verdict }) => verdict !== 'untested')
-        .map((threshold) => ({ axes: logfmt(axes), threshold })),
-    ),
+    thresholds: checked.filter((one) => !untested.includes(one)),
+    ...(untested.length > 0 && { untested }),
     changes: [],
     durations: set.points.flatMap(checkedDurations),
     incomplete: set.incomplete ? [set.incomplete] : [],
