@@ -72,4 +72,11 @@ test("a sweep's axes keep plain words, and hide others that the models do not ge
   assert.match(shown.points.map(({ axes }) => axes?.V).join(), /^fast,20000,x{7}.$/);
 });
 
+test('a recorded command keeps a plain word only if it changes the objects', () => {
+  const shown = (label: string) =>
+    new ShownSettings([{ scenario: read(pod(label), 'fast') }], ['V=fast']).of(['V=fast']);
+  assert.deepEqual(shown('{{ if eq .v `fast` }}a{{ end }}'), ['V=fast']);
+  assert.notDeepEqual(shown('a'), ['V=fast']);
+});
+
 test.run();

@@ -1,12 +1,20 @@
 /** Hides the values of a benchmark's variables in settings, which results and answers quote. */
 import type { ScenarioPoint } from '../../analyze/index.ts';
 import { isSimpleWord, Redaction, wordsOf } from '../../import/index.ts';
-import { setsVariable } from '../../scenario/index.ts';
+import { type Scenario, setsVariable } from '../../scenario/index.ts';
 
 const valueIn = (setting: string): string => setting.slice(setting.indexOf('=') + 1);
 
 function reachesBenchmark(setting: string): boolean {
   return setsVariable(setting) || /^kubernetes\b.*\bbenchmark\b/s.test(setting);
+}
+
+/** The plain words that change the run. A repeated command needs them, since it has real files. */
+function switchesIn(values: readonly string[], scenarios: readonly Scenario[]): string[] {
+  const words = values.flatMap(wordsOf).filter(isSimpleWord);
+  if (words.length === 0) return [];
+  const ofVariables = new Redaction(scenarios, { staysRunnable: true });
+  return words.filter((word) => ofVariables.apply(word) === word);
 }
 
 export class ShownSettings {
@@ -35,10 +43,10 @@ export class ShownSettings {
 
   /** It takes time, so it is made only if a setting needs it. */
   get redaction(): Redaction {
-    this.#redaction ??= new Redaction(
-      this.#points.map(({ scenario }) => scenario),
-      { labels: this.#labels },
-    );
+    const scenarios = this.#points.map(({ scenario }) => scenario);
+    this.#redaction ??= new Redaction(scenarios, {
+      labels: [...this.#labels, ...switchesIn(this.#values, scenarios)],
+    });
     return this.#redaction;
   }
 
