@@ -32,7 +32,8 @@ import {
 import { templateFacts } from './releases/templates.ts';
 
 const OUTPUT_BYTES_MAX = 1 << 30;
-const KEPT = /^stored\/|^confirmed\/[^/]+$|\.yaml$|^experiments.*\.csv$/;
+const KEPT =
+  /^stored\/|^confirmed\/[^/]+$|\.yaml$|^(examples|experiments|tests)\/.*\.yml$|^experiments.*\.csv$/;
 /** Tables that no command reads, and the cached runs of studies. */
 const LARGE = [
   /\/(timeseries|histograms|metrics|summary|constants)\.csv$/,
