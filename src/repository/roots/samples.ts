@@ -80,7 +80,8 @@ export function withDeployedSamples(tree: Tree, entries: Entry[]): Entry[] {
     return directory !== undefined && (isWhole || hasNeighbour(directory, deployed));
   });
   if (candidates.length === 0) return entries;
-  const variants = variantsAmong(tree, [...deployed, ...candidates]);
+  const others = entries.filter(({ kind, isSample }) => kind === 'plain' && !isSample);
+  const variants = variantsAmong(tree, [...others, ...candidates]);
   const counted = new Set(candidates.filter((entry) => !variants.has(entry)));
   return entries.map((entry) => (counted.has(entry) ? { ...entry, isSample: false } : entry));
 }
