@@ -296,11 +296,12 @@ test('the latency threshold of a job without pods is untested', () => {
   assert.equal([exit, ...point.thresholds.map(({ verdict }) => verdict)], [0, 'pass', 'untested']);
 });
 
-test('the cause of a failure is the repeated name, or the timeout', () => {
+test('the cause of a failure is the repeated name, an invalid object, or the timeout', () => {
   const causesOf = (config: string) => run(config).point.diagnosis!.causes;
   const [cause] = causesOf(`jobs:\n${job('qps: 5', 'pod.yml, replicas: 2')}`);
   assert.ok(cause.kind === 'benchmark' && cause.name === 'files');
   assert.match(cause.text, 'ns-0/p-0');
+  assertShape(causesOf(`jobs:\n${job('qps: 5', WEB.replace('2', '-2'))}`)[0], { name: 'files' });
   assertShape(causesOf(`global: {timeout: 6s}\njobs:\n${job('jobPause: 9s', 'pod.yml')}`), [
     { kind: 'benchmark', name: 'timeout' },
   ]);

@@ -185,6 +185,8 @@ export class Tool {
       this.#inFlight++;
       const result = yield* this.driver.call(call);
       this.#inFlight--;
+      if (result.code === 422)
+        this.log.blame({ kind: 'files', text: 'the API server refuses an object as invalid' });
       // A pod is forbidden until its new namespace has a service account.
       const mayPass = isTransient(result) || result.code === 403;
       if (!mayPass || attempt >= (retries?.attempts ?? 1)) return result;
