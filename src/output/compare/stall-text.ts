@@ -33,7 +33,7 @@ export function stallClause({ object, obstacle }: StallFacts): string {
     case 'budget':
       return `${object} refuses the eviction, so the drain never ends`;
     case 'two-budgets':
-      return `${object} selects the same pods as ${obstacle.name}, so the API server evicts none of them`;
+      return `${object} selects the same pods as the budget ${obstacle.name}, so the API server evicts none of them`;
   }
 }
 
