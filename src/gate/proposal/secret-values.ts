@@ -1,6 +1,7 @@
 /** Hides the data of Secrets that a rendering has put into fields that are simulated. */
 
 import type { Json, JsonMap } from '../../import/index.ts';
+import { withWebhooks } from '../cluster/webhook-servers.ts';
 import { effectsBetween } from './effects.ts';
 import type { Difference } from './manifests.ts';
 import type { ManifestChange } from './types.ts';
@@ -35,8 +36,12 @@ export function publicEffects(
   scenarioWithout: (reverted: readonly Difference[]) => JsonMap,
 ): string[] {
   const own = changes.filter((one) => one === change);
-  return effectsBetween(
-    withoutSecrets(scenarioWithout(own), own),
-    withoutSecrets(scenarioWithout([]), own),
+  const sides = [scenarioWithout(own), scenarioWithout([])].map((side) =>
+    withoutSecrets(side, own),
   );
+  // The server of a webhook also alters that webhook's entry, which is no effect of its own.
+  const [before, after] = change.kind.endsWith('WebhookConfiguration')
+    ? sides
+    : sides.map((side) => withWebhooks(side, ({ name }) => ({ name })));
+  return effectsBetween(before, after);
 }
