@@ -110,6 +110,11 @@ test('the Action and --markdown replace their own files', async () => {
     const gate = await call(['gate', cluster, '--baseline', cluster, '--markdown', at('twice.md')]);
     assert.equal(gate.code, 0, `${time}: ${gate.err}`);
   }
+  // So small a change needs no standard load for its verdict, but its four steps are tracked.
+  const figures = JSON.parse(
+    readFileSync(join(checkout, 'wavetank-results/benchmark.json'), 'utf8'),
+  );
+  assert.equal(figures.filter(({ value }: { value: number }) => value > 0).length, 4);
 });
 
 test('passes each input as its flag, and judges the whole repository by default', () => {

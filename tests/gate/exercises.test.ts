@@ -1,8 +1,9 @@
 /** Which exercises a change gets. Nothing is simulated here. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { nodesOf } from '../../src/gate/cluster/cluster.ts';
 import { layered } from '../../src/gate/cluster/merge.ts';
-import { isRoutine } from '../../src/gate/exercises/exercise.ts';
+import { type Exercise, isRoutine } from '../../src/gate/exercises/exercise.ts';
 import { exercisesOf } from '../../src/gate/exercises/selection.ts';
 import { scenarioProposal } from '../../src/gate/proposal/proposal.ts';
 import type { JsonMap } from '../../src/import/index.ts';
@@ -92,6 +93,22 @@ test('tries failures on fewer nodes only if the cluster is assumed', () => {
   assert.deepEqual(sizes('assumed', 96), [3000, 3000, 50, 50]);
   assert.deepEqual(sizes('assumed', 8), [3000, 3000, 3000, 3000]);
   assert.deepEqual(sizes('scenario', 96), [3000, 3000, 3000, 3000]);
+});
+
+test('tries a small change on ten nodes first, and builds the large cluster once', () => {
+  const before = layered(BASE, { kubernetes: { ...workers(3000), controlPlane: { cores: 96 } } });
+  const after = layered(before, { kubernetes: web(3) });
+  const [standard, ...others] = exercisesOf(
+    { ...scenarioProposal(before, after, file), nodes: 'assumed' },
+    { read },
+  );
+  const nodesIn = ({ apply }: Exercise) => nodesOf(apply(after));
+  assert.ok(standard.previews?.[0].exercise.isNegligible);
+  assert.deepEqual(
+    others.map(({ previews = [] }) => nodesIn(previews[0].exercise)),
+    [10, 10, 10, 10],
+  );
+  assert.deepEqual(others.map(nodesIn), [3000, 3000, 3000, 3000]);
 });
 
 test('reads a scenario from data as from its text', () => {

@@ -35,6 +35,7 @@ const service = inStore('v1', 'Service', {
 });
 const served = (fields = {}) =>
   webhook({ clientConfig: { service: { namespace: 'store', name: 'web' } }, ...fields });
+const BY_DEFAULT = served({ failurePolicy: undefined });
 const SPARES_SERVER = {
   objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['web'] }] },
 };
@@ -139,9 +140,9 @@ const CASES: GateCase[] = [
     has: { ticked: [], unjudged: [{ code: 'not-tried' }] },
   },
   {
-    name: 'a webhook that must admit the pods of its own server',
-    before: { 'service.yaml': service },
-    after: { 'hook.yaml': served() },
+    name: "a webhook that fails closed from v1 on, and must admit its own server's pods",
+    before: { 'service.yaml': service, 'hook.yaml': BY_DEFAULT.replace('/v1', '/v1beta1') },
+    after: { 'hook.yaml': BY_DEFAULT },
     code: 99,
     has: { harm: { exercise: 'loss', facts: { object: WEB, obstacle: { kind: 'webhook' } } } },
   },
@@ -189,6 +190,13 @@ const CASES: GateCase[] = [
     after: { 'claim.yaml': claim, 'web.yaml': web({ replicas: 1 }, mounting) },
     code: 99,
     has: { harm: { exercise: 'restart', facts: { obstacle: { kind: 'volume' } } } },
+  },
+  {
+    name: 'the same on assumed nodes, of which there may be only one',
+    before: { ...ASSUMED, 'claim.yaml': claim, 'web.yaml': web({ replicas: 1 }) },
+    after: { 'web.yaml': web({ replicas: 1 }, mounting) },
+    code: 98,
+    has: { doubt: { kind: 'volume' } },
   },
   {
     name: 'a new image of pods with a device, on assumed nodes',

@@ -43,6 +43,9 @@ const EFFECTS_MAX = 3;
 const NAMES_MAX = 3;
 const DOUBTS: Readonly<Record<Exclude<Doubt['kind'], 'bound'>, string>> = {
   nodes: 'The size of the nodes is assumed. Pass your own with --over, or as Node objects.',
+  volume:
+    'The nodes are assumed. A ReadWriteOnce volume blocks the new pod only if that gets another ' +
+    'node than the old pod. The strategy Recreate is safe on any nodes.',
   selector:
     'The webhook has label selectors or conditions, which may skip Leases. To be sure, exclude ' +
     'kube-system and kube-node-lease by the label kubernetes.io/metadata.name.',

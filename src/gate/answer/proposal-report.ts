@@ -70,7 +70,7 @@ export interface BoundClient extends Located {
 /** Why a harm that was found is no proof. */
 export type Doubt =
   | { readonly kind: 'bound'; readonly clients: readonly BoundClient[] }
-  | { readonly kind: 'nodes' | 'selector' | 'baseline' };
+  | { readonly kind: 'nodes' | 'volume' | 'selector' | 'baseline' };
 
 /** Each changed file is in exactly one list. One that is judged only in part is `unjudged`. */
 export interface FileAccount {
@@ -96,7 +96,7 @@ export interface ProposalReport {
   readonly cautions: readonly string[];
   /** The harms that `cautions` describes for this cluster. */
   readonly tolerated?: readonly ToleratedHarm[];
-  /** The workloads that are down while their node is drained, because they have one pod. */
+  /** The changed workloads that are down during a drain, because they have one pod. */
   readonly drainGaps?: readonly string[];
   readonly doubt?: Doubt;
   /** The API clients that get 429 only after the change. */

@@ -91,6 +91,9 @@ function doubted(comparison: ChangeComparison): ChangeComparison {
 const overfillsNodes = ({ facts, verdict }: CheckedChange): boolean =>
   verdict === 'fail' && facts?.kind === 'headroom' && 'quota' in facts && facts.quota === '';
 
+const waitsForVolume = ({ facts, verdict }: CheckedChange): boolean =>
+  verdict === 'fail' && facts?.kind === 'stall' && facts.obstacle?.kind === 'volume';
+
 /** Harm after which nobody needs to know what else a change does. */
 function isSevere(change: CheckedChange): boolean {
   const { facts, verdict } = change;
@@ -214,7 +217,8 @@ class Judge {
     const { nodes, selectiveWebhooks } = this.#proposal;
     const { exercise } = harm.trial;
     if (comparesFigures(exercise) || exercise.kind === 'rollout' || isRoutine(exercise)) {
-      return nodes === 'assumed' && lacksRoom(harm) ? { kind: 'nodes' } : undefined;
+      if (nodes !== 'assumed' || !lacksRoom(harm)) return undefined;
+      return { kind: harm.changes.some(waitsForVolume) ? 'volume' : 'nodes' };
     }
     const covering = exercise.rules.filter(({ hasLeases }) => hasLeases);
     const isSelective =
@@ -298,7 +302,7 @@ class Judge {
       blamed.set(finding, { guilty, undecided });
       if (
         !comparison.changes.some(isSevere) ||
-        (doubt && doubt.kind !== 'nodes') ||
+        (doubt && doubt.kind !== 'nodes' && doubt.kind !== 'volume') ||
         guilty.length === 0
       )
         continue;

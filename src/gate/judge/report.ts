@@ -284,7 +284,9 @@ export function proposalReport(
     ...untriedSettings(proposal, source, all),
     ...proposal.unjudged.map(located),
   ];
-  const gaps = all.flatMap(drainGaps);
+  const gaps = all
+    .flatMap(drainGaps)
+    .filter((key) => changes.some(({ object }) => object === key || object === ''));
   const rejected = all
     .filter(fails)
     .flatMap(({ before, after }) =>

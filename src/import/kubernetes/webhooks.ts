@@ -28,6 +28,8 @@ export function webhooksOf(
   value: JsonMap,
   note: NoteTaker,
 ): readonly ImportedWebhook[] {
+  // v1beta1 has other defaults, so a move to v1 makes a webhook fail closed.
+  const isBeta = textOf(value.apiVersion).endsWith('/v1beta1');
   return listOf(value.webhooks).flatMap((webhook) => {
     const name = textOf(at(webhook, 'name'));
     const rules = listOf(at(webhook, 'rules'));
@@ -41,7 +43,7 @@ export function webhooksOf(
         name,
       );
     }
-    const timeout = numberOf(at(webhook, 'timeoutSeconds'), 10);
+    const timeout = numberOf(at(webhook, 'timeoutSeconds'), isBeta ? 30 : 10);
     return calls.map((call) => ({
       source: webhook,
       note,
@@ -53,7 +55,7 @@ export function webhooksOf(
         ...namespacesOf(webhook),
         latency: at(value, 'metadata', 'annotations', LATENCY_ANNOTATION),
         timeout: `${Math.min(30, Math.max(1, timeout))}s`,
-        failurePolicy: at(webhook, 'failurePolicy'),
+        failurePolicy: at(webhook, 'failurePolicy') ?? (isBeta ? 'Ignore' : undefined),
         reinvocation: at(webhook, 'reinvocationPolicy') === 'IfNeeded' ? true : undefined,
       }),
     }));
