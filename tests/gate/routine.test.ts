@@ -199,6 +199,16 @@ const CASES: GateCase[] = [
     has: { doubt: { kind: 'volume' } },
   },
   {
+    name: 'the same with a directory of the node, which is not attached',
+    before: {
+      'claim.yaml': `${claim}  storageClassName: local-path\n`,
+      'web.yaml': web({ replicas: 1 }),
+    },
+    after: { 'web.yaml': web({ replicas: 1 }, mounting) },
+    code: 0,
+    has: { ticked: [WEB], tolerated: [] },
+  },
+  {
     name: 'a new image of pods with a device, on assumed nodes',
     before: { ...ASSUMED, 'web.yaml': web({ replicas: 2 }, limited({ 'example.com/fpga': 2 })) },
     after: { 'web.yaml': web({ replicas: 2 }, limited({ 'example.com/fpga': 2 }, 2)) },

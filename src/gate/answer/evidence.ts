@@ -22,7 +22,7 @@ const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
 };
 
 /** The constructor is private, so no evidence exists without a count above 0. */
-export class Evidence {
+export class TickEvidence {
   readonly unit: EvidenceUnit;
   readonly count: number;
 
@@ -31,8 +31,8 @@ export class Evidence {
     this.count = count;
   }
 
-  static of(unit: EvidenceUnit, count: number): Evidence | undefined {
-    return count > 0 ? new Evidence(unit, Math.ceil(count)) : undefined;
+  static of(unit: EvidenceUnit, count: number): TickEvidence | undefined {
+    return count > 0 ? new TickEvidence(unit, Math.ceil(count)) : undefined;
   }
 
   get text(): string {
@@ -46,7 +46,7 @@ export function isNamedBy(remarks: readonly Located[], { file, object }: Located
 }
 
 /** The evidence of a change that gets a tick. `whole` has the remarks of all clusters. */
-export function tickOf(change: JudgedChange, whole: ProposalReport): Evidence | undefined {
+export function tickOf(change: JudgedChange, whole: ProposalReport): TickEvidence | undefined {
   return isNamedBy(whole.unjudged, change) || isNamedBy(whole.unread, change)
     ? undefined
     : change.evidence;

@@ -2,7 +2,7 @@
 
 import type { CheckedChange } from '../../output/index.ts';
 import type { CheckReport } from './ci.ts';
-import type { Evidence } from './evidence.ts';
+import type { TickEvidence } from './evidence.ts';
 
 export interface Located {
   /** '' if no file is concerned. */
@@ -51,7 +51,7 @@ export interface JudgedChange extends Located {
   /** For the harm of the first failing check. A suspect could not be told apart from others. */
   readonly role: 'guilty' | 'suspect' | 'harmless';
   /** Only a harmless change can have it, and only a change that has it can get a tick. */
-  readonly evidence?: Evidence;
+  readonly evidence?: TickEvidence;
 }
 
 export interface LocatedRemark extends Located {

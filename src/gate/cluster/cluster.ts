@@ -21,7 +21,8 @@ import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 import { missingClaims, missingClasses } from './missing-storage.ts';
 import { laidOver, withValidPlacements } from './overlay.ts';
-import { kindOf, podsOf, requestOf } from './sets.ts';
+import { kindOf, nameOf, podsOf, requestOf } from './sets.ts';
+import { unattachedClaims, withUnattachedClaims } from './unattached-storage.ts';
 import { withLostServers } from './webhook-servers.ts';
 
 export interface ClusterChoice {
@@ -273,7 +274,7 @@ export class ImportedCluster {
     const layer = { ...given, fields: layered(claims, given.fields) };
     const scenario = withLostServers(this.#withNodes(layer), layer, this.#base);
     const objects = missingClasses(layer, scenario).map((name) => ({ kind: 'StorageClass', name }));
-    return layered(scenario, { kubernetes: { objects } });
+    return withUnattachedClaims(layered(scenario, { kubernetes: { objects } }));
   }
 
   #withNodes(layer: Layer): JsonMap {
@@ -305,6 +306,7 @@ export class ImportedCluster {
       this.#assumedLabels(set, groups),
     );
     const claims = this.#claims.map(({ name }) => textOf(name));
+    const unattached = unattachedClaims(scenario).map(nameOf);
     const settings = ['control-plane hosts that are large enough', ...this.#tuned];
     return [
       this.nodes === 'assumed' ? 'Nodes have 8 cores and 32 GiB. Add --over to use your own.' : '',
@@ -317,6 +319,9 @@ export class ImportedCluster {
         : '',
       this.#devices.length > 0 ? `Every node has enough of ${listed(this.#devices)}.` : '',
       claims.length > 0 ? `The PersistentVolumeClaim ${listed(claims)} exists elsewhere.` : '',
+      unattached.length > 0
+        ? `By its StorageClass, the claim ${listed(unattached)} serves several pods at once.`
+        : '',
       classes.length > 0 ? `A CSI driver serves the StorageClass ${listed(classes)}.` : '',
     ].filter(Boolean);
   }

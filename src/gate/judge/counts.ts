@@ -2,14 +2,14 @@
 
 import type { Labels } from '../../../engine/metrics/index.ts';
 import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
-import { Evidence } from '../answer/evidence.ts';
+import { TickEvidence } from '../answer/evidence.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import type { AppliedWorkload } from '../exercises/exercise.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import { decisionsOf, outcomesOf, stepSeconds } from './run-objects.ts';
 import type { SimulatedSide } from './side-checks.ts';
-import type { Subject } from './subject.ts';
+import type { ChangedObject } from './subject.ts';
 
 const CALL_METRICS = {
   webhook: { metric: 'apiserver_admission_webhook_admission_duration_seconds', label: 'name' },
@@ -52,19 +52,19 @@ function stoppedPods({ set }: AppliedWorkload, side: SimulatedSide): number {
 
 /** The evidence of the runs that have the change, or the reason why there is none. */
 export function evidenceFor(
-  { change, set, workloads, rules }: Subject,
+  { change, set, workloads, rules }: ChangedObject,
   own: readonly ChangeComparison[],
-): Evidence | string {
+): TickEvidence | string {
   const sides = own.map(({ after }) => after);
   if (rules !== undefined) {
     const calls = total(sides, (side) => total(rules, (rule) => callsTo(rule, side)));
-    return Evidence.of('calls', calls) ?? 'no call matched it';
+    return TickEvidence.of('calls', calls) ?? 'no call matched it';
   }
   if (workloads === undefined) {
     const served = total(sides, (side) =>
       countOf(side, API_REQUESTS_METRIC, ({ code }) => code.startsWith('2')),
     );
-    return Evidence.of('requests', served) ?? 'no request was served';
+    return TickEvidence.of('requests', served) ?? 'no request was served';
   }
   if (workloads.length === 0)
     return 'it acts on no known pod. Add the workloads, or your cluster with --over';
@@ -72,9 +72,9 @@ export function evidenceFor(
     total(decisionsOf(set, runs[0]), (one) => one.allowed),
   );
   if (change.kind === 'ResourceQuota')
-    return Evidence.of('pods-charged', allowed) ?? 'no pod was charged to it';
+    return TickEvidence.of('pods-charged', allowed) ?? 'no pod was charged to it';
   if (change.kind === 'PodDisruptionBudget')
-    return Evidence.of('evictions', allowed) ?? 'no eviction went through it';
+    return TickEvidence.of('evictions', allowed) ?? 'no eviction went through it';
   const pods = (count: typeof startedPods): number =>
     total(own, ({ trial, after }) =>
       total(trial.exercise.workloads, (one) =>
@@ -82,8 +82,8 @@ export function evidenceFor(
       ),
     );
   return (
-    Evidence.of('pods-ran', pods(startedPods)) ??
-    Evidence.of('pods-stopped', pods(stoppedPods)) ??
+    TickEvidence.of('pods-ran', pods(startedPods)) ??
+    TickEvidence.of('pods-stopped', pods(stoppedPods)) ??
     'none of its pods started in any run'
   );
 }

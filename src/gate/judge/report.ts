@@ -30,7 +30,7 @@ import { callsTo, evidenceFor } from './counts.ts';
 import { comparesFigures } from './exercise-checks.ts';
 import { nodesIn, stepSeconds } from './run-objects.ts';
 import { ABOUT, type SimulatedSide } from './side-checks.ts';
-import { type Subject, subjectsOf } from './subject.ts';
+import { type ChangedObject, subjectsOf } from './subject.ts';
 import { EXERCISE_NAMES, generalWays, ownWays } from './ways.ts';
 
 /** Each needs one more import, and an answer shows no more. */
@@ -98,7 +98,7 @@ function idleFlags(
 /** A configuration can have several webhooks, and each needs its own calls. */
 function unmatchedRules(
   rules: readonly MatchingCalls[],
-  subjects: readonly Subject[],
+  subjects: readonly ChangedObject[],
   all: readonly ChangeComparison[],
 ): LocatedRemark[] {
   const sides = all.flatMap(({ before, after }) => (before ? [before, after] : [after]));
@@ -117,7 +117,7 @@ function unmatchedRules(
     );
 }
 
-function cutOverlaps(subjects: readonly Subject[]): LocatedRemark[] {
+function cutOverlaps(subjects: readonly ChangedObject[]): LocatedRemark[] {
   const text = `its runs pile up to more than the ${formatCount(OVERLAP_PODS_MAX)} pods that were tried`;
   return subjects
     .filter(({ set }) => mayOverlap(set) && concurrentRuns(set) * podsOf(set, 0) > OVERLAP_PODS_MAX)
@@ -125,7 +125,7 @@ function cutOverlaps(subjects: readonly Subject[]): LocatedRemark[] {
 }
 
 /** Manifests rarely show how long a run takes. A long period leaves time for any likely run. */
-function unboundedCronJobs(subjects: readonly Subject[]): string[] {
+function unboundedCronJobs(subjects: readonly ChangedObject[]): string[] {
   return subjects
     .filter(
       ({ set }) => set.template && mayOverlap(set) && periodSeconds(set) <= SHORT_PERIOD_SECONDS,
@@ -223,7 +223,7 @@ function isStuck({ object }: ManifestChange, all: readonly ChangeComparison[]): 
 /** The changes, the harmful ones first, and a remark for each that nothing has tried. */
 function judgedChanges(
   proposal: Proposal,
-  subjects: readonly Subject[],
+  subjects: readonly ChangedObject[],
   all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
 ): { changes: JudgedChange[]; untried: LocatedRemark[] } {

@@ -4,6 +4,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
 import { filterReason, logfmt } from '../../analyze/index.ts';
 import type { JsonMap } from '../../import/index.ts';
+import { pathKey } from '../../import/index.ts';
 import type { CheckedChange, StallCause, StallFacts } from '../../output/index.ts';
 import type { RunResult, WorkloadResult } from '../../run/index.ts';
 import { printable } from '../../scenario/index.ts';
@@ -79,6 +80,38 @@ function budgetObstacle(
   return { kind: 'budget', lacksRoom };
 }
 
+/** All that decides whether two pods of a workload can need one volume on two nodes. */
+function volumeUse(key: string, { scenario }: SimulatedSide): string {
+  const sets = scenario.kubernetes?.objects ?? [];
+  const set = sets.find(({ kind, namespace, name }) => pathKey(kind, namespace, name) === key);
+  if (!set?.template) return '';
+  const { volumes, nodeSelector, affinity } = set.template.spec;
+  const names = volumes.flatMap((one) =>
+    one.kind === 'persistentVolumeClaim' ? one.claimName : [],
+  );
+  const claims = sets
+    .filter(
+      ({ kind, namespace, name }) =>
+        kind === 'PersistentVolumeClaim' && namespace === set.namespace && names.includes(name),
+    )
+    .map(({ name, storage }) => [name, storage.accessMode]);
+  return JSON.stringify([
+    claims,
+    nodeSelector,
+    affinity,
+    set.replicas,
+    set.strategy,
+    set.maxSurge,
+    set.maxUnavailable,
+  ]);
+}
+
+/** The baseline has the same risk. Its new pod only happened to get the node with the volume. */
+function hasSameVolumeUse(key: string, before: SimulatedSide, after: SimulatedSide): boolean {
+  const use = volumeUse(key, after);
+  return use !== '' && use === volumeUse(key, before);
+}
+
 /** Whether other nodes or other storage than the simulated ones could end the stall. */
 export function dependsOnNodes({ obstacle }: StallFacts): boolean {
   if (obstacle?.kind === 'scheduler') return !obstacle.isOwnPort;
@@ -99,7 +132,8 @@ export function stallChecks(
     const obstacle = now.at(0) ?? null;
     const object = printable(key);
     const waitsForNode = exercise.kind === 'drain' && obstacle?.kind === 'scheduler';
-    const isAccepted = waitsForNode || tolerances?.health.absolute === Infinity;
+    const isChance = obstacle?.kind === 'volume' && hasSameVolumeUse(key, before, after);
+    const isAccepted = waitsForNode || isChance || tolerances?.health.absolute === Infinity;
     return {
       axes: logfmt(after.axes),
       text: `${object} is not stuck`,

@@ -7,7 +7,7 @@ import { webhooksIn } from '../cluster/webhook-servers.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 
-export interface Subject {
+export interface ChangedObject {
   readonly change: ManifestChange;
   /** Its object set, with only a kind and a name if the scenario has none. */
   readonly set: JsonMap;
@@ -26,7 +26,7 @@ function rulesOf(
   { kind, names }: ManifestChange,
   changed: readonly MatchingCalls[],
   after: JsonMap,
-): Subject['rules'] {
+): ChangedObject['rules'] {
   const schemas = changed.filter((rule) => rule.kind === 'FlowSchema');
   if (kind === 'FlowSchema') return schemas.filter((rule) => isAmong(rule, names));
   if (kind === 'PriorityLevelConfiguration')
@@ -59,7 +59,7 @@ function workloadsOf(
 export function subjectsOf(
   { changes, scenarioWith }: Proposal,
   changed: readonly MatchingCalls[],
-): Subject[] {
+): ChangedObject[] {
   if (changes.length === 0) return [];
   const after = scenarioWith(changes);
   const sets = setsOf(after);

@@ -9,7 +9,7 @@ import { callsTo } from './counts.ts';
 import { failsHost } from './exercise-checks.ts';
 import { stepSeconds } from './run-objects.ts';
 import type { SimulatedSide } from './side-checks.ts';
-import type { Subject } from './subject.ts';
+import type { ChangedObject } from './subject.ts';
 
 export interface Way {
   readonly way: ExerciseWay;
@@ -46,7 +46,7 @@ function rolloutWay({ load, isScaled }: AppliedWorkload, side: SimulatedSide): W
   return { way: `unfinished-${way}`, text: `a ${way} that outlasts the run` };
 }
 
-function waysIn(subject: Subject, { trial: { exercise }, after }: ChangeComparison): Way[] {
+function waysIn(subject: ChangedObject, { trial: { exercise }, after }: ChangeComparison): Way[] {
   const { kind } = subject.change;
   if (kind === 'PodDisruptionBudget' && exercise.kind !== 'drain') return [];
   // A whole scenario is tried by everything.
@@ -66,7 +66,7 @@ function waysIn(subject: Subject, { trial: { exercise }, after }: ChangeComparis
 
 /** The exercises that were aimed at the object. `own` are the comparisons that have the change. */
 export function ownWays(
-  subject: Subject,
+  subject: ChangedObject,
   own: readonly ChangeComparison[],
   clients: readonly ManifestClient[],
 ): Way[] {

@@ -1,6 +1,7 @@
 /** Tests quota admission when concurrent writers win the race in storage. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { Decisions } from '../../../models/apiserver/admission/decisions.ts';
 import { QuotaAdmission, type QuotaOptions } from '../../../models/apiserver/admission/quota.ts';
 import type { Request } from '../../../models/apiserver/request/request.ts';
 import { storeResult } from '../../../models/apiserver/storage/results.ts';
@@ -39,6 +40,7 @@ function verdictAfter(lostRaces: number): string {
     storage: { of: () => ({ cacher, update }) },
     clock: { nowNs: 0 },
     timers: { after: () => {} },
+    decisions: new Decisions('ResourceQuota', { nowNs: 0 }),
     plugins: ['ResourceQuota'],
     onDecided,
   };
