@@ -85,11 +85,12 @@ test('every command that takes --executor has a case', async () => {
   assert.deepEqual(new Set(names), new Set(['worker', ...CASES.map(([name]) => name)]));
 });
 
-redisTests(test, folder)('each gives the local result, and sends no password', async (redis) => {
+redisTests(test, folder)('each gives the local result, which has no password', async (redis) => {
   const monitor = await new Redis(redis.url, { lazyConnect: true }).monitor();
   const traffic: string[] = [];
   monitor.on('monitor', (_time, words: string[]) => traffic.push(words.join(' ')));
-  const results = (): number => traffic.filter((line) => /^rpush \S+:inbox:/.test(line)).length;
+  const isResult = (line: string): boolean => /^rpush \S+:inbox:/.test(line);
+  const results = (): number => traffic.filter(isResult).length;
   const stop = new AbortController();
   const worker = pathToFileURL(join(bundle, 'worker.mjs'));
   const address = parseAddress(redis.url, {});
@@ -100,8 +101,10 @@ redisTests(test, folder)('each gives the local result, and sends no password', a
       assert.deepEqual(await outcomeOf(argv, redis.url), await outcomeOf(argv, 'in-process'));
       assert.ok(results() > before, `${argv[0]} used no worker`);
     }
-    assert.ok(traffic.some((line) => line.includes('x'.repeat(PASSWORD.length))));
-    assert.ok(!traffic.some((line) => line.includes(PASSWORD)));
+    // A worker simulates the real values, so its job has them.
+    const withPassword = traffic.filter((line) => line.includes(PASSWORD));
+    assert.ok(withPassword.length > 0);
+    assert.ok(!withPassword.some(isResult));
   } finally {
     stop.abort();
     await serving;

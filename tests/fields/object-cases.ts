@@ -1,6 +1,5 @@
 /** Cases for the fields of objects, loads, agents and `production`. See cases.ts. */
 
-import { TEMPLATE } from '../../src/repository/changes/causes.ts';
 import {
   API,
   BALANCER,
@@ -124,8 +123,8 @@ export const OBJECT_CASES: Table = {
     'hard.pods': '2',
     'hard.cpu': '200m',
     'hard.memory': '256MiB',
-    'hard.cpuLimits': `200m; ${TEMPLATE}={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
-    'hard.memoryLimits': `256MiB; ${TEMPLATE}={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
+    'hard.cpuLimits': `200m; ${OBJECTS}[1].template={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
+    'hard.memoryLimits': `256MiB; ${OBJECTS}[1].template={spec: {containers: [{name: app, resources: {limits: {cpu: 100m, memory: 128Mi}}}]}}`,
     'claims.name': `other; ${OBJECTS}[3]={kind: PersistentVolumeClaim, name: data-web-0}`,
     'claims.size': '20GiB',
   }),

@@ -128,7 +128,8 @@ test('an unfinished load outside of steps fails only with a threshold on its dur
   const load = [{ name: 'fill', create: TOO_LARGE }];
   const exitWith = (metric: string, expect: string) =>
     ran(load, {}, { horizon: '8s', thresholds: [{ metric, expect }] }).exit;
-  assert.equal(exitWith('wavetank_offered_work', 'availability >= 99%'), 0);
+  // No pod fits, so no work was due. That is no failure, and no pass either.
+  assert.equal(exitWith('wavetank_offered_work', 'availability >= 99%'), 98);
   assert.equal(exitWith(stepSelector('fill'), 'mean < 1m'), 99);
 });
 

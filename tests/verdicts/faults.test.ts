@@ -174,10 +174,13 @@ for (const fault of CLUSTER_ABSORBED) {
     const open = onCluster(fault).flatMap(({ thresholds }) =>
       thresholds.filter((t) => t.verdict !== 'pass'),
     );
-    // Forty pods are too few for the preset's p99.
+    // No load sends lists. Forty pods are too few for the preset's p99.
     assert.deepEqual(
       open.map(({ verdict, expect, unfinished }) => [verdict, expect, unfinished]),
-      [['inconclusive', 'p99 <= 5s', undefined]],
+      [
+        ['untested', 'p99 <= 30s', undefined],
+        ['inconclusive', 'p99 <= 5s', undefined],
+      ],
     );
   });
 }

@@ -1,6 +1,6 @@
 /** Chooses the cluster on which a change is judged, and fills in what nobody has stated. */
 
-import type { Labels } from '../../../engine/metrics/index.ts';
+import type { Labels } from '../../../spec/objects/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
 import {
   at,

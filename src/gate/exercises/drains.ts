@@ -1,6 +1,6 @@
 /** Chooses the nodes to drain, so that each workload has a pod on one of them. */
 
-import type { Labels } from '../../../engine/metrics/index.ts';
+import type { Labels } from '../../../spec/objects/index.ts';
 import { at, type JsonMap, textList, textsOf } from '../../import/index.ts';
 import { lastWorker } from '../cluster/cluster.ts';
 import { podsOf } from '../cluster/sets.ts';

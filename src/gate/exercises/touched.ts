@@ -7,7 +7,7 @@ import { changedSets, hasPods, kindOf, namespaceOf, requestOf } from '../cluster
 import { webhooksIn } from '../cluster/webhook-servers.ts';
 import { editedSets } from './rollouts.ts';
 
-/** Of the unchanged workloads under one object, this many are tried: those with the largest pods. */
+/** Of the unchanged workloads under one object, this many with the largest pods are tried. */
 const NEIGHBOURS_MAX = 10;
 
 function largestOf(workloads: readonly JsonMap[]): JsonMap[] {

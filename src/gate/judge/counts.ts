@@ -1,6 +1,6 @@
 /** Counts what a changed object did in the runs, which decides whether it can get a tick. */
 
-import type { Labels } from '../../../engine/metrics/index.ts';
+import type { Labels } from '../../../spec/objects/index.ts';
 import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
 import { TickEvidence } from '../answer/evidence.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';

@@ -1,3 +1,5 @@
+/** Judges a proposed change: exercises it on both sides, and finds the objects that do harm. */
+
 import type { CheckedChange } from '../../output/index.ts';
 import { drainSteps, totalNodes } from '../../scenario/index.ts';
 import { type Blame, blame } from '../../trial/index.ts';

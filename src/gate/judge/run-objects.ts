@@ -1,9 +1,8 @@
 /** Finds what a run recorded about the objects of a set. */
 
-import type { PodReport } from '../../../models/workload/index.ts';
 import { decidingFilter, figureValues, stepSelector } from '../../analyze/index.ts';
 import { type Json, type JsonMap, numberOf } from '../../import/index.ts';
-import type { ObjectResults, RunResult, WorkloadResult } from '../../run/index.ts';
+import type { ObjectResults, PodReport, RunResult, WorkloadResult } from '../../run/index.ts';
 import { totalNodes } from '../../scenario/index.ts';
 import { kindOf, nameOf, namespaceOf } from '../cluster/sets.ts';
 import type { ChangeComparison } from './comparisons.ts';

@@ -1,6 +1,6 @@
 /** Imports webhook configurations: which webhook is called for which operations and resources. */
 
-import type { Labels } from '../../../engine/metrics/index.ts';
+import type { Labels } from '../../../spec/objects/index.ts';
 import { LABEL_NAME, requirementHolds } from '../../../spec/objects/index.ts';
 import { requirementOf } from './budgets.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';

@@ -3,7 +3,7 @@
 /** An escape, or letters and digits with the signs between them that mean nothing in YAML. */
 const WORD =
   /\\(?:u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|[\p{L}\p{N}]+(?:[-_.+!?~^*#]+[\p{L}\p{N}]+){0,999}/gu;
-/** Too short to be a credential: a switch, a small number, a quantity, or an escape such as `\n`. */
+/** Too short for a credential: a switch, a small number, a quantity, or an escape such as `\n`. */
 const TRIVIAL =
   /^(true|false|null|yes|no|on|off|\d{1,3}(\.\d{1,3})?|[\d.]{1,5}(m?s|[mhk]|[KMGT]i?)|\\.)$/i;
 /** One ordinary word, a number with a unit, or an abbreviation. */
