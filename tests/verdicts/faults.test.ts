@@ -1,6 +1,7 @@
 /** Applies every fault type for the last third of a run to the templates and the SLO preset. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { isMiss } from '../../src/analyze/verdicts/verdict-order.ts';
 import { faultVerbs } from '../../src/scenario/fields/faults.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import type { Shape } from '../support/shape.ts';
@@ -172,15 +173,12 @@ for (const [fault, loss, ...settings] of CLUSTER_OUTAGES) {
 for (const fault of CLUSTER_ABSORBED) {
   test(`the cluster templates and the preset pass under ${fault}`, () => {
     const open = onCluster(fault).flatMap(({ thresholds }) =>
-      thresholds.filter((t) => t.verdict !== 'pass'),
+      thresholds.filter((t) => isMiss(t.verdict)),
     );
-    // No load sends lists. Forty pods are too few for the preset's p99.
+    // Forty pods are too few for the preset's p99.
     assert.deepEqual(
       open.map(({ verdict, expect, unfinished }) => [verdict, expect, unfinished]),
-      [
-        ['untested', 'p99 <= 30s', undefined],
-        ['inconclusive', 'p99 <= 5s', undefined],
-      ],
+      [['inconclusive', 'p99 <= 5s', undefined]],
     );
   });
 }

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue } from 'bullmq';
 import { UserError } from '../../host/index.ts';
 import { contentKey, RunFailure, type RunPlan } from '../../run/index.ts';
+import { benchmarkOf } from '../../scenario/index.ts';
 import type { RunListener, SweepExecutor } from '../executor.ts';
 import { errorNotes } from './error-notes.ts';
 import { type Address, Link } from './link.ts';
@@ -285,12 +286,19 @@ function givenUp(plan: RunPlan, reason: string): RunFailure {
 export class RedisExecutor implements SweepExecutor {
   readonly name = 'redis';
   readonly #address: Address;
+  #hasWarned = false;
 
   constructor(address: Address) {
     this.#address = address;
   }
 
   async run(plans: readonly RunPlan[], listener: RunListener, signal: AbortSignal): Promise<void> {
+    if (!this.#hasWarned && plans.some(({ scenario }) => benchmarkOf(scenario) !== null)) {
+      this.#hasWarned = true;
+      listener.note(
+        "the jobs in Redis have the benchmark's files and variables, with any credentials in them",
+      );
+    }
     if (plans.length === 0) return;
     const link = await Link.open(this.#address);
     const sweep = new Sweep(link, plans, listener);
