@@ -9,7 +9,7 @@ import { parse } from 'yaml';
 import { roleYaml } from '../../src/cli/live/resources.ts';
 import { filesBelow, readTextChunks } from '../../src/host/index.ts';
 import { Cluster, SECRET_VALUE, SHAPES } from '../../validation/own-cluster/measure/clusters.ts';
-import { ControlPlane } from '../../validation/own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../validation/twin/processes/control-plane.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { startFaultyProxy } from './faulty-proxy.ts';
 

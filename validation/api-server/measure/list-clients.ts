@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Api } from '../../own-cluster/measure/api.ts';
-import { type ControlPlane, until } from '../../own-cluster/measure/control-plane.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { type ControlPlane, until } from '../../twin/processes/control-plane.ts';
 
 const thingsIn = (namespace: string): string =>
   `/apis/example.com/v1/namespaces/${namespace}/things`;

@@ -7,8 +7,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { mean, sum } from 'simple-statistics';
 import { type Collection, collectionsOf, record } from '../../operators/measure/rig.ts';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { createThings, fill, keepListing, probe, type Sample } from './list-clients.ts';
 
 const [bin, directory] = process.argv.slice(2);

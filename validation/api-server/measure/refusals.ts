@@ -1,6 +1,6 @@
 /** Sends each refusal case to a real API server on loopback, and prints its answers as CSV. */
 import { stringify } from 'csv-stringify/sync';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { type RefusalCase, refusalCases } from '../refusal-cases.ts';
 
 const [bin, port] = process.argv.slice(2);

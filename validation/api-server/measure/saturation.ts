@@ -10,8 +10,8 @@ import { mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:f
 import { loadavg } from 'node:os';
 import { mean, quantile } from 'simple-statistics';
 import { record } from '../../operators/measure/rig.ts';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { fill, keepListing, PROBES, probe } from './list-clients.ts';
 
 const [bin, directory, seconds = '12', only] = process.argv.slice(2);

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { type RequestOptions, request } from 'node:https';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import type { Stage } from './stage.ts';
 
 const CSRS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';

@@ -5,7 +5,7 @@
  *   npx tsx validation/clocks/measure/run.ts VERSION DIRECTORY_OF_PROGRAMS PORT
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { CASES, type Kind } from '../cases.ts';
 import { certificate, token } from './credentials.ts';
 import { type Stage, stageOf } from './stage.ts';

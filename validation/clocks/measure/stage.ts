@@ -1,6 +1,6 @@
 /** What one case needs of a real control plane. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const POLL_MS = 250;
 const WAIT_MS_MAX = 300_000;

@@ -4,7 +4,7 @@ import type { Deployment } from 'kubernetes-types/apps/v1.js';
 import type { Job } from 'kubernetes-types/batch/v1.js';
 import type { Lease } from 'kubernetes-types/coordination/v1.js';
 import type { Node, PodList } from 'kubernetes-types/core/v1.js';
-import { ScriptedNode } from '../../own-cluster/measure/scripted-node.ts';
+import { ScriptedNode } from '../../twin/processes/scripted-node.ts';
 import { DEADLINE_S, MIN_READY_S, TTL_S, WATCHED_S } from '../cases.ts';
 import { nowS, type Stage } from './stage.ts';
 

@@ -8,10 +8,10 @@ import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Pod } from 'kubernetes-types/core/v1.js';
 import { record } from '../../operators/measure/rig.ts';
-import type { Api } from '../../own-cluster/measure/api.ts';
-import { ControlPlane, PROCESSES, until } from '../../own-cluster/measure/control-plane.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
-import { ScriptedNode } from '../../own-cluster/measure/scripted-node.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { ControlPlane, PROCESSES, until } from '../../twin/processes/control-plane.ts';
+import { ScriptedNode } from '../../twin/processes/scripted-node.ts';
 import * as plan from '../bursts.ts';
 
 const [bin, directory] = process.argv.slice(2);

@@ -7,7 +7,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const PORT = 29200;
 const PODS = 1500;

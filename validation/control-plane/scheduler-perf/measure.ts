@@ -11,9 +11,9 @@ import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { record } from '../../operators/measure/rig.ts';
-import type { Api } from '../../own-cluster/measure/api.ts';
-import { ControlPlane, until } from '../../own-cluster/measure/control-plane.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { ControlPlane, until } from '../../twin/processes/control-plane.ts';
 import { clusterOf, type Manifest, namespacesOf, podOf, volumeOf } from './manifests.ts';
 import { type PerfRow, perfRows } from './rows.ts';
 

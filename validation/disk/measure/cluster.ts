@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, SHAPES } from '../../own-cluster/measure/clusters.ts';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const PROBES = 100;
 const PROBES_PER_SECOND = 20;

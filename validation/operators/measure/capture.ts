@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { PROCESSES } from '../../own-cluster/measure/control-plane.ts';
+import { PROCESSES } from '../../twin/processes/control-plane.ts';
 import { gauge, MIB, type Rig, record } from './rig.ts';
 
 const KINDS =

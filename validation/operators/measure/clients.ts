@@ -1,7 +1,7 @@
 /** Drives clients/main.go, which makes the calls of operators with client-go. */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 /** In `path` and `body`, `{n}` is the number of the call, and `{i}` is `{n}` modulo `objects`. */
 export interface Call {

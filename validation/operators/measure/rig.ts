@@ -5,8 +5,8 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import { ControlPlane, until } from '../../own-cluster/measure/control-plane.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
+import { ControlPlane, until } from '../../twin/processes/control-plane.ts';
 import { post } from './calls.ts';
 import { Clients, type Resource } from './clients.ts';
 

@@ -2,7 +2,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
-import { ControlPlane } from '../../own-cluster/measure/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import type { Series } from '../cases.ts';
 
 const PORT = 29100;

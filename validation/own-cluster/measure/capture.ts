@@ -10,8 +10,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { isKnownMetric } from '../../../src/import/index.ts';
+import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 import { Cluster, SHAPES } from './clusters.ts';
-import { ControlPlane, PROCESSES } from './control-plane.ts';
 
 const [bin, shape, nodes, seconds, directory] = process.argv.slice(2);
 const plane = new ControlPlane(bin, 26_443);

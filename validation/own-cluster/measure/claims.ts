@@ -5,8 +5,8 @@
  *   npx tsx validation/own-cluster/measure/claims.ts BIN > claims.csv
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Api } from './api.ts';
-import { ControlPlane, until } from './control-plane.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { ControlPlane, until } from '../../twin/processes/control-plane.ts';
 
 interface Claim {
   readonly metadata: { name: string; uid: string; annotations?: Record<string, string> };

@@ -1,7 +1,7 @@
 /** The objects and load of the measured clusters, in proportion to their nodes. */
-import type { Api } from './api.ts';
-import { type ControlPlane, until } from './control-plane.ts';
-import { ScriptedNode } from './scripted-node.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { type ControlPlane, until } from '../../twin/processes/control-plane.ts';
+import { ScriptedNode } from '../../twin/processes/scripted-node.ts';
 
 export interface Shape {
   /** Deployments per node. Each has a Service, a ConfigMap and a Secret. */

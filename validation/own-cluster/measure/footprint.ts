@@ -5,7 +5,7 @@
  *   npx tsx validation/own-cluster/measure/footprint.ts BIN > footprint.csv
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ControlPlane, PROCESSES } from './control-plane.ts';
+import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 
 const CRDS = 100;
 const WATCHES = 900;

@@ -5,8 +5,8 @@
  *   npx tsx validation/own-cluster/measure/unit-costs.ts BIN > unit-costs.csv
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Api } from './api.ts';
-import { ControlPlane, PROCESSES } from './control-plane.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const CONNECTIONS = 2000;

@@ -1,0 +1,32 @@
+/** What the twin rig needs to run one class of scenarios on real programs and in the model. */
+import type { Plain } from '../../scripts/fuzz-draw.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+
+/** The figures of one run by name, from the least to the most sensitive to a noisy machine. */
+export interface Observation {
+  /** Must be equal: response codes, final objects, the leader, whether an operation finished. */
+  readonly outcomes: Record<string, string>;
+  /** Requests and bytes. A missing count is 0. */
+  readonly counts: Record<string, number>;
+  /** Durations that timers, rate limits and injected delays set. */
+  readonly seconds: Record<string, number>;
+  readonly cpuSeconds: Record<string, number>;
+}
+
+export interface Subject {
+  /**
+   * The fields that `measure` reproduces, as paths without list indices: `faults.kill`. A path that
+   * ends in `.*` includes all below it. The rig refuses a file that sets any other field.
+   */
+  readonly fields: readonly string[];
+  /** Why `measure` cannot reproduce the values of these fields. Empty if it can. */
+  refusals(scenario: Scenario): string[];
+  /**
+   * Runs the real programs. It is called as root of new network, mount and PID namespaces, in an
+   * empty directory in memory. So it can use any port, and need not stop what it starts.
+   */
+  measure(scenario: Scenario): Promise<Observation>;
+  simulate(scenario: Scenario, seed: string): Observation;
+  /** Returns a small, short scenario that the rig does not refuse. */
+  draw(seed: string): Plain;
+}
