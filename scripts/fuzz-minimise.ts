@@ -26,16 +26,23 @@ export function minimise(value: Plain, fails: (candidate: Plain) => boolean): Pl
   return best;
 }
 
-/** Shrinks a scenario by removing only whole faults and loads, so the remaining ones still end. */
-export function fewerEvents(value: Plain, fails: (candidate: Plain) => boolean): Plain {
-  const isEvent = (path: Path) => /^(faults|kubernetes,load),\d+$/.test(path.join());
-  // Go backwards, so that removing an item does not shift the indices still to be tried.
+/** The paths that match, last first, so that removing an item does not shift the others. */
+export function eventPaths(value: Plain, pattern: RegExp): Path[] {
   return pathsOf(value)
-    .filter(isEvent)
-    .reduceRight((best, path) => {
-      const candidate = without(best, path) as Plain;
-      return fails(candidate) ? candidate : best;
-    }, value);
+    .filter((path) => pattern.test(path.join()))
+    .reverse();
+}
+
+/** Shrinks a scenario by removing only whole faults and loads, so the remaining ones still end. */
+export function fewerEvents(
+  value: Plain,
+  fails: (candidate: Plain) => boolean,
+  pattern = /^(faults|kubernetes,load),\d+$/,
+): Plain {
+  return eventPaths(value, pattern).reduce((best, path) => {
+    const candidate = without(best, path) as Plain;
+    return fails(candidate) ? candidate : best;
+  }, value);
 }
 
 /** Yields copies of a scenario with one field or list item removed, outermost first. */
@@ -66,7 +73,7 @@ function pathsOf(value: unknown): Path[] {
   return paths;
 }
 
-function without(value: unknown, [key, ...rest]: Path): unknown {
+export function without(value: unknown, [key, ...rest]: Path): unknown {
   if (Array.isArray(value)) {
     return rest.length === 0
       ? value.filter((_, i) => i !== key)

@@ -1,0 +1,106 @@
+/** The command of the twin rig: `npm run twin -- --help`. */
+import { readFileSync } from 'node:fs';
+import { Command, Option } from 'commander';
+import { parse } from 'yaml';
+import { differences, type Figure, score, table } from './compare.ts';
+import { fieldsOf, uncovered } from './fields.ts';
+import { addToBatch, keepCase, recordings } from './recordings.ts';
+import { SUBJECTS } from './subjects.ts';
+import { replay, shrink, trial } from './trial.ts';
+
+interface Flags {
+  readonly shrink?: string | true;
+  readonly keep?: string;
+  readonly draw?: string;
+  readonly batch: string;
+  readonly count: number;
+  readonly jobs: number;
+  readonly replay?: string;
+  readonly coverage?: true;
+}
+
+function report(name: string, figures: Figure[]): Figure[] {
+  const found = differences(figures);
+  console.log(found.length === 0 ? `${name}: agrees` : `${name}: differs\n${table(found)}`);
+  return figures;
+}
+
+async function runOne(file: string, flags: Flags): Promise<Figure[][]> {
+  let recording =
+    recordings().get(file) ?? (await trial(parse(readFileSync(file, 'utf8')))).recording;
+  const name = flags.shrink === true ? differences(replay(recording))[0]?.name : flags.shrink;
+  if (name !== undefined) {
+    recording = await shrink(recording, name);
+    console.log(JSON.stringify(recording.scenario));
+  }
+  if (flags.keep !== undefined) keepCase(flags.keep, recording);
+  const figures = replay(recording);
+  console.log(table(figures));
+  return [figures];
+}
+
+/** Skips the seeds that are recorded, so an interrupted batch resumes. */
+async function runBatch(subject: string, flags: Flags): Promise<Figure[][]> {
+  const batch = `${flags.batch}-${subject}`;
+  const done = recordings();
+  const all = Array.from({ length: flags.count }, (_, i) => `${batch}-${i}`);
+  const seeds = all.filter((seed) => !done.has(seed));
+  const results: Figure[][] = [];
+  // A count that has differed in two runs of another scenario needs no repetition.
+  const isDoubted = ({ tier, name }: Figure): boolean =>
+    tier === 'outcomes' || !differences(results.flat()).some((known) => known.name === name);
+  const work = async (): Promise<void> => {
+    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
+      try {
+        const value = { ...SUBJECTS[subject].draw(seed), seed };
+        const { recording, figures } = await trial(value, isDoubted);
+        addToBatch(batch, recording);
+        results.push(report(seed, figures));
+      } catch (error) {
+        console.error(`${seed}: not compared: ${error}`);
+        process.exitCode = 2;
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: flags.jobs }, work));
+  return results;
+}
+
+async function run(file: string | undefined, flags: Flags): Promise<Figure[][]> {
+  if (flags.draw !== undefined) return runBatch(flags.draw, flags);
+  if (file !== undefined) return runOne(file, flags);
+  const prefix = flags.replay ?? command.help({ error: true });
+  const chosen = [...recordings()].filter(([name]) => name.startsWith(prefix));
+  return chosen.map(([name, recording]) => report(name, replay(recording)));
+}
+
+async function main(file: string | undefined, flags: Flags): Promise<void> {
+  if (flags.coverage) {
+    const covered = [...recordings().values()].flatMap(({ scenario }) => fieldsOf(scenario));
+    console.log(`No recorded real run has these fields and faults:\n`);
+    console.log(uncovered([...new Set(covered)]).join('\n'));
+    return;
+  }
+  const results = await run(file, flags);
+  if (results.length === 0) throw new Error('no scenario was compared');
+  console.log(`\n${score(results)}`);
+  process.exitCode ??= differences(results.flat()).length > 0 ? 1 : 0;
+}
+
+const command: Command = new Command('npm run twin --')
+  .description('Run a scenario on real programs and in the model. Exit 1: they differ. 2: no run.')
+  .argument('[file]', 'a scenario file, or the name of a recording, which is not measured again')
+  .option('--shrink [figure]', 'remove what this difference does not need (default: the first)')
+  .option('--keep <name>', 'store the scenario and its real result as a test case')
+  .addOption(new Option('--draw <subject>', 'draw scenarios').choices(Object.keys(SUBJECTS)))
+  .option('--batch <name>', 'the seed of the draws, and the name of their recording', 'local')
+  .option('--count <n>', 'scenarios to draw', Number, 10)
+  .option('--jobs <n>', 'real runs at a time', Number, 2)
+  .option('--replay <prefix>', 'compare the recordings whose name starts so with the model')
+  .option('--coverage', 'print the fields and faults that no recording has')
+  .action(main);
+
+await command.parseAsync().catch((error: Error) => {
+  console.error(`twin: ${error.message}`);
+  process.exitCode = 2;
+});

@@ -1,0 +1,42 @@
+/** Stores real results: a batch as lines of JSON, and a kept case as a scenario with its runs. */
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parse, stringify } from 'yaml';
+import type { Recording } from './trial.ts';
+
+const BATCHES = fileURLToPath(new URL('batches', import.meta.url));
+const CASES = fileURLToPath(new URL('cases', import.meta.url));
+
+function filesOf(directory: string): string[] {
+  mkdirSync(directory, { recursive: true });
+  return readdirSync(directory).sort();
+}
+
+function linesOf<T>(file: string): T[] {
+  const lines = readFileSync(file, 'utf8').trim().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
+
+/** All recordings, by the seed of a drawn scenario or by `cases/NAME`. */
+export function recordings(): Map<string, Recording> {
+  const drawn = filesOf(BATCHES).flatMap((file) => linesOf<Recording>(join(BATCHES, file)));
+  const all = new Map(drawn.map((recording) => [String(recording.scenario.seed), recording]));
+  for (const file of filesOf(CASES).filter((name) => name.endsWith('.yaml'))) {
+    const name = file.slice(0, -'.yaml'.length);
+    const scenario = parse(readFileSync(join(CASES, file), 'utf8'));
+    all.set(`cases/${name}`, { scenario, real: linesOf(join(CASES, `${name}.jsonl`)) });
+  }
+  return all;
+}
+
+export function addToBatch(batch: string, recording: Recording): void {
+  appendFileSync(join(BATCHES, `${batch}.jsonl`), `${JSON.stringify(recording)}\n`);
+}
+
+export function keepCase(name: string, { scenario, real }: Recording): void {
+  const text = stringify({ ...scenario, metadata: { name } }, { aliasDuplicateObjects: false });
+  writeFileSync(join(CASES, `${name}.yaml`), text);
+  const lines = real.map((run) => `${JSON.stringify(run)}\n`);
+  writeFileSync(join(CASES, `${name}.jsonl`), lines.join(''));
+}

@@ -1,0 +1,45 @@
+/**
+ * Measures a scenario in new user, network, mount and PID namespaces, with its files in memory.
+ * This file is also the first process there. When it ends, the kernel ends all others and frees
+ * the files, so not even SIGKILL leaves anything behind.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Observation } from './subject.ts';
+import { subjectOf } from './subjects.ts';
+
+const SELF = fileURLToPath(import.meta.url);
+/** Time to start the programs and fill the database. */
+const SET_UP_MS_MAX = 600_000;
+const NAMESPACES = '--map-root-user --net --mount-proc --pid --fork --kill-child'.split(' ');
+const PREPARE = 'ip link set lo up && mount -t tmpfs twin /dev/shm && exec "$@"';
+
+export async function measure(scenario: Scenario): Promise<Observation> {
+  const node = [process.execPath, '--import', 'tsx', SELF];
+  const child = spawn('unshare', [...NAMESPACES, 'sh', '-c', PREPARE, 'sh', ...node], {
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    serialization: 'advanced',
+    timeout: Math.ceil(scenario.horizonNs / 1e6) + SET_UP_MS_MAX,
+    killSignal: 'SIGKILL',
+  });
+  let observation: Observation | undefined;
+  child.once('message', (message: Observation) => {
+    observation = message;
+    child.disconnect();
+  });
+  child.send(scenario, () => {});
+  const [code, signal] = await once(child, 'exit');
+  if (observation !== undefined) return observation;
+  throw new Error(signal === null ? `the real run exited with ${code}` : 'the real run timed out');
+}
+
+if (process.argv[1] === SELF) {
+  if (!process.connected) process.exit(1);
+  process.once('disconnect', () => process.exit());
+  process.once('message', async (scenario: Scenario) => {
+    process.chdir('/dev/shm');
+    process.send?.(await subjectOf(scenario).measure(scenario));
+  });
+}

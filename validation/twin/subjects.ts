@@ -1,0 +1,9 @@
+/** Chooses the subject that runs a scenario. */
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Subject } from './subject.ts';
+
+export const SUBJECTS: Readonly<Record<string, Subject>> = {};
+
+export function subjectOf(scenario: Scenario): Subject {
+  return SUBJECTS[scenario.kubernetes === null ? 'etcd' : 'kubernetes'];
+}
