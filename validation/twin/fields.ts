@@ -29,7 +29,11 @@ export function isAmong(path: string, patterns: readonly string[]): boolean {
 }
 
 /** One line for each group. A group of which nothing is covered is only named. */
-export function uncovered(covered: readonly string[], group = scenarioGroup, at = ''): string[] {
+export function uncovered(
+  covered: readonly string[],
+  group: Group = scenarioGroup,
+  at = '',
+): string[] {
   const missing: string[] = [];
   const below: string[] = [];
   for (const [key, field] of Object.entries(group.fields)) {

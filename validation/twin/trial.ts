@@ -31,7 +31,7 @@ const COMMON_FIELDS = [
 const PARTS = /^(faults|workload|kubernetes,(load|objects)),\d+$/;
 
 function resolved(value: Plain): Scenario {
-  const options = { file: 'scenario', profiles: profilesByName() };
+  const options = { file: 'scenario', profiles: profilesByName };
   const { scenario, problems } = parseScenarioData(value, options);
   if (scenario !== null) return scenario;
   const lines = problems.map(({ path, message }) => `${path}: ${message}`);
