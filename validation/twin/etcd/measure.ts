@@ -1,0 +1,68 @@
+/** Runs a scenario of etcd alone on real members. */
+import { median } from 'simple-statistics';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { RealEtcd } from './cluster.ts';
+import { Endpoints } from './endpoints.ts';
+import { type Facts, LAG_MAX } from './facts.ts';
+import { RealFaults, sleepNs } from './faults.ts';
+import { RealLoad } from './load.ts';
+import type { RealMember } from './member.ts';
+import { FILLER } from './operator.ts';
+
+export async function measure(scenario: Scenario): Promise<Facts> {
+  const etcd = await RealEtcd.start(scenario);
+  const endpoints = await Endpoints.connect(etcd);
+  const { revision } = await etcd.leader.call('Maintenance/Status');
+  const [peerBytes, cpuSeconds] = [etcd.network.peerBytes(), etcd.cpuSeconds()];
+  const faults = new RealFaults(etcd);
+  const loads = RealLoad.start(endpoints, scenario.workload);
+  for (const fault of scenario.faults) faults.schedule(fault);
+  await sleepNs(scenario.horizonNs);
+  const namesOf = (role: string) => etcd.members.flatMap((m) => (m.role === role ? m.name : []));
+  return {
+    voters: namesOf('voter'),
+    learners: namesOf('learner'),
+    elections: etcd.elections,
+    ends: [...faults.ends],
+    loads: loads.map(({ codes, events, successes }) => ({
+      codes: { ...codes },
+      events,
+      medianNs: successes.length > 0 ? median(successes.map((one) => one.latencyNs)) : 0,
+    })),
+    peerBytes: etcd.network.peerBytes() - peerBytes - faults.fillerBytes,
+    snapshotsSent: etcd.snapshotsSent,
+    cpuSeconds: etcd.cpuSeconds() - cpuSeconds,
+    ...(await stores(etcd, revision)),
+  };
+}
+
+async function stores(etcd: RealEtcd, firstRevision: number) {
+  const members = etcd.resolve();
+  const statuses = await Promise.all(members.map((member) => member.status(3000)));
+  const serving = statuses.flatMap((status, i) =>
+    status ? { ...status, member: members[i] } : [],
+  );
+  const appliedMax = Math.max(...serving.map((one) => one.appliedIndex));
+  const current = serving.filter((one) => one.appliedIndex + LAG_MAX >= appliedMax);
+  const revision = Math.min(...current.map((one) => one.revision));
+  const keys = await Promise.all(current.map((one) => countKeys(one.member, revision)));
+  const keysMax = Math.max(...keys);
+  return {
+    serving: serving.map((one) => ({
+      ...one,
+      name: one.member.name,
+      hasData: keys[current.indexOf(one)] === keysMax,
+    })),
+    leader: serving.find((one) => one.isLeader && one.member === etcd.leader)?.member.name,
+    hasAlarm: serving.some((one) => one.hasAlarm),
+    newKeys: keysMax - etcd.scenario.etcd.preloadKeys,
+    newRevisions: revision - firstRevision,
+  };
+}
+
+/** Counts at the present revision if a compaction has just removed the given one. */
+async function countKeys(member: RealMember, revision: number): Promise<number> {
+  const count = (at: number) =>
+    member.call('KV/Range', { 1: '\0', 2: FILLER.prefix, 4: at, 7: 1, 9: 1 }, 30_000);
+  return (await count(revision).catch(() => count(0))).number(4);
+}

@@ -1,0 +1,91 @@
+/** Gives switch.c the scenario's network. Node 0 has the clients, and node i + 1 has member i. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { openSync, readFileSync, writeSync } from 'node:fs';
+import { type NetworkHost, pairBetween } from '../../../models/network/index.ts';
+import type { NetworkScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { networkHosts } from '../../../src/run/setup/network-hosts.ts';
+import { delayTable, ENVIRONMENT, injector } from './programs.ts';
+
+export interface Disturbance {
+  readonly from: readonly NetworkHost[];
+  readonly to: readonly NetworkHost[];
+  /** One way. Infinity drops the packets. */
+  readonly addNs: number;
+}
+
+export const hasName = (host: NetworkHost, name: string) =>
+  host.name === name || host.aliases?.includes(name) === true;
+
+let networks = 0;
+
+export class RealNetwork {
+  /** The host of each node. An API server can share a member's. */
+  readonly hosts: readonly NetworkHost[];
+  readonly process: ChildProcess;
+  readonly ready: Promise<unknown>;
+  readonly #subnet = networks++ % 256;
+  readonly #path = `links-${this.#subnet}`;
+  readonly #file = openSync(this.#path, 'w');
+  readonly #network: NetworkScenario;
+  #disturbances: readonly Disturbance[] = [];
+
+  constructor(scenario: Scenario) {
+    const { etcd, kubernetes, network } = scenario;
+    const all = networkHosts(scenario);
+    const name = kubernetes?.apiServer.replicas[0].host ?? 'client';
+    const clients = all.find((host) => hasName(host, name)) ?? { name, zone: '', client: true };
+    this.hosts = [clients, ...all.slice(0, etcd.members.length + etcd.joining.length)];
+    this.#network = network;
+    this.#set([]);
+    const words = [this.#path, this.#subnet, this.hosts.length].map(String);
+    const child = spawn(injector('switch'), words, { env: ENVIRONMENT });
+    this.process = child;
+    const failure = once(child.stderr, 'data').then(([text]) => Promise.reject(new Error(text)));
+    this.ready = Promise.race([once(child.stdout, 'data'), failure]);
+  }
+
+  address(node: number): string {
+    return `10.79.${this.#subnet}.${node + 1}`;
+  }
+
+  /** The path of a node's network namespace. */
+  namespace(node: number): string {
+    return `/proc/${this.process.pid}/fd/${100 + node}`;
+  }
+
+  /** TCP payload that members have sent to each other. */
+  peerBytes(): number {
+    return readFileSync(this.#path).readDoubleLE(0);
+  }
+
+  /** Returns the function that ends the disturbances. */
+  disturb(added: readonly Disturbance[]): () => void {
+    this.#set([...this.#disturbances, ...added]);
+    return () => this.#set(this.#disturbances.filter((one) => !added.includes(one)));
+  }
+
+  #set(disturbances: readonly Disturbance[]): void {
+    this.#disturbances = disturbances;
+    const links = this.hosts.flatMap((a) => this.hosts.flatMap((b) => this.#link(a, b)));
+    writeSync(this.#file, Float64Array.from(links), 0, 8 * links.length, 8);
+  }
+
+  /** The members of `struct link`. */
+  #link(a: NetworkHost, b: NetworkHost): number[] {
+    if (a === b) return [0, 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
+    const { pairs, clientRtt, peerRtt, bandwidthBytesPerSecond } = this.#network;
+    const pair = pairBetween(pairs, a, b);
+    const rtt = pair?.rtt ?? (a.client || b.client ? clientRtt : peerRtt);
+    const addNs = this.#disturbances
+      .filter(({ from, to }) => from.includes(a) && to.includes(b))
+      .reduce((sum, one) => sum + one.addNs, 0);
+    const isCut = addNs === Infinity;
+    return [
+      Number(isCut),
+      1e9 / bandwidthBytesPerSecond,
+      1e9 / (pair?.bandwidthBytesPerSecond ?? Infinity),
+      ...delayTable(rtt).map((ns) => ns / 2 + (isCut ? 0 : addNs)),
+    ];
+  }
+}
