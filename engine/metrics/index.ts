@@ -76,6 +76,7 @@ export {
 } from './waits.ts';
 export {
   LOST_SHARE_MAX,
+  NO_SPARE_METRIC,
   READYZ_HANG_METRIC,
   READYZ_METRIC,
   STEP_METRIC,

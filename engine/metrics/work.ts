@@ -12,6 +12,8 @@ export const WORK_METRIC = 'wavetank_offered_work';
 /** The duration of a load that ends by itself, and the kind of its account. */
 export const STEP_METRIC = 'wavetank_step_duration_seconds';
 export const STEP_WORK = 'steps';
+/** The time of a maintenance step in which etcd could lose no further member. */
+export const NO_SPARE_METRIC = 'wavetank_etcd_no_spare_member_seconds';
 /** External polls of /readyz, and the waits of those that outlast the deadline. */
 export const READYZ_METRIC = 'wavetank_readyz_polls_total';
 export const READYZ_HANG_METRIC = 'wavetank_readyz_hang_seconds';

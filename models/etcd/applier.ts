@@ -135,6 +135,7 @@ export class Applier {
 
   /** Resumes applying after the snapshot at `index` is installed. */
   resume(index: number): void {
+    this.#skipTo = index;
     this.#suspended = false;
     this.appliedIndex = Math.max(this.appliedIndex, index);
     this.#backlog.set(this.#shared.sim.nowNs, this.handedIndex - this.appliedIndex);
@@ -273,6 +274,8 @@ export class Applier {
       if (run[i] < 0) this.#links.onConfChange(run[i]);
       else if (index > this.#skipTo) this.#apply(index, run[i]);
     }
+    // A leader has applied its own removal.
+    if (this.#process.state === 'down') return;
     this.#backend.tryCommit();
     this.#links.beforeNextApply?.();
     // The apply goroutine continues with the next entry before the goroutines it woke can run.
@@ -290,6 +293,10 @@ export class Applier {
       evaluate(this.#shared, row, index);
     }
     const committing = this.#account(row, index);
+    const { data } = this.#backend;
+    if (first) proposals.loggedBytes[row] = data.loggedBytes;
+    if (proposals.result[row] !== Result.pending)
+      data.check(index, keys.unloggedBytes, proposals.loggedBytes[row]);
     if (committing) {
       this.#backend.commitNow(() => {
         this.#finish(row);

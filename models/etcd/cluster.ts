@@ -13,7 +13,7 @@ import type { Network } from '../network/index.ts';
 import { ClientPort, type ClientPortOptions, clientNodeName } from './client-port.ts';
 import { EtcdHealth } from './health.ts';
 import { LeaseTable } from './lease/lease-table.ts';
-import { Membership } from './lifecycle/membership.ts';
+import { type MemberCommand, Membership } from './lifecycle/membership.ts';
 import { DisasterRecovery } from './lifecycle/recovery.ts';
 import { Shutdown } from './lifecycle/shutdown.ts';
 import { EtcdMember } from './member.ts';
@@ -21,7 +21,7 @@ import type { MemberLinks } from './member-links.ts';
 import { Operations } from './operations.ts';
 import { Peers } from './peers.ts';
 import { Kind, ProposalTable } from './proposals.ts';
-import { type ConfChangeKind, MessagePool } from './raft/index.ts';
+import { MessagePool } from './raft/index.ts';
 import { RequestTable } from './requests.ts';
 import type { EtcdShared } from './shared.ts';
 import { startAutoCompactor } from './storage/auto-compactor.ts';
@@ -64,7 +64,7 @@ export class EtcdCluster {
   readonly #membership: Membership;
   /** Snapshot backup and restore. */
   readonly recovery: DisasterRecovery;
-  /** Member replacement and rolling upgrades. */
+  /** Procedures of several steps, such as the replacement of a member. */
   readonly operations: Operations;
   readonly #bootType: number;
   readonly #shutdown: Shutdown;
@@ -111,7 +111,7 @@ export class EtcdCluster {
       leases: new LeaseTable(etcd),
       histories: new WatchHistories(),
       chunks: new WatchChunks(),
-      proposals: new ProposalTable(window),
+      proposals: new ProposalTable(window, () => this.#longestLog()),
       requests: new RequestTable(),
       requestTimeoutNs: 5e9 + 2 * etcd.electionTimeoutNs,
       progressNotifyNs: options.progressNotifyNs ?? PROGRESS_NS,
@@ -156,6 +156,10 @@ export class EtcdCluster {
     }
   }
 
+  #longestLog(): number {
+    return Math.max(...this.members.map(({ raft: { log } }) => log.lastIndex - log.offset));
+  }
+
   #createOperations(): Operations {
     return new Operations(this.shared, this.name, {
       members: this.members,
@@ -163,6 +167,9 @@ export class EtcdCluster {
       changeMember: (index, kind) => this.changeMember(index, kind),
       moveLeader: (to) => this.moveLeader(to),
       restart: (index, downNs) => this.restart(index, true, downNs),
+      isRestoring: () => this.recovery.isRestoring,
+      hasSpareVoter: () => this.health.hasSpareVoter(),
+      snapshotProgress: (member) => this.#peers.snapshots.progressTo(member),
       event: (kind, subject, detail) => this.event(kind, subject, detail),
     });
   }
@@ -178,7 +185,6 @@ export class EtcdCluster {
   #memberLinks(): MemberLinks {
     return {
       sendPeer: (from, message) => this.#peers.send(from, message),
-      sendSnapshot: (from, message, file) => this.#peers.sendSnapshot(from, message, file),
       sendResponse: (from, slot, generation) => this.#respond(from, slot, generation),
       onLeaderSeen: (from, lead) => this.#onLeaderSeen(from, lead),
       onExit: (from) => this.exit(from),
@@ -273,11 +279,11 @@ export class EtcdCluster {
   /** Starts each member's ticker at a random phase, and the first leader's campaign. */
   start(): void {
     const { sim, scenario, keys } = this.shared;
-    if (this.#preloaded) {
-      for (const { backend } of this.members) backend.replaceFile(keys.revisionBytes);
-    }
+    keys.unloggedBytes = keys.revisionBytes;
     for (const member of this.members) {
       if (!member.inCluster) continue;
+      if (this.#preloaded) member.backend.replaceFile(keys.revisionBytes);
+      member.backend.addUnlogged(0);
       const phase = Math.floor(
         sim.stream(`${member.name}/tickPhase`).uniform() * scenario.heartbeatIntervalNs,
       );
@@ -386,7 +392,7 @@ export class EtcdCluster {
     const member = this.members[index];
     if (!member.isUp) return;
     const startNs = this.shared.sim.nowNs;
-    const snapshot = this.recovery.capture();
+    const snapshot = this.recovery.capture(member);
     member.maintenance.save(() => {
       this.recovery.last = snapshot;
       const ms = (this.shared.sim.nowNs - startNs) / 1e6;
@@ -400,23 +406,23 @@ export class EtcdCluster {
 
   /**
    * Instantly grows every member's database to this fraction of the quota. With `superseded`, the
-   * added data counts as old revisions, which a compaction frees.
+   * added data counts as old revisions, which a compaction frees. An empty member stays empty.
    */
   fillQuota(fraction: number, superseded = false): void {
     const bytes = fraction * this.shared.scenario.quotaBackendBytes;
-    let most = 0;
-    for (const { backend } of this.members) {
-      const more = bytes - backend.fileBytes;
-      if (more <= 0) continue;
-      backend.grow(more);
-      most = Math.max(most, more);
-    }
+    const filled = this.members.filter(
+      (member) => member.inCluster && !member.needsSnapshot && this.recovery.hasData(member),
+    );
+    const most = Math.max(0, ...filled.map(({ backend }) => bytes - backend.fileBytes));
+    this.shared.keys.unloggedBytes += most;
+    for (const { backend } of filled) backend.addUnlogged(bytes - backend.fileBytes);
     if (!superseded || most === 0) return;
     this.shared.keys.addSuperseded(Math.ceil(most / VALUE_BYTES_MAX), most);
   }
 
-  changeMember(index: number, kind: ConfChangeKind): void {
-    this.#membership.change(index, kind);
+  /** Returns why the command was refused, or null. */
+  changeMember(index: number, command: MemberCommand): string | null {
+    return this.#membership.change(index, command);
   }
 
   moveLeader(to: number): void {

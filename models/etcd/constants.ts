@@ -290,6 +290,22 @@ export const etcdConstants: readonly ConstantEntry[] = [
     'bytesPerSecond',
   ),
   entry(
+    'etcd.snapshotCopyByteNs',
+    1,
+    0.3,
+    3,
+    'estimate',
+    'copy of a snapshot between page cache and socket, at each end; as etcd.commitByteNs',
+  ),
+  entry(
+    'etcd.restoreByteNs',
+    3.6,
+    1.5,
+    6,
+    'measured',
+    'catchup_maintenance.csv: copy and SHA-256 of 122 MB in 0.53 s, minus etcdctl and the index',
+  ),
+  entry(
     'etcd.compactRevisionNs',
     1_500,
     500,

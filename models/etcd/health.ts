@@ -39,6 +39,18 @@ export class EtcdHealth {
     return groups.reduce((a, b) => (b.length > a.length ? b : a), []);
   }
 
+  /** The voters, and those that a replacement has removed for now. */
+  get wanted(): EtcdMember[] {
+    return this.#members.filter((member) => member.isBeingReplaced || this.voters.includes(member));
+  }
+
+  /** Whether a quorum of serving voters would remain after the loss of any one. */
+  hasSpareVoter(): boolean {
+    this.#updateVoters();
+    const serving = this.connected.filter(({ isReady }) => isReady);
+    return serving.length - 1 > this.voters.length / 2;
+  }
+
   /** Called when the first member applies a proposal that was made at `proposedNs`. */
   applied(proposedNs: number): void {
     const { nowNs } = this.#shared.sim;
@@ -77,11 +89,15 @@ export class EtcdHealth {
     return this.#members.find((m) => m.isLeader && runs(m) && this.#reachedBy(m).length > half);
   }
 
-  #check(nowNs: number): void {
+  #updateVoters(): void {
     const leaders = this.#members.filter(({ isLeader }) => isLeader);
     const [latest] = leaders.sort((a, b) => b.raft.term - a.raft.term);
     if (latest !== undefined)
       this.voters = latest.raft.voterIds().map((id) => this.#members[id - 1]);
+  }
+
+  #check(nowNs: number): void {
+    this.#updateVoters();
     const isLed = this.#leader() !== undefined;
     // The first election stands for one before the run.
     this.#hasLed ||= isLed || nowNs >= STALL_NS;

@@ -22,11 +22,14 @@ export interface InboxMember {
   readonly raft: Raft;
   readonly isListening: boolean;
   readonly inCluster: boolean;
+  readonly joins: number;
+  readonly needsSnapshot: boolean;
+  peer(id: number): { readonly joins: number; forgetLogStart(): void };
   readonly loop: { readonly busy: boolean; kick(): void };
 }
 
 export class Inbox {
-  /** Event type by which messages arrive; payload a = slot of the message in the pool. */
+  /** Event type by which messages arrive; payload: slot in the pool, `joins` of both ends. */
   readonly arriveType: number;
   readonly #member: InboxMember;
   readonly #pool: MessagePool;
@@ -53,7 +56,9 @@ export class Inbox {
     this.#select = select;
     this.#onLostLog = onLostLog;
     const { sim, constants } = shared;
-    this.arriveType = sim.eventType(`${member.name}/peer/arrive`, (slot) => this.#onArrive(slot));
+    this.arriveType = sim.eventType(`${member.name}/peer/arrive`, (slot, joins) =>
+      this.#onArrive(slot, joins),
+    );
     this.#stepType = sim.eventType(`${member.name}/peer/step`, (slot) => this.#onRead(slot));
     const tls = tlsCostsOf(shared);
     this.#byteNs = tls.byteNs;
@@ -69,6 +74,13 @@ export class Inbox {
       this.#pool.release(message);
       this.#onLostLog();
       return;
+    }
+    if (message.type === 'app' && this.#member.needsSnapshot) {
+      this.#member.peer(message.from).forgetLogStart();
+      if (message.index === 0) {
+        this.#pool.release(message);
+        return;
+      }
     }
     const many = message.messageCount > 1 && (message.type === 'app' || message.type === 'prop');
     if (many && !loop.busy) this.#stepFirst(message);
@@ -88,9 +100,12 @@ export class Inbox {
   }
 
   /** A message is in the socket: reading it takes CPU, which a stopped process does not get. */
-  #onArrive(slot: number): void {
-    if (!this.#member.isListening || !this.#member.inCluster) {
-      this.#pool.release(this.#pool.get(slot));
+  #onArrive(slot: number, joins: number): void {
+    const member = this.#member;
+    const message = this.#pool.get(slot);
+    const isOfReplaced = joins !== member.joins + member.peer(message.from).joins;
+    if (!member.isListening || !member.inCluster || isOfReplaced) {
+      this.#pool.release(message);
       return;
     }
     this.#queue.push(slot, 0);

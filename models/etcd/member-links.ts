@@ -2,7 +2,6 @@
 
 import type { EtcdMember } from './member.ts';
 import type { Message } from './raft/index.ts';
-import type { SnapshotFile } from './storage/maintenance.ts';
 
 export interface MemberLinks {
   sendPeer(from: number, message: Message): void;
@@ -19,7 +18,6 @@ export interface MemberLinks {
   member(index: number): EtcdMember;
   /** Sends an HTTP message to a peer. Returns false if the peer is unreachable. */
   http(from: number, to: number, bytes: number, type: number, a: number, b: number): boolean;
-  sendSnapshot(from: number, message: Message, file: SnapshotFile): void;
   /** Returns the number of other members that are listening. */
   activePeers(member: number): number;
   /** Called when the member has finished starting and listens again. */

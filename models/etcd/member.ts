@@ -31,6 +31,7 @@ import { DataDirectory } from './storage/data-directory.ts';
 import { DiskSpace } from './storage/disk-space.ts';
 import { LogCompaction } from './storage/log-compaction.ts';
 import { Maintenance } from './storage/maintenance.ts';
+import { type DatabaseFile, EMPTY_FILE } from './storage/stored-data.ts';
 import type { EtcdFeatures } from './versions.ts';
 import { WatchableStore } from './watch/watchable-store.ts';
 
@@ -56,6 +57,10 @@ export class EtcdMember {
   readonly loop: ReadyLoop;
   /** False if the member has been removed from the cluster, or not added yet. */
   inCluster = true;
+  /** How often it was added. etcd assigns a new ID each time, and the model reuses the old one. */
+  joins = 0;
+  /** True from its removal until its replacement serves as a voter. */
+  isBeingReplaced = false;
   /** False while a fault prevents the supervisor from restarting the member. */
   mayStart = true;
   /** True during a graceful shutdown, when new client connections are refused. */
@@ -71,6 +76,8 @@ export class EtcdMember {
   readonly #logKeeper: LogCompaction;
   readonly #inbox: Inbox;
   #booting = false;
+  /** A restore writes a disk snapshot with the membership. */
+  #isRestored = false;
   /** The index to apply before serving clients. Infinity after a boot, until a leader is known. */
   #readyIndex = 0;
   readonly #view: LeaderView;
@@ -111,9 +118,7 @@ export class EtcdMember {
     this.admission = new Admission(shared, this, (slot, generation) =>
       links.sendResponse(index, slot, generation),
     );
-    this.maintenance = new Maintenance(shared, this, {
-      sendSnapshot: (message, file) => links.sendSnapshot(index, message, file),
-    });
+    this.maintenance = new Maintenance(shared, this);
     this.#logKeeper = new LogCompaction(shared, this);
     this.lessor = new Lessor(shared, this);
     this.renewals = new Renewals(shared, this, links);
@@ -150,7 +155,12 @@ export class EtcdMember {
    * first contact.
    */
   get isReady(): boolean {
-    return this.isListening && this.applier.appliedIndex >= this.#readyIndex;
+    return this.isListening && this.applier.appliedIndex >= this.#readyIndex && !this.needsSnapshot;
+  }
+
+  /** Whether it lacks data that no Raft entry can bring. */
+  get needsSnapshot(): boolean {
+    return this.backend.data.unloggedBytes < this.#shared.keys.unloggedBytes;
   }
 
   get isUp(): boolean {
@@ -194,13 +204,26 @@ export class EtcdMember {
       station.reset();
     this.applier.applying = false;
     this.raft = this.#data.afterCrash(this.raft, this.backend.committedIndex, loseData);
-    if (loseData) {
-      this.space.clear();
-      this.backend.replaceFile(0);
-      this.#logKeeper.forget();
-    }
+    if (loseData) this.#deleteFiles();
+    else this.#recoverFiles();
     this.#inbox.reset();
     this.#view.see(0);
+  }
+
+  #recoverFiles(): void {
+    const { backend, maintenance, raft } = this;
+    if (backend.committedIndex < raft.log.offset) maintenance.openReceived(raft.log.offset);
+    backend.data.rollBack(backend.committedIndex >= raft.log.offset);
+  }
+
+  #deleteFiles(): void {
+    this.space.clear();
+    this.backend.open(EMPTY_FILE);
+    this.maintenance.deleteReceived();
+    this.#logKeeper.forget();
+    this.#isRestored = false;
+    // Its peers are ahead even if their logs are empty too, so it cannot win an election.
+    if (this.needsSnapshot) this.raft.joinIndex ||= 1;
   }
 
   /** Removes the member and deletes its data. A replacement with the same name starts empty. */
@@ -208,20 +231,20 @@ export class EtcdMember {
     this.inCluster = false;
     this.kill(true);
     this.raft = this.#data.create();
-    this.backend.replaceFile(0);
-    this.#logKeeper.forget();
+    this.#deleteFiles();
   }
 
   /**
    * Recreates the data directory for a new cluster of `voters` (`etcdutl snapshot restore`). The
    * model keeps the term, whereas etcd restarts at 1.
    */
-  restore(voters: readonly number[], term: number): void {
+  restore(voters: readonly number[], term: number, file: DatabaseFile): void {
     this.kill(true);
+    this.#deleteFiles();
     this.raft = this.#data.create({ voters, learners: [] });
     this.raft.term = term;
-    this.#logKeeper.forget();
-    this.backend.restore(this.#shared.keys.revisionBytes);
+    this.#isRestored = file.bytes > 0;
+    this.backend.open(file);
     this.watches.beginAnew(this.#shared.keys.revision);
   }
 
@@ -229,6 +252,7 @@ export class EtcdMember {
   stayOut(): void {
     this.inCluster = false;
     this.process.kill();
+    this.backend.open(EMPTY_FILE);
   }
 
   /** Restarts the member. It reads its files and replays the WAL before it rejoins. */
@@ -272,7 +296,7 @@ export class EtcdMember {
     this.applier.restart(this.raft, this.#data.backendIndex);
     this.watches.restart(this.#data.backendIndex);
     this.loop.restart(this.raft);
-    this.#startTicks.start(this.#logKeeper.snapshotAt > 0);
+    this.#startTicks.start(this.#isRestored || this.#logKeeper.snapshotAt > 0);
     this.start(0);
     this.loop.kick();
   }
@@ -332,6 +356,19 @@ export class EtcdMember {
   }
 
   // --- Peers ------------------------------------------------------------------------------------
+
+  peer(id: number): EtcdMember {
+    return this.#links.member(id - 1);
+  }
+
+  /**
+   * Drops the first entry, so that raft sends a snapshot to an empty member. That entry stands for
+   * the writes before the run, which a real leader has long dropped from its log.
+   */
+  forgetLogStart(): void {
+    if (this.isLeader && this.raft.applied > 0 && this.applier.appliedIndex > 0)
+      this.raft.compact(1);
+  }
 
   /** Passes a peer's message to raft. For a snapshot, call this after its file is saved. */
   stepReceived(slot: number): void {

@@ -1,46 +1,69 @@
 /**
- * Models multi-step operator procedures on an etcd cluster: replacing a member and upgrading all
- * members.
+ * Models multi-step operator procedures on an etcd cluster: adding or replacing a member, a rolling
+ * defragmentation, the wait for a restored cluster, and an upgrade.
  *
- * Like a careful operator or script, a procedure starts a step at once, checks every second whether
- * it has taken effect, and then starts the next. A rejected step is retried.
+ * The operator is a script without pauses. It starts a step when the previous one has taken effect,
+ * and repeats a refused command every second (docs op-guide/runtime-configuration.md).
  *
- * An upgrade stops one member at a time, the leader last and after a leadership transfer. It
- * continues when the member is serving and has applied the committed entries. Meanwhile each member
- * behaves as its own version (docs op-guide/runtime-configuration.md, upgrades/upgrade_3_6.md).
+ * An upgrade stops one member at a time, the leader last and after a leadership transfer. It checks
+ * every second whether the member is serving and has applied the committed entries. Meanwhile each
+ * member behaves as its own version (docs upgrades/upgrade_3_6.md).
  *
- * Not modelled: features that wait for the cluster version; downgrades.
+ * Not modelled: the time to provide a machine; etcdctl's `--command-timeout`; features that wait
+ * for the cluster version; downgrades.
  */
 
+import { NS_PER_S } from '../../engine/core/index.ts';
+import type { MemberCommand } from './lifecycle/membership.ts';
 import type { EtcdMember } from './member.ts';
-import type { ConfChangeKind } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';
 import { etcdFeatures } from './versions.ts';
 
-const LOOK_NS = 1e9;
-/** A procedure is abandoned after this many polls. */
-const LOOKS_MAX = 600;
+/** The resolution of a procedure's times. */
+const LOOK_NS = 10e6;
+const RETRY_NS = NS_PER_S;
+/** A procedure is abandoned after this time. */
+const PROCEDURE_NS_MAX = 6 * 3600 * NS_PER_S;
 /** Maximum lag of a healthy member in entries, which allows for those in flight. */
 const LAG_MAX = 1000;
+const NO_LEADER = 'etcd has no leader';
 
 export interface OperationsLinks {
   readonly members: readonly EtcdMember[];
   leader(): EtcdMember;
-  changeMember(index: number, kind: ConfChangeKind): void;
+  /** Returns why the command was refused, or null. */
+  changeMember(index: number, command: MemberCommand): string | null;
   moveLeader(to: number): void;
   /** Restarts a member gracefully, with SIGTERM. */
   restart(index: number, downNs: number): void;
+  isRestoring(): boolean;
+  hasSpareVoter(): boolean;
+  /** The share of a snapshot that the member has received; null if none is on its way. */
+  snapshotProgress(member: EtcdMember): number | null;
   event(kind: string, subject: string, detail: string): void;
 }
 
-/** Checks a procedure's progress and takes the next action. Returns true when it is complete. */
-type Step = () => boolean;
+/** A procedure as its operator sees it. */
+export interface EtcdOperation {
+  /** What it waits for. */
+  obstacle: string;
+  /** For how long so far the loss of one more voter would have left no quorum. */
+  noSpareNs: number;
+  /** null while it runs, and '' after a success. */
+  failure: string | null;
+  onEnd: (failure: string) => void;
+}
+
+/** Yields what it waits for, until the next look. Returns why it failed, or ''. */
+type Script<Result = string> = Generator<string, Result>;
 
 interface Procedure {
-  readonly subject: string;
   readonly kind: string;
-  readonly step: Step;
-  looks: number;
+  readonly subject: string;
+  readonly script: Script;
+  readonly beganNs: number;
+  readonly lookNs: number;
+  readonly operation: EtcdOperation;
 }
 
 export class Operations {
@@ -55,52 +78,137 @@ export class Operations {
     this.#lookType = shared.sim.eventType(`${name}/operation`, (i) => this.#look(i));
   }
 
+  /** Adds an empty member, with a single try, and waits until it serves. */
+  addMember(index: number, learner: boolean): EtcdOperation {
+    const member = this.#links.members[index];
+    return this.#begin('added', member.name, this.#add(member, learner));
+  }
+
   /** Removes a member and its data, then adds an empty member with the same name. */
-  replaceMember(index: number, learner: boolean): void {
-    const { changeMember, members } = this.#links;
-    const member = members[index];
-    let state: 'remove' | 'add' | 'catchUp' = 'remove';
-    this.#begin('replaced', member.name, () => {
-      const { raft } = this.#links.leader();
-      const id = index + 1;
-      switch (state) {
-        case 'remove':
-          if (member.inCluster) changeMember(index, 'removeNode');
-          else state = 'add';
-          return false;
-        case 'add':
-          if (raft.voterIds().includes(id) || raft.learnerIds().includes(id)) state = 'catchUp';
-          else changeMember(index, learner ? 'addLearner' : 'addNode');
-          return false;
-        default:
-          if (!this.#isHealthy(member)) return false;
-          if (raft.voterIds().includes(id)) return true;
-          changeMember(index, 'addNode');
-          return false;
-      }
-    });
+  replaceMember(index: number, learner: boolean): EtcdOperation {
+    const member = this.#links.members[index];
+    return this.#begin('replaced', member.name, this.#replace(member, learner));
+  }
+
+  /** Defragments one member at a time, the leader last. It stops at the first failure. */
+  defragment(members: readonly EtcdMember[]): EtcdOperation {
+    const names = members.map(({ name }) => name).join(' ');
+    return this.#begin('defragmented', names, this.#defragment(members));
+  }
+
+  /** Waits until a restore has ended and every member serves. */
+  awaitRestore(target: string): EtcdOperation {
+    return this.#begin('serving', target, this.#awaitRestore());
   }
 
   /** Stops every member for `downNs`, one after the other, and starts it with this version. */
   upgrade(version: string, downNs: number): void {
-    const features = etcdFeatures(version);
-    const left = this.#links.members.filter((m) => m.inCluster).map((m) => m.index);
-    let current: EtcdMember | null = null;
-    this.#begin('upgraded', version, () => {
-      if (current !== null && !this.#isHealthy(current)) return false;
-      if (current !== null) this.#links.event('upgraded', current.name, version);
-      current = null;
-      if (left.length === 0) return true;
+    this.#begin('upgraded', version, this.#upgrade(version, downNs), RETRY_NS);
+  }
+
+  *#add(member: EtcdMember, learner: boolean): Script {
+    const refusal = this.#links.changeMember(member.index, learner ? 'addLearner' : 'addNode');
+    if (refusal !== null) return refusedText(member, refusal);
+    return yield* this.#catchUp(member);
+  }
+
+  *#replace(member: EtcdMember, learner: boolean): Script {
+    yield* this.#change(member, 'removeNode', 'none');
+    this.#setReplacing(member, true);
+    const failure = yield* this.#rejoin(member, learner);
+    this.#setReplacing(member, false);
+    return failure;
+  }
+
+  #setReplacing(member: EtcdMember, isReplacing: boolean): void {
+    member.isBeingReplaced = isReplacing;
+    this.#shared.metrics.health.check(this.#shared.sim.nowNs);
+  }
+
+  *#rejoin(member: EtcdMember, learner: boolean): Script {
+    if (learner) {
+      yield* this.#change(member, 'addLearner', 'learner');
+      const failure = yield* this.#catchUp(member);
+      if (failure !== '') return failure;
+    }
+    yield* this.#change(member, learner ? 'promote' : 'addNode', 'voter');
+    return yield* this.#catchUp(member);
+  }
+
+  /** Repeats a command until the leader lists the member in this role. */
+  *#change(member: EtcdMember, command: MemberCommand, role: Role): Script<void> {
+    const { sim } = this.#shared;
+    let retryNs = 0;
+    let refusal: string | null = null;
+    while (roleOf(member, this.#links.leader()) !== role) {
+      if (sim.nowNs >= retryNs && isSettled(this.#links.leader())) {
+        refusal = this.#links.changeMember(member.index, command);
+        retryNs = sim.nowNs + RETRY_NS;
+      }
+      if (!this.#links.leader().isLeader) yield NO_LEADER;
+      else if (refusal !== null) yield refusedText(member, refusal);
+      else yield `the change of ${member.name} is not committed`;
+    }
+  }
+
+  *#catchUp(member: EtcdMember): Script {
+    while (!member.isReady || !this.#isHealthy(member)) {
+      if (!member.inCluster) return `${member.name} was removed`;
+      yield this.#obstacleOf(member);
+    }
+    return '';
+  }
+
+  #obstacleOf(member: EtcdMember): string {
+    const { name, isUp, isListening, maintenance, space } = member;
+    if (space.shortage?.of === 'snapshot') return `the disk of ${name} is too small`;
+    if (!isListening) return `${name} is ${isUp ? 'starting' : 'down'}`;
+    const share = this.#links.snapshotProgress(member);
+    if (share === 1) return `${name} is syncing the database to its disk`;
+    if (share !== null) return `${name} has received ${Math.floor(100 * share)} % of the database`;
+    if (maintenance.isInstalling) return `${name} is loading the database`;
+    return this.#links.leader().isLeader ? `${name} is behind the leader` : NO_LEADER;
+  }
+
+  *#defragment(members: readonly EtcdMember[]): Script {
+    const leaderLast = [...members].sort((a, b) => Number(a.isLeader) - Number(b.isLeader));
+    for (const member of leaderLast) {
+      const { name, process, maintenance } = member;
+      const { incarnation } = process;
+      if (!member.isListening) return `${name} is down`;
+      maintenance.defrag();
+      while (process.isCurrent(incarnation) && maintenance.isDefragmenting)
+        yield `${name} is defragmenting`;
+      if (!process.isCurrent(incarnation)) return `${name} exited`;
+      if (maintenance.hasDefragFailed) return `the disk of ${name} has no room for a copy`;
+      while (member.applyGap > LAG_MAX) yield this.#obstacleOf(member);
+    }
+    return '';
+  }
+
+  *#awaitRestore(): Script {
+    while (this.#links.isRestoring()) yield 'the snapshot is being copied';
+    for (const member of this.#links.members) if (member.inCluster) yield* this.#catchUp(member);
+    return '';
+  }
+
+  *#upgrade(version: string, downNs: number): Script {
+    const left = this.#links.members.filter((m) => m.inCluster);
+    while (left.length > 0) {
       const leader = this.#links.leader();
-      if (!leader.isLeader) return false;
-      const next = left.find((i) => i !== leader.index) ?? leader.index;
-      if (next === leader.index && this.#handOver(next)) return false;
+      const next = left.find((member) => member !== leader) ?? leader;
+      if (!leader.isLeader || (next === leader && this.#handOver(next.index))) {
+        yield NO_LEADER;
+        continue;
+      }
       left.splice(left.indexOf(next), 1);
-      current = this.#links.members[next];
-      current.upgrade(features);
-      this.#links.restart(next, downNs);
-      return false;
-    });
+      next.upgrade(etcdFeatures(version));
+      this.#links.restart(next.index, downNs);
+      do yield this.#obstacleOf(next);
+      while (!this.#isHealthy(next));
+      this.#links.event('upgraded', next.name, version);
+    }
+    return '';
   }
 
   /** Transfers leadership to a healthy voter. Returns false if there is none. */
@@ -121,16 +229,44 @@ export class Operations {
     return member.applier.appliedIndex + LAG_MAX >= leader.raft.committed;
   }
 
-  #begin(kind: string, subject: string, step: Step): void {
-    this.#procedures.push({ kind, subject, step, looks: 0 });
+  #begin(kind: string, subject: string, script: Script, lookNs = LOOK_NS): EtcdOperation {
+    const operation = { obstacle: '', noSpareNs: 0, failure: null, onEnd: () => {} };
+    const beganNs = this.#shared.sim.nowNs;
+    this.#procedures.push({ kind, subject, script, beganNs, lookNs, operation });
     this.#look(this.#procedures.length - 1);
+    return operation;
   }
 
   #look(index: number): void {
-    const procedure = this.#procedures[index];
-    const { kind, subject } = procedure;
-    if (procedure.step()) this.#links.event(kind, subject, `after ${procedure.looks} s`);
-    else if (++procedure.looks >= LOOKS_MAX) this.#links.event(kind, subject, 'given up');
-    else this.#shared.sim.schedule(LOOK_NS, this.#lookType, index, 0);
+    const { sim } = this.#shared;
+    const { kind, subject, script, beganNs, lookNs, operation } = this.#procedures[index];
+    const tookNs = sim.nowNs - beganNs;
+    const { done, value } = script.next();
+    if (done || tookNs >= PROCEDURE_NS_MAX) {
+      this.#links.event(kind, subject, value === '' ? `after ${tookNs / NS_PER_S} s` : 'given up');
+      operation.failure = value;
+      operation.onEnd(value);
+      return;
+    }
+    operation.obstacle = value;
+    if (!this.#links.hasSpareVoter()) operation.noSpareNs += lookNs;
+    sim.schedule(lookNs, this.#lookType, index, 0);
   }
+}
+
+type Role = 'voter' | 'learner' | 'none';
+
+/** Whether it leads and has applied all changes of members. Until then, raft drops another. */
+function isSettled({ isLeader, applier, raft }: EtcdMember): boolean {
+  return isLeader && Math.min(applier.appliedIndex, raft.applied) >= raft.pendingConfIndex;
+}
+
+function roleOf({ index }: EtcdMember, leader: EtcdMember): Role | 'unknown' {
+  if (!isSettled(leader)) return 'unknown';
+  if (leader.raft.voterIds().includes(index + 1)) return 'voter';
+  return leader.raft.learnerIds().includes(index + 1) ? 'learner' : 'none';
+}
+
+function refusedText({ name }: EtcdMember, refusal: string): string {
+  return `etcd refused the change of ${name} (${refusal})`;
 }

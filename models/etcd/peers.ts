@@ -13,8 +13,7 @@ import type { Connection, ConnectionOptions } from '../network/index.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message, MessagePool } from './raft/index.ts';
 import { acceptsHandshake, type EtcdShared } from './shared.ts';
-import { newFileWrite } from './storage/block-writes.ts';
-import type { SnapshotFile } from './storage/maintenance.ts';
+import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { type TlsCosts, tlsCostsOf } from './tls.ts';
 import type { EtcdFeatures } from './versions.ts';
 
@@ -29,15 +28,8 @@ const ENTRY_BYTES = 24;
 const Stream = { app: 0, general: 1, snapshot: 2, http: 3 } as const;
 const streamNames = ['app', 'general', 'snapshot', 'http'];
 
-/** The file of a snapshot on its way to the receiver's disk. */
-interface Transfer {
-  readonly from: number;
-  readonly to: number;
-  /** The sender's process incarnation, to detect a restart. */
-  readonly incarnation: number;
-}
-
 export class Peers {
+  readonly snapshots: SnapshotTransfers;
   readonly #shared: EtcdShared;
   readonly #members: readonly EtcdMember[];
   readonly #pool: MessagePool;
@@ -45,12 +37,6 @@ export class Peers {
   /** [from][to][stream]. */
   readonly #connections: (Connection[] | null)[][] = [];
   readonly #redialType: number;
-  /** Snapshot transfers in progress, by message slot. */
-  readonly #transfers = new Map<number, Transfer>();
-  /** Snapshot files by message slot. Separate, as a file can arrive after its transfer failed. */
-  readonly #files: SnapshotFile[] = [];
-  readonly #arriveType: number;
-  readonly #storedType: number;
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], pool: MessagePool) {
     this.#shared = shared;
@@ -60,12 +46,7 @@ export class Peers {
     this.#redialType = shared.sim.eventType('etcd/peers/redial', (pair, stream) =>
       this.#redial(pair, stream),
     );
-    this.#arriveType = shared.sim.eventType('etcd/peers/snapshot/arrive', (slot) =>
-      this.#onArrive(slot),
-    );
-    this.#storedType = shared.sim.eventType('etcd/peers/snapshot/stored', (slot, incarnation) =>
-      this.#onStored(slot, incarnation),
-    );
+    this.snapshots = new SnapshotTransfers(shared, pool);
     for (let from = 0; from < members.length; from++) {
       this.#connections.push(
         members.map((_, to) =>
@@ -82,67 +63,26 @@ export class Peers {
       this.#pool.release(message);
       return;
     }
+    const sender = this.#members[from];
     if (message.type === 'snap') {
-      this.#members[from].maintenance.send(message);
+      this.#sendSnapshot(sender, target, message);
       return;
     }
     const stream = message.type === 'app' ? Stream.app : Stream.general;
     const bytes = MESSAGE_BYTES + message.entries.bytes + message.entries.count * ENTRY_BYTES;
     const connection = this.#between(from, to)[stream];
-    this.#members[from].process.owe(this.#tls.recordNs + bytes * this.#tls.byteNs);
-    if (connection.send(bytes, target.peerArriveType, message.slot, 0)) return;
+    sender.process.owe(this.#tls.recordNs + bytes * this.#tls.byteNs);
+    const joins = sender.joins + target.joins;
+    if (connection.send(bytes, target.peerArriveType, message.slot, joins)) return;
     this.#pool.release(message);
-    this.#members[from].raft.reportUnreachable(to + 1);
+    sender.raft.reportUnreachable(to + 1);
   }
 
-  /** Sends a snapshot. Raft gets the result after the receiver responds (snapshot_sender.go). */
-  sendSnapshot(from: number, message: Message, file: SnapshotFile): void {
-    const { slot } = message;
-    const to = message.to - 1;
-    const { incarnation } = this.#members[from].process;
-    this.#transfers.set(slot, { from, to, incarnation });
-    this.#files[slot] = file;
-    const connection = this.#between(from, to)[Stream.snapshot];
-    if (!connection.send(file.bytes, this.#arriveType, slot, 0)) this.#drop(slot);
-  }
-
-  /** Saves a received snapshot to disk before its message is passed to raft. */
-  #onArrive(slot: number): void {
-    const { isListening, process, walDisk } = this.#members[this.#pool.get(slot).to - 1];
-    const { bytes, operations } = newFileWrite(this.#files[slot].bytes);
-    if (
-      !isListening ||
-      !walDisk.fsync(bytes, this.#storedType, slot, process.incarnation, operations)
-    )
-      this.#drop(slot);
-  }
-
-  #onStored(slot: number, incarnation: number): void {
-    const member = this.#members[this.#pool.get(slot).to - 1];
-    if (!member.process.isCurrent(incarnation)) this.#drop(slot);
-    else if (!member.process.deferWhilePaused(this.#storedType, slot)) {
-      this.#endTransfer(slot, true);
-      member.maintenance.received = this.#files[slot];
-      member.stepReceived(slot);
-    }
-  }
-
-  #drop(slot: number): void {
-    this.#endTransfer(slot, false);
-    this.#pool.release(this.#pool.get(slot));
-  }
-
-  #endTransfer(slot: number, ok: boolean): void {
-    const transfer = this.#transfers.get(slot);
-    if (transfer === undefined) return;
-    this.#transfers.delete(slot);
-    const { maintenance, process } = this.#members[transfer.from];
-    if (process.isCurrent(transfer.incarnation)) maintenance.onSent(transfer.to, ok);
-  }
-
-  #failTransfers(isHit: (transfer: Transfer) => boolean): void {
-    for (const [slot, transfer] of this.#transfers)
-      if (isHit(transfer)) this.#endTransfer(slot, false);
+  #sendSnapshot(sender: EtcdMember, receiver: EtcdMember, message: Message): void {
+    const connection = this.#between(sender.index, receiver.index)[Stream.snapshot];
+    sender.maintenance.prepareSend(() =>
+      this.snapshots.begin({ sender, receiver, connection }, message),
+    );
   }
 
   /** An HTTP request or answer; false where the peer cannot be reached. */
@@ -161,10 +101,10 @@ export class Peers {
       for (const connection of this.#between(other, member))
         if (connection.closeReceiver()) connection.close();
     }
-    this.#failTransfers(({ from, to }) => {
-      const isUnnoticed = this.#between(from, to)[Stream.snapshot].isHalfOpen;
-      return from === member || (to === member && !isUnnoticed);
-    });
+    this.snapshots.failWhere(
+      ({ sender, receiver, connection }) =>
+        sender.index === member || (receiver.index === member && !connection.isHalfOpen),
+    );
   }
 
   /** Reconnects a member and its running peers once it listens again. */
@@ -192,7 +132,8 @@ export class Peers {
           this.#members[end].process.executeBeside(this.#tls.handshakeNs);
       },
       onDown: () => {
-        if (stream === Stream.snapshot) this.#failTransfers((t) => t.from === from && t.to === to);
+        if (stream === Stream.snapshot)
+          this.snapshots.failWhere(({ connection }) => connection.isDown);
         sim.schedule(DIAL_RETRY_NS, this.#redialType, this.#pair(from, to), stream);
       },
     });

@@ -1,8 +1,7 @@
 /**
  * Stores the contents of replicated log entries. A proposal is a row in a ring buffer, identified
  * by an increasing number; each member's log holds these numbers. The ring is longer than the
- * longest log that a member keeps (snapshot count + catch-up entries), so a row is never read after
- * it is overwritten.
+ * longest log that a member keeps, so a row is never read after it is overwritten.
  */
 
 import { assert, grown } from '../../engine/core/index.ts';
@@ -29,6 +28,7 @@ const ROWS_AT_START = 1024;
 
 export class ProposalTable {
   readonly #window: number;
+  readonly #longestLog: () => number;
   #mask = ROWS_AT_START - 1;
   #id = new Float64Array(ROWS_AT_START);
   kind = new Uint8Array(ROWS_AT_START);
@@ -60,20 +60,26 @@ export class ProposalTable {
   result = new Uint8Array(ROWS_AT_START);
   /** The store's revision after the proposal was applied. */
   revision = new Float64Array(ROWS_AT_START);
+  /** `StoredData.loggedBytes` of the first member that applied it. */
+  loggedBytes = new Float64Array(ROWS_AT_START);
   proposedNs = new Float64Array(ROWS_AT_START);
   next = 1;
   /** Whether any proposal has represented several identical writes. */
   hasCopies = false;
 
-  /** `window` is the number of proposals to keep: the longest Raft log plus those in flight. */
-  constructor(window: number) {
+  /**
+   * `window` is the number of proposals to keep: the usual Raft log plus those in flight. A log has
+   * no bound while a snapshot is sent, so the ring also follows `longestLog`.
+   */
+  constructor(window: number, longestLog: () => number = () => 0) {
+    this.#longestLog = longestLog;
     this.#window = window;
   }
 
   /** A new row; the caller fills it. Returns the proposal's number. */
   create(kind: KindCode, origin: number, nowNs = 0): number {
     const id = this.next++;
-    if (id === this.#id.length && id < this.#window) this.#grow();
+    if (id % ROWS_AT_START === 0 && this.#isTooSmall(id)) this.#grow();
     const row = id & this.#mask;
     this.#id[row] = id;
     this.kind[row] = kind;
@@ -109,24 +115,45 @@ export class ProposalTable {
     return this.expected[row] === NO_COMPARE ? 1 : this.count[row];
   }
 
-  /** Grows the ring on demand (about 40 MB in full). Runs before it wraps, so no row moves. */
+  #isTooSmall(id: number): boolean {
+    const rows = this.#id.length;
+    if (id < rows) return false;
+    return rows < this.#window || 2 * this.#longestLog() > rows;
+  }
+
+  /** Grows the ring on demand (about 40 MB in full). */
   #grow(): void {
-    this.#id = grown(this.#id);
-    this.kind = grown(this.kind);
-    this.key = grown(this.key);
-    this.group = grown(this.group);
-    this.keyBytes = grown(this.keyBytes);
-    this.valueBytes = grown(this.valueBytes);
-    this.count = grown(this.count);
-    this.lease = grown(this.lease);
-    this.expected = grown(this.expected);
-    this.origin = grown(this.origin);
-    this.request = grown(this.request);
-    this.generation = grown(this.generation);
-    this.incarnation = grown(this.incarnation);
-    this.result = grown(this.result);
-    this.revision = grown(this.revision);
-    this.proposedNs = grown(this.proposedNs);
+    const rows = this.#id.length;
+    const hasWrapped = this.next > rows + 1;
+    for (let row = 0; hasWrapped && row < rows; row++) {
+      const moves = (this.#id[row] & rows) !== 0;
+      this.value[rows + row] = moves ? this.value[row] : null;
+      if (moves) this.value[row] = null;
+    }
+    this.loggedBytes = doubled(this.loggedBytes);
+    this.#id = doubled(this.#id);
+    this.kind = doubled(this.kind);
+    this.key = doubled(this.key);
+    this.group = doubled(this.group);
+    this.keyBytes = doubled(this.keyBytes);
+    this.valueBytes = doubled(this.valueBytes);
+    this.count = doubled(this.count);
+    this.lease = doubled(this.lease);
+    this.expected = doubled(this.expected);
+    this.origin = doubled(this.origin);
+    this.request = doubled(this.request);
+    this.generation = doubled(this.generation);
+    this.incarnation = doubled(this.incarnation);
+    this.result = doubled(this.result);
+    this.revision = doubled(this.revision);
+    this.proposedNs = doubled(this.proposedNs);
     this.#mask = this.#id.length - 1;
   }
+}
+
+/** Repeats a column, so that each row is found under the wider mask too. */
+function doubled<T extends Float64Array | Int32Array | Int16Array | Uint8Array>(column: T): T {
+  const next = grown(column);
+  next.set(column, column.length);
+  return next;
 }

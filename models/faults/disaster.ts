@@ -11,34 +11,41 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import type { DisasterAction, FaultScenario } from '../../spec/scenario/index.ts';
 import type { EtcdCluster, StoreSnapshot } from '../etcd/index.ts';
 import type { FaultHandlers, Undo } from './handler.ts';
+import { maintenanceStep } from './maintenance-step.ts';
 import { kill } from './process.ts';
 import { resourceFaults } from './resources.ts';
 import { clusterOf, resolveTargets } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
 /** Interval at which the operator polls for etcd, and then the API, to recover. */
-const LOOK_NS = NS_PER_S;
-const LOOKS_MAX = 3600;
+const LOOK_NS = 50e6;
+const LOOKS_MAX = (6 * 3600 * NS_PER_S) / LOOK_NS;
+const NO_SNAPSHOT = 'there is no snapshot';
 
 type Restore = Extract<DisasterAction, { readonly kind: 'restoreSnapshot' }>;
 
 export const disasterFaults: FaultHandlers<DisasterAction['kind']> = {
   ...resourceFaults,
 
-  restoreSnapshot: (action, world) => {
+  restoreSnapshot: (action, world, _, fault) => {
     const cluster = clusterOf(action.target, world);
     const snapshot = Number.isNaN(action.ageNs)
       ? cluster.recovery.last
       : (world.snapshots.get(keyOf(action))?.shift() ?? null);
-    if (snapshot === null) world.event('restore', action.target, 'there is no snapshot');
-    else restore(cluster, snapshot, action, world);
+    if (snapshot === null) {
+      world.event('restore', action.target, NO_SNAPSHOT);
+      maintenanceStep(fault, world, [
+        { obstacle: '', noSpareNs: 0, failure: NO_SNAPSHOT, onEnd: () => {} },
+      ]);
+    } else restore(cluster, snapshot, action, world, fault);
     return null;
   },
 
-  replaceMember: ({ target, learner }, world) => {
-    for (const one of resolveTargets(target, world)) {
-      if (one.kind === 'member') one.cluster.operations.replaceMember(one.member.index, learner);
-    }
+  replaceMember: ({ target, learner }, world, _, fault) => {
+    const operations = resolveTargets(target, world).flatMap((one) =>
+      one.kind === 'member' ? one.cluster.operations.replaceMember(one.member.index, learner) : [],
+    );
+    maintenanceStep(fault, world, operations);
     return null;
   },
 
@@ -102,11 +109,15 @@ function restore(
   snapshot: StoreSnapshot,
   { target, bytesPerSecond, bumpRevision, restarts }: Restore,
   world: FaultWorld,
+  fault: FaultScenario,
 ): void {
   const { nowNs } = world.ctx.sim;
   const starts = stop(restarts, world);
   cluster.recovery.restore(snapshot, { bytesPerSecond, bumpRevision });
+  const step = maintenanceStep(fault, world, [cluster.operations.awaitRestore(target)]);
+  const end = world.kubernetes && step.part('no API server is ready');
   const tell = () => {
+    end?.('');
     const seconds = (world.ctx.sim.nowNs - nowNs) / NS_PER_S;
     world.event('recovered', target, `${seconds} s after the restore began`);
     world.ctx.metrics
@@ -143,12 +154,12 @@ function apiIsReady({ kubernetes }: FaultWorld): boolean {
   return kubernetes === null || kubernetes.servers.replicas.some((server) => server.isReady);
 }
 
-/** Polls `holds` every second for up to an hour, and calls `act` when it is true. */
+/** Polls `holds`, and calls `act` when it is true. */
 function when(holds: () => boolean, world: FaultWorld, act: () => void): void {
   let looks = 0;
   const look = (): void => {
     if (holds()) act();
     else if (++looks < LOOKS_MAX) world.after(LOOK_NS, look);
   };
-  world.after(LOOK_NS, look);
+  look();
 }

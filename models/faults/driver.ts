@@ -54,7 +54,7 @@ export class FaultDriver {
     world.event('fault', fault.name, fault.action.kind);
     world.ctx.metrics.waits.faultBegins(this.#sim.nowNs);
     world.outages.begin(fault.name);
-    const undo = handlerOf(fault.action)(fault.action, world, fault.forNs);
+    const undo = handlerOf(fault.action)(fault.action, world, fault.forNs, fault);
     if (undo !== null && fault.forNs < Infinity) {
       this.#undo.push(undo);
       this.#sim.schedule(fault.forNs, this.#endType, index, this.#undo.length - 1);

@@ -1,7 +1,8 @@
 /** Injects operator actions on etcd: etcdctl commands and membership changes. */
 import type { EtcdAction } from '../../spec/scenario/index.ts';
 import type { FaultHandlers } from './handler.ts';
-import { type MemberOf, resolveTargets } from './targets.ts';
+import { maintenanceStep } from './maintenance-step.ts';
+import { clusterOf, type MemberOf, resolveTargets } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
 export const etcdFaults: FaultHandlers<EtcdAction['kind']> = {
@@ -13,8 +14,11 @@ export const etcdFaults: FaultHandlers<EtcdAction['kind']> = {
     etcd.compact(keepRevisions);
     return null;
   },
-  defrag: ({ target }, world) => {
-    for (const { member } of membersOf(target, world)) member.maintenance.defrag();
+  defrag: ({ target, rolling }, world, _, fault) => {
+    const members = membersOf(target, world).map(({ member }) => member);
+    if (rolling)
+      maintenanceStep(fault, world, [clusterOf(target, world).operations.defragment(members)]);
+    else for (const { maintenance } of members) maintenance.defrag();
     return null;
   },
   disarm: (_, { etcd }) => {
@@ -31,15 +35,16 @@ export const etcdFaults: FaultHandlers<EtcdAction['kind']> = {
     }
     return null;
   },
-  addMember: ({ target, learner }, world) => {
-    for (const { cluster, member } of firstOf(target, world)) {
-      cluster.changeMember(member.index, learner ? 'addLearner' : 'addNode');
-    }
+  addMember: ({ target, learner }, world, _, fault) => {
+    const operations = firstOf(target, world).map(({ cluster, member }) =>
+      cluster.operations.addMember(member.index, learner),
+    );
+    maintenanceStep(fault, world, operations);
     return null;
   },
   promoteMember: ({ target }, world) => {
     for (const { cluster, member } of firstOf(target, world)) {
-      cluster.changeMember(member.index, 'addNode');
+      cluster.changeMember(member.index, 'promote');
     }
     return null;
   },

@@ -1,5 +1,5 @@
 /** Defines the handler of a fault verb, which applies the fault and returns how to undo it. */
-import type { FaultAction } from '../../spec/scenario/index.ts';
+import type { FaultAction, FaultScenario } from '../../spec/scenario/index.ts';
 import type { FaultWorld } from './world.ts';
 
 export type Undo = () => void;
@@ -12,7 +12,12 @@ export function undoAll(undos: readonly (Undo | null)[]): Undo {
 }
 
 /** Applies a fault that lasts `forNs`. Returns its undo function, or null if it needs none. */
-export type FaultHandler<A> = (action: A, world: FaultWorld, forNs: number) => Undo | null;
+export type FaultHandler<A> = (
+  action: A,
+  world: FaultWorld,
+  forNs: number,
+  fault: FaultScenario,
+) => Undo | null;
 
 /** Maps each fault kind in `K` to its handler. */
 export type FaultHandlers<K extends FaultAction['kind']> = {

@@ -18,7 +18,7 @@ export { startReadyzPoller } from './readyz-poller.ts';
 export { revisionLifetimes } from './revision-lifetimes.ts';
 export { rolloutSets } from './rollout-order.ts';
 export { cronPeriodNs, type SteadyWrite, steadyWrites } from './steady-writes.ts';
-export { LoadSteps } from './steps.ts';
+export { LoadSteps, type Step } from './steps.ts';
 export { bundlesOf, pastObjects } from './stock-bundles.ts';
 export { finishedPods, kindOf, type Retention, type Stock, stockAt, stocksOf } from './stocks.ts';
 export {

@@ -38,7 +38,7 @@ export class Step {
   unsimulated = '';
   readonly #ctx: ModelContext;
   /** Describes each unfinished part, oldest first. */
-  readonly #open = new Set<{ readonly text: string }>();
+  readonly #open = new Set<{ readonly text: string | (() => string) }>();
   readonly #onEnd: () => void;
 
   constructor(ctx: ModelContext, name: string, onEnd: () => void) {
@@ -56,7 +56,7 @@ export class Step {
   }
 
   /** Adds a part that the step waits for. `text` states that it is unfinished. */
-  part(text: string): PartEnd {
+  part(text: string | (() => string)): PartEnd {
     const part = { text };
     this.#open.add(part);
     return (failure) => {
@@ -70,9 +70,9 @@ export class Step {
   /** Why the step has not finished. */
   get obstacle(): string {
     if (this.failure !== '') return `failed: ${this.failure}`;
-    const [first] = this.#open;
+    const [{ text }] = this.#open;
     const more = this.#open.size > 1 ? ` (and ${this.#open.size - 1} more)` : '';
-    return `did not finish by the horizon: ${first.text}${more}`;
+    return `did not finish by the horizon: ${typeof text === 'string' ? text : text()}${more}`;
   }
 }
 
@@ -99,11 +99,14 @@ export class LoadSteps {
       this.#steps.set(name, step);
       if (isStep(load) || load.mustFinish) this.#account(step, load, isStep(load));
     }
-    for (const [name, { action }] of drains) {
-      const step = new Step(ctx, name, () => {});
-      this.#drains.set(action, step);
-      this.#account(step, { mustFinish: true }, true);
-    }
+    for (const [name, { action }] of drains) this.#drains.set(action, this.addFault(name));
+  }
+
+  /** Adds the step of a fault, which must finish. */
+  addFault(name: string): Step {
+    const step = new Step(this.#ctx, name, () => {});
+    this.#account(step, { mustFinish: true }, true);
+    return step;
   }
 
   /** Undefined for a drain that repeats or is random. */

@@ -30,17 +30,35 @@ interface Timetable<F> {
   readonly kubernetes: { readonly load: readonly Parameters<typeof stepName>[0][] } | null;
 }
 
-/**
- * The drain faults that happen once within the run, by step name. That is the fault's name, or
- * `fault/NAME` if a load has the same name.
- */
-export function drainSteps<F extends TimedFault>(scenario: Timetable<F>): Map<string, F> {
-  const taken = new Set(scenario.kubernetes?.load.map(stepName));
+type NamedLoad = Parameters<typeof stepName>[0];
+
+/** The name of a fault's step: its own, or `fault/NAME` if a load has the same name. */
+export function faultStepName({ name }: TimedFault, loads: readonly NamedLoad[] = []): string {
+  return loads.some((load) => stepName(load) === name) ? `fault/${name}` : name;
+}
+
+function faultSteps<F extends TimedFault>(
+  { faults, horizonNs, kubernetes }: Timetable<F>,
+  isWanted: (fault: F) => boolean,
+): Map<string, F> {
   return new Map(
-    scenario.faults
-      .filter(({ action, everyNs }) => action.kind === 'drain' && everyNs === 0)
-      .filter(({ atNs }) => atNs < scenario.horizonNs)
-      .map((fault) => [taken.has(fault.name) ? `fault/${fault.name}` : fault.name, fault]),
+    faults
+      .filter((fault) => isWanted(fault) && fault.atNs < horizonNs)
+      .map((fault) => [faultStepName(fault, kubernetes?.load), fault]),
+  );
+}
+
+/** The drain faults that happen once within the run, by step name. */
+export function drainSteps<F extends TimedFault>(scenario: Timetable<F>): Map<string, F> {
+  return faultSteps(scenario, ({ action, everyNs }) => action.kind === 'drain' && everyNs === 0);
+}
+
+/** The maintenance procedures of etcd that begin within the run, by step name. */
+export function maintenanceSteps<F extends TimedFault>(scenario: Timetable<F>): Map<string, F> {
+  return faultSteps(scenario, ({ action }) =>
+    action.kind === 'defrag'
+      ? 'rolling' in action
+      : ['addMember', 'replaceMember', 'restoreSnapshot'].includes(action.kind),
   );
 }
 

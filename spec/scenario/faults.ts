@@ -34,6 +34,7 @@ export type DisasterAction =
       readonly target: string;
       /** Age of the snapshot; NaN selects the last one saved. */
       readonly ageNs: number;
+      /** NaN: as fast as each member's CPU and disk allow. */
       readonly bytesPerSecond: number;
       readonly bumpRevision: number;
       readonly restarts: RestoreRestarts;
@@ -72,7 +73,7 @@ export type EtcdAction =
       readonly superseded?: true;
     }
   | { readonly kind: 'compact'; readonly keepRevisions: number }
-  | { readonly kind: 'defrag'; readonly target: string }
+  | { readonly kind: 'defrag'; readonly target: string; readonly rolling?: true }
   | { readonly kind: 'disarm' }
   | { readonly kind: 'snapshotSave'; readonly target: string }
   | { readonly kind: 'moveLeader'; readonly target: string }

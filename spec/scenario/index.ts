@@ -164,6 +164,8 @@ export interface EtcdScenario {
   /** Clock for election timers. Real etcd uses 'monotonic'; 'wall' is for the clock experiment. */
   readonly timers: 'monotonic' | 'wall';
   readonly strictReconfigCheck: boolean;
+  /** `--max-learners`, if it is above 1 and above the initial number of learners. */
+  readonly maxLearners?: number;
   /** TLS on client and peer connections; absent = off. */
   readonly tls?: boolean;
   /** Index of the member that leads at the start; absent = the first voter. */

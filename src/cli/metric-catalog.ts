@@ -43,7 +43,7 @@ const OCCASIONAL: Readonly<Record<string, string>> = {
   'a kubectl load':
     'wavetank_kubectl_duration_seconds wavetank_kubectl_failures wavetank_kubectl_requests wavetank_kubectl_result_seconds',
   'a fault':
-    'wavetank_etcd_keys_lost_total wavetank_node_condition_after_fault_seconds wavetank_node_outage_seconds wavetank_node_taint_after_fault_seconds wavetank_pod_outage_seconds wavetank_restore_duration_seconds',
+    'wavetank_etcd_keys_lost_total wavetank_etcd_no_spare_member_seconds wavetank_node_condition_after_fault_seconds wavetank_node_outage_seconds wavetank_node_taint_after_fault_seconds wavetank_pod_outage_seconds wavetank_restore_duration_seconds',
   'a disk with a bandwidth limit': 'wavetank_disk_transferred_bytes_total',
   'a load or an agent with retries': 'wavetank_api_client_retries_total',
   'a deleted namespace': 'wavetank_namespace_deletion_seconds',

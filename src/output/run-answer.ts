@@ -18,6 +18,7 @@ import { answerNotes, prominentNotes } from './diagnosis/note-text.ts';
 import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
 import { COLUMNS_MAX, type PointColumn, sweepTable } from './diagnosis/sweep-table.ts';
 import { breakerSection } from './diagnosis/trial-text.ts';
+import { maintenanceTexts } from './maintenance-text.ts';
 import { runFacts, runSections } from './run-details.ts';
 import { storeWarning } from './store-text.ts';
 
@@ -68,7 +69,10 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
     ...opening(summary),
     blocks: [
       paragraphs('Cluster', [cluster && `${cluster}.`]),
-      paragraphs('Took', points.length === 1 ? [benchmarkDurations(points[0])] : []),
+      paragraphs(
+        'Took',
+        points.length === 1 ? [benchmarkDurations(points[0]), ...maintenanceTexts(points[0])] : [],
+      ),
       paragraphs('Conclusion', [conclusion]),
       ...resultTable(summary, options),
       screenOnly(() => (points.length === 1 ? storeWarning(points[0].store) : [])),

@@ -195,7 +195,7 @@ function etcdFlagsOf({ etcd }: BaseValue, checker: Checker) {
       hint: 'in 3.6 and later, extraArgs: { max-learners: "2" } allows more',
     });
   }
-  return flags;
+  return maxLearners > Math.max(1, etcd.learners) ? { ...flags, maxLearners } : flags;
 }
 
 function clusterOf(input: BuildInput, checker: Checker): ResolvedEtcd {

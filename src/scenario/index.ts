@@ -217,7 +217,7 @@ function readScenario(
   };
 }
 
-export { drainSteps, resourceNames, stepName } from '../../spec/objects/index.ts';
+export { drainSteps, maintenanceSteps, resourceNames, stepName } from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
   COMPONENT_FIELDS,

@@ -133,7 +133,9 @@ function extraArgsNode(etcd: EtcdScenario, learners: number): Mapping {
     'auto-compaction-mode': off ? 'periodic' : etcd.autoCompactionMode,
     'auto-compaction-retention': off ? '0' : revision ? String(retention) : goDuration(retention),
     'strict-reconfig-check': String(etcd.strictReconfigCheck),
-    ...(learners > 1 ? { 'max-learners': String(learners) } : {}),
+    ...((etcd.maxLearners ?? learners) > 1 && {
+      'max-learners': String(etcd.maxLearners ?? learners),
+    }),
   };
   const { freelist, compactionBatchLimit: limit, compactionSleepNs: sleepNs } = etcd;
   const before = (stable: string): string => (minor < stable ? 'experimental-' : '');

@@ -19,6 +19,9 @@ const HEALTHY_AFTER_NS = 5e9;
 const LEARNER_READY = 0.9;
 const CONF_CHANGE_BYTES = 96;
 
+/** 'addNode' also promotes a learner, but 'promote' adds no member. */
+export type MemberCommand = ConfChangeKind | 'promote';
+
 export interface MembershipLinks {
   leader(): EtcdMember;
   /** Start and kill a member's process, along with its connections. */
@@ -45,23 +48,26 @@ export class Membership {
     this.#listeningSinceNs[index] = this.#shared.sim.nowNs;
   }
 
-  /** `etcdctl member add`, `promote` (of a learner) or `remove`, asked of the leader. */
-  change(index: number, kind: ConfChangeKind): void {
+  /** `etcdctl member add`, `promote` or `remove`. Returns why the leader refuses, or null. */
+  change(index: number, command: MemberCommand): string | null {
+    const kind = command === 'promote' ? 'addNode' : command;
     const leader = this.#links.leader();
     const member = this.#members[index];
-    const refusal = leader.isLeader ? this.#refusal(leader, index, kind) : 'no leader';
+    const refusal = leader.isLeader ? this.#refusal(leader, index, command) : 'no leader';
     if (refusal !== null) {
       this.#links.event('member change', member.name, `${kind}: refused, ${refusal}`);
-      return;
+      return refusal;
     }
     if (kind !== 'removeNode' && !member.inCluster) {
       member.inCluster = true;
+      member.joins++;
       member.raft.joinIndex = leader.raft.log.lastIndex + 1;
       this.#links.boot(index);
     }
     const result = leader.raft.proposeConfChange(kind, index + 1, CONF_CHANGE_BYTES);
     this.#links.event('member change', member.name, `${kind}: ${result}`);
     leader.kick();
+    return null;
   }
 
   /** A member applied this entry of its log. */
@@ -73,7 +79,8 @@ export class Membership {
     if (change.kind === 'removeNode') {
       const removed = this.#members[change.node - 1];
       // The removed member exits once the leader's configuration no longer includes it.
-      if (removed.inCluster && !this.#isKept(change.node)) {
+      const isAddedAgain = removed.raft.joinIndex > member.applier.appliedIndex;
+      if (removed.inCluster && !isAddedAgain && !this.#isKept(change.node)) {
         this.#links.kill(removed.index);
         removed.leave();
       }
@@ -87,32 +94,56 @@ export class Membership {
     return raft.voterIds().includes(node) || raft.learnerIds().includes(node);
   }
 
-  #refusal(leader: EtcdMember, index: number, kind: ConfChangeKind): string | null {
+  #refusal(leader: EtcdMember, index: number, command: MemberCommand): string | null {
     const { scenario } = this.#shared;
     const { raft } = leader;
     const id = index + 1;
     const voters = raft.voterIds();
     const isVoter = voters.includes(id);
     const isLearner = raft.learnerIds().includes(id);
-    if (kind === 'removeNode' ? !isVoter && !isLearner : isVoter) {
-      return kind === 'removeNode' ? 'it is no member' : 'it is a member';
-    }
-    if (kind === 'addNode' && isLearner) {
-      const match = raft.progressOf(id)?.match ?? 0;
-      return match >= LEARNER_READY * raft.log.lastIndex ? null : 'the learner is not in sync';
-    }
-    if (!scenario.strictReconfigCheck || kind === 'addLearner' || isLearner) return null;
-    const healthy = voters.filter((voter) => this.#isHealthy(voter - 1)).length;
-    if (kind === 'addNode') return healthy === voters.length ? null : 'unhealthy cluster';
-    if (voters.length === 1) return 'it is the last member';
-    if (!this.#members[index].isListening && index !== leader.index) return null;
-    const quorumOfRest = 1 + Math.floor((voters.length - 1) / 2);
-    return healthy - 1 >= quorumOfRest ? null : 'unhealthy cluster';
+    // Raft drops the entry, and the command times out.
+    if (raft.pendingConfIndex > raft.applied) return 'another change is pending';
+    const isKnown = isVoter || isLearner;
+    if (!isKnown && (command === 'removeNode' || command === 'promote')) return 'it is no member';
+    if (command === 'removeNode') return isLearner ? null : this.#removalRefusal(leader, index);
+    if (isLearner && command !== 'addLearner')
+      return this.#isInSync(leader, id) ? null : 'the learner is not in sync';
+    if (isKnown) return 'it is a member';
+    if (scenario.strictReconfigCheck && this.#healthyVoters(leader) < voters.length)
+      return 'unhealthy cluster';
+    const initialLearners = scenario.members.filter(({ learner }) => learner).length;
+    const isFull = raft.learnerIds().length >= Math.max(scenario.maxLearners ?? 1, initialLearners);
+    return command === 'addLearner' && isFull ? 'too many learners' : null;
   }
 
-  /** Whether the member has been listening for at least `HealthInterval`. */
-  #isHealthy(index: number): boolean {
-    const sinceNs = this.#shared.sim.nowNs - this.#listeningSinceNs[index];
-    return this.#members[index].isListening && sinceNs >= HEALTHY_AFTER_NS;
+  #removalRefusal(leader: EtcdMember, index: number): string | null {
+    const voters = leader.raft.voterIds().length;
+    if (voters === 1) return 'it is the last member';
+    if (!this.#shared.scenario.strictReconfigCheck || !this.#isActive(leader, index)) return null;
+    const quorumOfRest = 1 + Math.floor((voters - 1) / 2);
+    return this.#healthyVoters(leader) - 1 >= quorumOfRest ? null : 'unhealthy cluster';
+  }
+
+  /** Real indexes include the entries before the run: enough for one snapshot at least. */
+  #isInSync({ raft, memory }: EtcdMember, id: number): boolean {
+    const { keys, scenario } = this.#shared;
+    const match = raft.progressOf(id)?.match ?? 0;
+    const past = keys.unloggedBytes > 0 ? Math.max(memory.past.entries, scenario.snapshotCount) : 0;
+    return match > 0 && past + match >= LEARNER_READY * (past + raft.log.lastIndex);
+  }
+
+  /** Counts the leader, and the voters that have been connected to it for `HealthInterval`. */
+  #healthyVoters(leader: EtcdMember): number {
+    const isOld = (index: number): boolean =>
+      this.#shared.sim.nowNs - this.#listeningSinceNs[index] >= HEALTHY_AFTER_NS;
+    const isHealthy = (index: number): boolean =>
+      index === leader.index ||
+      (this.#isActive(leader, index) && isOld(index) && isOld(leader.index));
+    return leader.raft.voterIds().filter((id) => isHealthy(id - 1)).length;
+  }
+
+  #isActive(leader: EtcdMember, index: number): boolean {
+    const { isListening, name } = this.#members[index];
+    return isListening && this.#shared.network.isOpen(leader.name, name);
   }
 }

@@ -9,9 +9,14 @@
  * `--bump-revision` moves the revision past all that were issued and `--mark-compacted` marks
  * earlier ones as compacted; every watch then restarts.
  *
+ * The snapshot is a member's whole file, with its free pages. On each host, the tool copies, hashes
+ * and syncs it, and up to 3.4 also builds the key index. The members start when the last copy is
+ * done. The read of their start stands for that of the snapshot file.
+ *
  * Not modelled: history in the snapshot (watches from before it get a compacted error); learners,
  * which become voters; the ids of leases that have ended since (they get new ones); the new
- * cluster's identity (old members cannot return, because all are restored).
+ * cluster's identity (old members cannot return, because all are restored); the download of the
+ * snapshot; the tool's competition for CPU with other programs.
  *
  * Sources: etcd etcdutl/snapshot/v3_snapshot.go, docs op-guide/recovery.md, etcd#15381 (bump).
  */
@@ -20,20 +25,24 @@ import { assert } from '../../../engine/core/index.ts';
 import type { StoredLease } from '../lease/lease-table.ts';
 import type { EtcdMember } from '../member.ts';
 import type { EtcdShared } from '../shared.ts';
+import { newFileWrite } from '../storage/block-writes.ts';
 import type { KeyChange, StoredKey } from '../storage/contents.ts';
 import { KeySpace, type KeySpaceState } from '../storage/mvcc.ts';
+import { EMPTY_FILE } from '../storage/stored-data.ts';
+import { indexBuildNs } from './startup.ts';
 
 /** The contents of a snapshot file. */
 export interface StoreSnapshot {
   readonly takenNs: number;
   readonly bytes: number;
+  readonly freeBytes: number;
   readonly keySpace: KeySpaceState;
   readonly keys: readonly StoredKey[];
   readonly leases: readonly StoredLease[];
 }
 
 export interface RestoreOptions {
-  /** The rate at which a member's data directory is restored from the snapshot. */
+  /** The rate at which a data directory is restored. NaN: that of the member's CPU and disk. */
   readonly bytesPerSecond: number;
   /** Amount to add to the restored revision. If not 0, earlier revisions are marked compacted. */
   readonly bumpRevision: number;
@@ -61,7 +70,9 @@ export interface RecoveryLinks {
 }
 
 /** etcdutl opens, checks and closes the file even if it is small. */
-const RESTORE_NS_MIN = 1e9;
+const RESTORE_NS_MIN = 50e6;
+
+const Step = { copied: 0, synced: 1 } as const;
 
 export class DisasterRecovery {
   /** The most recent snapshot that an operator saved. */
@@ -73,11 +84,15 @@ export class DisasterRecovery {
   /** Members whose data is gone. */
   readonly #lost = new Set<number>();
   #restoring: { readonly snapshot: StoreSnapshot; readonly bump: number } | null = null;
+  /** The members whose data directory is still being restored. */
+  #copiesLeft = 0;
 
   constructor(shared: EtcdShared, name: string, links: RecoveryLinks) {
     this.#shared = shared;
     this.#links = links;
-    this.#restoredType = shared.sim.eventType(`${name}/restored`, () => this.#restored());
+    this.#restoredType = shared.sim.eventType(`${name}/restored`, (index, step) =>
+      this.#onStep(links.members[index], step),
+    );
   }
 
   get isRestoring(): boolean {
@@ -101,18 +116,25 @@ export class DisasterRecovery {
    * others cannot follow, so the model restarts all members as a new, empty cluster.
    */
   onBoot(): void {
-    const empty = this.#members.filter((member) => !this.#hasData(member));
+    const empty = this.#members.filter((member) => !this.hasData(member));
     if (this.isRestoring || empty.length <= Math.floor(this.#members.length / 2)) return;
     const running = this.#members.filter(({ isUp }) => isUp);
     for (const member of running) this.#links.kill(member.index);
     const nothing = new KeySpace();
-    const snapshot = { takenNs: 0, bytes: 0, keySpace: nothing.capture(), keys: [], leases: [] };
+    const snapshot = {
+      takenNs: 0,
+      bytes: 0,
+      freeBytes: 0,
+      keySpace: nothing.capture(),
+      keys: [],
+      leases: [],
+    };
     this.#begin(snapshot, 0);
     for (const member of running) this.#links.boot(member.index);
   }
 
   /** A member that lost its data has data again once it has received log entries. */
-  #hasData({ index, raft }: EtcdMember): boolean {
+  hasData({ index, raft }: EtcdMember): boolean {
     return !this.#lost.has(index) || raft.log.lastIndex > 0;
   }
 
@@ -123,32 +145,63 @@ export class DisasterRecovery {
   // --- Snapshots --------------------------------------------------------------------------------
 
   /** Takes a snapshot of the store, as of the highest applied index of any member. */
-  capture(): StoreSnapshot {
+  capture(source: EtcdMember = this.#mostRecent()): StoreSnapshot {
+    const { bytes, freeBytes } = source.maintenance.file();
     const { sim, keys, contents, leases } = this.#shared;
     return {
       takenNs: sim.nowNs,
-      bytes: keys.revisionBytes,
+      bytes,
+      freeBytes,
       keySpace: keys.capture(),
       keys: contents.capture(),
       leases: leases.capture(),
     };
   }
 
+  #mostRecent(): EtcdMember {
+    const indexOf = ({ backend, needsSnapshot }: EtcdMember): number =>
+      needsSnapshot ? -1 : backend.committedIndex;
+    return this.#members.reduce((a, b) => (indexOf(b) > indexOf(a) ? b : a));
+  }
+
   /** Stops all members, makes their files from the snapshot, starts them as a new cluster. */
   restore(snapshot: StoreSnapshot, o: RestoreOptions): void {
-    assert(o.bytesPerSecond > 0, 'the restore speed must be positive');
+    const hasSpeed = !Number.isNaN(o.bytesPerSecond);
+    assert(!hasSpeed || o.bytesPerSecond > 0, 'the restore speed must be positive');
     if (this.#restoring !== null) return;
     this.#restoring = { snapshot, bump: o.bumpRevision };
     for (const { index } of this.#members) this.#links.kill(index);
     const ageS = (this.#shared.sim.nowNs - snapshot.takenNs) / 1e9;
     this.#links.event('restore', 'etcd', `${Math.round(snapshot.bytes)} bytes, ${ageS} s old`);
-    const copyNs = Math.round((snapshot.bytes * 1e9) / o.bytesPerSecond);
-    this.#shared.sim.schedule(Math.max(RESTORE_NS_MIN, copyNs), this.#restoredType, 0, 0);
+    this.#copiesLeft = this.#members.length;
+    for (const member of this.#members) {
+      const copyNs = hasSpeed
+        ? (snapshot.bytes * 1e9) / o.bytesPerSecond
+        : this.#copyNs(member, snapshot);
+      const delayNs = Math.max(RESTORE_NS_MIN, Math.round(copyNs));
+      const step = hasSpeed ? Step.synced : Step.copied;
+      this.#shared.sim.schedule(delayNs, this.#restoredType, member.index, step);
+    }
   }
 
-  #restored(): void {
+  /** The tool uses one core. The restores on one host share its cores. */
+  #copyNs({ host, name, features }: EtcdMember, { bytes, keySpace }: StoreSnapshot): number {
+    const { constants } = this.#shared;
+    const indexNs = features.minor <= 4 ? indexBuildNs(constants, keySpace) : 0;
+    const workNs = bytes * constants.get('etcd.restoreByteNs') + indexNs;
+    const tools = this.#members.filter((member) => member.host === host).length;
+    return (workNs / host.cpu.speedOf(name)) * Math.max(1, tools / host.cpu.cores);
+  }
+
+  #onStep({ backendDisk, index }: EtcdMember, step: number): void {
     const restoring = this.#restoring;
     assert(restoring !== null, 'a restore ended that had not begun');
+    if (step === Step.copied) {
+      const { bytes, operations } = newFileWrite(Math.ceil(restoring.snapshot.bytes));
+      // On a full disk, the member exits at its first write.
+      if (backendDisk.fsync(bytes, this.#restoredType, index, Step.synced, operations)) return;
+    }
+    if (--this.#copiesLeft > 0) return;
     this.#restoring = null;
     this.#begin(restoring.snapshot, restoring.bump);
     for (const { index } of this.#members) this.#links.boot(index);
@@ -159,7 +212,10 @@ export class DisasterRecovery {
     const report = this.#goBack(snapshot, bump);
     const voters = this.#members.map(({ index }) => index + 1);
     const term = this.#links.term();
-    for (const member of this.#members) member.restore(voters, term);
+    const { bytes, freeBytes } = snapshot;
+    this.#shared.keys.unloggedBytes = bytes;
+    const file = { ...EMPTY_FILE, bytes, freeBytes, unloggedBytes: bytes };
+    for (const member of this.#members) member.restore(voters, term, file);
     this.#lost.clear();
     this.#links.event(
       'restored',

@@ -17,6 +17,17 @@ const INDEX_NS_IN_BOOT = 50e6;
 
 const Step = { opened: 0, read: 1, indexed: 2 } as const;
 
+/** The CPU time to build the key index of a store. */
+export function indexBuildNs(
+  constants: EtcdShared['constants'],
+  keys: { readonly revisions: number; readonly liveKeys: number },
+): number {
+  return (
+    keys.revisions * constants.get('etcd.bootRevisionNs') +
+    keys.liveKeys * constants.get('etcd.bootKeyNs')
+  );
+}
+
 export class Startup {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
@@ -66,9 +77,7 @@ export class Startup {
   #rebuildIndex(): void {
     const { constants, features, keys } = this.#shared;
     const { backend, process } = this.#member;
-    const allNs =
-      keys.revisions * constants.get('etcd.bootRevisionNs') +
-      keys.liveKeys * constants.get('etcd.bootKeyNs');
+    const allNs = indexBuildNs(constants, keys);
     const workNs = features.indexBuilds * allNs * backend.storedShare - INDEX_NS_IN_BOOT;
     if (workNs > 0) process.execute(workNs, this.#stepType, Step.indexed, process.incarnation);
     else this.#onStarted();

@@ -29,6 +29,7 @@ import type { Batch } from './compaction-batches.ts';
 import { newLeaves, PAGE_BYTES } from './pages.ts';
 import { ReadBuffer } from './read-buffer.ts';
 import { type StorageSettings, storageSettings } from './settings.ts';
+import { type DatabaseFile, StoredData } from './stored-data.ts';
 
 /**
  * bbolt grows its file by this much beyond 16 MiB (db.go `AllocSize`), with a truncate and a sync.
@@ -65,6 +66,7 @@ export interface BackendCompactor {
 }
 
 export class Backend {
+  readonly data: StoredData;
   readonly #shared: EtcdShared;
   readonly #process: EtcdProcess;
   readonly #disk: Disk;
@@ -129,6 +131,7 @@ export class Backend {
     this.#process = process;
     this.#disk = disk;
     this.#links = links;
+    this.data = new StoredData(process.name);
     this.fileBytes = Math.max(64 * 1024, startBytes);
     this.#readBuffer = new ReadBuffer(() => shared.features.readCopies);
     const { sim, metrics, constants } = shared;
@@ -212,6 +215,7 @@ export class Backend {
     this.pending += operations;
     this.#readBuffer.write(operations);
     this.#pendingBytes += bytes;
+    this.data.loggedBytes += bytes;
     this.#pendingLeaves += newLeaves(operations, bytes).nodes;
     if (this.pending >= this.#shared.scenario.backendBatchLimit) this.#commitWanted = true;
   }
@@ -258,6 +262,7 @@ export class Backend {
     this.#holder = 'commit';
     this.#commitStartNs = this.#shared.sim.nowNs;
     this.#committingIndex = this.#links.appliedIndex();
+    this.data.beginCommit();
     const dirtyBytes = this.#pendingBytes + (this.#batch?.bytes ?? 0) + COMMIT_PAGES * PAGE_BYTES;
     const work =
       this.#commitNs + this.pending * this.#commitEntryNs + dirtyBytes * this.#commitByteNs;
@@ -311,6 +316,12 @@ export class Backend {
     this.#record();
   }
 
+  /** Takes the cluster's newest data that is in no Raft entry, which grows the file by `bytes`. */
+  addUnlogged(bytes: number): void {
+    this.data.unloggedBytes = this.#shared.keys.unloggedBytes;
+    if (bytes > 0) this.grow(bytes);
+  }
+
   pin(): void {
     this.#pinned++;
   }
@@ -330,13 +341,28 @@ export class Backend {
     this.#record();
   }
 
-  /** Replaces the database file with a restored snapshot, and resets the consistent index. */
-  restore(bytes: number): void {
-    this.committedIndex = 0;
-    this.#committingIndex = 0;
-    this.#pinned = 0;
+  /** The file as it is once the pending transaction is committed. */
+  copy(): DatabaseFile {
+    const fromFree = Math.min(this.freeBytes, this.#pendingBytes);
+    return {
+      bytes: this.fileBytes + this.#pendingBytes - fromFree,
+      freeBytes: this.freeBytes + this.#pinnedFree - fromFree,
+      index: Math.max(this.committedIndex, this.#links.appliedIndex()),
+      unloggedBytes: this.data.unloggedBytes,
+      loggedBytes: this.data.loggedBytes,
+    };
+  }
+
+  /** Replaces the database with another one. */
+  open(file: DatabaseFile): void {
+    this.committedIndex = file.index;
+    this.#committingIndex = file.index;
     this.#pinnedFree = 0;
-    this.replaceFile(bytes);
+    this.#clearPages();
+    this.data.replace(file);
+    this.fileBytes = Math.max(64 * 1024, file.bytes);
+    this.freeBytes = Math.min(this.fileBytes, file.freeBytes);
+    this.#record();
   }
 
   #armTimer(): void {
@@ -394,6 +420,7 @@ export class Backend {
         }
         this.#isRewriting = false;
         this.committedIndex = this.#committingIndex;
+        this.data.endCommit();
         this.#unlock();
         this.#runAfterCommit();
     }

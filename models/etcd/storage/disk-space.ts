@@ -3,10 +3,11 @@
  *
  * etcd preallocates each segment and one spare (wal/wal.go `SegmentSizeBytes`, file_pipeline.go).
  * It deletes the segments before the last snapshot while it has more than five (`--max-wals`). A
- * member that cannot grow a file exits. A defragmentation needs room for a second database.
+ * member that cannot grow a file exits. A defragmentation and a received snapshot need room for a
+ * second database.
  *
- * Not modelled: other files, the copy of a received snapshot, the 30 s between two purges, and the
- * old segments of a cluster that ran before time 0.
+ * Not modelled: other files, the 30 s between two purges, and the old segments of a cluster that
+ * ran before time 0.
  */
 import type { Disk } from '../../machine/index.ts';
 import type { EtcdShared } from '../shared.ts';
@@ -23,7 +24,8 @@ export function walFileBytes(writtenBytes: number, bytesPerSnapshot: number): nu
 export interface SpaceShortage {
   readonly disk: Disk;
   readonly atNs: number;
-  readonly isDefrag: boolean;
+  /** What did not fit. A member exits only if its own files do not. */
+  readonly of: 'files' | 'defrag' | 'snapshot';
 }
 
 interface File {
@@ -71,7 +73,17 @@ export class DiskSpace {
   fitsCopy(fileBytes: number, copyBytes: number): boolean {
     const { disk, bytes } = this.#database;
     if (fileBytes - bytes + copyBytes <= disk.freeBytes) return true;
-    this.shortage ??= { disk, atNs: this.#shared.sim.nowNs, isDefrag: true };
+    this.shortage ??= { disk, atNs: this.#shared.sim.nowNs, of: 'defrag' };
+    return false;
+  }
+
+  /** Whether this much of a leader's snapshot fits beside the database. */
+  fitsSnapshot(bytes: number): boolean {
+    const { disk } = this.#database;
+    if (bytes <= disk.freeBytes) return true;
+    const { metrics, sim } = this.#shared;
+    metrics.waits.stop('disk-space', disk.name, sim.nowNs);
+    this.shortage ??= { disk, atNs: sim.nowNs, of: 'snapshot' };
     return false;
   }
 
@@ -90,8 +102,8 @@ export class DiskSpace {
     if (more > disk.freeBytes) {
       const { metrics, sim } = this.#shared;
       metrics.waits.stop('disk-space', disk.name, sim.nowNs);
-      if (this.shortage?.isDefrag !== false) {
-        this.shortage = { disk, atNs: sim.nowNs, isDefrag: false };
+      if (this.shortage?.of !== 'files') {
+        this.shortage = { disk, atNs: sim.nowNs, of: 'files' };
       }
     }
     if (more > 0 && !disk.allocate(more)) return false;

@@ -7,12 +7,13 @@
  */
 
 import type { Tally } from '../../../engine/metrics/index.ts';
+import { indexBuildNs } from '../lifecycle/startup.ts';
 import type { EtcdMember } from '../member.ts';
 import { bucketsSnapshot } from '../metrics.ts';
-import type { Message } from '../raft/index.ts';
 import type { EtcdShared } from '../shared.ts';
 import { newFileWrite } from './block-writes.ts';
 import { Compaction } from './compaction.ts';
+import type { DatabaseFile } from './stored-data.ts';
 
 /** Keys in one commit of a defragmentation (backend.go `defragLimit`). */
 const DEFRAG_BATCH_KEYS = 10_000;
@@ -25,24 +26,14 @@ const RELEASE_AFTER_SNAPSHOT_NS = 30e9;
 const SNAPSHOT_SYNCS = 2;
 const SNAPSHOT_FILE_BYTES = 4096;
 
-/** A copy of the bbolt file, including free pages (backend.go `Snapshot`, tx.go `WriteTo`). */
-export interface SnapshotFile {
-  readonly bytes: number;
-  readonly freeBytes: number;
-}
-
-export interface MaintenanceLinks {
-  /** Puts the file on the wire; `onSent` tells how it ended. */
-  sendSnapshot(message: Message, file: SnapshotFile): void;
-}
-
 export class Maintenance {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
-  readonly #links: MaintenanceLinks;
   sendingSnapshots = 0;
-  /** The last snapshot file received from a leader. */
-  received: SnapshotFile = { bytes: 0, freeBytes: 0 };
+  /** Whether the last defragmentation found no room on the disk. */
+  hasDefragFailed = false;
+  /** The files from a leader that are on the disk and not installed, by index. */
+  readonly #received = new Map<number, DatabaseFile>();
   readonly compaction: Compaction;
   #defrag: (() => void) | null = null;
   #installing = -1;
@@ -50,13 +41,12 @@ export class Maintenance {
   readonly #syncType: number;
   readonly #installType: number;
   readonly #releaseType: number;
-  readonly #saveDone: { startNs: number; then: () => void }[] = [];
+  readonly #saveDone: (() => void)[] = [];
   readonly #sendTally: Tally;
 
-  constructor(shared: EtcdShared, member: EtcdMember, links: MaintenanceLinks) {
+  constructor(shared: EtcdShared, member: EtcdMember) {
     this.#shared = shared;
     this.#member = member;
-    this.#links = links;
     const { sim, metrics } = shared;
     const { name } = member;
     this.compaction = new Compaction(shared, member);
@@ -103,14 +93,20 @@ export class Maintenance {
 
   // --- Defragmentation --------------------------------------------------------------------------
 
+  /** Whether a defragmentation runs, or waits for the lock. */
+  get isDefragmenting(): boolean {
+    return this.#defrag !== null || this.#member.backend.isDefragmenting;
+  }
+
   /** Operator's `etcdctl defrag` of this member. */
   defrag(): void {
-    if (!this.#member.isUp || this.#defrag !== null) return;
+    if (!this.#member.isListening || this.#defrag !== null) return;
     const { constants, metrics, sim, keys } = this.#shared;
     const { backend, name } = this.#member;
     this.#defrag = () => {
       const before = backend.fileBytes;
-      if (!this.#member.space.fitsCopy(before, backend.inUseBytes)) {
+      this.hasDefragFailed = !this.#member.space.fitsCopy(before, backend.inUseBytes);
+      if (this.hasDefragFailed) {
         metrics.event(sim.nowNs, 'defrag failed', name, 'no space left on device');
         this.#defrag = null;
         return;
@@ -139,7 +135,19 @@ export class Maintenance {
 
   /** Operator's `etcdctl snapshot save`: commit, then stream the file and hash it. */
   save(then: () => void): void {
-    this.#read(then);
+    const { backend, process } = this.#member;
+    const bytesPerSecond = this.#shared.constants.get('etcd.snapshotBytesPerSecond');
+    backend.commitNow(() => {
+      backend.pin();
+      this.#saveDone.push(then);
+      process.execute((backend.fileBytes * 1e9) / bytesPerSecond, this.#saveType, 0, 0);
+    });
+  }
+
+  /** The database with all applied entries. Whoever opens it finishes a running compaction. */
+  file(): DatabaseFile {
+    const file = this.#member.backend.copy();
+    return { ...file, freeBytes: file.freeBytes + this.compaction.bytesToFree };
   }
 
   /**
@@ -171,71 +179,74 @@ export class Maintenance {
     else applier.setAway(false);
   }
 
-  /** Sends the whole database to a follower that needs compacted log entries. */
-  send(message: Message): void {
-    const startNs = this.#shared.sim.nowNs;
-    const { backend } = this.#member;
-    const file = {
-      bytes: backend.fileBytes,
-      freeBytes: backend.freeBytes + this.compaction.bytesToFree,
-    };
+  /** Holds the log and commits the backend, before a snapshot is sent (`sendMergedSnap`). */
+  prepareSend(send: () => void): void {
     this.sendingSnapshots++;
-    this.#read(() => {
-      this.#sendTally.record(this.#shared.sim.nowNs - startNs);
-      this.#links.sendSnapshot(message, file);
-    });
+    this.#member.backend.commitNow(send);
   }
 
-  /** Called when a snapshot transfer succeeds or fails (server.go `sendMergedSnap`). */
-  onSent(to: number, ok: boolean): void {
+  onSent(to: number, tookNs: number): void {
     const { process, raft } = this.#member;
-    raft.reportSnapshot(to + 1, ok);
+    this.#sendTally.record(tookNs);
+    raft.reportSnapshot(to + 1, true);
     this.#member.kick();
-    if (!ok) this.sendingSnapshots--;
-    else
-      this.#shared.sim.schedule(
-        RELEASE_AFTER_SNAPSHOT_NS,
-        this.#releaseType,
-        0,
-        process.incarnation,
-      );
+    this.#shared.sim.schedule(RELEASE_AFTER_SNAPSHOT_NS, this.#releaseType, 0, process.incarnation);
   }
 
-  /** Reopens the store from a received snapshot. Applies are suspended meanwhile. */
+  onSendFailed(to: number): void {
+    this.sendingSnapshots--;
+    this.#member.raft.reportSnapshot(to + 1, false);
+    this.#member.kick();
+  }
+
+  onReceived(file: DatabaseFile): void {
+    this.#received.set(file.index, file);
+  }
+
+  get isInstalling(): boolean {
+    return this.#installing >= 0;
+  }
+
+  /** Opens a received file and rebuilds the key index, without applying (`applySnapshot`). */
   installSnapshot(index: number): void {
     const { constants } = this.#shared;
-    const { bytes } = this.received;
+    const { bytes } = this.#received.get(index)!;
     this.#installing = index;
-    const work = (bytes * 1e9) / constants.get('etcd.bootReadBytesPerSecond');
+    const openNs = (bytes * 1e9) / constants.get('etcd.bootReadBytesPerSecond');
+    const work = openNs + indexBuildNs(constants, this.#shared.keys);
     this.#member.applier.suspend(index);
     this.#member.process.execute(work, this.#installType, index, 0);
   }
 
-  #read(then: () => void): void {
-    const { backend, process } = this.#member;
-    const { constants, sim } = this.#shared;
-    const startNs = sim.nowNs;
-    backend.commitNow(() => {
-      backend.pin();
-      this.#saveDone.push({ startNs, then });
-      const work = (backend.fileBytes * 1e9) / constants.get('etcd.snapshotBytesPerSecond');
-      process.execute(work, this.#saveType, 0, 0);
-    });
+  /**
+   * Makes the file that was received for `index` the database, if there is one. A start does that
+   * too, after a crash during the installation (backend.go `recoverSnapshotBackend`).
+   */
+  openReceived(index: number): void {
+    const file = this.#received.get(index);
+    if (file === undefined) return;
+    for (const older of this.#received.keys()) if (older <= index) this.#received.delete(older);
+    this.#member.backend.open(file);
+    // A `fillQuota` may have come while the file was on its way.
+    this.#member.backend.addUnlogged(this.#shared.keys.unloggedBytes - file.unloggedBytes);
+  }
+
+  deleteReceived(): void {
+    this.#received.clear();
   }
 
   #onSaved(): void {
     this.#member.backend.unpin();
-    this.#saveDone.shift()?.then();
+    this.#saveDone.shift()?.();
   }
 
   #onInstalled(index: number): void {
     if (this.#installing !== index) return;
     this.#installing = -1;
-    const { applier, backend } = this.#member;
     this.#member.watches.restore(index);
     this.compaction.cancel();
-    backend.replaceFile(this.received.bytes);
-    backend.free(this.received.freeBytes);
-    applier.resume(index);
+    this.openReceived(index);
+    this.#member.applier.resume(index);
+    this.#member.readIndex.onApplied();
   }
 }

@@ -34,6 +34,9 @@ export interface KeySpaceState {
   readonly alarmNoSpace: boolean;
   readonly revisions: number;
   readonly revisionBytes: number;
+  readonly liveKeys: number;
+  readonly liveBytes: number;
+  readonly unnamed: number;
   readonly supersededCount: number;
   readonly supersededBytes: number;
   readonly curveRevision: readonly number[];
@@ -57,6 +60,8 @@ export class KeySpace {
   revisions = 0;
   revisionBytes = 0;
   liveBytes = 0;
+  /** Data that is in no Raft entry, so that only a snapshot can bring it to a member. */
+  unloggedBytes = 0;
   alarmNoSpace = false;
   /** When the alarm was first raised; NaN: never. */
   outOfSpaceNs = Number.NaN;
@@ -277,6 +282,9 @@ export class KeySpace {
       alarmNoSpace: this.alarmNoSpace,
       revisions: this.revisions,
       revisionBytes: this.revisionBytes,
+      liveKeys: this.liveKeys,
+      liveBytes: this.liveBytes,
+      unnamed: this.#unnamed,
       supersededCount: this.#supersededCount,
       supersededBytes: this.#supersededBytes,
       curveRevision: this.#curveRevision.slice(),
@@ -303,17 +311,15 @@ export class KeySpace {
     const before = this.#alive.slice(0, this.#keys);
     this.#alive.fill(0);
     this.#lease.fill(0);
-    this.#unnamed = 0;
-    this.liveKeys = 0;
-    this.liveBytes = 0;
+    this.#unnamed = state.unnamed;
+    this.liveKeys = state.liveKeys;
+    this.liveBytes = state.liveBytes;
     state.keys.forEach((before, i) => {
       const key = keyOf(before);
       this.#alive[key] = 1;
       this.#fileBytes[key] = state.fileBytes[i];
       this.#lease[key] = state.leases[i] === 0 ? 0 : leaseOf(state.leases[i]);
       this.#copies[key] = state.copies[i];
-      this.liveKeys += state.copies[i];
-      this.liveBytes += state.fileBytes[i];
     });
     this.revision = state.revision + bump;
     // Older watches must restart, because their history is gone (watch-history.ts).

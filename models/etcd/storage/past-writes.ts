@@ -111,9 +111,10 @@ export function addPastWrites(cluster: EtcdCluster, past: Past): number {
   const revisions = keys.revisions + peak.count;
   keys.addSuperseded(kept.count, kept.bytes);
   const log = totalOf(writes, uptimeNs, walEntryBytes);
+  keys.unloggedBytes += liveBytes + peak.bytes;
   for (const { inCluster, backend, memory } of cluster.members) {
     if (!inCluster) continue;
-    backend.grow(liveBytes + peak.bytes);
+    backend.addUnlogged(liveBytes + peak.bytes);
     backend.free(peak.bytes - kept.bytes);
     memory.past = { revisions, entries: log.count, entryBytes: log.bytes / Math.max(1, log.count) };
   }

@@ -9,7 +9,7 @@ import {
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
-import { drainSteps, stepName } from '../../../spec/objects/index.ts';
+import { drainSteps, maintenanceSteps, stepName } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
 import { selectorWith } from '../verdicts/matched-series.ts';
@@ -27,6 +27,7 @@ import {
   requestEvidence,
 } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
+import { maintenanceEvidence } from './maintenance-waits.ts';
 import { type CallView, MEASURED, type Measured } from './measured-work.ts';
 import type { LabelFilter } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
@@ -117,6 +118,8 @@ export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidenc
 
 /** A step waits for the deletion or for the start of its pods. `name` is '' for any step. */
 function stepEvidence(tracer: WaitTracer, name: string): Evidence {
+  const maintenance = maintenanceSteps(tracer.scenario).get(name);
+  if (maintenance !== undefined) return maintenanceEvidence(tracer, name, maintenance);
   const load = tracer.scenario.kubernetes?.load.find((one) => stepName(one) === name);
   if (load?.kind === 'delete' || drainSteps(tracer.scenario).has(name))
     return deletionEvidence(tracer, { kind: 'deletions', load: '' });

@@ -81,6 +81,10 @@ const CODES = {
   ],
   model: [
     'import-gap',
+    'snapshot-loss',
+    'maintenance-disk',
+    'maintenance-keys',
+    'maintenance-script',
     'patient-clients',
     'nodes-without-load',
     'extrapolation',

@@ -1,7 +1,7 @@
 /** Reads the durations of steps from runs, and compares them between paired runs. */
 import { STEP_METRIC, STEP_WORK } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { drainSteps, type Scenario, stepName } from '../../scenario/index.ts';
+import { drainSteps, maintenanceSteps, type Scenario, stepName } from '../../scenario/index.ts';
 import type { RunPair } from '../compare.ts';
 import { estimate } from '../statistics/estimate.ts';
 import type { ChangeLimits } from './change-limits.ts';
@@ -27,7 +27,7 @@ export interface StepChange {
 export interface JudgedStep extends StepChange, Trend {
   readonly kind: 'step';
   readonly tolerance: Tolerance;
-  /** Whether the scenario makes the step count: by `after`, by a threshold or as a drain fault. */
+  /** Whether the scenario makes the step count: by `after`, by a threshold or as a fault. */
   readonly isRequired: boolean;
 }
 
@@ -40,14 +40,15 @@ export function stepSelector(load: string): string {
 /** The loads that have a duration, in the order of the scenario. */
 export function stepsOf([run]: readonly RunResult[]): string[] {
   const timed = run?.metrics.tallies.filter(({ name }) => name === STEP_METRIC) ?? [];
-  return (run?.metrics.work ?? [])
+  const loads = (run?.metrics.work ?? [])
     .filter(({ labels }) => labels.kind === STEP_WORK)
     .map(({ labels }) => labels.load)
     .filter((load) => timed.some(({ labels }) => labels.load === load));
+  return [...new Set(loads)];
 }
 
 function mustFinish(scenario: Scenario, load: string): boolean {
-  if (drainSteps(scenario).has(load)) return true;
+  if (drainSteps(scenario).has(load) || maintenanceSteps(scenario).has(load)) return true;
   return scenario.kubernetes?.load.some((one) => one.mustFinish && stepName(one) === load) ?? false;
 }
 

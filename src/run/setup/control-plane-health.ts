@@ -29,9 +29,10 @@ interface Component {
 
 function etcdOf({ name, health }: EtcdCluster): Component {
   const replicas = (): Replicas => {
-    const all = health.voters.map(({ host }) => host.name);
-    const up = health.connected.map(({ host }) => host.name);
-    return { all, up, needed: Math.floor(all.length / 2) + 1 };
+    const all = health.wanted.map(({ host }) => host.name);
+    const withData = health.connected.filter((one) => !one.needsSnapshot && !one.isBeingReplaced);
+    const up = withData.map(({ host }) => host.name);
+    return { all, up, needed: Math.floor(health.voters.length / 2) + 1 };
   };
   return { name, servesUsers: true, replicas };
 }

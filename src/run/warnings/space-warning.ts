@@ -28,22 +28,28 @@ export function diskSpaceWarnings(...clusters: readonly (EtcdCluster | null)[]):
   const short = clusters
     .flatMap((etcd) => etcd?.members ?? [])
     .flatMap(({ name, space }) => (space.shortage === null ? [] : { name, ...space.shortage }));
-  const names = (isDefrag: boolean) =>
+  const names = (of: (typeof short)[number]['of']) =>
     short
-      .filter((one) => one.isDefrag === isDefrag)
+      .filter((one) => one.of === of)
       .map(({ name, atNs }) => `${name} at ${(atNs / 1e9).toFixed(1)} s`);
   const hint = "Raise the disk's `capacity`.";
   return [
     ...listWarning(
       'no-space',
       'These members exited because their disk was full',
-      names(false),
+      names('files'),
       `${hint} The WAL takes at least 128 MB beside the database.`,
     ),
     ...listWarning(
       'defrag-failed',
       'Defragmentation failed, because the disk has no room for a copy of the database',
-      names(true),
+      names('defrag'),
+      hint,
+    ),
+    ...listWarning(
+      'no-space',
+      "These members cannot catch up, because their disk has no room for the leader's database",
+      names('snapshot'),
       hint,
     ),
   ];

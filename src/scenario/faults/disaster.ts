@@ -13,7 +13,7 @@ export const disasterSpecs: VerbSpecs<DisasterAction> = {
       kind: 'restoreSnapshot',
       target: fault.restoreSnapshot ?? '',
       ageNs: fault.age ?? Number.NaN,
-      bytesPerSecond: fault.speed,
+      bytesPerSecond: fault.speed ?? Number.NaN,
       bumpRevision: fault.bumpRevision,
       restarts: fault.restarts,
     }),
@@ -25,7 +25,7 @@ export const disasterSpecs: VerbSpecs<DisasterAction> = {
     },
     print: ({ ageNs, bytesPerSecond, bumpRevision, restarts }) => ({
       ...(Number.isNaN(ageNs) ? {} : { age: formatUnit('duration', ageNs) }),
-      speed: formatUnit('bandwidth', bytesPerSecond),
+      ...(Number.isNaN(bytesPerSecond) ? {} : { speed: formatUnit('bandwidth', bytesPerSecond) }),
       bumpRevision,
       restarts,
     }),

@@ -26,7 +26,12 @@ export const etcdSpecs: VerbSpecs<EtcdAction> = {
   },
   defrag: {
     targets: MEMBERS,
-    read: (fault) => ({ kind: 'defrag', target: fault.defrag ?? '' }),
+    read: (fault) => ({
+      kind: 'defrag',
+      target: fault.defrag ?? '',
+      ...(fault.rolling ? { rolling: true } : {}),
+    }),
+    print: ({ rolling }) => (rolling ? { rolling } : {}),
   },
   disarm: {
     targets: [],

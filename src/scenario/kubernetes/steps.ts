@@ -1,6 +1,12 @@
 /** Checks the order of loads that `after` gives, and requires that their steps finish. */
 import { parseSelector, STEP_METRIC } from '../../../engine/metrics/index.ts';
-import { drainSteps, isStep, parseKubectl, stepName } from '../../../spec/objects/index.ts';
+import {
+  drainSteps,
+  isStep,
+  maintenanceSteps,
+  parseKubectl,
+  stepName,
+} from '../../../spec/objects/index.ts';
 import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { parseMetric } from '../expression.ts';
@@ -46,12 +52,13 @@ function cycleIn(loads: ReadonlyMap<string, LoadScenario>): string[] | null {
 
 /**
  * Marks the loads that must finish, and adds the threshold that judges them: those that `after`
- * connects, `kubectl wait`, and those whose duration has a threshold. It also judges drain faults.
+ * connects, `kubectl wait`, and those whose duration has a threshold. It also judges drain faults
+ * and etcd's maintenance.
  */
 export function withRequiredSteps(scenario: Scenario): Scenario {
   const { kubernetes, thresholds, warmupNs, horizonNs } = scenario;
-  if (kubernetes === null) return scenario;
-  const awaited = new Set(kubernetes.load.flatMap(({ after = [] }) => after));
+  const loads = kubernetes?.load ?? [];
+  const awaited = new Set(loads.flatMap(({ after = [] }) => after));
   const limits = thresholds
     .filter(({ metric }) => metric.includes(STEP_METRIC) && 'value' in parseMetric(metric))
     .map(({ metric }) => parseSelector(metric));
@@ -64,15 +71,16 @@ export function withRequiredSteps(scenario: Scenario): Scenario {
       one.matches({ name: STEP_METRIC, labels: { load: stepName(load) } }),
     );
   };
-  if (!kubernetes.load.some(isRequired) && drainSteps(scenario).size === 0) return scenario;
-  const load = kubernetes.load.map((one) => (isRequired(one) ? { ...one, mustFinish: true } : one));
+  const faults = drainSteps(scenario).size + maintenanceSteps(scenario).size;
+  if (!loads.some(isRequired) && faults === 0) return scenario;
+  const load = loads.map((one) => (isRequired(one) ? { ...one, mustFinish: true } : one));
   const window = { text: 'all', fromNs: warmupNs, toNs: horizonNs };
   const isGiven = thresholds.some(
     (one) => one.metric === ALL_STEPS_DONE.metric && one.window.text === window.text,
   );
   return {
     ...scenario,
-    kubernetes: { ...kubernetes, load },
+    kubernetes: kubernetes && { ...kubernetes, load },
     thresholds: isGiven ? thresholds : [...thresholds, { ...ALL_STEPS_DONE, window }],
   };
 }

@@ -81,16 +81,21 @@ function farBehind(bandwidthBytesPerSecond = 25e6, disk: { fsync?: number } = {}
   return bed;
 }
 
-// The snapshot is read and hashed at 190 MB/s, sent, fsynced and opened at 1 GB/s.
+/** The key index takes 0.8 us per revision and 5.5 us per key. */
+function indexMs({ etcd }: Bed): number {
+  return (0.8 * etcd.shared.keys.revisions + 5.5 * etcd.shared.keys.liveKeys) / 1000;
+}
+
+// The snapshot is read while it is sent. It is then fsynced, opened at 1 GB/s and indexed.
 test('snapshot transfer and install times follow from the snapshot size', () => {
   const bytes = 200 * 1e6;
   const bed = farBehind(125e6, { fsync: 1 });
   const from = bed.now();
   bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
   const readAndSent = bed.now() - from;
-  near(readAndSent, 1000 * (bytes / 190e6 + bytes / 125e6), 0.1);
+  near(readAndSent, (1000 * bytes) / 125e6, 0.1);
   bed.until(() => bed.member(2).applier.appliedIndex > 5000, 'installed');
-  near(bed.now() - from - readAndSent, bytes / 1e6, 0.1);
+  near(bed.now() - from - readAndSent, bytes / 1e6 + indexMs(bed), 0.1);
   near(bed.member(2).backend.fileBytes, bytes, 0.05);
   bed.to(bed.now() + 1000);
   assertConverged(bed);
@@ -109,7 +114,7 @@ test('a snapshot copies the database file of the leader, including free pages', 
   const takenAt = bed.now();
   bed.until(() => bed.member(2).applier.appliedIndex > 5000, 'installed');
   // The file is opened at 1 GB/s, as at startup.
-  near(bed.now() - takenAt, backend.fileBytes / 1e6, 0.05);
+  near(bed.now() - takenAt, backend.fileBytes / 1e6 + indexMs(bed), 0.05);
   assert.equal(bed.member(2).backend.fileBytes, backend.fileBytes);
   assert.equal(bed.member(2).backend.freeBytes, 100e6);
 });

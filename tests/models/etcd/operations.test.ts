@@ -39,8 +39,8 @@ for (const learner of [false, true]) {
 
 test('two replaced members hold no election while partitioned from the leader', () => {
   const groups = [['etcd/0'], ['etcd/1', 'etcd/2']];
-  const cut = fault(6500, { kind: 'partition', groups, oneWay: false, mode: 'reset' }, 10_000);
-  const bed = open({ version: '3.6', faults: [cut], horizon: 40_000 });
+  const cut = fault(5100, { kind: 'partition', groups, oneWay: false, mode: 'reset' }, 10_000);
+  const bed = open({ version: '3.6', etcd: { maxLearners: 2 }, faults: [cut], horizon: 40_000 });
   bed.to(5000);
   for (const index of [1, 2]) bed.etcd.operations.replaceMember(index, true);
   const outcome = bed.end();

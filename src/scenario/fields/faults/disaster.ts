@@ -39,7 +39,8 @@ export const disasterOptions = {
   }),
   speed: field.bandwidth({
     description: "Speed of rebuilding a member's files from the snapshot.",
-    default: '100MB/s',
+    defaultNote: "that of the member's CPU and disk",
+    example: '100MB/s',
     min: '1kB/s',
     only: ['restoreSnapshot'],
   }),

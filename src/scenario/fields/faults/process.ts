@@ -29,8 +29,8 @@ export const processOptions = {
     only: ['restart'],
   }),
   rolling: field.boolean({
-    description: 'Rolling restart: wait until each one is ready before restarting the next.',
+    description: 'One target at a time: wait until each one is ready before going on to the next.',
     default: 'false',
-    only: ['restart'],
+    only: ['restart', 'defrag'],
   }),
 };

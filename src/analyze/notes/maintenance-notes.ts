@@ -1,0 +1,43 @@
+/** Notes what makes a maintenance step of etcd take longer than simulated. */
+import { maintenanceSteps, type Scenario } from '../../scenario/index.ts';
+import { memberDisks } from '../planning/disk-use.ts';
+import type { Finding, NoteCode } from './note.ts';
+
+export function maintenanceFindings(point: number, scenario: Scenario): Finding[] {
+  const kinds = [...maintenanceSteps(scenario).values()].map(({ action }) => action.kind);
+  if (kinds.length === 0) return [];
+  const findings: Finding[] = [];
+  const add = (code: NoteCode, message: string, hint = ''): void => {
+    findings.push({ code, subject: '', point, weight: 0, bias: 'optimistic', message, hint });
+  };
+  const { network, faults } = scenario;
+  const disks = memberDisks(scenario, 'backendDisk');
+  if (disks.some((disk) => disk.bandwidthBytesPerSecond === Infinity)) {
+    add(
+      'maintenance-disk',
+      "etcd's disk has no bandwidth limit, so writing a copy of the database takes no time.",
+      'Set etcd.disk.bandwidth, or name a disk such as gp3.',
+    );
+  }
+  const joins = kinds.includes('addMember') || kinds.includes('replaceMember');
+  if (joins && [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0)) {
+    add(
+      'snapshot-loss',
+      'TCP slows down after a lost packet, and the model does not. A real snapshot can take many times longer.',
+    );
+  }
+  if (faults.some(({ action }) => action.kind === 'fillQuota')) {
+    add(
+      'maintenance-keys',
+      'fillQuota adds bytes but no keys, and maintenance also takes time per key.',
+      'Use etcd.preload.',
+    );
+  }
+  if (joins || kinds.includes('restoreSnapshot')) {
+    add(
+      'maintenance-script',
+      'Maintenance times are those of a script. Add the time to notice a failure, provide a machine and fetch a backup.',
+    );
+  }
+  return findings;
+}
