@@ -19,7 +19,7 @@ export { etcdLimits } from './limits.ts';
 export type { EtcdMember } from './member.ts';
 export { logEntriesMax, residentBytes } from './memory.ts';
 export { CLIENT_SEND_BYTES_MAX, errorOf, type SizeLimit } from './message-limits.ts';
-export type { EtcdOperation } from './operations.ts';
+export type { ProcedureState } from './operations.ts';
 export { EtcdProcess } from './process.ts';
 export { stageNames, stagesOf } from './request-stages.ts';
 export { EtcdWaits } from './request-waits.ts';

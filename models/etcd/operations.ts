@@ -44,7 +44,7 @@ export interface OperationsLinks {
 }
 
 /** A procedure as its operator sees it. */
-export interface EtcdOperation {
+export interface ProcedureState {
   /** What it waits for. */
   obstacle: string;
   /** For how long so far the loss of one more voter would have left no quorum. */
@@ -63,7 +63,7 @@ interface Procedure {
   readonly script: Script;
   readonly beganNs: number;
   readonly lookNs: number;
-  readonly operation: EtcdOperation;
+  readonly operation: ProcedureState;
 }
 
 export class Operations {
@@ -79,25 +79,25 @@ export class Operations {
   }
 
   /** Adds an empty member, with a single try, and waits until it serves. */
-  addMember(index: number, learner: boolean): EtcdOperation {
+  addMember(index: number, learner: boolean): ProcedureState {
     const member = this.#links.members[index];
     return this.#begin('added', member.name, this.#add(member, learner));
   }
 
   /** Removes a member and its data, then adds an empty member with the same name. */
-  replaceMember(index: number, learner: boolean): EtcdOperation {
+  replaceMember(index: number, learner: boolean): ProcedureState {
     const member = this.#links.members[index];
     return this.#begin('replaced', member.name, this.#replace(member, learner));
   }
 
   /** Defragments one member at a time, the leader last. It stops at the first failure. */
-  defragment(members: readonly EtcdMember[]): EtcdOperation {
+  defragment(members: readonly EtcdMember[]): ProcedureState {
     const names = members.map(({ name }) => name).join(' ');
     return this.#begin('defragmented', names, this.#defragment(members));
   }
 
   /** Waits until a restore has ended and every member serves. */
-  awaitRestore(target: string): EtcdOperation {
+  awaitRestore(target: string): ProcedureState {
     return this.#begin('serving', target, this.#awaitRestore());
   }
 
@@ -229,7 +229,7 @@ export class Operations {
     return member.applier.appliedIndex + LAG_MAX >= leader.raft.committed;
   }
 
-  #begin(kind: string, subject: string, script: Script, lookNs = LOOK_NS): EtcdOperation {
+  #begin(kind: string, subject: string, script: Script, lookNs = LOOK_NS): ProcedureState {
     const operation = { obstacle: '', noSpareNs: 0, failure: null, onEnd: () => {} };
     const beganNs = this.#shared.sim.nowNs;
     this.#procedures.push({ kind, subject, script, beganNs, lookNs, operation });

@@ -5,7 +5,7 @@
 import { NO_SPARE_METRIC } from '../../engine/metrics/index.ts';
 import { faultStepName } from '../../spec/objects/index.ts';
 import type { FaultScenario } from '../../spec/scenario/index.ts';
-import type { EtcdOperation } from '../etcd/index.ts';
+import type { ProcedureState } from '../etcd/index.ts';
 import { LoadSteps, type Step } from '../workload/index.ts';
 import type { FaultWorld } from './world.ts';
 
@@ -18,7 +18,7 @@ const NO_SPARE_HELP = {
 export function maintenanceStep(
   fault: FaultScenario,
   { ctx, kubernetes }: FaultWorld,
-  operations: readonly EtcdOperation[],
+  operations: readonly ProcedureState[],
 ): Step {
   const load = faultStepName(fault, kubernetes?.scenario.load);
   const step = new LoadSteps(ctx, []).addFault(load);
