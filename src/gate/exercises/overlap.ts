@@ -1,12 +1,14 @@
 /** Works out how many runs of a CronJob are active at once. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { at, type JsonMap, mapOf, numberOf, textOf } from '../../import/index.ts';
+import { JOB_RUNS_NS } from '../../scenario/index.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import { secondsOf } from './exercise.ts';
 import { createdFrom } from './rollouts.ts';
 
 /** The defaults of a scenario. */
 const PERIOD_SECONDS = 60;
-const RUN_SECONDS = 10;
+const RUN_SECONDS = JOB_RUNS_NS / NS_PER_S;
 /** The Job controller creates so many pods in about a minute. */
 export const OVERLAP_PODS_MAX = 1200;
 

@@ -31,13 +31,16 @@ export function decisionsOf(set: JsonMap, { objects }: RunResult): ObjectResults
 export const isSettled = ({ ready, wanted, isRolling }: WorkloadResult): boolean =>
   ready >= wanted && !isRolling;
 
-/** The workload of a pod. Its name starts with that workload's, which can start with another's. */
-export function workloadOfPod(
-  { path }: PodReport,
-  { objects }: RunResult,
-): WorkloadResult | undefined {
-  const candidates = objects?.workloads.filter((one) => path.startsWith(`${one.path}-`)) ?? [];
-  return candidates.sort((a, b) => b.path.length - a.path.length)[0];
+/** Finds a pod's workload. Its name starts with that workload's, which can start with another's. */
+export function podOwners({ objects }: RunResult): (pod: PodReport) => WorkloadResult | undefined {
+  const byPath = new Map(objects?.workloads.toReversed().map((one) => [one.path, one]));
+  return ({ path }) => {
+    for (let end = path.lastIndexOf('-'); end > 0; end = path.lastIndexOf('-', end - 1)) {
+      const owner = byPath.get(path.slice(0, end));
+      if (owner !== undefined) return owner;
+    }
+    return undefined;
+  };
 }
 
 /** The pods that the scheduler has tried and could not place by the end of the run. */
@@ -50,7 +53,7 @@ export function unplacedPods({ timeline }: RunResult): PodReport[] {
 /** Whether it is a DaemonSet's extra pod that waits for a host port. No other node would help. */
 export function needsOwnPort(pod: PodReport, run: RunResult): boolean {
   if (decidingFilter(pod)?.plugin !== 'NodePorts') return false;
-  const owner = workloadOfPod(pod, run);
+  const owner = podOwners(run)(pod);
   return owner?.kind === 'DaemonSet' && owner.ready >= owner.wanted;
 }
 

@@ -19,8 +19,8 @@ import {
   isSettled,
   needsOwnPort,
   outcomesOf,
+  podOwners,
   unplacedPods,
-  workloadOfPod,
 } from './run-objects.ts';
 import type { SimulatedSide } from './side-checks.ts';
 
@@ -42,7 +42,8 @@ function obstacleOfCopy(outcome: WorkloadResult, set: JsonMap, run: RunResult): 
     const mayGetRoom = outcome.obstacle?.kind === 'ResourceQuota' && isNamespaceBusy(outcome, run);
     return mayGetRoom ? null : outcome.obstacle;
   }
-  const pod = unplacedPods(run).find((one) => workloadOfPod(one, run) === outcome);
+  const ownerOf = podOwners(run);
+  const pod = unplacedPods(run).find((one) => ownerOf(one) === outcome);
   if (pod)
     return { kind: 'scheduler', reason: filterReason(pod), isOwnPort: needsOwnPort(pod, run) };
   return hasVolumes(set) ? { kind: 'volume' } : null;
