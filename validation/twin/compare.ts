@@ -11,7 +11,7 @@ export interface Figure {
   readonly simulated: string;
   /** Simulated / real; NaN for an outcome. */
   readonly ratio: number;
-  /** `small`: both values are too small to judge. */
+  /** `small`: both values are too small to judge, or a time is missing on one side. */
   readonly verdict: 'agrees' | 'differs' | 'small';
 }
 
@@ -47,7 +47,7 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
     for (const name of namesOf(tier)) {
       const [seen, predicted] = [real, simulated].map((runs) => {
         const values = runs.flatMap((run) => run[tier][name] ?? (tier === 'counts' ? 0 : []));
-        return values.length === 0 ? 0 : mean(values);
+        return values.length === 0 ? NaN : mean(values);
       });
       const ratio = predicted / seen;
       const judged = ratio >= 1 / factor && ratio <= factor ? 'agrees' : 'differs';
@@ -59,6 +59,7 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
 }
 
 function text(value: number): string {
+  if (Number.isNaN(value)) return '';
   return String(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
 }
 

@@ -15,6 +15,7 @@ interface Flags {
   readonly batch: string;
   readonly count: number;
   readonly jobs: number;
+  readonly once?: true;
   readonly replay?: string;
   readonly coverage?: true;
 }
@@ -46,9 +47,7 @@ async function runBatch(subject: string, flags: Flags): Promise<Figure[][]> {
   const all = Array.from({ length: flags.count }, (_, i) => `${batch}-${i}`);
   const seeds = all.filter((seed) => !done.has(seed));
   const results: Figure[][] = [];
-  // A count that has differed in two runs of another scenario needs no repetition.
-  const isDoubted = ({ tier, name }: Figure): boolean =>
-    tier === 'outcomes' || !differences(results.flat()).some((known) => known.name === name);
+  const isDoubted = ({ tier }: Figure): boolean => !flags.once && tier === 'outcomes';
   const work = async (): Promise<void> => {
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
       try {
@@ -96,6 +95,7 @@ const command: Command = new Command('npm run twin --')
   .option('--batch <name>', 'the seed of the draws, and the name of their recording', 'local')
   .option('--count <n>', 'scenarios to draw', Number, 10)
   .option('--jobs <n>', 'real runs at a time', Number, 2)
+  .option('--once', 'do not repeat a drawn scenario whose outcomes differ')
   .option('--replay <prefix>', 'compare the recordings whose name starts so with the model')
   .option('--coverage', 'print the fields and faults that no recording has')
   .action(main);

@@ -40,6 +40,7 @@ if (process.argv[1] === SELF) {
   process.once('disconnect', () => process.exit());
   process.once('message', async (scenario: Scenario) => {
     process.chdir('/dev/shm');
+    process.env.TMPDIR = '/dev/shm';
     process.send?.(await subjectOf(scenario).measure(scenario));
   });
 }

@@ -136,7 +136,7 @@ export class Cluster {
       for (let i = 0; i < watchedCrds; i++) agent.watch(`${CUSTOM}/thing${i}s`);
     }
     const pods = nodes.length * (deployments * replicas + daemonSets);
-    await until('pods', () => nodes.reduce((sum, { started }) => sum + started, 0) >= pods);
+    await until('pods', () => nodes.reduce((sum, { pods }) => sum + pods.started, 0) >= pods);
   }
 
   /** Gives a group a cluster role. */

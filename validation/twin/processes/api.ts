@@ -1,8 +1,16 @@
 /** A minimal Kubernetes API client: one HTTP/2 connection to loopback, which it reopens. */
 import { type ClientHttp2Session, connect, constants } from 'node:http2';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 
+export const JSON_TYPE = 'application/json';
 const PROTOBUF = 'application/vnd.kubernetes.protobuf,application/json';
+
+export interface ApiResponse {
+  /** 0 if the connection failed. */
+  code: number;
+  text: string;
+}
 
 export class Api {
   /** Set by `close`. */
@@ -22,15 +30,9 @@ export class Api {
     return this.#open;
   }
 
-  /** The code is 0 if the connection failed. */
-  send(
-    method: string,
-    path: string,
-    body?: object,
-    accept = PROTOBUF,
-  ): Promise<{ code: number; text: string }> {
+  send(method: string, path: string, body?: object, accept = PROTOBUF): Promise<ApiResponse> {
     if (this.isClosed) return Promise.resolve({ code: 0, text: '' });
-    const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+    const type = method === 'PATCH' ? 'application/merge-patch+json' : JSON_TYPE;
     const headers = { ':method': method, ':path': path, 'content-type': type, accept };
     return new Promise((resolve) => {
       const response = { code: 0, text: '' };
@@ -48,8 +50,24 @@ export class Api {
     });
   }
 
+  /** Repeats a request every second while the server is unavailable or still starting. */
+  async insist(method: string, path: string, body?: () => object): Promise<ApiResponse> {
+    for (;;) {
+      const response = await this.send(method, path, body?.());
+      const isTransient = [0, 403, 429].includes(response.code) || response.code >= 500;
+      if (!isTransient || this.isClosed) return response;
+      await sleep(1000, null, { ref: false });
+    }
+  }
+
+  async list<T>(path: string): Promise<T[]> {
+    const { code, text } = await this.send('GET', path, undefined, JSON_TYPE);
+    if (code !== 200) throw new Error(`GET ${path}: ${code} ${text}`);
+    return JSON.parse(text).items;
+  }
+
   async create(path: string, object: object): Promise<void> {
-    const { code, text } = await this.send('POST', path, object, 'application/json');
+    const { code, text } = await this.send('POST', path, object, JSON_TYPE);
     if (code !== 201) throw new Error(`POST ${path}: ${code} ${text}`);
   }
 
@@ -59,7 +77,7 @@ export class Api {
    */
   watch<T>(path: string, selector = '', onEvent?: (type: string, object: T) => void): () => void {
     const query = `watch=1&resourceVersion=0&allowWatchBookmarks=true&fieldSelector=${selector}`;
-    const accept = onEvent === undefined ? PROTOBUF : 'application/json';
+    const accept = onEvent === undefined ? PROTOBUF : JSON_TYPE;
     let close = (): void => {};
     let stopped = false;
     const open = (): void => {

@@ -31,6 +31,10 @@ interface Options {
   /** A command that runs the API server, such as `taskset -c 0`. */
   readonly apiServerCommand?: readonly string[];
   readonly etcdDirectory?: string;
+  /** The URLs of a running etcd. Without them, a single member is started. */
+  readonly etcdServers?: readonly string[];
+  /** Further users, each with its group. */
+  readonly users?: Readonly<Record<string, string>>;
   /** The API server's, for a version that does not know the default ones. */
   readonly featureGates?: string;
   /** Further flags of every API server process. */
@@ -58,6 +62,7 @@ export class ControlPlane {
   /** Starts only etcd and the API server. */
   async startApiServer(nodes: number): Promise<void> {
     this.#writeCredentials(nodes);
+    if (this.#options.etcdServers !== undefined) return this.restartApiServer();
     const port = this.#port;
     const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
     this.#spawn(
@@ -75,10 +80,11 @@ export class ControlPlane {
     const old = this.#children.get('kube-apiserver');
     if (old?.kill('SIGKILL')) await once(old, 'exit');
     const port = this.#port;
+    const etcd = this.#options.etcdServers?.join() ?? `http://127.0.0.1:${port + 3}`;
     this.apiServerStartMs = Date.now();
     this.#spawn(
       'kube-apiserver',
-      `${SERVING} --secure-port=${port} --etcd-servers=http://127.0.0.1:${port + 3}
+      `${SERVING} --secure-port=${port} --etcd-servers=${etcd}
       --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens
       --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
       --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
@@ -119,7 +125,7 @@ export class ControlPlane {
   }
 
   client(user: string, port = this.#port): Api {
-    const api = new Api(port, readFileSync(join(this.#directory, 'cert')), this.#secret + user);
+    const api = new Api(port, this.tls.cert, this.#secret + user);
     this.#clients.push(api);
     return api;
   }
@@ -130,8 +136,20 @@ export class ControlPlane {
     return { server, certificate: join(this.#directory, 'cert'), token: this.#secret + user };
   }
 
+  /** The serving certificate and its key, for other servers on loopback. */
+  get tls(): { cert: Buffer; key: Buffer } {
+    const read = (name: string): Buffer => readFileSync(join(this.#directory, name));
+    return { cert: read('cert'), key: read('key') };
+  }
+
   log(program: string): string {
     return readFileSync(join(this.#directory, `${program}.log`), 'utf8');
+  }
+
+  child(program: string): ChildProcess {
+    const child = this.#children.get(program);
+    if (child === undefined) throw new Error(`${program} was not started`);
+    return child;
   }
 
   pid(process: (typeof PROCESSES)[number]): number | undefined {
@@ -190,6 +208,7 @@ export class ControlPlane {
       ['admin', 'system:masters'],
       ['operator', 'operators'],
       ['viewer', 'viewers'],
+      ...Object.entries(this.#options.users ?? {}),
       ...['controller-manager', 'scheduler', 'proxy'].map((name) => [
         `system:kube-${name}`,
         'none',
@@ -208,6 +227,6 @@ export class ControlPlane {
       stdio: ['ignore', log, log],
     });
     this.#children.set(program, child);
-    process.once('exit', () => child.kill('SIGKILL'));
+    process.setMaxListeners(0).once('exit', () => child.kill('SIGKILL'));
   }
 }

@@ -1,0 +1,100 @@
+/** Brings a real cluster to the settled state in which a simulated run begins. */
+import type { Pod } from 'kubernetes-types/core/v1.js';
+import { namespacesOf } from '../../../models/workload/initial.ts';
+import { LABEL_COPY, type Labels } from '../../../spec/objects/index.ts';
+import type {
+  KubernetesScenario,
+  ObjectSetScenario,
+  PodTemplateScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
+import { until } from '../processes/control-plane.ts';
+import { isReady } from '../processes/scripted-pods.ts';
+import { SELECTED_NODE, startFinalizer, startVolumeDriver, startWebhook } from './add-ons.ts';
+import type { RealCluster } from './cluster.ts';
+import { collectionOf, manifestsOf } from './manifests.ts';
+import { initialPods } from './simulate.ts';
+
+export function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario[] {
+  return [...objects, ...load.flatMap((one) => (one.kind === 'create' ? one.set : []))];
+}
+
+export function templatesOf(kubernetes: KubernetesScenario): PodTemplateScenario[] {
+  const owners = [...setsOf(kubernetes), ...kubernetes.load];
+  return owners.flatMap((one) => ('template' in one && one.template) || []);
+}
+
+/** Creates the initial objects of some kinds. */
+export async function createInitial(
+  { admin, kubernetes }: RealCluster,
+  isWanted: (kind: string) => boolean,
+): Promise<void> {
+  for (const set of kubernetes.objects.filter(({ kind }) => isWanted(kind))) {
+    for (let copy = 0; copy < set.copies; copy++) {
+      for (const { collection, body } of manifestsOf(set, copy))
+        await admin.create(collection, body);
+    }
+  }
+}
+
+const groupOf = (namespace = '', labels: Labels = {}): string =>
+  `${namespace}/${labels[LABEL_COPY] ?? labels.app}`;
+
+/** Binds the pods that the controllers create to the nodes that they have in the model. */
+async function placePods(cluster: RealCluster, scenario: Scenario): Promise<void> {
+  const { admin } = cluster;
+  const places = initialPods(scenario).filter(({ nodeName }) => nodeName !== '');
+  const waiting = new Set(places);
+  const seen = new Set<string | undefined>();
+  const ready = new Set<string | undefined>();
+  const stop = admin.watch<Pod>(collectionOf('pods'), '', async (_, pod) => {
+    const { uid, name, namespace, labels } = pod.metadata ?? {};
+    if (isReady(pod)) ready.add(uid);
+    if (seen.has(uid)) return;
+    seen.add(uid);
+    const required =
+      pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+    const daemonNode = required?.nodeSelectorTerms[0].matchFields?.[0].values?.[0];
+    const isNamed = pod.metadata?.ownerReferences?.[0].kind === 'StatefulSet';
+    const place = [...waiting].find(
+      ({ meta, nodeName }) =>
+        groupOf(meta.namespace, meta.labels) === groupOf(namespace, labels) &&
+        (isNamed ? meta.name === name : nodeName === (daemonNode ?? nodeName)),
+    );
+    if (place === undefined) return;
+    waiting.delete(place);
+    for (const { persistentVolumeClaim: claim } of pod.spec?.volumes ?? []) {
+      const path = `${collectionOf('persistentvolumeclaims', namespace)}/${claim?.claimName}`;
+      const annotations = { [SELECTED_NODE]: place.nodeName };
+      if (claim !== undefined) await admin.send('PATCH', path, { metadata: { annotations } });
+    }
+    const binding = { metadata: { name }, target: { name: place.nodeName } };
+    await admin.create(`${collectionOf('pods', namespace)}/${name}/binding`, binding);
+  });
+  await until('the initial pods', () => ready.size >= places.length);
+  stop();
+}
+
+/** Leaves out Jobs and CronJobs, which start at time 0. */
+export async function settle(cluster: RealCluster, scenario: Scenario): Promise<void> {
+  const { admin, kubernetes } = cluster;
+  const templates = templatesOf(kubernetes);
+  for (const value of new Set(templates.map(({ spec }) => spec.priority))) {
+    await admin.create(collectionOf('priorityclasses'), {
+      metadata: { name: `priority-${value}` },
+      value,
+    });
+  }
+  await createInitial(cluster, (kind) => kind === 'Namespace');
+  for (const name of namespacesOf(kubernetes)) {
+    await admin.send('POST', collectionOf('namespaces'), { metadata: { name } });
+    const account = `${collectionOf('serviceaccounts', name)}/default`;
+    await until(account, async () => (await admin.send('GET', account)).code === 200);
+  }
+  startVolumeDriver(cluster);
+  startFinalizer(cluster, templates);
+  await createInitial(cluster, (kind) => !/^(Namespace|ResourceQuota|Job|CronJob)$/.test(kind));
+  await placePods(cluster, scenario);
+  await createInitial(cluster, (kind) => kind === 'ResourceQuota');
+  await Promise.all(kubernetes.apiServer.webhooks.map((one, i) => startWebhook(cluster, one, i)));
+}
