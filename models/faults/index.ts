@@ -2,5 +2,6 @@
 export { FaultDriver } from './driver.ts';
 export type { OutageResult } from './outages.ts';
 export { OutageTracker } from './outages.ts';
+export { NEIGHBOUR_WRITES_IN_FLIGHT } from './resources.ts';
 export { drawFaults, faultsOfRun } from './schedule.ts';
 export type { FaultComponent, FaultWorld, KubernetesWorld, WorldParts } from './world.ts';

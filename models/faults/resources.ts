@@ -18,8 +18,8 @@ import type { FaultWorld } from './world.ts';
 
 /** A busy thread is simulated as consecutive CPU jobs of one time slice each. */
 const SLICE_NS = 10e6;
-/** Maximum in-flight fsyncs of a neighbour. Like a database, it waits for them to finish. */
-const SYNCS_MAX = 32;
+/** Assumed default of `writesInFlight`. Like a database, a neighbour waits for its fsyncs. */
+export const NEIGHBOUR_WRITES_IN_FLIGHT = 32;
 const LEAK_STEP_NS = NS_PER_S;
 /** Time for the kubelet to detect an exited container and restart it. */
 const RESTART_NS = 2 * NS_PER_S;
@@ -69,7 +69,7 @@ function neighbour(host: Host, action: Neighbour, world: FaultWorld): Undo[] {
   const { syncsPerSecond: syncs, bytesPerSecond } = action;
   if (syncs > 0 || bytesPerSecond > 0) {
     const disk = action.disk === '' ? host.disks[0] : host.disk(action.disk);
-    if (syncs > 0) ends.push(write(disk, name, syncs, Math.round(bytesPerSecond / syncs), world));
+    if (syncs > 0) ends.push(write(disk, name, action, world));
     else ends.push(host.writeBuffered(disk, bytesPerSecond));
   }
   return ends;
@@ -109,26 +109,26 @@ function occupy(host: Host, name: string, bytes: number): Undo {
   return () => host.memory.set(id, 0);
 }
 
-/** Issues fsyncs of `bytes` at Poisson times, skipping them while `SYNCS_MAX` are in flight. */
-function write(
-  disk: Disk,
-  name: string,
-  syncsPerSecond: number,
-  bytes: number,
-  world: FaultWorld,
-): Undo {
+/** Issues fsyncs at Poisson times, and skips those beyond the limit of writes in flight. */
+function write(disk: Disk, name: string, action: Neighbour, world: FaultWorld): Undo {
+  const { syncsPerSecond, bytesPerSecond, writesInFlight } = action;
+  const bytes = Math.round(bytesPerSecond / syncsPerSecond);
   const { sim } = world.ctx;
   let isOver = false;
   let underWay = 0;
   const doneType = sim.eventType(`${disk.name}/${name}/synced`, () => {
     underWay--;
+    disk.neighbourSyncs--;
     disk.neighbourBytes -= bytes;
   });
   const nextType = sim.eventType(`${disk.name}/${name}/next`, () => next());
   const next = (): void => {
     if (isOver) return;
-    if (underWay < SYNCS_MAX && disk.fsync(bytes, doneType, 0, 0)) {
+    const hasRoom = underWay < (writesInFlight ?? NEIGHBOUR_WRITES_IN_FLIGHT);
+    if (!hasRoom && writesInFlight === undefined) disk.hasCappedNeighbour = true;
+    if (hasRoom && disk.fsync(bytes, doneType, 0, 0)) {
       underWay++;
+      disk.neighbourSyncs++;
       disk.neighbourBytes += bytes;
     }
     const gapNs = (-log(1 - world.draw()) * NS_PER_S) / syncsPerSecond;

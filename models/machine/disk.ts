@@ -35,6 +35,10 @@ export class Disk {
   usedBytes = 0;
   /** Unfinished writes of other programs. Nothing overtakes those in the device's queue. */
   neighbourBytes = 0;
+  /** Unfinished fsyncs of other programs. Each has a thread of its own. */
+  neighbourSyncs = 0;
+  /** Whether a neighbour has reached the default limit of writes in flight. */
+  hasCappedNeighbour = false;
   /** Called when an fsync is accepted. */
   onSync: (() => void) | null = null;
   private readonly sim: Simulation;
@@ -213,6 +217,17 @@ export class Disk {
     return createSampler(spec, this.stream, { stallStream: this.stallStream });
   }
 
+  /**
+   * When the device's queue is full, threads wait in turn for a slot (Linux `blk_mq_get_tag`). A
+   * new request then also waits for one request of each thread that came before it.
+   */
+  private neighbourBytesAhead(): number {
+    const excessBytes = this.neighbourBytes - this.queuedBytesMax;
+    if (excessBytes <= 0) return this.neighbourBytes;
+    const waiting = Math.floor((this.neighbourSyncs * excessBytes) / this.neighbourBytes);
+    return this.queuedBytesMax + Math.min(excessBytes, waiting * this.ioBytes);
+  }
+
   private transfer(bytes: number, runs = 1): number {
     const nowNs = this.sim.nowNs;
     const wanted = this.uncounted + runs + Math.max(0, Math.ceil(bytes / this.ioBytes) - 1);
@@ -221,7 +236,7 @@ export class Disk {
     this.operationCount.add(operations);
     this.transferred.add(Math.round(bytes));
     if (!this.response) {
-      const queued = Math.min(this.neighbourBytes, this.queuedBytesMax);
+      const queued = this.neighbourBytesAhead();
       return Math.max(
         this.bandwidth.take(bytes, nowNs, queued),
         this.operations.take(operations, nowNs),

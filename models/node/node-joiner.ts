@@ -4,6 +4,9 @@
  * API. A restarted kubelet already has its certificate and network: it registers, finds its Node,
  * and reports its status at once.
  *
+ * The runtime reports NetworkReady once it finds a CNI configuration. If a DaemonSet installs the
+ * plugin, a new machine has none until that pod runs. The file survives a reboot.
+ *
  * Not modelled: waiting for the approver and signer (the kubelet continues at its next certificate
  * check, kubernetes#112170); driver registration (CSINode); the race before 1.31 that could make a
  * restarted kubelet's first status NotReady (kubernetes#124430).
@@ -72,6 +75,8 @@ export class NodeJoiner {
   readonly #asleep = new Set<number>();
   /** Nodes whose network plugin is down, or was never up: NetworkReady=false. */
   readonly #withoutNetwork = new Set<number>();
+  /** New machines on which the network plugin's pod has not run yet. */
+  readonly #unconfigured = new Set<number>();
   /** Kubelets that have recorded their Starting event. */
   readonly #announced = new Set<number>();
   /** Booted nodes whose network is not set up yet. */
@@ -106,6 +111,7 @@ export class NodeJoiner {
   /** Boots a new machine, which must request a certificate. */
   begin(member: number, delayNs: number): void {
     this.#unsigned.add(member);
+    if (this.#links.options.group.networkPlugin?.daemonSet) this.#unconfigured.add(member);
     this.boot(member, delayNs);
   }
 
@@ -156,7 +162,20 @@ export class NodeJoiner {
   }
 
   hasNetwork(member: number): boolean {
-    return !this.#withoutNetwork.has(member);
+    return !this.#withoutNetwork.has(member) && !this.#unconfigured.has(member);
+  }
+
+  /** Called when the network plugin's pod runs, and so has written the CNI configuration. */
+  configureNetwork(member: number): void {
+    if (this.#unconfigured.delete(member)) this.#update(member);
+  }
+
+  /** The registered nodes that would have a network by now, if the plugin's pod had run. */
+  withoutCniConfig(): string[] {
+    const { pool } = this.#links;
+    return [...this.#unconfigured]
+      .filter((member) => pool.stateOf(member) === 'up' && !this.#joining.has(member))
+      .map((member) => pool.nameOf(member));
   }
 
   /** Cancels the join when the kubelet exits. */

@@ -370,6 +370,7 @@ export class NodePool implements Pool {
         this.#events.record(member, pod, reason, container, type),
       forgetEvents: ({ member, pod }) => this.#events.forget(member, pod),
       hasNetwork: (member) => this.joiner.hasNetwork(member),
+      configureNetwork: (member) => this.joiner.configureNetwork(member),
       clockErrorNs: (member) => this.tokens.clockErrorNs(member),
       evictionVerdict: (member, pod) => this.evictions.verdict(member, pod),
       memoryChanged: (member) => this.evictions.changed(member, 'memory'),

@@ -213,6 +213,16 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', `kube-proxy/${node}`, '');
   }
 
+  /** The new nodes that wait for the pod of their network plugin. */
+  withoutCniConfig(): string[] {
+    return this.pools.flatMap(({ joiner }) => joiner.withoutCniConfig());
+  }
+
+  /** The node of each pod that could not restart after a boot with the clock behind. */
+  withMisorderedPods(): string[] {
+    return this.pools.flatMap(({ pods }) => [...pods.starter.order.blocked.values()]);
+  }
+
   /** Gives a node its own clock, for a clock skew fault. */
   followClock(node: string, clock: Clock): void {
     const { pool, member } = this.#place(node);

@@ -31,6 +31,8 @@ export interface PoolLinks {
   readonly forgetEvents: (worker: PodWorker) => void;
   /** Whether the node's network plugin is up. */
   readonly hasNetwork: (member: number) => boolean;
+  /** The network plugin's pod has written the CNI configuration. */
+  readonly configureNetwork: (member: number) => void;
   /** How far the node's wall clock is ahead of true time. */
   readonly clockErrorNs: (member: number) => number;
   /** '', or why the eviction manager refuses a pod. */

@@ -50,6 +50,8 @@ export type DisasterAction =
       /** Disk name; '' selects the host's first disk. */
       readonly disk: string;
       readonly syncsPerSecond: number;
+      /** Absent: the model's default. */
+      readonly writesInFlight?: number;
       readonly bytesPerSecond: number;
     }
   | { readonly kind: 'leakMemory'; readonly target: string; readonly bytesPerSecond: number }

@@ -135,6 +135,7 @@ export const FAULT_CASES: Table = {
     disk: `spare; ${NEIGHBOUR}; .fsyncRate=100/s; hosts=[{name: etcd/0, disks: [{name: data}, {name: spare}]}]; etcd.overrides.etcd/0.disk=data`,
     fsyncRate: `; ${NEIGHBOUR}`,
     diskBandwidth: `; ${NEIGHBOUR}; horizon=4s`,
+    writesInFlight: `1; ${NEIGHBOUR}; .fsyncRate=2000/s`,
     growth: `; ${of('leakMemory')}`,
   }),
   ...under('randomFaults', {
@@ -156,5 +157,6 @@ export const FAULT_CASES: Table = {
 export const FAULT_IDLE = under('faults', {
   factor: ['.fsync=5ms'],
   weight: ['.cores=0; .memory=1GB'],
+  writesInFlight: ['.fsyncRate=0/s'],
   disk: ['.fsyncRate=0/s'],
 });

@@ -12,6 +12,7 @@ import { minorVersion } from '../../../spec/objects/index.ts';
 import { Backoff, SyncRetries } from '../../machine/index.ts';
 import type { PullOutcome } from '../runtime/image-puller.ts';
 import { NetworkPlugin } from '../runtime/network-plugin.ts';
+import { CreationOrder } from './creation-order.ts';
 import {
   blocksNextContainer,
   type ContainerRun,
@@ -30,6 +31,7 @@ const KINDS = 8;
 export class ContainerStarter {
   /** Null if the scenario configures no network plugin. */
   readonly plugin: NetworkPlugin | null;
+  readonly order: CreationOrder;
   readonly #pods: PodWorkers;
   readonly #sim: ModelContext['sim'];
   readonly #doneType: number;
@@ -54,6 +56,7 @@ export class ContainerStarter {
     this.#start = createSampler(runtime.start, sim.stream(`${name}/start`));
     const { version, group } = pods.links;
     this.plugin = group.networkPlugin ? new NetworkPlugin(ctx, name, pods, this.#cni) : null;
+    this.order = new CreationOrder(sim, pods.links);
     this.#retries = new SyncRetries(
       constants,
       minorVersion(version),
@@ -70,13 +73,19 @@ export class ContainerStarter {
   /** Creates the sandbox. Called once the volumes are mounted. */
   sandbox(worker: PodWorker): void {
     const { links } = this.#pods;
-    if (!worker.pod.spec.hostNetwork && !links.hasNetwork(worker.member)) {
+    const needsNetwork = this.plugin?.serves(worker) ?? !worker.pod.spec.hostNetwork;
+    if (needsNetwork && !links.hasNetwork(worker.member)) {
       this.#awaitNetwork(worker);
       return;
     }
     worker.volumesMissing = 0;
     links.observer.podStage(worker.pod.meta.uid, 'volumesMounted', this.#sim.nowNs);
-    this.#run(worker, SANDBOX, this.#sandbox);
+    if (this.order.create('sandbox', worker)) {
+      this.#run(worker, SANDBOX, this.#sandbox);
+      return;
+    }
+    this.#pods.setStatus(worker);
+    this.#sandboxFailed(worker);
   }
 
   /** NetworkNotReady is a transient error (kubelet.go SyncPod, pod_workers.go completeWork). */
@@ -215,7 +224,8 @@ export class ContainerStarter {
       const { observer } = this.#pods.links;
       observer.podStage(worker.pod.meta.uid, 'imagesPulled', this.#sim.nowNs);
     }
-    this.#run(worker, CREATED, this.#create);
+    if (this.order.create('container', worker)) this.#run(worker, CREATED, this.#create);
+    else this.#failed(worker, runs[worker.starting], 'CreateContainerError');
   }
 
   /**

@@ -133,6 +133,7 @@ export class PodWorkers {
     const { requests, terminationGraceNs } = worker.pod.spec;
     if (worker.admitted && !worker.removed) this.links.usage.leave(worker.member, requests);
     worker.removed = true;
+    this.starter.order.forget(uid);
     if (worker.torn) this.release(worker);
     else this.stopper.terminate(worker, graceNs ?? terminationGraceNs);
   }
@@ -228,8 +229,11 @@ export class PodWorkers {
     this.links.usage.admit(member, pod.spec.requests);
     worker.admitted = true;
     worker.runs = makeRuns(pod);
-    // The pod ran before a reboot, so each container counts one restart.
-    if (pod.status.phase === 'Running') worker.restartsBefore += worker.runs.length;
+    if (pod.status.phase === 'Running') {
+      // The pod ran before a reboot, so each container counts one restart.
+      worker.restartsBefore += worker.runs.length;
+      this.starter.order.foundDead(worker);
+    }
     worker.step = this.nextSerial();
     this.#sim.schedule(this.#syncPodNs, this.#stepType, worker.slot, worker.step * KINDS + BEGIN);
   }

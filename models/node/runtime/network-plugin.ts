@@ -120,7 +120,10 @@ export class NetworkPlugin {
   }
 
   containerStarted(worker: PodWorker): void {
-    if (this.#isDaemon(worker)) this.#advance(this.#nodeOf(worker.member));
+    const { member } = worker;
+    if (!this.#isDaemon(worker) || this.#daemonOn(member) === null) return;
+    this.#pods.links.configureNetwork(member);
+    this.#advance(this.#nodeOf(member));
   }
 
   /** Drops a node's requests when its kubelet exits. A rebooted node keeps its addresses. */

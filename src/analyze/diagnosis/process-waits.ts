@@ -137,15 +137,25 @@ export class ProcessWaits {
     return [...new Set([member.walDisk, member.backendDisk])].map((disk) => {
       const name = `${member.host}/disk/${disk}`;
       const ns = this.#delays(name, leastNs);
+      // Behind a saturated limit, etcd's own queues add up many delays that are each too short.
+      const { measuredNs } = this.#reader;
+      const steady = this.#diskLimit(name, leastNs / PASSES_MAX);
+      if (steady !== undefined && steady.ns > Math.max(ns, measuredNs)) {
+        return { ...steady, ns: Math.max(ns, measuredNs) };
+      }
       // A limit records a delay in two parts, for others and for itself. One is at least half.
-      const [limited] = largestFirst(
-        ['disk-iops', 'disk-bandwidth'].flatMap((kind) =>
-          this.#suspects(kind, (limit) => limit === name, leastNs / 2),
-        ),
-      );
+      const limited = this.#diskLimit(name, leastNs / 2);
       const limitedNs = Math.min(limited?.ns ?? 0, ns - this.#delays(name, leastNs, [SERVICE]));
-      return { kind: limitedNs > ns / 3 ? limited.kind : 'fsync', name, ns, meanNs: 0 };
+      return { kind: limited && limitedNs > ns / 3 ? limited.kind : 'fsync', name, ns, meanNs: 0 };
     });
+  }
+
+  /** The limit of a disk whose long delays take the most time. */
+  #diskLimit(disk: string, leastNs: number): Wait | undefined {
+    const limits = ['disk-iops', 'disk-bandwidth'].flatMap((kind) =>
+      this.#suspects(kind, (limit) => limit === disk, leastNs),
+    );
+    return largestFirst(limits)[0];
   }
 
   /** `host` is '' for all links. */

@@ -71,6 +71,7 @@ import { asObject, Invariants } from '../checks/invariants.ts';
 import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
+import { nodeWarnings } from '../warnings/node-warnings.ts';
 import {
   overfullWarning,
   startingJobsWarning,
@@ -168,6 +169,7 @@ export function buildKubernetes(
         ...unplacedWarning(initial.unplaced.length - initial.leftPending),
         ...overfullWarning(initial.overfull),
         ...startingJobsWarning(kubernetes.objects),
+        ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
         ...base.invariants.finish(base.library.transport.openRequests),

@@ -4,9 +4,9 @@ import type { EtcdCluster } from '../../../models/etcd/index.ts';
 import type { RunWarning } from '../result.ts';
 import { creditWarnings } from './credit-warning.ts';
 import { memoryWarnings } from './memory-warning.ts';
+import { inFlightWarnings, writebackWarnings } from './neighbour-warning.ts';
 import { sizeWarnings } from './size-warning.ts';
 import { diskSpaceWarnings, spaceWarnings } from './space-warning.ts';
-import { writebackWarnings } from './writeback-warning.ts';
 
 export function etcdWarnings(etcd: EtcdCluster, events: EtcdCluster | null): RunWarning[] {
   return [
@@ -14,6 +14,7 @@ export function etcdWarnings(etcd: EtcdCluster, events: EtcdCluster | null): Run
     ...diskSpaceWarnings(etcd, events),
     ...creditWarnings(etcd.shared.hosts),
     ...writebackWarnings(etcd.shared.hosts),
+    ...inFlightWarnings(etcd.shared.hosts),
     ...memoryWarnings(etcd),
     ...sizeWarnings(etcd),
   ];

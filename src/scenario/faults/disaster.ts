@@ -68,6 +68,7 @@ export const disasterSpecs: VerbSpecs<DisasterAction> = {
       disk: fault.disk ?? '',
       syncsPerSecond: fault.fsyncRate,
       bytesPerSecond: fault.diskBandwidth,
+      ...(fault.writesInFlight !== undefined && { writesInFlight: fault.writesInFlight }),
     }),
     check: (action, context) => checkNeighbour(action, context),
     print: (action) => ({
@@ -77,6 +78,7 @@ export const disasterSpecs: VerbSpecs<DisasterAction> = {
       ...(action.disk === '' ? {} : { disk: action.disk }),
       fsyncRate: formatUnit('rate', action.syncsPerSecond),
       diskBandwidth: formatUnit('bandwidth', action.bytesPerSecond),
+      ...(action.writesInFlight !== undefined && { writesInFlight: action.writesInFlight }),
     }),
   },
   leakMemory: {

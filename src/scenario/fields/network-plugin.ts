@@ -70,8 +70,8 @@ const networkPluginFields = {
   ),
   daemonSet: field.string({
     description:
-      'The DaemonSet that runs the plugin. Sandboxes need its first container to run, and that ' +
-      'container is OOM-killed at its memory limit.',
+      'The DaemonSet that runs the plugin. Sandboxes need its first container to run, and a new ' +
+      'node is NotReady until it has. That container is OOM-killed at its memory limit.',
     defaultNote: 'none: the daemon is always up',
     example: 'cni',
   }),

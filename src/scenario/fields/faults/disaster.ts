@@ -111,6 +111,18 @@ export const disasterOptions = {
     example: '50MB/s',
     only: ['noisyNeighbour'],
   }),
+  writesInFlight: field.integer({
+    description:
+      "The neighbour's limit of unfinished synced writes. On a saturated disk, etcd waits " +
+      'behind them.',
+    defaultNote: '32',
+    min: '1',
+    max: '4096',
+    example: '96',
+    flag: 'iodepth times numjobs of fio',
+    only: ['noisyNeighbour'],
+    needs: need.given('fsyncRate'),
+  }),
   growth: field.bandwidth({
     description: 'Rate of the memory leak.',
     default: '10MB/s',

@@ -1,0 +1,29 @@
+/** Warns where a default makes a noisy neighbour's writes look harmless. */
+
+import { NEIGHBOUR_WRITES_IN_FLIGHT } from '../../../models/faults/index.ts';
+import type { Host } from '../../../models/machine/index.ts';
+import type { RunWarning } from '../result.ts';
+import { listWarning } from './list-warning.ts';
+
+export function inFlightWarnings(hosts: ReadonlyMap<string, Host>): RunWarning[] {
+  const disks = [...hosts.values()].flatMap((host) => host.disks);
+  return listWarning(
+    'neighbour-in-flight',
+    `A neighbour reached the default of ${NEIGHBOUR_WRITES_IN_FLIGHT} writes in flight on these disks`,
+    disks.filter((disk) => disk.hasCappedNeighbour).map(({ name }) => name),
+    'More writes in flight delay etcd more. Set `writesInFlight` in the fault.',
+  );
+}
+
+/** Buffered writes delay etcd only through the limits of a disk. */
+export function writebackWarnings(hosts: ReadonlyMap<string, Host>): RunWarning[] {
+  const unlimited = [...hosts.values()]
+    .flatMap((host) => host.bufferedDisks)
+    .filter(({ options }) => Math.min(options.iops, options.bandwidthBytesPerSecond) === Infinity);
+  return listWarning(
+    'unlimited-disk',
+    "A neighbour's writes delay nothing, because these disks have no limits",
+    unlimited.map(({ name }) => name),
+    "A real disk is slower. Set the disk's `bandwidth` or `volume`.",
+  );
+}

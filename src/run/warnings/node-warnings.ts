@@ -1,0 +1,26 @@
+/** Names the causes that keep a node or its pods from becoming Ready. */
+import type { Nodes } from '../../../models/node/index.ts';
+import type { RunWarning } from '../result.ts';
+import { listWarning } from './list-warning.ts';
+
+export function nodeWarnings(nodes: Nodes): RunWarning[] {
+  const clockBehind = listWarning(
+    'booted-with-clock-behind',
+    'The kubelet takes dead sandboxes or containers for the newest ones, and cannot restart ' +
+      'their pods, because these nodes booted with the clock behind',
+    nodes.withMisorderedPods(),
+    'Delete the pods, and start the kubelet after the clock is synchronized. Some real pods ' +
+      'recover once the clock is right. Pods from before the run count as created at time 0.',
+  );
+  const clause = 'a boot with the clock behind blocked pods';
+  return [
+    ...clockBehind.map((warning) => ({ ...warning, clause })),
+    ...listWarning(
+      'no-cni-pod',
+      'These new nodes are NotReady, because no pod of networkPlugin.daemonSet has run on them',
+      nodes.withoutCniConfig(),
+      'The DaemonSet must select them and tolerate node.kubernetes.io/not-ready:NoSchedule. ' +
+        'If it does, its pods are late.',
+    ),
+  ];
+}
