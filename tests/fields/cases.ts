@@ -31,9 +31,8 @@ export const IDLE: Readonly<Record<string, readonly string[]>> = {
 };
 
 const LABEL = 'a label for the reader';
-const NOTED = 'not modelled, and a note says so';
+export const NOTED = 'a run ignores it, and the walk checks that a note says so';
 const VERDICT = 'judges the results of a run';
-const OBSERVED = 'an observation that the scale model starts from';
 const GAP = 'repeated in answers, and read by the margin of a plan';
 const PERIODS = 'read by the availability study, which plans many runs';
 
@@ -62,12 +61,12 @@ export const WITHOUT_EFFECT: Table = {
   'availability.elasticities': PERIODS,
   'availability.services.name': PERIODS,
   'availability.services.metric': PERIODS,
-  'kubernetes.calibration.etcd.cpu': OBSERVED,
-  'kubernetes.calibration.etcd.memory': OBSERVED,
-  'kubernetes.calibration.kubeAPIServer.cpu': OBSERVED,
-  'kubernetes.calibration.kubeAPIServer.memory': OBSERVED,
+  'kubernetes.calibration.etcd.cpu': NOTED,
+  'kubernetes.calibration.etcd.memory': NOTED,
+  'kubernetes.calibration.kubeAPIServer.cpu': NOTED,
+  'kubernetes.calibration.kubeAPIServer.memory': NOTED,
   'kubernetes.crds.name': LABEL,
-  'kubernetes.provider': 'selects the published limits that a plan is compared with',
+  'kubernetes.provider': NOTED,
   'etcd.gaps.kind': GAP,
   'etcd.gaps.text': GAP,
   'etcd.gaps.affects': GAP,

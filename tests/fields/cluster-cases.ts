@@ -241,7 +241,7 @@ export const CLUSTER_CASES: Table = {
     'networkPlugin.maxWait': '100ms; .rateLimit=1/s; .rateBurst=1',
     'networkPlugin.autoAdjustTo': `; .preset=cilium; ${LOAD}[0].scale.replicas=12; horizon=15s`,
     'networkPlugin.daemonSet': `; ${LATE_DAEMON}`,
-    'networkPlugin.connectTimeout': `100ms; ${LATE_DAEMON}; .daemonSet=cni`,
+    'networkPlugin.connectTimeout': `100ms; ${PLUGIN}; ${fault('crashLoop: cni, runs: 100ms')}; ${LOAD}[0].start=3s`,
     'networkPlugin.idleMemory': `; ${PLUGIN}; .memoryPerRequest=20MiB; .processing=1s`,
     'networkPlugin.memoryPerRequest': `60MiB; ${PLUGIN}; .processing=1s`,
     'networkPlugin.addresses.timeout': '500ms',

@@ -4,16 +4,21 @@
  */
 import * as assert from 'node:assert/strict';
 import { type UnitKind, unitNames } from '../../spec/units/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { createRun, type Run } from '../../src/run/index.ts';
 import type { Field, Group } from '../../src/scenario/field.ts';
 import { scenarioGroup } from '../../src/scenario/fields/scenario.ts';
-import { formatUnit, parseScenario, parseUnit, type Scenario } from '../../src/scenario/index.ts';
-import { CASES, IDLE, SCENES, WITHOUT_EFFECT } from './cases.ts';
-
-const HEAD = '{ apiVersion: wavetank/v1alpha1, kind: Scenario, metadata: { name: walk } }';
-const SLICE_EVENTS = 50;
-const BASELINES_MAX = 8;
+import { formatUnit, parseUnit, type Scenario } from '../../src/scenario/index.ts';
+import { CASES, IDLE, NOTED, SCENES, WITHOUT_EFFECT } from './cases.ts';
+import { CHOICES } from './choice-cases.ts';
+import {
+  baselineOf,
+  failuresIn,
+  isNamedInNote,
+  type NamedCheck,
+  parentOf,
+  parse,
+  scenarioOf,
+  settingsOf,
+} from './runs.ts';
 
 export interface Leaf {
   /** Without list indexes and map keys: `kubernetes.load.churn.pods`. */
@@ -23,8 +28,6 @@ export interface Leaf {
   readonly field: Field;
   readonly group: Group;
 }
-
-const parentOf = (path: string) => path.slice(0, Math.max(0, path.lastIndexOf('.')));
 
 /** Every field that is not a group, and the groups that have a condition. */
 export function leavesOf(group: Group = scenarioGroup, name = '', path = ''): Leaf[] {
@@ -64,17 +67,6 @@ function valuesOf({ type, values, example, default: usual, item }: Field): strin
   return [...new Set(found)].filter((one): one is string => one !== undefined && one !== usual);
 }
 
-/** Splits `a=1; .b=2`. A leading dot names a field beside `path`, and each further dot goes up. */
-function settingsOf(text: string, path: string): string[] {
-  const settings = text.split(/;\s*/).filter((one) => one !== '');
-  return settings.map((one) =>
-    one.replace(/^\.+/, (dots) => {
-      const group = [...dots].reduce(parentOf, path);
-      return one[dots.length] === '=' ? group : `${group}.`;
-    }),
-  );
-}
-
 /** The settings of the field's small scenario, and the changes to try in it. */
 function trialOf({ name, path, field }: Leaf) {
   const scenes = Object.entries(SCENES)
@@ -85,60 +77,6 @@ function trialOf({ name, path, field }: Leaf) {
     one.startsWith('.=') ? settingsOf(one, path)[0] : `${path}=${one}`,
   );
   return { scene: [...scenes, ...settingsOf(own.join(';'), path)], changes };
-}
-
-function parse(overrides: readonly string[]) {
-  const options = { file: 'walk.yaml', overrides, profiles: profilesByName };
-  const { scenario, problems } = parseScenario(HEAD, options);
-  return { scenario, why: problems.map((one) => `${one.path}: ${one.message}`).join('; ') };
-}
-
-function scenarioOf(overrides: readonly string[]): Scenario {
-  const { scenario, why } = parse(overrides);
-  assert.ok(scenario !== null, why);
-  return scenario;
-}
-
-/** Yields the time after every few events, then the digest of all events, and the metrics. */
-function* traceOf(run: Run): Generator<number | string> {
-  while (!run.advance(SLICE_EVENTS)) yield run.progress().nowNs;
-  const { digest, metrics } = run.finish();
-  yield digest;
-  // The log of events repeats the names and parameters of faults.
-  yield JSON.stringify({ ...metrics, events: [] });
-}
-
-const start = (scenario: Scenario) => traceOf(createRun(scenario, { seed: scenario.seed }));
-
-/** Compares scenarios with one scene. Each runs only up to its first difference. */
-class Baseline {
-  readonly #steps: (number | string)[] = [];
-  readonly #trace: Generator<number | string>;
-
-  constructor(scene: readonly string[]) {
-    this.#trace = start(scenarioOf(scene));
-  }
-
-  differsFrom(scenario: Scenario): boolean {
-    let i = 0;
-    for (const step of start(scenario)) {
-      this.#steps[i] ??= this.#trace.next().value;
-      if (step !== this.#steps[i++]) return true;
-    }
-    return false;
-  }
-}
-
-/** The most recently used baselines. Neighbouring fields often share their scene. */
-const baselines = new Map<string, Baseline>();
-
-function baselineOf(scene: readonly string[]): Baseline {
-  const key = scene.join(';');
-  const baseline = baselines.get(key) ?? new Baseline(scene);
-  baselines.delete(key);
-  baselines.set(key, baseline);
-  if (baselines.size > BASELINES_MAX) baselines.delete([...baselines.keys()][0]);
-  return baseline;
 }
 
 function isReported({ fieldNotes = [] }: Scenario, { path }: Leaf): boolean {
@@ -196,6 +134,15 @@ function check(leaf: Leaf): void {
   const change = effectiveChange(leaf);
   if (leaf.name in WITHOUT_EFFECT) {
     assert.ok(change === undefined, `${change} has an effect: remove it from WITHOUT_EFFECT`);
+    if (WITHOUT_EFFECT[leaf.name] !== NOTED) return;
+    const { scene, changes } = trialOf(leaf);
+    const scenario = scenarioOf([...scene, changes[0]]);
+    // A note can be about the field's whole group.
+    const names = [leaf.path, `${parentOf(leaf.path)}:`];
+    assert.ok(
+      names.some((name) => isNamedInNote(scenario, name)),
+      'no note',
+    );
     return;
   }
   assert.ok(change !== undefined, 'no effect: fix the model, or add to CASES or WITHOUT_EFFECT');
@@ -206,6 +153,28 @@ function check(leaf: Leaf): void {
   checkCondition(place, change.replace(leaf.path, place.path));
 }
 
+/** Compares each choice of an enum with its default, or else with its first choice. */
+function choiceChecks(leaf: Leaf): NamedCheck[] {
+  const { name, path, field } = leaf;
+  const choices = (field.item ?? field).values;
+  if (choices === undefined || name in WITHOUT_EFFECT) return [];
+  const usual = field.default ?? choices[0];
+  const set = (choice: string) => `${path}=${JSON.stringify(field.item ? [choice] : choice)}`;
+  const checkChoice = (choice: string): void => {
+    const own = [CHOICES[name], CHOICES[`${name}=${choice}`]].join(';');
+    const [more, withChoice = ''] = own.split(' => ');
+    const scene = [...trialOf(leaf).scene, set(usual), ...settingsOf(more, path)];
+    const scenario = scenarioOf([...scene, set(choice), ...settingsOf(withChoice, path)]);
+    assert.ok(
+      isNamedInNote(scenario, path) || baselineOf(scene).differsFrom(scenario),
+      'no effect and no note: fix the model, or add to CHOICES',
+    );
+  };
+  return choices
+    .filter((choice) => choice !== usual)
+    .map((choice) => ({ name: `${name}=${choice}`, check: () => checkChoice(choice) }));
+}
+
 const PARTS = {
   objects: /^kubernetes\.(objects|load|agents|production|crds)\b/,
   cluster: /^kubernetes\b/,
@@ -214,16 +183,13 @@ const PARTS = {
 
 /** Checks the fields of one part, and returns a line for each that fails. */
 export function failuresOf(part: keyof typeof PARTS): string[] {
-  const selected = new RegExp(process.env.FIELDS ?? '');
-  const failures: string[] = [];
-  for (const leaf of triedLeaves()) {
-    const [own] = Object.entries(PARTS).find(([, names]) => names.test(leaf.name))!;
-    if (own !== part || !selected.test(leaf.name)) continue;
-    try {
-      check(leaf);
-    } catch (error) {
-      failures.push(`${leaf.name}: ${(error as Error).message}`);
-    }
-  }
-  return failures;
+  const partOf = ({ name }: Leaf) =>
+    Object.entries(PARTS).find(([, names]) => names.test(name))![0];
+  const leaves = triedLeaves().filter((leaf) => partOf(leaf) === part);
+  return failuresIn(
+    leaves.flatMap((leaf) => [
+      { name: leaf.name, check: () => check(leaf) },
+      ...choiceChecks(leaf),
+    ]),
+  );
 }

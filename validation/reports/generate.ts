@@ -44,7 +44,9 @@ function simulate(rows: readonly Row[]): Promise<PointSummary> {
   return simulatePoint(file, overrides, { variant: rows[0].variant });
 }
 
-function cellsOf(row: Row, { value, limit, unit, verdict }: ThresholdResult): string[] {
+function cellsOf(row: Row, threshold: ThresholdResult): string[] {
+  const { limit, unit, verdict } = threshold;
+  const value = threshold.value ?? threshold.sparse?.estimate ?? null;
   const lead = [`[${row.scenario}](../${fileOf(row)})`, row.source, row.figure];
   if (isOutcome(row)) {
     const happens = verdict === 'pass';

@@ -41,7 +41,27 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
     callGroupCondition(callGroupSize(scenario)),
     ...distributionConditions(kubernetes),
     ...addOnConditions(kubernetes),
+    planningCondition(kubernetes, use),
   ];
+}
+
+/** The fields that only `size` and `capacity` read. */
+function planningCondition(
+  { provider, written }: KubernetesScenario,
+  { isPlan = false }: ScenarioUse,
+): Condition {
+  const observed = Object.entries(Object(written.calibration)).flatMap(([component, fields]) =>
+    ['cpu', 'memory']
+      .filter((name) => Object(fields)[name] !== undefined)
+      .map((name) => `kubernetes.calibration.${component}.${name}`),
+  );
+  const paths = provider === undefined ? observed : ['kubernetes.provider', ...observed];
+  return {
+    code: 'planning-fields',
+    applies: !isPlan && paths.length > 0,
+    bias: 'unknown',
+    text: `These fields are for \`size\` and \`capacity\`, and change no simulated figure: ${paths.join(', ')}.`,
+  };
 }
 
 function kwokCondition({ nodeGroups }: KubernetesScenario): Condition {

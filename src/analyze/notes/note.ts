@@ -132,6 +132,7 @@ const CODES = {
     'network-plugin',
     'webhook-latency',
     'cloud-times',
+    'planning-fields',
   ],
 } as const;
 

@@ -217,6 +217,10 @@ export const apiServerFields = {
       'How clients reach the replicas: a load balancer with health checks, or a client-side ' +
       'list. none: a single replica.',
     defaultNote: 'loadBalancer; none with one replica',
+    approximations: ({ value, scenario }) =>
+      value === 'none' && scenario.kubernetes!.apiServer.replicas.length > 1
+        ? ['clients use all replicas, as with clientList']
+        : [],
   }),
   healthInterval: field.duration({
     description: 'Time between health checks of the load balancer.',

@@ -18,6 +18,8 @@ export const clockFields = {
       'Type of wall-clock error: none, constant drift, periodic, random, or a single step.',
     default: 'ideal',
     example: 'linear',
+    approximations: ({ value, own }) =>
+      value === 'linear' && own.drift === 0 ? ['without `drift`, the clock does not drift'] : [],
   }),
   offset: field.duration({
     description: 'Initial error of the wall clock. Negative means behind.',

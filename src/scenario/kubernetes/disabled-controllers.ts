@@ -19,7 +19,7 @@ export function disabledControllersOf(flags: FlagReader): string[] {
       word.replace(/^-/, ''),
     );
   for (const word of words) {
-    if (!word.startsWith('-') || controllerNames.some((name) => means(word, name))) continue;
+    if (['*', ''].includes(word) || controllerNames.some((name) => means(word, name))) continue;
     flags.withoutEffect.push(`${flags.component} controllers=${word}`);
   }
   return controllerNames.filter(

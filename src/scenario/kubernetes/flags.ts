@@ -197,6 +197,11 @@ export class FlagReader {
     return this.withoutEffect;
   }
 
+  /** Lists a flag as without effect, although its value was read and checked. */
+  ignore(name: string): void {
+    this.#read.delete(name);
+  }
+
   has(name: string): boolean {
     return Object.hasOwn(this.#args, name);
   }

@@ -18,6 +18,7 @@ import type {
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { cloudGroup, type KubernetesValue, type WebhookValue } from '../fields/kubernetes.ts';
+import { admissionPluginsOf } from './admission-plugins.ts';
 import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
@@ -41,30 +42,10 @@ import { writtenOf } from './written.ts';
 
 const S = 1e9;
 
-const apiServerGates: readonly ApiServerGate[] = [
+export const apiServerGates: readonly ApiServerGate[] = [
   'APIResponseCompression',
   'SizeBasedListCostEstimate',
   'WatchCacheInitializationPostStartHook',
-];
-
-/** Default admission plugins that affect cost or outcome (pkg/kubeapiserver/options/plugins.go). */
-const ADMISSION_PLUGINS = [
-  'NamespaceLifecycle',
-  'LimitRanger',
-  'ServiceAccount',
-  'TaintNodesByCondition',
-  'PodSecurity',
-  'Priority',
-  'DefaultTolerationSeconds',
-  'DefaultStorageClass',
-  'StorageObjectInUseProtection',
-  'PersistentVolumeClaimResize',
-  'RuntimeClass',
-  'CertificateApproval',
-  'MutatingAdmissionWebhook',
-  'ValidatingAdmissionPolicy',
-  'ValidatingAdmissionWebhook',
-  'ResourceQuota',
 ];
 
 export function controlPlaneHost(index: number): string {
@@ -285,9 +266,6 @@ class Parts {
       memoryLimitBytes: v.memoryLimit,
       probes: probesOf(v, this.#value.controlPlane.supervisor),
     };
-    const off = flags.text('disable-admission-plugins', '').split(',');
-    const more = flags.text('enable-admission-plugins', '').split(',').filter(Boolean);
-    const plugins = [...ADMISSION_PLUGINS, ...more].filter((name) => !off.includes(name));
     const scenario: ApiServerScenario = {
       replicas: Array.from({ length: count }, (_, i) => {
         const host = controlPlaneHost(i);
@@ -330,13 +308,15 @@ class Parts {
         verbs: schema.verbs as FlowSchemaScenario['verbs'],
         resources: schema.resources as FlowSchemaScenario['resources'],
       })),
-      admissionPlugins: plugins,
+      admissionPlugins: admissionPluginsOf(flags),
       featureGates: flags.gates(apiServerGates),
       ...((v.gogc !== 100 || v.goMemLimit < Infinity) && {
         gc: { percent: v.gogc, limitBytes: v.goMemLimit },
       }),
       ...installedCrdsOf(this.#value.crds),
     };
+    // Every simulated watch asks for its own timeout.
+    flags.ignore('min-request-timeout');
     const seats = scenario.maxRequestsInFlight + scenario.maxMutatingRequestsInFlight;
     if (scenario.priorityAndFairness && seats === 0) {
       const expected = 'a sum above 0, or enable-priority-and-fairness: "false"';
@@ -400,6 +380,8 @@ class Parts {
         300 * S,
       ),
     };
+    // Every simulated node registers with a status.
+    flags.ignore('node-startup-grace-period');
     this.withoutEffect.push(...flags.finish());
     return scenario;
   }
@@ -496,6 +478,8 @@ function concurrentSyncs(flags: FlagReader): Record<string, number> {
   for (const [controller, flag] of Object.entries(SYNC_FLAGS)) {
     if (flags.has(flag)) syncs[controller] = flags.number(flag, 5, 1);
   }
+  // A ReplicationController is simulated as a ReplicaSet.
+  flags.ignore(SYNC_FLAGS.replicationcontroller);
   return syncs;
 }
 

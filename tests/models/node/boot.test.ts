@@ -44,7 +44,7 @@ test('only pods on the host network start before the CNI pod', () => {
       'kubernetes.nodeGroups[0].count=0',
       `kubernetes.objects[1]={kind: DaemonSet, name: logs, template: {spec: {hostNetwork: ${hostNetwork}, tolerations: [{operator: Exists}], containers: [{name: a}]}}}`,
       'thresholds=[{metric: wavetank_pods_serving, expect: max > 0}]',
-    ).value;
+    ).value ?? 0;
   assert.deepEqual([serving(true), serving(false)], [5, 0]);
 });
 
