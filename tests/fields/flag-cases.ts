@@ -61,7 +61,7 @@ const ETCD: Table = {
 
 const RESTART = `horizon=15s; ${load('kubectl: get pods, every: 200ms')}; ${fault('restart: kube-apiserver/0')}`;
 /** One cache of the restarted server takes seconds to fill, and no informer waits for it. */
-const COLD_START = `horizon=15s; ${LOAD}=[]; ${OBJECTS}[1]={kind: Ingress, copies: 1000, size: 500KB}; kubernetes.controlPlane.memory=64GiB; ${API}.loadBalancer=loadBalancer; ${API}.healthInterval=1s; ${fault('kill: kube-apiserver/0, for: 100ms')}`;
+const COLD_START = `horizon=15s; ${LOAD}=[]; ${OBJECTS}[1]={kind: CustomResource, copies: 1000, size: 500KB}; kubernetes.controlPlane.memory=64GiB; ${API}.loadBalancer=loadBalancer; ${API}.healthInterval=1s; ${fault('kill: kube-apiserver/0, for: 100ms')}`;
 const LARGE_LISTS = `${OBJECTS}[1]={kind: ConfigMap, copies: 20, size: 100KB}; ${load('kubectl: get cm -o json')}`;
 const NODE_LOST = `${LOAD}=[]; horizon=20s; ${NODES}.kubelet.nodeLeaseDurationSeconds=4; ${KCM}.extraArgs={node-monitor-period: 1s, node-monitor-grace-period: 3s}; ${NODES}.count=4; ${fault('kill: nodes/worker, part: 75%')}`;
 const QUOTA = `${OBJECTS}[1]={kind: ResourceQuota, name: quota, hard: {pods: 3}}`;

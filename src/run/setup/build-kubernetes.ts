@@ -166,9 +166,7 @@ export function buildKubernetes(
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
-        ...unplacedWarning(initial.unplaced.length - initial.leftPending),
-        ...overfullWarning(initial.overfull),
-        ...startingJobsWarning(kubernetes.objects),
+        ...startWarnings(initial, kubernetes),
         ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
@@ -176,6 +174,14 @@ export function buildKubernetes(
       ],
     }),
   };
+}
+
+function startWarnings(initial: Snapshot, { objects }: KubernetesScenario): RunWarning[] {
+  return [
+    ...unplacedWarning(initial.unplaced.length - initial.leftPending),
+    ...overfullWarning(initial.overfull),
+    ...startingJobsWarning(objects),
+  ];
 }
 
 interface Component extends FaultComponent {
