@@ -134,12 +134,7 @@ export class EtcdCluster {
     shared.requests.onGivenUp = (slot) =>
       this.members[shared.requests.member[slot]].admission.forget(slot);
     this.#peers = new Peers(shared, this.members, pool);
-    this.#membership = new Membership(shared, this.members, {
-      leader: () => this.members[this.leaderIndex],
-      boot: (index) => this.boot(index),
-      kill: (index) => this.kill(index, false),
-      event: (kind, subject, detail) => this.event(kind, subject, detail),
-    });
+    this.#membership = this.#createMembership();
     this.recovery = new DisasterRecovery(shared, this.name, {
       members: this.members,
       kill: (index) => this.kill(index, true),
@@ -158,6 +153,16 @@ export class EtcdCluster {
 
   #longestLog(): number {
     return Math.max(...this.members.map(({ raft: { log } }) => log.lastIndex - log.offset));
+  }
+
+  #createMembership(): Membership {
+    return new Membership(this.shared, this.members, {
+      leader: () => this.members[this.leaderIndex],
+      activeSinceNs: (a, b) => this.#peers.activeSinceNs(a, b),
+      boot: (index) => this.boot(index),
+      kill: (index) => this.kill(index, false),
+      event: (kind, subject, detail) => this.event(kind, subject, detail),
+    });
   }
 
   #createOperations(): Operations {
@@ -460,7 +465,6 @@ export class EtcdCluster {
   #onBooted(member: number): void {
     this.#bootedNs[member] = this.shared.sim.nowNs;
     this.#peers.onUp(member);
-    this.#membership.onBooted(member);
     this.shared.metrics.health.check(this.shared.sim.nowNs);
   }
 

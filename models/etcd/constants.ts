@@ -11,6 +11,7 @@ const SINGLE = 'validation/etcd single.csv (1 member, delayed WAL sync)';
 const FOOTPRINT = 'validation/etcd footprint.csv (etcd 3.4.23), rows marked fit';
 const RESTART = `${FOOTPRINT}: CPU of a restart, at a cpuSpeed of 0.36`;
 const BLOCKS = 'validation/disk block-writes.csv';
+const TWIN = 'validation/twin/maintenance';
 const TLS = 'validation/etcd/tls.md (etcd 3.4.23)';
 
 export const etcdConstants: readonly ConstantEntry[] = [
@@ -265,12 +266,20 @@ export const etcdConstants: readonly ConstantEntry[] = [
   entry('etcd.responseMemoryRatio', 3.7, 2, 5, 'fitted', FOOTPRINT, 'ratio'),
   entry(
     'etcd.defragBytesPerSecond',
-    255_000_000,
+    270_000_000,
     100_000_000,
     500_000_000,
     'measured',
-    'catchup_maintenance.csv: 122 MB in 503 ms; 3.84 GB in 17-21 s on cloud disks (gardener/etcd-backup-restore#1061)',
+    'catchup_maintenance.csv: 122 MB in 503 ms, minus per-revision costs; 3.84 GB in 17-21 s on cloud disks (gardener/etcd-backup-restore#1061)',
     'bytesPerSecond',
+  ),
+  entry(
+    'etcd.defragRevisionNs',
+    2_700,
+    1_500,
+    4_000,
+    'fitted',
+    `${TWIN}: first runs of 100mb and 1gb`,
   ),
   entry(
     'etcd.defragNs',
@@ -296,6 +305,15 @@ export const etcdConstants: readonly ConstantEntry[] = [
     3,
     'estimate',
     'copy of a snapshot between page cache and socket, at each end; as etcd.commitByteNs',
+  ),
+  entry(
+    'etcd.missedPublishShare',
+    0.3,
+    0,
+    0.5,
+    'measured',
+    `${TWIN}: joins.csv, 12 of 40`,
+    'ratio',
   ),
   entry(
     'etcd.restoreByteNs',

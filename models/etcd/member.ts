@@ -15,6 +15,7 @@ import { Inbox } from './inbox.ts';
 import { LeaderView } from './leader-view.ts';
 import { Lessor } from './lease/lessor.ts';
 import { Renewals } from './lease/renewals.ts';
+import { Publication } from './lifecycle/publication.ts';
 import { StartTicks } from './lifecycle/start-ticks.ts';
 import { Startup } from './lifecycle/startup.ts';
 import { Ticker } from './lifecycle/ticker.ts';
@@ -53,6 +54,7 @@ export class EtcdMember {
   readonly renewals: Renewals;
   readonly watches: WatchableStore;
   readonly memory: MemberMemory;
+  readonly publication: Publication;
   raft: Raft;
   readonly loop: ReadyLoop;
   /** False if the member has been removed from the cluster, or not added yet. */
@@ -130,6 +132,7 @@ export class EtcdMember {
     this.#requestType = sim.eventType(`${o.name}/grpc/arrive`, (slot, g) => {
       if (this.isListening) this.admission.arrive(slot, g);
     });
+    this.publication = new Publication(shared, o.name);
     this.#view = new LeaderView(shared, o.name, index + 1);
     this.#startTicks = new StartTicks(shared, this, () => links.activePeers(index));
   }
@@ -155,7 +158,8 @@ export class EtcdMember {
    * first contact.
    */
   get isReady(): boolean {
-    return this.isListening && this.applier.appliedIndex >= this.#readyIndex && !this.needsSnapshot;
+    if (!this.isListening || this.needsSnapshot || this.publication.awaitsRetry) return false;
+    return this.applier.appliedIndex >= this.#readyIndex;
   }
 
   /** Whether it lacks data that no Raft entry can bring. */
@@ -292,6 +296,7 @@ export class EtcdMember {
 
   #onBooted(): void {
     this.#booting = false;
+    this.publication.begin();
     this.#links.onBooted(this.index);
     this.applier.restart(this.raft, this.#data.backendIndex);
     this.watches.restart(this.#data.backendIndex);

@@ -167,6 +167,7 @@ export class Operations {
     if (share === 1) return `${name} is syncing the database to its disk`;
     if (share !== null) return `${name} has received ${Math.floor(100 * share)} % of the database`;
     if (maintenance.isInstalling) return `${name} is loading the database`;
+    if (member.publication.awaitsRetry) return `${name} waits to announce itself again`;
     return this.#links.leader().isLeader ? `${name} is behind the leader` : NO_LEADER;
   }
 

@@ -37,6 +37,8 @@ export class Peers {
   /** [from][to][stream]. */
   readonly #connections: (Connection[] | null)[][] = [];
   readonly #redialType: number;
+  /** By pair: when a stream was last opened. Absent if that was before the run. */
+  readonly #openedNs = new Map<number, number>();
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], pool: MessagePool) {
     this.#shared = shared;
@@ -85,6 +87,16 @@ export class Peers {
     );
   }
 
+  /** Since when no stream between two members has failed (`ActiveSince`); Infinity if one is down. */
+  activeSinceNs(a: number, b: number): number {
+    const sinceNs = (from: number, to: number): number => {
+      const streams = this.#between(from, to);
+      if (!streams[Stream.app].up || !streams[Stream.general].up) return Infinity;
+      return this.#openedNs.get(this.#pair(from, to)) ?? -Infinity;
+    };
+    return Math.max(sinceNs(a, b), sinceNs(b, a));
+  }
+
   /** An HTTP request or answer; false where the peer cannot be reached. */
   http(from: number, to: number, bytes: number, type: number, a: number, b: number): boolean {
     return this.#between(from, to)[Stream.http].send(bytes, type, a, b);
@@ -128,6 +140,7 @@ export class Peers {
       dialTimeoutNs: 1e9 + scenario.electionTimeoutNs,
       ...timeoutsOf(stream, this.#members[to].features),
       onUp: () => {
+        if (stream <= Stream.general) this.#openedNs.set(this.#pair(from, to), sim.nowNs);
         for (const end of [from, to])
           this.#members[end].process.executeBeside(this.#tls.handshakeNs);
       },

@@ -24,6 +24,8 @@ export type MemberCommand = ConfChangeKind | 'promote';
 
 export interface MembershipLinks {
   leader(): EtcdMember;
+  /** Since when two members are connected; Infinity if they are not. */
+  activeSinceNs(a: number, b: number): number;
   /** Start and kill a member's process, along with its connections. */
   boot(index: number): void;
   kill(index: number): void;
@@ -34,18 +36,11 @@ export class Membership {
   readonly #shared: EtcdShared;
   readonly #members: readonly EtcdMember[];
   readonly #links: MembershipLinks;
-  /** Per member: when it last began to listen. Initial members count as healthy from the start. */
-  readonly #listeningSinceNs: number[];
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], links: MembershipLinks) {
     this.#shared = shared;
     this.#members = members;
     this.#links = links;
-    this.#listeningSinceNs = members.map(() => -HEALTHY_AFTER_NS);
-  }
-
-  onBooted(index: number): void {
-    this.#listeningSinceNs[index] = this.#shared.sim.nowNs;
   }
 
   /** `etcdctl member add`, `promote` or `remove`. Returns why the leader refuses, or null. */
@@ -119,7 +114,8 @@ export class Membership {
   #removalRefusal(leader: EtcdMember, index: number): string | null {
     const voters = leader.raft.voterIds().length;
     if (voters === 1) return 'it is the last member';
-    if (!this.#shared.scenario.strictReconfigCheck || !this.#isActive(leader, index)) return null;
+    const isDead = this.#activeSinceNs(leader, index) === Infinity;
+    if (!this.#shared.scenario.strictReconfigCheck || isDead) return null;
     const quorumOfRest = 1 + Math.floor((voters - 1) / 2);
     return this.#healthyVoters(leader) - 1 >= quorumOfRest ? null : 'unhealthy cluster';
   }
@@ -134,16 +130,16 @@ export class Membership {
 
   /** Counts the leader, and the voters that have been connected to it for `HealthInterval`. */
   #healthyVoters(leader: EtcdMember): number {
-    const isOld = (index: number): boolean =>
-      this.#shared.sim.nowNs - this.#listeningSinceNs[index] >= HEALTHY_AFTER_NS;
-    const isHealthy = (index: number): boolean =>
-      index === leader.index ||
-      (this.#isActive(leader, index) && isOld(index) && isOld(leader.index));
-    return leader.raft.voterIds().filter((id) => isHealthy(id - 1)).length;
+    const latestNs = this.#shared.sim.nowNs - HEALTHY_AFTER_NS;
+    return leader.raft.voterIds().filter((id) => this.#activeSinceNs(leader, id - 1) <= latestNs)
+      .length;
   }
 
-  #isActive(leader: EtcdMember, index: number): boolean {
-    const { isListening, name } = this.#members[index];
-    return isListening && this.#shared.network.isOpen(leader.name, name);
+  /** A member connects anew after it has installed a snapshot (server.go `applySnapshot`). */
+  #activeSinceNs(leader: EtcdMember, index: number): number {
+    if (index === leader.index) return -Infinity;
+    const { isListening, maintenance } = this.#members[index];
+    if (!isListening) return Infinity;
+    return Math.max(this.#links.activeSinceNs(leader.index, index), maintenance.installedNs);
   }
 }

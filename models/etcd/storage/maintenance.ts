@@ -32,6 +32,8 @@ export class Maintenance {
   sendingSnapshots = 0;
   /** Whether the last defragmentation found no room on the disk. */
   hasDefragFailed = false;
+  /** When it last installed a leader's snapshot. */
+  installedNs = -Infinity;
   /** The files from a leader that are on the disk and not installed, by index. */
   readonly #received = new Map<number, DatabaseFile>();
   readonly compaction: Compaction;
@@ -113,7 +115,8 @@ export class Maintenance {
       }
       const work =
         constants.get('etcd.defragNs') +
-        (backend.inUseBytes * 1e9) / constants.get('etcd.defragBytesPerSecond');
+        keys.revisions * constants.get('etcd.defragRevisionNs') +
+        this.#memoryWorkNs(backend.inUseBytes, constants.get('etcd.defragBytesPerSecond'));
       const syncs = 2 * Math.ceil(keys.revisions / DEFRAG_BATCH_KEYS);
       const copiedBytes = backend.inUseBytes;
       const then = (): void => {
@@ -125,6 +128,12 @@ export class Maintenance {
       if (taken) this.#defrag = null;
     };
     this.#tryDefrag();
+  }
+
+  /** Page faults and bulk copies hold a core, but their rate does not follow `cpuSpeed`. */
+  #memoryWorkNs(bytes: number, bytesPerSecond: number): number {
+    const { host, name } = this.#member;
+    return ((bytes * 1e9) / bytesPerSecond) * host.cpu.speedOf(name);
   }
 
   #tryDefrag(): void {
@@ -212,7 +221,8 @@ export class Maintenance {
     const { constants } = this.#shared;
     const { bytes } = this.#received.get(index)!;
     this.#installing = index;
-    const openNs = (bytes * 1e9) / constants.get('etcd.bootReadBytesPerSecond');
+    if (this.#member.applier.appliedIndex === 0) this.#member.publication.onFirstSnapshot();
+    const openNs = this.#memoryWorkNs(bytes, constants.get('etcd.bootReadBytesPerSecond'));
     const work = openNs + indexBuildNs(constants, this.#shared.keys);
     this.#member.applier.suspend(index);
     this.#member.process.execute(work, this.#installType, index, 0);
@@ -243,6 +253,7 @@ export class Maintenance {
   #onInstalled(index: number): void {
     if (this.#installing !== index) return;
     this.#installing = -1;
+    this.installedNs = this.#shared.sim.nowNs;
     this.#member.watches.restore(index);
     this.compaction.cancel();
     this.openReceived(index);

@@ -266,14 +266,14 @@ function defragmented(disk: { fsync: number; bandwidthBytesPerSecond: number }) 
   return bed.built.outages.results()[0].longestGapNs / S;
 }
 
-// Copying 1 GiB at a CPU-bound 255 MB/s, plus 8 ms, takes 4.2 s. This disk adds no time.
+// Copying 1 GiB at a CPU-bound 270 MB/s, plus 8 ms, takes 4.0 s. This disk adds no time.
 test('a defragmentation shrinks the file to what is in use and stops the member meanwhile', () => {
-  near(defragmented({ fsync: 0, bandwidthBytesPerSecond: Infinity }), 0.008 + GIB / 255e6, 0.01);
+  near(defragmented({ fsync: 0, bandwidthBytesPerSecond: Infinity }), 0.008 + GIB / 270e6, 0.01);
 });
 
 // Writing at 250 MB/s adds 4.3 s. Operators report a similar total for cloud disks.
-test('defragmentation takes about 8.5 s per GiB on a 250 MB/s disk', () => {
-  const expected = 0.008 + GIB / 255e6 + GIB / 250e6;
+test('defragmentation takes about 8.3 s per GiB on a 250 MB/s disk', () => {
+  const expected = 0.008 + GIB / 270e6 + GIB / 250e6;
   near(defragmented({ fsync: 0.5, bandwidthBytesPerSecond: 250e6 }), expected, 0.02);
 });
 

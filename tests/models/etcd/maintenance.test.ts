@@ -22,6 +22,7 @@ warmup: 1s
 replications: 1
 etcd: { preload: { keys: 10000, valueSize: 10KB }, disk: { fsync: 1ms } }
 network: { bandwidth: 20MB/s }
+constants: { etcd.missedPublishShare: 0 }
 workload: [{ name: put, op: put, rate: 10/s }]
 `;
 const REPLACE = '{ name: it, at: 2s, replaceMember: etcd/2 }';
@@ -62,6 +63,11 @@ test('a replaced member gets the preloaded keys, and until then none can be lost
   assert.equal(spare?.state, 'degraded');
   // Puts queue behind 256 KiB of the snapshot, which is 13 ms.
   assert.ok(outcome.latency().p(0.9) > simulate(scenarioOf('')).latency().p(0.9) + 10);
+});
+
+test('a new member whose first proposal is in its snapshot serves after the request timeout', () => {
+  const scenario = { ...scenarioOf(REPLACE), constants: { 'etcd.missedPublishShare': 1 } };
+  near(secondsOf(simulate(scenario)), 0.17 + 7, 0.01);
 });
 
 test('five members keep one to spare during a replacement', () => {
