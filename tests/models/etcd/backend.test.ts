@@ -266,14 +266,17 @@ function defragmented(disk: { fsync: number; bandwidthBytesPerSecond: number }) 
   return bed.built.outages.results()[0].longestGapNs / S;
 }
 
-// Copying 1 GiB at a CPU-bound 270 MB/s, plus 8 ms, takes 4.0 s. This disk adds no time.
+/** 8 ms, 1 GiB at 270 MB/s, and 2.7 us for each revision of 10 KiB. */
+const COPY_SECONDS = 0.008 + GIB / 270e6 + (GIB / 10_240) * 2.7e-6;
+
+// This disk adds no time.
 test('a defragmentation shrinks the file to what is in use and stops the member meanwhile', () => {
-  near(defragmented({ fsync: 0, bandwidthBytesPerSecond: Infinity }), 0.008 + GIB / 270e6, 0.01);
+  near(defragmented({ fsync: 0, bandwidthBytesPerSecond: Infinity }), COPY_SECONDS, 0.01);
 });
 
 // Writing at 250 MB/s adds 4.3 s. Operators report a similar total for cloud disks.
-test('defragmentation takes about 8.3 s per GiB on a 250 MB/s disk', () => {
-  const expected = 0.008 + GIB / 270e6 + GIB / 250e6;
+test('defragmentation takes about 8.5 s per GiB on a 250 MB/s disk', () => {
+  const expected = COPY_SECONDS + GIB / 250e6;
   near(defragmented({ fsync: 0.5, bandwidthBytesPerSecond: 250e6 }), expected, 0.02);
 });
 
