@@ -1,5 +1,5 @@
 /**
- * Compares etcd's recovery time after a silent partition with real clusters (measure/cuts.sh).
+ * Compares etcd's recovery time after a silent partition with real clusters (measure/cuts.ts).
  * Simulated runs vary the timer phases. The table is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
@@ -16,7 +16,7 @@ import { compareWithTrials } from '../support/trials.ts';
 const test = suite('partitions of a real etcd cluster');
 const FOLDER = new URL('../../validation/etcd/', import.meta.url);
 const TRIALS = 6;
-/** The probe rate of measure/cuts.sh. Rate and size matter because traffic fills socket buffers. */
+/** The probe rate of measure/cuts.ts. Rate and size matter because traffic fills socket buffers. */
 const PROBES_PER_S = 1 / 0.3;
 const PUT = { keyBytes: 1, valueSize: { kind: 'constant', value: 1 } } as const;
 

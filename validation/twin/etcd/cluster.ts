@@ -18,7 +18,7 @@ const TLS_FLAGS = ['cert-file=etcd.crt', 'key-file=etcd.key', 'trusted-ca-file=e
 const PRELOAD_FLAGS = `--heartbeat-interval=10 --election-timeout=50 --max-txn-ops=1000
   --max-request-bytes=1500000000 --quota-backend-bytes=-1`.split(/\s+/);
 
-interface StartOptions {
+export interface StartOptions {
   /** The links with TLS. By default they follow `etcd.tls`, but an API server gets plain HTTP. */
   readonly tls?: readonly string[];
   readonly flags?: readonly string[];
@@ -190,7 +190,7 @@ async function retry(member: RealMember, step: () => Promise<unknown>): Promise<
   const endMs = performance.now() + START_MS_MAX;
   while (!(await step().catch(() => false))) {
     const hasFailed = member.process === null || performance.now() > endMs;
-    if (hasFailed) throw new Error(`${member.name} did not start: ${member.logEnd()}`);
+    if (hasFailed) throw new Error(`${member.name} did not start: ${member.log().slice(-1000)}`);
     await sleep(100);
   }
 }

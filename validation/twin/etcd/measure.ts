@@ -1,4 +1,5 @@
 /** Runs a scenario of etcd alone on real members. */
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { median } from 'simple-statistics';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { RealEtcd } from './cluster.ts';
@@ -9,6 +10,9 @@ import { RealLoad } from './load.ts';
 import type { RealMember } from './member.ts';
 import { FILLER } from './operator.ts';
 
+/** If the rig's own timers are later, so are the members', and they can start an election. */
+const LATE_NS_MAX = 500e6;
+
 export async function measure(scenario: Scenario): Promise<Facts> {
   const etcd = await RealEtcd.start(scenario);
   const endpoints = await Endpoints.connect(etcd);
@@ -17,7 +21,10 @@ export async function measure(scenario: Scenario): Promise<Facts> {
   const faults = new RealFaults(etcd);
   const loads = RealLoad.start(endpoints, scenario.workload);
   for (const fault of scenario.faults) faults.schedule(fault);
+  const lateness = monitorEventLoopDelay({ resolution: 50 });
+  lateness.enable();
   await sleepNs(scenario.horizonNs);
+  if (lateness.max > LATE_NS_MAX) throw new Error('the machine is too busy for a real run');
   const namesOf = (role: string) => etcd.members.flatMap((m) => (m.role === role ? m.name : []));
   return {
     voters: namesOf('voter'),

@@ -115,7 +115,7 @@ export class RealMember {
   async restore(...file: string[]): Promise<void> {
     const command = [program('etcdutl', 'etcdctl'), 'snapshot', 'restore', ...file];
     const [code] = await once(this.spawn(...command, ...this.#identity()), 'close');
-    if (code !== 0) throw new Error(`the restore failed: ${this.logEnd()}`);
+    if (code !== 0) throw new Error(`the restore failed: ${this.log().slice(-1000)}`);
   }
 
   async call(method: string, message: Fields = {}, timeoutMs = Infinity): Promise<Reply> {
@@ -144,8 +144,14 @@ export class RealMember {
     return this.#earlierCpuSeconds + cpuSecondsOf(this.process?.pid);
   }
 
-  logEnd(): string {
-    return readFileSync(`${this.directory}/log`, 'utf8').slice(-1000);
+  /** Scrapes the metrics. The result finds a sample by the start of its line. */
+  async metrics(): Promise<(start: string) => number> {
+    const lines = (await (await fetch(`${this.options.operatorUrl}/metrics`)).text()).split('\n');
+    return (start) => Number(lines.find((line) => line.startsWith(start))?.replace(/.* /, ''));
+  }
+
+  log(): string {
+    return readFileSync(`${this.directory}/log`, 'utf8');
   }
 
   #identity(): string[] {
