@@ -47,7 +47,7 @@ export function draw(seed: string): Plain {
       bandwidth: dice.pick(['100Mbit/s', '1Gbit/s']),
       ...(members > 1 && dice.chance(0.2) ? { pairs: [far] } : {}),
     },
-    workload: workloadOf(dice, member),
+    workload: workloadOf(dice, members, member),
     faults,
   };
 }
@@ -90,9 +90,9 @@ function incidentsOf(dice: Dice, members: number, member: () => string): Inciden
   ];
 }
 
-function workloadOf(dice: Dice, member: () => string): Plain[] {
+function workloadOf(dice: Dice, members: number, member: () => string): Plain[] {
   const load = (op: string, fields: Plain) => {
-    const target = dice.pick(['leader', 'all', 'all', 'follower', member()]);
+    const target = dice.pick(['leader', 'all', 'all', members > 1 ? 'follower' : 'all', member()]);
     return { name: op, op, target, ...fields };
   };
   const rate = (perSecond: number) => ({ rate: `${perSecond}/s`, arrivals: 'constant' });
