@@ -91,7 +91,7 @@ export class RealEtcd {
     member.id = reply.list(2)[0].integers[1];
     member.role = isLearner ? 'learner' : 'voter';
     member.clusterFlags = [peersFlag(this.resolve()), '--initial-cluster-state=existing'];
-    member.start();
+    member.startAsNew();
   }
 
   /** Starts a new cluster of these voters, from a snapshot if there is one. */
@@ -102,7 +102,7 @@ export class RealEtcd {
       member.clusterFlags = [peersFlag(voters)];
     }
     if (snapshot.length > 0) await Promise.all(voters.map((member) => member.restore(...snapshot)));
-    for (const member of voters) member.start();
+    for (const member of voters) member.startAsNew();
   }
 
   /** Waits until all members serve and this one leads. */

@@ -25,10 +25,7 @@ export async function measure(scenario: Scenario): Promise<Facts> {
   lateness.enable();
   await sleepNs(scenario.horizonNs);
   if (lateness.max > LATE_NS_MAX) throw new Error('the machine is too busy for a real run');
-  const namesOf = (role: string) => etcd.members.flatMap((m) => (m.role === role ? m.name : []));
   return {
-    voters: namesOf('voter'),
-    learners: namesOf('learner'),
     elections: etcd.elections,
     ends: [...faults.ends],
     loads: loads.map(({ codes, events, successes }) => ({
@@ -54,7 +51,9 @@ async function stores(etcd: RealEtcd, firstRevision: number) {
   const revision = Math.min(...current.map((one) => one.revision));
   const keys = await Promise.all(current.map((one) => countKeys(one.member, revision)));
   const keysMax = Math.max(...keys);
+  const lister = [etcd.leader, ...members].find((m) => current.some((one) => one.member === m));
   return {
+    ...(await roles(etcd, lister)),
     serving: serving.map((one) => ({
       ...one,
       name: one.member.name,
@@ -65,6 +64,18 @@ async function stores(etcd: RealEtcd, firstRevision: number) {
     newKeys: keysMax - etcd.scenario.etcd.preloadKeys,
     newRevisions: revision - firstRevision,
   };
+}
+
+/** From etcd's member list. Without one, they are what the operator has set. */
+async function roles({ members }: RealEtcd, lister: RealMember | undefined) {
+  const reply = await lister?.call('Cluster/MemberList', {}, 3000).catch(() => undefined);
+  const roleOf = ({ role, options }: RealMember) => {
+    if (reply === undefined) return role;
+    const entry = reply.list(2).find(({ parts }) => String(parts[3]) === options.peerUrl);
+    return entry && (entry.number(5) === 1 ? 'learner' : 'voter');
+  };
+  const namesOf = (role: string) => members.flatMap((m) => (roleOf(m) === role ? m.name : []));
+  return { voters: namesOf('voter'), learners: namesOf('learner') };
 }
 
 /** Counts at the present revision if a compaction has just removed the given one. */

@@ -111,6 +111,12 @@ export class RealMember {
     rmSync(`${this.directory}/data`, { recursive: true, force: true });
   }
 
+  /** The operator starts a new member even where a `kill` keeps the old one down. */
+  startAsNew(): void {
+    this.setFaults(this.#faults.filter(({ kind }) => kind !== 'kill'));
+    this.start();
+  }
+
   /** Makes the data directory from a snapshot. */
   async restore(...file: string[]): Promise<void> {
     const command = [program('etcdutl', 'etcdctl'), 'snapshot', 'restore', ...file];
