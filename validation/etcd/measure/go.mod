@@ -2,11 +2,7 @@ module measure
 
 go 1.23.0
 
-require (
-	go.etcd.io/etcd/client/v3 v3.6.4
-	go.uber.org/zap v1.27.0
-	golang.org/x/sys v0.31.0
-)
+require go.etcd.io/etcd/client/v3 v3.6.4
 
 require (
 	github.com/coreos/go-semver v0.3.1 // indirect
@@ -17,7 +13,9 @@ require (
 	go.etcd.io/etcd/api/v3 v3.6.4 // indirect
 	go.etcd.io/etcd/client/pkg/v3 v3.6.4 // indirect
 	go.uber.org/multierr v1.11.0 // indirect
+	go.uber.org/zap v1.27.0 // indirect
 	golang.org/x/net v0.38.0 // indirect
+	golang.org/x/sys v0.31.0 // indirect
 	golang.org/x/text v0.23.0 // indirect
 	google.golang.org/genproto/googleapis/api v0.0.0-20250303144028-a0af3efb3deb // indirect
 	google.golang.org/genproto/googleapis/rpc v0.0.0-20250303144028-a0af3efb3deb // indirect
