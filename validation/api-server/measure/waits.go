@@ -98,7 +98,7 @@ func measure(loads []row) {
 	syncs, stop := serve(setting)
 	defer stop()
 	prepare(setting)
-	fmt.Fprintf(syncs, "%s\n", setting["fsync_ms"])
+	fmt.Fprintf(syncs, "%sms\n", setting["fsync_ms"])
 	from := time.Now().Add(time.Duration(setting.number("warmup_s")) * time.Second)
 	// Cancel instead of using a deadline, which client-go would pass on to the server.
 	ctx, cancel := context.WithCancel(context.Background())
@@ -110,15 +110,18 @@ func measure(loads []row) {
 	all.Wait()
 }
 
-// serve starts etcd and an API server. Write milliseconds to `syncs` to set etcd's fsync delay.
+// serve starts etcd and an API server. Write a duration to `syncs` to set etcd's fsync delay.
 func serve(setting row) (syncs io.Writer, stop func()) {
-	etcd := exec.Command("tsx", os.Getenv("M")+"/../../etcd/measure/serve.ts",
-		fmt.Sprintf("%dms", setting.number("etcd_rtt_ms")))
-	etcd.Stderr, etcd.SysProcAttr = os.Stderr, &syscall.SysProcAttr{Setpgid: true}
+	data := must(os.MkdirTemp("/dev/shm", "etcd"))
+	port := "17379"
+	if setting.number("etcd_rtt_ms") > 0 {
+		port = "17378"
+	}
+	etcd := exec.Command(*bin+"/measure", "hold", "-listen=17378", "-to=17379",
+		fmt.Sprintf("-delay=%dus", 500*setting.number("etcd_rtt_ms")), *bin+"/etcd", "--data-dir="+data,
+		"--listen-client-urls=http://127.0.0.1:17379", "--advertise-client-urls=http://127.0.0.1:17379",
+		"--listen-peer-urls=http://127.0.0.1:17380")
 	syncs = must(etcd.StdinPipe())
-	output, etcdURL := must(etcd.StdoutPipe()), ""
-	must(0, etcd.Start())
-	must(fmt.Fscan(output, &etcdURL))
 	tokens := must(os.Create("tokens.csv"))
 	for user, group := range groups {
 		fmt.Fprintf(tokens, "%s,%s,%s,%s\n", user, user, user, group)
@@ -126,20 +129,23 @@ func serve(setting row) (syncs io.Writer, stop func()) {
 	tokens.Close()
 	seats := setting.number("seats")
 	api := exec.Command(*bin+"/kube-apiserver", strings.Fields(fmt.Sprintf(`
-		--etcd-servers=%s --secure-port=17443 --bind-address=127.0.0.1
+		--etcd-servers=http://127.0.0.1:%s --secure-port=17443 --bind-address=127.0.0.1
 		--tls-cert-file=pki/server.crt --tls-private-key-file=pki/server.key --token-auth-file=tokens.csv
 		--service-account-issuer=https://kubernetes.default.svc --service-account-key-file=pki/sa.pub
 		--service-account-signing-key-file=pki/sa.key --endpoint-reconciler-type=none
 		--max-requests-inflight=%d --max-mutating-requests-inflight=%d --enable-priority-and-fairness=%s`,
-		etcdURL, seats-seats/3, seats/3, setting["fairness"]))...)
-	api.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	must(0, api.Start())
+		port, seats-seats/3, seats/3, setting["fairness"]))...)
+	for _, server := range []*exec.Cmd{etcd, api} {
+		server.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+		must(0, server.Start())
+	}
 	return syncs, func() {
 		for _, server := range []*exec.Cmd{api, etcd} {
 			syscall.Kill(-server.Process.Pid, syscall.SIGKILL)
 			server.Wait()
 		}
-		time.Sleep(time.Second) // Wait until etcd's network is gone.
+		os.RemoveAll(data)
+		time.Sleep(time.Second) // Wait until etcd's ports are free.
 	}
 }
 
