@@ -21,9 +21,9 @@ export async function measure(scenario: Scenario): Promise<Observation> {
   const child = spawn('unshare', [...NAMESPACES, 'sh', '-c', PREPARE, 'sh', ...node], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     serialization: 'advanced',
-    timeout: Math.ceil(scenario.horizonNs / 1e6) + SET_UP_MS_MAX,
-    killSignal: 'SIGKILL',
   });
+  const limitMs = scenario.horizonNs / 1e6 + SET_UP_MS_MAX;
+  setTimeout(() => child.kill('SIGKILL'), limitMs).unref();
   let observation: Observation | undefined;
   child.once('message', (message: Observation) => {
     observation = message;
@@ -37,6 +37,10 @@ export async function measure(scenario: Scenario): Promise<Observation> {
 
 if (process.argv[1] === SELF) {
   if (!process.connected) process.exit(1);
+  process.once('uncaughtException', (error) => {
+    console.error(`twin: ${error.message}`);
+    process.exit(1);
+  });
   process.once('disconnect', () => process.exit());
   process.once('message', async (scenario: Scenario) => {
     process.chdir('/dev/shm');
