@@ -1,7 +1,8 @@
-/** Measures the longest gap in puts after a fault, and prints an event file for `wavetank accuracy`. */
+/** Measures the longest gap in puts after a fault. Prints an event file for `wavetank accuracy`. */
 import { Endpoints } from '../../twin/etcd/endpoints.ts';
-import { RealFaults, sleepNs } from '../../twin/etcd/faults.ts';
+import { RealFaults } from '../../twin/etcd/faults.ts';
 import { RealLoad } from '../../twin/etcd/load.ts';
+import { runFor } from '../../twin/etcd/measure.ts';
 import { start } from './start.ts';
 import { sweep } from './sweep.ts';
 
@@ -49,7 +50,7 @@ await sweep({ ...OPTIONS, client: 'open', events: 'kill' }, async (setting, flag
   const etcd = await start(fields, { flags });
   const loads = RealLoad.start(await Endpoints.connect(etcd), etcd.scenario.workload);
   new RealFaults(etcd).schedule(etcd.scenario.faults[0]);
-  await sleepNs(endMs * 1e6);
+  await runFor(endMs * 1e6);
   await etcd.stop();
   const times = loads.flatMap((load) => load.successes.map(({ atNs }) => atNs / 1e6));
   const gaps = [...times.sort((a, b) => a - b), endMs]

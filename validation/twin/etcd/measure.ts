@@ -1,5 +1,4 @@
 /** Runs a scenario of etcd alone on real members. */
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { median } from 'simple-statistics';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { RealEtcd } from './cluster.ts';
@@ -13,6 +12,16 @@ import { FILLER } from './operator.ts';
 /** If the rig's own timers are later, so are the members', and they can start an election. */
 const LATE_NS_MAX = 500e6;
 
+/** Waits, and fails as soon as the machine is too busy for a real run. */
+export async function runFor(ns: number): Promise<void> {
+  const nowNs = () => performance.now() * 1e6;
+  for (const endNs = nowNs() + ns; nowNs() < endNs; ) {
+    const dueNs = Math.min(endNs, nowNs() + LATE_NS_MAX / 10);
+    await sleepNs(dueNs - nowNs());
+    if (nowNs() - dueNs > LATE_NS_MAX) throw new Error('the machine is too busy for a real run');
+  }
+}
+
 export async function measure(scenario: Scenario): Promise<Facts> {
   const etcd = await RealEtcd.start(scenario);
   const endpoints = await Endpoints.connect(etcd);
@@ -21,10 +30,7 @@ export async function measure(scenario: Scenario): Promise<Facts> {
   const faults = new RealFaults(etcd);
   const loads = RealLoad.start(endpoints, scenario.workload);
   for (const fault of scenario.faults) faults.schedule(fault);
-  const lateness = monitorEventLoopDelay({ resolution: 50 });
-  lateness.enable();
-  await sleepNs(scenario.horizonNs);
-  if (lateness.max > LATE_NS_MAX) throw new Error('the machine is too busy for a real run');
+  await runFor(scenario.horizonNs);
   return {
     elections: etcd.elections,
     ends: [...faults.ends],

@@ -8,7 +8,10 @@ import { type DistributionSpec, quantile } from '../../../engine/dist/index.ts';
 /** The size of a table of delays in hold.c and switch.c. */
 const QUANTILES = 256;
 /** etcd would read a proxy and its own flags from the environment. */
-export const ENVIRONMENT = { PATH: `${process.env.PATH}:/usr/sbin:/sbin`, GOMAXPROCS: process.env.GOMAXPROCS };
+export const ENVIRONMENT = {
+  PATH: `${process.env.PATH}:/usr/sbin:/sbin`,
+  GOMAXPROCS: process.env.GOMAXPROCS,
+};
 
 /** Returns the path of the first of `names` that is installed beside etcd. */
 export function program(...names: string[]): string {
