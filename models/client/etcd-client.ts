@@ -314,7 +314,7 @@ export class EtcdClients {
     r.sent[slot] = this.#cluster.shared.sim.nowNs;
     r.member[slot] = member;
     r.lease[slot] = this.#leases.leaseFor(this.workload, r.op[slot], this.#holder(slot));
-    if (!this.#port.send(member, slot, generation))
+    if (targets.refuses(member) || !this.#port.send(member, slot, generation))
       this.#retryOrFinish(slot, generation, Outcome.refused);
   }
 

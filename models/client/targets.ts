@@ -19,11 +19,13 @@ export class Targets {
   readonly #cluster: EtcdCluster;
   readonly #target: string;
   readonly #choice: Stream;
+  readonly #needsVoter: boolean;
   #roundRobin = 0;
 
-  constructor(cluster: EtcdCluster, { name, target, pinned }: WorkloadScenario) {
+  constructor(cluster: EtcdCluster, { name, target, pinned, op, consistency }: WorkloadScenario) {
     this.#cluster = cluster;
     this.#target = target;
+    this.#needsVoter = op !== 'range' || consistency !== 'serializable';
     this.#choice = cluster.shared.sim.stream(`workload/${name}/target`);
     this.failsOver = SEVERAL_ENDPOINTS.includes(target) && pinned !== true;
     this.isFixed = !this.failsOver && target !== 'leader';
@@ -44,7 +46,15 @@ export class Targets {
   #isReady(port: ClientPort, member: number): boolean {
     const { members, leaderIndex } = this.#cluster;
     if (this.#target === 'follower' && member === leaderIndex && members.length > 1) return false;
-    return members[member].inCluster && port.isConnected(member);
+    return members[member].inCluster && port.isConnected(member) && !this.refuses(member);
+  }
+
+  /**
+   * A learner serves only serializable reads (etcd v3rpc/util.go `isRPCSupportedForLearner`).
+   * clientv3 sends any other request to its next endpoint.
+   */
+  refuses(member: number): boolean {
+    return this.#needsVoter && this.#cluster.members[member].raft.isLearner;
   }
 
   /** Returns the next member, ready or not. */

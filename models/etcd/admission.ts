@@ -102,7 +102,7 @@ export class Admission {
     const { features, requests } = this.#shared;
     if (!requests.isCurrent(slot, generation)) return;
     const requestNs = this.#requestNs + (features.deepCalls ? this.#stackNs : 0);
-    const bytes = requests.keyBytes[slot] + requests.valueBytes[slot];
+    const bytes = requests.payloadBytes(slot);
     this.#member.process.demand.cpu('requests').add(0, requests.copies[slot]);
     this.#member.process.owe(bytes * requests.copies[slot] * this.#besideByteNs);
     const byteNs = this.#byteNs + (requests.op[slot] === Op.range ? 0 : this.#tlsByteNs);
@@ -253,7 +253,7 @@ export class Admission {
       this.#refuse(slot, generation, Outcome.tooManyRequests);
       return;
     }
-    const bytes = requests.keyBytes[slot] + requests.valueBytes[slot];
+    const bytes = requests.payloadBytes(slot);
     if (bytes > scenario.maxRequestBytes) {
       requests.oversized.set('request', bytes);
       this.respond(slot, generation, Outcome.tooLarge);
@@ -269,7 +269,7 @@ export class Admission {
   #isOverQuota(slot: number): boolean {
     const { features, requests, scenario } = this.#shared;
     const { fileBytes } = this.#member.backend;
-    const cost = requests.keyBytes[slot] + requests.valueBytes[slot] + QUOTA_OVERHEAD_BYTES;
+    const cost = requests.payloadBytes(slot) + QUOTA_OVERHEAD_BYTES;
     if (fileBytes + cost <= scenario.quotaBackendBytes) return false;
     const op = requests.op[slot];
     const deletes = requests.expected[slot] !== NO_COMPARE && requests.value[slot] === null;
@@ -299,9 +299,7 @@ export class Admission {
     const id = isAlarm
       ? this.#createAwaited(Kind.alarm, slot, generation)
       : this.#createProposal(slot, generation);
-    const entryBytes = isAlarm
-      ? ALARM_ENTRY_BYTES
-      : walEntryBytes(requests.keyBytes[slot], requests.valueBytes[slot]);
+    const entryBytes = isAlarm ? ALARM_ENTRY_BYTES : walEntryBytes(0, requests.payloadBytes(slot));
     const result = raft.propose(id, entryBytes * requests.copies[slot]);
     if (result === 'noLeader') this.#leaderless.push(slot, generation);
     else if (result === 'dropped') this.#refuse(slot, generation, Outcome.noLeader);

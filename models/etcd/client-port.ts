@@ -119,7 +119,7 @@ export class ClientPort {
         to: network.connect(`${name}->${member.name}`, own, there, sending),
         from: network.connect(`${member.name}->${name}`, there, own, options),
         backoffNs: BACKOFF_FIRST_NS,
-        state: 'connected',
+        state: member.inCluster ? 'connected' : 'none',
         next: NO_EVENT,
       };
     });
@@ -200,7 +200,7 @@ export class ClientPort {
     if (connection.state !== 'connected') return false;
     const { requests } = this.#shared;
     const copies = requests.copies[slot];
-    const bytes = (FRAME_BYTES + requests.keyBytes[slot] + requests.valueBytes[slot]) * copies;
+    const bytes = (FRAME_BYTES + requests.payloadBytes(slot)) * copies;
     return connection.to.send(bytes, this.#members[member].requestArriveType, slot, generation);
   }
 
@@ -236,6 +236,11 @@ export class ClientPort {
     if (carries(connection) && !connection.to.closeReceiver()) return;
     const delay = Math.round(connection.to.rttNs / 2);
     this.#shared.sim.schedule(delay, this.#lostType, member, 0);
+  }
+
+  /** Called when a member is added. A client that is backing off keeps its scheduled redial. */
+  onMemberAdded(member: number): void {
+    if (this.#connections[member].next === NO_EVENT) this.#dial(member);
   }
 
   wake(): void {

@@ -159,7 +159,10 @@ export class EtcdCluster {
     return new Membership(this.shared, this.members, {
       leader: () => this.members[this.leaderIndex],
       activeSinceNs: (a, b) => this.#peers.activeSinceNs(a, b),
-      boot: (index) => this.boot(index),
+      boot: (index) => {
+        this.boot(index);
+        for (const port of this.ports.values()) port.onMemberAdded(index);
+      },
       kill: (index) => this.kill(index, false),
       event: (kind, subject, detail) => this.event(kind, subject, detail),
     });

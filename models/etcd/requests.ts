@@ -223,6 +223,12 @@ export class RequestTable {
     return this.op[slot] === Op.range && (this.groupRead[slot] ?? null) !== null;
   }
 
+  /** The keys and values in one request. A workload's txn has a pair for each of its puts. */
+  payloadBytes(slot: number): number {
+    const isBatch = this.op[slot] === Op.txn && this.expected[slot] === NO_COMPARE;
+    return (this.keyBytes[slot] + this.valueBytes[slot]) * (isBatch ? this.count[slot] : 1);
+  }
+
   isCurrent(slot: number, generation: number): boolean {
     return slot >= 0 && this.generation[slot] === generation;
   }

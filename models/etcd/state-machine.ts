@@ -79,7 +79,7 @@ function put(shared: EtcdShared, row: number, index: number): number {
     keys.put(key, keyBytes, valueBytes, lease);
     leases.attach(key, lease, keyBytes);
   }
-  record(shared, row, index, count, keyBytes + valueBytes);
+  record(shared, row, index, count, count * (keyBytes + valueBytes));
   return Result.done;
 }
 

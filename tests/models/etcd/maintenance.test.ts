@@ -140,6 +140,17 @@ test('a learner without the database is not promoted, and a second one is refuse
   assert.deepEqual(learners('etcd.extraArgs.max-learners=2'), [4, 5]);
 });
 
+test('clients avoid a member without data, and a learner refuses their writes', () => {
+  const codes = (learner: boolean, target: string): string[] => {
+    const join = `{ at: 2s, addMember: etcd/3, learner: ${learner} }`;
+    const load = `workload=[{ name: put, op: put, rate: 30/s, deadline: 1s, ${target} }]`;
+    return Object.keys(simulate(scenarioOf(join, load)).outcomes());
+  };
+  assert.deepEqual(codes(false, 'target: all'), ['ok']);
+  assert.deepEqual(codes(true, 'target: all'), ['ok']);
+  assert.deepEqual(codes(true, 'target: all, pinned: true, start: 12s'), ['ok', 'refused']);
+});
+
 test('a member with other data than its peers violates the invariant', () => {
   for (const sum of ['unloggedBytes', 'loggedBytes'] as const) {
     const bed = open(scenarioOf(''));
