@@ -207,7 +207,8 @@ export class Applier {
     const row = proposals.row(proposal);
     const key = proposals.key[row];
     let work = this.#applyNs;
-    const puts = proposals.kind[row] === Kind.txn ? Math.max(1, proposals.count[row]) : 1;
+    const kind = proposals.kind[row];
+    const puts = kind === Kind.txn || kind === Kind.put ? Math.max(1, proposals.count[row]) : 1;
     work += this.#applyByteNs * puts * (proposals.keyBytes[row] + proposals.valueBytes[row]);
     work += this.#applyNs * 0.5 * this.#furtherOperations(row);
     if (key >= 0) work += this.#links.notifyNs(key, proposals.group[row]);

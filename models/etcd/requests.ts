@@ -223,9 +223,10 @@ export class RequestTable {
     return this.op[slot] === Op.range && (this.groupRead[slot] ?? null) !== null;
   }
 
-  /** The keys and values in one request. A workload's txn has a pair for each of its puts. */
+  /** The keys and values in one request. A workload's write has `count` of each. */
   payloadBytes(slot: number): number {
-    const isBatch = this.op[slot] === Op.txn && this.expected[slot] === NO_COMPARE;
+    const op = this.op[slot];
+    const isBatch = (op === Op.txn || op === Op.put) && this.expected[slot] === NO_COMPARE;
     return (this.keyBytes[slot] + this.valueBytes[slot]) * (isBatch ? this.count[slot] : 1);
   }
 

@@ -1,4 +1,4 @@
-/** Notes what makes a maintenance step of etcd take longer than simulated. */
+/** Notes where a real maintenance step of etcd differs from the simulated one. */
 import { maintenanceSteps, type Scenario } from '../../scenario/index.ts';
 import { memberDisks } from '../planning/disk-use.ts';
 import type { Finding, NoteCode } from './note.ts';
@@ -7,8 +7,9 @@ export function maintenanceFindings(point: number, scenario: Scenario): Finding[
   const kinds = [...maintenanceSteps(scenario).values()].map(({ action }) => action.kind);
   if (kinds.length === 0) return [];
   const findings: Finding[] = [];
+  const about = { subject: '', point, weight: 0 };
   const add = (code: NoteCode, message: string, hint = ''): void => {
-    findings.push({ code, subject: '', point, weight: 0, bias: 'optimistic', message, hint });
+    findings.push({ ...about, code, bias: 'optimistic', message, hint });
   };
   const { network, faults } = scenario;
   const disks = memberDisks(scenario, 'backendDisk');
@@ -38,6 +39,10 @@ export function maintenanceFindings(point: number, scenario: Scenario): Finding[
       'maintenance-script',
       'Maintenance times are those of a script. Add the time to notice a failure, provide a machine and fetch a backup.',
     );
+  }
+  if (kinds.includes('restoreSnapshot')) {
+    const message = 'Real restores of many keys were up to 40 % faster than simulated.';
+    findings.push({ ...about, code: 'restore-index', bias: 'pessimistic', message, hint: '' });
   }
   return findings;
 }

@@ -88,6 +88,7 @@ const CODES = {
     'maintenance-disk',
     'maintenance-keys',
     'maintenance-script',
+    'restore-index',
     'patient-clients',
     'nodes-without-load',
     'extrapolation',
