@@ -87,7 +87,7 @@ export class Peers {
     );
   }
 
-  /** Since when no stream between two members has failed (`ActiveSince`); Infinity if one is down. */
+  /** Since when all streams of two members are up (`ActiveSince`); Infinity if one is down. */
   activeSinceNs(a: number, b: number): number {
     const sinceNs = (from: number, to: number): number => {
       const streams = this.#between(from, to);
