@@ -1,17 +1,21 @@
 /**
  * Measures the cost of installed CRDs on a real kube-apiserver: idle memory and start-up CPU time.
- * Usage, in a directory with bin/ and the keys of serve.sh (see README.md):
  *
- *     tsx crds.ts NAME COUNT VERSIONS FIELDS DESCRIPTION_BYTES    generated CRDs
- *     tsx crds.ts NAME FILE.yaml...                               CRDs of a real project
+ *     tsx crds.ts BIN NAME COUNT VERSIONS FIELDS DESCRIPTION_BYTES    generated CRDs
+ *     tsx crds.ts BIN NAME FILE.yaml...                               CRDs of a real project
  *
  * Prints one row of data/crds.csv.
  */
-import { type ChildProcess, execFileSync } from 'node:child_process';
+
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAllDocuments } from 'yaml';
-import { cpuMs, create, megabytes, startServer, stop, untilOk, withEtcd } from './real-server.ts';
+import { CRDS, untilServed } from '../../measure/objects.ts';
+import { asKubeadm, withPlane } from '../../measure/planes.ts';
+import { liveMemory, residentBytes } from '../../measure/readings.ts';
+import type { Api } from '../../twin/processes/api.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 interface Crd {
   apiVersion: string;
@@ -76,17 +80,17 @@ function fromFiles(files: string[]): Crd[] {
 }
 
 /** Imitates a real cluster: the garbage collector lists each resource, kubectl reads OpenAPI. */
-async function use(crds: Crd[]): Promise<void> {
+async function use(api: Api, crds: Crd[]): Promise<void> {
   for (const { spec } of crds) {
     const version = spec.versions.find(({ served }) => served)?.name;
-    await untilOk(`/apis/${spec.group}/${version}/${spec.names.plural}`);
+    await untilServed(api, `/apis/${spec.group}/${version}/${spec.names.plural}`);
   }
-  await untilOk('/openapi/v2');
-  const { paths } = JSON.parse(String(await untilOk('/openapi/v3')));
+  await untilServed(api, '/openapi/v2');
+  const { paths } = await api.call<{ paths: Record<string, unknown> }>('GET', '/openapi/v3');
   for (const { spec } of crds) {
     for (const { name } of spec.versions) {
       const path = `apis/${spec.group}/${name}`;
-      if (path in paths) await untilOk(`/openapi/v3/${path}`);
+      if (path in paths) await untilServed(api, `/openapi/v3/${path}`);
       delete paths[path];
     }
   }
@@ -94,33 +98,28 @@ async function use(crds: Crd[]): Promise<void> {
 }
 
 /** Returns resident memory, and live heap plus stacks after two garbage collections, in MB. */
-async function memory(server: ChildProcess): Promise<number[]> {
-  const resident = megabytes(server, 'VmRSS');
-  for (let i = 0; i < 2; i++) await untilOk('/debug/pprof/heap?gc=1');
-  const metrics = String(await untilOk('/metrics'));
-  const gauge = (name: string) =>
-    Number(new RegExp(`^go_memstats_${name}_bytes (.*)`, 'm').exec(metrics)?.[1]);
-  return [resident, Math.round((gauge('heap_alloc') + gauge('stack_inuse')) / 1e6)];
+async function memory(plane: ControlPlane): Promise<number[]> {
+  const resident = residentBytes(plane, 'VmRSS') / 1e6;
+  const { heap, stacks } = await liveMemory(plane);
+  return [resident, heap + stacks].map(Math.round);
 }
 
-const [name, ...rest] = process.argv.slice(2);
+const [bin, name, ...rest] = process.argv.slice(2);
 const crds = /^\d+$/.test(rest[0]) ? generated(rest.map(Number)) : fromFiles(rest);
 const schemas = crds.flatMap(({ spec }) => spec.versions.map((v) => JSON.stringify(v.schema)));
 const sum = (of: (schema: string) => number) => schemas.reduce((all, s) => all + of(s), 0);
-const version = /1\.\d+/.exec(execFileSync('bin/kube-apiserver', ['--version']).toString())?.[0];
+const version = /1\.\d+/.exec(execFileSync(`${bin}/kube-apiserver`, ['--version']).toString())?.[0];
 const row = [name, version, crds.length, schemas.length, sum((s) => Buffer.byteLength(s))];
 row.push(sum((s) => s.split('"type":"').length - 1));
 
-await withEtcd(async () => {
-  const first = await startServer();
-  for (const crd of crds)
-    await create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', crd);
-  await use(crds);
-  row.push(...(await memory(first)));
-  await stop(first);
-  const second = await startServer();
-  row.push(cpuMs(second));
-  await use(crds);
-  row.push(cpuMs(second), ...(await memory(second)));
-  console.log(row.join(','));
+await withPlane(bin, asKubeadm(), async (plane) => {
+  const api = plane.client('admin');
+  const cpuMs = () => Math.round(1000 * plane.cpuSeconds('apiserver'));
+  for (const crd of crds) await api.create(CRDS, crd);
+  await use(api, crds);
+  row.push(...(await memory(plane)));
+  await plane.restartApiServer();
+  row.push(cpuMs());
+  await use(api, crds);
+  console.log([...row, cpuMs(), ...(await memory(plane))].join());
 });

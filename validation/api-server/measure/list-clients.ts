@@ -1,9 +1,9 @@
 /** Clients that keep listing 2.7 MB of custom resources, and small requests beside them. */
-import { readFileSync } from 'node:fs';
-import { connect } from 'node:http2';
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { define } from '../../measure/objects.ts';
 import type { Api } from '../../twin/processes/api.ts';
-import { type ControlPlane, until } from '../../twin/processes/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const thingsIn = (namespace: string): string =>
   `/apis/example.com/v1/namespaces/${namespace}/things`;
@@ -47,14 +47,7 @@ export async function createThings(api: Api, namespace: string, count: number): 
 }
 
 export async function fill(api: Api): Promise<void> {
-  const openAPIV3Schema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }];
-  const names = { plural: 'things', kind: 'Thing' };
-  await api.create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
-    metadata: { name: 'things.example.com' },
-    spec: { group: 'example.com', scope: 'Namespaced', names, versions },
-  });
-  await until('the CRD', async () => (await api.send('GET', THINGS)).code === 200);
+  await define(api, 'things', 'Thing');
   await createThings(api, 'default', 500);
   await api.create(MAPS, { metadata: { name: 'small' } });
   await api.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
@@ -66,22 +59,14 @@ export async function fill(api: Api): Promise<void> {
 
 /** Lists with gzip in a closed loop. */
 export async function keepListing(plane: ControlPlane, endMs: number): Promise<Sample[]> {
-  const { server, certificate, token } = plane.access('viewer');
-  // A large window, as in client-go, so that the server never waits for the client.
-  const settings = { initialWindowSize: 1 << 22 };
-  const session = connect(server, { ca: readFileSync(certificate), settings });
-  session.on('connect', () => session.setLocalWindowSize(1 << 30));
-  const headers = { authorization: `Bearer ${token}`, 'accept-encoding': 'gzip' };
+  const api = plane.loadClient('viewer');
   const lists: Sample[] = [];
   while (performance.now() < endMs) {
     const sentMs = performance.now();
-    const stream = session.request({ ':path': `${THINGS}?resourceVersion=0`, ...headers });
-    await new Promise((resolve, reject) =>
-      stream.on('close', resolve).on('error', reject).resume(),
-    );
+    await api.skim(`${THINGS}?resourceVersion=0`, { 'accept-encoding': 'gzip' });
     lists.push(sampleSince(sentMs));
   }
-  session.close();
+  api.close();
   return lists;
 }
 

@@ -3,16 +3,16 @@
  *
  *   npx tsx validation/api-server/measure/marking.ts BIN DIRECTORY
  */
+
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { mean, sum } from 'simple-statistics';
+import { withPlane } from '../../measure/planes.ts';
 import { type Collection, collectionsOf, record } from '../../operators/measure/rig.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
-import { ControlPlane } from '../../twin/processes/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { createThings, fill, keepListing, probe, type Sample } from './list-clients.ts';
 
 const [bin, directory] = process.argv.slice(2);
-const PORT = Number(process.env.PORT ?? 23_443);
 const STEP_MS = 40_000;
 /** Objects that nobody lists. They enlarge the heap, so that a collection spans many lists. */
 const BALLAST = 6000;
@@ -54,17 +54,11 @@ async function step(plane: ControlPlane, listers: number): Promise<void> {
   });
 }
 
-const etcdDirectory = mkdtempSync('/dev/shm/wavetank-etcd-');
 const apiServerCommand = ['taskset', '-c', '0', 'env', 'GODEBUG=gctrace=1'];
-const plane = new ControlPlane(bin, PORT, { apiServerCommand, etcdDirectory });
-try {
-  await plane.startApiServer(0);
+await withPlane(bin, { apiServerCommand }, async (plane) => {
   for (const pid of [plane.pid('etcd'), process.pid])
     execFileSync('taskset', ['-apc', '1', `${pid}`]);
   await fill(plane.client('admin'));
   await createThings(plane.client('admin'), 'kube-public', BALLAST);
   for (const listers of [1, 2, 3]) await step(plane, listers);
-} finally {
-  await plane.stop();
-  rmSync(etcdDirectory, { recursive: true });
-}
+});

@@ -1,17 +1,12 @@
 /** Sends each refusal case to a real API server on loopback, and prints its answers as CSV. */
+
 import { stringify } from 'csv-stringify/sync';
+import { collectionOf } from '../../measure/objects.ts';
 import { ControlPlane } from '../../twin/processes/control-plane.ts';
-import { type RefusalCase, refusalCases } from '../refusal-cases.ts';
+import { refusalCases } from '../refusal-cases.ts';
 
 const [bin, port] = process.argv.slice(2);
 const OF_CLUSTER = /^(Namespace|Cluster.*|.*Class|.*Configuration)$/;
-
-function collectionOf({ kind, manifest }: RefusalCase): string {
-  const { apiVersion } = Object(manifest);
-  const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
-  const scope = OF_CLUSTER.test(kind) ? '' : '/namespaces/default';
-  return `${group}${scope}/${kind.toLowerCase()}${kind.endsWith('s') ? 'es' : 's'}`;
-}
 
 // No controller manager runs, so nothing creates the default service account.
 const apiServerFlags = '--disable-admission-plugins=ServiceAccount';
@@ -22,9 +17,9 @@ try {
   const send = (method: string, path: string, body: object) =>
     api.send(method, path, body, 'application/json');
   const rows = [];
-  for (const one of refusalCases()) {
-    const { kind, name, manifest, stored } = one;
-    const path = collectionOf(one);
+  for (const { kind, name, manifest, stored } of refusalCases()) {
+    const namespace = OF_CLUSTER.test(kind) ? undefined : 'default';
+    const path = collectionOf(Object(manifest).apiVersion, kind, namespace);
     let answer = await send('POST', path, stored ?? manifest);
     if (stored !== undefined) {
       if (answer.code !== 201) throw new Error(`${kind} ${name}: ${answer.text}`);

@@ -1,55 +1,23 @@
 /**
- * Measures the peak resident memory of a real kube-apiserver 1.34 under a list of loads. Usage, in
- * a directory with bin/ and the keys of serve.sh (see README.md):
+ * Measures the peak resident memory of a real kube-apiserver 1.34.
  *
- *     tsx resident-memory.ts [first load] [last load] > resident-memory.csv
+ *   tsx resident-memory.ts BIN < ../data/resident-memory.csv
  *
- * Each load has a new etcd and a new server, which emulates `version`. The script creates the
+ * Each row has a new etcd and a new server, which emulates `version`. The script creates the
  * objects and opens the watches. Then `clients` list all objects back to back, without compression.
+ * `payload` is bytes of text, or entries in a list of fields.
  */
-import { create, megabytes, startServer, untilOk, watch, withEtcd } from './real-server.ts';
+import { define, inParallel, times, untilServed } from '../../measure/objects.ts';
+import { asKubeadm, withPlane } from '../../measure/planes.ts';
+import { residentBytes } from '../../measure/readings.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
+import { PROTOBUF } from './bodies.ts';
+import { type DataRow, printRow, readGroups } from './rows.ts';
 
-const HEADER =
-  'set,kind,objects,payload,version,source,encoding,clients,watches,gogc,gomemlimit_mb,' +
-  'object_bytes,before_mb,peak_mb';
-/**
- * The first eleven columns. `payload` is bytes of text, or entries in a list of fields.
- * `fit` rows may set the model's constants; `holdout` rows only test them.
- */
-const LOADS = `
-  fit,ConfigMap,500,100000,1.32,cache,json,6,0,100,0
-  fit,ConfigMap,500,100000,1.32,cache,protobuf,6,0,100,0
-  fit,ConfigMap,500,100000,1.32,etcd,protobuf,6,0,100,0
-  fit,ConfigMap,500,100000,1.34,cache,json,6,0,100,0
-  fit,Pod,2000,60,1.32,etcd,protobuf,6,0,100,0
-  fit,Pod,2000,60,1.32,cache,json,6,0,100,0
-  fit,ConfigMap,500,100000,1.34,cache,json,2,0,300,0
-  holdout,ConfigMap,1500,200000,1.34,cache,protobuf,3,0,100,0
-  holdout,Secret,2000,50000,1.34,cache,protobuf,2,0,100,0
-  holdout,Pod,4000,100,1.34,cache,protobuf,4,0,100,0
-  holdout,Node,2000,50,1.34,cache,json,2,0,100,0
-  holdout,CustomResource,600,150,1.34,cache,json,2,0,100,0
-  holdout,ConfigMap,1000,2000,1.34,cache,protobuf,1,4000,100,0
-  holdout,ConfigMap,1500,40000,1.32,cache,json,4,0,100,0
-  holdout,Secret,800,100000,1.32,cache,protobuf,8,0,100,0
-  holdout,ConfigMap,3000,20000,1.32,etcd,json,3,0,100,0
-  holdout,Node,1500,50,1.32,etcd,protobuf,8,0,100,0
-  holdout,Secret,1000,80000,1.34,cache,protobuf,3,0,50,0
-  holdout,Pod,2500,100,1.34,cache,protobuf,4,1000,200,0
-  holdout,ConfigMap,1500,200000,1.34,cache,protobuf,3,0,100,650
-  holdout,ConfigMap,800,100000,1.32,cache,protobuf,6,0,100,900`
-  .trim()
-  .split(/\s+/);
 const LISTS_PER_CLIENT = 5;
 const WATCHES_PER_CONNECTION = 5;
 const WRITERS = 4;
-const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 const CORE = '/api/v1/namespaces/default';
-
-const times = <T>(length: number, of: (i: number) => T): T[] =>
-  Array.from({ length }, (_, i) => of(i));
-const inParallel = (count: number, work: (i: number) => Promise<void>) =>
-  Promise.all(times(count, work));
 
 const KINDS: Record<string, { path: string; body: (payload: number) => object }> = {
   ConfigMap: { path: `${CORE}/configmaps`, body: (n) => ({ data: { text: 'x'.repeat(n) } }) },
@@ -82,52 +50,37 @@ const KINDS: Record<string, { path: string; body: (payload: number) => object }>
   },
 };
 
-async function installCrd(): Promise<void> {
-  const openAPIV3Schema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-  await create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
-    metadata: { name: 'reports.example.com' },
-    spec: {
-      group: 'example.com',
-      scope: 'Namespaced',
-      names: { plural: 'reports', kind: 'Report' },
-      versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }],
-    },
-  });
-}
-
-async function measure(load: string): Promise<void> {
-  const [, kind, objects, payload, version, source, encoding, clients, watches, gogc, limit] =
-    load.split(',');
-  const flags = [`--emulated-version=${version}`, '--disable-admission-plugins=ServiceAccount'];
-  if (source === 'etcd') flags.push('--feature-gates=ConsistentListFromCache=false');
-  const env = { GOGC: gogc, GOMEMLIMIT: limit === '0' ? 'off' : `${limit}000000` };
-  const server = await startServer(flags, env);
-  const { path, body } = KINDS[kind];
-  if (kind === 'CustomResource') await installCrd();
-  await untilOk(CORE);
-  await untilOk(path);
-  const object = body(Number(payload));
-  await inParallel(WRITERS, async (writer) => {
-    for (let i = writer; i < Number(objects); i += WRITERS) {
-      await create(path, { metadata: { name: `o${i}` }, ...object });
-    }
-  });
-  const { length } = await untilOk(`${path}/o0`, `${PROTOBUF},application/json`);
-  const watchOf = (i: number) =>
-    `${path}?watch=1&resourceVersion=0&fieldSelector=metadata.name=w${i}`;
-  for (let i = 0; i < Number(watches); i += WATCHES_PER_CONNECTION) {
-    await watch(times(WATCHES_PER_CONNECTION, (j) => watchOf(i + j)));
+async function measure(plane: ControlPlane, row: DataRow): Promise<void> {
+  const [api, { path, body }] = [plane.client('admin'), KINDS[row.kind]];
+  if (row.kind === 'CustomResource') await define(api, 'reports', 'Report');
+  await untilServed(api, CORE);
+  const object = body(Number(row.payload));
+  const create = (i: number) => api.create(path, { metadata: { name: `o${i}` }, ...object });
+  await inParallel(Number(row.objects), WRITERS, create);
+  const bytes = await api.skim(`${path}/o0`, { accept: `${PROTOBUF},application/json` });
+  for (let i = 0, watcher = api; i < Number(row.watches); i++) {
+    if (i % WATCHES_PER_CONNECTION === 0) watcher = plane.client('admin');
+    const query = `watch=1&resourceVersion=0&fieldSelector=metadata.name=w${i}`;
+    (await watcher.open('GET', `${path}?${query}`, { accept: PROTOBUF })).resume();
   }
-  const before = megabytes(server, 'VmRSS');
-  const list = source === 'etcd' ? path : `${path}?resourceVersion=0`;
-  await inParallel(Number(clients), async () => {
-    for (let i = 0; i < LISTS_PER_CLIENT; i++) {
-      await untilOk(list, encoding === 'json' ? 'application/json' : PROTOBUF);
-    }
-  });
-  console.log([load, length, before, megabytes(server, 'VmHWM')].join(','));
+  const before = Math.round(residentBytes(plane, 'VmRSS') / 1e6);
+  const list = row.source === 'etcd' ? path : `${path}?resourceVersion=0`;
+  const accept = row.encoding === 'json' ? 'application/json' : PROTOBUF;
+  const lister = async (): Promise<void> => {
+    const own = plane.client('admin');
+    for (let i = 0; i < LISTS_PER_CLIENT; i++) await own.skim(list, { accept });
+  };
+  await Promise.all(times(Number(row.clients), lister));
+  const peak = Math.round(residentBytes(plane, 'VmHWM') / 1e6);
+  printRow(row, { object_bytes: bytes, before_mb: before, peak_mb: peak });
 }
 
-console.log(HEADER);
-const [first = 1, last = LOADS.length] = process.argv.slice(2).map(Number);
-for (const load of LOADS.slice(first - 1, last)) await withEtcd(() => measure(load));
+for (const row of (await readGroups('set')).flat()) {
+  const limit = row.gomemlimit_mb === '0' ? 'off' : `${row.gomemlimit_mb}000000`;
+  const options = {
+    ...asKubeadm(`--emulated-version=${row.version} --disable-admission-plugins=ServiceAccount`),
+    featureGates: row.source === 'etcd' ? 'ConsistentListFromCache=false' : '',
+    apiServerCommand: ['env', `GOGC=${row.gogc}`, `GOMEMLIMIT=${limit}`],
+  };
+  await withPlane(process.argv[2], options, (plane) => measure(plane, row));
+}

@@ -5,17 +5,18 @@
  *
  * Needs two cores. The quota needs the right to create a group under /sys/fs/cgroup/cpu.
  */
+
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmdirSync, writeFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { mean, quantile } from 'simple-statistics';
+import { withPlane } from '../../measure/planes.ts';
 import { record } from '../../operators/measure/rig.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
-import { ControlPlane } from '../../twin/processes/control-plane.ts';
+import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { fill, keepListing, PROBES, probe } from './list-clients.ts';
 
 const [bin, directory, seconds = '12', only] = process.argv.slice(2);
-const PORT = Number(process.env.PORT ?? 23_443);
 const GROUP = `/sys/fs/cgroup/cpu/wavetank-${process.pid}`;
 const SETUPS = [
   { processors: 1, quota: 0, listers: [0, 1, 2, 3] },
@@ -61,13 +62,10 @@ async function step(plane: ControlPlane, listers: number, label: object): Promis
 
 for (const [i, { processors, quota, listers }] of SETUPS.entries()) {
   if (only !== undefined && Number(only) !== i) continue;
-  const etcdDirectory = mkdtempSync('/dev/shm/wavetank-etcd-');
   const cores = processors === 1 ? '0' : '0,1';
   const apiServerCommand = ['taskset', '-c', cores, 'env', 'GOGC=800', `GOMAXPROCS=${processors}`];
-  const plane = new ControlPlane(bin, PORT, { apiServerCommand, etcdDirectory });
   if (quota > 0) mkdirSync(GROUP);
-  try {
-    await plane.startApiServer(0);
+  await withPlane(bin, { apiServerCommand }, async (plane) => {
     await fill(plane.client('admin'));
     for (const pid of [plane.pid('etcd'), process.pid])
       execFileSync('taskset', ['-apc', processors === 1 ? '1' : '0,1', `${pid}`]);
@@ -76,9 +74,5 @@ for (const [i, { processors, quota, listers }] of SETUPS.entries()) {
       writeFileSync(`${GROUP}/cgroup.procs`, `${plane.pid('apiserver')}`);
     }
     for (const count of listers) await step(plane, count, { processors, quota_cores: quota || '' });
-  } finally {
-    await plane.stop();
-    rmSync(etcdDirectory, { recursive: true });
-    if (quota > 0) rmdirSync(GROUP);
-  }
+  }).finally(() => quota > 0 && rmdirSync(GROUP));
 }

@@ -1,6 +1,6 @@
 // Measures how a slow reader affects its watch. Streams ConfigMaps (WatchList) to a rate-limited
 // client while they are updated, and prints a row of data/streams.csv. Needs only Go and the
-// servers from serve.sh.
+// servers from serve.ts.
 package main
 
 import (

@@ -26,11 +26,7 @@ export function stageOf(plane: ControlPlane, index: number, aheadS: number): Sta
     index,
     name: `case-${index}`,
     aheadS,
-    call: async (method, path, body) => {
-      const { code, text } = await api.send(method, path, body, 'application/json');
-      if (code < 200 || code > 299) throw new Error(`${method} ${path}: ${code} ${text}`);
-      return JSON.parse(text);
-    },
+    call: (method, path, body) => api.call(method, path, body),
     when: async (path, matches) => {
       for (let waitedMs = 0; waitedMs < WAIT_MS_MAX; waitedMs += POLL_MS) {
         const { code, text } = await api.send('GET', path, undefined, 'application/json');

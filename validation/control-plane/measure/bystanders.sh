@@ -1,7 +1,6 @@
 #!/bin/bash
-# bystanders.sh BIN: measures how existing pods, in the same or another namespace, slow down the
+# Under serve.ts: measures how existing pods, in the same or another namespace, slow down the
 # scheduling of new pods. Prints rows of data/bystanders.csv. Needs jq.
-QPS=5000 bash serve.sh "$1"
 existing=0
 grow() {
   ./schedule -kind placed -namespace same -nodes "$1" -pods $(($2 - existing)) -keep > /dev/null
@@ -19,5 +18,3 @@ grow 2000 1 && measure other
 grow 2000 20000 && measure other
 grow 2000 60000 && measure other
 grow 5000 150000 && measure other && measure same -keep
-kill -9 $(cat etcd.pid api.pid sched.pid)
-rm -r "$(grep -o '/dev/shm/tmp[^ ]*' etcd.cmd)"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# dump.sh BIN, after `serve.sh BIN`: creates shop.yaml with real controllers and four Node objects
+# dump.sh BIN, under serve.ts: creates shop.yaml with real controllers and four Node objects
 # without kubelets. Then prints the cluster's objects, one per line.
 set -e
 export KUBECONFIG=pki/admin.conf
@@ -14,7 +14,7 @@ status:
 K
 done
 "$1/kube-controller-manager" --kubeconfig=$KUBECONFIG --node-monitor-grace-period=1h > kcm.log 2>&1 &
-echo $! > kcm.pid
+trap "kill $!" EXIT
 sleep 15
 kubectl create -f "$(dirname "$0")/shop.yaml" >&2
 sleep 25

@@ -12,6 +12,7 @@ again() {
   eval "exec setsid $(cat "$from.cmd") $*" >> "$name.log" 2>&1 &
   echo $! > "$name.pid"
 }
+trap 'kill -9 $(jobs -p)' EXIT
 again sched sched2 --secure-port=11259
 again kcm kcm2 --secure-port=11257
 sleep 15

@@ -27,37 +27,38 @@ blackhole() {
   done
 }
 
-# supervise MACHINE NAME COMMAND...: restarts the command like a static pod, after 1 s plus a
-# backoff of 0, 10, 20, 40 s and so on.
-supervise() {
-  (
-    backoff=0
-    until [ -e ended ]; do
-      ip netns exec "$net-$1" "${@:3}" >> "$2.log" 2>&1 &
-      echo $! > "$2.pid"
-      wait $! 2> /dev/null
-      echo "$(date +%s.%N) $2" >> exits.txt
-      sleep $((1 + backoff))
-      backoff=$((backoff == 0 ? 10 : 2 * backoff))
-    done
-  ) &
+# keepRunning NAME COMMAND...: restarts the command like a static pod, after 1 s plus a backoff of
+# 0, 10, 20, 40 s and so on.
+keepRunning() {
+  backoff=0
+  until [ -e ended ]; do
+    "${@:2}" >> "$1.log" 2>&1 &
+    echo $! > "$1.pid"
+    wait $! 2> /dev/null
+    echo "$(date +%s.%N) $1" >> exits.txt
+    sleep $((1 + backoff))
+    backoff=$((backoff == 0 ? 10 : 2 * backoff))
+  done
 }
+export -f keepRunning
+# supervise MACHINE NAME COMMAND...
+supervise() { keepRunning "$2" ip netns exec "$net-$1" "${@:3}" & }
 
 # key NAME SUBJECT SERVER
 key() {
   openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "pki/$1.key" -subj "$2" 2> /dev/null |
-    openssl x509 -req -CA pki/ca.crt -CAkey pki/ca.key -CAcreateserial -days 30 -out "pki/$1.crt" -extfile pki/names 2> /dev/null
+    openssl x509 -req -CA cert -CAkey key -CAcreateserial -days 30 -out "pki/$1.crt" -extfile pki/names 2> /dev/null
   cat > "pki/$1.conf" <<K
 apiVersion: v1
 kind: Config
-clusters: [{name: c, cluster: {server: "https://$3:6443", certificate-authority: $PWD/pki/ca.crt}}]
+clusters: [{name: c, cluster: {server: "https://$3:6443", certificate-authority: $PWD/cert}}]
 users: [{name: u, user: {client-certificate: $PWD/pki/$1.crt, client-key: $PWD/pki/$1.key}}]
 contexts: [{name: x, context: {cluster: c, user: u}}]
 current-context: x
 K
 }
 
-isReady() { on "control-$1" curl -sf -m 1 -o /dev/null --cacert pki/ca.crt "https://10.77.$1.2:6443/readyz"; }
+isReady() { on "control-$1" curl -sf -m 1 -o /dev/null --cacert cert "https://10.77.$1.2:6443/readyz"; }
 
 startServers() {
   for i in 0 1 2; do
@@ -65,12 +66,7 @@ startServers() {
       --listen-peer-urls "http://10.77.$i.2:2380" --initial-advertise-peer-urls "http://10.77.$i.2:2380" \
       --initial-cluster m0=http://10.77.0.2:2380,m1=http://10.77.1.2:2380,m2=http://10.77.2.2:2380 \
       --watch-progress-notify-interval 5s
-    supervise "control-$i" "api$i" "$bin/kube-apiserver" --etcd-servers=http://127.0.0.1:2379 \
-      --tls-cert-file=pki/server.crt --tls-private-key-file=pki/server.key --client-ca-file=pki/ca.crt \
-      --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=pki/sa.key \
-      --service-account-signing-key-file=pki/sa.key --service-cluster-ip-range=10.96.0.0/16 \
-      --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction \
-      --audit-policy-file=audit.yaml "--audit-log-path=audit$i.log" --audit-log-maxsize=2000 "$@"
+    on "control-$i" tsx "$(dirname "$BASH_SOURCE")/host-server.ts" "$bin" $i "$@" &
   done
   for i in 0 1 2; do until isReady $i; do sleep 1; done; done
   first=$(on control-0 curl -s -d {} 127.0.0.1:2379/v3/maintenance/status | grep -o '"member_id":"[0-9]*"' | cut -d: -f2)
@@ -83,9 +79,9 @@ startControllers() {
     key "sched$i" /CN=system:kube-scheduler "10.77.$i.2"
     key "kcm$i" /CN=system:kube-controller-manager "10.77.$i.2"
     supervise "control-$i" "sched$i" "$bin/kube-scheduler" $(identity "sched$i")
-    supervise "control-$i" "kcm$i" "$bin/kube-controller-manager" $(identity "kcm$i") --root-ca-file=pki/ca.crt \
-      --client-ca-file=pki/ca.crt --requestheader-client-ca-file=pki/ca.crt \
-      --service-account-private-key-file=pki/sa.key --use-service-account-credentials
+    supervise "control-$i" "kcm$i" "$bin/kube-controller-manager" $(identity "kcm$i") --root-ca-file=cert \
+      --client-ca-file=cert --requestheader-client-ca-file=cert \
+      --service-account-private-key-file=key --use-service-account-credentials
     until k get lease -n kube-system kube-scheduler kube-controller-manager > /dev/null 2>&1; do sleep 1; done
   done
 }
@@ -100,9 +96,8 @@ startCluster() {
   machine balancer 3
   machine client 4
   mkdir pki
-  openssl req -x509 -newkey rsa:2048 -nodes -keyout pki/ca.key -subj /CN=ca -days 30 -out pki/ca.crt 2> /dev/null
-  openssl genrsa -out pki/sa.key 2048 2> /dev/null
-  echo "subjectAltName=IP:10.77.0.2,IP:10.77.1.2,IP:10.77.2.2,IP:10.77.3.2" > pki/names
+  openssl req -x509 -newkey rsa:2048 -nodes -keyout key -subj /CN=ca -days 30 -out cert 2> /dev/null
+  echo "subjectAltName=IP:127.0.0.1,IP:10.77.0.2,IP:10.77.1.2,IP:10.77.2.2,IP:10.77.3.2" > pki/names
   key server /CN=kube-apiserver 10.77.3.2
   key admin /O=system:masters/CN=admin 10.77.3.2
   cat > audit.yaml <<K

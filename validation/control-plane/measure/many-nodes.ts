@@ -4,9 +4,12 @@
  *
  *   taskset -c 1 npx tsx validation/control-plane/measure/many-nodes.ts BIN DIRECTORY NODES...
  */
+
 import { execFile, execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { inParallel } from '../../measure/objects.ts';
+import { total } from '../../measure/readings.ts';
 import { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const PORT = 29200;
@@ -21,19 +24,13 @@ const plane = new ControlPlane(bin, PORT, {
 
 async function create(path: string, count: number, fields: object): Promise<void> {
   const api = plane.client('admin');
-  let left = count;
-  const worker = async (): Promise<void> => {
-    while (left-- > 0)
-      await api.create(path, { metadata: { name: crypto.randomUUID() }, ...fields });
-  };
-  await Promise.all(Array.from({ length: 16 }, worker));
+  const object = () => ({ metadata: { name: crypto.randomUUID() }, ...fields });
+  await inParallel(count, 16, () => api.create(path, object()));
 }
 
 async function totals(): Promise<number[]> {
   const text = await plane.scrape('scheduler');
-  return ['sum', 'count'].map((part) =>
-    Number(new RegExp(`^${ALGORITHM}_${part} (.*)`, 'm').exec(text)?.[1]),
-  );
+  return ['sum', 'count'].map((part) => total(text, `${ALGORITHM}_${part}`));
 }
 
 try {

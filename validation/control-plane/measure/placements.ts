@@ -3,9 +3,11 @@
  * `kubectl proxy` and writes the Pending pod's outcome as CSV. Scores come from the scheduler's
  * log.
  */
+
 import { openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stringify } from 'csv-stringify/sync';
+import { collectionOf } from '../../measure/objects.ts';
 import { COMMON, drawCluster, type Manifest } from './clusters.ts';
 
 const PROXY = 'http://127.0.0.1:8001';
@@ -16,7 +18,7 @@ const [file, version, from, to] = process.argv.slice(2);
 /** The log stays open, so that each read returns only new lines. */
 const log = openSync(file, 'r');
 
-for (const object of COMMON) await call('POST', collectionOf(object), object, 409);
+for (const object of COMMON) await call('POST', parentOf(object), object, 409);
 console.log('version,cluster,hash,node,scores,nominated,victims,message');
 for (let index = Number(from); index < Number(to); index++) {
   const { objects, hash } = drawCluster(index);
@@ -50,7 +52,7 @@ async function countVictims(): Promise<number> {
 }
 
 async function create(object: Manifest): Promise<void> {
-  await call('POST', collectionOf(object), object);
+  await call('POST', parentOf(object), object);
   // Remove the not-ready taint that admission adds to a new node.
   if (object.kind === 'Node') await call('PATCH', pathOf(object), { spec: object.spec });
 }
@@ -62,14 +64,12 @@ async function remove(object: Manifest): Promise<void> {
   await call('DELETE', pathOf(object), { gracePeriodSeconds: 0 });
 }
 
-function collectionOf({ apiVersion, kind, metadata: { namespace } }: Manifest): string {
-  const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
-  const resource = kind.toLowerCase() + (kind.endsWith('s') ? 'es' : 's');
-  return `${group}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${resource}`;
+function parentOf({ apiVersion, kind, metadata }: Manifest): string {
+  return collectionOf(apiVersion, kind, metadata.namespace);
 }
 
 function pathOf(object: Manifest): string {
-  return `${collectionOf(object)}/${object.metadata.name}`;
+  return `${parentOf(object)}/${object.metadata.name}`;
 }
 
 async function call(method: string, path: string, body?: object, tolerated = 200) {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# syncs.sh PROGRAM..., after `serve.sh BIN`: measures the time of a no-op controller sync, by the
+# syncs.sh PROGRAM..., under serve.ts: measures the time of a no-op controller sync, by the
 # number of owned pods and of all pods in the namespace. Each PROGRAM is a kube-controller-manager.
 set -e
 export KUBECONFIG=pki/admin.conf

@@ -1,5 +1,5 @@
 #!/bin/bash
-# zones.sh BIN, after `serve.sh BIN`: fails some nodes in several zones at once. Prints, as CSV, how
+# zones.sh BIN, under serve.ts: fails some nodes in several zones at once. Prints, as CSV, how
 # many of them a real controller manager has tainted NoExecute over time.
 set -e
 export KUBECONFIG=pki/admin.conf
@@ -23,7 +23,7 @@ renew() {
 each '{ apiVersion: v1, kind: Node, metadata: { name: NAME, labels: { topology.kubernetes.io/zone: ZONE } },
   status: { conditions: [{ type: Ready, status: "True" }] } }'
 "$1/kube-controller-manager" --kubeconfig=$KUBECONFIG > kcm.log 2>&1 &
-echo $! > kcm.pid
+trap "kill $!" EXIT
 for _ in 1 2 3 4; do sleep 8 && renew; done
 # Stagger the lease renewals over 10 s, like real kubelets.
 for k in {0..9}; do

@@ -6,9 +6,11 @@
  * It starts the load and waits for a line on standard input. Send that after 11 minutes or more,
  * when the cluster's creation has been compacted, and after the prediction is written down.
  */
+
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { total } from '../../measure/readings.ts';
 import { Cluster, SHAPES } from '../../own-cluster/measure/clusters.ts';
 import { ControlPlane } from '../../twin/processes/control-plane.ts';
 
@@ -34,9 +36,8 @@ async function sample(): Promise<Sample> {
   const stat = readFileSync(`/sys/block/${process.env.DEVICE}/stat`, 'utf8').trim().split(/\s+/);
   const atMs = performance.now();
   const text = await plane.scrape('etcd');
-  const metric = (name: string): number => Number(new RegExp(`^${name} (.*)`, 'm').exec(text)?.[1]);
-  const entries = metric('etcd_server_proposals_applied_total');
-  const compacted = metric('etcd_debugging_mvcc_compact_revision');
+  const entries = total(text, 'etcd_server_proposals_applied_total');
+  const compacted = total(text, 'etcd_debugging_mvcc_compact_revision');
   return { atMs, compacted, counters: [entries, Number(stat[4]), 512 * Number(stat[6])] };
 }
 

@@ -1,4 +1,4 @@
-// Helpers for pods.go and proxy.go: a client for serve.sh's API server, and a /metrics parser.
+// Helpers for pods.go and proxy.go: a client for serve.ts's API server, and a /metrics parser.
 package main
 
 import (

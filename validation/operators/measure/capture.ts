@@ -1,23 +1,16 @@
 /** Saves scrapes of a running cluster at intervals, and its dump. Records its steady use. */
-import { execFile } from 'node:child_process';
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
+import { dumpOf, total } from '../../measure/readings.ts';
 import { PROCESSES } from '../../twin/processes/control-plane.ts';
-import { gauge, MIB, type Rig, record } from './rig.ts';
+import { MIB, type Rig, record } from './rig.ts';
 
 const KINDS =
   'nodes,ns,pods,deploy,rs,ds,jobs,svc,cm,secrets,leases,crds,kustomizations,httproutes,prometheusrules';
 const INTERVAL_S = 40;
-
-/** The sum over all series of a counter. */
-const total = (scrape: string, name: string): number =>
-  [...scrape.matchAll(new RegExp(`^${name}\\S* (\\S+)$`, 'gm'))].reduce(
-    (sum, [, value]) => sum + Number(value),
-    0,
-  );
 
 /** Writes `moment-N/COMPONENT.txt.gz` for each of `intervals` + 1 moments, 40 s apart. */
 export async function capture(
@@ -54,7 +47,7 @@ export async function capture(
     cpu_cores: (last.cpu - first.cpu) / seconds,
     resident_min_mib: Math.min(...resident),
     resident_max_mib: Math.max(...resident),
-    heap_goal_mib: gauge(last.texts[0], 'go_memstats_next_gc_bytes') / MIB,
+    heap_goal_mib: total(last.texts[0], 'go_memstats_next_gc_bytes') / MIB,
     allocated_mib_per_s: rate(0, 'go_memstats_alloc_bytes_total') / MIB,
     proposals_per_s: rate(3, 'etcd_server_proposals_committed_total'),
     watch_events_per_s: rate(0, 'apiserver_watch_events_total'),
@@ -64,11 +57,5 @@ export async function capture(
 }
 
 export async function dump(rig: Rig, directory: string): Promise<void> {
-  const kubeconfig = `--kubeconfig=${rig.plane.kubeconfig('admin')}`;
-  const { stdout } = await promisify(execFile)(
-    join(rig.bin, 'kubectl'),
-    [kubeconfig, 'get', KINDS, '-A', '-ojson', '--show-managed-fields'],
-    { maxBuffer: 500e6 },
-  );
-  writeFileSync(join(directory, 'dump.json.gz'), gzipSync(JSON.stringify(JSON.parse(stdout))));
+  writeFileSync(join(directory, 'dump.json.gz'), gzipSync(await dumpOf(rig.plane, rig.bin, KINDS)));
 }

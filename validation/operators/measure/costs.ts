@@ -5,13 +5,15 @@
  *
  *   taskset -c 1 npx tsx validation/operators/measure/costs.ts DIRECTORY
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { total } from '../../measure/readings.ts';
 import { Cluster, SHAPES } from '../../own-cluster/measure/clusters.ts';
 import * as calls from './calls.ts';
 import type { Call } from './clients.ts';
-import { gauge, MIB, Rig, record } from './rig.ts';
+import { MIB, Rig, record } from './rig.ts';
 
 const [directory] = process.argv.slice(2);
 const REPEATS = 3;
@@ -58,7 +60,7 @@ async function measure(server: string, repeat: number, [call, rate]: Step): Prom
   const collected = rig
     .collections()
     .some((c) => c.startMs < endMs && c.startMs + c.wallMs > startMs);
-  const isSmall = gauge(after, 'go_memstats_next_gc_bytes') < 400 * MIB;
+  const isSmall = total(after, 'go_memstats_next_gc_bytes') < 400 * MIB;
   if (collected && !(isSmall && call !== null)) return measure(server, repeat, [call, rate]);
   const allocated = 'go_memstats_alloc_bytes_total';
   record(directory, 'costs', {
@@ -68,7 +70,7 @@ async function measure(server: string, repeat: number, [call, rate]: Step): Prom
     calls: reply.samples.length,
     seconds: (endMs - startMs) / 1000,
     cpu_ms: Math.round((endCpu - startCpu) * 1000),
-    allocated_mib: (gauge(after, allocated) - gauge(before, allocated)) / MIB,
+    allocated_mib: (total(after, allocated) - total(before, allocated)) / MIB,
     response_bytes: reply.samples.at(-1)?.bytes ?? 0,
     metrics_lines: after.split('\n').length,
     speed_before: speedBefore,

@@ -2,15 +2,17 @@
  * A real control plane whose API server has core 0 to itself. Start the calling script with
  * `taskset -c 1`, so that etcd, the other components and the clients share core 1.
  */
+
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
+import { CRDS, untilServed } from '../../measure/objects.ts';
+import { residentBytes } from '../../measure/readings.ts';
 import { cpuSpeed } from '../../own-cluster/measure/cpu-speed.ts';
-import { ControlPlane, until } from '../../twin/processes/control-plane.ts';
+import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { post } from './calls.ts';
 import { Clients, type Resource } from './clients.ts';
 
-const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 export const MIB = 2 ** 20;
 
 function required(name: string): string {
@@ -74,8 +76,7 @@ export class Rig {
     }));
     const api = this.plane.client('admin');
     for (const { group, version, resource } of resources) {
-      const path = `/apis/${group}/${version}/${resource}`;
-      await until(path, async () => (await api.send('GET', path)).code === 200);
+      await untilServed(api, `/apis/${group}/${version}/${resource}`);
     }
     api.close();
     return resources;
@@ -88,8 +89,7 @@ export class Rig {
 
   /** The API server's resident memory now (VmRSS) or at its peak (VmHWM), in MiB. */
   memory(field: 'VmRSS' | 'VmHWM'): number {
-    const status = readFileSync(`/proc/${this.plane.pid('apiserver')}/status`, 'utf8');
-    return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1]) / 1024;
+    return residentBytes(this.plane, field) / MIB;
   }
 
   /** The finished garbage collections of the present API server process. */
@@ -102,9 +102,6 @@ export class Rig {
     await this.plane.stop();
   }
 }
-
-export const gauge = (scrape: string, name: string): number =>
-  Number(new RegExp(`^${name} (\\S+)`, 'm').exec(scrape)?.[1]);
 
 /** Appends a row to `directory/table.csv`, and prints it. */
 export function record(directory: string, table: string, row: object): void {

@@ -3,13 +3,13 @@
  *
  *   npx tsx validation/own-cluster/measure/capture.ts BIN SHAPE NODES SECONDS DIRECTORY
  */
-import { execFile } from 'node:child_process';
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { isKnownMetric } from '../../../src/import/index.ts';
+import { dumpOf } from '../../measure/readings.ts';
 import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 import { Cluster, SHAPES } from './clusters.ts';
 
@@ -33,19 +33,7 @@ async function scrapeAll(suffix: string): Promise<void> {
 async function dump(): Promise<string> {
   const custom = Array.from({ length: SHAPES[shape].crds }, (_, i) => `thing${i}s`);
   const kinds = `nodes,ns,pods,deploy,rs,ds,jobs,svc,cm,secrets,crds,${custom.join()}`;
-  const { stdout } = await promisify(execFile)(
-    join(bin, 'kubectl'),
-    [
-      `--kubeconfig=${plane.kubeconfig('admin')}`,
-      'get',
-      kinds,
-      '-A',
-      '-ojson',
-      '--show-managed-fields',
-    ],
-    { maxBuffer: 500e6 },
-  );
-  return JSON.stringify(JSON.parse(stdout));
+  return dumpOf(plane, bin, kinds);
 }
 
 try {

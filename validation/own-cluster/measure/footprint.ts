@@ -4,7 +4,9 @@
  *
  *   npx tsx validation/own-cluster/measure/footprint.ts BIN > footprint.csv
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { total } from '../../measure/readings.ts';
 import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 
 const CRDS = 100;
@@ -26,12 +28,7 @@ async function record(phase: string, units: number, settleMs: number): Promise<v
   await sleep(settleMs);
   for (const one of PROCESSES) {
     const text = await plane.scrape(one);
-    const sums = Object.values(COLUMNS).map((metric) =>
-      [...text.matchAll(new RegExp(`^${metric}(?:\\{.*\\})? (\\S+)`, 'gm'))].reduce(
-        (sum, match) => sum + Number(match[1]),
-        0,
-      ),
-    );
+    const sums = Object.values(COLUMNS).map((metric) => total(text, metric));
     console.log([phase, one, units, ...sums].join());
   }
 }

@@ -4,7 +4,9 @@
  *
  *   npx tsx validation/own-cluster/measure/unit-costs.ts BIN > unit-costs.csv
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { total } from '../../measure/readings.ts';
 import type { Api } from '../../twin/processes/api.ts';
 import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 
@@ -26,9 +28,7 @@ async function phase(name: string, units: number, act: () => Promise<unknown>): 
   const used = PROCESSES.map((one, i) => (plane.cpuSeconds(one) - before[i]).toFixed(2));
   for (const [i, one] of PROCESSES.entries()) {
     const text = await plane.scrape(one);
-    const megabytes = GAUGES.map((gauge) =>
-      (Number(new RegExp(`^${gauge} (\\S+)`, 'm').exec(text)?.[1]) / 1e6).toFixed(1),
-    );
+    const megabytes = GAUGES.map((gauge) => (total(text, gauge) / 1e6).toFixed(1));
     console.log([name, one, units, seconds, used[i], ...megabytes].join());
   }
 }

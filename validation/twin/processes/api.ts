@@ -1,6 +1,8 @@
 /** A minimal Kubernetes API client: one HTTP/2 connection to loopback, which it reopens. */
+import { once } from 'node:events';
 import { type ClientHttp2Session, connect, constants } from 'node:http2';
 import { createInterface } from 'node:readline';
+import { text as textOf } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export const JSON_TYPE = 'application/json';
@@ -12,17 +14,29 @@ export interface ApiResponse {
   text: string;
 }
 
+/** The flow-control window of Go's client, so that the server does not wait for this one. */
+export const GO_WINDOWS = { settings: { initialWindowSize: 1 << 22 }, maxSessionMemory: 1000 };
+type Connection = Partial<typeof GO_WINDOWS & { cert: Buffer; key: Buffer }>;
+
+export class StatusError extends Error {
+  code = 0;
+  retryAfterS = 0;
+}
+
 export class Api {
   /** Set by `close`. */
   isClosed = false;
   #open: ClientHttp2Session;
   readonly #connect: () => ClientHttp2Session;
-  readonly #authorization: string;
+  readonly #authorization: string | undefined;
 
-  constructor(port: number, ca: Buffer, token: string) {
-    this.#connect = () => connect(`https://127.0.0.1:${port}`, { ca }).on('error', () => {});
+  constructor(port: number, ca: Buffer, token?: string, options: Connection = {}) {
+    this.#connect = () =>
+      connect(`https://127.0.0.1:${port}`, { ca, ...options }, (session) => {
+        if (options.settings && !session.destroyed) session.setLocalWindowSize(1 << 30);
+      }).on('error', () => {});
     this.#open = this.#connect();
-    this.#authorization = `Bearer ${token}`;
+    this.#authorization = token && `Bearer ${token}`;
   }
 
   get #session(): ClientHttp2Session {
@@ -30,14 +44,42 @@ export class Api {
     return this.#open;
   }
 
+  #headers(method: string, path: string) {
+    const type = method === 'PATCH' ? 'application/merge-patch+json' : JSON_TYPE;
+    const authorization = this.#authorization;
+    return { ':method': method, ':path': path, 'content-type': type, authorization };
+  }
+
+  /** Returns the stream of a successful response. Any other status throws a StatusError. */
+  async open(method: string, path: string, headers = {}, body?: string | Buffer) {
+    const stream = this.#session.request({ ...this.#headers(method, path), ...headers });
+    if (stream.writable) stream.end(body);
+    stream.on('error', () => {});
+    const [received = {}] = await Promise.race([once(stream, 'response'), once(stream, 'close')]);
+    const code = received[':status'];
+    if (code < 300) return stream;
+    const error = new StatusError(`${method} ${path}: ${code} ${await textOf(stream)}`);
+    throw Object.assign(error, { code, retryAfterS: Number(received['retry-after'] ?? 0) });
+  }
+
+  /** Sends and returns JSON. */
+  async call<T>(method: string, path: string, body?: object, headers = {}): Promise<T> {
+    return JSON.parse(await textOf(await this.open(method, path, headers, JSON.stringify(body))));
+  }
+
+  /** Sends a GET, discards the response and returns its size. */
+  async skim(path: string, headers = {}): Promise<number> {
+    let bytes = 0;
+    for await (const chunk of await this.open('GET', path, headers)) bytes += chunk.length;
+    return bytes;
+  }
+
   send(method: string, path: string, body?: object, accept = PROTOBUF): Promise<ApiResponse> {
     if (this.isClosed) return Promise.resolve({ code: 0, text: '' });
-    const type = method === 'PATCH' ? 'application/merge-patch+json' : JSON_TYPE;
-    const headers = { ':method': method, ':path': path, 'content-type': type, accept };
     return new Promise((resolve) => {
       const response = { code: 0, text: '' };
       this.#session
-        .request({ ...headers, authorization: this.#authorization }, { endStream: false })
+        .request({ ...this.#headers(method, path), accept }, { endStream: false })
         .on('response', (received) => {
           response.code = Number(received[':status']);
         })

@@ -6,7 +6,7 @@ import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Api } from './api.ts';
+import { Api, GO_WINDOWS } from './api.ts';
 
 export const PROCESSES = ['apiserver', 'controller-manager', 'scheduler', 'etcd'] as const;
 
@@ -27,7 +27,13 @@ export async function until(what: string, isDone: () => Promise<boolean> | boole
   throw new Error(`timed out: ${what}`);
 }
 
-interface Options {
+export interface PlaneOptions {
+  /** Keeps the keys and logs here, instead of in a temporary directory. */
+  readonly directory?: string;
+  /** Users have certificates instead of tokens. Only `admin` and nodes are then in a group. */
+  readonly hasClientCertificates?: boolean;
+  readonly authorizationMode?: string;
+  readonly etcdFlags?: string;
   /** A command that runs the API server, such as `taskset -c 0`. */
   readonly apiServerCommand?: readonly string[];
   readonly etcdDirectory?: string;
@@ -44,17 +50,19 @@ interface Options {
 export class ControlPlane {
   /** When the present API server process started, in Unix time. */
   apiServerStartMs = 0;
-  readonly #directory = mkdtempSync(join(tmpdir(), 'wavetank-cluster-'));
+  readonly #directory: string;
+  readonly #certificates = new Map<string, Buffer>();
   readonly #secret = randomUUID();
   readonly #children = new Map<string, ChildProcess>();
   readonly #clients: Api[] = [];
   readonly #bin: string;
   readonly #port: number;
-  readonly #options: Options;
+  readonly #options: PlaneOptions;
 
   /** `bin` has the programs. The processes listen on `port` and the four ports after it. */
-  constructor(bin: string, port: number, options: Options = {}) {
+  constructor(bin: string, port: number, options: PlaneOptions = {}) {
     this.#options = options;
+    this.#directory = options.directory ?? mkdtempSync(join(tmpdir(), 'wavetank-cluster-'));
     this.#bin = bin;
     this.#port = port;
   }
@@ -70,7 +78,7 @@ export class ControlPlane {
       `--data-dir=${this.#options.etcdDirectory ?? 'data'}
       --listen-client-urls=${etcd} --advertise-client-urls=${etcd}
       --listen-peer-urls=${peer} --initial-advertise-peer-urls=${peer}
-      --initial-cluster=default=${peer}`,
+      --initial-cluster=default=${peer} ${this.#options.etcdFlags ?? ''}`,
     );
     await this.restartApiServer();
   }
@@ -81,14 +89,16 @@ export class ControlPlane {
     if (old?.kill('SIGKILL')) await once(old, 'exit');
     const port = this.#port;
     const etcd = this.#options.etcdServers?.join() ?? `http://127.0.0.1:${port + 3}`;
+    const { hasClientCertificates, authorizationMode = 'Node,RBAC' } = this.#options;
+    const users = hasClientCertificates ? '--client-ca-file=cert' : '--token-auth-file=tokens';
     this.apiServerStartMs = Date.now();
     this.#spawn(
       'kube-apiserver',
       `${SERVING} --secure-port=${port} --etcd-servers=${etcd}
-      --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens
+      --advertise-address=127.0.0.1 --endpoint-reconciler-type=none ${users}
       --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
       --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
-      --authorization-mode=Node,RBAC --http2-max-streams-per-connection=1000
+      --authorization-mode=${authorizationMode} --http2-max-streams-per-connection=1000
       --feature-gates=${this.#options.featureGates ?? GATES} ${flags}
       ${this.#options.apiServerFlags ?? ''}`,
       this.#options.apiServerCommand,
@@ -124,10 +134,35 @@ export class ControlPlane {
     );
   }
 
-  client(user: string, port = this.#port): Api {
-    const api = new Api(port, this.tls.cert, this.#secret + user);
+  /** Starts another program of `bin`, which `stop` also ends. */
+  startProgram(name: string, program: string, flags: string): ChildProcess {
+    this.#spawn(program, flags, [], name);
+    return this.child(name);
+  }
+
+  client(user: string, port = this.#port, windows = {}): Api {
+    const { cert, key } = this.tls;
+    const api = this.#options.hasClientCertificates
+      ? new Api(port, cert, undefined, { ...GO_WINDOWS, cert: this.certificate(user), key })
+      : new Api(port, cert, this.#secret + user, windows);
     this.#clients.push(api);
     return api;
+  }
+
+  /** A client for large responses. A client with a certificate is always one. */
+  loadClient(user: string): Api {
+    return this.client(user, this.#port, GO_WINDOWS);
+  }
+
+  /** A client certificate. Its key is that of `tls`. */
+  certificate(user: string): Buffer {
+    const nodes = user.startsWith('system:node:') ? '/O=system:nodes' : '';
+    const subject = `${user === 'admin' ? '/O=system:masters' : nodes}/CN=${user}`;
+    const request = `req -x509 -key key -CA cert -CAkey key -days 1 -subj ${subject}`.split(' ');
+    const certificate =
+      this.#certificates.get(user) ?? execFileSync('openssl', request, { cwd: this.#directory });
+    this.#certificates.set(user, certificate);
+    return certificate;
   }
 
   /** What another program needs to call the API server as `user`. */
@@ -159,12 +194,19 @@ export class ControlPlane {
   /** Writes a kubeconfig with the context `loopback`, and returns its path. */
   kubeconfig(user: string): string {
     const path = join(this.#directory, `${user.replaceAll(':', '-')}.json`);
-    const cluster = { server: `https://127.0.0.1:${this.#port}`, 'certificate-authority': 'cert' };
+    const { server, token } = this.access(user);
+    const cluster = { server, 'certificate-authority': 'cert' };
+    const credentials = this.#options.hasClientCertificates
+      ? {
+          'client-certificate-data': this.certificate(user).toString('base64'),
+          'client-key-data': this.tls.key.toString('base64'),
+        }
+      : { token };
     const config = {
       apiVersion: 'v1',
       kind: 'Config',
       clusters: [{ name: 'loopback', cluster }],
-      users: [{ name: user, user: { token: this.#secret + user } }],
+      users: [{ name: user, user: credentials }],
       contexts: [{ name: 'loopback', context: { cluster: 'loopback', user } }],
       'current-context': 'loopback',
     };
@@ -190,7 +232,7 @@ export class ControlPlane {
     for (const client of this.#clients) client.close();
     const children = [...this.#children.values()];
     await Promise.all(children.map((child) => child.kill('SIGKILL') && once(child, 'exit')));
-    rmSync(this.#directory, { recursive: true });
+    if (this.#options.directory === undefined) rmSync(this.#directory, { recursive: true });
   }
 
   async #get(port: number, path: string): ReturnType<Api['send']> {
@@ -219,14 +261,14 @@ export class ControlPlane {
     writeFileSync(join(this.#directory, 'tokens'), lines.join(''));
   }
 
-  #spawn(program: string, flags: string, prefix: readonly string[] = []): void {
-    const log = openSync(join(this.#directory, `${program}.log`), 'w');
+  #spawn(program: string, flags: string, prefix: readonly string[] = [], name = program): void {
+    const log = openSync(join(this.#directory, `${name}.log`), 'w');
     const [command, ...args] = [...prefix, join(this.#bin, program), ...flags.trim().split(/\s+/)];
     const child = spawn(command, args, {
       cwd: this.#directory,
       stdio: ['ignore', log, log],
     });
-    this.#children.set(program, child);
+    this.#children.set(name, child);
     process.setMaxListeners(0).once('exit', () => child.kill('SIGKILL'));
   }
 }
