@@ -96,6 +96,11 @@ export const INDEX_OWNER = 'controllerUid';
 export const INDEX_NODE = 'nodeName';
 export const INDEX_NAMESPACE = 'namespace';
 
+/** The key in `INDEX_OWNER` of a namespace's pods or ReplicaSets without a controller. */
+export function orphansKey(namespace: string): string {
+  return `orphans/${namespace}`;
+}
+
 /** Sends a call and waits for its result. */
 export function* send(client: ApiClient, call: ApiCall): Steps<ApiResult> {
   const pending = client.start(call);

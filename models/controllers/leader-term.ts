@@ -22,6 +22,7 @@ import {
   INDEX_NAMESPACE,
   INDEX_NODE,
   INDEX_OWNER,
+  orphansKey,
   type QueueOptions,
   type Steps,
 } from './environment.ts';
@@ -127,5 +128,5 @@ function* repeat(periodNs: number, pass: () => Steps): Steps {
 
 function ownerKey(object: ObjectOf<ResourceName>): string {
   const owner = controllerOf(object);
-  return owner === null ? '' : String(owner.uid);
+  return owner === null ? orphansKey(object.meta.namespace) : String(owner.uid);
 }

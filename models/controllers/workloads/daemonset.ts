@@ -34,6 +34,7 @@ import {
   withStatus,
 } from '../environment.ts';
 import { ownerScanNs } from '../scan-costs.ts';
+import { adopt, orphansOf } from './adoption.ts';
 import { boundSpec, daemonSpec, nodeFit } from './daemonset-nodes.ts';
 import { DaemonNodes } from './daemonset-pods.ts';
 import { allowsSurge, type DaemonChanges, excessPods, rollingUpdate } from './daemonset-update.ts';
@@ -138,6 +139,8 @@ export class DaemonSetController implements Controller {
       return '';
     }
     if (isBeingDeleted(set)) return '';
+    const orphans = orphansOf(set, this.#env.pods);
+    if (orphans.length > 0) return yield* adopt(this.#client, set, orphans);
     const nodes = this.#nodesFor(set);
     const plan = this.#plan(set, nodes);
     if (plan.create.length === 0) this.#env.observer.fulfilled(set.meta.uid);

@@ -4,7 +4,7 @@
  * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}. The
  * arithmetic is in rolling-update.ts and the rollout steps are in rollout.ts.
  *
- * Not modelled: rollback annotations, adoption, and conditions other than ProgressDeadlineExceeded,
+ * Not modelled: rollback annotations, and conditions other than ProgressDeadlineExceeded,
  * apart from the cost of their writes (a new ReplicaSet gets its own status write).
  */
 
@@ -27,6 +27,7 @@ import {
   statusCall,
   withStatus,
 } from '../environment.ts';
+import { adopt, orphansOf } from './adoption.ts';
 import { isActive } from './pod-ranking.ts';
 import { isSettled, terminatingOf } from './rolling-update.ts';
 import { Rollout } from './rollout.ts';
@@ -91,6 +92,8 @@ export class DeploymentController implements Controller {
   *#sync(key: string): ControllerSync {
     const deployment = this.#deployments.get(key);
     if (deployment === undefined) return '';
+    const orphans = orphansOf(deployment, this.#sets);
+    if (orphans.length > 0) return yield* adopt(this.#client, deployment, orphans);
     const sets = [...this.#sets.byIndex(INDEX_OWNER, String(deployment.meta.uid))];
     const rollout = new Rollout(this.#env, this.#client, deployment, sets);
     if (isBeingDeleted(deployment)) return yield* this.#writeStatus(rollout);

@@ -5,7 +5,7 @@
  * Follows kubernetes/pkg/controller/replicaset/{replica_set.go,replica_set_utils.go}. It uses
  * expectations: after requesting pods, it waits until the cache shows them.
  *
- * Not modelled: adoption and release of pods by labels, conditions.
+ * Not modelled: conditions.
  */
 
 import {
@@ -30,6 +30,7 @@ import {
   withStatus,
 } from '../environment.ts';
 import { ownerScanNs } from '../scan-costs.ts';
+import { adopt, orphansOf } from './adoption.ts';
 import { Expectations } from './expectations.ts';
 import { OwnedPodCounts, type OwnerPodCounts } from './owned-pod-counts.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
@@ -140,6 +141,8 @@ export class ReplicaSetController implements Controller {
       this.#expectations.forget(key);
       return '';
     }
+    const orphans = orphansOf(set, this.#env.pods).filter(isActive);
+    if (orphans.length > 0) return yield* adopt(this.#client, set, orphans);
     const { nowNs } = this.#env.sim;
     const needsSync = this.#expectations.satisfied(key, nowNs);
     const counts = this.#counts.of(set.meta.uid);

@@ -43,6 +43,7 @@ import {
   withStatus,
 } from '../environment.ts';
 import { ownerScanNs } from '../scan-costs.ts';
+import { adopt, orphansOf } from './adoption.ts';
 import { podOf, slowStartBatches } from './pod-control.ts';
 import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
 
@@ -87,6 +88,9 @@ export class StatefulSetController implements Controller {
   *#sync(key: string): ControllerSync {
     const set = this.#sets.get(key);
     if (set === undefined || isBeingDeleted(set)) return '';
+    const isMember = (pod: Pod): boolean => pod.meta.name === `${set.meta.name}-${ordinalOf(pod)}`;
+    const orphans = orphansOf(set, this.#env.pods).filter(isMember);
+    if (orphans.length > 0) return yield* adopt(this.#client, set, orphans);
     const { replicas, minReadyNs } = set.spec;
     const pods: (Pod | undefined)[] = new Array(replicas).fill(undefined);
     const condemned: Pod[] = [];
@@ -163,11 +167,11 @@ export class StatefulSetController implements Controller {
     return error;
   }
 
-  /** Deletes excess pods, highest ordinal first. Returns 'done' if none (`processCondemned`). */
+  /** Deletes excess pods, highest ordinal first. 'done': the sync goes on (`processCondemned`). */
   *#scaleDown(set: StatefulSet, condemned: readonly Pod[], monotonic: boolean): ControllerSync {
     if (condemned.length === 0) return 'done';
     const remove = (pod: Pod) => (isBeingDeleted(pod) ? null : this.#remove(set, pod));
-    if (!monotonic) return yield* this.#inBatches(condemned, remove);
+    if (!monotonic) return (yield* this.#inBatches(condemned, remove)) || 'done';
     const steps = remove(condemned[0]);
     return steps === null ? '' : yield* steps;
   }
