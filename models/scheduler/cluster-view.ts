@@ -281,7 +281,7 @@ export class ClusterView {
     if (!sameLabels(node.meta.labels, old.meta.labels)) kinds |= NODE_LABEL;
     const { spec } = node;
     if (
-      spec.unschedulable !== old.spec.unschedulable ||
+      (old.spec.unschedulable && !spec.unschedulable) ||
       !sameTaints(spec.taints, old.spec.taints)
     ) {
       kinds |= NODE_TAINT;

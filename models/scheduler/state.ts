@@ -59,6 +59,7 @@ export class SchedulerState {
       bucketOf: (queued) => this.#bucketOf(queued),
       hints: {
         hints: o.features.hints,
+        requeuesOnTaints: o.features.requeuesOnTaints,
         namespaceLabels: (namespace) => cache.namespaceLabels(namespace),
         hasRoom: (pod, node) => this.#hasRoom(pod, node),
       },

@@ -8,6 +8,8 @@ import { minorVersion } from '../../spec/objects/index.ts';
 export interface SchedulerFeatures {
   /** Feature gate SchedulerQueueingHints: plugins decide which events requeue a pod. */
   readonly hints: boolean;
+  /** A taint change retries most unschedulable pods (kubernetes#122292, removed by #138708). */
+  readonly requeuesOnTaints: boolean;
   /** Feature gate SchedulerAsyncPreemption: victims are deleted outside the scheduling cycle. */
   readonly asyncPreemption: boolean;
   /** A victim that is already terminating is not patched or deleted (kubernetes#134927). */
@@ -36,6 +38,7 @@ export function featuresOf(version: string): SchedulerFeatures {
   const minor = minorVersion(version);
   return {
     hints: minor >= 32,
+    requeuesOnTaints: minor <= 36,
     asyncPreemption: minor >= 33,
     skipsDeletedVictims: minor >= 35,
     popFromBackoff: minor >= 33,

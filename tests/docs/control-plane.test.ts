@@ -84,6 +84,7 @@ const described: Readonly<Record<string, string>> = {
   BUDGETS_BY_TYPE_SINCE: 'client-go: warning events have their own rate limit',
   READS_BEFORE_RELEASE_SINCE: 'client-go: a leader reads its lease before it releases it',
   hints: 'kube-scheduler: plugins decide which events requeue a pod (SchedulerQueueingHints)',
+  requeuesOnTaints: 'kube-scheduler: a change of taints retries most unschedulable pods',
   asyncPreemption: 'kube-scheduler: victims are deleted asynchronously (SchedulerAsyncPreemption)',
   skipsDeletedVictims: 'kube-scheduler: terminating victims are not deleted again',
   popFromBackoff:

@@ -88,6 +88,8 @@ const registered: readonly number[] = (() => {
 export interface HintContext {
   /** The version has queueing hints and they are on. */
   readonly hints: boolean;
+  /** A plugin that waits for new nodes, but not for taints, takes any taint change for one. */
+  readonly requeuesOnTaints: boolean;
   namespaceLabels(namespace: string): Labels | undefined;
   /** Whether the node has free host ports and resources for the pod. */
   hasRoom(pod: Pod, node: Node): boolean;
@@ -101,10 +103,13 @@ export function mayHelp(
   event: ClusterEvent,
 ): boolean {
   if ((event.kinds & FLUSH) !== 0 || rejectors === 0) return true;
+  const isTaintChange = context.requeuesOnTaints && (event.kinds & NODE_TAINT) !== 0;
   for (let plugin = 1; plugin < FILTERS; plugin++) {
-    if ((rejectors & (1 << plugin)) === 0 || (registered[plugin] & event.kinds) === 0) continue;
+    if ((rejectors & (1 << plugin)) === 0) continue;
+    const isImplied = isTaintChange && (registered[plugin] & (NODE_ADD | NODE_TAINT)) === NODE_ADD;
+    if (!isImplied && (registered[plugin] & event.kinds) === 0) continue;
     if (!context.hints) return withoutHints(context, pod, event);
-    if (hint(context, plugin, pod, event)) return true;
+    if (isImplied || hint(context, plugin, pod, event)) return true;
   }
   return false;
 }

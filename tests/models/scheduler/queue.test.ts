@@ -21,7 +21,12 @@ function bed(o: { hints?: boolean; popFromBackoff?: boolean } = {}) {
     maxBackoffNs: 10 * S,
     popFromBackoff: o.popFromBackoff ?? false,
     bucketOf: (queued) => `${queued.pod.spec.priority}/${queued.rejectors}`,
-    hints: { hints: o.hints ?? true, namespaceLabels: () => undefined, hasRoom: () => true },
+    hints: {
+      hints: o.hints ?? true,
+      requeuesOnTaints: false,
+      namespaceLabels: () => undefined,
+      hasRoom: () => true,
+    },
   });
   const add = (name: string, atNs: number, priority = 0) => {
     const pod: Pod = podOf(uids, name, specOf({ priority }));
