@@ -25,6 +25,7 @@ import {
   type ApiResult,
   clusterAdmin,
   controllerOf,
+  type DaemonSet,
   type Deployment,
   type Encoding,
   type FieldSelector,
@@ -99,6 +100,7 @@ export function* kubectl(
   client.restart();
   yield* new Kubectl(sim, client, kubectlCommandOf(command), outcome, library).run();
   client.stop();
+  if (outcome.error !== '') outcome.failed ||= 'Error';
   done(outcome);
 }
 
@@ -165,6 +167,7 @@ class Kubectl {
 
   #found({ code, object }: ApiResult, resource: ResourceName, path: string): KubeObject | null {
     if (code === 404 && !this.#args.ignoresNotFound) {
+      this.#outcome.failed ||= '404';
       this.#outcome.error ||= `kubectl found no ${resourceInfo(resource).kind} ${path}`;
     }
     return object;
@@ -212,8 +215,9 @@ class Kubectl {
         if (target.name !== '' && (yield* this.#get(resource, path)) === null) return;
         let error = '';
         const hasEnded: WaitCondition = (object) => {
-          if (object !== null && isRolloutComplete(object)) return true;
           if (object === null) error = 'was deleted';
+          else if (isUpdatedOnDelete(object)) error = 'has no rollout status with OnDelete';
+          else if (isRolloutComplete(object)) return true;
           else if (isPastDeadline(object)) error = 'exceeded its progress deadline';
           return error !== '';
         };
@@ -300,8 +304,7 @@ class Kubectl {
     }
     const untilNs = this.#sim.nowNs + Math.min(timeoutNs, DELETION_WAIT_NS);
     for (const object of deleted) {
-      if (yield* this.#untilGone(object, untilNs)) continue;
-      return this.#timedOut(`the deletion of ${object.meta.path}`);
+      if (!(yield* this.#untilGone(object, untilNs))) return;
     }
   }
 
@@ -415,13 +418,11 @@ class Kubectl {
     return refused;
   }
 
+  /** Reads the object once, and then watches it (pkg/cmd/wait `IsDeleted`). */
   *#untilGone({ resource, meta }: KubeObject, untilNs: number): Step<boolean> {
-    while (this.#sim.nowNs < untilNs) {
-      const found = yield* this.#ask({ verb: 'get', resource, path: meta.path });
-      if (found.object?.meta.uid !== meta.uid) return true;
-      yield POLL_NS;
-    }
-    return false;
+    const isGone: WaitCondition = (object) => object?.meta.uid !== meta.uid;
+    const found = yield* this.#ask({ verb: 'get', resource, path: meta.path });
+    return isGone(found.object) || (yield* this.#watchUntil(resource, meta.path, isGone, untilNs));
   }
 
   /** Returns whether the node exists. `RunCordonOrUncordon` ignores a failed patch. */
@@ -543,6 +544,11 @@ class Kubectl {
     const { allNamespaces, namespace } = this.#args;
     return allNamespaces || !resourceInfo(resource).namespaced ? '' : namespace;
   }
+}
+
+function isUpdatedOnDelete(object: KubeObject): boolean {
+  // Every rollout target has a strategy.
+  return (object as DaemonSet).spec.strategy === 'OnDelete';
 }
 
 function isPastDeadline(object: KubeObject): boolean {

@@ -54,9 +54,15 @@ function run(c: FakeCluster, command: string): { calls: string[]; outcome: Kubec
   let outcome: KubectlOutcome | null = null;
   c.sim.spawn(
     'kubectl',
-    kubectl(c.sim, client, command.split(' '), (o) => {
-      outcome = o;
-    }),
+    kubectl(
+      c.sim,
+      client,
+      command.split(' '),
+      (o) => {
+        outcome = o;
+      },
+      c.library,
+    ),
   );
   c.run(c.sim.nowNs + 600 * S);
   assert.ok(outcome !== null, `${command} did not finish`);
@@ -229,7 +235,9 @@ test('delete waits until the object is gone', () => {
   const { calls } = run(c, 'delete cm a');
   assert.deepEqual(calls, [
     'delete configmaps default/a',
-    ...new Array<string>(5).fill('get configmaps default/a'),
+    'get configmaps default/a',
+    'list configmaps in default',
+    'watch configmaps in default',
   ]);
 });
 
