@@ -15,7 +15,7 @@ import type { Observation } from '../subject.ts';
 import { RealComponent } from './component.ts';
 import { LOAD_USER } from './figures.ts';
 import { collectionOf, nodeOf } from './manifests.ts';
-import { AUDIT_POLICY } from './observe.ts';
+import { AUDIT_POLICY, servedSince } from './observe.ts';
 
 export const BIN = process.env.KUBERNETES_BIN ?? join(homedir(), '.cache/wavetank/kubernetes/bin');
 const PORT = 6443;
@@ -130,6 +130,12 @@ export class RealCluster {
       machine.manifest,
     );
     await machine.kubelet.start();
+  }
+
+  /** Whether the real programs have changed nothing but leases and events for this long. */
+  isQuiet(forMs: number): boolean {
+    const recent = servedSince(this.auditLog, Date.now() - forMs);
+    return recent.every(({ resource, code }) => /^(leases|events)$/.test(resource) || code >= 400);
   }
 
   zoneOf(node: string | undefined): string | undefined {

@@ -1,5 +1,6 @@
 /** Draws loads, which have `start`, and faults, which have `at`. The caller drops invalid ones. */
 import type { Dice, Plain } from '../../../scripts/fuzz-draw.ts';
+import { kindIs } from '../../../spec/objects/index.ts';
 import { type DrawnWorkload, drawTemplate, drawWorkload, some } from './draw-objects.ts';
 
 function drawCommand(dice: Dice, { kind, name, namespace }: DrawnWorkload): string {
@@ -9,9 +10,10 @@ function drawCommand(dice: Dice, { kind, name, namespace }: DrawnWorkload): stri
     `delete pods -l app=${name} -n ${namespace} --force --grace-period=0`,
     `delete ${object} --cascade=${dice.pick(['foreground', 'orphan'])}`,
     `delete namespace ${namespace}`,
-    `rollout restart ${object}`,
-    `rollout status ${object} --timeout=40s`,
-    `scale ${object} --replicas=${dice.int(0, 4)}`,
+    ...(kindIs(kind, 'rolling')
+      ? [`rollout restart ${object}`, `rollout status ${object} --timeout=40s`]
+      : []),
+    ...(kindIs(kind, 'replicated') ? [`scale ${object} --replicas=${dice.int(0, 4)}`] : []),
   ]);
 }
 

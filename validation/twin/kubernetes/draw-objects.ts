@@ -105,7 +105,12 @@ export function drawWorkload(dice: Dice, name: string, isInitial: boolean): Draw
   const kind = dice.pick(isInitial ? running : [...running, 'Job', 'Job', 'Job', 'Job', 'CronJob']);
   const template = drawTemplate(dice);
   const namespace = dice.pick(['shop', 'shop', 'team']);
-  return { kind, name, namespace, template, ...fieldsOfKind(dice, kind, template) };
+  const workload = { kind, name, namespace, template, ...fieldsOfKind(dice, kind, template) };
+  const mayNotFit = ['antiAffinity', 'priority', 'nodeSelector', 'extended'].some(
+    (key) => key in template,
+  );
+  const isParallel = isInitial && kind === 'StatefulSet' && mayNotFit;
+  return isParallel ? { ...workload, podManagementPolicy: 'Parallel' } : workload;
 }
 
 export function drawPolicies(dice: Dice, workloads: readonly DrawnWorkload[]): DrawnWorkload[] {

@@ -64,7 +64,8 @@ export function draw(seed: string): Plain {
   const kubernetes = { ...controlPlane(dice), nodeGroups: nodeGroups(dice), objects };
   const etcd = {
     version: '3.4',
-    members: dice.pick([1, 1, 3]),
+    tls: false,
+    members: dice.pick([1, 1, 1, 3]),
     disk: { fsync: dice.pick(['1ms', '10ms']) },
   };
   const scenarioWith = (events: readonly Plain[]): Plain => ({

@@ -118,6 +118,12 @@ export function addObjects(
       counts[`objects of ${load.name}`] = (counts[`objects of ${load.name}`] ?? 0) + 1;
       continue;
     }
+    // How endpoints are split into slices depends on the order of events.
+    if (resource === 'endpointslices') {
+      const ready = Number(outcomes['ready endpoints'] ?? 0) + Number(object.facts.ready ?? 0);
+      outcomes['ready endpoints'] = `${ready}`;
+      continue;
+    }
     const group = app !== undefined && BY_APP.includes(resource) ? `${resource} ${app}` : resource;
     groups.set(group, [...(groups.get(group) ?? []), stateOf(object)]);
   }

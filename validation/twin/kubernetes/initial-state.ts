@@ -1,5 +1,5 @@
 /** Brings a real cluster to the settled state in which a simulated run begins. */
-import type { Pod } from 'kubernetes-types/core/v1.js';
+import type { PersistentVolumeClaim, Pod } from 'kubernetes-types/core/v1.js';
 import { namespacesOf } from '../../../models/workload/initial.ts';
 import { LABEL_COPY, type Labels } from '../../../spec/objects/index.ts';
 import type {
@@ -75,6 +75,21 @@ async function placePods(cluster: RealCluster, scenario: Scenario): Promise<void
   stop();
 }
 
+/** In the model, every initial claim has a volume, even if no pod uses it. */
+async function bindClaims({ admin, machines }: RealCluster): Promise<void> {
+  const resource = 'persistentvolumeclaims';
+  const annotations = { [SELECTED_NODE]: machines.at(0)?.manifest.metadata?.name };
+  await until('the initial claims', async () => {
+    const claims = await admin.list<PersistentVolumeClaim>(collectionOf(resource));
+    const unbound = claims.filter(({ status }) => status?.phase !== 'Bound');
+    for (const { metadata } of unbound) {
+      const path = `${collectionOf(resource, metadata?.namespace)}/${metadata?.name}`;
+      await admin.send('PATCH', path, { metadata: { annotations } });
+    }
+    return unbound.length === 0;
+  });
+}
+
 /** Leaves out Jobs and CronJobs, which start at time 0. */
 export async function settle(cluster: RealCluster, scenario: Scenario): Promise<void> {
   const { admin, kubernetes } = cluster;
@@ -95,6 +110,8 @@ export async function settle(cluster: RealCluster, scenario: Scenario): Promise<
   startFinalizer(cluster, templates);
   await createInitial(cluster, (kind) => !/^(Namespace|ResourceQuota|Job|CronJob)$/.test(kind));
   await placePods(cluster, scenario);
+  await until('quiet controllers', () => cluster.isQuiet(1000));
+  await bindClaims(cluster);
   await createInitial(cluster, (kind) => kind === 'ResourceQuota');
   await Promise.all(kubernetes.apiServer.webhooks.map((one, i) => startWebhook(cluster, one, i)));
 }

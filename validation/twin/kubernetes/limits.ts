@@ -15,6 +15,7 @@ import { BIN } from './cluster.ts';
 import { isClusterFault } from './faults.ts';
 import { setsOf, templatesOf } from './initial-state.ts';
 import { contentOf } from './manifests.ts';
+import { initialPods } from './simulate.ts';
 
 const TEMPLATE = `labels cpu memory extended readyAfter readinessProbe runsFor exitCode stopsAfter
   terminationGracePeriodSeconds restartPolicy nodeSelector spreadOver antiAffinity affinity priority
@@ -80,11 +81,24 @@ function refusalsOfFault(fault: FaultScenario): string[] {
   return restarts ? [`${name}: the rig needs restarts: none`] : faultRefusals(fault);
 }
 
+/** A real controller creates no further pod of such a set, but the model starts with all. */
+function blockedSets(scenario: Scenario): string[] {
+  const ordered = scenario.kubernetes!.objects.filter(
+    (set) => set.kind === 'StatefulSet' && set.podManagementPolicy === 'OrderedReady',
+  );
+  const pending =
+    ordered.length > 0 ? initialPods(scenario).filter((pod) => pod.nodeName === '') : [];
+  return ordered
+    .filter(({ name }) => pending.some(({ meta }) => meta.name.startsWith(`${name}-`)))
+    .map(({ name }) => `${name}: the rig cannot start an ordered StatefulSet with Pending pods`);
+}
+
 export function refusals(scenario: Scenario): string[] {
   const kubernetes = scenario.kubernetes!;
   const found = [
     ...versionRefusals(kubernetes.version),
     ...clusterRefusals(scenario),
+    ...blockedSets(scenario),
     ...scenario.faults.flatMap(refusalsOfFault),
   ];
   for (const set of setsOf(kubernetes)) {

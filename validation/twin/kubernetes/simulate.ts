@@ -8,7 +8,7 @@ import {
   type Pod,
   type ResourceName,
 } from '../../../spec/objects/index.ts';
-import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { createRun, type Run, type RunResult, runToEnd } from '../../../src/run/index.ts';
 import {
   buildKubernetes,
@@ -111,11 +111,12 @@ function addMetrics(observation: Observation, { metrics }: RunResult): void {
   for (const { name, labels, perSegment } of metrics.counters) {
     const total = perSegment.reduce((sum, count) => sum + count, 0);
     if (total === 0) continue;
+    const isReal = labels.component?.startsWith('kube-');
     if (name === 'wavetank_load_requests') {
       addResult(observation, labels.load, /^\d+$/.test(labels.outcome) ? labels.outcome : '0');
-    } else if (name === 'wavetank_leader_election_lost_total') {
+    } else if (name === 'wavetank_leader_election_lost_total' && isReal) {
       observation.outcomes[labels.component.split('/')[0]] = 'gave up';
-    } else if (name === 'process_cpu_seconds_total' && labels.component.startsWith('kube-')) {
+    } else if (name === 'process_cpu_seconds_total' && isReal) {
       observation.cpuSeconds[labels.component] = total;
     }
   }
@@ -144,8 +145,24 @@ function finalObjects<R extends ResourceName>(
   }));
 }
 
+/** The rig counts from time 0, spaces its requests evenly, and asks for no compression. */
+function asOnRig(scenario: Scenario): Scenario {
+  const { apiServer, load, ...rest } = scenario.kubernetes!;
+  const featureGates = {
+    SizeBasedListCostEstimate: false,
+    ...apiServer.featureGates,
+    APIResponseCompression: false,
+  };
+  const kubernetes: KubernetesScenario = {
+    ...rest,
+    apiServer: { ...apiServer, featureGates },
+    load: load.map((one) => (one.kind === 'requests' ? { ...one, arrivals: 'constant' } : one)),
+  };
+  return { ...scenario, kubernetes, warmupNs: 0, thresholds: [] };
+}
+
 export function simulate(given: Scenario, seed: string): Observation {
-  const scenario = { ...given, warmupNs: 0, thresholds: [] };
+  const scenario = asOnRig(given);
   const log: (Served & { bytes: number })[] = [];
   const { run, cluster } = build(scenario, seed, (server, nowS) => audit(server, nowS, log));
   const result = runToEnd(run);

@@ -1,4 +1,5 @@
 /** Runs a Kubernetes scenario on a real control plane with scripted nodes. */
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { RealEtcd } from '../etcd/cluster.ts';
 import { RealFaults } from '../etcd/faults.ts';
@@ -18,8 +19,8 @@ import { simulate } from './simulate.ts';
 const PROGRAMS = ['apiserver', 'controller-manager', 'scheduler'] as const;
 /** Without writes for this long, the controllers are done and have their full burst again. */
 const QUIET_MS = 3000;
-/** A quota or a webhook can make a controller try for ever. */
-const SETTLING_MS_MAX = 30_000;
+/** If the rig's own timer is this late, the real programs have lacked CPU time too. */
+const LAG_NS_MAX = 1e9;
 
 /** Returns at time 0. */
 async function prepare(cluster: RealCluster, scenario: Scenario): Promise<void> {
@@ -28,11 +29,7 @@ async function prepare(cluster: RealCluster, scenario: Scenario): Promise<void> 
   cluster.components['kube-scheduler'].start();
   const lease = `${collectionOf('leases', 'kube-system')}/kube-scheduler`;
   await until('the scheduler', async () => (await cluster.admin.send('GET', lease)).code === 200);
-  const latestMs = Date.now() + SETTLING_MS_MAX;
-  await until('quiet controllers', () => {
-    const recent = servedSince(cluster.auditLog, Date.now() - QUIET_MS);
-    return Date.now() > latestMs || recent.every(({ resource }) => resource === 'leases');
-  });
+  await until('quiet controllers', () => cluster.isQuiet(QUIET_MS));
   // A simulated run begins on a full minute.
   const stepMs = setsOf(cluster.kubernetes).some(({ kind }) => kind === 'CronJob') ? 60_000 : 1;
   cluster.originMs = Math.ceil(Date.now() / stepMs) * stepMs;
@@ -45,6 +42,8 @@ async function measure(scenario: Scenario): Promise<Observation> {
   const { kubernetes, observation, plane } = cluster;
   await prepare(cluster, scenario);
   const cpuBefore = PROGRAMS.map((program) => plane.cpuSeconds(program));
+  const lag = monitorEventLoopDelay({ resolution: 100 });
+  lag.enable();
 
   void createInitial(cluster, (kind) => kind === 'Job' || kind === 'CronJob');
   const etcdFaults = new RealFaults(etcd);
@@ -57,6 +56,7 @@ async function measure(scenario: Scenario): Promise<Observation> {
     void cluster.at(machine.readyAtNs).then(() => cluster.boot(machine));
   }
   await cluster.at(scenario.horizonNs);
+  if (lag.max > LAG_NS_MAX) throw new Error('the machine is too busy: use fewer --jobs');
 
   for (const [i, program] of PROGRAMS.entries()) {
     const { ownExits, isFirst } = cluster.components[`kube-${program}`];
@@ -65,7 +65,13 @@ async function measure(scenario: Scenario): Promise<Observation> {
     const cpuSeconds = plane.cpuSeconds(program) - cpuBefore[i];
     observation.cpuSeconds[`kube-${program}`] = Number(cpuSeconds.toFixed(2));
   }
-  addRequests(observation, servedSince(cluster.auditLog, cluster.originMs));
+  // The real scheduler has tried the initial Pending pods before time 0, and the model after it.
+  const requests = servedSince(cluster.auditLog, 0).filter(
+    ({ user, resource, atS }) =>
+      atS * 1000 >= cluster.originMs ||
+      (user === 'system:kube-scheduler' && /^(events|pods\/status)$/.test(resource)),
+  );
+  addRequests(observation, requests);
   addObjects(observation, kubernetes, await finalObjects(cluster.admin));
   return observation;
 }
