@@ -1,7 +1,6 @@
 /** Measures latency and throughput with load.go, and prints a load file for `wavetank accuracy`. */
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { sum } from 'simple-statistics';
 import type { RealEtcd } from '../../twin/etcd/cluster.ts';
@@ -49,16 +48,19 @@ await sweep({ ...CLUSTER, ...LOAD }, async (setting, flags) => {
   const network = { peerRtt: `${setting.rtt}ms` };
   const fields = { etcd: { members, preload, disk: disk(followerMs), overrides }, network };
   const etcd = await start(fields, { flags });
+  await etcd.leader.metrics(); // The first fetch loads much code, so it precedes the window.
   const words = Object.entries(setting).flatMap(([k, v]) => (k in LOAD ? `-${k}=${v}` : []));
   const program = fileURLToPath(new URL('measure', import.meta.url));
   // In the leader's namespace, so that requests use loopback and not the switch.
   const client = etcd.leader.spawn(program, ...words, etcd.clientUrl('etcd/leader'));
   client.stderr.pipe(process.stderr);
   client.on('close', (code) => code === 0 || process.exit(1));
-  const edge = () => once(client.stdout, 'data').then(() => usage(etcd, client.pid));
+  const output = createInterface(client.stdout)[Symbol.asyncIterator]();
+  const edge = () => output.next().then(() => usage(etcd, client.pid));
   const [before, after] = [await edge(), await edge()];
   client.stdin.end();
-  const lines = (await text(client.stdout)).split('\n').filter(Boolean);
+  const lines: string[] = [];
+  for await (const line of output) lines.push(line);
   await etcd.stop();
   const seconds = after.seconds - before.seconds;
   const cpu = (of: 'client' | 'etcd' | 'leader' | 'injectors') =>
