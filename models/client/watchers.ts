@@ -328,7 +328,7 @@ export class EtcdWatchers implements WatchSubscriber {
     const count = chunk.counts[run];
     const from = chunk.froms[run];
     const to = chunk.tos[run];
-    take(stream.attached, count, from);
+    take(stream.attached, count, from, this.#history);
     switch (chunk.kinds[run]) {
       case ResponseKind.compacted:
         this.#compacted.add(count);
@@ -382,11 +382,16 @@ export class EtcdWatchers implements WatchSubscriber {
   }
 }
 
-/** Removes `count` watchers from the cohorts at `row`, regardless of their start revision. */
-function take(cohorts: Cohort[], count: number, row: number): void {
+/**
+ * Removes `count` watchers from the cohorts at `row`. After a restore, a watcher waits for a
+ * revision in the future, and so skips the rows before it.
+ */
+function take(cohorts: Cohort[], count: number, row: number, history: WatchHistory): void {
   let left = count;
   for (let i = 0; i < cohorts.length && left > 0; i++) {
-    if (cohorts[i].row !== row) continue;
+    const { row: next, minRevision } = cohorts[i];
+    const hasSkipped = next < row && history.firstAfterRevision(minRevision - 1) >= row;
+    if (next !== row && !hasSkipped) continue;
     const taken = Math.min(left, cohorts[i].count);
     cohorts[i].count -= taken;
     left -= taken;
