@@ -122,6 +122,7 @@ const described: Readonly<Record<string, string>> = {
     'cluster autoscaler: scans at once for a new pod (--frequent-loops-enabled)',
   AWAITS_BACKOFF_SINCE: 'kubelet: a crashed container is synced when its back-off ends',
   STATELESS_SLI_SINCE: 'kubelet: the start-up SLI covers only stateless pods',
+  SANDBOX_BY_ATTEMPT_SINCE: 'kubelet: sandboxes are ordered by attempt, not by creation time',
   KEEPS_READY_SINCE:
     'kubelet: pods with probes stay ready when it restarts (ChangeContainerStatusOnKubeletRestart off)',
 };

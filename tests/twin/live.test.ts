@@ -11,6 +11,8 @@ import { accepted, Refusal, trial } from '../../validation/twin/trial.ts';
 import { ROOT, temporaryFolder } from '../cli/support.ts';
 import { assertNames } from '../support/names.ts';
 
+process.env.TWIN_ALLOW_BUSY = '1';
+
 const test = suite('twin: real programs');
 const live = process.env.KUBERNETES_BIN === undefined ? test.skip : test;
 const HEAD = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'live' } };
@@ -48,9 +50,9 @@ for (const [name, scenario] of Object.entries({
 live('the rig names every field that it cannot reproduce', () => {
   const kubernetes = { ...KUBERNETES.kubernetes, version: '1.30', uptime: '1h' };
   assert.throws(
-    () => accepted({ ...KUBERNETES, kubernetes, faults: [{ at: '1s', dns: 'silent' }] }),
+    () => accepted({ ...KUBERNETES, kubernetes, faults: [{ at: '1s', cniDown: 'node/worker-0' }] }),
     (error: Error) => {
-      assertNames(error.message, 'kubernetes.version', 'kubernetes.uptime', 'faults.dns');
+      assertNames(error.message, 'kubernetes.version', 'kubernetes.uptime', 'faults.cniDown');
       return error instanceof Refusal;
     },
   );

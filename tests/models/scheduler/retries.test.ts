@@ -20,10 +20,11 @@ const asking = (cpuMilli: number, priority = 0) =>
   specOf({ priority, requests: { ...NO_RESOURCES, cpuMilli, memoryBytes: GI } });
 
 // n0 is full; n1 has a taint, n2 is cordoned, n3 lacks a label: four plugins reject the pod.
-test('a node update requeues a pod only if it removes the reason for rejection', () => {
+test('from 1.37, a node update requeues a pod only if it removes the reason for rejection', () => {
   const taint = { key: 'a', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
   const labels = { pool: 'x' };
   const bed = new Bed({
+    version: '1.37',
     preload: (uids) => [
       nodeOf(uids, 'n0', { labels }),
       nodeOf(uids, 'n1', { labels, taints: [taint] }),

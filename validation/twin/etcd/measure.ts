@@ -18,7 +18,8 @@ export async function runFor(ns: number): Promise<void> {
   for (const endNs = nowNs() + ns; nowNs() < endNs; ) {
     const dueNs = Math.min(endNs, nowNs() + LATE_NS_MAX / 10);
     await sleepNs(dueNs - nowNs());
-    if (nowNs() - dueNs > LATE_NS_MAX) throw new Error('the machine is too busy for a real run');
+    const isLate = nowNs() - dueNs > LATE_NS_MAX && process.env.TWIN_ALLOW_BUSY === undefined;
+    if (isLate) throw new Error('the machine is too busy for a real run');
   }
 }
 

@@ -1,8 +1,9 @@
 /** Runs a Kubernetes scenario on a real control plane with scripted nodes. */
-import { monitorEventLoopDelay } from 'node:perf_hooks';
+
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { RealEtcd } from '../etcd/cluster.ts';
 import { RealFaults } from '../etcd/faults.ts';
+import { runFor } from '../etcd/measure.ts';
 import { until } from '../processes/control-plane.ts';
 import type { Observation, Subject } from '../subject.ts';
 import { RealCluster } from './cluster.ts';
@@ -19,8 +20,6 @@ import { simulate } from './simulate.ts';
 const PROGRAMS = ['apiserver', 'controller-manager', 'scheduler'] as const;
 /** Without writes for this long, the controllers are done and have their full burst again. */
 const QUIET_MS = 3000;
-/** If the rig's own timer is this late, the real programs have lacked CPU time too. */
-const LAG_NS_MAX = 1e9;
 
 /** Returns at time 0. */
 async function prepare(cluster: RealCluster, scenario: Scenario): Promise<void> {
@@ -42,8 +41,6 @@ async function measure(scenario: Scenario): Promise<Observation> {
   const { kubernetes, observation, plane } = cluster;
   await prepare(cluster, scenario);
   const cpuBefore = PROGRAMS.map((program) => plane.cpuSeconds(program));
-  const lag = monitorEventLoopDelay({ resolution: 100 });
-  lag.enable();
 
   void createInitial(cluster, (kind) => kind === 'Job' || kind === 'CronJob');
   const etcdFaults = new RealFaults(etcd);
@@ -55,8 +52,7 @@ async function measure(scenario: Scenario): Promise<Observation> {
   for (const machine of cluster.machines.filter(({ readyAtNs }) => readyAtNs >= 0)) {
     void cluster.at(machine.readyAtNs).then(() => cluster.boot(machine));
   }
-  await cluster.at(scenario.horizonNs);
-  if (lag.max > LAG_NS_MAX) throw new Error('the machine is too busy: use fewer --jobs');
+  await runFor(scenario.horizonNs);
 
   for (const [i, program] of PROGRAMS.entries()) {
     const { ownExits, isFirst } = cluster.components[`kube-${program}`];
