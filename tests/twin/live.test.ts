@@ -13,8 +13,8 @@ import { assertNames } from '../support/names.ts';
 
 process.env.TWIN_ALLOW_BUSY = '1';
 
-const test = suite('twin: real programs');
-const live = process.env.KUBERNETES_BIN === undefined ? test.skip : test;
+const all = suite('twin: real programs');
+const test = process.env.KUBERNETES_BIN === undefined ? all.skip : all;
 const HEAD = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'live' } };
 const ETCD = {
   ...HEAD,
@@ -39,7 +39,7 @@ for (const [name, scenario] of Object.entries({
   'a replaced member': ETCD,
   'a drain': KUBERNETES,
 })) {
-  live(`${name} ends as in the model`, async () => {
+  test(`${name} ends as in the model`, async () => {
     const { figures } = await trial(scenario, ({ tier }) => tier === 'outcomes');
     const outcomes = figures.filter(({ tier }) => tier === 'outcomes');
     assert.ok(outcomes.length >= 3);
@@ -47,7 +47,7 @@ for (const [name, scenario] of Object.entries({
   });
 }
 
-live('the rig names every field that it cannot reproduce', () => {
+test('the rig names every field that it cannot reproduce', () => {
   const kubernetes = { ...KUBERNETES.kubernetes, version: '1.30', uptime: '1h' };
   assert.throws(
     () => accepted({ ...KUBERNETES, kubernetes, faults: [{ at: '1s', cniDown: 'node/worker-0' }] }),
@@ -68,7 +68,7 @@ function runsWith(argument: string): boolean {
   });
 }
 
-live('no real program outlives a killed rig', async () => {
+test('no real program outlives a killed rig', async () => {
   const { path, remove } = temporaryFolder();
   const mark = `${randomInt(1e6, 1e7)}`;
   const etcd = { version: '3.4', extraArgs: { 'snapshot-count': mark } };
@@ -82,4 +82,4 @@ live('no real program outlives a killed rig', async () => {
   remove();
 });
 
-test.run();
+all.run();
