@@ -120,7 +120,7 @@ export class EtcdMember {
     this.admission = new Admission(shared, this, (slot, generation) =>
       links.sendResponse(index, slot, generation),
     );
-    this.maintenance = new Maintenance(shared, this);
+    this.maintenance = new Maintenance(shared, this, links);
     this.#logKeeper = new LogCompaction(shared, this);
     this.lessor = new Lessor(shared, this);
     this.renewals = new Renewals(shared, this, links);
@@ -242,13 +242,14 @@ export class EtcdMember {
    * Recreates the data directory for a new cluster of `voters` (`etcdutl snapshot restore`). The
    * model keeps the term, whereas etcd restarts at 1.
    */
-  restore(voters: readonly number[], term: number, file: DatabaseFile): void {
+  restore(voters: readonly number[], term: number, file?: DatabaseFile): void {
     this.kill(true);
     this.#deleteFiles();
     this.raft = this.#data.create({ voters, learners: [] });
     this.raft.term = term;
-    this.#isRestored = file.bytes > 0;
-    this.backend.open(file);
+    this.#isRestored = file === undefined || file.bytes > 0;
+    if (file === undefined) this.backend.restore(this.#shared.keys.revisionBytes);
+    else this.backend.open(file);
     this.watches.beginAnew(this.#shared.keys.revision);
   }
 

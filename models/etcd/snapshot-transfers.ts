@@ -209,7 +209,7 @@ export class SnapshotTransfers {
     this.#transfers.delete(id);
     const detail = `${Math.round(file.bytes)} bytes from ${sender.name}`;
     metrics.event(sim.nowNs, 'snapshot received', receiver.name, detail);
-    sender.maintenance.onSent(receiver.index, sim.nowNs - startNs);
+    sender.maintenance.onSent(receiver.index, true, sim.nowNs - startNs);
     receiver.maintenance.onReceived(file);
     receiver.stepReceived(message.slot);
   }
@@ -219,7 +219,7 @@ export class SnapshotTransfers {
     this.#pool.release(message);
     if (!sender.isUp) return;
     if (read < chunks) sender.backend.unpin();
-    sender.maintenance.onSendFailed(receiver.index);
+    sender.maintenance.onSent(receiver.index, false);
   }
 }
 

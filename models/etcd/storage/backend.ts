@@ -29,7 +29,7 @@ import type { Batch } from './compaction-batches.ts';
 import { newLeaves, PAGE_BYTES } from './pages.ts';
 import { ReadBuffer } from './read-buffer.ts';
 import { type StorageSettings, storageSettings } from './settings.ts';
-import { type DatabaseFile, StoredData } from './stored-data.ts';
+import { type DatabaseFile, EMPTY_FILE, StoredData } from './stored-data.ts';
 
 /**
  * bbolt grows its file by this much beyond 16 MiB (db.go `AllocSize`), with a truncate and a sync.
@@ -351,6 +351,11 @@ export class Backend {
       unloggedBytes: this.data.unloggedBytes,
       loggedBytes: this.data.loggedBytes,
     };
+  }
+
+  /** Replaces the database with a restored file that has no free pages. */
+  restore(bytes: number): void {
+    this.open({ ...EMPTY_FILE, bytes, unloggedBytes: this.#shared.keys.unloggedBytes });
   }
 
   /** Replaces the database with another one. */

@@ -26,6 +26,7 @@ export interface SpaceShortage {
   readonly atNs: number;
   /** What did not fit. A member exits only if its own files do not. */
   readonly of: 'files' | 'defrag' | 'snapshot';
+  readonly isDefrag: boolean;
 }
 
 interface File {
@@ -73,7 +74,7 @@ export class DiskSpace {
   fitsCopy(fileBytes: number, copyBytes: number): boolean {
     const { disk, bytes } = this.#database;
     if (fileBytes - bytes + copyBytes <= disk.freeBytes) return true;
-    this.shortage ??= { disk, atNs: this.#shared.sim.nowNs, of: 'defrag' };
+    this.shortage ??= { disk, atNs: this.#shared.sim.nowNs, of: 'defrag', isDefrag: true };
     return false;
   }
 
@@ -83,7 +84,7 @@ export class DiskSpace {
     if (bytes <= disk.freeBytes) return true;
     const { metrics, sim } = this.#shared;
     metrics.waits.stop('disk-space', disk.name, sim.nowNs);
-    this.shortage ??= { disk, atNs: sim.nowNs, of: 'snapshot' };
+    this.shortage ??= { disk, atNs: sim.nowNs, of: 'snapshot', isDefrag: false };
     return false;
   }
 
@@ -103,7 +104,7 @@ export class DiskSpace {
       const { metrics, sim } = this.#shared;
       metrics.waits.stop('disk-space', disk.name, sim.nowNs);
       if (this.shortage?.of !== 'files') {
-        this.shortage = { disk, atNs: sim.nowNs, of: 'files' };
+        this.shortage = { disk, atNs: sim.nowNs, of: 'files', isDefrag: false };
       }
     }
     if (more > 0 && !disk.allocate(more)) return false;

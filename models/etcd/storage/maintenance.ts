@@ -9,11 +9,13 @@
 import type { Tally } from '../../../engine/metrics/index.ts';
 import { indexBuildNs } from '../lifecycle/startup.ts';
 import type { EtcdMember } from '../member.ts';
+import type { MemberLinks } from '../member-links.ts';
 import { bucketsSnapshot } from '../metrics.ts';
+import type { Message } from '../raft/index.ts';
 import type { EtcdShared } from '../shared.ts';
 import { newFileWrite } from './block-writes.ts';
 import { Compaction } from './compaction.ts';
-import type { DatabaseFile } from './stored-data.ts';
+import { type DatabaseFile, EMPTY_FILE } from './stored-data.ts';
 
 /** Keys in one commit of a defragmentation (backend.go `defragLimit`). */
 const DEFRAG_BATCH_KEYS = 10_000;
@@ -29,7 +31,10 @@ const SNAPSHOT_FILE_BYTES = 4096;
 export class Maintenance {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
+  readonly #links: MemberLinks;
   sendingSnapshots = 0;
+  /** The last file that a leader has sent. */
+  received: Pick<DatabaseFile, 'bytes' | 'freeBytes'> = EMPTY_FILE;
   /** Whether the last defragmentation found no room on the disk. */
   hasDefragFailed = false;
   /** When it last installed a leader's snapshot. */
@@ -46,7 +51,8 @@ export class Maintenance {
   readonly #saveDone: (() => void)[] = [];
   readonly #sendTally: Tally;
 
-  constructor(shared: EtcdShared, member: EtcdMember) {
+  constructor(shared: EtcdShared, member: EtcdMember, links: MemberLinks) {
+    this.#links = links;
     this.#shared = shared;
     this.#member = member;
     const { sim, metrics } = shared;
@@ -188,27 +194,30 @@ export class Maintenance {
     else applier.setAway(false);
   }
 
+  /** Sends the whole database with a `snap` message. */
+  send(message: Message): void {
+    this.#links.sendPeer(this.#member.index, message);
+  }
+
   /** Holds the log and commits the backend, before a snapshot is sent (`sendMergedSnap`). */
   prepareSend(send: () => void): void {
     this.sendingSnapshots++;
     this.#member.backend.commitNow(send);
   }
 
-  onSent(to: number, tookNs: number): void {
+  /** Called when a snapshot transfer succeeds or fails. */
+  onSent(to: number, ok: boolean, tookNs?: number): void {
     const { process, raft } = this.#member;
-    this.#sendTally.record(tookNs);
-    raft.reportSnapshot(to + 1, true);
+    const { sim } = this.#shared;
+    if (tookNs !== undefined) this.#sendTally.record(tookNs);
+    if (!ok) this.sendingSnapshots--;
+    raft.reportSnapshot(to + 1, ok);
     this.#member.kick();
-    this.#shared.sim.schedule(RELEASE_AFTER_SNAPSHOT_NS, this.#releaseType, 0, process.incarnation);
-  }
-
-  onSendFailed(to: number): void {
-    this.sendingSnapshots--;
-    this.#member.raft.reportSnapshot(to + 1, false);
-    this.#member.kick();
+    if (ok) sim.schedule(RELEASE_AFTER_SNAPSHOT_NS, this.#releaseType, 0, process.incarnation);
   }
 
   onReceived(file: DatabaseFile): void {
+    this.received = file;
     this.#received.set(file.index, file);
   }
 
