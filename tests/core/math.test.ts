@@ -74,13 +74,24 @@ test('pow is within 2 ULPs of the built-in ** operator', () => {
     const y = random.uniform() * 80 - 40;
     most = Math.max(most, ulps(pow(x, y), x ** y));
     const near = 1 + (random.uniform() - 0.5) * 2 ** -21;
-    const large = (random.uniform() - 0.5) * 2 ** 34;
+    const large = (random.uniform() - 0.5) * 2 ** 32;
     most = Math.max(most, ulps(pow(near, large), near ** large));
     // Subnormal arguments and results.
     most = Math.max(most, ulps(pow(x * 2 ** -1040, 0.3), (x * 2 ** -1040) ** 0.3));
     most = Math.max(most, ulps(pow(2 + x, -1000 - y), (2 + x) ** (-1000 - y)));
   }
   assert.ok(most <= 2, `${most}`);
+});
+
+// Node 20's operator is up to 631 ULPs off here, so the expected values are from 60-digit decimals.
+test('pow is within 1 ULP for a base near 1 and an exponent above 2^31', () => {
+  for (const [x, y, exact] of [
+    [1.0000001192092898, 4294967296.5, 2.2843461875174436e222],
+    [0.9999998211860658, -3.3e9, 1.8668487730809087e256],
+    [1.0000000715255737, -7.7e9, 6.51120560694817e-240],
+  ]) {
+    assert.ok(ulps(pow(x, y), exact) <= 1, `${x}^${y}: ${ulps(pow(x, y), exact)}`);
+  }
 });
 
 test('pow of small integers is exact', () => {

@@ -18,8 +18,9 @@ const LN2_HIGH = 0.6931471824645996;
 const LN2_LOW = -1.904654299957768e-9;
 // biome-ignore lint/suspicious/noApproximativeNumericConstant: operations only from Math
 const LOG2_E = 1.4426950408889634;
-const LOG2_E_HIGH = 1.4426950216293335;
-const LOG2_E_LOW = 1.9259629911266175e-8;
+/** It has 21 bits, not fdlibm's 24, so that its product with x - 1 is exact. */
+const LOG2_E_HIGH = 1.4426946640014648;
+const LOG2_E_LOW = 3.768874985636099e-7;
 
 /** The special cases are those of `Math.pow`. */
 export function pow(x: number, y: number): number {
