@@ -56,7 +56,7 @@ test('finds the slowest fsync that meets a p50 limit, with an interval and headr
   assert.ok(ms(good) >= 2 && ms(good) < 10, printed.out);
   assert.ok(ms(bad) > ms(good) && ms(bad) < 12);
   assert.ok(ms(answer.recommended) < ms(good));
-  assert.ok(ms(low) <= ms(high));
+  assert.ok(ms(low) <= ms(good) && ms(good) <= ms(high));
   assertShape(answer, {
     row: { path: 'etcd.disk.fsync.constant', samples: 2 },
     descending: false,

@@ -104,8 +104,10 @@ export function described(
   const { capacity, judged } = searched;
   const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
   const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? Number.NaN));
-  const goods = limits.flatMap(({ good }) => (good === null ? [] : [good]));
-  const ends = [...goods, ...limits.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
+  // The registered constants are a possible set too, so the interval includes their limit.
+  const all = limits.length === 0 ? [] : [...limits, { good: capacity.good, bad: null }];
+  const goods = all.flatMap(({ good }) => (good === null ? [] : [good]));
+  const ends = [...goods, ...all.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
   const failure = { diagnosis: atBad?.summary.diagnosis, oomKilled: atBad?.oomKilled ?? '' };
   const fullest = bottlenecksAt(atGood, atBad);
   const { bottleneck, next, bottlenecks } = question.isClockError
@@ -116,7 +118,7 @@ export function described(
     path,
     good: text(capacity.good),
     bad: text(capacity.bad),
-    low: goods.length < limits.length || goods.length === 0 ? '' : text(Math.min(...goods)),
+    low: goods.length < all.length || goods.length === 0 ? '' : text(Math.min(...goods)),
     high: ends.length === 0 ? '' : text(Math.max(...ends)),
     samples: limits.length,
     bottleneck,
