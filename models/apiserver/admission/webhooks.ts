@@ -138,7 +138,6 @@ function operationOf(verb: RequestKind['verb']): 'create' | 'update' | 'delete' 
     case 'apply':
       return 'update';
     case 'delete':
-    case 'deletecollection':
       return 'delete';
     default:
       return null;
@@ -265,7 +264,8 @@ export class WebhookTable {
     if (found === undefined) {
       const matching = this.all.filter((webhook) => webhook.matches(kind, namespace));
       const mutating = matching.filter((w) => w.options.kind === 'mutating');
-      const conversion = operationOf(kind.verb) === 'delete' ? null : this.conversionOf(kind);
+      const isDelete = kind.verb === 'delete' || kind.verb === 'deletecollection';
+      const conversion = isDelete ? null : this.conversionOf(kind);
       found = {
         mutating,
         validating: matching.filter((w) => w.options.kind === 'validating'),

@@ -39,8 +39,8 @@ const TOKEN_READS = 3;
 /** Callbacks from the registry to the request path. */
 export interface RegistryOwner {
   onDone(request: Request, code: number, reason: string, result: StoreResult | null): void;
-  /** Creates an internal request that deletes one object of a collection. */
-  child(parent: Request, object: KubeObject): Request;
+  /** Starts an internal request that deletes one object of a collection. */
+  startChild(parent: Request, object: KubeObject): void;
 }
 
 export interface RegistryLinks extends RemovalLinks {
@@ -293,7 +293,7 @@ export class ObjectRegistry {
     const rest = parent.rest!;
     const isLeft = parent.next < rest.length;
     if (isLeft && parent.code === 0 && this.#links.sim.nowNs <= parent.deadlineNs) {
-      this.start(this.#owner.child(parent, rest[parent.next++]));
+      this.#owner.startChild(parent, rest[parent.next++]);
       return;
     }
     if (--parent.workers > 0) return;

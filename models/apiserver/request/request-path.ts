@@ -300,14 +300,20 @@ export class RequestPath implements RequestDriver {
   #childDone(request: Request, code: number, reason: string): void {
     const parent = request.parent!;
     // Workers overlap, so their times must not add up to more than has passed.
-    parent.etcdNs += Math.min(request.etcdNs, this.#sim.nowNs - parent.stepNs);
+    const passedNs = this.#sim.nowNs - parent.stepNs;
+    const webhookNs = Math.min(request.webhookNs, passedNs);
+    parent.webhookNs += webhookNs;
+    parent.etcdNs += Math.min(request.etcdNs, passedNs - webhookNs);
     parent.stepNs = this.#sim.nowNs;
     this.#pool.give(request);
     this.#links().registry.childDone(parent, code, reason);
   }
 
-  /** Creates the internal DELETE for one object of a deletecollection request. */
-  child(parent: Request, object: KubeObject): Request {
+  /**
+   * Starts the internal DELETE for one object of a deletecollection request. Webhooks review each
+   * object, and not the collection (registry/rest/delete.go `AdmissionToValidateObjectDeleteFunc`).
+   */
+  startChild(parent: Request, object: KubeObject): void {
     const request = this.#pool.take();
     const call: ApiCall = {
       verb: 'delete',
@@ -324,9 +330,8 @@ export class RequestPath implements RequestDriver {
     request.begin(source, kind, this.#sim.nowNs, parent.deadlineNs);
     request.account = parent.account;
     request.parent = parent;
-    this.#waits.enter(parent, this.#waits.etcd);
-    request.phase = 'storing';
-    return request;
+    if (this.#links().webhooks.callsOf(request) > 0) this.#callWebhooks(request);
+    else this.#checkQuota(request);
   }
 
   /** Releases the seats and the request slot of a watch. */
@@ -523,8 +528,8 @@ export class RequestPath implements RequestDriver {
   #webhooksDone(request: Request): void {
     request.webhookNs += this.#sim.nowNs - request.stepNs;
     request.stepNs = this.#sim.nowNs;
-    if (request.code === 504) this.#respond(request, 504, 'Timeout', null);
-    else if (request.reason !== '') this.#respond(request, 500, 'InternalError', null);
+    if (request.code === 504) this.done(request, 504, 'Timeout', null);
+    else if (request.reason !== '') this.done(request, 500, 'InternalError', null);
     else this.#checkQuota(request);
   }
 
