@@ -156,6 +156,8 @@ class Settler {
         updatedReplicas: spec.replicas,
         readyReplicas: ready,
         availableReplicas: ready,
+        // With pods that fit on no node it has never been complete, so its deadline runs.
+        ...(ready < spec.replicas && { progressedNs: 0 }),
       },
     };
     this.objects.push(settled);
