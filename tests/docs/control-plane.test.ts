@@ -100,6 +100,8 @@ const described: Readonly<Record<string, string>> = {
   PIPELINED_SINCE: 'scheduler_perf: its steady state replaces single pods, not batches of ten',
   COUNTS_BROKEN_SINCE:
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
+  SYNCS_ON_NEED_SINCE:
+    'kube-controller-manager: a NoSchedule taint does not update the status of a DaemonSet',
   JOB_TERMINATING_SINCE:
     'kube-controller-manager: the status of a Job counts terminating pods (JobPodReplacementPolicy)',
   EXACT_CHECK_SINCE: 'kube-controller-manager: a ReplicaSet checks availability when it is due',

@@ -48,6 +48,8 @@ const STATUS_RETRIES = 1;
 /** Back-off before replacing a failed pod (`failedPodsBackoff`). */
 const FAILED_FIRST_NS = 1e9;
 const FAILED_MAX_NS = 900e9;
+/** `syncNodeUpdate`: a NoSchedule taint causes no sync, so the status still counts the node. */
+const SYNCS_ON_NEED_SINCE = 33;
 
 export class DaemonSetController implements Controller {
   readonly name = 'daemonset';
@@ -128,6 +130,8 @@ export class DaemonSetController implements Controller {
         before === null
           ? !now.shouldRun
           : before.shouldRun === now.shouldRun && before.shouldContinue === now.shouldContinue;
+      const onlyBlocksNewPods = before?.shouldRun === true && !now.shouldRun && now.shouldContinue;
+      if (onlyBlocksNewPods && this.#env.minor >= SYNCS_ON_NEED_SINCE) continue;
       if (!same) this.#queue.add(set.meta.path);
     }
   }

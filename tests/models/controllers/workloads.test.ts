@@ -48,6 +48,19 @@ test('a DaemonSet has one pod on every node that fits, on new ones too', () => {
   assert.equal(bed.readyPods.filter((p) => p.nodeName === 'n9').length, 1);
 });
 
+test('from 1.33, a NoSchedule taint leaves the status of a DaemonSet as it is', () => {
+  const desired = (version: string) => {
+    const bed = new Bed({ nodes: 3, version }).to(1);
+    bed.apply(daemonSet(bed));
+    bed.to(20).patch<Node>('nodes', 'n0', (n) => {
+      const taint = { key: 'dedicated', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
+      return { ...n, resourceVersion: 0, spec: { ...n.spec, taints: [taint] } };
+    });
+    return bed.to(25).get<DaemonSet>('daemonsets', 'default/agent')?.status.desired;
+  };
+  assert.deepEqual(['1.32', '1.33'].map(desired), [2, 3]);
+});
+
 test('a DaemonSet updates one node at a time', () => {
   const bed = new Bed({ nodes: 4 });
   bed.to(1);
