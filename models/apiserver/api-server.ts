@@ -148,9 +148,9 @@ export class ApiServer implements ApiEndpoint {
     this.#timers = new CpuTasks(sim, cpu, `${name}/timers`);
     const replicas = { ctx, name, replica: index, host, cpu, scenario, version, transformer };
     this.storage = options.createStorage(replicas);
-    const { readyWaitsForCaches } = this.#features;
+    const { readyWaitsForCaches, wideWatchLists: servesWatchLists } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
-    const own = { storage: this.storage, tasks: this.#timers, version };
+    const own = { storage: this.storage, tasks: this.#timers, version, servesWatchLists };
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
@@ -500,7 +500,7 @@ export class ApiServer implements ApiEndpoint {
         },
         {
           onDone: (request, code, reason, result) => path.done(request, code, reason, result),
-          child: (parent, object) => path.child(parent, object),
+          startChild: (parent, object) => path.startChild(parent, object),
         },
       ),
       quota: new QuotaAdmission({

@@ -8,7 +8,7 @@ export interface ApiServerFeatures {
   readonly retryAfterByDrops: boolean;
   /** Lists are estimated by bytes (SizeBasedListCostEstimate, 1.34). */
   readonly listSeatsBySize: boolean;
-  /** Streamed lists take as many seats as lists (WatchList: 1.32, and from 1.34). */
+  /** Streamed lists are served, and take the seats of lists (WatchList: 1.32, and from 1.34). */
   readonly wideWatchLists: boolean;
   /** Watches from resourceVersion 0 take as many seats as lists (1.35, kubernetes#134601). */
   readonly wideWatchesFromZero: boolean;
@@ -30,6 +30,7 @@ const gated: Readonly<Record<ApiServerGate, keyof ApiServerFeatures>> = {
   APIResponseCompression: 'compressedResponses',
   SizeBasedListCostEstimate: 'listSeatsBySize',
   WatchCacheInitializationPostStartHook: 'readyWaitsForCaches',
+  WatchList: 'wideWatchLists',
 };
 
 /** Returns the features of a version such as '1.34' or '1.34.2'. `gates` override the defaults. */

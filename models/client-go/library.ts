@@ -62,6 +62,8 @@ export interface LibraryOptions {
   readonly version: string;
   /** Default true. */
   readonly tls?: boolean;
+  /** If the servers do not stream lists, informers fall back to plain ones. Default true. */
+  readonly servesWatchLists?: boolean;
   readonly observer?: ClusterObserver;
   /** If absent, all credentials are always valid. */
   readonly credentials?: Credentials;
@@ -95,6 +97,7 @@ export class ClientLibrary {
   /** Whether a leader reads its lease before it releases it. */
   readonly readsBeforeRelease: boolean;
   readonly #minor: number;
+  readonly #servesWatchLists: boolean;
   readonly tokens: TokenHolders;
   /** The processes created by `process`, by name. Faults use it to find their targets. */
   readonly processes = new Map<string, ComponentProcess>();
@@ -120,6 +123,7 @@ export class ClientLibrary {
     const nothing = () => ({ items: [], resourceVersion: 0 });
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
     this.#minor = minorVersion(o.version);
+    this.#servesWatchLists = o.servesWatchLists ?? true;
     this.resetsBackoff = this.#minor >= RESETS_BACKOFF_SINCE;
     this.readsBeforeRelease = this.#minor >= READS_BEFORE_RELEASE_SINCE;
     this.#draws = ctx.sim.stream('client-go/reflectors').u32();
@@ -153,6 +157,7 @@ export class ClientLibrary {
 
   /** Whether this program's informers use streaming lists (WatchList). */
   usesWatchList({ agent }: User): boolean {
+    if (!this.#servesWatchLists) return false;
     if (this.#minor >= WATCH_LIST_SINCE) return true;
     return agent === 'kube-controller-manager' && WATCH_LIST_OF_CONTROLLERS.includes(this.#minor);
   }

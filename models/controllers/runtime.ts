@@ -14,6 +14,7 @@ import type {
   EventRecorder,
   InformerFactory,
 } from '../client-go/index.ts';
+import { buildClients } from './client-builder.ts';
 import { ControllerQueues } from './queues.ts';
 import { SharedInformer } from './shared-informer.ts';
 
@@ -33,6 +34,11 @@ const USER: User = {
   authentication: 'x509',
 };
 const SERVICE_ACCOUNTS = ['system:serviceaccounts', 'system:serviceaccounts:kube-system'];
+/** These clients use the manager's own credentials. */
+const MANAGER_CLIENTS = ['shared-informers', 'metadata-informers', 'client-builder'];
+/** A real leader of 1.34 lists this many more resources. LimitRanges stand for them. */
+const OTHER_RESOURCES = 16;
+const OTHER_LIST = { verb: 'list', resource: 'limitranges', consistency: 'any' } as const;
 
 export class ManagerRuntime {
   readonly ctx: ModelContext;
@@ -76,7 +82,15 @@ export class ManagerRuntime {
   /** If `preloaded`, the caches start full. Otherwise every resource is listed. */
   startInformers(preloaded: boolean): void {
     this.isPreloading = preloaded;
-    this.factory.start(preloaded);
+    if (preloaded) this.factory.start(true);
+    else this.process.spawn(buildClients(this.client('client-builder', 1, 1)), () => this.#list());
+  }
+
+  #list(): void {
+    this.factory.start(false);
+    if (this.options.library.usesWatchList(USER)) return;
+    const client = this.client('shared-informers', 1, 1);
+    for (let i = 0; i < OTHER_RESOURCES; i++) client.call(OTHER_LIST, () => {});
   }
 
   startWorkers(): void {
@@ -90,7 +104,7 @@ export class ManagerRuntime {
     const known = this.#clients.get(name);
     if (known !== undefined) return known;
     const { qps, burst } = this.scenario;
-    const own = controller !== 'shared-informers' && controller !== 'metadata-informers';
+    const own = !MANAGER_CLIENTS.includes(controller);
     const client = this.options.library.client(
       {
         name,

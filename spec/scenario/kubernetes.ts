@@ -115,7 +115,8 @@ export interface ProbeScenario {
 export type ApiServerGate =
   | 'APIResponseCompression'
   | 'SizeBasedListCostEstimate'
-  | 'WatchCacheInitializationPostStartHook';
+  | 'WatchCacheInitializationPostStartHook'
+  | 'WatchList';
 
 export interface ApiServerScenario {
   readonly replicas: readonly (ComponentScenario & {

@@ -14,8 +14,10 @@ export function relistMemoryOf(
   demand: readonly ReplicaDemand[],
   { kubernetes }: Scenario,
 ): CauseDemand[] {
-  if (kubernetes === null || minorVersion(kubernetes.version) >= WATCH_LIST_SINCE) return [];
-  const { streamingLists } = featuresOf(kubernetes.version, kubernetes.apiServer.featureGates);
+  if (kubernetes === null) return [];
+  const { version, apiServer } = kubernetes;
+  const { streamingLists, wideWatchLists } = featuresOf(version, apiServer.featureGates);
+  if (wideWatchLists && minorVersion(version) >= WATCH_LIST_SINCE) return [];
   return demand
     .flatMap(({ relists = [] }) => relists)
     .flatMap(({ copyBytes, bufferBytes = 0, ...list }) =>

@@ -70,6 +70,7 @@ const GATES: Readonly<Record<(typeof apiServerGates)[number], string>> = {
   APIResponseCompression: `false; ${LARGE_LISTS}`,
   SizeBasedListCostEstimate: `false; ${LARGE_LISTS}`,
   WatchCacheInitializationPostStartHook: `true; kubernetes.version="1.33"; ${COLD_START}`,
+  WatchList: `false; horizon=25s; ${fault('restart: kube-scheduler/0')}`,
 };
 
 const PLUGINS: Table = {
@@ -171,7 +172,7 @@ export const LIMIT_CASES: Table = {
 /** The values that need a note, of flags that have cases or check their value. */
 export const IGNORED_ITEMS: Readonly<Record<string, readonly string[]>> = {
   'etcd.backend-bbolt-freelist-type': ['other'],
-  [`${API}.feature-gates`]: ['WatchList=true'],
+  [`${API}.feature-gates`]: ['APIServerTracing=true'],
   [`${API}.disable-admission-plugins`]: [...DEFAULT_PLUGINS, 'Other'].filter(
     (name) => !(name in PLUGINS),
   ),

@@ -61,6 +61,8 @@ export interface OwnInformersLinks {
   /** Tasks that are cancelled when the process exits. */
   readonly tasks: CpuTasks;
   readonly version: string;
+  /** Whether the server streams lists. Default true. */
+  readonly servesWatchLists?: boolean;
   /** --request-timeout. */
   readonly timeoutNs: number;
 }
@@ -79,7 +81,7 @@ export class LoopbackInformers {
     this.#links = links;
     this.#encoder = new Encoder(ctx.constants);
     this.#minor = minorVersion(links.version);
-    this.#streams = this.#minor >= WATCH_LIST_SINCE;
+    this.#streams = this.#minor >= WATCH_LIST_SINCE && (links.servesWatchLists ?? true);
   }
 
   /** Starts all informers when the server begins to listen. */

@@ -119,10 +119,8 @@ export class ListWatcher implements Reflector, WatchReceiver {
     this.hasSynced = false;
     this.resourceVersion = 0;
     this.#isExpired = false;
-    if (!preloaded && this.#library.resetsBackoff) {
-      this.#failures = 0;
-      this.#backoffAtNs = this.#library.ctx.sim.nowNs;
-    }
+    this.#failures = 0;
+    if (!preloaded && this.#library.resetsBackoff) this.#backoffAtNs = this.#library.ctx.sim.nowNs;
     // A random phase keeps the rate of watch timeouts steady from the start.
     this.#standInLater(this.#draw());
     if (preloaded) {

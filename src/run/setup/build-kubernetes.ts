@@ -4,6 +4,7 @@ import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
   ApiServers,
   etcdStorage,
+  featuresOf,
   ObjectStore,
   WebhookServices,
 } from '../../../models/apiserver/index.ts';
@@ -407,6 +408,7 @@ class Base {
       loadBalancer: loadBalancerOf(apiServer),
       version,
       tls: apiServer.tls,
+      servesWatchLists: featuresOf(version, apiServer.featureGates).wideWatchLists,
       credentials,
       callGroupSize: callGroupSize(scenario),
       onResult: this.#onResult.bind(this),

@@ -46,6 +46,7 @@ export const apiServerGates: readonly ApiServerGate[] = [
   'APIResponseCompression',
   'SizeBasedListCostEstimate',
   'WatchCacheInitializationPostStartHook',
+  'WatchList',
 ];
 
 export function controlPlaneHost(index: number): string {

@@ -142,4 +142,23 @@ test('from 1.36, backoff resets every two minutes even without a success', () =>
   assert.deepEqual(['1.35', '1.36'].map(series), [1, 5]);
 });
 
+test('a restarted informer has forgotten the backoff of its earlier life', () => {
+  const c = fakeCluster({ version: '1.34' });
+  const times: number[] = [];
+  c.endpoint.intercept = () => {
+    times.push(c.sim.nowNs);
+    return status(429, 'TooManyRequests');
+  };
+  const factory = c.library.informers(c.library.client(c.clientOptions('agent/0')), null);
+  factory.informer('configmaps');
+  factory.start(false);
+  c.run(60 * S);
+  factory.stop();
+  times.length = 0;
+  factory.start(false);
+  c.run(62 * S);
+  // The first delay is 0.8 to 1.6 s. After a minute of failures it was at least 25 s.
+  assert.equal(times.length, 2);
+});
+
 test.run();

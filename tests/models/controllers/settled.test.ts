@@ -127,7 +127,9 @@ test('a restart in steady state writes only one Event per node', () => {
   bed.managers[0].process.crash();
   bed.to(80);
   assert.equal(bed.managers[0].isLeader, true);
-  assert.deepEqual(bed.writes(), new Array(10).fill('create events'));
+  // A token request is a POST that stores nothing.
+  const tokens = new Array(3).fill('create serviceaccounts/token');
+  assert.deepEqual(bed.writes(), [...tokens, ...new Array(10).fill('create events')]);
 });
 
 test('replaces a deleted preloaded pod and updates its EndpointSlice', () => {

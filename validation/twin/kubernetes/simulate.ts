@@ -150,6 +150,7 @@ function asOnRig(scenario: Scenario): Scenario {
   const { apiServer, load, ...rest } = scenario.kubernetes!;
   const featureGates = {
     SizeBasedListCostEstimate: false,
+    WatchList: false,
     ...apiServer.featureGates,
     APIResponseCompression: false,
   };
