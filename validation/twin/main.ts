@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Command, Option } from 'commander';
 import { parse } from 'yaml';
+import { inParallel } from '../measure/objects.ts';
 import { differences, type Figure, score, table } from './compare.ts';
 import { fieldsOf, uncovered } from './fields.ts';
 import { addToBatch, keepCase, recordings } from './recordings.ts';
@@ -27,15 +28,18 @@ function report(name: string, figures: Figure[]): Figure[] {
 }
 
 async function runOne(file: string, flags: Flags): Promise<Figure[][]> {
-  let recording =
-    recordings().get(file) ?? (await trial(parse(readFileSync(file, 'utf8')))).recording;
-  const name = flags.shrink === true ? differences(replay(recording))[0]?.name : flags.shrink;
+  const known = recordings().get(file);
+  let { recording, figures } =
+    known === undefined
+      ? await trial(parse(readFileSync(file, 'utf8')))
+      : { recording: known, figures: replay(known) };
+  const name = flags.shrink === true ? differences(figures)[0]?.name : flags.shrink;
   if (name !== undefined) {
     recording = await shrink(recording, name);
+    figures = replay(recording);
     console.log(JSON.stringify(recording.scenario));
   }
   if (flags.keep !== undefined) keepCase(flags.keep, recording);
-  const figures = replay(recording);
   console.log(table(figures));
   return [figures];
 }
@@ -48,20 +52,18 @@ async function runBatch(subject: string, flags: Flags): Promise<Figure[][]> {
   const seeds = all.filter((seed) => !done.has(seed));
   const results: Figure[][] = [];
   const isDoubted = ({ tier }: Figure): boolean => !flags.once && tier === 'outcomes';
-  const work = async (): Promise<void> => {
-    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      try {
-        const value = { ...SUBJECTS[subject].draw(seed), seed };
-        const { recording, figures } = await trial(value, isDoubted);
-        addToBatch(batch, recording);
-        results.push(report(seed, figures));
-      } catch (error) {
-        console.error(`${seed}: not compared: ${error}`);
-        process.exitCode = 2;
-      }
+  await inParallel(seeds.length, flags.jobs, async (i) => {
+    const seed = seeds[i];
+    try {
+      const value = { ...SUBJECTS[subject].draw(seed), seed };
+      const { recording, figures } = await trial(value, isDoubted);
+      addToBatch(batch, recording);
+      results.push(report(seed, figures));
+    } catch (error) {
+      console.error(`${seed}: not compared: ${error}`);
+      process.exitCode = 2;
     }
-  };
-  await Promise.all(Array.from({ length: flags.jobs }, work));
+  });
   return results;
 }
 

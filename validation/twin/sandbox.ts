@@ -5,6 +5,8 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { cpSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { Observation } from './subject.ts';
@@ -43,8 +45,12 @@ if (process.argv[1] === SELF) {
   });
   process.once('disconnect', () => process.exit());
   process.once('message', async (scenario: Scenario) => {
+    const logs = process.env.TWIN_LOGS && resolve(process.env.TWIN_LOGS, scenario.name);
     process.chdir('/dev/shm');
     process.env.TMPDIR = '/dev/shm';
-    process.send?.(await subjectOf(scenario).measure(scenario));
+    const observation = await subjectOf(scenario).measure(scenario);
+    const filter = (path: string): boolean => path.endsWith('log') || statSync(path).isDirectory();
+    if (logs) cpSync('.', logs, { recursive: true, filter });
+    process.send?.(observation);
   });
 }

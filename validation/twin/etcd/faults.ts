@@ -20,6 +20,10 @@ export function sleepNs(ns: number): Promise<void> {
   return ns === Infinity ? new Promise(() => {}) : sleep(Math.max(0, ns / 1e6));
 }
 
+export function downNs(action: Extract<FaultAction, { kind: 'kill' }>, forNs: number): number {
+  return Number.isNaN(action.restartAfterNs) ? forNs : action.restartAfterNs;
+}
+
 /** Why `RealFaults` cannot apply a fault. Empty if it can. */
 export function faultRefusals({ name, action }: FaultScenario): string[] {
   if (!FAULT_FIELDS.includes(`faults.${action.kind}`)) return [`${name}: not a fault of etcd`];
@@ -83,9 +87,8 @@ export class RealFaults {
     const etcd = this.#etcd;
     switch (action.kind) {
       case 'kill': {
-        const downNs = Number.isNaN(action.restartAfterNs) ? forNs : action.restartAfterNs;
         const exit = action.loseData ? member.erase() : member.stop();
-        await Promise.all([exit, hold(member, action, downNs)]);
+        await Promise.all([exit, hold(member, action, downNs(action, forNs))]);
         return member.start();
       }
       case 'restart':

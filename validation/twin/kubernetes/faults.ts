@@ -1,6 +1,6 @@
 /** Applies the faults of nodes, components and webhooks to a real cluster. */
 import type { FaultAction, FaultScenario, ProcessAction } from '../../../spec/scenario/index.ts';
-import { sleepNs } from '../etcd/faults.ts';
+import { downNs, sleepNs } from '../etcd/faults.ts';
 import type { Machine, RealCluster } from './cluster.ts';
 import type { RealComponent } from './component.ts';
 import { addResult } from './figures.ts';
@@ -23,10 +23,6 @@ export function isClusterFault({ action }: FaultScenario): boolean {
 }
 
 const nameOf = ({ manifest }: Machine): string => manifest.metadata?.name ?? '';
-
-function downNs(action: Extract<FaultAction, { kind: 'kill' }>, forNs: number): number {
-  return Number.isNaN(action.restartAfterNs) ? forNs : action.restartAfterNs;
-}
 
 async function onComponent(
   component: RealComponent,

@@ -28,6 +28,8 @@ type Stage = 'Pending' | 'Started' | 'Ready' | 'Succeeded' | 'Failed';
 interface Worker {
   pod: Pod;
   stage?: Stage;
+  /** Its status waits to be sent. */
+  isQueued?: boolean;
   isStopping: boolean;
 }
 
@@ -64,6 +66,7 @@ export class ScriptedPods {
   readonly #host: PodHost;
   readonly #workers = new Map<string, Worker>();
   readonly #mounts = new Map<string, { pods: number; stop: () => void }>();
+  #reports = Promise.resolve();
 
   constructor(host: PodHost) {
     this.#host = host;
@@ -117,7 +120,7 @@ export class ScriptedPods {
     if (pod.status?.phase === 'Running') {
       await this.#report(worker, isRestarted ? 'Started' : 'Failed');
       if (!isRestarted) return;
-    } else await this.#report(worker, 'Pending');
+    } else void this.#report(worker, 'Pending');
     const spec = { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name, uid } };
     await this.#host.api.send('POST', pathOf(pod, 'serviceaccounts/default/token'), { spec });
     await this.#host.mount(pod);
@@ -159,8 +162,16 @@ export class ScriptedPods {
     });
   }
 
-  async #report(worker: Worker, stage: Stage): Promise<void> {
+  /** Like the kubelet's status manager, a node sends one status at a time, and only the newest. */
+  #report(worker: Worker, stage: Stage): Promise<void> {
     worker.stage = stage;
+    if (!worker.isQueued) this.#reports = this.#reports.then(() => this.#send(worker));
+    worker.isQueued = true;
+    return this.#reports;
+  }
+
+  async #send(worker: Worker): Promise<void> {
+    worker.isQueued = false;
     const { name, uid } = worker.pod.metadata ?? {};
     const path = pathOf(worker.pod, `pods/${name}`);
     await this.#host.api.send('GET', path);
