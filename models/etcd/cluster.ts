@@ -200,6 +200,7 @@ export class EtcdCluster {
       onConfChange: (from, entry) => this.#membership.onApplied(from, entry),
       activePeers: (from) =>
         this.members.filter((m) => m.index !== from && m.inCluster && m.isListening).length,
+      emptyStartRefusal: (index) => this.recovery.emptyStartRefusal(this.members[index]),
       onBooted: (from) => this.#onBooted(from),
       member: (index) => this.members[index],
       http: (from, to, bytes, type, a, b) => this.#peers.http(from, to, bytes, type, a, b),

@@ -20,6 +20,8 @@ export interface MemberLinks {
   http(from: number, to: number, bytes: number, type: number, a: number, b: number): boolean;
   /** Returns the number of other members that are listening. */
   activePeers(member: number): number;
+  /** Why the member cannot start with an empty data directory; null if it can. */
+  emptyStartRefusal(member: number): string | null;
   /** Called when the member has finished starting and listens again. */
   onBooted(member: number): void;
 }

@@ -61,6 +61,8 @@ export class EtcdMember {
   inCluster = true;
   /** How often it was added. etcd assigns a new ID each time, and the model reuses the old one. */
   joins = 0;
+  /** The members in its `--initial-cluster` if it joined a running cluster; null for a founder. */
+  joinedWith: readonly EtcdMember[] | null = null;
   /** True from its removal until its replacement serves as a voter. */
   isBeingReplaced = false;
   /** False while a fault prevents the supervisor from restarting the member. */
@@ -247,6 +249,7 @@ export class EtcdMember {
     this.#deleteFiles();
     this.raft = this.#data.create({ voters, learners: [] });
     this.raft.term = term;
+    this.joinedWith = null;
     this.#isRestored = file === undefined || file.bytes > 0;
     if (file === undefined) this.backend.restore(this.#shared.keys.revisionBytes);
     else this.backend.open(file);
@@ -296,6 +299,12 @@ export class EtcdMember {
   }
 
   #onBooted(): void {
+    const refusal = this.#data.isWiped ? this.#links.emptyStartRefusal(this.index) : null;
+    if (refusal !== null) {
+      this.#giveUp('start failed', refusal);
+      return;
+    }
+    this.#data.isWiped = false;
     this.#booting = false;
     this.publication.begin();
     this.#links.onBooted(this.index);
@@ -384,12 +393,12 @@ export class EtcdMember {
   /** Models raft's panic on a lost log. A restarted member panics again. */
   #onLostLog(): void {
     assert(this.#data.isLost, `${this.name}: the leader's commit index is beyond this log`);
-    this.#shared.metrics.event(
-      this.#shared.sim.nowNs,
-      'panicked',
-      this.name,
-      'the leader counts on entries that were lost with the data: remove the member, add it anew',
-    );
+    this.#giveUp('panicked', 'the leader counts on entries that were lost with the data');
+  }
+
+  #giveUp(kind: string, reason: string): void {
+    const { metrics, sim } = this.#shared;
+    metrics.event(sim.nowNs, kind, this.name, `${reason}: remove the member, add it anew`);
     this.#links.onExit(this.index);
   }
 

@@ -139,17 +139,17 @@ function withoutData(kill: string): Ended {
   );
 }
 
-test('if a quorum loses its data, etcd is empty and pods keep running unmanaged', () => {
+test('if a quorum loses its data, etcd is empty or down, and pods keep running unmanaged', () => {
   for (const kill of ['etcd/all', 'etcd/followers']) {
     const ended = withoutData(kill);
     assert.equal(serving(ended, 'kept'), 3, kill);
-    assert.equal(pods(ended, 'kept').length, 0, kill);
+    assert.equal(pods(ended, 'kept').length, kill === 'etcd/all' ? 0 : 3, kill);
     assert.equal(serving(ended, 'late'), 0, kill);
   }
 });
 
 test('the cluster keeps working if one of three etcd members loses its data', () => {
-  const ended = withoutData('etcd/0');
+  const ended = withoutData('etcd/1');
   assert.equal(pods(ended, 'kept').length, 3);
   assert.equal(serving(ended, 'late'), 2);
 });

@@ -56,6 +56,7 @@ export class Membership {
     if (kind !== 'removeNode' && !member.inCluster) {
       member.inCluster = true;
       member.joins++;
+      member.joinedWith = this.#members.filter(({ inCluster }) => inCluster);
       member.raft.joinIndex = leader.raft.log.lastIndex + 1;
       this.#links.boot(index);
     }

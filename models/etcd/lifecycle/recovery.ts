@@ -112,11 +112,30 @@ export class DisasterRecovery {
   }
 
   /**
-   * Called before a member starts. If a majority has lost its data, it elects a leader that the
-   * others cannot follow, so the model restarts all members as a new, empty cluster.
+   * Why a member exits if it starts with its old flags and no data; null if it starts. It first
+   * asks its peers for the member list (etcd cluster_util.go `isMemberBootstrapped`,
+   * membership/cluster.go `ValidateClusterAndAssignIDs`). The model ignores partitions here.
+   */
+  emptyStartRefusal({ joinedWith }: EtcdMember): string | null {
+    if (joinedWith === null) return this.#hasSurvivor ? 'it has already been bootstrapped' : null;
+    if (!this.#hasSurvivor) return 'no peer has the member list';
+    const isSame =
+      joinedWith.length === this.#members.length && joinedWith.every(({ inCluster }) => inCluster);
+    return isSame ? null : 'the members have changed since it joined';
+  }
+
+  get #hasSurvivor(): boolean {
+    return this.#members.some((member) => member.isListening && this.hasData(member));
+  }
+
+  /**
+   * Called before a member starts. If a majority can start without its data, it elects a leader
+   * that the others cannot follow, so the model restarts all members as a new, empty cluster.
    */
   onBoot(): void {
-    const empty = this.#members.filter((member) => !this.hasData(member));
+    const canStart = (member: EtcdMember): boolean =>
+      !this.#hasSurvivor || this.emptyStartRefusal(member) === null;
+    const empty = this.#members.filter((member) => !this.hasData(member) && canStart(member));
     if (this.isRestoring || empty.length <= Math.floor(this.#members.length / 2)) return;
     const running = this.#members.filter(({ isUp }) => isUp);
     for (const member of running) this.#links.kill(member.index);

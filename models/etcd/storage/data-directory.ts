@@ -17,6 +17,8 @@ export class DataDirectory {
   backendIndex = 0;
   /** Whether the data was lost. The leader may still assume that this member has its entries. */
   isLost = false;
+  /** Whether the data was lost, and no start has written a new WAL since. */
+  isWiped = false;
   readonly #shared: EtcdShared;
   readonly #id: number;
   readonly #pool: MessagePool;
@@ -42,6 +44,7 @@ export class DataDirectory {
     this.#initial = initial;
     this.backendIndex = 0;
     this.isLost = false;
+    this.isWiped = false;
     return this.#createRaft(null);
   }
 
@@ -49,7 +52,8 @@ export class DataDirectory {
   afterCrash(crashed: Raft, committedIndex: number, loseData: boolean): Raft {
     const persisted = crashed.crash();
     this.backendIndex = loseData ? 0 : Math.max(persisted.log.offset, committedIndex);
-    if (loseData) this.isLost = true;
+    this.isLost ||= loseData;
+    this.isWiped ||= loseData;
     const applied = Math.min(this.backendIndex, persisted.commit);
     const raft = this.#createRaft(loseData ? null : { ...persisted, applied });
     raft.joinIndex = crashed.joinIndex;

@@ -107,8 +107,9 @@ test('the data of fillQuota survives a replacement and a restore', () => {
   }
 });
 
-test('a wiped member gets the database from a leader that was elected meanwhile', () => {
-  const bed = open(scenarioOf('{ at: 2s, kill: etcd/leader, loseData: true, for: 4s }'));
+test('a wiped member that starts before its peers gets the database from them', () => {
+  const wipe = '{ at: 2s, kill: etcd/0, loseData: true, for: 1s }';
+  const bed = open(scenarioOf(`${wipe}, { at: 2s, kill: etcd/followers, for: 2s }`));
   assert.equal(bed.end().times('snapshot received', 'etcd/0').length, 1);
   near(bed.member(0).backend.fileBytes, BYTES, 0.01);
 });

@@ -145,9 +145,7 @@ test('a member that came back counts as healthy after five seconds', () => {
   assert.deepEqual(refusals(bed), ['addNode: refused, unhealthy cluster']);
 });
 
-// The leader's heartbeat carries an index that the member no longer has, so Raft panics on every
-// start ("tocommit is out of range").
-test('a member that lost its data panics until it is removed and added again', () => {
+test('a founder that lost its data exits until it is removed and added again', () => {
   const bed = changed({ workload: [{ ...puts, ratePerSecond: 2000 }] });
   bed.to(5000);
   bed.etcd.kill(2, true);
@@ -165,7 +163,27 @@ test('a member that lost its data panics until it is removed and added again', (
   assert.equal(configuration(bed), '012+');
   assert.equal(bed.member(2).applier.appliedIndex, bed.member(0).applier.appliedIndex);
   const { events } = bed.end().result.metrics;
-  assert.equal(events.filter((e) => e.kind === 'panicked' && e.subject === 'etcd/2').length, 2);
+  assert.equal(events.filter((e) => e.detail.includes('already been bootstrapped')).length, 2);
+});
+
+// The results are those of etcd 3.4.23. The panic is "tocommit is out of range".
+test('a joiner that lost its data returns only to the same members and a new leader', () => {
+  const cases: [FaultAction[], string | undefined][] = [
+    [[], 'panicked'],
+    [[{ kind: 'moveLeader', target: 'etcd/1' }], undefined],
+    [[{ kind: 'moveLeader', target: 'etcd/1' }, remove('etcd/2')], 'start failed'],
+  ];
+  for (const [actions, failure] of cases) {
+    const faults = actions.map((action, i) => fault(9000 + 1000 * i, action));
+    const bed = changed({ joining: ['etcd/3'], faults: [fault(1000, add('etcd/3')), ...faults] });
+    bed.to(8000);
+    bed.etcd.kill(3, true);
+    bed.to(11_000);
+    bed.etcd.boot(3);
+    const { events } = bed.end().result.metrics;
+    assert.equal(events.find((e) => e.detail.includes('add it anew'))?.kind, failure);
+    assert.equal(bed.member(3).isReady, failure === undefined);
+  }
 });
 
 test('a single-member cluster can grow to three members', () => {

@@ -10,6 +10,10 @@ import { call, type Fields, frame, open, putAll } from './grpc.ts';
 /** By a part of etcd's message. Any other message is its own code. */
 const CODES = Object.entries({
   'request timed out': 'serverTimeout',
+  'context deadline exceeded': 'serverTimeout',
+  'raft: stopped': 'refused',
+  'server stopped': 'reset',
+  'proposal dropped': 'noLeader',
   'too many requests': 'tooManyRequests',
   'space exceeded': 'noSpace',
   'leader changed': 'leaderChanged',
