@@ -6,6 +6,9 @@
  * batch of n proposals is n messages on the stream. An idle loop takes its Ready as soon as the
  * first is stepped, unless Go's select picks the next message instead (raft node.go `run`: each
  * with probability 1/2). The other messages wait for the loop's next iteration, one sync later.
+ *
+ * A forwarded proposal waits until the member knows a leader (api/rafthttp/peer.go `propc`). So a
+ * leader that restarts quickly saves the writes that its followers still send to it.
  */
 
 import type { Stream } from '../../engine/core/index.ts';
@@ -14,6 +17,11 @@ import type { Message, MessagePool, Raft } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';
 import { SlotQueue } from './slot-queue.ts';
 import { tlsCostsOf } from './tls.ts';
+
+/** api/rafthttp/peer.go `maxPendingProposals`. */
+const HELD_MESSAGES_MAX = 4096;
+/** A held proposal is dropped after this many newer ones, before `ProposalTable` reuses its row. */
+const HELD_AGE_MAX = 1 << 15;
 
 /** The part of an etcd member that its inbox uses. */
 export interface InboxMember {
@@ -36,6 +44,9 @@ export class Inbox {
   readonly #onLostLog: () => void;
   readonly #stepType: number;
   readonly #queue = new SlotQueue();
+  /** Forwarded proposals that wait for a leader. */
+  readonly #held = new SlotQueue();
+  readonly #proposals: EtcdShared['proposals'];
   /** Slot of the message being read; -1 none. */
   #reading = -1;
   readonly #select: Stream;
@@ -54,6 +65,7 @@ export class Inbox {
     this.#member = member;
     this.#pool = pool;
     this.#select = select;
+    this.#proposals = shared.proposals;
     this.#onLostLog = onLostLog;
     const { sim, constants } = shared;
     this.arriveType = sim.eventType(`${member.name}/peer/arrive`, (slot, joins) =>
@@ -82,20 +94,35 @@ export class Inbox {
         return;
       }
     }
+    if (message.type === 'prop' && raft.lead === 0 && this.#held.size < HELD_MESSAGES_MAX) {
+      this.#held.push(slot, 0);
+      return;
+    }
     const many = message.messageCount > 1 && (message.type === 'app' || message.type === 'prop');
     if (many && !loop.busy) this.#stepFirst(message);
     raft.step(message);
     this.#pool.release(message);
+    while (this.#held.size > 0 && raft.lead !== 0) this.#stepHeld();
     loop.kick();
+  }
+
+  #stepHeld(): void {
+    this.#held.shift();
+    const message = this.#pool.get(this.#held.slot);
+    const age = this.#proposals.next - message.entries.proposals[0];
+    if (age < HELD_AGE_MAX) this.#member.raft.step(message);
+    this.#pool.release(message);
   }
 
   /** Drops all unread messages when the process exits. */
   reset(): void {
     if (this.#reading >= 0) this.#pool.release(this.#pool.get(this.#reading));
     this.#reading = -1;
-    while (this.#queue.size > 0) {
-      this.#queue.shift();
-      this.#pool.release(this.#pool.get(this.#queue.slot));
+    for (const queue of [this.#queue, this.#held]) {
+      while (queue.size > 0) {
+        queue.shift();
+        this.#pool.release(this.#pool.get(queue.slot));
+      }
     }
   }
 
