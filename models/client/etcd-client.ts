@@ -279,8 +279,9 @@ export class EtcdClients {
     r.client[slot] = client;
     r.serializable[slot] = w.consistency === 'serializable' ? 1 : 0;
     r.key[slot] = this.#firstKey + this.#keys.below(w.keySpace);
-    r.keyBytes[slot] = w.keyBytes;
-    r.valueBytes[slot] = Math.min(this.#sizes.next(sim.nowNs), VALUE_BYTES_MAX);
+    const hasValue = this.#op === Op.put || this.#op === Op.txn || this.#op === Op.range;
+    r.keyBytes[slot] = hasValue || w.op === 'delete' ? w.keyBytes : 0;
+    r.valueBytes[slot] = hasValue ? Math.min(this.#sizes.next(sim.nowNs), VALUE_BYTES_MAX) : 0;
     r.count[slot] = w.keysPerRequest;
     r.planned[slot] = sim.nowNs;
     if (w.compareFailure > 0 && this.#keys.uniform() < w.compareFailure) r.compareFails[slot] = 1;
