@@ -141,6 +141,7 @@ class Collector implements RunListener {
   }
 
   failed(index: number, failure: RunFailure): void {
+    if (failure.partial !== undefined) this.done(index, failure.partial);
     this.#failures.set(index, failure);
     this.#onFailure(failure);
   }
@@ -186,7 +187,8 @@ export async function execute(
       return;
     }
     const which = `point ${data.point}, replication ${data.replication}`;
-    note(`the run of ${which} crashed, the other runs continue: ${data.message}`);
+    if (plans.length > 1)
+      note(`the run of ${which} crashed, the other runs continue: ${data.message}`);
   };
   const collector = new Collector(options, tracker, onFailure, note, stop);
   try {

@@ -1,13 +1,25 @@
 /** Runs plans in this process, and hands them to threads once those would finish sooner. */
 import { fractionDone, type RunPlan } from '../run/index.ts';
+import { isOpenEnded, totalNodes } from '../scenario/index.ts';
 import { tuneCompiler } from './compiler-flags.ts';
-import type { RunListener, SweepExecutor } from './executor.ts';
+import { isOutOfMemory, type RunListener, type SweepExecutor } from './executor.ts';
 import { expectedWork } from './expected-work.ts';
+import { hasLargerHeap, oldSpaceBytes } from './heap-size.ts';
 import { buildsSlowly, InProcessExecutor } from './in-process.ts';
 import { threadsPay, WARM_UP_MS } from './thread-choice.ts';
 
 /** The speed is measured over this share of a thread's warm-up. */
 const SAMPLE_SHARE = 0.1;
+
+/** A benchmark starts with an empty cluster. From this size on it can outgrow this thread's heap. */
+const GROWING_NODES = 500;
+/** A smaller heap can fill between two checks of the guard. Only a thread's crash can be caught. */
+const GUARDED_HEAP_BYTES_MIN = 512 * 1024 * 1024;
+
+function mayOutgrowHeap({ scenario }: RunPlan): boolean {
+  const nodes = totalNodes(scenario.kubernetes?.nodeGroups ?? []);
+  return isOpenEnded(scenario) && nodes >= GROWING_NODES;
+}
 
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
@@ -37,7 +49,11 @@ export class AdaptiveExecutor implements SweepExecutor {
     const isLarge = plans.some(buildsSlowly);
     if (isLarge) tuneCompiler('large');
     // No signal handler can run while this thread builds a cluster.
-    const inThreads = (this.#grown && plans.length > 1) || isLarge;
+    const inThreads =
+      (this.#grown && plans.length > 1) ||
+      isLarge ||
+      plans.some(mayOutgrowHeap) ||
+      oldSpaceBytes() < GUARDED_HEAP_BYTES_MIN;
     const open = inThreads ? [...plans.keys()] : await this.#runAlone(plans, listener, signal);
     if (signal.aborted || open.length === 0) return;
     this.#grown = true;
@@ -60,7 +76,7 @@ export class AdaptiveExecutor implements SweepExecutor {
 
   /**
    * Runs plans in-process until threads pay, and returns the unfinished ones. The interrupted run
-   * restarts in a thread.
+   * restarts in a thread. So does one that fills the heap, if a thread's heap is larger.
    */
   async #runAlone(
     plans: readonly RunPlan[],
@@ -95,7 +111,8 @@ export class AdaptiveExecutor implements SweepExecutor {
       runStartMs = cpuMs();
       look(openWork);
     };
-    await new InProcessExecutor().run(
+    const canGrow = hasLargerHeap(this.#jobs);
+    await new InProcessExecutor(!canGrow).run(
       plans,
       {
         progress: (index, progress) => {
@@ -110,6 +127,11 @@ export class AdaptiveExecutor implements SweepExecutor {
           end(index);
         },
         failed: (index, failure) => {
+          if (canGrow && isOutOfMemory(failure)) {
+            listener.note('a run needs more memory, and starts again with a larger heap');
+            enough.abort();
+            return;
+          }
           listener.failed(index, failure);
           end(index);
         },

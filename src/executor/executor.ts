@@ -10,7 +10,7 @@ import {
   type RunResult,
   runStarter,
 } from '../run/index.ts';
-import type { HeapGuard } from './heap-guard.ts';
+import { type HeapGuard, OUT_OF_MEMORY } from './heap-guard.ts';
 
 /** Receives run results in any order. `index` is the position in the list of plans. */
 export interface RunListener {
@@ -70,6 +70,17 @@ export function failureOf(plan: RunPlan, run: Run | null, error: unknown): RunFa
     stack: error instanceof Error ? (error.stack ?? '') : '',
     limit: limitOf(error),
   });
+}
+
+export function isOutOfMemory({ data }: RunFailure): boolean {
+  return data.limit?.code === OUT_OF_MEMORY;
+}
+
+/** Like `failureOf`. The guard stops a run between two slices, so its results so far are valid. */
+export function failureWithResults(plan: RunPlan, run: Run | null, error: unknown): RunFailure {
+  const failure = failureOf(plan, run, error);
+  const hasResults = isOutOfMemory(failure) && failure.data.eventCount > 0;
+  return hasResults ? new RunFailure(failure.data, run?.finish()) : failure;
 }
 
 /** One per thread, so that all its runs share the initial objects. */

@@ -1,13 +1,14 @@
 /**
- * Stops a run that nears the process's heap limit, before the engine crashes and takes the other
- * runs with it. It checks heap statistics between slices.
+ * Stops a run that nears its heap limit or the machine's memory, before the engine or the kernel
+ * ends the process and the other runs with it. It checks between slices.
  */
-import { getHeapStatistics } from 'node:v8';
+import { getHeapSpaceStatistics } from 'node:v8';
 import { LimitError } from '../../engine/core/index.ts';
 import type { RunProgress } from '../run/index.ts';
+import { memoryBytes, oldSpaceBytes } from './heap-size.ts';
 
-/** Share of the heap's limit beyond which a run is stopped; uncollected garbage counts. */
-export const HEAP_SHARE_MAX = 0.94;
+/** Share of a limit beyond which a run is stopped; uncollected garbage counts. */
+export const HEAP_SHARE_MAX = 0.92;
 /** Consecutive checks above the limit before a run is stopped, to allow for garbage collection. */
 export const HEAP_CHECKS_MAX = 4;
 
@@ -18,11 +19,29 @@ export interface HeapUse {
 
 const MIB = 1024 * 1024;
 
+export const OUT_OF_MEMORY = 'WT2004';
+export const MEMORY_REMEDIES =
+  'Lower --jobs, reduce nodes, objects or the horizon, raise seriesInterval, or use a machine ' +
+  'with more memory. If you set --max-old-space-size, remove it';
+
+/** Returns a reader of the old generation or of the whole process, whichever is fuller. */
+function memoryReader(): () => HeapUse {
+  const [heapMax, processMax] = [oldSpaceBytes(), memoryBytes()];
+  return () => {
+    const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
+    const heap = old.reduce((sum, space) => sum + space.space_used_size, 0);
+    const resident = process.memoryUsage.rss();
+    return heap / heapMax >= resident / processMax
+      ? { used_heap_size: heap, heap_size_limit: heapMax }
+      : { used_heap_size: resident, heap_size_limit: processMax };
+  };
+}
+
 export class HeapGuard {
   readonly #read: () => HeapUse;
   #over = 0;
 
-  constructor(read: () => HeapUse = getHeapStatistics) {
+  constructor(read: () => HeapUse = memoryReader()) {
     this.#read = read;
   }
 
@@ -31,11 +50,10 @@ export class HeapGuard {
     this.#over = used > HEAP_SHARE_MAX * limit ? this.#over + 1 : 0;
     if (this.#over < HEAP_CHECKS_MAX) return;
     throw new LimitError(
-      'WT2004',
+      OUT_OF_MEMORY,
       `the run exceeded its memory limit: ${Math.round(used / MIB)} MiB of ` +
         `${Math.round(limit / MIB)} MiB at ${nowNs} ns of simulated time, after ${eventCount} ` +
-        'events. Reduce nodes, objects or the horizon, raise seriesInterval, lower --jobs, or ' +
-        'raise the limit: NODE_OPTIONS=--max-old-space-size=8192',
+        `events. ${MEMORY_REMEDIES}`,
     );
   }
 }

@@ -5,6 +5,7 @@ import { initialObjects } from '../scenario/index.ts';
 import {
   advanceSlice,
   failureOf,
+  failureWithResults,
   type RunListener,
   type SweepExecutor,
   start,
@@ -21,6 +22,12 @@ export function buildsSlowly({ scenario }: RunPlan): boolean {
 
 export class InProcessExecutor implements SweepExecutor {
   readonly name = 'in-process';
+  readonly #failureOf: typeof failureOf;
+
+  /** A caller that repeats a run with more memory needs no partial results. */
+  constructor(keepsPartial = true) {
+    this.#failureOf = keepsPartial ? failureWithResults : failureOf;
+  }
 
   async run(plans: readonly RunPlan[], listener: RunListener, signal: AbortSignal): Promise<void> {
     for (const [index, plan] of plans.entries()) {
@@ -39,7 +46,7 @@ export class InProcessExecutor implements SweepExecutor {
         listener.progress(index, run.progress());
         result = run.finish();
       } catch (error) {
-        listener.failed(index, failureOf(plan, run, error));
+        listener.failed(index, this.#failureOf(plan, run, error));
         continue;
       }
       listener.done(index, result);

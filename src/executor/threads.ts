@@ -7,6 +7,8 @@ import Tinypool from 'tinypool';
 import { LimitError } from '../../engine/core/index.ts';
 import { RunFailure, type RunPlan, type RunProgress, type RunResult } from '../run/index.ts';
 import { failureOf, type RunListener, type SweepExecutor } from './executor.ts';
+import { MEMORY_REMEDIES, OUT_OF_MEMORY } from './heap-guard.ts';
+import { threadHeapMb } from './heap-size.ts';
 import type { WorkerMessage, WorkerTask } from './worker.ts';
 
 export interface ThreadOptions {
@@ -37,9 +39,8 @@ export function coreCount(): number {
 function lost(error: unknown): unknown {
   if (!String(Object(error).code).includes('OUT_OF_MEMORY')) return error;
   return new LimitError(
-    'WT2004',
-    "the run exceeded its thread's memory limit. Reduce nodes, objects or the horizon, or " +
-      'raise the limit: NODE_OPTIONS=--max-old-space-size=8192',
+    OUT_OF_MEMORY,
+    `the run exceeded its thread's memory limit. ${MEMORY_REMEDIES}`,
   );
 }
 
@@ -55,6 +56,7 @@ export class Threads {
       maxThreads: jobs,
       // A thread runs the bundle, and needs none of the loaders that this process may have.
       execArgv: [],
+      resourceLimits: { maxOldGenerationSizeMb: threadHeapMb(jobs) },
     });
   }
 
@@ -84,7 +86,7 @@ export class Threads {
         // The result arrives through the port. This promise is used only to detect a crash.
         this.#pool.run(task, { transferList: [port2] }).catch((error) => reject(lost(error)));
       });
-      if (message.kind === 'failed') throw new RunFailure(message.failure);
+      if (message.kind === 'failed') throw new RunFailure(message.failure, message.result);
       return message.kind === 'done' ? message.result : null;
     } finally {
       signal?.removeEventListener('abort', abandon);

@@ -1,7 +1,7 @@
 /** The thread executor's worker: runs one plan at a time without yielding and polls a stop flag. */
 import type { MessagePort, TransferListItem } from 'node:worker_threads';
 import type { RunFailureData, RunPlan, RunProgress, RunResult } from '../run/index.ts';
-import { advanceSlice, failureOf, start } from './executor.ts';
+import { advanceSlice, failureOf, failureWithResults, start } from './executor.ts';
 import { HeapGuard } from './heap-guard.ts';
 
 export interface WorkerTask {
@@ -15,7 +15,7 @@ export type WorkerMessage =
   | { readonly kind: 'progress'; readonly progress: RunProgress }
   | { readonly kind: 'done'; readonly result: RunResult }
   | { readonly kind: 'skipped' }
-  | { readonly kind: 'failed'; readonly failure: RunFailureData };
+  | { readonly kind: 'failed'; readonly failure: RunFailureData; readonly result?: RunResult };
 
 const PROGRESS_MS = 100;
 
@@ -50,7 +50,7 @@ function runPlan(task: WorkerTask): WorkerMessage {
     report();
     return { kind: 'done', result: run.finish() };
   } catch (error) {
-    throw failureOf(plan, run, error);
+    throw failureWithResults(plan, run, error);
   }
 }
 
@@ -60,8 +60,9 @@ export default function work(task: WorkerTask): void {
   try {
     message = runPlan(task);
   } catch (error) {
-    message = { kind: 'failed', failure: failureOf(task.plan, null, error).data };
+    const { data, partial } = failureOf(task.plan, null, error);
+    message = { kind: 'failed', failure: data, result: partial };
   }
-  const transfer: TransferListItem[] = message.kind === 'done' ? [...transferList(message)] : [];
+  const transfer: TransferListItem[] = [...transferList(message)];
   task.port.postMessage(message, transfer);
 }

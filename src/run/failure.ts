@@ -2,6 +2,8 @@
  * Describes a failed run with everything needed to repeat it. It is plain data, so a worker can
  * return it.
  */
+import type { RunResult } from './result.ts';
+
 export interface RunFailureData {
   readonly point: number;
   readonly replication: number;
@@ -16,10 +18,13 @@ export interface RunFailureData {
 
 export class RunFailure extends Error {
   readonly data: RunFailureData;
+  /** What the run had measured when it ran out of memory. It is marked interrupted. */
+  readonly partial?: RunResult;
 
-  constructor(data: RunFailureData) {
+  constructor(data: RunFailureData, partial?: RunResult) {
     super(data.message);
     this.name = 'RunFailure';
     this.data = data;
+    this.partial = partial;
   }
 }

@@ -188,7 +188,7 @@ export const limitCodes = {
   },
   WT2004: {
     title: 'out of memory',
-    text: "Node's heap is nearly full. Lower `--jobs`, or raise `--max-old-space-size`.",
+    text: 'The run needs more memory than its share of the machine. Lower `--jobs`. `run` keeps the partial results.',
   },
   WT2005: { title: 'too many random faults', text: 'Raise `mtbf`, or shorten the horizon.' },
   WT2201: { title: 'time series too large', text: 'Raise `seriesInterval`.' },

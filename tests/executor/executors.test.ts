@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { suite } from 'uvu';
+import { threadHeapMb } from '../../src/executor/heap-size.ts';
 import {
   AdaptiveExecutor,
   InProcessExecutor,
@@ -215,6 +216,33 @@ test('a crashed thread fails only its own run and is replaced', async ({ folder,
     failures.map(({ data }) => [data.point, data.message]),
     [[1, 'the thread is gone']],
   );
+});
+
+test("threads share 70 % of the machine's memory, and get at least Node's own heap", () => {
+  const GIB = 2 ** 30;
+  const heaps = [1, 2, 16].map((jobs) => threadHeapMb(jobs, 20 * GIB, 4 * GIB));
+  assert.deepStrictEqual(heaps, [14 * 1024, 7 * 1024, 4 * 1024]);
+});
+
+test('a run that nears its memory limit fails with WT2004 and its results so far', async ({
+  folder,
+  worker,
+}) => {
+  // This thread finds the machine's memory nearly used up from the second slice on.
+  const full = join(folder, 'full.mjs');
+  writeFileSync(
+    full,
+    `import { totalmem } from 'node:os';
+    let checks = 0;
+    process.memoryUsage.rss = () => (checks++ === 0 ? 0 : totalmem());
+    export { default } from '${worker}';`,
+  );
+  const executor = new ThreadExecutor({ jobs: 1, worker: pathToFileURL(full) });
+  const long = planRuns([makeScenario({ horizonNs: 3600 * NS_PER_S, replications: 1 })]);
+  const { results, failures } = await collect(executor, long);
+  const [{ data, partial }] = failures;
+  assert.deepStrictEqual([results.length, data.limit?.code], [0, 'WT2004']);
+  assert.deepStrictEqual([partial?.interrupted, partial?.eventCount], [true, data.eventCount]);
 });
 
 test('each thread receives one run at a time', async ({ worker }) => {
