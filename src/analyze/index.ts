@@ -210,7 +210,7 @@ export {
 } from './pods.ts';
 export * from './providers/managed.ts';
 export type { CitedSource } from './providers/source.ts';
-export { hasRecovered } from './recovery/recovery.ts';
+export { hasRecovered, isNearCollapse } from './recovery/recovery.ts';
 export type { Loop, Recovery, Trigger } from './recovery/types.ts';
 export { type BackWithin, backWithin } from './recovery-time.ts';
 export { defaultRemedy, restoring, settingName } from './remedies/defaults.ts';

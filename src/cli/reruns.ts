@@ -3,7 +3,13 @@ import { hasMisses, isMiss, type PointSummary, type Summary } from '../analyze/i
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import { RunFailure, type RunResult } from '../run/index.ts';
 import { isHealthThreshold, isOpenEnded } from '../scenario/index.ts';
-import { budgetOf, explain, type Rerun, type RerunPlan } from '../study/index.ts';
+import {
+  budgetOf,
+  explain,
+  type Rerun,
+  type RerunPlan,
+  withSlowerRecovery,
+} from '../study/index.ts';
 import { execute } from './execute.ts';
 import type { CommandIo, Io } from './io.ts';
 import type { Loaded } from './load.ts';
@@ -52,7 +58,6 @@ export async function withTrial(
 ): Promise<Summary> {
   if (options.try === false || summary.interrupted || summary.points.length === 0) return summary;
   const point = leadingPoint(summary.points);
-  if (!options.try && (!hasFailures(point, loaded) || isIntended(point, loaded))) return summary;
   const { scenario } = loaded.points[point.point];
   const read = (set: readonly string[]) => loaded.variant?.(point.point, set) ?? null;
   const runs = runsOf(point.point);
@@ -63,7 +68,15 @@ export async function withTrial(
     return simulate(plan, signal, io);
   };
   const budget = options.try ? Infinity : budgetOf(scenario, runs);
-  const diagnosis = await explain({ scenario, point, runs, read }, rerun, budget);
+  const isExplained = options.try || (hasFailures(point, loaded) && !isIntended(point, loaded));
+  const explained = isExplained
+    ? await explain({ scenario, point, runs, read }, rerun, budget)
+    : point.diagnosis;
+  // One point of an experiment says nothing about the others.
+  const diagnosis =
+    summary.points.length === 1
+      ? await withSlowerRecovery(scenario, { diagnosis: explained }, runs, rerun)
+      : explained;
   return withDiagnosis(summary, { ...point, diagnosis });
 }
 

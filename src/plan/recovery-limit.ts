@@ -1,7 +1,12 @@
 /** Finds the hardest value, up to the steady limit, from which a cluster recovers after a fault. */
 import { hasRecovered, patientLoads, type Recovery } from '../analyze/index.ts';
 import { valueText } from '../scenario/index.ts';
-import { runUntilRecovery, type SearchOptions } from '../trial/index.ts';
+import {
+  CPU_COST_FACTOR,
+  onSlowerCpus,
+  runUntilRecovery,
+  type SearchOptions,
+} from '../trial/index.ts';
 import type { Question } from './capacity-questions.ts';
 import { type Fault, withFault } from './recovery-fault.ts';
 import { searchCapacity } from './search/bisection.ts';
@@ -14,6 +19,8 @@ export interface RecoveryLimit {
   /** The last value that recovers and the first that does not; '' if there is none. */
   readonly good: string;
   readonly bad: string;
+  /** The runs had CPU costs this many times as high, as a margin for the model's error. */
+  readonly cpuFactor?: number;
   readonly atGood?: Recovery;
   readonly atBad?: Recovery;
   /** Loads without a timeout or retries, which make the limit optimistic. */
@@ -36,7 +43,7 @@ export async function recoveryLimit(
   const found = new Map<number | null, Recovery | undefined>();
   const recovers = async (value: number): Promise<boolean> => {
     if (!found.has(value)) {
-      const scenario = { ...scenarioAt(value), replications: seeds };
+      const scenario = { ...onSlowerCpus(scenarioAt(value)), replications: seeds };
       const label = `recovery, ${path}=${text(value)}`;
       const run = await runUntilRecovery(
         (afterS) => withFault(scenario, fault, afterS),
@@ -52,6 +59,7 @@ export async function recoveryLimit(
     fault: fault.name,
     good: text(good),
     bad: text(bad),
+    cpuFactor: CPU_COST_FACTOR,
     atGood: found.get(good),
     atBad: found.get(bad),
     patientLoads: patientLoads(scenarioAt(easiest)),

@@ -8,6 +8,7 @@ export {
   type Rerun,
   type RerunPlan,
   type Study,
+  withSlowerRecovery,
 } from '../trial/index.ts';
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';

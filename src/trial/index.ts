@@ -16,6 +16,7 @@ export {
   withDecidableStartup,
 } from './implied-slos.ts';
 export { improve, type Progress } from './improve.ts';
+export { CPU_COST_FACTOR, onSlowerCpus, withSlowerRecovery } from './near-collapse.ts';
 export { RECOVERY_WAIT_S, runUntilRecovery } from './recovery-run.ts';
 export { budgetOf, outcomeOf, type Rerun, type RerunPlan } from './reruns.ts';
 export { localStudy, type ReadScenario, type Study } from './study.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { Diagnosis, Summary } from '../../src/analyze/index.ts';
+import { type Diagnosis, isNearCollapse, type Summary } from '../../src/analyze/index.ts';
 import { openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { diagnosisOf, errorsOf, reviewOf } from '../cli/typed-answers.ts';
@@ -132,15 +132,32 @@ test('only a load without `client` that had to wait gets the note on patient cli
   assert.equal(await hasNote(), false);
 });
 
+test('a recovery that slower CPUs would prevent is reported as close to a collapse', async () => {
+  // The limit of recovery is between 10/s and 13/s.
+  const [far, near] = [
+    await wavetank('run', [`${RATE}=5/s`]),
+    await wavetank('run', [`${RATE}=10/s`]),
+  ];
+  const recoveries = [far, near].map((printed) => diagnosisOf(printed).recovery);
+  assertShape(recoveries, [
+    { state: 'recovered', onSlowerCpus: { outcome: { state: 'recovered' } } },
+    { state: 'recovered', onSlowerCpus: { outcome: { state: 'collapsed' } } },
+  ]);
+  assert.deepEqual(recoveries.map(isNearCollapse), [false, true]);
+  record(openingText(near));
+});
+
 test('capacity finds a limit of recovery below the steady limit, which `run` confirms', async () => {
   const vary = ['--vary', `${RATE}=2/s..24/s`, '--tolerance', '50', '--uncertainty', '0'];
   const { out } = await wavetank('capacity', [], ...vary, '--recovers-from', 'stall', '-o', 'json');
   const [{ row, recovery }] = JSON.parse(out).answers;
   assert.ok(Number.parseFloat(recovery.good) < Number.parseFloat(row.good));
-  assert.equal(
-    (await diagnosis([`${RATE}=${recovery.good}`, 'horizon=323s'])).recovery?.state,
-    'recovered',
-  );
+  // The limit has a margin: it holds on CPUs that are 1.5 times as slow as the file's.
+  const slower = `kubernetes.controlPlane.cpuSpeed=${0.2 / 1.5}`;
+  for (const set of [[], [slower]]) {
+    const found = await diagnosis([`${RATE}=${recovery.good}`, 'horizon=323s', ...set]);
+    assert.equal(found.recovery?.state, 'recovered');
+  }
   assert.equal(recovery.atBad.state, 'collapsed');
   const unknown = await wavetank('capacity', [], ...vary, '--recovers-from', 'stal');
   assert.deepEqual(errorsOf(unknown), [2, 'WT8041']);

@@ -187,6 +187,12 @@ export function recoveryOf(scenario: Scenario, runs: readonly RunResult[]): Reco
   return all.length === 0 ? undefined : { ...all[0], runsAffected, runs: runs.length };
 }
 
+/** Whether the cluster recovered, but would not within the error of the model's CPU costs. */
+export function isNearCollapse(recovery: Recovery | undefined): boolean {
+  const state = recovery?.onSlowerCpus?.outcome?.state;
+  return state === 'collapsed' || state === 'stuck' || state === 'failed-before';
+}
+
 export function hasRecovered(recovery: Recovery | undefined): boolean {
   return recovery?.state === 'recovered' || recovery?.state === 'unharmed';
 }

@@ -68,4 +68,6 @@ export interface Recovery extends RunRecovery {
   /** The replications that end in this state, and all of them. */
   readonly runsAffected: number;
   readonly runs: number;
+  /** One more run with CPU costs `factor` times as high. `outcome` is null if it did not tell. */
+  readonly onSlowerCpus?: { readonly factor: number; readonly outcome: RunRecovery | null };
 }

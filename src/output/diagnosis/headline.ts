@@ -26,7 +26,7 @@ import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';
 import { SCREEN_COLUMNS } from '../render/wrap.ts';
 import { healthClause } from './health-text.ts';
-import { collapseClause } from './recovery-text.ts';
+import { collapseClause, nearCollapseText } from './recovery-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
 
 /** Two lines, so that the first six lines of a screen still hold the cause and the remedy. */
@@ -204,5 +204,10 @@ export function headline(points: readonly PointSummary[], options: HeadlineOptio
     };
   }
   const misses = points.some((point) => missedThresholds(point).length > 0);
-  return misses ? missedHeadline(points, options) : passedHeadline(points, options);
+  const found = misses ? missedHeadline(points, options) : passedHeadline(points, options);
+  const caution = points
+    .map(({ diagnosis }) => nearCollapseText(diagnosis?.recovery))
+    .find(Boolean);
+  if (caution === undefined) return found;
+  return { text: `${found.text} ${caution}`, tone: found.tone === 'bad' ? 'bad' : 'warn' };
 }

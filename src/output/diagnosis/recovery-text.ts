@@ -1,6 +1,12 @@
 /** Says whether the cluster came back by itself, and which loop keeps it down. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { Loop, Recovery, Trigger } from '../../analyze/index.ts';
+import {
+  isNearCollapse,
+  type Loop,
+  type Recovery,
+  type RunRecovery,
+  type Trigger,
+} from '../../analyze/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { counted, formatCount, formatSeconds, formatShare } from '../format.ts';
 import { clientName } from './limit-text.ts';
@@ -73,7 +79,7 @@ export function loopText(loop: Loop): string {
 }
 
 /** A few words for a list or a table. */
-export function recoveryPhrase({ state, seconds, loops }: Recovery): string {
+export function recoveryPhrase({ state, seconds, loops }: RunRecovery): string {
   const time = formatSeconds(seconds);
   switch (state) {
     case 'unharmed':
@@ -113,10 +119,26 @@ function recoveryText(recovery: Recovery): string {
   }
 }
 
+/** A sentence for the first line of an answer; '' if the recovery has a margin. */
+export function nearCollapseText(recovery: Recovery | undefined): string {
+  if (!isNearCollapse(recovery)) return '';
+  return `Close to a collapse: it does not recover on CPUs ${recovery?.onSlowerCpus?.factor} times as slow.`;
+}
+
+function slowerCpusText(recovery: Recovery): string {
+  if (recovery.onSlowerCpus === undefined) return '';
+  const { factor, outcome } = recovery.onSlowerCpus;
+  const where = `CPUs ${factor} times as slow, which is within the model's error`;
+  if (outcome === null) return `A run on ${where}, gave no answer.`;
+  if (outcome.state === 'recovered' || outcome.state === 'unharmed') return '';
+  return `On ${where}: ${outcome.loops.map(loopText).join('; ') || recoveryPhrase(outcome)}.`;
+}
+
 /** Empty after a collapse, which the first line and the cause describe. */
 export function recoveryParagraph(recovery: Recovery | undefined): Paragraphs {
-  const tone = recovery?.state === 'recovered' ? 'plain' : 'warn';
-  return paragraphs('Recovery', recovery ? [recoveryText(recovery)] : [], tone);
+  const tone = recovery?.state === 'recovered' && !isNearCollapse(recovery) ? 'plain' : 'warn';
+  const texts = recovery ? [recoveryText(recovery), slowerCpusText(recovery)] : [];
+  return paragraphs('Recovery', texts, tone);
 }
 
 /** What a recovery assumes of loads without `client`; '' if there are none. */

@@ -12,7 +12,7 @@ export function withRecoveryLimit(
   { recovery, row, descending }: CapacityAnswer,
 ): Answer {
   if (recovery === undefined) return steady;
-  const { fault, good, bad, atGood, atBad, patientLoads } = recovery;
+  const { fault, good, bad, atGood, atBad, cpuFactor = 1, patientLoads } = recovery;
   const value = (text: string): string => valueText(row, text);
   const named = (text: string): string =>
     row.path === GROW_PATH ? `${value(text)} the scenario` : `${row.path}=${value(text)}`;
@@ -29,7 +29,8 @@ export function withRecoveryLimit(
     atBad
       ? `at ${value(bad)}: ${atBad.loops.map(loopText).join('; ') || recoveryPhrase(atBad)}.`
       : '',
-    good && bad && 'This limit has no margin. `wavetank run` with the fault tries what raises it.',
+    cpuFactor > 1 ? `As a margin, these runs had CPUs ${cpuFactor} times as slow.` : '',
+    good && bad && '`wavetank run` with the fault tries what raises this limit.',
     patientText(patientLoads),
   ];
   return {

@@ -1,0 +1,47 @@
+/**
+ * Tests whether a recovery depends on the model's CPU costs. Close to a collapse, a few percent of
+ * CPU speed decide the outcome, which is far less than the error of those costs.
+ */
+import { type Diagnosis, hasRecovered, type PointSummary } from '../analyze/index.ts';
+import type { RunResult } from '../run/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { outcomeOf, type Rerun } from './reruns.ts';
+
+/** The error of the highest request rate that a server can serve (docs/accuracy.md). */
+export const CPU_COST_FACTOR = 1.5;
+/** If no CPU is used more than this, slower ones cannot sustain an overload either. */
+const UTILIZATION_MIN = 0.05;
+/** A collapse has more events than a recovery, because of its retries. */
+const EVENTS = { times: 5, least: 5e6 } as const;
+
+/** The scenario with all CPU costs at the pessimistic end of their error. */
+export function onSlowerCpus(scenario: Scenario): Scenario {
+  const hosts = scenario.hosts.map((host) => ({
+    ...host,
+    cpuSpeed: (host.cpuSpeed ?? 1) / CPU_COST_FACTOR,
+  }));
+  return { ...scenario, hosts };
+}
+
+function usesCpu({ metrics }: RunResult): boolean {
+  return metrics.resources.some(
+    ({ limit, utilization }) => limit?.kind === 'cpu' && utilization >= UTILIZATION_MIN,
+  );
+}
+
+/** Repeats the first run of a point that recovered, and adds the outcome to its diagnosis. */
+export async function withSlowerRecovery(
+  scenario: Scenario,
+  { diagnosis }: Pick<PointSummary, 'diagnosis'>,
+  [run]: readonly RunResult[],
+  rerun: Rerun,
+): Promise<Diagnosis | undefined> {
+  if (diagnosis?.recovery === undefined || !hasRecovered(diagnosis.recovery) || !usesCpu(run))
+    return diagnosis;
+  const slower = onSlowerCpus(scenario);
+  const eventsMax = Math.max(EVENTS.least, EVENTS.times * run.eventCount);
+  const result = await rerun({ scenario: slower, of: run, eventsMax, label: 'on slower CPUs' });
+  const outcome = (result && outcomeOf(slower, result).point.diagnosis?.recovery) ?? null;
+  const recovery = { ...diagnosis.recovery, onSlowerCpus: { factor: CPU_COST_FACTOR, outcome } };
+  return { ...diagnosis, recovery };
+}
