@@ -30,6 +30,23 @@ export async function createNamespace(api: Api, name: string): Promise<void> {
   await api.create(`/api/v1/namespaces/${name}/serviceaccounts`, { metadata: { name: 'default' } });
 }
 
+/** Gives users or groups a cluster role. */
+export function bindRole(api: Api, role: string, kind: string, names: string[]): Promise<void> {
+  return api.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+    metadata: { name: `${names[0]}-${role}` },
+    roleRef: { kind: 'ClusterRole', name: role },
+    subjects: names.map((name) => ({ kind, name })),
+  });
+}
+
+/** Creates a service account, and returns a token for it. */
+export async function tokenOf(api: Api, namespace: string, name: string): Promise<string> {
+  const path = `/api/v1/namespaces/${namespace}/serviceaccounts`;
+  await api.create(path, { metadata: { name } });
+  const issued = await api.call<{ status: { token: string } }>('POST', `${path}/${name}/token`, {});
+  return issued.status.token;
+}
+
 /** Installs a CRD in the group example.com. It has no schema, unless `spec` replaces its versions. */
 export async function define(api: Api, plural: string, kind: string, spec = {}): Promise<void> {
   const openAPIV3Schema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
@@ -47,8 +64,8 @@ export function collectionOf(apiVersion: string, kind: string, namespace?: strin
   return `${group}${scope}/${kind.toLowerCase()}${kind.endsWith('s') ? 'es' : 's'}`;
 }
 
-/** The audit policy that logs each response, without its body. */
-export const AUDIT_POLICY = {
+/** Logs each response. The twin rig's policy omits administrators and nodes, which count here. */
+export const AUDIT_ALL = {
   apiVersion: 'audit.k8s.io/v1',
   kind: 'Policy',
   omitStages: ['RequestReceived'],

@@ -11,9 +11,10 @@ export function total(scrape: string, name: string): number {
   return series.reduce((sum, [, value]) => sum + Number(value), 0);
 }
 
-/** Returns a function for the CPU seconds of the API server and of etcd since this call. */
+/** Returns a function for the CPU seconds from now on: API server, etcd, this client, scheduler. */
 export function cpuMeter(plane: ControlPlane): () => number[] {
-  const read = () => [plane.pid('apiserver'), plane.pid('etcd')].map(cpuSecondsOf);
+  const pids = [plane.pid('apiserver'), plane.pid('etcd'), process.pid, plane.pid('scheduler')];
+  const read = () => pids.map(cpuSecondsOf);
   const before = read();
   return () => read().map((seconds, i) => seconds - before[i]);
 }

@@ -1,14 +1,12 @@
 /** The requests that costs.ts repeats. */
 import { constants } from 'node:http2';
 import { buffer } from 'node:stream/consumers';
+import type { Repeated } from '../../measure/loads.ts';
 import { PORT } from '../../measure/planes.ts';
+import type { DataRow } from '../../measure/rows.ts';
 import { Api, GO_WINDOWS, JSON_TYPE } from '../../twin/processes/api.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { AGENT, BODIES, PROTOBUF, padded } from './bodies.ts';
-import type { DataRow } from './rows.ts';
-
-/** Returns the size of the response. */
-export type Repeated = () => Promise<number>;
 
 const TOKEN = '/api/v1/namespaces/costs/serviceaccounts/default/token';
 const CACHED = 'resourceVersion=0';
@@ -21,7 +19,7 @@ export const MEDIA_TYPES: Readonly<Record<string, string>> = {
 
 let turns = 0;
 /** A unique string of fixed length. */
-const turn = (): string => `turn-${padded(++turns, 9)}`;
+export const turn = (): string => `turn-${padded(++turns, 9)}`;
 export const isCustom = ({ kind }: DataRow): boolean => kind === 'report' || kind === 'route';
 /** v1 is stored, so v2 calls the conversion webhook. */
 const versionOf = (row: DataRow) => `example.com/${row.with === 'conversion' ? 'v2' : 'v1'}`;

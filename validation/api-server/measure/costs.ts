@@ -6,16 +6,23 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median } from 'simple-statistics';
-import { AUDIT_POLICY, createNamespace, define, inParallel, times } from '../../measure/objects.ts';
+import { repeat } from '../../measure/loads.ts';
+import {
+  AUDIT_ALL,
+  bindRole,
+  createNamespace,
+  define,
+  inParallel,
+  times,
+} from '../../measure/objects.ts';
 import { asKubeadm, withPlane } from '../../measure/planes.ts';
 import { cpuMeter } from '../../measure/readings.ts';
+import { type DataRow, printRow, readGroups } from '../../measure/rows.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { AGENT, PROTOBUF, reportSchema, runningStatus } from './bodies.ts';
 import * as requests from './costs-requests.ts';
-import { type DataRow, printRow, readGroups } from './rows.ts';
 import { admission, serveWebhook } from './webhook.ts';
 
-/** Each client sends at least `fewest` requests, even if they take longer. */
 const WARM_UP = { ms: 1000, fewest: 2 };
 const WINDOW = { ms: 3000, fewest: 12 };
 const STREAMS_PER_CONNECTION = 100;
@@ -26,7 +33,7 @@ let webhookCalls = 0;
 function flagsOf(feature: string): string {
   const file = `${directory}/config.json`;
   if (feature.startsWith('log-')) {
-    writeFileSync(file, JSON.stringify(AUDIT_POLICY));
+    writeFileSync(file, JSON.stringify(AUDIT_ALL));
     return `--audit-policy-file=${file} --audit-log-mode=${feature.slice('log-'.length)}
       --audit-log-path=${directory}/audit.log`;
   }
@@ -42,11 +49,7 @@ async function prepare(plane: ControlPlane, row: DataRow): Promise<void> {
   const [api, path] = [plane.client('admin'), requests.pathOf(row)];
   const clientConfig = await serveWebhook(plane, () => webhookCalls++);
   await createNamespace(api, 'costs');
-  await api.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
-    metadata: { name: 'costs' },
-    roleRef: { kind: 'ClusterRole', name: 'system:kube-scheduler' },
-    subjects: [{ kind: 'ServiceAccount', namespace: 'costs', name: 'default' }],
-  });
+  await bindRole(api, 'system:kube-scheduler', 'User', ['system:serviceaccount:costs:default']);
   if (requests.isCustom(row)) {
     const v1 = { name: 'v1', served: true, storage: true, schema: reportSchema() };
     const webhook = { clientConfig, conversionReviewVersions: ['v1'] };
@@ -64,22 +67,6 @@ async function prepare(plane: ControlPlane, row: DataRow): Promise<void> {
   const isAdmitted = row.with === 'validating' || row.with === 'mutating';
   if (isAdmitted) await api.create(...admission(row.with, '*', clientConfig));
   await sleep(1000);
-}
-
-/** Runs each client in a closed loop. `bytes` is the size of the last response. */
-async function repeat(clients: readonly requests.Repeated[], { ms, fewest }: typeof WINDOW) {
-  const startMs = performance.now();
-  const latencies: number[] = [];
-  let bytes = 0;
-  const loop = async (request: requests.Repeated): Promise<void> => {
-    for (let done = 0; done < fewest || performance.now() < startMs + ms; done++) {
-      const sentMs = performance.now();
-      bytes = await request();
-      latencies.push(performance.now() - sentMs);
-    }
-  };
-  await Promise.all(clients.map(loop));
-  return { latencies, bytes, seconds: (performance.now() - startMs) / 1000 };
 }
 
 async function measure(plane: ControlPlane, row: DataRow): Promise<void> {

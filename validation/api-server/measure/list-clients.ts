@@ -1,7 +1,7 @@
 /** Clients that keep listing 2.7 MB of custom resources, and small requests beside them. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
-import { define } from '../../measure/objects.ts';
+import { openLoop } from '../../measure/loads.ts';
+import { bindRole, define } from '../../measure/objects.ts';
 import type { Api } from '../../twin/processes/api.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
@@ -50,11 +50,7 @@ export async function fill(api: Api): Promise<void> {
   await define(api, 'things', 'Thing');
   await createThings(api, 'default', 500);
   await api.create(MAPS, { metadata: { name: 'small' } });
-  await api.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
-    metadata: { name: 'users' },
-    roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
-    subjects: ['operator', 'viewer'].map((name) => ({ kind: 'User', name })),
-  });
+  await bindRole(api, 'cluster-admin', 'User', ['operator', 'viewer']);
 }
 
 /** Lists with gzip in a closed loop. */
@@ -71,16 +67,12 @@ export async function keepListing(plane: ControlPlane, endMs: number): Promise<S
 }
 
 /** Sends at random times. */
-export async function probe(api: Api, name: string, endMs: number): Promise<Sample[]> {
-  const calls: Promise<Sample>[] = [];
-  for (;;) {
-    await sleep((-Math.log(1 - Math.random()) * 1000) / PROBES_PER_S);
+export function probe(api: Api, name: string, endMs: number): Promise<Sample[]> {
+  const send = async (): Promise<Sample> => {
     const sentMs = performance.now();
-    if (sentMs >= endMs) return Promise.all(calls);
-    const call = PROBES[name](api).then(({ code }) => {
-      if (code < 200 || code >= 300) throw new Error(`${name}: ${code}`);
-      return sampleSince(sentMs);
-    });
-    calls.push(call);
-  }
+    const { code } = await PROBES[name](api);
+    if (code < 200 || code >= 300) throw new Error(`${name}: ${code}`);
+    return sampleSince(sentMs);
+  };
+  return openLoop(PROBES_PER_S, () => performance.now() < endMs, send);
 }

@@ -5,6 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median } from 'simple-statistics';
+import { repeat } from '../../measure/loads.ts';
 import { createNamespace, inParallel } from '../../measure/objects.ts';
 import { asKubeadm, withPlane } from '../../measure/planes.ts';
 import { cpuMeter } from '../../measure/readings.ts';
@@ -26,15 +27,11 @@ await withPlane(bin, asKubeadm(), async (plane) => {
   await sleep(3000);
   const bytes = Math.floor((await list('')) / Number(objects));
   for (const [selects, query] of Object.entries({ none: '?labelSelector=app%3Dnone', all: '' })) {
-    for (let i = 0; i < WARM_UP_LISTS; i++) await list(query);
+    await repeat([() => list(query)], { ms: 0, fewest: WARM_UP_LISTS });
     const cpu = cpuMeter(plane);
-    const latencies = [];
-    for (let i = 0; i < LISTS; i++) {
-      const sentMs = performance.now();
-      await list(query);
-      latencies.push(performance.now() - sentMs);
-    }
-    const ms = [median(latencies), ...cpu().map((seconds) => (1000 * seconds) / LISTS)];
+    const { latencies } = await repeat([() => list(query)], { ms: 0, fewest: LISTS });
+    const [apiMs, etcdMs] = cpu().map((seconds) => (1000 * seconds) / LISTS);
+    const ms = [median(latencies), apiMs, etcdMs];
     console.log([`${kind}s`, objects, bytes, selects, ...ms.map(Math.round)].join());
   }
 });

@@ -10,9 +10,9 @@
 import { define, inParallel, times, untilServed } from '../../measure/objects.ts';
 import { asKubeadm, withPlane } from '../../measure/planes.ts';
 import { residentBytes } from '../../measure/readings.ts';
+import { type DataRow, printRow, readGroups } from '../../measure/rows.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { PROTOBUF } from './bodies.ts';
-import { type DataRow, printRow, readGroups } from './rows.ts';
 
 const LISTS_PER_CLIENT = 5;
 const WATCHES_PER_CONNECTION = 5;

@@ -8,12 +8,13 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mean, median, quantile } from 'simple-statistics';
 import { start } from '../../etcd/measure/start.ts';
+import { exponential, openLoop } from '../../measure/loads.ts';
 import { times } from '../../measure/objects.ts';
 import { withPlane } from '../../measure/planes.ts';
+import { type DataRow, printRow, readGroups } from '../../measure/rows.ts';
 import { type Api, StatusError } from '../../twin/processes/api.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 import { PROTOBUF } from './bodies.ts';
-import { type DataRow, printRow, readGroups } from './rows.ts';
 import { admission, serveWebhook } from './webhook.ts';
 
 const DEFAULT = '/api/v1/namespaces/default';
@@ -30,7 +31,6 @@ const USERS = {
 
 type Call = [method: string, suffix: string, body?: object];
 
-const exponential = (): number => -Math.log(1 - Math.random());
 const draw = (): string => `${randomInt(1e14)}`;
 const configMap = (name: string) => ({
   metadata: { name },
@@ -76,13 +76,7 @@ async function run(api: Api, load: DataRow): Promise<object> {
       }
     }
   };
-  const arrive = async (): Promise<void> => {
-    for (let dueMs = performance.now(); !api.isClosed; void call()) {
-      dueMs += (1000 * exponential()) / Number(load.rate);
-      await sleep(Math.max(0, dueMs - performance.now()));
-    }
-  };
-  if (Number(load.rate) > 0) void arrive();
+  if (Number(load.rate) > 0) void openLoop(Number(load.rate), () => !api.isClosed, call);
   times(Number(load.clients), async () => {
     while (!api.isClosed) await call();
   });

@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AUDIT_POLICY } from '../../measure/objects.ts';
+import { AUDIT_ALL } from '../../measure/objects.ts';
 import { asKubeadm, withPlane } from '../../measure/planes.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
@@ -58,7 +58,7 @@ function startComponents(plane: ControlPlane): void {
   }
 }
 
-writeFileSync('audit.json', JSON.stringify(AUDIT_POLICY));
+writeFileSync('audit.json', JSON.stringify(AUDIT_ALL));
 const options = { ...asKubeadm(AUDIT ? AUDIT_FLAGS : ''), directory: process.cwd() };
 await withPlane(resolve(bin), options, async (plane) => {
   writeKeys(plane);

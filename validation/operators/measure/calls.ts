@@ -1,8 +1,6 @@
 /** The requests that the measurements send. The custom resources need their projects' CRDs. */
+import { times } from '../../measure/objects.ts';
 import type { Call } from './clients.ts';
-
-export const times = <T>(count: number, make: (i: number) => T): T[] =>
-  Array.from({ length: count }, (_, i) => make(i));
 
 /** A kind of object, with a body that grows by `items`. */
 export interface Kind {

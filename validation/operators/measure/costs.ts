@@ -9,8 +9,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { bindRole, tokenOf } from '../../measure/objects.ts';
 import { total } from '../../measure/readings.ts';
-import { Cluster, SHAPES } from '../../own-cluster/measure/clusters.ts';
 import * as calls from './calls.ts';
 import type { Call } from './clients.ts';
 import { MIB, Rig, record } from './rig.ts';
@@ -86,14 +86,6 @@ async function measureAll(server: string, steps: readonly Step[]): Promise<void>
   }
 }
 
-async function serviceAccountToken(): Promise<string> {
-  const api = plane.client('admin');
-  const accounts = '/api/v1/namespaces/default/serviceaccounts';
-  await api.create(accounts, { metadata: { name: 'reviewed' } });
-  const { text } = await api.send('POST', `${accounts}/reviewed/token`, {}, 'application/json');
-  return JSON.parse(text).status.token;
-}
-
 /** The first request for OpenAPI v2 builds the document. */
 async function firstOpenApi(): Promise<void> {
   const start = plane.cpuSeconds('apiserver');
@@ -107,7 +99,7 @@ async function firstOpenApi(): Promise<void> {
 
 try {
   await plane.startApiServer(0);
-  await new Cluster(plane, SHAPES.services, 0).bind('operators', 'cluster-admin');
+  await bindRole(plane.client('admin'), 'cluster-admin', 'Group', ['operators']);
   await sleep(3000);
   const documents: Step[] = [
     [null, 0],
@@ -133,7 +125,7 @@ try {
     ...[small, large].map((one): Step => [calls.patch(changing(one), '/status'), rate(one)]),
     [calls.get(small), 100],
     [calls.ACCESS_REVIEW, 100],
-    [calls.tokenReview(await serviceAccountToken()), 100],
+    [calls.tokenReview(await tokenOf(plane.client('admin'), 'default', 'reviewed')), 100],
     [calls.OPENAPI_V3, 40],
   ]);
   // Each namespace has its own audit level, so one process measures all of them.

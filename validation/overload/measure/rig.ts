@@ -2,6 +2,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
+import { bindRole, tokenOf } from '../../measure/objects.ts';
 import { ControlPlane } from '../../twin/processes/control-plane.ts';
 import type { Series } from '../cases.ts';
 
@@ -73,16 +74,9 @@ export class Rig {
     const api = this.plane.client('admin');
     await api.create('/api/v1/namespaces', { metadata: { name: 'apps' } });
     await api.create(`${DEFAULT}/serviceaccounts`, { metadata: { name: 'default' } });
-    await api.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
-      metadata: { name: 'clients' },
-      roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
-      subjects: ['operators', 'system:serviceaccounts'].map((name) => ({ kind: 'Group', name })),
-    });
+    await bindRole(api, 'cluster-admin', 'Group', ['operators', 'system:serviceaccounts']);
     for (const [name, namespace] of Object.entries(ACCOUNTS)) {
-      const path = `/api/v1/namespaces/${namespace}/serviceaccounts`;
-      await api.create(path, { metadata: { name } });
-      const { text } = await api.send('POST', `${path}/${name}/token`, {}, 'application/json');
-      this.#tokens.set(name, JSON.parse(text).status.token);
+      this.#tokens.set(name, await tokenOf(api, namespace, name));
     }
     for (let i = 0; i < pods; i++) {
       await api.create(`${DEFAULT}/pods`, podOf(i));

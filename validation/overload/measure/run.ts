@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sum } from 'simple-statistics';
+import { total } from '../../measure/readings.ts';
 import { BLIND, type OverloadCase } from '../cases.ts';
 import { figuresOf, type Observed } from '../figures.ts';
 import { type ClientEvent, Rig } from './rig.ts';
@@ -85,8 +85,7 @@ async function runClients(
 /** Counts those of the present server process, which may have just been killed. */
 async function rejections(): Promise<number> {
   const text = await plane.scrape('apiserver').catch(() => '');
-  const lines = [...text.matchAll(/^apiserver_flowcontrol_rejected_requests_total.* (\S+)$/gm)];
-  return sum(lines.map(([, count]) => Number(count)));
+  return total(text, 'apiserver_flowcontrol_rejected_requests_total');
 }
 
 async function measure(one: OverloadCase): Promise<Observed> {

@@ -1,4 +1,5 @@
 /** The objects and load of the measured clusters, in proportion to their nodes. */
+import { bindRole, define, inParallel, times } from '../../measure/objects.ts';
 import type { Api } from '../../twin/processes/api.ts';
 import { type ControlPlane, until } from '../../twin/processes/control-plane.ts';
 import { ScriptedNode } from '../../twin/processes/scripted-node.ts';
@@ -44,18 +45,7 @@ export const SHAPES: Readonly<Record<string, Shape>> = {
 export const SECRET_VALUE = 'a-secret-that-must-not-be-stored';
 const CUSTOM = '/apis/example.com/v1';
 const LIST_PERIOD_S = 15;
-
-const times = <T>(count: number, make: (i: number) => T): T[] =>
-  Array.from({ length: count }, (_, i) => make(i));
-
-async function inParallel(count: number, act: (i: number) => Promise<unknown>): Promise<void> {
-  let next = 0;
-  await Promise.all(
-    times(4, async () => {
-      while (next < count) await act(next++);
-    }),
-  );
-}
+const WRITERS = 4;
 
 function template(app: string, containers: number, more: object = {}): object {
   const container = (i: number): object => ({
@@ -70,22 +60,14 @@ function template(app: string, containers: number, more: object = {}): object {
   };
 }
 
-function crd(i: number): object {
+function crdSpec(): object {
   const field = { type: 'string', description: 'Describes one field of the schema. '.repeat(4) };
   const spec = {
     type: 'object',
     properties: Object.fromEntries(times(120, (n) => [`field${n}`, field])),
   };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
-  return {
-    metadata: { name: `thing${i}s.example.com` },
-    spec: {
-      group: 'example.com',
-      scope: 'Namespaced',
-      names: { plural: `thing${i}s`, kind: `Thing${i}` },
-      versions: [{ name: 'v1', served: true, storage: true, schema }],
-    },
-  };
+  return { versions: [{ name: 'v1', served: true, storage: true, schema }] };
 }
 
 export class Cluster {
@@ -108,20 +90,19 @@ export class Cluster {
     await this.bind('operators', 'cluster-admin');
     await until('RBAC', async () => (await api.send('GET', '/api/v1/nodes')).code === 200);
     const nodes = times(this.#nodes, (i) => new ScriptedNode(this.#plane, i));
-    await inParallel(nodes.length, (i) => nodes[i].start());
-    await inParallel(this.#namespaces, (i) =>
+    await inParallel(nodes.length, WRITERS, (i) => nodes[i].start());
+    await inParallel(this.#namespaces, WRITERS, (i) =>
       api.create('/api/v1/namespaces', { metadata: { name: `team-${i}` } }),
     );
-    await inParallel(crds, async (i) => {
-      await api.create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', crd(i));
-      await until('CRD', async () => (await api.send('GET', `${CUSTOM}/thing${i}s`)).code === 200);
+    await inParallel(crds, WRITERS, async (i) => {
+      await define(api, `thing${i}s`, `Thing${i}`, crdSpec());
       api.watch(`${CUSTOM}/thing${i}s`);
     });
-    await inParallel(deployments * nodes.length, (i) => this.#application(i));
-    await inParallel(daemonSets, (i) =>
+    await inParallel(deployments * nodes.length, WRITERS, (i) => this.#application(i));
+    await inParallel(daemonSets, WRITERS, (i) =>
       this.#workload('kube-system', 'daemonsets', `agent-${i}`, {}),
     );
-    await inParallel(customResources * nodes.length, (i) =>
+    await inParallel(customResources * nodes.length, WRITERS, (i) =>
       api.create(this.#customPath(i), {
         apiVersion: 'example.com/v1',
         kind: `Thing${i % crds}`,
@@ -141,13 +122,7 @@ export class Cluster {
 
   /** Gives a group a cluster role. */
   bind(group: string, role: string): Promise<void> {
-    return this.#plane
-      .client('admin')
-      .create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
-        metadata: { name: `${group}-${role}` },
-        roleRef: { kind: 'ClusterRole', name: role },
-        subjects: [{ kind: 'Group', name: group }],
-      });
+    return bindRole(this.#plane.client('admin'), role, 'Group', [group]);
   }
 
   /** Runs until the returned function is called. */

@@ -6,6 +6,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { define } from '../../measure/objects.ts';
 import { total } from '../../measure/readings.ts';
 import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 
@@ -33,18 +34,9 @@ async function record(phase: string, units: number, settleMs: number): Promise<v
   }
 }
 
-function crd(i: number): object {
-  const schema = { openAPIV3Schema: { type: 'object' } };
-  const versions = ['v1', 'v2'].map((name, v) => ({
-    name,
-    served: true,
-    storage: v === 0,
-    schema,
-  }));
-  const names = { plural: `kind${i}s`, kind: `Kind${i}` };
-  const spec = { group: 'example.com', scope: 'Namespaced', names, versions };
-  return { metadata: { name: `${names.plural}.${spec.group}` }, spec };
-}
+const SCHEMA = { openAPIV3Schema: { type: 'object' } };
+const V1 = { name: 'v1', served: true, storage: true, schema: SCHEMA };
+const TWO_VERSIONS = { versions: [V1, { ...V1, name: 'v2', storage: false }] };
 
 /** The scheduler caches a pod of another scheduler, but writes nothing for it. */
 function pod(i: number): object {
@@ -74,15 +66,11 @@ async function watchObjectsOf(sizes: readonly number[]): Promise<void> {
 
 try {
   await plane.start(0);
-  let api = plane.client('admin');
+  const api = plane.client('admin');
   console.log(['phase,process,units', ...Object.keys(COLUMNS)].join());
   await record('empty', 0, 45_000);
-  for (let i = 0; i < CRDS; i++) {
-    await api.create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', crd(i));
-  }
+  for (let i = 0; i < CRDS; i++) await define(api, `kind${i}s`, `Kind${i}`, TWO_VERSIONS);
   await record('CRDs', CRDS, SETTLE_MS);
-  // The server has closed the idle connection.
-  api = plane.client('admin');
   for (let i = 0; i < PODS; i++) await api.create('/api/v1/namespaces/default/pods', pod(i));
   await record('pods', PODS, SETTLE_MS);
   await watchObjectsOf([1000, 1000, 50_000]);

@@ -11,7 +11,7 @@ export async function readGroups(...columns: string[]): Promise<DataRow[][]> {
   console.log(Object.keys(rows[0]).join());
   const groups: DataRow[][] = [];
   for (const [i, row] of rows.entries()) {
-    if (columns.some((name) => row[name] !== rows[i - 1]?.[name])) groups.push([]);
+    if (i === 0 || columns.some((name) => row[name] !== rows[i - 1][name])) groups.push([]);
     groups[groups.length - 1].push(row);
   }
   return groups;
