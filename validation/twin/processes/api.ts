@@ -52,7 +52,9 @@ export class Api {
 
   /** Returns the stream of a successful response. Any other status throws a StatusError. */
   async open(method: string, path: string, headers = {}, body?: string | Buffer) {
-    const stream = this.#session.request({ ...this.#headers(method, path), ...headers });
+    // By default, Node.js sends no body with a DELETE.
+    const options = { endStream: body === undefined };
+    const stream = this.#session.request({ ...this.#headers(method, path), ...headers }, options);
     if (stream.writable) stream.end(body);
     stream.on('error', () => {});
     const [received = {}] = await Promise.race([once(stream, 'response'), once(stream, 'close')]);
