@@ -74,7 +74,7 @@ function templateOf(kind: string): string {
   return `{ size: 1500B, labels: { app: x }, spec: { ${asked}${container} } }`;
 }
 
-/** Returns the initial objects and the load of a setting, as in measure/surroundings.go. */
+/** Returns the initial objects and the load of a setting, as in measure/surroundings.ts. */
 function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Setting) {
   const stream = (template: string) => [
     `{ name: asked, start: ${START_S}s, rate: ${rate || 300}/s, create: { kind: Pod, copies: ${pods}, template: ${template} } }`,

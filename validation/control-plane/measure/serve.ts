@@ -16,7 +16,7 @@ import { asKubeadm, withPlane } from '../../measure/planes.ts';
 import type { ControlPlane } from '../../twin/processes/control-plane.ts';
 
 const [bin, command, ...words] = process.argv.slice(2);
-const { AUDIT, NO_SCHEDULER, NODES = 0, QPS, SCORES } = process.env;
+const { AUDIT, NO_SCHEDULER, NODES = 0 } = process.env;
 const AUDIT_FLAGS = `--audit-policy-file=audit.json --audit-log-path=audit.log
   --audit-log-mode=batch --audit-log-maxsize=2000`;
 
@@ -29,10 +29,8 @@ function writeKeys(plane: ControlPlane): void {
   mkdirSync('pki', { recursive: true });
   // The Go programs read ca.crt, and the kubeconfig names cert.
   for (const name of ['ca.crt', 'cert']) writeFileSync(`pki/${name}`, plane.tls.cert);
-  for (const [name, user] of Object.entries({ admin: 'admin', node: 'system:node:n0' })) {
-    writeFileSync(`pki/${name}.crt`, plane.certificate(user));
-    writeFileSync(`pki/${name}.key`, plane.tls.key);
-  }
+  writeFileSync('pki/admin.crt', plane.certificate('admin'));
+  writeFileSync('pki/admin.key', plane.tls.key);
   renameSync(plane.kubeconfig('admin'), 'pki/admin.conf');
 }
 
@@ -42,8 +40,7 @@ function startComponents(plane: ControlPlane): void {
     return `--authentication-kubeconfig=${file} --authorization-kubeconfig=${file}
       --secure-port=${port} --leader-elect-renew-deadline=10s --leader-elect-lease-duration=15s`;
   };
-  const flags = `${usual('scheduler', 10_259)} ${SCORES ? '--vmodule=schedule_one=10' : ''}`;
-  plane.startScheduler(Number(QPS ?? 50), Number(QPS ?? 100), flags);
+  plane.startScheduler(50, 100, usual('scheduler', 10_259));
   publish('sched', plane.child('kube-scheduler'));
   // Without kubelets, the controller manager would mark the Node objects unreachable.
   if (Number(NODES) === 0) return;

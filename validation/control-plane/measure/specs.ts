@@ -5,8 +5,8 @@ import type { Draw } from './draw.ts';
 export const HOST = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';
 export const INSTANCE = 'app.kubernetes.io/instance';
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
-const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
+export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /** Generates a PodSpec. Running pods get only the fields that affect the scheduling of others. */
 export function specOf(draw: Draw, topics: ReadonlySet<Topic>, isPending: boolean): object {
