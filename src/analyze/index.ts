@@ -211,7 +211,7 @@ export {
 export * from './providers/managed.ts';
 export type { CitedSource } from './providers/source.ts';
 export { hasRecovered, isNearCollapse } from './recovery/recovery.ts';
-export type { Loop, Recovery, Trigger } from './recovery/types.ts';
+export type { Loop, Recovery, RunRecovery, Trigger } from './recovery/types.ts';
 export { type BackWithin, backWithin } from './recovery-time.ts';
 export { defaultRemedy, restoring, settingName } from './remedies/defaults.ts';
 export { canFollow, installed } from './remedies/installation.ts';
