@@ -392,6 +392,8 @@ export class NodePool implements Pool {
         const options = objectWatch(version, namespace, value, members);
         return this.#o.library.reflector(this.#kubelets.client(member), resource, options, sink);
       },
+      initial: (resource, namespace, name) =>
+        this.#o.library.preloadedFor(resource, objectWatch(version, namespace, name, 1)).items[0],
       inUseChanged: (member) => this.status.changed(member),
       mountFailed: (worker, volume) => this.pods.starter.mountFailed(worker, volume),
       mounted: (worker) => this.pods.starter.sandbox(worker),

@@ -293,6 +293,7 @@ class CopyMaker {
       bytes,
       resourceVersion: 0,
       data: NO_DATA,
+      ...(this.#set.isImmutable && { isImmutable: true }),
     } as OpaqueObject;
   }
 

@@ -353,6 +353,8 @@ export interface CustomResourceDefinition extends KubeObject {
 /** An object modelled only by its size: ConfigMaps, Secrets, ServiceAccounts, CRs and so on. */
 export interface OpaqueObject extends KubeObject {
   readonly data: Readonly<Record<string, string>>;
+  /** A ConfigMap or Secret that cannot change, so kubelets do not watch it. */
+  readonly isImmutable?: true;
 }
 
 export interface ObjectTypes {

@@ -365,6 +365,8 @@ export interface ObjectSetScenario {
   readonly suspend: boolean;
   readonly successfulJobsHistoryLimit?: number;
   readonly revisionHistoryLimit?: number;
+  /** ConfigMap and Secret: `immutable`. */
+  readonly isImmutable?: true;
   /** The copies of a CronJob are due at even steps over this time. */
   readonly spreadNs?: number;
   /** A plan's own schedule: when the first copy is due, and the spread. */

@@ -100,6 +100,7 @@ export const OBJECT_CASES: Table = {
     maxSurge: `3; ${ROLLOUT}`,
     maxUnavailable: `3; ${ROLLOUT}`,
     minAvailable: `4; ${BUDGET}`,
+    immutable: `true; ${only('kind: Secret, name: key', 'name: web, template: {spec: {containers: [{name: a}], volumes: [{name: v, secret: {secretName: key}}]}}')}`,
     podManagementPolicy: '; .kind=StatefulSet',
     completions: `2; ${JOB}`,
     parallelism: `2; ${JOB}; .completions=2`,

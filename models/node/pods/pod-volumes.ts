@@ -2,8 +2,8 @@
  * Models the API reads needed before a pod's volumes can be mounted. A service account needs a
  * token (one call) and the cluster CA ConfigMap. The kubelet lists and watches each ConfigMap and
  * Secret while a pod on the node uses it (pkg/kubelet/util/manager watch_based_manager.go), or GETs
- * it every time. A claim is read and its volume must be attached (attached-volumes.ts); both are
- * read again while the pod runs (claim-rereads.ts).
+ * it every time. It ends the watch of an immutable one. A claim is read and its volume must be
+ * attached (attached-volumes.ts); both are read again while the pod runs (claim-rereads.ts).
  *
  * The volume manager polls every 100 ms and the pod worker every 300 ms, so a few milliseconds of
  * work take 300 ms.
@@ -20,7 +20,9 @@ import {
   type ApiCall,
   type ApiResult,
   claimPathOf,
+  type KubeObject,
   mountsClaims,
+  type OpaqueObject,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
@@ -56,6 +58,12 @@ export interface VolumesOptions {
     members: number,
     sink: ReflectorSink,
   ) => Reflector;
+  /** Returns the object if it exists at time 0. */
+  readonly initial?: (
+    resource: ResourceName,
+    namespace: string,
+    name: string,
+  ) => KubeObject | undefined;
   /** Called when the node's set of volumes in use changes. */
   readonly inUseChanged: (member: number) => void;
   /** Records an Event per failed mount (operation_generator.go `GenerateMountVolumeFunc`). */
@@ -204,6 +212,7 @@ export class PodVolumes {
   flush(): void {
     for (const cohort of this.#initial.takeCohorts()) {
       const { firstMember: member, resource, namespace, name, members } = cohort;
+      if (isImmutable(this.#o.initial?.(resource, namespace, name))) continue;
       const reflector = this.#o.watch(member, resource, namespace, name, members, NO_SINK);
       reflector.start(true);
       if (this.#shared.get(member)?.push(reflector) === undefined) {
@@ -404,6 +413,11 @@ function watchKey(resource: string, namespace: string, name: string): string {
   return [resource, namespace, name].join('/');
 }
 
+function isImmutable(object: KubeObject | undefined): boolean {
+  // The cast is safe, because kubelets mount only ConfigMaps and Secrets.
+  return (object as OpaqueObject | undefined)?.isImmutable === true;
+}
+
 class FirstList implements ReflectorSink {
   readonly #object: Watched;
   readonly #listed: (object: Watched) => void;
@@ -413,7 +427,11 @@ class FirstList implements ReflectorSink {
     this.#listed = listed;
   }
 
-  replace(): void {
+  replace([found]: readonly KubeObject[]): void {
+    if (isImmutable(found)) {
+      this.#object.reflector?.end();
+      this.#object.reflector = null;
+    }
     if (this.#object.ready) return;
     this.#object.ready = true;
     this.#listed(this.#object);

@@ -14,7 +14,7 @@ import {
   textOf,
   textsOf,
 } from '../kubernetes/json.ts';
-import { otherFieldsOf } from '../kubernetes/other-objects.ts';
+import { immutableOf, otherFieldsOf } from '../kubernetes/other-objects.ts';
 import { cleanSpec } from '../kubernetes/pod-spec.ts';
 import { PriorityClasses } from '../kubernetes/priority-classes.ts';
 import { runTimeOf, UNREAD_SLEEP } from '../kubernetes/run-time.ts';
@@ -71,7 +71,8 @@ export class ObjectSets {
       this.#skip(`the target of a ${kind}`, 'only a Deployment is scaled, and only by CPU');
       return null;
     }
-    return this.#read({ kind, ...fields });
+    const immutable = immutableOf(kind, manifest);
+    return this.#read({ kind, ...fields, ...(immutable && { immutable }) });
   }
 
   #note(kind: string): NoteTaker {

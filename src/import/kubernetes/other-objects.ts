@@ -35,6 +35,7 @@ export interface OtherObject {
   readonly fields: JsonMap | null;
   /** The API group of a custom resource, or '' for built-in groups. */
   readonly group: string;
+  readonly immutable?: true;
 }
 
 /** These are read elsewhere, or the model's components create them. */
@@ -67,7 +68,12 @@ export function otherOf(kind: string, object: NamedObject, note: NoteTaker): Oth
     place,
     fields: otherFieldsOf(kind, value, note),
     group: isBuiltInGroup(group) ? '' : group,
+    immutable: immutableOf(kind, value),
   };
+}
+
+export function immutableOf(kind: string, { immutable }: JsonMap): true | undefined {
+  return ((kind === 'ConfigMap' || kind === 'Secret') && immutable === true) || undefined;
 }
 
 const quantityText = (value: Json | undefined): string | undefined =>
@@ -206,8 +212,12 @@ export function otherSets(
     const name = named ? other.name : setNameOf(other.kind);
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);
+    const immutable = isMounted ? other.immutable : undefined;
     const bucket: Bucket = buckets.get(key) ?? {
-      set: compact({ kind, name, namespace, ...fields, cpuDemand }) as Record<string, Json>,
+      set: compact({ kind, name, namespace, ...fields, cpuDemand, immutable }) as Record<
+        string,
+        Json
+      >,
       namespaces: new Set(),
       copies: 0,
       bytes: 0,

@@ -98,6 +98,8 @@ type Shapes<Kind extends string> = Readonly<Record<Kind, Readonly<Record<string,
 /** Of other kinds, only the name and the size are kept. */
 const SHAPES: Shapes<string> & Shapes<KindWith<'declarable' | 'actedOn'>> = {
   Pod: { metadata: LABELLED, spec: podSpec, status: keys('phase') },
+  ConfigMap: keys('immutable'),
+  Secret: keys('immutable'),
   Deployment: WORKLOAD,
   ReplicaSet: WORKLOAD,
   ReplicationController: WORKLOAD,

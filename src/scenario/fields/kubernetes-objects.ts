@@ -260,6 +260,11 @@ export const objectSetFields = {
     defaultNote: 'a typical size for the kind',
     min: '100',
   }),
+  immutable: field.boolean({
+    description: 'ConfigMap, Secret: kubelets read it once, and do not watch it.',
+    defaultNote: 'false',
+    example: 'true',
+  }),
   labels: labels('Namespace: labels that pod affinity terms can select.', '{ team: shop }'),
   selector: labels(
     'Service, PodDisruptionBudget: label selector. Default: the labels of the object set ' +

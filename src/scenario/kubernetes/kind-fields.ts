@@ -61,6 +61,7 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   revisionHistoryLimit: ['Deployment'],
   spread: ['CronJob'],
   suspend: ['CronJob'],
+  immutable: ['ConfigMap', 'Secret'],
   target: AUTOSCALER,
   maxReplicas: AUTOSCALER,
   targetCpuUtilization: AUTOSCALER,

@@ -305,6 +305,7 @@ function controlsOf(value: ObjectSetValue) {
     activeDeadlineNs: (value.activeDeadlineSeconds ?? Infinity) * 1e9,
     ttlAfterFinishedNs: (value.ttlSecondsAfterFinished ?? Infinity) * 1e9,
     suspend: value.suspend,
+    ...(value.immutable === true && { isImmutable: true as const }),
     ...(successfulJobsHistoryLimit !== undefined && { successfulJobsHistoryLimit }),
     ...(revisionHistoryLimit !== undefined && { revisionHistoryLimit }),
     ...(spread !== undefined && { spreadNs: Math.min(spread, value.every) }),
