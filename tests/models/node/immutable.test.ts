@@ -5,7 +5,7 @@ import { runFields } from '../../support/reports.ts';
 
 const test = suite('node/immutable objects');
 
-const WEB = `kind: DaemonSet, name: web, template: { spec: { containers: [{ name: a }], volumes: [{ name: v, secret: { secretName: key } }] } }`;
+const WEB = `kind: DaemonSet, name: web, namespace: default, template: { spec: { containers: [{ name: a }], volumes: [{ name: v, secret: { secretName: key } }] } }`;
 
 /** Runs one pod on each of four nodes, and returns the watches that are open at the end. */
 function watches(immutable: boolean, isInitial: boolean): number {
