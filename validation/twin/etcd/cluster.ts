@@ -146,9 +146,12 @@ export class RealEtcd {
     await retry(writer, () => writer.status());
     const value = Buffer.alloc(preloadValueBytes, 'v');
     const batch = Math.min(1000, Math.ceil(1e6 / (preloadKeyBytes + preloadValueBytes)));
+    // A prime stride scatters the keys. A store with ascending keys builds its index much faster.
+    const stride = 2_654_435_761 % preloadKeys;
+    const key = (i: number): string => keyOf('#', (i * stride) % preloadKeys, preloadKeyBytes);
     for (let first = 0; first < preloadKeys; first += batch) {
       const length = Math.min(batch, preloadKeys - first);
-      const keys = Array.from({ length }, (_, i) => keyOf('#', first + i, preloadKeyBytes));
+      const keys = Array.from({ length }, (_, i) => key(first + i));
       await writer.call('KV/Txn', putAll(keys, value));
     }
     await writer.stop('SIGTERM');

@@ -131,8 +131,8 @@ export class RealFaults {
       const revision = ((await etcd.leader.status())?.revision ?? 0) - action.keepRevisions;
       if (revision > 0) await etcd.leader.call('KV/Compact', { 1: revision });
     } else if (action.kind === 'fillQuota') {
-      const bytes = await operator.fillQuota(etcd, action.toFraction, action.superseded === true);
-      this.fillerBytes += bytes * etcd.resolve('etcd/followers').length;
+      const fill = () => operator.fillQuota(etcd, action.toFraction, action.superseded === true);
+      this.fillerBytes += await etcd.network.instantly(fill);
     } else await operator.disarm(etcd);
   }
 

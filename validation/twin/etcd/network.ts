@@ -29,6 +29,7 @@ export class RealNetwork {
   readonly #file = openSync(this.#path, 'w');
   readonly #network: NetworkScenario;
   #disturbances: readonly Disturbance[] = [];
+  #arePeersInstant = false;
 
   constructor(scenario: Scenario) {
     const { etcd, kubernetes, network } = scenario;
@@ -65,6 +66,18 @@ export class RealNetwork {
     return () => this.#set(this.#disturbances.filter((one) => !added.includes(one)));
   }
 
+  /** Lifts the delays and rate limits between members during `work`. Returns their bytes. */
+  async instantly(work: () => Promise<void>): Promise<number> {
+    const before = this.peerBytes();
+    const set = (isOn: boolean): void => {
+      this.#arePeersInstant = isOn;
+      this.#set(this.#disturbances);
+    };
+    set(true);
+    await work().finally(() => set(false));
+    return this.peerBytes() - before;
+  }
+
   #set(disturbances: readonly Disturbance[]): void {
     this.#disturbances = disturbances;
     const links = this.hosts.flatMap((a) => this.hosts.flatMap((b) => this.#link(a, b)));
@@ -73,14 +86,15 @@ export class RealNetwork {
 
   /** The members of `struct link`. */
   #link(a: NetworkHost, b: NetworkHost): number[] {
-    if (a === b) return [0, 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
     const { pairs, clientRtt, peerRtt, bandwidthBytesPerSecond } = this.#network;
     const pair = pairBetween(pairs, a, b);
     const rtt = pair?.rtt ?? (a.client || b.client ? clientRtt : peerRtt);
     const addNs = this.#disturbances
       .filter(({ from, to }) => from.includes(a) && to.includes(b))
       .reduce((sum, one) => sum + one.addNs, 0);
-    const isCut = addNs === Infinity;
+    const isCut = addNs === Infinity && a !== b;
+    const isInstant = a === b || (this.#arePeersInstant && !a.client && !b.client);
+    if (isInstant) return [Number(isCut), 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
     return [
       Number(isCut),
       1e9 / bandwidthBytesPerSecond,

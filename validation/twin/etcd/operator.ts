@@ -9,6 +9,8 @@ import { program } from './programs.ts';
 const RETRY_MS = 1000;
 const POLL_MS = 50;
 const RESTART_MS = 100;
+/** Concurrent writes all pass etcd's quota check, so the file can exceed the quota. */
+const FILL_WRITES_MAX = 16;
 /** Filler sorts after all other keys. With its key, a value fills four pages. */
 export const FILLER = { prefix: '~', value: Buffer.alloc(16_300), bytes: 16_384, batch: 64 };
 
@@ -61,21 +63,27 @@ export async function saveSnapshot(member: RealMember): Promise<string> {
   return path;
 }
 
-/** Returns the bytes written. etcd refuses writes from its quota on. */
+/** Returns when the serving members have the filler. */
 export async function fillQuota(etcd: RealEtcd, fraction: number, isSuperseded: boolean) {
   const { leader, scenario } = etcd;
   const { prefix, value, bytes, batch } = FILLER;
   const inUseBytes = (await leader.status())?.inUseBytes ?? Infinity;
   const count = Math.ceil((fraction * scenario.etcd.quotaBackendBytes - inUseBytes) / bytes);
-  let written = 0;
-  for (let length = batch; written < count; written += length) {
-    // Small steps at the end, because etcd refuses a whole request that would exceed the quota.
-    length = Math.min(batch, Math.ceil((count - written) / 2));
-    const keys = Array.from({ length }, (_, i) => keyOf(prefix, written + i, 16));
-    if (!(await leader.call('KV/Txn', putAll(keys, value)).catch(() => false))) break;
+  const write = (first: number): Promise<unknown> => {
+    const length = Math.min(batch, count - first);
+    const keys = Array.from({ length }, (_, i) => keyOf(prefix, first + i, 16));
+    return leader.call('KV/Txn', putAll(keys, value)).catch(() => false);
+  };
+  for (let next = 0; next < count; ) {
+    const writes: Promise<unknown>[] = [];
+    for (; next < count && writes.length < FILL_WRITES_MAX; next += batch) {
+      writes.push(sleep(10 * writes.length, next).then(write));
+    }
+    if ((await Promise.all(writes)).includes(false)) break;
   }
   if (isSuperseded) await leader.call('KV/DeleteRange', { 1: prefix, 2: '\0' });
-  return written * value.length;
+  const reads = etcd.resolve().map((member) => member.call('KV/Range', { 1: '-' }, RETRY_MS));
+  await Promise.allSettled(reads);
 }
 
 export async function disarm({ leader }: RealEtcd): Promise<void> {
