@@ -41,8 +41,18 @@ export function maintenanceFindings(point: number, scenario: Scenario): Finding[
     );
   }
   if (kinds.includes('restoreSnapshot')) {
-    const message = 'Real restores of many keys were up to 40 % faster than simulated.';
+    const message = 'Real restores of many keys were up to 30 % faster than simulated.';
     findings.push({ ...about, code: 'restore-index', bias: 'pessimistic', message, hint: '' });
   }
   return findings;
+}
+
+export function lostDataFindings(point: number, { etcd, faults }: Scenario): Finding[] {
+  const isWiped = faults.some(({ action }) => action.kind === 'kill' && action.loseData);
+  if (!isWiped || etcd.members.length === 1) return [];
+  const code: NoteCode = 'lost-data';
+  const message =
+    "An etcd member without data starts with flags that list all members. kubeadm's first member lists only itself, and would form a second cluster.";
+  const hint = 'Replace such a member before it starts.';
+  return [{ code, subject: '', point, weight: 0, bias: 'optimistic', message, hint }];
 }

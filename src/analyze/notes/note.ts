@@ -89,6 +89,7 @@ const CODES = {
     'maintenance-keys',
     'maintenance-script',
     'restore-index',
+    'lost-data',
     'patient-clients',
     'nodes-without-load',
     'extrapolation',

@@ -14,7 +14,7 @@ import { unsettledSeries } from '../statistics/warm-up.ts';
 import type { PointSummary } from '../summary.ts';
 import { exceededLimits } from '../supported-limits.ts';
 import { compactionFindings } from './compaction-note.ts';
-import { maintenanceFindings } from './maintenance-notes.ts';
+import { lostDataFindings, maintenanceFindings } from './maintenance-notes.ts';
 import type { Finding } from './note.ts';
 import { patientClients } from './patient-clients.ts';
 
@@ -48,6 +48,7 @@ export function runFindings(
     ...disks(summary, scenario, profiles),
     ...compactionFindings(summary.point, scenario, runs),
     ...maintenanceFindings(summary.point, scenario),
+    ...lostDataFindings(summary.point, scenario),
     ...limits(summary, scenario),
     ...warmUp(summary, scenario, runs),
     ...ofModels(summary, runs),

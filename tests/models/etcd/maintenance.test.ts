@@ -195,4 +195,9 @@ test('the answer has the time at risk, the limit and what is left out', () => {
   assert.ok(notes.some(({ code }) => code === 'maintenance-disk'));
 });
 
+test('a run in which a member loses its data has a note on the flags', () => {
+  const { notes = [] } = summaryOf('{ at: 2s, kill: etcd/2, loseData: true }', 'horizon=3s');
+  assert.ok(notes.some(({ code }) => code === 'lost-data'));
+});
+
 test.run();
