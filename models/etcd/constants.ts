@@ -9,7 +9,7 @@ const BASE = 'validation/etcd base.csv (etcd 3.4.23, 2 shared cores, no delay)';
 const SINGLE = 'validation/etcd single.csv (1 member, delayed WAL sync)';
 
 const FOOTPRINT = 'validation/etcd footprint.csv (etcd 3.4.23), rows marked fit';
-const RESTART = `${FOOTPRINT}: CPU of a restart, at a cpuSpeed of 0.36`;
+const RESTART = `${FOOTPRINT}: CPU of a restart, at a cpuSpeed of 0.36 and 0.29`;
 const BLOCKS = 'validation/disk block-writes.csv';
 const TWIN = 'validation/twin/maintenance';
 const TLS = 'validation/etcd/tls.md (etcd 3.4.23)';
@@ -256,7 +256,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     'bytesPerSecond',
   ),
   entry('etcd.bootRevisionNs', 800, 400, 2_500, 'fitted', RESTART),
-  entry('etcd.bootKeyNs', 5_500, 1_400, 16_000, 'fitted', RESTART),
+  entry('etcd.bootKeyNs', 4_500, 1_400, 16_000, 'fitted', RESTART),
   entry('etcd.baseMemoryBytes', 5e6, 4e6, 30e6, 'measured', FOOTPRINT, 'bytes'),
   entry('etcd.indexKeyBytes', 200, 120, 250, 'fitted', FOOTPRINT, 'bytes'),
   entry('etcd.indexRevisionBytes', 36, 16, 48, 'fitted', FOOTPRINT, 'bytes'),

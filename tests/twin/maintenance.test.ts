@@ -13,8 +13,6 @@ import { measuredRows } from '../support/measured.ts';
 const PAGE = new URL('../../docs/accuracy.md', import.meta.url);
 const DATA = new URL('../../validation/twin/maintenance/', import.meta.url);
 const SEEDS = ['1', '2', '3'];
-/** Restores of many keys are known to be too slow in the model. */
-const KNOWN_MISSES = ['100mb restore', '1gb-3kb restore'];
 
 const read = (file: string): string => readFileSync(new URL(file, DATA), 'utf8');
 const line = (...cells: string[]): string => `| ${cells.join(' | ')} |`;
@@ -37,8 +35,7 @@ test('a replacement, a rolling defragmentation and a restore take as long as rea
       const measured = mean(real.map(secondsOf));
       const current = mean(simulated.map(secondsOf));
       const ratio = current / measured;
-      const isKnown = KNOWN_MISSES.includes(`${name} ${fault}`) && ratio > 1 && ratio < 1.75;
-      assert.ok(isClose(ratio) || isKnown, `${name} ${fault}: ${ratio}`);
+      assert.ok(isClose(ratio), `${name} ${fault}: ${ratio}`);
       const first = blind.find((row) => row.scenario === name && row.fault === fault);
       table.push(
         line(
