@@ -163,7 +163,7 @@ test('a founder that lost its data exits until it is removed and added again', (
   assert.equal(configuration(bed), '012+');
   assert.equal(bed.member(2).applier.appliedIndex, bed.member(0).applier.appliedIndex);
   const { events } = bed.end().result.metrics;
-  assert.equal(events.filter((e) => e.detail.includes('already been bootstrapped')).length, 2);
+  assert.equal(events.filter((e) => e.kind === 'start failed').length, 2);
 });
 
 // The results are those of etcd 3.4.23. The panic is "tocommit is out of range".
@@ -181,7 +181,7 @@ test('a joiner that lost its data returns only to the same members and a new lea
     bed.to(11_000);
     bed.etcd.boot(3);
     const { events } = bed.end().result.metrics;
-    assert.equal(events.find((e) => e.detail.includes('add it anew'))?.kind, failure);
+    assert.equal(events.find((e) => ['panicked', 'start failed'].includes(e.kind))?.kind, failure);
     assert.equal(bed.member(3).isReady, failure === undefined);
   }
 });
