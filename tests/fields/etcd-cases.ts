@@ -122,6 +122,7 @@ export const ETCD_IDLE = {
   'etcd.preload.valueSize': ['.keys=0'],
   'network.peerRtt': ['etcd.members=1'],
   'workload.share': ['.rate=50/s'],
+  'workload.keySize': ['.op=lease-grant'],
   'workload.valueSize': [WATCHING],
   'workload.deadline': [WATCHING],
   'workload.retries': [WATCHING],

@@ -98,12 +98,13 @@ export const workloadFields = {
     default: '64',
     min: '1',
     max: '64KiB',
+    needs: need.is('op', 'put', 'delete', 'range', 'txn', 'watch'),
   }),
   valueSize: field.distribution('bytes', {
     description: 'Bytes of a value.',
     default: '256',
     example: '{ lognormal: { p50: 1KiB, p99: 16KiB } }',
-    needs: need.where('an op other than watch', ({ own }) => own.op !== 'watch'),
+    needs: need.is('op', 'put', 'range', 'txn'),
   }),
   keySpace: field.integer({
     description: 'Number of distinct keys, chosen uniformly.',
