@@ -131,8 +131,10 @@ export class RealFaults {
       const revision = ((await etcd.leader.status())?.revision ?? 0) - action.keepRevisions;
       if (revision > 0) await etcd.leader.call('KV/Compact', { 1: revision });
     } else if (action.kind === 'fillQuota') {
-      const fill = () => operator.fillQuota(etcd, action.toFraction, action.superseded === true);
-      this.fillerBytes += await etcd.network.instantly(fill);
+      const [peers, before] = [etcd.network.hosts.slice(1), etcd.network.peerBytes()];
+      const undo = etcd.network.disturb([{ from: peers, to: peers, addNs: -Infinity }]);
+      await operator.fillQuota(etcd, action.toFraction, action.superseded === true).finally(undo);
+      this.fillerBytes += etcd.network.peerBytes() - before;
     } else await operator.disarm(etcd);
   }
 

@@ -10,7 +10,7 @@ import { delayTable, ENVIRONMENT, injector } from './programs.ts';
 export interface Disturbance {
   readonly from: readonly NetworkHost[];
   readonly to: readonly NetworkHost[];
-  /** One way. Infinity drops the packets. */
+  /** One way. Infinity drops the packets. -Infinity lifts the link's delay and rate limit. */
   readonly addNs: number;
 }
 
@@ -29,7 +29,6 @@ export class RealNetwork {
   readonly #file = openSync(this.#path, 'w');
   readonly #network: NetworkScenario;
   #disturbances: readonly Disturbance[] = [];
-  #arePeersInstant = false;
 
   constructor(scenario: Scenario) {
     const { etcd, kubernetes, network } = scenario;
@@ -66,18 +65,6 @@ export class RealNetwork {
     return () => this.#set(this.#disturbances.filter((one) => !added.includes(one)));
   }
 
-  /** Lifts the delays and rate limits between members during `work`. Returns their bytes. */
-  async instantly(work: () => Promise<void>): Promise<number> {
-    const before = this.peerBytes();
-    const set = (isOn: boolean): void => {
-      this.#arePeersInstant = isOn;
-      this.#set(this.#disturbances);
-    };
-    set(true);
-    await work().finally(() => set(false));
-    return this.peerBytes() - before;
-  }
-
   #set(disturbances: readonly Disturbance[]): void {
     this.#disturbances = disturbances;
     const links = this.hosts.flatMap((a) => this.hosts.flatMap((b) => this.#link(a, b)));
@@ -92,9 +79,8 @@ export class RealNetwork {
     const addNs = this.#disturbances
       .filter(({ from, to }) => from.includes(a) && to.includes(b))
       .reduce((sum, one) => sum + one.addNs, 0);
-    const isCut = addNs === Infinity && a !== b;
-    const isInstant = a === b || (this.#arePeersInstant && !a.client && !b.client);
-    if (isInstant) return [Number(isCut), 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
+    if (a === b || addNs < 0) return [0, 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
+    const isCut = !Number.isFinite(addNs);
     return [
       Number(isCut),
       1e9 / bandwidthBytesPerSecond,

@@ -1,7 +1,7 @@
 /** Runs maintenance on real members, with the steps and the polling of the model's operator. */
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { keyOf, type RealEtcd } from './cluster.ts';
+import type { RealEtcd } from './cluster.ts';
 import { putAll } from './grpc.ts';
 import type { RealMember } from './member.ts';
 import { program } from './programs.ts';
@@ -63,27 +63,21 @@ export async function saveSnapshot(member: RealMember): Promise<string> {
   return path;
 }
 
-/** Returns when the serving members have the filler. */
+/** Returns when the serving members have the filler. It stops after a refused write. */
 export async function fillQuota(etcd: RealEtcd, fraction: number, isSuperseded: boolean) {
   const { leader, scenario } = etcd;
   const { prefix, value, bytes, batch } = FILLER;
   const inUseBytes = (await leader.status())?.inUseBytes ?? Infinity;
   const count = Math.ceil((fraction * scenario.etcd.quotaBackendBytes - inUseBytes) / bytes);
-  const write = (first: number): Promise<unknown> => {
-    const length = Math.min(batch, count - first);
-    const keys = Array.from({ length }, (_, i) => keyOf(prefix, first + i, 16));
-    return leader.call('KV/Txn', putAll(keys, value)).catch(() => false);
-  };
-  for (let next = 0; next < count; ) {
-    const writes: Promise<unknown>[] = [];
-    for (; next < count && writes.length < FILL_WRITES_MAX; next += batch) {
-      writes.push(sleep(10 * writes.length, next).then(write));
-    }
-    if ((await Promise.all(writes)).includes(false)) break;
+  const writes: Promise<unknown>[] = [];
+  for (let i = 0; i < count && !(await writes.at(-FILL_WRITES_MAX)); i += batch) {
+    const keys = Array.from({ length: Math.min(batch, count - i) }, (_, k) => `${prefix}${i + k}`);
+    writes.push(leader.call('KV/Txn', putAll(keys, value)).then(() => false, Boolean));
+    await sleep(1);
   }
+  await Promise.all(writes);
   if (isSuperseded) await leader.call('KV/DeleteRange', { 1: prefix, 2: '\0' });
-  const reads = etcd.resolve().map((member) => member.call('KV/Range', { 1: '-' }, RETRY_MS));
-  await Promise.allSettled(reads);
+  await Promise.allSettled(etcd.resolve().map((one) => one.call('KV/Range', { 1: '-' }, RETRY_MS)));
 }
 
 export async function disarm({ leader }: RealEtcd): Promise<void> {
