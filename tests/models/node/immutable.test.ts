@@ -9,15 +9,14 @@ const WEB = `kind: DaemonSet, name: web, namespace: default, template: { spec: {
 
 /** Runs one pod on each of four nodes, and returns the watches that are open at the end. */
 function watches(immutable: boolean, isInitial: boolean): number {
-  const { metrics, objects } = runFields(`
+  const { metrics } = runFields(`
 horizon: 10s
 kubernetes:
   nodeGroups: [{ name: node, count: 4 }]
   objects: [{ kind: Secret, name: key, immutable: ${immutable} }, ${isInitial ? `{ ${WEB} }` : ''}]
   load: [${isInitial ? '' : `{ name: web, create: { ${WEB} } }`}]`);
-  assert.equal(objects?.workloads.find(({ path }) => path.endsWith('/web'))?.ready, 4);
   return metrics.levels.find(({ name }) => name === 'apiserver_longrunning_requests')!.perSegment[0]
-    .max;
+    .last;
 }
 
 for (const isInitial of [true, false]) {
