@@ -134,7 +134,7 @@ export class ApiServer implements ApiEndpoint {
       host.cpu.speedOf(name),
       earlyColdWorkNs,
     );
-    this.process = new ServerProcess(ctx, host, replica, coldStart);
+    this.process = new ServerProcess(ctx, host, replica, coldStart, scenario.profilesContention);
     // The kill is deferred because the code that allocated the memory is still running.
     const oomType = sim.eventType(`${this.name}/oomKill`, (life) => {
       if (life === this.process.life) this.kill();
@@ -487,6 +487,7 @@ export class ApiServer implements ApiEndpoint {
       audit: new Audit(ctx, this.name, scenario, costs),
       requestTimeoutNs: scenario.requestTimeoutNs,
       gate: new FlowGate(ctx, this.name, scenario, this.#features, storage, {
+        process: this.process,
         onDispatch: (slot) => path.dispatched(slot),
         onWaitTooLong: (slot) => path.waitedTooLong(slot),
       }),

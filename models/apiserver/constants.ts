@@ -333,6 +333,23 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     `${REAL}/saturation.md: waits in Go's run queue per etcd call (gRPC's writer, the poll)`,
   ),
   entry(
+    'serialNs',
+    300,
+    100,
+    3_000,
+    'estimate',
+    "time of a watch event in Go's global run queue and poller; at most what the profiled load test shows",
+  ),
+  entry(
+    'profilingSerialNs',
+    4_000,
+    2_000,
+    6_000,
+    'fitted',
+    'validation/load-test: more of that time with --contention-profiling, on 96 cores',
+  ),
+  entry('levelLockNs', 8_000, 2_000, 25_000, 'estimate', "work under a priority level's mutex"),
+  entry(
     'gcMarkByteNs',
     1,
     0.6,

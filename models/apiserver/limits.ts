@@ -1,4 +1,4 @@
-/** The limits of kube-apiserver: seats, admission, audit and encryption. */
+/** The limits of kube-apiserver: seats, Go's runtime, admission, audit and encryption. */
 import { quantile } from '../../engine/dist/index.ts';
 import {
   type Binding,
@@ -19,6 +19,10 @@ const SHARES = 30;
 /** A webhook that takes longer than the SLO of a whole call is itself the problem. */
 const WEBHOOK_USUAL_NS = 1e9;
 const FAST_WEBHOOK_MS = 10;
+const SERVERS_MAX = 7;
+const BATCH_PERIOD_S = 2;
+/** The default of the scheduler's client. */
+const SCHEDULER_QPS = 50;
 
 function apiServerOf({ scenario }: Binding): ApiServerScenario {
   return scenario.kubernetes!.apiServer;
@@ -80,7 +84,56 @@ function largerQuota({ scenario, names: [path], factor }: Binding): Remedy | nul
   };
 }
 
+/** Watchers spread over the servers, so each has fewer goroutines to wake. */
+function moreServers({ scenario }: Binding): Remedy | null {
+  const { apiServer } = scenario.kubernetes!;
+  const from = apiServer.replicas.length;
+  const to = from < 3 ? 3 : from + 2;
+  if (to > SERVERS_MAX) return null;
+  const set = [`kubernetes.controlPlane.replicas=${to}`, `${SECTION}.replicas=${to}`];
+  return { setting: 'the number of API servers', from, to, unit: '1', set };
+}
+
+/** Every write of an EndpointSlice wakes the watch of every kube-proxy. */
+function longerBatches({ scenario }: Binding): Remedy | null {
+  const fromS = scenario.kubernetes!.controllerManager.endpointUpdatesBatchPeriodNs / 1e9;
+  if (fromS >= BATCH_PERIOD_S) return null;
+  const flags = { 'endpointslice-updates-batch-period': `${BATCH_PERIOD_S}s` };
+  const steps = [`Traffic reaches a new pod up to ${BATCH_PERIOD_S} s later.`];
+  return { ...flagRemedy('kube-controller-manager', `${fromS}s`, flags), steps };
+}
+
+/** Each pod that starts causes about 27 requests of its kubelet. */
+function slowerScheduler({ scenario }: Binding): Remedy | null {
+  const from = scenario.kubernetes!.scheduler.qps;
+  if (from <= SCHEDULER_QPS) return null;
+  const to = Math.max(SCHEDULER_QPS, Math.round(from / 5));
+  const names = ['clientConnection.qps', 'clientConnection.burst'];
+  return {
+    setting: `kube-scheduler ${names[0]}`,
+    from,
+    to,
+    unit: '1',
+    set: names.map((name) => `kubernetes.kubeScheduler.config.${name}=${to}`),
+    real: names.map((name) => ({
+      component: 'kube-scheduler',
+      place: 'config',
+      name,
+      value: `${to}`,
+    })),
+    lowers: 'client',
+  };
+}
+
 export const apiServerLimits = {
+  'go-runtime': {
+    nature: 'queue',
+    lift: (binding) =>
+      apiServerOf(binding).profilesContention
+        ? flagRemedy('kube-apiserver', 'true', { 'contention-profiling': 'false' })
+        : null,
+    others: (binding) => [longerBatches(binding), moreServers(binding), slowerScheduler(binding)],
+  },
   'priority-level': {
     nature: 'queue',
     lift: (binding) => {

@@ -140,6 +140,8 @@ export interface ApiServerScenario {
   /** Time over which watches are drained at shutdown; 0 disables draining. */
   readonly shutdownWatchGraceNs: number;
   readonly goawayChance: number;
+  /** --contention-profiling, unless --profiling is off. */
+  readonly profilesContention?: true;
   /** Objects that one deletecollection request deletes at a time; default 1. */
   readonly deleteCollectionWorkers?: number;
   /** Time after startup during which /livez ignores unfinished initialization. */

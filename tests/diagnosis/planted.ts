@@ -236,6 +236,18 @@ export const PLANTED: readonly Planted[] = [
     ],
   },
   {
+    kind: 'go-runtime',
+    cluster: kubernetes,
+    set: () => [
+      'etcd.members=1',
+      'kubernetes.controlPlane={replicas: 1, cores: 16}',
+      `${API}.extraArgs.contention-profiling=true`,
+      'constants={apiserver.profilingSerialNs: 3000000}',
+      `${NODES}.count=60`,
+      `${LOAD}={name: services, requests: {verb: create, resource: services, rate: 3/s}}`,
+    ],
+  },
+  {
     kind: 'audit-log',
     cluster: kubernetes,
     set: () => [

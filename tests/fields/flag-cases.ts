@@ -91,6 +91,8 @@ const API_SERVER = {
   'shutdown-send-retry-after': `true; ${RESTART}`,
   'shutdown-watch-termination-grace-period': `5s; ${RESTART}`,
   'goaway-chance': `0.02; ${THREE_SERVERS}; ${load('requests: {verb: get, resource: pods, rate: 200/s}')}`,
+  'contention-profiling': `true; kubernetes.controlPlane.cores=16`,
+  profiling: `false; .contention-profiling=true; kubernetes.controlPlane.cores=16`,
   'delete-collection-workers': `4; ${OBJECTS}[1]={kind: ConfigMap, copies: 9}; ${load('requests: {verb: deletecollection, resource: configmaps, rate: 5/s}')}`,
   'livez-grace-period': `1m; ${COLD_START}; ${API}.startupProbe={initialDelaySeconds: 1, periodSeconds: 1}`,
   'storage-initialization-timeout': `1s; .feature-gates=WatchCacheInitializationPostStartHook=true; ${COLD_START}`,

@@ -12,6 +12,8 @@ import type { CacheWatcher } from './watcher.ts';
 const BOOKMARKS_TOGETHER = 16;
 /** Well below Go's time slice, because a job may start within the dispatcher's slice. */
 const PART_NS_MAX = 5e6;
+/** Each further event of a batch blocks this share as often as the first; measured 0.5 to 0.6. */
+const BURST_SHARE = 0.55;
 
 export class Cachers {
   readonly ctx: ModelContext;
@@ -99,7 +101,7 @@ export class Cachers {
   /**
    * Runs one write of `warmNs` for each client that the watch represents, spread over the cores.
    * Real watches are separate goroutines that all run before later work, so jobs are kept too short
-   * to be preempted.
+   * to be preempted. The write ends when it has also passed the runtime's queue.
    */
   execute(watcher: CacheWatcher, warmNs: number, account?: Account): void {
     const workNs = warmNs + this.#coldWriteNs;
@@ -112,6 +114,11 @@ export class Cachers {
       parts >= this.cores &&
       this.cpu.fanOut?.(workNs * members, this.#watcherType, slot, life, account) === true;
     this.#jobs[slot] = isFanOut ? 1 : parts;
+    const serialNs = this.cpu.runtime?.pass(members * (1 + BURST_SHARE * (watcher.sending - 1)));
+    if (serialNs) {
+      this.#jobs[slot]++;
+      this.ctx.sim.schedule(serialNs, this.#watcherType, slot, life);
+    }
     if (isFanOut) return;
     for (let i = 0; i < parts; i++)
       this.cpu.execute(partNs, this.#watcherType, slot, life, account);

@@ -118,6 +118,7 @@ export class CacheWatcher implements CacheWatch {
   #isDraining = false;
   #sending: readonly WatchEvent[] = NONE;
   #sendingBytes = 0;
+  #isInitial = false;
   /** The final bookmark, saved when the watch closes. */
   #bookmark: WatchEvent | null = null;
 
@@ -148,6 +149,11 @@ export class CacheWatcher implements CacheWatch {
   /** Number of events that use buffer space. */
   get buffered(): number {
     return Math.max(0, this.#pending.length - this.#head - this.#free);
+  }
+
+  /** Events that the current write wakes goroutines for. Initial objects are sent in one loop. */
+  get sending(): number {
+    return this.#isInitial ? 1 : this.#sending.length;
   }
 
   get isFull(): boolean {
@@ -197,6 +203,7 @@ export class CacheWatcher implements CacheWatch {
     if (this.slot >= 0 && this.isOpen && this.#hasSentAll) {
       const { costs } = this.#host;
       this.#sending = [event];
+      this.#isInitial = false;
       this.#isBusy = true;
       const workNs = costs.watcherNs - costs.watcherBatchNs + this.#workNs(event, source);
       this.#host.execute(this, workNs + this.#onceNs(event, source));
@@ -289,6 +296,7 @@ export class CacheWatcher implements CacheWatch {
   #next(): void {
     if (!this.isOpen || this.#isBusy) return;
     let workNs = 0;
+    this.#isInitial = this.#objects !== null;
     if (this.#objects !== null) workNs = this.#takeObjects(this.#objects);
     else if (this.#head < this.#pending.length) workNs = this.#takeEvents();
     else {

@@ -235,7 +235,7 @@ export class FlowControl {
     const level = this.#levels[ticket.level];
     const { queue, seats, additionalNs } = ticket;
     const { execution } = this.#metricsOf(ticket.schema);
-    execution.recordMany(nowNs - ticket.startNs, ticket.requests);
+    execution.recordMany(Math.max(0, nowNs - ticket.startNs - ticket.lockNs), ticket.requests);
     level.queues.finish(nowNs, ticket);
     if (additionalNs > 0) this.#linger(ticket.level, queue, seats, additionalNs);
     this.#note(level);

@@ -22,6 +22,8 @@ export class Ticket {
   arrivalNs = 0;
   arrivalR = 0;
   startNs = 0;
+  /** The wait for the level's lock after `startNs`, which the execution time leaves out. */
+  lockNs = 0;
   /** Queue index; -1 if the level has no queues. */
   queue = -1;
   /** ID of the current queue wait, used to ignore stale timeouts. */

@@ -14,8 +14,10 @@ import {
 } from '../../machine/index.ts';
 import { NO_GENERATION } from '../request/request.ts';
 import { RequestAccounts } from '../request/request-accounts.ts';
+import { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaCpu } from '../storage/types.ts';
 import { GoCollector } from './garbage-collector.ts';
+import { RuntimeQueue } from './runtime-queue.ts';
 
 /**
  * The wake-ups of one request, and of one Raft batch, come close together, so they cost this share
@@ -34,6 +36,9 @@ export class ServerProcess implements ReplicaCpu {
   readonly requestAccounts: RequestAccounts;
   readonly timers: IdleTimers;
   readonly collector: GoCollector;
+  readonly runtime: RuntimeQueue | null;
+  /** The goroutines that wait for `runtime`, or for a lock. */
+  #waiting: CpuTasks | null = null;
   readonly #cpu: number;
   readonly #coldStart: ColdStart;
   readonly #backlogSaving: number;
@@ -50,11 +55,14 @@ export class ServerProcess implements ReplicaCpu {
   #onOom: () => void = () => {};
 
   constructor(
-    { sim, constants }: ModelContext,
+    ctx: ModelContext,
     host: Host,
     o: ComponentScenario,
     coldStart: ColdStart,
+    isProfiled = false,
   ) {
+    const { sim, constants } = ctx;
+    const [cores, speed] = [Math.min(host.cpu.cores, o.cpuQuotaCores), host.cpu.speedOf(o.name)];
     this.name = o.name;
     this.#coldStart = coldStart;
     this.#backlogSaving = host.cpu.cores === 1 ? constants.get('apiserver.backlogSaving') : 0;
@@ -68,9 +76,14 @@ export class ServerProcess implements ReplicaCpu {
     this.collector = new GoCollector(sim, constants, {
       cpu: host.cpu,
       process: this.#cpu,
-      cores: Math.min(host.cpu.cores, quotaCores),
-      speed: host.cpu.speedOf(o.name),
+      cores,
+      speed,
       account: demand.cpu('extra collections'),
+    });
+    this.runtime = RuntimeQueue.of(ctx, { name: o.name, threads: cores, speed, isProfiled }, () => {
+      const waiting = new CpuTasks(sim, this, `${o.name}/runtime`);
+      this.#waiting = waiting;
+      return (delayNs, then) => waiting.after(delayNs, then);
     });
     this.#memory = host.memory.process(o.name, {
       demand,
@@ -95,6 +108,22 @@ export class ServerProcess implements ReplicaCpu {
     account?: Account,
     trips = 1,
     shortTrips = 1,
+  ): void {
+    const { runtime } = this;
+    if (runtime === null || trips === 1)
+      this.#run(measuredNs, doneType, a, b, account, trips, shortTrips);
+    else
+      runtime.wake(trips, () => this.#run(measuredNs, doneType, a, b, account, trips, shortTrips));
+  }
+
+  #run(
+    measuredNs: number,
+    doneType: number,
+    a: number,
+    b: number,
+    account: Account | undefined,
+    trips: number,
+    shortTrips: number,
   ): void {
     const { cpu } = this.host;
     const jobNs = this.#charge(measuredNs, doneType, account);
@@ -219,6 +248,8 @@ export class ServerProcess implements ReplicaCpu {
     this.alive = false;
     this.life++;
     this.host.cpu.drop(this.#cpu);
+    this.runtime?.reset();
+    this.#waiting?.reset();
     this.#leakedBytes = 0;
     this.#isDoomed = false;
     this.setMemory(0);

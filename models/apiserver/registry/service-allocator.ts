@@ -109,7 +109,7 @@ export class ServiceAllocator {
     const work =
       (ns: number): Step =>
       (done) =>
-        tasks.after(LOOPBACK_NS, () => tasks.run(ns, () => done(storeResult('ok')), account));
+        tasks.after(LOOPBACK_NS, () => tasks.wake(ns, () => done(storeResult('ok')), account));
     return inOrder([...this.#requestNs.map(work), write, ...this.#responseNs.map(work)]);
   }
 }

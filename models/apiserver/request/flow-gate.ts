@@ -8,9 +8,11 @@ import type { ApiServerFeatures } from '../features.ts';
 import { flowSchemas, priorityLevels } from '../flow-control/bootstrap.ts';
 import type { Flow } from '../flow-control/classifier.ts';
 import { FlowControl } from '../flow-control/flow-control.ts';
+import { LevelLocks } from '../flow-control/level-locks.ts';
 import { MaxInFlight } from '../flow-control/max-in-flight.ts';
 import type { Ticket } from '../flow-control/ticket.ts';
 import { listSeats, setMutatingSeats } from '../flow-control/width.ts';
+import type { ServerProcess } from '../process/server-process.ts';
 import type { ReplicaStorage } from '../storage/types.ts';
 import type { Request } from './request.ts';
 import { SeatWaits } from './request-waits.ts';
@@ -23,6 +25,7 @@ const WAIT_SHARE = 4;
 const WAIT_NS_MAX = 60e9;
 
 export interface GateOwner {
+  readonly process?: Pick<ServerProcess, 'runtime' | 'host'>;
   onDispatch(slot: number): void;
   onWaitTooLong(slot: number): void;
 }
@@ -36,6 +39,8 @@ export class FlowGate {
   readonly #features: ApiServerFeatures;
   readonly #storage: ReplicaStorage;
   readonly #requestTimeoutNs: number;
+  /** Null without flow control, and on a server whose cores are the limit before its locks. */
+  readonly #locks: LevelLocks | null;
   readonly #readsMax: number;
   /** The flow that `prepare` found, for the following `ask`. */
   #flow: Flow | null = null;
@@ -77,9 +82,17 @@ export class FlowGate {
           },
         )
       : null;
+    const { process } = owner;
+    const holdNs =
+      ctx.constants.get('apiserver.levelLockNs') / (process?.host.cpu.speedOf(instance) ?? 1);
+    this.#locks =
+      process?.runtime && scenario.priorityAndFairness
+        ? new LevelLocks(ctx.sim, process.runtime, levels.length, holdNs)
+        : null;
   }
 
   start(): void {
+    this.#locks?.reset();
     this.flowControl?.start();
     this.#inFlight.reset();
   }
@@ -115,6 +128,7 @@ export class FlowGate {
     const { nowNs } = this.#ctx.sim;
     const leftNs = kind.longRunning ? this.#requestTimeoutNs : request.deadlineNs - nowNs;
     const limitNs = Math.max(0, Math.min(Math.floor(leftNs / WAIT_SHARE), WAIT_NS_MAX));
+    this.#locks?.take(this.#flow.level, request.abreast);
     const answer = this.flowControl.admit(request.ticket, this.#flow, limitNs);
     if (answer === 'executing') {
       request.holdsSeat = true;
@@ -122,6 +136,13 @@ export class FlowGate {
     }
     if (answer === 'waiting') return 'wait';
     return this.#rejected(request, this.retryAfterS(request));
+  }
+
+  /** How long a request that got its seats waits for its level's lock, before it executes. */
+  afterDispatchNs({ holdsSeat, ticket, abreast }: Request): number {
+    if (this.#locks === null || !holdsSeat) return 0;
+    ticket.lockNs = this.#locks.take(ticket.level, abreast, 2);
+    return ticket.lockNs;
   }
 
   /** The seats that a request has asked for. */
@@ -135,6 +156,7 @@ export class FlowGate {
     request.holdsSeat = false;
     const heldNs = this.#ctx.sim.nowNs - request.arrivalNs - request.apfNs;
     this.seatsOf(request).held(request, request.ticket.seats, heldNs);
+    request.ticket.additionalNs += this.#locks?.take(request.ticket.level, request.abreast) ?? 0;
     if (this.flowControl !== null) this.flowControl.finish(request.ticket);
     else this.#inFlight.give(request.kind.mutating);
   }

@@ -164,7 +164,9 @@ export class RequestPath implements RequestDriver {
       links.process.execute(authnNs, this.#authnType, request.slot, this.#life, request.account);
       return request;
     }
-    if (links.process.hasFreeCore && links.gate.prepare(request)) {
+    const { hasFreeCore, runtime } = links.process;
+    if (hasFreeCore && runtime?.isBusy !== true && links.gate.prepare(request)) {
+      runtime?.pass(this.#trips);
       if (this.#asked(request)) this.#admit(request, authnNs);
       return request;
     }
@@ -397,14 +399,22 @@ export class RequestPath implements RequestDriver {
     this.#respond(request, 429, 'TooManyRequests', null);
   }
 
-  /** Runs authorization, decoding and admission. `beforeNs` is merged authentication CPU time. */
+  /** Continues a request that has its seats. `beforeNs` is merged authentication CPU time. */
   #admit(request: Request, beforeNs: number): void {
+    const { gate, process } = this.#links();
+    request.phase = 'admitting';
+    this.#waits.enter(request, this.#waits.process);
+    const waitNs = gate.afterDispatchNs(request);
+    if (waitNs === 0) this.#authorize(request, beforeNs);
+    else process.runtime?.after(waitNs, () => this.#authorize(request, beforeNs));
+  }
+
+  /** Runs authorization, decoding and admission. */
+  #authorize(request: Request, beforeNs: number): void {
     const { costs, webhooks, process, registry, informers } = this.#links();
     const { members, abreast } = request;
     const inTurn = members / abreast;
     this.#fairness.recordMany(request.apfNs, members);
-    request.phase = 'admitting';
-    this.#waits.enter(request, this.#waits.process);
     request.stepNs = this.#sim.nowNs;
     const authzNs = inTurn * costs.authzNs(request);
     const objectBytes = request.kind.mutating ? registry.bytesOf(request) : 0;

@@ -24,6 +24,13 @@ export class CpuTasks {
     this.#cpu.execute(workNs, this.#type, this.#take(task), this.#life, account);
   }
 
+  /** Like `run`, for a goroutine that must be woken first. */
+  wake(workNs: number, task: () => void, account?: Account): void {
+    const { runtime } = this.#cpu;
+    if (runtime) runtime.wake(1, () => this.run(workNs, task, account));
+    else this.run(workNs, task, account);
+  }
+
   /** Calls `task` after a delay, without using CPU. */
   after(delayNs: number, task: () => void): void {
     this.#sim.schedule(Math.round(delayNs), this.#delayType, this.#take(task), this.#life);

@@ -29,6 +29,11 @@ export interface ReplicaCpu {
   /** Jobs that wait for a thread, per core; 0 if a job is long. */
   readonly backlog?: number;
   readonly demand?: ProcessDemand;
+  /** The queue of wake-ups; null if it never binds before the cores do (runtime-queue.ts). */
+  readonly runtime?: {
+    pass(chains: number): number;
+    wake(chains: number, then: () => void): void;
+  } | null;
   /** Keeps a response of etcd in memory until the returned function is called. */
   holdResponse?: (bytes: number) => () => void;
   /** `trips` counts the times that the work waits in Go's run queue, if all threads are busy. */

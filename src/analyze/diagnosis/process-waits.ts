@@ -1,5 +1,5 @@
 /**
- * Finds what held up work inside a process: its CPU, the disks of an etcd member, or its links.
+ * Finds what held up work inside a process: its CPU, its runtime, an etcd member's disks, or its links.
  *
  * These resources block each other, so a request's stage does not tell which one was slow. Their
  * own delays do. If work waited a mean time w, only delays of at least w / 8 count. The resource
@@ -45,6 +45,7 @@ export class ProcessWaits {
     const leastNs = wait.meanNs / PASSES_MAX;
     const suspects = processes.flatMap((process) => [
       this.#cpu(process, leastNs),
+      ...this.#suspects('go-runtime', (name) => name === process, leastNs),
       ...this.#disks(process, leastNs),
       ...this.#defragmentations(process, wait.meanNs / 2),
       ...this.#links(this.#hostOf(process), leastNs),

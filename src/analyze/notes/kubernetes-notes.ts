@@ -154,6 +154,12 @@ function clusterConditions(
       text: "The CPU cost of gogc and goMemLimit follows Go's rules, and was not measured. Real CPU use can be higher.",
     },
     {
+      code: 'contention-profiling',
+      applies: apiServer.profilesContention === true,
+      bias: 'unknown',
+      text: 'The cost of --contention-profiling is fitted to one cluster with 96 cores. It can be higher or lower on yours.',
+    },
+    {
       code: 'large-lists',
       applies: hasFrequentLists(kubernetes),
       bias: 'optimistic',

@@ -122,6 +122,7 @@ const CODES = {
     'call-groups',
     'api-without-tls',
     'go-memory',
+    'contention-profiling',
     'large-lists',
     'scheduler-throughput',
     'kine',

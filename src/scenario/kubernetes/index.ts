@@ -291,6 +291,7 @@ class Parts {
       shutdownWatchGraceNs: flags.durationNs('shutdown-watch-termination-grace-period', 0),
       goawayChance: flags.number('goaway-chance', 0),
       ...collectionWorkersOf(flags),
+      ...contentionProfilingOf(flags),
       livezGraceNs: flags.durationNs('livez-grace-period', 0),
       storageInitializationTimeoutNs: flags.durationNs('storage-initialization-timeout', 60 * S),
       watchCache: flags.boolean('watch-cache', true),
@@ -506,6 +507,11 @@ function readyzPollerOf({
   readyzPoller: poller,
 }: KubernetesValue): Pick<KubernetesScenario, 'readyzPoller'> {
   return poller ? { readyzPoller: { periodNs: poller.period, timeoutNs: poller.timeout } } : {};
+}
+
+function contentionProfilingOf(flags: FlagReader): Pick<ApiServerScenario, 'profilesContention'> {
+  const isOn = flags.boolean('contention-profiling', false) && flags.boolean('profiling', true);
+  return isOn ? { profilesContention: true } : {};
 }
 
 /** The server treats a value below 1 as 1 (`Store.DeleteCollection`). */
