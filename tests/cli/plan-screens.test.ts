@@ -103,8 +103,8 @@ test('a cluster beyond the largest offer gets the limit, and one verdict', async
     ],
     ['--nodes 100000 --profile heavy', { size: { cores: 192 }, plan: { fits: false } }],
     [
-      '--nodes 9000 --provider gcp',
-      { plan: { fits: false, order: { instance: 'n4-highmem-80' } } },
+      '--nodes 20000 --provider gcp',
+      { plan: { fits: false, order: { instance: 'c4-highmem-192' } } },
     ],
     [
       '--nodes 5000 --provider gke',

@@ -130,6 +130,8 @@ test('instances are sorted, sourced, and have the published sizes', () => {
   const sizes = {
     'r6i.4xlarge': [16, 128],
     'n4-highmem-80': [80, 640],
+    'c4-standard-96': [96, 360],
+    'c4-highmem-144': [144, 1116],
     Standard_D48ls_v6: [48, 96],
     Standard_E192is_v6: [192, 1832],
   };

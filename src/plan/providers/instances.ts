@@ -1,6 +1,6 @@
 /**
- * Instance types with 2, 4 and 8 GiB per vCPU, from one x86 generation of each cloud. Every one of
- * them can attach its cloud's volume type of volume-types.ts. Bare metal is left out.
+ * Instance types with about 2, 4 and 8 GiB per vCPU, from one x86 generation of each cloud. Every
+ * one can attach its cloud's volume type of volume-types.ts. Bare metal is left out.
  */
 import type { CitedSource } from '../../analyze/index.ts';
 
@@ -76,32 +76,57 @@ const GCP_DISK_LIMITS = read(
   'Performance limits for machine series that support Hyperdisk',
   'https://docs.cloud.google.com/compute/docs/disks/hyperdisk-perf-limits',
 );
-/** GiB per vCPU. */
-const GCP_FAMILIES = { highcpu: 2, standard: 4, highmem: 8 };
-/** vCPUs, Hyperdisk IOPS and MiB/s. */
-const GCP_SIZES = [
-  [2, 30_000, 240],
-  [4, 30_000, 240],
-  [8, 30_000, 480],
-  [16, 80_000, 1200],
-  [32, 100_000, 1600],
-  [48, 160_000, 2400],
-  [64, 160_000, 2400],
-  [80, 160_000, 2400],
-] as const;
+const GCP_BALANCED_LIMITS = {
+  ...read(
+    'About Hyperdisk Balanced',
+    'https://docs.cloud.google.com/compute/docs/disks/hd-types/hyperdisk-balanced',
+  ),
+  readOn: '2027-01-01',
+};
+/** Families have their GiB per vCPU. Sizes have vCPUs, Hyperdisk IOPS and MiB/s. */
+const GCP_SERIES = [
+  {
+    series: 'n4',
+    families: { highcpu: 2, standard: 4, highmem: 8 },
+    sizes: [
+      [2, 30_000, 240],
+      [4, 30_000, 240],
+      [8, 30_000, 480],
+      [16, 80_000, 1200],
+      [32, 100_000, 1600],
+      [48, 160_000, 2400],
+      [64, 160_000, 2400],
+      [80, 160_000, 2400],
+    ],
+    diskSource: GCP_DISK_LIMITS,
+  },
+  // N4 ends at 80 vCPUs.
+  {
+    series: 'c4',
+    families: { highcpu: 2, standard: 3.75, highmem: 7.75 },
+    sizes: [
+      [96, 240_000, 4800],
+      [144, 240_000, 6250],
+      [192, 320_000, 10_000],
+    ],
+    diskSource: GCP_BALANCED_LIMITS,
+  },
+];
 
 function gcpInstances(): Instance[] {
-  return Object.entries(GCP_FAMILIES).flatMap(([family, gibPerCore]) =>
-    GCP_SIZES.map(([cores, diskIops, mebibytes]) => ({
-      provider: 'gcp',
-      name: `n4-${family}-${cores}`,
-      cores,
-      memoryGiB: gibPerCore * cores,
-      diskIops,
-      diskBytesPerSecond: mebibytes * MIB,
-      source: GCP_MACHINES,
-      diskSource: GCP_DISK_LIMITS,
-    })),
+  return GCP_SERIES.flatMap(({ series, families, sizes, diskSource }) =>
+    Object.entries(families).flatMap(([family, gibPerCore]) =>
+      sizes.map(([cores, diskIops, mebibytes]) => ({
+        provider: 'gcp',
+        name: `${series}-${family}-${cores}`,
+        cores,
+        memoryGiB: gibPerCore * cores,
+        diskIops,
+        diskBytesPerSecond: mebibytes * MIB,
+        source: GCP_MACHINES,
+        diskSource,
+      })),
+    ),
   );
 }
 

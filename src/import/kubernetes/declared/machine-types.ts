@@ -41,7 +41,7 @@ function gcpSize(name: string): MachineSize | null {
   if (custom !== null) return sized(+custom[1], +custom[2] / 1024 / +custom[1]);
   const [, series, type, cores] = /^([cent]\d[ad]?)-(\w+)-(\d+)(-lssd)?$/.exec(name) ?? [];
   const highcpu = /^(e2|n2d?)$/.test(series) ? 1 : 2;
-  const perCore = series === 'n1' ? [3.75, 6.5, 0.9] : [4, 8, highcpu];
+  const perCore = { n1: [3.75, 6.5, 0.9], c4: [3.75, 7.75, 2] }[series] ?? [4, 8, highcpu];
   return sized(+cores, perCore[['standard', 'highmem', 'highcpu'].indexOf(type)]);
 }
 
