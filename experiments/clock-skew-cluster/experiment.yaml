@@ -134,7 +134,8 @@ seeds: 5
 claims:
   - name: health
     claim: Clock skew makes nodes NotReady.
-    verdict: 'false'
+    verdict: true only if
+    condition: a node's clock steps back by more than the grace period; it is then NotReady once
   - name: leases
     claim: Clock skew breaks the leader election of scheduler and controllers.
     verdict: true only if
@@ -153,7 +154,28 @@ thresholds:
     expect: max == 0
     window: 70s..
     claim: health
-    shows: maximum NotReady nodes, for any clock error
+    shows: maximum NotReady nodes, for any other clock error
+    where:
+      clock:
+        - correct
+        - control plane 600 ms apart
+        - control plane 4 min apart
+        - control plane 10 min apart
+        - '10 min apart, chrony steps'
+        - '10 min apart, chrony slews'
+        - ten steps of 2 s
+        - nodes 1 h ahead
+        - leader slow by 10 %
+        - 'leader half, standbys twice'
+  - metric: node_collector_unhealthy_nodes_in_zone
+    expect: max > 0
+    claim: health
+    shows: maximum NotReady nodes, after their clocks step back
+    where: { clock: nodes 1 h behind }
+  - metric: wavetank_leader_election_lost_total
+    expect: count == 0
+    claim: leases
+    shows: leaderships lost with offsets, steps and rates alone
     where: &reachable
       clock:
         - correct
@@ -167,11 +189,6 @@ thresholds:
         - nodes 1 h ahead
         - leader slow by 10 %
         - 'leader half, standbys twice'
-  - metric: wavetank_leader_election_lost_total
-    expect: count == 0
-    claim: leases
-    shows: leaderships lost with offsets, steps and rates alone
-    where: *reachable
   - metric: wavetank_leader_election_leaders
     expect: max == 1
     where: *reachable
@@ -254,7 +271,7 @@ quick:
 verdict:
   good: >-
     Clock offsets and steps can invalidate credentials. New nodes fail if API servers are more than
-    5 min behind the signer, and agents fail if they are more than a minute behind the issuer. Node
-    health and elections do not use wall clocks. Even unrealistic drift is harmless unless a leader
-    cannot renew.
+    5 min behind the signer, and agents fail if they are more than a minute behind the issuer. A
+    node whose clock steps back is NotReady once. Elections do not use wall clocks, and even
+    unrealistic drift is harmless unless a leader cannot renew.
   bad: The impact of clock errors differs from the expected result.

@@ -42,6 +42,7 @@ sweep:
       API server down: { faults: [{ at: 63s, kill: kube-apiserver/0, for: 90s }] }
       certificate expired: { faults: [{ at: 63s, expireCertificate: kubelet/worker-0, for: 205s }] }
       clock an hour behind: { faults: [{ at: 63s, clockStep: node/worker-0, by: -1h }] }
+      clock an hour ahead: { faults: [{ at: 63s, clockStep: node/worker-0, by: 1h }] }
       controller manager down too:
         faults:
           - { at: 62s, kill: kube-controller-manager/0, for: 120s }
@@ -194,8 +195,14 @@ thresholds:
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0
     symptom: silent
-    cause: its clock is an hour behind
+    cause: its clock is an hour ahead
     shows: nodes that are NotReady
+    where: { cause: clock an hour ahead }
+  - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="Unknown"}'
+    expect: max < 61s
+    symptom: unknown
+    cause: its clock has stepped back, so its lease renewals look old
+    shows: time until Ready=Unknown, which ends with the kubelet's next status
     where: { cause: clock an hour behind }
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0

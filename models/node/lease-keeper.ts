@@ -48,6 +48,8 @@ export interface LeaseKeeperOptions {
   readonly make: (member: number) => Lease;
   readonly nameOf: (member: number) => string;
   readonly pathOf: (member: number) => string;
+  /** How far a node's wall clock is ahead. */
+  readonly clockErrorNs: (member: number) => number;
   /** Returns a node's network host. */
   readonly placeOf: (member: number) => string;
   /** Number of nodes that one PUT may renew; 1 disables grouping. */
@@ -186,7 +188,7 @@ export class LeaseKeeper {
       resourceVersion: 0,
       holder: last.holder,
       durationNs: last.durationNs,
-      renewNs: this.#sim.nowNs,
+      renewNs: this.#sim.nowNs + this.#o.clockErrorNs(member),
       transitions: last.transitions,
       cohort,
     };

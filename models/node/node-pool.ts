@@ -129,6 +129,7 @@ export class NodePool implements Pool {
       make: (member) => this.#makeLease(member),
       nameOf: (member) => this.nameOf(member),
       pathOf: (member) => `${LEASE_NAMESPACE}/${this.nameOf(member)}`,
+      clockErrorNs: (member) => this.tokens.clockErrorNs(member),
       placeOf: (member) => this.networkHostOf(member),
       cohort: o.heartbeatCohort ?? 1,
     });
@@ -487,7 +488,8 @@ export class NodePool implements Pool {
   #makeLease(member: number): Lease {
     const { uids, group } = this.#o;
     const { leaseDurationNs } = group.kubelet;
-    return makeLease(uids, this.#ctx.sim.nowNs, this.nameOf(member), leaseDurationNs);
+    const wallNs = this.#ctx.sim.nowNs + this.tokens.clockErrorNs(member);
+    return makeLease(uids, wallNs, this.nameOf(member), leaseDurationNs);
   }
 
   #draw(): number {

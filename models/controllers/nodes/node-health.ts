@@ -3,8 +3,9 @@
  *
  * Follows tryUpdateNodeHealth of
  * kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Timestamps in leases and
- * conditions are compared with their previous values, never with a clock. So clock skew is
- * harmless, and a restart resets all timers.
+ * conditions are compared with their previous values, never with a clock. So a constant
+ * offset is harmless, and a restart resets all timers. But a renewal counts only if it is later than
+ * the saved one. After a node's clock steps back, none counts until its kubelet posts a status.
  */
 import type { ConditionStatus, Node, NodeConditions } from '../../../spec/objects/index.ts';
 
@@ -16,6 +17,8 @@ export interface Health {
   renewNs: number;
   /** The node's conditions at the last check; null before the first. */
   conditions: NodeConditions | null;
+  /** Another object than this one means that a status was posted, which drops the saved lease. */
+  status: Node['status'] | null;
 }
 
 export interface HealthVerdict {
@@ -38,7 +41,7 @@ const HEALTHY: HealthVerdict = Object.freeze({
 });
 
 export function newHealth(): Health {
-  return { probeNs: Number.NaN, renewNs: Number.NEGATIVE_INFINITY, conditions: null };
+  return { probeNs: Number.NaN, renewNs: Number.NEGATIVE_INFINITY, conditions: null, status: null };
 }
 
 /**
@@ -58,8 +61,10 @@ export function checkNodeHealth(
   // Changed conditions count as a heartbeat, like lastHeartbeatTime or lastTransitionTime.
   if (health.conditions === null) health.probeNs = neverReported ? node.meta.createdNs : nowNs;
   else if (!sameConditions(conditions, health.conditions)) health.probeNs = nowNs;
+  if (node.status !== health.status) health.renewNs = Math.min(health.renewNs, renewNs);
   recordRenewal(health, renewNs, nowNs);
   health.conditions = conditions;
+  health.status = node.status;
   const graceNs = neverReported ? grace.startupNs : grace.monitorNs;
   if (nowNs <= health.probeNs + graceNs) {
     if (observed === 'True') return HEALTHY;

@@ -46,6 +46,14 @@ test('a kubelet with an expired certificate gets 401s and its node becomes NotRe
   assert.equal(ended.result.outages[0].failed['401'], code(ended, '401'));
 });
 
+test('a node whose clock steps back is NotReady once, and one that steps ahead never', () => {
+  const notReady = (by: string) =>
+    at(run([{ at: '15s', clockStep: 'node/worker-1', by }], '200s'), 'nodeNotReady');
+  const [first, ...others] = notReady('-10m');
+  assert.ok(first >= 55 && first <= 70, `${first}`);
+  assert.deepEqual([others, notReady('-20s'), notReady('10m')], [[], [], []]);
+});
+
 // Renew deadline 10 s, then the lease of 15 s runs out, and another replica takes it.
 test('a scheduler with an expired certificate exits, and another replica leads', () => {
   const ended = run([{ at: '5s', expireCertificate: 'kube-scheduler/0' }], '40s');
@@ -137,7 +145,12 @@ test('a kubelet whose clock is far ahead asks for a token with each sync of a po
   ];
   const group = { nodeGroups: [{ name: 'worker', count: 1, zones: ['a'] }], objects };
   const tokens = (by: string) =>
-    code(run([{ at: '5s', clockStep: 'node/worker-0', by }], '305s', group), '201');
+    run([{ at: '5s', clockStep: 'node/worker-0', by }], '305s', group)
+      .result.metrics.counters.filter(
+        ({ name, labels }) => name === 'apiserver_request_total' && labels.subresource === 'token',
+      )
+      .flatMap(({ perSegment }) => [...perSegment])
+      .reduce((sum, count) => sum + count, 0);
   const storm = tokens('1h');
   assert.ok(storm > 90 && storm < 150, `${storm}`);
   assert.ok(tokens('-1h') <= 6);
