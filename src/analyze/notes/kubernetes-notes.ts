@@ -130,6 +130,12 @@ function clusterConditions(
       text: 'Container runtime times are inputs, and decide most of pod startup. A busy real node is slower.',
     },
     {
+      code: 'merged-updates',
+      applies: kubernetes.load.some(({ kind }) => kind === 'churn' || kind === 'rollouts'),
+      bias: 'pessimistic',
+      text: 'On a busy control plane, real controllers merge more updates of a status or of endpoints, and send fewer of these writes.',
+    },
+    {
       code: 'many-nodes',
       applies: nodes > LIMITS.nodes,
       bias: 'optimistic',

@@ -53,6 +53,10 @@ const VALIDATED = {
 /** Loads from which the model underestimates the cost of TLS: validation/etcd/tls.md. */
 const BUSY = { clients: 16, ratePerSecond: 2000 } as const;
 
+/** Bytes per second: 1 Gbit/s. */
+const NARROW_LINK = 125e6;
+const MEMBER_LEAVES: readonly string[] = ['removeMember', 'replaceMember'];
+
 export function conditionsFor(scenario: Scenario, use: ScenarioUse = {}): Condition[] {
   return [
     ...gapTexts(scenario).map(
@@ -147,6 +151,12 @@ function etcdConditions(scenario: Scenario): Condition[] {
       text: 'Validation used a 100 ms heartbeat and a 1 s election timeout. Real failovers can be longer or shorter.',
     },
     {
+      code: 'member-clients',
+      applies: scenario.faults.some(({ action }) => MEMBER_LEAVES.includes(action.kind)),
+      bias: 'optimistic',
+      text: 'Real clients of an etcd member that is removed or replaced got up to four times the simulated errors.',
+    },
+    {
       code: 'etcd-pre-vote',
       applies: preVote && version.startsWith('3.4'),
       bias: 'unknown',
@@ -202,6 +212,14 @@ function hardwareConditions(scenario: Scenario): Condition[] {
         votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),
       bias: 'optimistic',
       text: 'A round trip between members is above the validated 20 ms. Real large transfers can be slower.',
+    },
+    {
+      code: 'peer-bytes',
+      applies:
+        votersOf(scenario) > 1 &&
+        [network, ...network.pairs].some((link) => link.bandwidthBytesPerSecond < NARROW_LINK),
+      bias: 'unknown',
+      text: 'Real etcd members sent 0.7 to 1.6 times the simulated bytes to their peers. That matters on a narrow link.',
     },
     {
       code: 'packet-loss',
