@@ -2,6 +2,7 @@
 import { quantile } from '../../engine/dist/index.ts';
 import {
   type Binding,
+  clientRateRemedy,
   flagRemedy,
   generous,
   type Limit,
@@ -105,24 +106,11 @@ function longerBatches({ scenario }: Binding): Remedy | null {
 
 /** Each pod that starts causes about 27 requests of its kubelet. */
 function slowerScheduler({ scenario }: Binding): Remedy | null {
-  const from = scenario.kubernetes!.scheduler.qps;
+  const kubernetes = scenario.kubernetes!;
+  const from = kubernetes.scheduler.qps;
   if (from <= SCHEDULER_QPS) return null;
   const to = Math.max(SCHEDULER_QPS, Math.round(from / 5));
-  const names = ['clientConnection.qps', 'clientConnection.burst'];
-  return {
-    setting: `kube-scheduler ${names[0]}`,
-    from,
-    to,
-    unit: '1',
-    set: names.map((name) => `kubernetes.kubeScheduler.config.${name}=${to}`),
-    real: names.map((name) => ({
-      component: 'kube-scheduler',
-      place: 'config',
-      name,
-      value: `${to}`,
-    })),
-    lowers: 'client',
-  };
+  return { ...clientRateRemedy(kubernetes, 'kube-scheduler', from, to, to), lowers: 'client' };
 }
 
 export const apiServerLimits = {
