@@ -1,0 +1,4 @@
+- { title: Pods started, from: estimates, where: { metric: wavetank_pods_started_total, figure: rate } }
+- { title: Rejected requests, from: estimates, where: { metric: apiserver_flowcontrol_rejected_requests_total, figure: rate }, combine: sum }
+- { title: Status patch mean, from: estimates, where: { metric: apiserver_request_sli_duration_seconds, figure: mean, labels: 'resource=pods *subresource=status verb=PATCH' } }
+- { title: Cores per server, from: estimates, where: { metric: process_cpu_seconds_total, figure: rate, labels: 'component=kube-apiserver *' }, unit: '1' }
