@@ -74,7 +74,7 @@ sweep:
       '3 failures, 60 s of grace':
         <<: *short
         kubernetes.kubeAPIServer.extraArgs: { livez-grace-period: 60s }
-seeds: 3
+seeds: 6
 
 claims:
   - name: metastable
