@@ -22,7 +22,7 @@ export const WAIT_NS_MIN = 500_000;
 /** Blocking operations in the chain of one watch event; a real server made 6.1 to 6.8. */
 const BLOCKS_PER_CHAIN = 6.3;
 
-export interface RuntimeOptions {
+export interface RuntimeQueueOptions {
   readonly name: string;
   readonly threads: number;
   readonly speed: number;
@@ -42,7 +42,7 @@ export class RuntimeQueue {
   #freeAtNs = DOUBLE_ZERO;
 
   /** Returns null for a server with so few cores that they are always the longer queue. */
-  static of(ctx: ModelContext, o: RuntimeOptions, delay: () => Delay): RuntimeQueue | null {
+  static of(ctx: ModelContext, o: RuntimeQueueOptions, delay: () => Delay): RuntimeQueue | null {
     const { constants } = ctx;
     const profilingNs = o.isProfiled ? constants.get('apiserver.profilingSerialNs') : 0;
     const chainNs = constants.get('apiserver.serialNs') + profilingNs;
@@ -50,7 +50,7 @@ export class RuntimeQueue {
     return new RuntimeQueue(ctx, o, chainNs / o.speed, delay());
   }
 
-  private constructor(ctx: ModelContext, o: RuntimeOptions, chainNs: number, after: Delay) {
+  private constructor(ctx: ModelContext, o: RuntimeQueueOptions, chainNs: number, after: Delay) {
     this.after = after;
     this.#sim = ctx.sim;
     this.#chainNs = chainNs;

@@ -40,8 +40,9 @@ export function refuse(request: Request, place: number): void {
   if (trail !== null) trail.refusedBy = place;
 }
 
-function trailOf({ source }: Request): CallTrail | null {
-  return source?.trail ?? null;
+/** A collection's deletion waits wherever the deletions of its objects do. */
+function trailOf(request: Request): CallTrail | null {
+  return (request.parent ?? request).source?.trail ?? null;
 }
 
 /** A priority level, or one of the two max-in-flight limits. */

@@ -105,7 +105,7 @@ export function described(
   const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
   const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? Number.NaN));
   // The registered constants are a possible set too, so the interval includes their limit.
-  const all = limits.length === 0 ? [] : [...limits, { good: capacity.good, bad: null }];
+  const all = limits.length === 0 ? [] : [...limits, capacity];
   const goods = all.flatMap(({ good }) => (good === null ? [] : [good]));
   const ends = [...goods, ...all.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
   const failure = { diagnosis: atBad?.summary.diagnosis, oomKilled: atBad?.oomKilled ?? '' };
