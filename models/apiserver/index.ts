@@ -18,6 +18,7 @@ export { priorityLevels } from './flow-control/bootstrap.ts';
 export { cachedListsAtOnce } from './flow-control/level-seats.ts';
 export { apiServerLimits } from './limits.ts';
 export { crdCost } from './process/installed-crds.ts';
+export { serialChainNs } from './process/runtime-queue.ts';
 export { type EtcdStorageOptions, etcdStorage, ObjectStore } from './storage/index.ts';
 export { CONSISTENCY_CHECK_MINOR } from './storage/replica-storage.ts';
 export type { AdmissionObstacle, ApiServersOptions, ReplicaStorageOptions } from './types.ts';

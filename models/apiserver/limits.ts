@@ -22,6 +22,7 @@ const WEBHOOK_USUAL_NS = 1e9;
 const FAST_WEBHOOK_MS = 10;
 const SERVERS_MAX = 7;
 const BATCH_PERIOD_S = 2;
+const AGENT_REPLICAS = 3;
 /** The default of the scheduler's client. */
 const SCHEDULER_QPS = 50;
 
@@ -104,6 +105,27 @@ function longerBatches({ scenario }: Binding): Remedy | null {
   return { ...flagRemedy('kube-controller-manager', `${fromS}s`, flags), steps };
 }
 
+/** An agent on every node that watches whole resources gets each event once per node. */
+function fewerWatchers({ scenario }: Binding): Remedy | null {
+  const { agents, written } = scenario.kubernetes!;
+  // One that serves the pods of its node must stay there.
+  const [widest] = agents
+    .filter(({ kind, ownPods }, i) => kind === 'daemon' && !ownPods && Object(written.agents)[i])
+    .filter(({ watches, ownNodeOnly, lists }) => watches && !ownNodeOnly && lists.length > 0)
+    .sort((a, b) => b.lists.length - a.lists.length);
+  if (widest === undefined) return null;
+  const path = `kubernetes.agents.${agents.indexOf(widest)}`;
+  return {
+    setting: `the replicas of "${widest.name}"`,
+    from: 'one on every node',
+    to: AGENT_REPLICAS,
+    unit: '1',
+    set: [`${path}.kind=deployment`, `${path}.count=${AGENT_REPLICAS}`],
+    steps: ['Run it as a Deployment, or let a few replicas watch on behalf of the others.'],
+    lowers: 'client',
+  };
+}
+
 /** Each pod that starts causes about 27 requests of its kubelet. */
 function slowerScheduler({ scenario }: Binding): Remedy | null {
   const kubernetes = scenario.kubernetes!;
@@ -120,7 +142,8 @@ export const apiServerLimits = {
       apiServerOf(binding).profilesContention
         ? flagRemedy('kube-apiserver', 'true', { 'contention-profiling': 'false' })
         : null,
-    others: (binding) => [longerBatches(binding), moreServers(binding), slowerScheduler(binding)],
+    others: (binding) =>
+      [longerBatches, moreServers, fewerWatchers, slowerScheduler].map((remedy) => remedy(binding)),
   },
   'priority-level': {
     nature: 'queue',

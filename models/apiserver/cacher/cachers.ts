@@ -115,6 +115,7 @@ export class Cachers {
       this.cpu.fanOut?.(workNs * members, this.#watcherType, slot, life, account) === true;
     this.#jobs[slot] = isFanOut ? 1 : parts;
     const serialNs = this.cpu.runtime?.pass(members * (1 + BURST_SHARE * (watcher.sending - 1)));
+    watcher.isQueued = (serialNs ?? 0) > rounds * partNs;
     if (serialNs) {
       this.#jobs[slot]++;
       this.ctx.sim.schedule(serialNs, this.#watcherType, slot, life);

@@ -27,6 +27,11 @@ import type { CacheWatch } from './types.ts';
 /** Maximum buffered events, and initial objects, per CPU job. */
 const BATCH_EVENTS = 16;
 const BATCH_OBJECTS = 256;
+/**
+ * A real goroutine blocks on every write, and a write carries about two events of a burst. That
+ * matters only if it then queues in the runtime: its buffer fills, and the watch can be terminated.
+ */
+const QUEUED_BATCH_EVENTS = 2;
 /** A batch ends on reaching this size, which is small compared with an HTTP/2 window. */
 const BATCH_BYTES = 256 * 1024;
 /** Size of a watch event's framing and type, excluding the object. */
@@ -95,6 +100,8 @@ export class CacheWatcher implements CacheWatch {
   slot = -1;
   bookmarksFromS = 0;
   isOpen = true;
+  /** Set by the cache: the last write waited longer for the runtime's queue than for the cores. */
+  isQueued = false;
   resourceVersion: number;
   readonly #host: WatcherHost;
   readonly #sink: WatchSink;
@@ -371,7 +378,8 @@ export class CacheWatcher implements CacheWatch {
   #takeEvents(): number {
     const { costs } = this.#host;
     // A single goroutine keeps its core between batches. Many would queue again, so they take all.
-    const batch = this.members === 1 ? BATCH_EVENTS : Infinity;
+    const ofMany = this.isQueued ? QUEUED_BATCH_EVENTS : Infinity;
+    const batch = this.members === 1 ? BATCH_EVENTS : ofMany;
     const most = Math.min(this.#pending.length, this.#head + batch);
     let workNs = costs.watcherNs - costs.watcherBatchNs;
     let onceNs = 0;

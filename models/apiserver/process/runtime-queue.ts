@@ -13,7 +13,7 @@
  *
  * Evidence: validation/load-test/README.md.
  */
-import { DOUBLE_ZERO, type Simulation } from '../../../engine/core/index.ts';
+import { type Constants, DOUBLE_ZERO, type Simulation } from '../../../engine/core/index.ts';
 import type { ResourceProbe } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 
@@ -32,6 +32,20 @@ export interface RuntimeQueueOptions {
 /** Calls `then` after a delay, unless the process exits first. */
 export type Delay = (delayNs: number, then: () => void) => void;
 
+/**
+ * The serial time of one chain of wake-ups, at CPU speed 1. Returns null for a server with so few
+ * cores that they are always the longer queue.
+ */
+export function serialChainNs(
+  constants: Constants,
+  threads: number,
+  isProfiled: boolean,
+): number | null {
+  const profilingNs = isProfiled ? constants.get('apiserver.profilingSerialNs') : 0;
+  const chainNs = constants.get('apiserver.serialNs') + profilingNs;
+  return threads * chainNs > constants.get('cacher.watcherNs') ? chainNs : null;
+}
+
 export class RuntimeQueue {
   readonly after: Delay;
   readonly #sim: Simulation;
@@ -41,13 +55,9 @@ export class RuntimeQueue {
   readonly #threads: number;
   #freeAtNs = DOUBLE_ZERO;
 
-  /** Returns null for a server with so few cores that they are always the longer queue. */
   static of(ctx: ModelContext, o: RuntimeQueueOptions, delay: () => Delay): RuntimeQueue | null {
-    const { constants } = ctx;
-    const profilingNs = o.isProfiled ? constants.get('apiserver.profilingSerialNs') : 0;
-    const chainNs = constants.get('apiserver.serialNs') + profilingNs;
-    if (o.threads * chainNs <= constants.get('cacher.watcherNs')) return null;
-    return new RuntimeQueue(ctx, o, chainNs / o.speed, delay());
+    const chainNs = serialChainNs(ctx.constants, o.threads, o.isProfiled);
+    return chainNs === null ? null : new RuntimeQueue(ctx, o, chainNs / o.speed, delay());
   }
 
   private constructor(ctx: ModelContext, o: RuntimeQueueOptions, chainNs: number, after: Delay) {
@@ -65,7 +75,7 @@ export class RuntimeQueue {
 
   /** What one blocking operation costs a thread that holds a mutex: a turn of every thread. */
   get stallNs(): number {
-    return this.isBusy ? (this.#threads * this.#chainNs) / BLOCKS_PER_CHAIN : 0;
+    return (this.#threads * this.#chainNs) / BLOCKS_PER_CHAIN;
   }
 
   /** Adds chains of wake-ups. Returns the time until the last has passed, or 0 if that is short. */

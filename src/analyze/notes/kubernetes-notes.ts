@@ -35,7 +35,7 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
       code: 'large-benchmark',
       applies: isOpenEnded(scenario) && nodeCount(scenario) >= LARGE_BENCHMARK_NODES,
       bias: 'optimistic',
-      text: 'In a real benchmark of 5,000 nodes, API latency was far higher than simulated. A pass here does not show that a real run passes.',
+      text: 'In a real benchmark of 5,000 nodes, more requests were rejected and more watchers terminated than simulated. A pass here does not show that a real run passes.',
     },
     ...clusterConditions(kubernetes, nodeCount(scenario), use),
     callGroupCondition(callGroupSize(scenario)),

@@ -71,6 +71,7 @@ const CODES = {
     'dropped',
     'coordinated-omission',
     'utilization',
+    'fan-out',
     'burst-credits',
     'unlimited-disk',
     'no-compaction',

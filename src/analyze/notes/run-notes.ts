@@ -14,6 +14,7 @@ import { unsettledSeries } from '../statistics/warm-up.ts';
 import type { PointSummary } from '../summary.ts';
 import { exceededLimits } from '../supported-limits.ts';
 import { compactionFindings } from './compaction-note.ts';
+import { fanOutFindings } from './fan-out-note.ts';
 import { lostDataFindings, maintenanceFindings } from './maintenance-notes.ts';
 import type { Finding } from './note.ts';
 import { patientClients } from './patient-clients.ts';
@@ -43,6 +44,7 @@ export function runFindings(
     ...patientClients(summary, scenario),
     ...missingPods(summary),
     ...utilization(summary),
+    ...fanOutFindings(summary, scenario),
     ...omission(summary, scenario),
     ...fewSamples(summary, scenario),
     ...disks(summary, scenario, profiles),

@@ -3,8 +3,11 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Simulation } from '../../../engine/core/index.ts';
 import { LevelLocks } from '../../../models/apiserver/flow-control/level-locks.ts';
+import { remediesFor } from '../../../src/analyze/diagnosis/limits.ts';
+import { fanOutFindings } from '../../../src/analyze/notes/fan-out-note.ts';
 import { conditionsFor } from '../../../src/analyze/notes/model-notes.ts';
 import { parseScenario } from '../../../src/scenario/index.ts';
+import { readScenario } from '../../../src/study/library.ts';
 import { simulate } from '../../diagnosis/clusters.ts';
 
 const test = suite("the serial parts of the API server's runtime");
@@ -41,21 +44,70 @@ test('without it, the same cluster gains from those cores', () => {
   assert.ok(many > 1.4 * few, `${few} ${many}`);
 });
 
+const countOf = ({ point }: ReturnType<typeof simulate>, metric: string, resource: string) =>
+  point.metrics
+    .filter(({ name, labels }) => name === metric && labels.resource === resource)
+    .reduce((sum, { pooled }) => sum + (pooled.count ?? 0), 0);
+
+test('watchers that fall behind in the queue are terminated, come back and miss nothing', () => {
+  const burst = [
+    ...['horizon=20s', 'warmup=0s', cores(96)],
+    'kubernetes.load=[{name: burst, user: kubernetes-super-admin, start: 2s, stop: 2300ms, requests: {verb: create, resource: configmaps, rate: 500/s}}]',
+    'kubernetes.agents=[{name: agent, kind: daemon, lists: [configmaps]}]',
+    'kubernetes.nodeGroups.node.count=3000',
+  ];
+  const [queued, plain] = [[PROFILED], []].map((more) => simulate(SERVICES, [...burst, ...more]));
+  const [terminated, events] = ['terminated_watchers', 'watch_events'].map((name) =>
+    [queued, plain].map((one) => countOf(one, `apiserver_${name}_total`, 'configmaps')),
+  );
+  assert.ok(terminated[0] > 0 && terminated[1] === 0, `${terminated}`);
+  assert.ok(events[0] >= 0.99 * events[1], `${events}`);
+});
+
+test('an agent on every node that watches everything can move to a Deployment', () => {
+  const agents = 'kubernetes.agents=[cilium, {name: ingress, kind: daemon, lists: [services]}]';
+  const read = (...set: string[]) => readScenario(SERVICES, {}, [agents, ...set]);
+  const binding = { scenario: read(), names: ['kube-apiserver/0'], factor: 2, size: 1 };
+  const { alternatives = [] } = remediesFor('go-runtime', binding);
+  const { set } = alternatives.find(({ setting }) => setting.includes('ingress'))!;
+  const kinds = read(...set).kubernetes!.agents.map(({ kind }) => kind);
+  assert.deepEqual(kinds, ['daemon', 'deployment']);
+});
+
+test('a fan-out at which real servers slowed gets a note', () => {
+  const notes = (count: number) => {
+    const { point, scenario } = simulate(SERVICES, [`kubernetes.nodeGroups.node.count=${count}`]);
+    return fanOutFindings(point, scenario).map(({ bias }) => bias);
+  };
+  assert.deepEqual([notes(1000), notes(20)], [['optimistic'], []]);
+});
+
 test('a result with contention profiling says that its cost is fitted', () => {
   const { scenario } = parseScenario(SERVICES, { file: 'test', overrides: [PROFILED] });
   assert.ok(conditionsFor(scenario!).some(({ code }) => code === 'contention-profiling'));
 });
 
+function levelLocks(runtime: { isBusy: boolean; stallNs: number }): LevelLocks {
+  return new LevelLocks(new Simulation({ seed: '1', horizonNs: 1e9 }), runtime, 2, 10_000);
+}
+
 test("a level's lock delays only that level, and takes longer while the runtime is busy", () => {
-  const runtime = { stallNs: 0 };
-  const locks = new LevelLocks(new Simulation({ seed: '1', horizonNs: 1e9 }), runtime, 2, 10_000);
+  const runtime = { isBusy: false, stallNs: 40_000 };
+  const locks = levelLocks(runtime);
   assert.equal(locks.take(0, 100), 0);
   assert.equal(locks.take(0, 100), 1e6);
   assert.equal(locks.take(1, 1), 0);
   locks.reset();
-  runtime.stallNs = 40_000;
+  runtime.isBusy = true;
   locks.take(0, 100);
   assert.equal(locks.take(0, 1, 2), 2 * 5e6);
+});
+
+test('a lock that starves stays slow after the runtime is idle again', () => {
+  const locks = levelLocks({ isBusy: false, stallNs: 40_000 });
+  locks.take(0, 100);
+  locks.take(0, 100);
+  assert.equal(locks.take(0, 1), 1e6 + 5e6);
 });
 
 test.run();

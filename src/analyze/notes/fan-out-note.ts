@@ -1,0 +1,25 @@
+/** Says when an API server sends as many watch events as real ones did when they slowed down. */
+import type { Scenario } from '../../scenario/index.ts';
+import type { PointSummary } from '../summary.ts';
+import type { Finding } from './note.ts';
+
+/** Two measured clusters slowed at about twice this rate (validation/load-test/README.md). */
+const EVENTS_PER_SECOND_MAX = 100_000;
+
+export function fanOutFindings({ point, metrics }: PointSummary, scenario: Scenario): Finding[] {
+  const apiServer = scenario.kubernetes?.apiServer;
+  // The cost of contention profiling is fitted to such a rate, and has its own note.
+  if (apiServer === undefined || apiServer.profilesContention) return [];
+  const all = metrics
+    .filter(({ name }) => name === 'apiserver_watch_events_total')
+    .reduce((sum, { estimates }) => sum + (estimates.rate?.mean ?? 0), 0);
+  const perSecond = all / apiServer.replicas.length;
+  if (perSecond < EVENTS_PER_SECOND_MAX) return [];
+  const message =
+    `Each API server sends ${Math.round(perSecond / 1000)} k watch events per second. At such a ` +
+    'rate, writes on a real cluster took 3.5 times as long as simulated, with half its cores idle.';
+  const hint = 'Work that waits for one write after another, such as creating Services, can queue.';
+  return [
+    { code: 'fan-out', subject: '', message, hint, bias: 'optimistic', point, weight: perSecond },
+  ];
+}
