@@ -140,7 +140,7 @@ const spread = (ratios: number[]): string =>
 function fleetTable(root: string): string[] {
   const { memory, cores, coresPer1000Nodes } = FLEET_MARGIN;
   const margins = {
-    cpu: `${cores} more cores, and ${coresPer1000Nodes} per 1,000 nodes`,
+    cpu: `${cores} more cores, and ${coresPer1000Nodes} per 1,000 nodes up to 250`,
     memory: `${memory}x`,
   };
   const rows = Object.entries(margins).map(([resource, factor]) => {

@@ -11,6 +11,7 @@ const KINDS: Readonly<Record<HeadroomKind, string>> = {
   iops: 'IOPS of disk',
   bandwidth: 'Bandwidth of disk',
   seats: 'API Priority and Fairness seats of',
+  runtime: "Go's runtime in",
   qps: 'Client rate limit (--kube-api-qps) of',
   workers: 'Workers of the controller',
   'etcd size': 'etcd',

@@ -6,8 +6,17 @@
  */
 export const FLEET_MARGIN = { memory: 2.3, cores: 0.12, coresPer1000Nodes: 7.02 };
 
+/**
+ * All the CPU that one API server used in published load tests (validation/fleet/large.csv). The
+ * traffic that a scenario lacks is assumed to cost no more than such a test does.
+ */
+export const LOAD_TEST_USE = [
+  { nodes: 1000, cores: 5.8 },
+  { nodes: 5000, cores: 20.6 },
+];
+
 /** With each cluster left out of the fit in turn: how many were covered, and of how many. */
 export const FLEET_COVERAGE = { cpu: [5, 6], memory: [10, 12] };
 
-/** The largest published clusters. The one CPU figure above 100 nodes is for 100 to 250. */
+/** The largest published clusters in real use. The one CPU figure above 100 nodes is for 100 to 250. */
 export const FLEET_NODES_MAX = { cpu: 250, memory: 1000 };

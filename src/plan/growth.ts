@@ -9,6 +9,7 @@ import { planTier } from './managed.ts';
 import { GIB, OS_GIB } from './margin.ts';
 import { type Peak, peakOf, replicasOf } from './peak.ts';
 import type { CloudProvider, ManagedProvider } from './providers/index.ts';
+import { runtimeLimits } from './runtime-limit.ts';
 
 export interface GrowthCurve {
   /** Utilization of the busiest host, without the margin. Memory includes the operating system. */
@@ -54,8 +55,11 @@ export function limitsOn(demand: ClusterDemand, supply: Supply): readonly PlanLi
   const { scenario, headroom, cloud, managed } = supply;
   if (managed !== undefined) return planTier(managed, demand, scenario, supply).limits;
   const peak = peakOn(demand, supply);
+  const servers = replicasOf(scenario, 'kube-apiserver');
+  const cores = servers.length === 0 ? 0 : hostOf(scenario, servers[0].host).cores;
   return [
     ...hostLimits(peak, scenario),
+    ...runtimeLimits(demand, scenario, { servers: servers.length, cores, headroom }),
     ...(cloud === undefined ? [diskLimit(demand, scenario, headroom)] : []),
     ...configuredLimits(demand, peak, scenario),
   ];

@@ -13,7 +13,14 @@ import { parseScenario, type Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { hasBursts } from './demand/pod-loads.ts';
 import { diskNeed, diskOf, diskShare } from './disk.ts';
-import { type ConfiguredLimit, configuredLimits, diskLimit, type Fit, holds } from './limits.ts';
+import {
+  type ConfiguredLimit,
+  configuredLimits,
+  diskLimit,
+  type Fit,
+  fitOf,
+  holds,
+} from './limits.ts';
 import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from './margin.ts';
 import { type Load, type Peak, peakOf } from './peak.ts';
 import {
@@ -24,6 +31,7 @@ import {
   instancesOf,
   VOLUME_TYPES,
 } from './providers/index.ts';
+import { type RuntimeLimit, runtimeLimits } from './runtime-limit.ts';
 
 export interface HostSize {
   /** Hosts, and etcd members, including the one that is down. */
@@ -52,6 +60,12 @@ const MIB = 1024 * 1024;
 const MIB_PER_SECOND_MIN = 50;
 /** A mean write rate understates a burst. It gets the IOPS of the disk it was measured on. */
 const BURST_IOPS = 3000;
+/** In the clouds' lists, one vCPU costs about as much as this memory. */
+const GIB_PER_CORE_PRICE = 8;
+/** Five etcd members need more disks and writes, so their hosts must be this much cheaper. */
+const MORE_HOSTS_PRICE_MAX = 0.8;
+/** For smaller hosts, the other number of hosts is not worth a line. */
+const ALTERNATIVE_CORES_MIN = 32;
 
 /** The least that a revised plan must have. */
 export interface Least extends HostSize {
@@ -80,6 +94,10 @@ export interface HostPlan
   /** False if even the largest hosts, which `size` then names, are too small. */
   readonly fits: boolean;
   readonly fit?: Fit;
+  /** Go's runtime in each API server, if it lacks the margin. Larger hosts do not lift it. */
+  readonly runtime?: RuntimeLimit;
+  /** Another number of hosts that also fits, by the same demand. No run confirms it. */
+  readonly alternative?: HostSize & { readonly instance?: string };
   /** With one host down. */
   readonly use: HostUse;
   /** After a host crash; on a single host, after a restart of the API server. */
@@ -199,10 +217,15 @@ function planFor(
   const { cores, memoryGiB, order } = chosen ?? offers[offers.length - 1];
   const profile = cloud ? VOLUME_TYPES[cloud].profile : on.profile;
   const named = { ...(cloud ? diskOfProfile(profile) : on), ...namedRates({ disk, order }) };
+  const ofRuntime = runtimeLimits(demand, scenario, { servers: hosts, cores, headroom });
+  const fits = [smallest ? 'fits' : chosen ? 'tight' : 'exceeds', fitOf(ofRuntime)];
+  const fit = fits.includes('exceeds') ? 'exceeds' : fits.includes('tight') ? 'tight' : 'fits';
+  const runtime = ofRuntime.find((limit) => !holds(limit));
   return {
     size: { hosts, cores, memoryGiB, disk: profile },
-    fits: chosen !== undefined,
-    fit: smallest ? 'fits' : chosen ? 'tight' : 'exceeds',
+    fits: fit !== 'exceeds',
+    fit,
+    ...(runtime && { runtime }),
     use: {
       cpu: steady.cores / cores,
       memory: (steady.bytes / GIB + OS_GIB) / memoryGiB,
@@ -216,7 +239,19 @@ function planFor(
   };
 }
 
-/** No part of the size is smaller than in `least`. More hosts are the last resort. */
+function priceOf({ size }: HostPlan): number {
+  return size.hosts * (size.cores + size.memoryGiB / GIB_PER_CORE_PRICE);
+}
+
+/** Weighs a few large hosts against more and smaller ones. Both fit. */
+function cheaperOf(few: HostPlan, many: HostPlan): HostPlan {
+  const isCheaper = priceOf(many) <= MORE_HOSTS_PRICE_MAX * priceOf(few);
+  const [chosen, { size, order }] = isCheaper ? [many, few] : [few, many];
+  const isChoice = few.size.cores >= ALTERNATIVE_CORES_MIN && many.size.cores < few.size.cores;
+  return isChoice ? { ...chosen, alternative: { ...size, instance: order?.instance } } : few;
+}
+
+/** No part of the size is smaller than in `least`. */
 export function planHosts(
   demand: ClusterDemand,
   scenario: Scenario,
@@ -234,5 +269,6 @@ export function planHosts(
   const plans = choices.hostCounts
     .filter((hosts) => hosts >= (least?.hosts ?? 0))
     .map((hosts) => planFor(hosts, demand, scenario, { ...choices, disks }, least));
-  return plans.find(({ fit }) => fit === 'fits') ?? plans[plans.length - 1];
+  const [few, many] = plans.filter(({ fit }) => fit === 'fits');
+  return many ? cheaperOf(few, many) : (few ?? plans[plans.length - 1]);
 }

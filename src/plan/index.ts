@@ -33,7 +33,7 @@ export {
   hostUse,
   type SizeResult,
 } from './hosts.ts';
-export { type ConfiguredLimit, holds, type PlanLimit } from './limits.ts';
+export { type ConfiguredLimit, holds, isExceeded, type PlanLimit } from './limits.ts';
 export type { ManagedLimit, ManagedPlan } from './managed.ts';
 export {
   type FleetMargin,

@@ -5,7 +5,7 @@
  */
 import { type ClusterSize, type Headroom, importGaps } from '../analyze/index.ts';
 import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../scenario/index.ts';
-import { FLEET_MARGIN, FLEET_NODES_MAX } from './fleet-margin.ts';
+import { FLEET_MARGIN, FLEET_NODES_MAX, LOAD_TEST_USE } from './fleet-margin.ts';
 
 export const GIB = 1024 * 1024 * 1024;
 /** Memory of the operating system and the kubelet. The models count neither. */
@@ -39,6 +39,20 @@ export const PUBLISHED_PODS_PER_NODE = 20;
 
 type Size = Pick<ClusterSize, 'nodes' | 'pods'>;
 
+/** The fitted line as far as clusters in real use reach, and then through the load tests. */
+function extraCores(nodes: number): number {
+  const fitted = (count: number): number =>
+    FLEET_MARGIN.cores + (FLEET_MARGIN.coresPer1000Nodes * count) / 1000;
+  let from = { nodes: FLEET_NODES_MAX.cpu, cores: fitted(FLEET_NODES_MAX.cpu) };
+  if (nodes <= from.nodes) return fitted(nodes);
+  for (const to of LOAD_TEST_USE) {
+    const share = (nodes - from.nodes) / (to.nodes - from.nodes);
+    if (share <= 1) return from.cores + share * (to.cores - from.cores);
+    from = to;
+  }
+  return (from.cores * nodes) / from.nodes;
+}
+
 /**
  * An API server's extra CPU grows with the nodes, whose agents send requests. Agents are pods, so
  * nodes that are emptier than the published ones are assumed to count in proportion. The other
@@ -53,11 +67,10 @@ export function marginOf(component: ControlPlaneComponent, scenario: Scenario, s
   const isStated = kubernetes === null && !hasGap;
   const knowsCpu = isStated || fit?.observedCores !== undefined;
   const knowsMemory = isStated || Boolean(fit?.observedBytes ?? fit?.extraBytes);
-  const { memory, cores, coresPer1000Nodes } = FLEET_MARGIN;
   const isServer = component === 'kube-apiserver';
   return {
-    cores: knowsCpu || !isServer ? 0 : cores + (coresPer1000Nodes * nodes) / 1000,
-    memory: knowsMemory ? MODEL_ERROR.memory : memory,
+    cores: knowsCpu || !isServer ? 0 : extraCores(nodes),
+    memory: knowsMemory ? MODEL_ERROR.memory : FLEET_MARGIN.memory,
     isWide: !(knowsCpu && knowsMemory),
     hasGap,
   };

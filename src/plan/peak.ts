@@ -202,6 +202,15 @@ function likelyOf(least: Load, ...states: PlacedDemand[]): LikelyLoad {
   };
 }
 
+/** How many times longer an API server's work takes than on the reference CPU. */
+export function serverSlowness(scenario: Scenario): number {
+  const [{ host = '' } = {}] = replicasOf(scenario, 'kube-apiserver');
+  return (
+    (scenario.kubernetes?.calibration?.components['kube-apiserver'].cpuFactor ?? 1) /
+    (scenario.hosts.find(({ name }) => name === host)?.cpuSpeed ?? 1)
+  );
+}
+
 /** `servers` counts the API servers with all hosts up. `headroom` is a share, 0..1. */
 export function peakOf(
   demand: ClusterDemand,
@@ -210,10 +219,7 @@ export function peakOf(
   headroom: number,
 ): Peak {
   const up = Math.max(1, servers - 1);
-  const [{ host = '' } = {}] = replicasOf(scenario, 'kube-apiserver');
-  const slowness =
-    (scenario.kubernetes?.calibration?.components['kube-apiserver'].cpuFactor ?? 1) /
-    (scenario.hosts.find(({ name }) => name === host)?.cpuSpeed ?? 1);
+  const slowness = serverSlowness(scenario);
   const startSeconds = slowness * countOf(demand, 'start');
   const relistSeconds = (slowness * totalOf(demand.relists)) / (servers * up);
   const relistCores = relistSeconds / (RECOVERY_SECONDS_MAX - DETECTION_SECONDS);

@@ -31,11 +31,12 @@ export interface Candidate extends HostPlan {
   readonly raised: readonly string[];
 }
 
-type Resource = 'cores' | 'memoryGiB' | 'disk' | 'iops' | 'bytesPerSecond';
+type Resource = 'hosts' | 'cores' | 'memoryGiB' | 'disk' | 'iops' | 'bytesPerSecond';
 
 const SETTINGS: readonly LimitKind[] = [
   ...(['workers', 'rate-limit', 'endpoint-batching', 'scheduling-cycle', 'image-pulls'] as const),
-  ...(['priority-level', 'max-in-flight', 'etcd-quota', 'etcd-request-size'] as const),
+  ...(['priority-level', 'max-in-flight', 'go-runtime'] as const),
+  ...(['etcd-quota', 'etcd-request-size'] as const),
   ...(['memory-limit', 'cpu-quota', 'probe', 'leader-lease', 'election-timeout'] as const),
 ];
 const RESOURCES: Partial<Record<LimitKind, Resource>> = {
@@ -75,6 +76,8 @@ function fixesOf(
     // A plan must carry the load as it is given.
     if (path === undefined || remedy.lowers !== undefined) return [];
     const { cause, limit } = path;
+    // The plan itself sets the number of API servers, which is the one remedy without a flag.
+    if (limit.kind === 'go-runtime' && remedy.real === undefined) return ['hosts'];
     if (SETTINGS.includes(limit.kind)) return isOpen(remedy) ? [remedy] : [];
     // A queue can be slow because of a resource behind it. A delay is its own cause.
     const isCause = limit === cause || LIMITS[cause.kind].nature !== 'delay';
@@ -115,6 +118,10 @@ export function revised(
     if (fix === 'iops' || fix === 'bytesPerSecond') {
       const more = DISK_STEP * (namedRates(plan)?.[fix] ?? 0);
       return fitting(replanned({ ...size, rates: plan.disk && { ...plan.disk, [fix]: more } }));
+    }
+    if (fix === 'hosts') {
+      const hosts = choices.hostCounts.find((count) => count > size.hosts);
+      return hosts === undefined ? [] : fitting(replanned({ ...size, hosts }));
     }
     const disks = diskProfiles(choices);
     const more = fix === 'disk' ? disks[disks.indexOf(size.disk) + 1] : size[fix] * HOST_STEP;

@@ -2,10 +2,16 @@
 import * as assert from 'node:assert/strict';
 import { median } from 'simple-statistics';
 import { suite } from 'uvu';
-import { FLEET_COVERAGE, FLEET_MARGIN, FLEET_NODES_MAX } from '../../src/plan/fleet-margin.ts';
-import { MODEL_ERROR, PUBLISHED_PODS_PER_NODE } from '../../src/plan/margin.ts';
+import {
+  FLEET_COVERAGE,
+  FLEET_MARGIN,
+  FLEET_NODES_MAX,
+  LOAD_TEST_USE,
+} from '../../src/plan/fleet-margin.ts';
+import { MODEL_ERROR, marginOf, PUBLISHED_PODS_PER_NODE } from '../../src/plan/margin.ts';
 import { cpuMargin, memoryMargin } from '../../validation/fleet/margin.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { scenario } from './constructed.ts';
 
 const test = suite('margin from published clusters');
 const table = (name: string): MeasuredRow[] =>
@@ -48,13 +54,17 @@ test('the margin covers 90 % of published clusters', () => {
   assert.ok(coveredShare('cpu', planned) >= 0.9);
 });
 
-test('the CPU margin covers the load test at 5,000 nodes, which it was not fitted to', () => {
-  const [{ low: real }, { simulated }] = ['published', 'blind-5000-creation'].map(
-    (name) =>
-      table(`../load-test/${name}`).find((row) => row.figure === 'kube-apiserver mean CPU')!,
+test('the extra cores of a large cluster are all that a load test of its size used', () => {
+  const extraAt = (nodes: number) =>
+    marginOf('kube-apiserver', scenario, { nodes, pods: 30 * nodes }).cores;
+  const large = table('large');
+  assert.equal(large.length, LOAD_TEST_USE.length);
+  for (const { nodes, cores } of large) assert.ok(Math.abs(extraAt(+nodes) - +cores) < 1e-9);
+  const extras = [100, 250, 251, 999, 1001, 5001, 20_000].map(extraAt);
+  assert.deepEqual(
+    extras,
+    [...extras].sort((a, b) => a - b),
   );
-  const missing = Number(real) - MODEL_ERROR.cpu * Number(simulated);
-  assert.ok(missing <= 5 * FLEET_MARGIN.coresPer1000Nodes);
 });
 
 test('a cluster that is left out does not set its own margin', () => {

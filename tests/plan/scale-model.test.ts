@@ -112,8 +112,9 @@ test('only the calls that a throttled controller cannot merge are required', () 
 
 test('relists need more cores, writes need a faster disk, and a million nodes never fit', () => {
   // The narrow margin has no extra cores, which would hide the relists.
-  const plan = planHosts(cluster(3000), measured, choices);
-  const withoutRelists = planHosts({ ...cluster(3000), relists: [] }, measured, choices);
+  const three = { ...choices, hostCounts: [3] };
+  const plan = planHosts(cluster(3000), measured, three);
+  const withoutRelists = planHosts({ ...cluster(3000), relists: [] }, measured, three);
   assert.ok(plan.isRecoveryBound && plan.recoverySeconds <= 300);
   assert.ok(plan.size.cores > withoutRelists.size.cores);
   const small = planHosts(cluster(20), scenario, choices);

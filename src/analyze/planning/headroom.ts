@@ -14,6 +14,8 @@ export type HeadroomKind =
   | 'iops'
   | 'bandwidth'
   | 'seats'
+  /** The part of an API server's Go runtime that more cores do not speed up. */
+  | 'runtime'
   | 'qps'
   /** Only in the room of a diagnosis. */
   | 'workers'
@@ -36,6 +38,7 @@ export function headroomOf(summary: PointSummary, scenario: Scenario): Headroom[
     ...hosts(summary, scenario),
     ...cpuQuotas(summary, scenario),
     ...seats(summary),
+    ...runtimes(summary),
     ...rateLimits(summary, scenario),
     ...etcdSize(summary, scenario),
   ];
@@ -88,6 +91,16 @@ function cpuQuotas(summary: PointSummary, scenario: Scenario): Headroom[] {
     const used = (estimates.rate?.mean ?? 0) / quota;
     const name = `${labels.instance} (cpuQuota)`;
     return quota === Infinity ? [] : [{ kind: 'cpu' as const, name, used, atMost: false }];
+  });
+}
+
+function runtimes({ bottlenecks }: PointSummary): Headroom[] {
+  return bottlenecks.ranking.flatMap(({ name, utilization }) => {
+    const server = /^(.+)\/runtime$/.exec(name)?.[1];
+    const used = Math.min(1, utilization.mean);
+    return server?.startsWith('kube-apiserver/')
+      ? [{ kind: 'runtime' as const, name: server, used, atMost: false }]
+      : [];
   });
 }
 

@@ -22,6 +22,7 @@ const USED_UP = 'margin and headroom are used up';
 const HARDWARE: Partial<Record<PlanLimit['kind'], readonly [what: string, lift: string]>> = {
   cpu: ['the CPU is saturated', 'more vCPUs'],
   memory: ['out of memory', 'more memory'],
+  runtime: ["watch events fill Go's runtime", 'more API servers'],
   disk: ["etcd's disk is at its limit", 'a faster disk, or more IOPS'],
 };
 
@@ -101,7 +102,9 @@ function laterRows(answer: CapacityAnswer): Row[] {
   const full = isEstimate ? reached.find(({ effect }) => effect === 'full') : undefined;
   const failing = { value: row.bad, nodes: end.nodes, isBeyond: row.good !== '' };
   const last = full ? rowOf(full) : { ...failing, ...failure(answer) };
-  const [low, high] = [row.low, row.high].map((value) => valueText(row, value));
+  // An estimate's interval is around its last passing value, which is a little below the full one.
+  const top = full && Number(full.value) > Number(row.high) ? full.value : row.high;
+  const [low, high] = [row.low, top].map((value) => valueText(row, value));
   const range = low !== '' && low !== high ? ` (${low} to ${high})` : '';
   return [...slower.map(rowOf), { ...last, what: `${last.what}${range}` }];
 }

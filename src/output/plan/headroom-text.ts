@@ -12,6 +12,7 @@ import {
 } from '../../plan/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { amountText, numberText, providerName } from './plan-text.ts';
+import { runtimeAdvice, runtimeText } from './runtime-text.ts';
 
 /** Fewer cores rarely change a host size. */
 const OMITTED_CORES_MIN = 0.5;
@@ -59,9 +60,11 @@ function tierLines({ fit, note, limits, alternative }: ManagedPlan): string[] {
   return [room, `${alternative.tier} has the full headroom. ${otherNote ?? ''}`.trim()];
 }
 
-export function roomLines({ verdict, fit, managed }: SizeAnswer): string[] {
+export function roomLines({ verdict, fit, managed, plan }: SizeAnswer): string[] {
   if (verdict === 'bad') return [];
   if (managed) return tierLines(managed);
+  if (plan?.runtime)
+    return [runtimeText(plan.runtime, plan.size), `For more, ${runtimeAdvice(plan.runtime)}`];
   return fit === 'tight'
     ? ['the largest hosts hold the simulated peak, but not its margin. Real use may exceed them.']
     : [];
@@ -87,12 +90,11 @@ function marginAssumptions({
       : [];
   if (margin === undefined) return recovery;
   const cpu = margin.cores > 0 ? ` and ${cores(margin.cores)} more vCPUs` : '';
-  const [ofCpu, ofMemory] = [FLEET_NODES_MAX.cpu, FLEET_NODES_MAX.memory].map(numberText);
   return [
     ...recovery,
     `up to ${margin.memory}x the simulated memory${cpu}, as in published clusters.`,
     isExtrapolated
-      ? `That is extrapolated: they have at most ${ofCpu} nodes (CPU) and ${ofMemory} (memory).`
+      ? `That is extrapolated: above ${FLEET_NODES_MAX.cpu} nodes, only load tests are published.`
       : '',
   ];
 }

@@ -147,8 +147,8 @@ export function recoveryLines(
 type Margins = Pick<HostPlan, 'margin' | 'unmeasured' | 'isExtrapolated'>;
 
 const LOAD_TEST =
-  "The only larger check is Kubernetes' load test at 5,000 nodes. The margin covers its real CPU " +
-  'use, but its real API latency was far above the simulated.';
+  'For larger clusters, the extra cores are at most all that an API server used in a published ' +
+  'load test of that size. Real API latency in those tests was above the simulated.';
 
 /** What the margin includes, and why it is as wide as it is. */
 export function marginText({ unmeasured = [] }: Margins, headroom?: number): string {

@@ -97,9 +97,14 @@ export function hostsTable({ peak, likely, needed, fits }: HostPlan, size: HostS
   return table(['', ...heads.map(right)], rows);
 }
 
+function alternativeText(other: NonNullable<HostPlan['alternative']>): string {
+  const instance = other.instance ? ` (${other.instance})` : '';
+  return `${hostsText(other)}${instance}, with --hosts ${other.hosts}`;
+}
+
 function hostParts({ plan, size, verdict }: SizeAnswer): Block[] {
   if (plan === undefined) return [];
-  const { order, settings = [], fits } = plan;
+  const { order, settings = [], fits, alternative } = plan;
   const disk = diskFigures(plan).join(', ');
   const volume = `${order?.instance}, with a ${order?.volume?.name} volume for etcd: ${disk}`;
   const offer = order
@@ -107,6 +112,7 @@ function hostParts({ plan, size, verdict }: SizeAnswer): Block[] {
     : paragraphs('Disk', [`for etcd: ${disk}`]);
   return [
     ...(verdict === 'bad' ? [] : [offer]),
+    paragraphs('Or', alternative && verdict !== 'bad' ? [alternativeText(alternative)] : []),
     paragraphs('Set', verdict === 'bad' ? [] : settings.map(settingText)),
     paragraphs(
       'Tried',

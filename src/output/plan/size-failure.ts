@@ -1,5 +1,12 @@
 /** Why `wavetank size` has no confirmed plan, and what to try. */
-import { GIB, type HostPlan, type ManagedPlan, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
+import {
+  GIB,
+  type HostPlan,
+  isExceeded,
+  type ManagedPlan,
+  OS_GIB,
+  type SizeAnswer,
+} from '../../plan/index.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
 import { formatCount } from '../format.ts';
@@ -13,9 +20,10 @@ import {
   numberText,
   providerName,
 } from './plan-text.ts';
+import { runtimeAdvice, runtimeText } from './runtime-text.ts';
 
 /** The limit of the largest offer that the cluster exceeds. */
-function exceededText({ size, peak, order, isRecoveryBound }: HostPlan): string {
+function exceededText({ size, peak, order, isRecoveryBound, runtime }: HostPlan): string {
   const largest = order
     ? `the largest instance in our table, ${order.instance},`
     : 'the largest size';
@@ -24,6 +32,7 @@ function exceededText({ size, peak, order, isRecoveryBound }: HostPlan): string 
     [peak.bytes / GIB + OS_GIB, size.memoryGiB, 'GiB'],
   ] as const;
   const exceeded = needs.find(([need, most]) => need > most);
+  if (exceeded === undefined && runtime && isExceeded(runtime)) return runtimeText(runtime, size);
   if (exceeded === undefined) return `etcd's disk needs more than ${order?.exceeds}.`;
   const [need, most, unit] = exceeded;
   return `each of ${size.hosts} hosts needs ${numberText(need)} ${unit}, and ${largest} has ${numberText(most)}.`;
@@ -77,7 +86,8 @@ export function tryLines({ verdict, managed, plan, diagnosis, isEstimate }: Size
   if (verdict === 'good') return [];
   if (managed?.fits === false) return [`${managed.limits[0].reduce}. ${managed.beyond}`];
   if (isEstimate && verdict === 'undecided') return [];
-  if (plan?.fits === false) return ['split the cluster.'];
+  if (plan?.fits === false)
+    return [plan.runtime ? runtimeAdvice(plan.runtime) : 'split the cluster.'];
   const remedy = firstRemedy(diagnosis);
   if (remedy !== undefined) return [tryText(remedy)];
   return verdict === 'undecided' ? ['raise `horizon` or --seeds-max.'] : [];

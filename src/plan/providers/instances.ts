@@ -32,21 +32,23 @@ const EBS_LIMITS = read(
 );
 /** The family, its GiB per vCPU, and its page. */
 const AWS_FAMILIES = [
-  ['c6i', 2, 'compute-optimized'],
-  ['m6i', 4, 'general-purpose'],
-  ['r6i', 8, 'memory-optimized'],
+  ['c6', 2, 'compute-optimized'],
+  ['m6', 4, 'general-purpose'],
+  ['r6', 8, 'memory-optimized'],
 ] as const;
-/** The size, vCPUs, baseline EBS IOPS and baseline MB/s. */
+/** The processor's letter with the size, vCPUs, baseline EBS IOPS and baseline MB/s. */
 const AWS_SIZES = [
-  ['large', 2, 3600, 81.25],
-  ['xlarge', 4, 6000, 156.25],
-  ['2xlarge', 8, 12_000, 312.5],
-  ['4xlarge', 16, 20_000, 625],
-  ['8xlarge', 32, 40_000, 1250],
-  ['12xlarge', 48, 60_000, 1875],
-  ['16xlarge', 64, 80_000, 2500],
-  ['24xlarge', 96, 120_000, 3750],
-  ['32xlarge', 128, 160_000, 5000],
+  ['i.large', 2, 3600, 81.25],
+  ['i.xlarge', 4, 6000, 156.25],
+  ['i.2xlarge', 8, 12_000, 312.5],
+  ['i.4xlarge', 16, 20_000, 625],
+  ['i.8xlarge', 32, 40_000, 1250],
+  ['i.12xlarge', 48, 60_000, 1875],
+  ['i.16xlarge', 64, 80_000, 2500],
+  ['i.24xlarge', 96, 120_000, 3750],
+  ['i.32xlarge', 128, 160_000, 5000],
+  // Only AMD's series has this size. The IOPS are those of r6a, which has the fewest.
+  ['a.48xlarge', 192, 160_000, 5000],
 ] as const;
 
 function awsInstances(): Instance[] {
@@ -57,7 +59,7 @@ function awsInstances(): Instance[] {
     );
     return AWS_SIZES.map(([size, cores, diskIops, megabytes]) => ({
       provider: 'aws',
-      name: `${family}.${size}`,
+      name: `${family}${size}`,
       cores,
       memoryGiB: gibPerCore * cores,
       diskIops,

@@ -11,6 +11,7 @@ const RESOURCES: Partial<Record<LimitKind, HeadroomKind>> = {
   fsync: 'disk',
   'disk-iops': 'iops',
   'disk-bandwidth': 'bandwidth',
+  'go-runtime': 'runtime',
   'priority-level': 'seats',
   'max-in-flight': 'seats',
   'rate-limit': 'qps',
