@@ -264,6 +264,10 @@ if [ ${#wavetank[@]} -eq 0 ]; then
   [ -f "$clone/build/cli.mjs" ] || (cd "$clone" && npm ci) ||
     fail "npm ci failed in '$clone'" "The job needs Node 20 or later, and access to an npm registry."
   wavetank=(node "$clone/bin/wavetank.mjs")
+  # Node 24 simulates faster, with the same results. GitHub's runners have it beside their default.
+  for cached in "${RUNNER_TOOL_CACHE:-$work}"/node/24.*/*/bin/node; do
+    if [ -x "$cached" ]; then wavetank[0]=$cached; fi
+  done
 fi
 
 flags=(--max-change "$MAX_CHANGE" --junit "$OUT/junit.xml" --markdown "$summary"

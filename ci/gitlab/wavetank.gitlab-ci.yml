@@ -27,7 +27,7 @@
 #   WAVETANK_CHART_CACHE     directory that keeps downloaded charts
 #   WAVETANK_STRICT          "true" gives exit 98 if a part of the change was not judged
 .wavetank:
-  image: node:20
+  image: node:24
   variables:
     OUT: wavetank-results
     BASELINE: ""

@@ -1,7 +1,7 @@
 /** Runs the steps of the GitHub Action and the GitLab template in temporary git repositories. */
 import * as assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
@@ -44,7 +44,7 @@ function clone(name: string, ...flags: string[]): string {
 }
 
 /** Runs the Action's steps as the runner does, for a pull request into main. */
-function action(cwd: string, given: Record<string, string>) {
+function action(cwd: string, given: Record<string, string>, more = {}) {
   const directory = join(ROOT, 'ci/github-action');
   const { inputs, runs } = parse(read(join(directory, 'action.yml')));
   const [{ run, env }] = runs.steps;
@@ -55,7 +55,7 @@ function action(cwd: string, given: Record<string, string>) {
   const files = { GITHUB_OUTPUT: at('output'), GITHUB_STEP_SUMMARY: at('summary.md') };
   for (const path of Object.values(files)) rmSync(path, { force: true });
   const runner = { GITHUB_ACTIONS: 'true', GITHUB_BASE_REF: 'main', GITHUB_ACTION_PATH: directory };
-  const all = { ...ENV, ...runner, ...files, ...Object.fromEntries(values) };
+  const all = { ...ENV, ...runner, ...more, ...files, ...Object.fromEntries(values) };
   const done = spawnSync('bash', ['-eo', 'pipefail', '-c', run], {
     cwd,
     env: all,
@@ -74,6 +74,15 @@ test.before(() => {
   branch('harmful', {
     'a,b: 100%.yaml': `# An agent.\n---\n${yaml(workload('DaemonSet', 'big', {}, {}, '3900m'))}`,
   });
+});
+
+test("uses Node 24 from the runner's tool cache", () => {
+  const bin = at('tools/node/24.1.0/x64/bin');
+  mkdirSync(bin, { recursive: true });
+  writeFileSync(join(bin, 'node'), '#!/bin/sh\necho cached >&2\nexit 2\n', { mode: 0o755 });
+  const given = { manifests: 'cluster', wavetank: '' };
+  const { stderr, stdout } = action(clone('main'), given, { RUNNER_TOOL_CACHE: at('tools') });
+  assert.match(stdout + stderr, /^cached$/m);
 });
 
 test('fails a harmful change in a shallow clone, with an annotation and a short summary', () => {
