@@ -9,16 +9,21 @@ import { outcomeOf, type Rerun } from './reruns.ts';
 
 /** The error of the highest request rate that a server can serve (docs/accuracy.md). */
 export const CPU_COST_FACTOR = 1.5;
+/**
+ * A warning uses less. The limit of recovery falls about with the square of the CPU speed, so the
+ * whole error would also warn at half that limit (validation/overload/README.md).
+ */
+export const WARNING_FACTOR = 1.3;
 /** If no CPU is used more than this, slower ones cannot sustain an overload either. */
 const UTILIZATION_MIN = 0.05;
 /** A collapse has more events than a recovery, because of its retries. */
 const EVENTS = { times: 5, least: 5e6 } as const;
 
-/** The scenario with all CPU costs at the pessimistic end of their error. */
-export function onSlowerCpus(scenario: Scenario): Scenario {
+/** By default, all CPU costs are at the pessimistic end of their error. */
+export function onSlowerCpus(scenario: Scenario, factor = CPU_COST_FACTOR): Scenario {
   const hosts = scenario.hosts.map((host) => ({
     ...host,
-    cpuSpeed: (host.cpuSpeed ?? 1) / CPU_COST_FACTOR,
+    cpuSpeed: (host.cpuSpeed ?? 1) / factor,
   }));
   return { ...scenario, hosts };
 }
@@ -38,10 +43,10 @@ export async function withSlowerRecovery(
 ): Promise<Diagnosis | undefined> {
   if (diagnosis?.recovery === undefined || !hasRecovered(diagnosis.recovery) || !usesCpu(run))
     return diagnosis;
-  const slower = onSlowerCpus(scenario);
+  const slower = onSlowerCpus(scenario, WARNING_FACTOR);
   const eventsMax = Math.max(EVENTS.least, EVENTS.times * run.eventCount);
   const result = await rerun({ scenario: slower, of: run, eventsMax, label: 'on slower CPUs' });
   const outcome = (result && outcomeOf(slower, result).point.diagnosis?.recovery) ?? null;
-  const recovery = { ...diagnosis.recovery, onSlowerCpus: { factor: CPU_COST_FACTOR, outcome } };
+  const recovery = { ...diagnosis.recovery, onSlowerCpus: { factor: WARNING_FACTOR, outcome } };
   return { ...diagnosis, recovery };
 }
