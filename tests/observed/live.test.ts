@@ -100,9 +100,10 @@ async function checkTexts(elapsed: string): Promise<void> {
   // --jobs 1 runs in this process, because starting a worker takes longer than the run.
   const short = ['--replications', '1', '--jobs', '1', '-s', 'warmup=2s', '-s', 'horizon=12s'];
   const against = await call(['validate-against', 'real.yaml', ...sources, ...short, '--details']);
-  console.log(against.out);
-  assert.equal(against.code, 0, against.out + against.err);
-  assert.match(against.out, /etcd_disk_wal_fsync_duration_seconds +rate/);
+  // The verdict includes real commit times, which a busy machine changes. These figures are inputs.
+  assert.ok([0, 99].includes(against.code), against.out + against.err);
+  assert.match(against.out, /etcd_server_proposals_applied_total +rate .*✓/);
+  assert.match(against.out, /etcd_disk_wal_fsync_duration_seconds +mean .*✓/);
 }
 
 async function checkServer(server: string): Promise<void> {
