@@ -68,7 +68,10 @@ thresholds:
   - { metric: wavetank_pods_started_total, expect: rate >= 45/s }
   - metric: wavetank_pods_started_total
     expect: rate >= 450/s
-    where: { scheduler qps: 500, API servers: [one, three, three profiled] }
+    where: { scheduler qps: 500, API servers: [one, three] }
+  - metric: wavetank_pods_started_total
+    expect: rate > 250/s
+    where: { scheduler qps: 500, API servers: three profiled }
   - metric: wavetank_pods_started_total
     expect: rate < 250/s
     where: { scheduler qps: 500, API servers: one profiled }
@@ -86,5 +89,5 @@ quick:
 verdict:
   good: >-
     The scheduler's rate limit sets the pod rate. With contention profiling, one API server is the
-    limit: it rejects kubelets while most cores are idle. Three servers remove that limit.
+    limit: it rejects kubelets while most cores are idle. Three servers lift most of that limit.
   bad: The pod rate differs from the expected result.

@@ -11,7 +11,7 @@ import { threadsPay, WARM_UP_MS } from './thread-choice.ts';
 /** The speed is measured over this share of a thread's warm-up. */
 const SAMPLE_SHARE = 0.1;
 
-/** A benchmark starts with an empty cluster. From this size on it can outgrow this thread's heap. */
+/** A benchmark starts with an empty cluster. From this size it can outgrow this thread's heap. */
 const GROWING_NODES = 500;
 /** A smaller heap can fill between two checks of the guard. Only a thread's crash can be caught. */
 const GUARDED_HEAP_BYTES_MIN = 512 * 1024 * 1024;

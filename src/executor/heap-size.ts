@@ -2,7 +2,7 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 
-/** The threads' heaps get this share of the memory. Typed arrays and the main thread need the rest. */
+/** The threads' heaps get this share of the memory. Buffers and the main thread need the rest. */
 const HEAP_SHARE = 0.7;
 const MIB = 1024 * 1024;
 /** V8 counts its young generation in the heap's limit. It is larger from V8 13 (Node 24) on. */

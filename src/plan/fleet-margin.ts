@@ -18,5 +18,5 @@ export const LOAD_TEST_USE = [
 /** With each cluster left out of the fit in turn: how many were covered, and of how many. */
 export const FLEET_COVERAGE = { cpu: [5, 6], memory: [10, 12] };
 
-/** The largest published clusters in real use. The one CPU figure above 100 nodes is for 100 to 250. */
+/** The largest clusters in real use. The one CPU figure above 100 nodes is for 100 to 250. */
 export const FLEET_NODES_MAX = { cpu: 250, memory: 1000 };

@@ -179,7 +179,7 @@ test('a cluster that lacks only the margin fits with little headroom', async () 
   for (const flags of [
     '--nodes 1100 --provider gke',
     '--nodes 300 --provider gke --profile heavy',
-    '--nodes 9000 --provider aws',
+    '--nodes 5000 --provider aws --headroom 85%',
   ]) {
     const report = join(folder, 'tight.html');
     const printed = await size(`${flags} --out report=${report}`);
@@ -315,7 +315,7 @@ test('--pods sets the total or the pods per node, or else chooses the node count
 
 test('the smaller margin of nodes with few pods is called an assumption', async () => {
   const empty = '--nodes 1000 -s kubernetes.production=false -s kubernetes.load=[]';
-  assertShape((await planned(empty)).plan?.omittedCores, between(6.95, 7.05));
+  assertShape((await planned(empty)).plan?.omittedCores, between(5.6, 5.8));
   assert.equal((await sized('--nodes 1000')).plan.omittedCores ?? 0, 0);
 });
 

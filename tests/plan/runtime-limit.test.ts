@@ -5,9 +5,11 @@ import { runtimeAdvice, runtimeText } from '../../src/output/plan/runtime-text.t
 import { limitsOn } from '../../src/plan/growth.ts';
 import { planHosts } from '../../src/plan/hosts.ts';
 import { readScenario } from '../../src/study/library.ts';
+import { wordingOf } from '../support/wording.ts';
 import { cause, choices, cluster, scenario, TEXT } from './constructed.ts';
 
 const test = suite("plan: Go's runtime and the number of hosts");
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const PROFILED = 'kubernetes.kubeAPIServer.extraArgs.contention-profiling=true';
 const profiled = readScenario(TEXT, {}, [PROFILED, 'kubernetes.controlPlane.cores=64']);
 /** 0.01 x nodes x nodes watch events per second, and no lists after a crash. */
@@ -24,11 +26,8 @@ test('more API servers carry a fan-out that larger hosts cannot', () => {
 test('no size is enough if the runtime is full on five hosts, and the answer says why', () => {
   const { fits, runtime, size, peak } = planHosts(watched(9500), profiled, choices);
   assert.deepEqual([fits, peak.cores < size.cores], [false, true]);
-  assert.match(
-    runtimeText(runtime!, size),
-    /need 1\d\d % of Go's runtime in each of 4 API servers/,
-  );
-  assert.match(runtimeAdvice(runtime!), /--contention-profiling/);
+  assert.deepEqual([runtime!.demand > 1, runtime!.isProfiled], [true, true]);
+  record(runtimeText(runtime!, size), runtimeAdvice(runtime!));
 });
 
 test('a growing cluster has that limit only on servers whose cores do not fill first', () => {
@@ -49,5 +48,7 @@ test('five hosts are chosen if they are much cheaper, and the other choice is na
   const small = planned(100);
   assert.deepEqual([small.size.hosts, small.alternative], [3, undefined]);
 });
+
+test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

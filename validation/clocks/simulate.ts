@@ -118,7 +118,9 @@ const SIMULATIONS: Readonly<Record<Kind, (of: Case) => number>> = {
     return late - times('deployments', (one) => one?.status.updatedReplicas === 1)[0];
   },
   'lease-renewed': (of) => {
-    const { times } = simulate(of, {}, [step('nodes/node', of)], WATCHED_S);
+    // The real node had its offset from the start. A step under a running kubelet is another case.
+    const restart = { at: '2s', kill: 'kubelet/node-0', for: '1s' };
+    const { times } = simulate(of, {}, [step('nodes/node', of), restart], WATCHED_S);
     const [notReady] = times('nodes', (node) => node?.status.conditions.ready !== 'True');
     return WATCHED_S - (notReady ?? WATCHED_S);
   },

@@ -17,7 +17,8 @@ kubernetes:
     eventsEtcd: true
     extraArgs:
       max-requests-inflight: "640"
-      max-mutating-requests-inflight: "0"
+      contention-profiling: "true"
+      v: "3"
       delete-collection-workers: "16"
       etcd-compaction-interval: 150s
   kubeControllerManager:
@@ -31,4 +32,5 @@ kubernetes:
       memory: 4GiB
       kubelet: { maxPods: 96, kubeAPIQPS: 100 }
       kubeProxy: { mode: nftables }
+  agents: [{ preset: coredns, count: 7 }]
   objects: [{ kind: StorageClass, name: standard }]

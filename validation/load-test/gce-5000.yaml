@@ -1,4 +1,5 @@
-# The cluster of the job ci-kubernetes-e2e-gce-scale-performance-5000. README.md has the sources.
+# The cluster of the job ci-kubernetes-e2e-gce-scale-performance-5000 in August 2026.
+# README.md has the sources.
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: gce-5000 }
@@ -17,7 +18,8 @@ kubernetes:
     eventsEtcd: true
     extraArgs:
       max-requests-inflight: "640"
-      max-mutating-requests-inflight: "0"
+      contention-profiling: "true"
+      v: "3"
       delete-collection-workers: "16"
       etcd-compaction-interval: 150s
   kubeControllerManager:
@@ -31,4 +33,5 @@ kubernetes:
       memory: 4GiB
       kubelet: { maxPods: 96, kubeAPIQPS: 100 }
       kubeProxy: { mode: nftables }
+  agents: [{ preset: coredns, count: 313 }]
   objects: [{ kind: StorageClass, name: standard }]

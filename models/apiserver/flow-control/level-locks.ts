@@ -1,8 +1,8 @@
 /**
  * Models the one mutex of each priority level (kubernetes/apiserver
  * pkg/util/flowcontrol/fairqueuing/queueset/queueset.go). A request takes it when it arrives, twice
- * after its dispatch (`request.wait`, `OnRequestDispatched`), and when it has finished. Its seats are
- * held through the last three, so a level can be full while few of its requests execute.
+ * after its dispatch (`request.wait`, `OnRequestDispatched`), and when it has finished. Its seats
+ * are held through the last three, so a level can be full while few of its requests execute.
  *
  * The holder wakes other goroutines. While the runtime's queue is busy, that takes far longer than
  * its own work. So it does once the mutex starves: the next waiter then owns it while it wakes up
@@ -31,7 +31,7 @@ export class LevelLocks {
     this.#freeAtNs = new Float64Array(levels);
   }
 
-  /** Each of `requests` takes the lock `times` in a row. Returns their wait, or 0 if it is short. */
+  /** Each of `requests` takes the lock `times` in a row. Returns their wait; 0 if it is short. */
   take(level: number, requests: number, times = 1): number {
     const { nowNs } = this.#sim;
     const waitNs = Math.max(0, this.#freeAtNs[level] - nowNs);

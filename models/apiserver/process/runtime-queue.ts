@@ -2,7 +2,7 @@
  * Models the part of kube-apiserver's Go runtime that more cores do not speed up.
  *
  * A goroutine that blocks or wakes passes structures that all threads share: the global run queue
- * under `sched.lock`, and the one network poller (Go runtime/proc.go `runqputslow`, `findRunnable`).
+ * under `sched.lock`, and the one network poller (Go runtime/proc.go `findRunnable`).
  * With --contention-profiling it also takes `profBlockLock` (runtime/mprof.go). They are one queue
  * here. A write to a watch is a chain of wake-ups, so a fan-out fills the queue. A request, and a
  * reply from etcd, then wait behind it once for each of their own chains. A thread that sleeps on a

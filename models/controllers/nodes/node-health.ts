@@ -4,8 +4,8 @@
  * Follows tryUpdateNodeHealth of
  * kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Timestamps in leases and
  * conditions are compared with their previous values, never with a clock. So a constant
- * offset is harmless, and a restart resets all timers. But a renewal counts only if it is later than
- * the saved one. After a node's clock steps back, none counts until its kubelet posts a status.
+ * offset is harmless, and a restart resets all timers. But a renewal counts only if it is later
+ * than the saved one. After a node's clock steps back, none counts until it posts a status.
  */
 import type { ConditionStatus, Node, NodeConditions } from '../../../spec/objects/index.ts';
 

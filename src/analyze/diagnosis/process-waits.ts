@@ -1,5 +1,5 @@
 /**
- * Finds what held up work inside a process: its CPU, its runtime, an etcd member's disks, or its links.
+ * Finds what held up work inside a process: its CPU, runtime or links, or an etcd member's disks.
  *
  * These resources block each other, so a request's stage does not tell which one was slow. Their
  * own delays do. If work waited a mean time w, only delays of at least w / 8 count. The resource

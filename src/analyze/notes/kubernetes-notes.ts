@@ -38,6 +38,7 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
       text: 'In a real benchmark of 5,000 nodes, more requests were rejected and more watchers terminated than simulated. A pass here does not show that a real run passes.',
     },
     ...clusterConditions(kubernetes, nodeCount(scenario), use),
+    ...componentConditions(kubernetes, nodeCount(scenario)),
     callGroupCondition(callGroupSize(scenario)),
     ...distributionConditions(kubernetes),
     ...addOnConditions(kubernetes),
@@ -102,7 +103,7 @@ function clusterConditions(
   nodes: number,
   { isPlan = false }: ScenarioUse,
 ): Condition[] {
-  const { version, heartbeatCohort, apiServer, scheduler } = kubernetes;
+  const { version, heartbeatCohort } = kubernetes;
   return [
     {
       code: 'bare-nodes',
@@ -147,6 +148,12 @@ function clusterConditions(
       bias: 'pessimistic',
       text: `Heartbeats are simulated in groups of ${heartbeatCohort} nodes (kubernetes.heartbeatCohort). Real heartbeat latency is lower, most of all below 8 cores.`,
     },
+  ];
+}
+
+function componentConditions(kubernetes: KubernetesScenario, nodes: number): Condition[] {
+  const { apiServer, scheduler } = kubernetes;
+  return [
     {
       code: 'api-without-tls',
       applies: !apiServer.tls,

@@ -44,10 +44,10 @@ test('without it, the same cluster gains from those cores', () => {
   assert.ok(many > 1.4 * few, `${few} ${many}`);
 });
 
-const countOf = ({ point }: ReturnType<typeof simulate>, metric: string, resource: string) =>
+const rateOf = ({ point }: ReturnType<typeof simulate>, metric: string, resource: string) =>
   point.metrics
     .filter(({ name, labels }) => name === metric && labels.resource === resource)
-    .reduce((sum, { pooled }) => sum + (pooled.count ?? 0), 0);
+    .reduce((sum, { estimates }) => sum + (estimates.rate?.mean ?? 0), 0);
 
 test('watchers that fall behind in the queue are terminated, come back and miss nothing', () => {
   const burst = [
@@ -58,7 +58,7 @@ test('watchers that fall behind in the queue are terminated, come back and miss 
   ];
   const [queued, plain] = [[PROFILED], []].map((more) => simulate(SERVICES, [...burst, ...more]));
   const [terminated, events] = ['terminated_watchers', 'watch_events'].map((name) =>
-    [queued, plain].map((one) => countOf(one, `apiserver_${name}_total`, 'configmaps')),
+    [queued, plain].map((one) => rateOf(one, `apiserver_${name}_total`, 'configmaps')),
   );
   assert.ok(terminated[0] > 0 && terminated[1] === 0, `${terminated}`);
   assert.ok(events[0] >= 0.99 * events[1], `${events}`);
