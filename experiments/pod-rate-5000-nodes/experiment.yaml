@@ -80,7 +80,7 @@ thresholds:
     where: { scheduler qps: 500, API servers: one profiled }
 
 quick:
-  set: { horizon: 9s, warmup: 5s }
+  set: { horizon: 16s, warmup: 12s }
   sweep:
     - { name: scheduler qps, path: kubernetes.kubeScheduler.config.clientConnection.qps, values: [500] }
     - { name: API servers, points: { one profiled: *profiled } }
