@@ -93,7 +93,7 @@ function moreServers({ scenario }: Binding): Remedy | null {
   const to = from < 3 ? 3 : from + 2;
   if (to > SERVERS_MAX) return null;
   const set = [`kubernetes.controlPlane.replicas=${to}`, `${SECTION}.replicas=${to}`];
-  return { setting: 'the number of API servers', from, to, unit: '1', set };
+  return { setting: 'the number of API servers', from, to, unit: '1', set, addsServers: true };
 }
 
 /** Every write of an EndpointSlice wakes the watch of every kube-proxy. */

@@ -30,6 +30,8 @@ export interface Remedy {
   readonly caveat?: string;
   /** Set if it asks less of the cluster: of the `client` that causes the load, or of all `load`. */
   readonly lowers?: 'client' | 'load';
+  /** Set if it adds API servers, which a plan of hosts does by adding hosts. */
+  readonly addsServers?: true;
   /** If it only postpones the failure: when that returns, counted from the start of the load. */
   readonly lastsSeconds?: number;
 }

@@ -177,7 +177,9 @@ export class CapacityEstimate {
     // A rate limit is a setting, so runs with other constants would only add noise.
     if (used < SATURATED) return good > this.unthrottled ? NO_INTERVAL : undefined;
     const sampled = constantSamples([model.scenario], uncertainty).map((sample) => {
-      const growth = new GrowthModel(underConstants(model, sample), supply, this.nodesAt(good));
+      const constants = { ...supply.scenario.constants, ...sample };
+      const under = { ...supply, scenario: { ...supply.scenario, constants } };
+      const growth = new GrowthModel(underConstants(model, sample), under, this.nodesAt(good));
       const value = Math.min(range.high, this.#valueAt(growth.largest(isWithin(used))));
       return value < range.low ? { good: null, bad: range.low } : { good: value, bad: value };
     });

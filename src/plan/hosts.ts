@@ -20,6 +20,7 @@ import {
   type Fit,
   fitOf,
   holds,
+  worseFit,
 } from './limits.ts';
 import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from './margin.ts';
 import { type Load, type Peak, peakOf } from './peak.ts';
@@ -96,6 +97,8 @@ export interface HostPlan
   readonly fit?: Fit;
   /** Go's runtime in each API server, if it lacks the margin. Larger hosts do not lift it. */
   readonly runtime?: RuntimeLimit;
+  /** With `runtime`: the fit of the cores and the memory alone. */
+  readonly hostFit?: Fit;
   /** Another number of hosts that also fits, by the same demand. No run confirms it. */
   readonly alternative?: HostSize & { readonly instance?: string };
   /** With one host down. */
@@ -218,14 +221,14 @@ function planFor(
   const profile = cloud ? VOLUME_TYPES[cloud].profile : on.profile;
   const named = { ...(cloud ? diskOfProfile(profile) : on), ...namedRates({ disk, order }) };
   const ofRuntime = runtimeLimits(demand, scenario, { servers: hosts, cores, headroom });
-  const fits = [smallest ? 'fits' : chosen ? 'tight' : 'exceeds', fitOf(ofRuntime)];
-  const fit = fits.includes('exceeds') ? 'exceeds' : fits.includes('tight') ? 'tight' : 'fits';
+  const hostFit = smallest ? 'fits' : chosen ? 'tight' : 'exceeds';
+  const fit = worseFit(hostFit, fitOf(ofRuntime));
   const runtime = ofRuntime.find((limit) => !holds(limit));
   return {
     size: { hosts, cores, memoryGiB, disk: profile },
     fits: fit !== 'exceeds',
     fit,
-    ...(runtime && { runtime }),
+    ...(runtime && { runtime, hostFit }),
     use: {
       cpu: steady.cores / cores,
       memory: (steady.bytes / GIB + OS_GIB) / memoryGiB,

@@ -58,6 +58,12 @@ export function fitOf(limits: readonly PlanLimit[]): Fit {
   return limits.every(holds) ? 'fits' : 'tight';
 }
 
+const FITS: readonly Fit[] = ['fits', 'tight', 'exceeds'];
+
+export function worseFit(a: Fit, b: Fit): Fit {
+  return FITS.indexOf(a) > FITS.indexOf(b) ? a : b;
+}
+
 export function asHeadroom(
   limits: readonly PlanLimit[],
   use: 'demand' | 'required' | 'withMargin',

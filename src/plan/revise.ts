@@ -76,8 +76,7 @@ function fixesOf(
     // A plan must carry the load as it is given.
     if (path === undefined || remedy.lowers !== undefined) return [];
     const { cause, limit } = path;
-    // The plan itself sets the number of API servers, which is the one remedy without a flag.
-    if (limit.kind === 'go-runtime' && remedy.real === undefined) return ['hosts'];
+    if (remedy.addsServers) return ['hosts'];
     if (SETTINGS.includes(limit.kind)) return isOpen(remedy) ? [remedy] : [];
     // A queue can be slow because of a resource behind it. A delay is its own cause.
     const isCause = limit === cause || LIMITS[cause.kind].nature !== 'delay';

@@ -2,7 +2,7 @@
  * Estimates the load on the part of an API server's Go runtime that more cores do not speed up
  * (models/apiserver/process/runtime-queue.ts). Only more API servers divide it.
  */
-import { Constants, NS_PER_S } from '../../engine/core/index.ts';
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { serialChainNs } from '../../models/apiserver/index.ts';
 import { allConstants } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
@@ -23,6 +23,8 @@ export interface RuntimeLimit extends PlanLimit {
   readonly isProfiled: boolean;
 }
 
+const DEFAULTS = Object.fromEntries(allConstants().map(({ name, value }) => [name, value]));
+
 /** The limit with one host down. There is none if the cores always fill first. */
 export function runtimeLimits(
   demand: ClusterDemand,
@@ -30,7 +32,7 @@ export function runtimeLimits(
   { servers, cores, headroom }: ServerHosts,
 ): RuntimeLimit[] {
   if (scenario.kubernetes === null) return [];
-  const constants = new Constants(allConstants(), scenario.constants);
+  const constants = { get: (name: string): number => scenario.constants[name] ?? DEFAULTS[name] };
   const isProfiled = scenario.kubernetes.apiServer.profilesContention === true;
   const chainNs = serialChainNs(constants, cores, isProfiled);
   if (chainNs === null) return [];

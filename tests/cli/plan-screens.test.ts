@@ -179,7 +179,7 @@ test('a cluster that lacks only the margin fits with little headroom', async () 
   for (const flags of [
     '--nodes 1100 --provider gke',
     '--nodes 300 --provider gke --profile heavy',
-    '--nodes 5000 --provider aws --headroom 85%',
+    '--nodes 9000 --provider aws',
   ]) {
     const report = join(folder, 'tight.html');
     const printed = await size(`${flags} --out report=${report}`);

@@ -127,6 +127,15 @@ test("the search ends when a cloud's only volume type is too slow", async () => 
   assert.deepEqual(await search(script, { ...choices, cloud: 'aws' }), ['2/4 gp3: bad']);
 });
 
+test('the remedy of more API servers adds hosts, and no setting', () => {
+  const [demand, offers] = [cluster(20), { ...choices, hostCounts: [3, 5] }];
+  const plan = { ...planHosts(demand, scenario, offers), demand, raised: [] };
+  const runtime = limit('go-runtime', 'kube-apiserver/0');
+  const remedy = { ...runtime.remedy!, addsServers: true as const };
+  const [next] = revised({ ...fails({ ...runtime, remedy }), plan }, scenario, offers);
+  assert.deepEqual([plan.size.hosts, next.size.hosts, next.settings], [3, 5, []]);
+});
+
 test('a run that waits for IOPS gets a volume with twice as many, on the same latency', () => {
   const [demand, offers] = [cluster(20), { ...choices, cloud: 'aws' as const }];
   const plan = { ...planHosts(demand, scenario, offers), demand, raised: [] };

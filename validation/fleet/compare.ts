@@ -9,12 +9,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { max, mean, sum } from 'simple-statistics';
 import { type Row, readTable } from '../../scripts/golden/tables.ts';
-import { withPart } from '../../scripts/page-part.ts';
 import { type ComponentUse, componentUse } from '../../src/analyze/index.ts';
 import { COMPLETED_CODES } from '../../src/cli/exit-codes.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import { markdownTable } from '../../src/output/index.ts';
+import { tableWriter } from '../page-table.ts';
 import { simulatePoint } from '../simulate-point.ts';
 import { KNOWN_CLUSTERS } from './known.ts';
 import { cpuMargin, memoryMargin } from './margin.ts';
@@ -29,12 +28,7 @@ const clustersOf = (rows: readonly Row[]): Set<string> => new Set(rows.map((row)
 const amount = ({ resource }: Row, value: number | string): string =>
   `${value} ${resource === 'cpu' ? 'cores' : 'GiB'}`;
 
-function writeTable(name: string, heads: string[], cells: string[][]): void {
-  const page = join(FOLDER, 'README.md');
-  const text = `\n${markdownTable(heads, cells).join('\n')}\n\n`;
-  const writer = 'validation/fleet/compare.ts';
-  writeFileSync(page, withPart(readFileSync(page, 'utf8'), name, writer, text));
-}
+const writeTable = tableWriter(join(FOLDER, 'README.md'), 'validation/fleet/compare.ts');
 
 /** Mean cores or peak GiB of what the row's source measured. */
 function simulatedOf({ scope, resource }: Row, use: readonly ComponentUse[]): number {

@@ -37,7 +37,7 @@ export type Delay = (delayNs: number, then: () => void) => void;
  * cores that they are always the longer queue.
  */
 export function serialChainNs(
-  constants: Constants,
+  constants: Pick<Constants, 'get'>,
   threads: number,
   isProfiled: boolean,
 ): number | null {

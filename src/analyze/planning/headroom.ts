@@ -38,7 +38,7 @@ export function headroomOf(summary: PointSummary, scenario: Scenario): Headroom[
     ...hosts(summary, scenario),
     ...cpuQuotas(summary, scenario),
     ...seats(summary),
-    ...runtimes(summary),
+    ...runtimes(summary, scenario),
     ...rateLimits(summary, scenario),
     ...etcdSize(summary, scenario),
   ];
@@ -94,13 +94,11 @@ function cpuQuotas(summary: PointSummary, scenario: Scenario): Headroom[] {
   });
 }
 
-function runtimes({ bottlenecks }: PointSummary): Headroom[] {
-  return bottlenecks.ranking.flatMap(({ name, utilization }) => {
-    const server = /^(.+)\/runtime$/.exec(name)?.[1];
-    const used = Math.min(1, utilization.mean);
-    return server?.startsWith('kube-apiserver/')
-      ? [{ kind: 'runtime' as const, name: server, used, atMost: false }]
-      : [];
+function runtimes({ bottlenecks }: PointSummary, { kubernetes }: Scenario): Headroom[] {
+  return (kubernetes?.apiServer.replicas ?? []).flatMap(({ name }) => {
+    const rank = bottlenecks.ranking.find((one) => one.name === `${name}/runtime`);
+    if (rank === undefined) return [];
+    return { kind: 'runtime', name, used: Math.min(1, rank.utilization.mean), atMost: false };
   });
 }
 

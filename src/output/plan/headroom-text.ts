@@ -63,11 +63,13 @@ function tierLines({ fit, note, limits, alternative }: ManagedPlan): string[] {
 export function roomLines({ verdict, fit, managed, plan }: SizeAnswer): string[] {
   if (verdict === 'bad') return [];
   if (managed) return tierLines(managed);
-  if (plan?.runtime)
-    return [runtimeText(plan.runtime, plan.size), `For more, ${runtimeAdvice(plan.runtime)}`];
-  return fit === 'tight'
-    ? ['the largest hosts hold the simulated peak, but not its margin. Real use may exceed them.']
-    : [];
+  const ofHosts =
+    (plan?.hostFit ?? fit) === 'tight'
+      ? ['the largest hosts hold the simulated peak, but not its margin. Real use may exceed them.']
+      : [];
+  if (!plan?.runtime) return ofHosts;
+  const advice = `For more, ${runtimeAdvice(plan.runtime)}`;
+  return [...ofHosts, runtimeText(plan.runtime, plan.size), advice];
 }
 
 type Assuming = Partial<

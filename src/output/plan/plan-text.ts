@@ -98,7 +98,7 @@ export function quotaWarnings(limits: HostPlan['limits'] = []): string[] {
   const isLarge = limits.some(
     ({ kind, needed }) => kind === 'etcd size' && needed > SUGGESTED_QUOTA_BYTES,
   );
-  const advice = 'Consider a separate etcd for Events, or fewer objects.';
+  const advice = 'Store less, or move Events to their own etcd.';
   return isLarge ? [`etcd suggests a quota of at most 8 GiB. ${advice}`] : [];
 }
 

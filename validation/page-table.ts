@@ -1,0 +1,14 @@
+/** Writes a generated table into a Markdown page. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { withPart } from '../scripts/page-part.ts';
+import { markdownTable } from '../src/output/index.ts';
+
+type TableWriter = (name: string, heads: string[], rows: string[][]) => void;
+
+/** `script` is the path that the page names as the table's source. */
+export function tableWriter(page: string, script: string): TableWriter {
+  return (name, heads, rows) => {
+    const part = `\n${markdownTable(heads, rows).join('\n')}\n\n`;
+    writeFileSync(page, withPart(readFileSync(page, 'utf8'), name, script, part));
+  };
+}
