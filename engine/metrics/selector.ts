@@ -104,11 +104,14 @@ function checkPattern(text: string, position: number, value: string): void {
 
 function satisfied(matcher: LabelMatcher, labels: Labels): boolean {
   const actual = labels[matcher.label] ?? '';
+  // A custom kind's resource is PLURAL.GROUP, and `customresources` selects them all.
+  const isEqual =
+    actual === matcher.value || (matcher.value === 'customresources' && actual.includes('.'));
   switch (matcher.operator) {
     case '=':
-      return actual === matcher.value;
+      return isEqual;
     case '!=':
-      return actual !== matcher.value;
+      return !isEqual;
     case '=~':
       return new RegExp(`^(?:${matcher.value})$`).test(actual);
     case '!~':

@@ -11,6 +11,7 @@ import {
   minorVersion,
   ObjectCache,
   type ResourceName,
+  resourceNames,
   silentObserver,
   Uids,
   type User,
@@ -71,6 +72,8 @@ export interface LibraryOptions {
   readonly uids?: Uids;
   /** Returns a resource's initial objects, for `start(true)`. */
   readonly preloaded?: (resource: ResourceName) => Preloaded;
+  /** The resources that discovery lists now. Default: the built-in ones. */
+  readonly resources?: () => readonly ResourceName[];
   /** Called with the result of each call (see `TransportOptions`). */
   readonly onResult?: ResultListener;
   /** See `TransportOptions`. */
@@ -92,6 +95,7 @@ export class ClientLibrary {
   readonly observer: ClusterObserver;
   readonly uids: Uids;
   readonly transport: Transport;
+  readonly resources: () => readonly ResourceName[];
   /** Whether a reflector's back-off resets every 2 min, not only after 2 min without a failure. */
   readonly resetsBackoff: boolean;
   /** Whether a leader reads its lease before it releases it. */
@@ -109,6 +113,7 @@ export class ClientLibrary {
   readonly #metrics = new Map<string, ClientMetrics>();
   readonly #dialers = new Map<string, Dialer>();
   readonly #leaderships = new Map<string, Leadership>();
+  readonly #queueListeners = new Map<ComponentProcess, (queue: ItemQueue) => void>();
   readonly #draws: number;
   /** An ended reflector is null, because events for it may still fire. */
   readonly #reflectors: (ListWatcher | null)[] = [];
@@ -120,6 +125,7 @@ export class ClientLibrary {
     this.hosts = o.hosts;
     this.observer = o.observer ?? silentObserver;
     this.uids = o.uids ?? new Uids();
+    this.resources = o.resources ?? (() => resourceNames);
     const nothing = () => ({ items: [], resourceVersion: 0 });
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
     this.#minor = minorVersion(o.version);
@@ -293,7 +299,14 @@ export class ClientLibrary {
   }
 
   queue(o: ItemQueueOptions): ItemQueue {
-    return new ItemQueue(this.ctx, o);
+    const queue = new ItemQueue(this.ctx, o);
+    if (o.process) this.#queueListeners.get(o.process)?.(queue);
+    return queue;
+  }
+
+  /** @internal Calls `listener` for each work queue that is created for the process. */
+  onQueueOf(process: ComponentProcess, listener: (queue: ItemQueue) => void): void {
+    this.#queueListeners.set(process, listener);
   }
 
   /** Creates an event recorder. `client` is the component's client for events. */

@@ -68,6 +68,8 @@ export interface ControllerEnvironment {
   onPreloaded(listener: () => void): void;
   readonly pods: Informer<'pods'>;
   informer<R extends ResourceName>(resource: R): Informer<R>;
+  /** The resources that discovery lists now. */
+  resources(): readonly ResourceName[];
   /** Returns the controller's own client. The factors scale the scenario's QPS and burst. */
   client(controller: string, qpsFactor?: number, burstFactor?: number): ApiClient;
   /** Returns an event recorder that uses `client`, and so shares its rate limit. */

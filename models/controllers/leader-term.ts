@@ -70,6 +70,10 @@ export class Term implements ControllerEnvironment {
     return this.#runtime.informer(resource);
   }
 
+  resources(): readonly ResourceName[] {
+    return this.#runtime.options.library.resources();
+  }
+
   client(controller: string, qpsFactor = 1, burstFactor = 1): ApiClient {
     return this.#runtime.client(controller, qpsFactor, burstFactor);
   }

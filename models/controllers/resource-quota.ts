@@ -4,13 +4,15 @@
  *
  * Follows kubernetes/pkg/controller/resourcequota/resource_quota_controller.go.
  *
- * Not modelled: quotas on objects other than pods, scopes.
+ * Not modelled: quotas on storage, scopes.
  */
 
 import {
   isBeingDeleted,
   isTerminal,
+  type KubeObject,
   type Pod,
+  type ResourceName,
   type ResourceQuota,
   unusedQuota,
   usedWith,
@@ -37,6 +39,7 @@ export class ResourceQuotaController implements Controller {
   readonly #client: ApiClient;
   readonly #quotas: Informer<'resourcequotas'>;
   readonly #queue: WorkQueue;
+  readonly #monitored = new Set<ResourceName>();
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
@@ -49,7 +52,10 @@ export class ResourceQuotaController implements Controller {
       syncNs: cost(env, 'controllers.syncNs'),
       sync: (key) => this.#sync(key),
     });
-    const enqueue = (quota: ResourceQuota) => this.#queue.add(quota.meta.path);
+    const enqueue = (quota: ResourceQuota): void => {
+      this.#monitor(quota);
+      this.#queue.add(quota.meta.path);
+    };
     this.#quotas.addHandlers({
       onAdd: enqueue,
       onUpdate: (quota, old) => {
@@ -73,8 +79,25 @@ export class ResourceQuotaController implements Controller {
     for (const quota of this.#quotas.values()) this.#queue.add(quota.meta.path);
   }
 
-  #replenish(pod: Pod): void {
-    for (const quota of this.#quotas.byIndex(INDEX_NAMESPACE, pod.meta.namespace)) {
+  /** Follows the deletions of each resource that a quota counts. */
+  #monitor(quota: ResourceQuota): void {
+    for (const resource of countedResources(quota)) {
+      if (this.#monitored.has(resource)) continue;
+      this.#monitored.add(resource);
+      this.#env.informer(resource).addHandlers({ onDelete: (object) => this.#replenish(object) });
+    }
+  }
+
+  #objectsOf(quota: ResourceQuota): Record<string, number> {
+    const countOf = (resource: ResourceName): number =>
+      [...this.#env.informer(resource).values()].filter(
+        ({ meta }) => meta.namespace === quota.meta.namespace,
+      ).length;
+    return Object.fromEntries(countedResources(quota).map((one) => [one, countOf(one)]));
+  }
+
+  #replenish({ meta }: KubeObject): void {
+    for (const quota of this.#quotas.byIndex(INDEX_NAMESPACE, meta.namespace)) {
       this.#queue.add(quota.meta.path);
     }
   }
@@ -84,18 +107,28 @@ export class ResourceQuotaController implements Controller {
     if (quota === undefined) return '';
     const pods = [...this.#env.pods.byIndex(INDEX_NAMESPACE, quota.meta.namespace)];
     yield this.#env.work(listerNs(this.#env, pods.length + 1));
-    const used = usageOf(quota, pods, this.#env.sim.nowNs);
+    const objects = quota.hardObjects && { objects: this.#objectsOf(quota) };
+    const used = { ...usageOf(quota, pods, this.#env.sim.nowNs), ...objects };
     const old = quota.used;
     const same =
       old.pods === used.pods &&
       old.requests.cpuMilli === used.requests.cpuMilli &&
       old.requests.memoryBytes === used.requests.memoryBytes &&
+      Object.keys(quota.hardRequests?.extended ?? {}).every(
+        (name) => old.requests.extended[name] === used.requests.extended[name],
+      ) &&
+      countedResources(quota).every((one) => old.objects?.[one] === used.objects?.[one]) &&
       old.limits?.cpuMilli === used.limits?.cpuMilli &&
       old.limits?.memoryBytes === used.limits?.memoryBytes;
     if (same) return '';
     const next: ResourceQuota = { ...quota, resourceVersion: 0, used };
     return yield* perform(this.#client, statusCall(next, quota));
   }
+}
+
+function countedResources({ hardObjects = {} }: ResourceQuota): ResourceName[] {
+  // The scenario has checked the names.
+  return Object.keys(hardObjects) as ResourceName[];
 }
 
 /**

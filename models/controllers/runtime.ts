@@ -5,7 +5,13 @@
  */
 import type { Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type { ClusterObserver, ResourceName, Uids, User } from '../../spec/objects/index.ts';
+import {
+  type ClusterObserver,
+  isCustomResource,
+  type ResourceName,
+  type Uids,
+  type User,
+} from '../../spec/objects/index.ts';
 import type { ControllerManagerScenario } from '../../spec/scenario/index.ts';
 import type {
   ApiClient,
@@ -130,7 +136,7 @@ export class ManagerRuntime {
       // controller-manager/pkg/informerfactory/informer_factory.go).
       const isCrd = resource === 'customresourcedefinitions';
       const factory = isCrd ? this.crdFactory : this.factory;
-      const options = isCrd || resource === 'customresources' ? { metadataOnly: true } : {};
+      const options = isCrd || isCustomResource(resource) ? { metadataOnly: true } : {};
       informer = new SharedInformer(factory.informer<ResourceName>(resource, options));
       this.#informers.set(resource, informer);
     }

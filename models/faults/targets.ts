@@ -36,7 +36,11 @@ export function resolveTargets(target: string, world: FaultWorld, part = 1): Tar
     case 'kube-scheduler':
     case 'kube-controller-manager':
     case 'cloud-controller-manager':
-      return components(prefix, name, world);
+      return components(prefix, name, kubernetesOf(world).components);
+    case 'operator':
+    case 'agent':
+    case 'component':
+      return components(`${prefix}/${rest[0]}`, rest[1] ?? 'all', kubernetesOf(world).addOns);
     case 'node':
       return [{ kind: 'node', node: name }];
     case 'nodes':
@@ -103,9 +107,9 @@ function apiServers(name: string, world: FaultWorld): Target[] {
 }
 
 /** Resolves a component's replicas. `leader` matches nothing while there is no leader. */
-function components(prefix: string, name: string, world: FaultWorld): Target[] {
-  return kubernetesOf(world)
-    .components.filter((component) => {
+function components(prefix: string, name: string, all: readonly FaultComponent[]): Target[] {
+  return all
+    .filter((component) => {
       if (!component.name.startsWith(`${prefix}/`)) return false;
       if (name === 'all') return true;
       return name === 'leader' ? component.isLeader : component.name === `${prefix}/${name}`;

@@ -25,6 +25,8 @@ export interface FaultComponent {
 export interface KubernetesWorld {
   readonly scenario: KubernetesScenario;
   readonly servers: ApiServers;
+  /** The processes of operators, agents and components from the library. */
+  readonly addOns: readonly FaultComponent[];
   readonly library: ClientLibrary;
   /** The API endpoints that nodes and users connect to. */
   readonly apiAddresses: readonly string[];

@@ -217,6 +217,7 @@ export class ClusterView {
       nominator.delete(uid);
     }
     cache.addPod(pod);
+    state.joinGang(pod, this.#listener.nowNs);
     if (isNew) this.#move(POD_ADD, null, pod);
     else if (labels !== pod.meta.labels) this.#move(POD_UPDATE, null, pod);
   }
@@ -233,6 +234,7 @@ export class ClusterView {
     const isChanged = old !== null && old.status.nominatedNodeName !== promised;
     if (promised !== '') nominator.set(pod, cache.table.rowFor(promised));
     else if (isChanged) nominator.delete(uid);
+    state.joinGang(pod, this.#listener.nowNs);
     if (queue.get(uid) !== undefined) {
       queue.update(pod, state.isGated(pod), this.#listener.nowNs);
     } else {
@@ -247,6 +249,7 @@ export class ClusterView {
     const { cache, nominator, queue } = state;
     const { uid } = pod.meta;
     nominator.delete(uid);
+    state.gangs.remove(pod);
     if (pod.nodeName !== '') {
       if (cache.removePod(uid)) this.#move(POD_DELETE, null, pod);
       return;

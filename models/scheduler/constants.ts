@@ -7,6 +7,9 @@ import type { CycleCosts } from './framework/cycle-work.ts';
 import type { SchedulerFeatures } from './versions.ts';
 
 const REAL = 'validation/control-plane';
+const CLAIMS = 'validation/batch/claims.csv';
+/** Without the timeout, a search has no end that a run would see. */
+const SEARCH_NS_MAX = { limited: 10e9, unlimited: 1e14 };
 const HEAVY = `${REAL}: heavy.csv`;
 const BYSTANDERS = `${REAL}: bystanders.csv`;
 const PARTS = `${REAL}: parts.csv`;
@@ -149,6 +152,15 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     'fitted',
     `${HEAVY}; allocating one claim on one node`,
   ),
+  entry(
+    'scheduler.deviceMatchNs',
+    20_000,
+    8000,
+    40_000,
+    'fitted',
+    `${CLAIMS}; one device's selectors`,
+  ),
+  entry('scheduler.deviceStepNs', 4000, 1000, 6000, 'fitted', `${CLAIMS}; one step of a search`),
   entry(
     'scheduler.spreadNodeNs',
     660,
@@ -303,6 +315,12 @@ export function cycleCosts(constants: Constants, features: SchedulerFeatures): C
     attachmentNs: features.indexesAttachments ? 0 : constants.get('scheduler.attachmentNs'),
     volumeVisitNs: constants.get('scheduler.volumeVisitNs'),
     deviceNodeNs: constants.get('scheduler.deviceNodeNs'),
+    devices: {
+      matchNs: constants.get('scheduler.deviceMatchNs'),
+      stepNs: constants.get('scheduler.deviceStepNs'),
+      combines: features.combinesDevices ?? false,
+      searchNsMax: SEARCH_NS_MAX[features.limitsDeviceSearch ? 'limited' : 'unlimited'],
+    },
     scoreNodeNs: constants.get('scheduler.scoreNodeNs'),
     spreadNodeNs: constants.get('scheduler.spreadNodeNs'),
     affinityNodeNs: constants.get('scheduler.affinityNodeNs'),

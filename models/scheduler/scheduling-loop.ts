@@ -5,12 +5,12 @@
  *
  * Source: kubernetes/pkg/scheduler/schedule_one.go.
  */
+
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiResult,
   type ClusterObserver,
   isBeingDeleted,
-  NONE,
   type PersistentVolumeClaim,
   type Pod,
   silentObserver,
@@ -22,14 +22,12 @@ import {
   isSuccess,
 } from '../client-go/index.ts';
 import { coldShare } from '../machine/index.ts';
-import { describeAttempt } from './attempt.ts';
 import { Binder, type BinderOwner, type PodBinding } from './binder.ts';
 import type { ClusterView } from './cluster-view.ts';
+import { type CycleCost, gangOf, type Placement, placeGang, placePod } from './cycle.ts';
 import { FailureHandler } from './failure.ts';
 import type { Algorithm } from './framework/algorithm.ts';
-import type { PreemptionOutcome } from './framework/preemption.ts';
 import type { SchedulerMetrics } from './metrics.ts';
-import type { VolumeDecision } from './plugins/volumes.ts';
 import { POD_DELETE } from './queue/events.ts';
 import type { QueuedPod } from './queue/scheduling-queue.ts';
 import {
@@ -54,14 +52,10 @@ export interface LoopOptions {
 
 /** The scheduling cycle in progress. */
 interface Cycle {
-  readonly queued: QueuedPod;
   readonly algorithm: Algorithm;
   readonly startNs: number;
-  readonly row: number;
-  readonly volumes: readonly VolumeDecision[];
-  readonly rejectors: number;
-  readonly messageHash: number;
-  readonly outcome: PreemptionOutcome | null;
+  /** One pod, or those of a gang. */
+  readonly placements: readonly Placement[];
 }
 
 export class SchedulingLoop implements BinderOwner {
@@ -161,43 +155,25 @@ export class SchedulingLoop implements BinderOwner {
       return;
     }
     const { nowNs } = this.#ctx.sim;
-    this.#o.observer.podStage(pod.meta.uid, 'popped', nowNs);
-    const decision = algorithm.schedule(pod, state.nominator);
-    const { row } = decision;
-    let outcome: PreemptionOutcome | null = null;
-    if (row < 0) {
-      algorithm.work.fail();
-      if (algorithm.profile.preempts) {
-        this.#o.metrics.preemptionAttempts.add();
-        outcome = state.preemption.run(pod, algorithm, state.nominator, nowNs);
-      }
+    const { observer, metrics } = this.#o;
+    const context = { state, algorithm, nowNs, isObserved: observer !== silentObserver };
+    const gang = gangOf(queued, state);
+    const { preempts } = algorithm.profile;
+    const { placements, cost } =
+      gang === null
+        ? { placements: [placePod(queued, context, preempts)], cost: algorithm.work }
+        : placeGang(gang, context);
+    if (gang === null && preempts && placements[0].row < 0) metrics.preemptionAttempts.add();
+    for (const { queued: one, attempt } of placements) {
+      observer.podStage(one.pod.meta.uid, 'popped', nowNs);
+      if (attempt !== null) observer.schedulingAttempt(one.pod.meta.uid, attempt);
     }
-    if (this.#o.observer !== silentObserver) {
-      const { table } = state.cache;
-      const attempt = describeAttempt(algorithm, table, outcome, nowNs);
-      this.#o.observer.schedulingAttempt(pod.meta.uid, attempt);
-    }
-    this.#cycle = {
-      queued,
-      algorithm,
-      startNs: nowNs,
-      row,
-      volumes: row < 0 ? NONE : this.#volumesFor(state, algorithm, row),
-      rejectors: decision.rejectors,
-      messageHash: row < 0 ? decision.messageHash : 0,
-      outcome,
-    };
-    this.#execute(algorithm);
-  }
-
-  #volumesFor(state: SchedulerState, algorithm: Algorithm, row: number): readonly VolumeDecision[] {
-    const node = state.cache.table.nodes[row];
-    if (!algorithm.usesVolumes || node === null) return NONE;
-    return algorithm.volumes.decide(node) ?? NONE;
+    this.#cycle = { algorithm, startNs: nowNs, placements };
+    this.#execute(cost);
   }
 
   /** Charges the cycle's CPU time. Workers split the parallel part; one also runs the rest. */
-  #execute({ work }: Algorithm): void {
+  #execute(work: CycleCost): void {
     const { parallelism, process } = this.#o;
     // Node data drops out of the CPU caches while the scheduler is idle.
     const idleNs = this.#ctx.sim.nowNs - this.#lastEndNs;
@@ -206,9 +182,11 @@ export class SchedulingLoop implements BinderOwner {
     const serialNs = work.serialNs * cold;
     const worthwhile = Math.ceil(parallelNs / this.#workerMinNs);
     const workers = Math.max(1, Math.min(parallelism, process.host.cpu.cores, worthwhile));
-    const shareNs = Math.round(parallelNs / workers);
+    const firstNs = Math.round(Math.max(parallelNs / workers, work.longestNs));
+    const isEven = firstNs === Math.round(parallelNs / workers);
+    const shareNs = isEven ? firstNs : Math.round(Math.max(0, parallelNs - firstNs) / workers);
     this.#workers = workers;
-    process.execute(Math.round(serialNs) + shareNs, this.#cycleType, process.life, 0);
+    process.execute(Math.round(serialNs) + firstNs, this.#cycleType, process.life, 0);
     // With a core for each worker, the first one ends last.
     this.#workersLeft = process.chargeAbreast(shareNs, workers - 1, this.#cycleType) ? 1 : workers;
     for (let i = 1; i < this.#workersLeft; i++)
@@ -224,16 +202,29 @@ export class SchedulingLoop implements BinderOwner {
     this.#o.metrics.algorithm.record(tookNs);
     this.#lastEndNs = nowNs;
     this.#o.metrics.cyclePoints(cycle.algorithm.work, this.#workers, tookNs);
-    if (cycle.row < 0) {
-      this.#failed(state, cycle);
-      return;
+    const { placements, startNs } = cycle;
+    for (const one of placements) if (one.row >= 0) this.#assume(state, one, startNs);
+    this.#failFrom(state, cycle, 0);
+  }
+
+  /** Reports each pod without a node in turn, and then ends the cycle. */
+  #failFrom(state: SchedulerState, cycle: Cycle, first: number): void {
+    if (this.#state !== state || this.#cycle !== cycle) return;
+    for (let i = first; i < cycle.placements.length; i++) {
+      if (cycle.placements[i].row >= 0) continue;
+      let [isReported, isWaiting] = [false, false];
+      this.#failed(state, cycle.placements[i], cycle.startNs, () => {
+        isReported = true;
+        if (isWaiting) this.#failFrom(state, cycle, i + 1);
+      });
+      isWaiting = !isReported;
+      if (isWaiting) return;
     }
     this.#cycle = null;
-    this.#assume(state, cycle);
     this.kick();
   }
 
-  #assume(state: SchedulerState, { queued, row, startNs, volumes }: Cycle): void {
+  #assume(state: SchedulerState, { queued, row, volumes }: Placement, startNs: number): void {
     const { cache, nominator, queue } = state;
     const { uid } = queued.pod.meta;
     if (queue.get(uid) !== queued || cache.podOf(uid) !== undefined) {
@@ -285,15 +276,10 @@ export class SchedulingLoop implements BinderOwner {
   }
 
   /** handleSchedulingFailure: the status is patched before the next pod is looked at. */
-  #failed(state: SchedulerState, cycle: Cycle): void {
+  #failed(state: SchedulerState, placement: Placement, startNs: number, then: () => void): void {
     const { nowNs } = this.#ctx.sim;
-    const { messageHash, outcome, queued, rejectors, startNs } = cycle;
+    const { messageHash, outcome, queued, rejectors } = placement;
     this.#o.metrics.attempt('unschedulable', nowNs - startNs);
-    const then = () => {
-      if (this.#state !== state || this.#cycle !== cycle) return;
-      this.#cycle = null;
-      this.kick();
-    };
     const pod = this.#latest(queued);
     if (pod === null) {
       state.queue.done(queued);

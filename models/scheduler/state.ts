@@ -1,6 +1,7 @@
 /**
  * Holds the leading scheduler's in-memory state. Each new leader rebuilds it from its informers.
  */
+
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import type { Node, Pod } from '../../spec/objects/index.ts';
 import type { SchedulerScenario } from '../../spec/scenario/index.ts';
@@ -12,6 +13,7 @@ import { Nominator } from './framework/nominator.ts';
 import { Preemption } from './framework/preemption.ts';
 import { profileOf } from './framework/profile.ts';
 import { F_FIT, F_PORTS, FEASIBLE } from './framework/verdict.ts';
+import { Gangs } from './gangs.ts';
 import { waitsForClaims } from './plugins/dynamic-resources.ts';
 import { dynamicVerdict } from './plugins/node-filters.ts';
 import { type QueuedPod, SchedulingQueue } from './queue/scheduling-queue.ts';
@@ -36,6 +38,7 @@ export class SchedulerState {
   readonly preemption: Preemption;
   readonly features: SchedulerFeatures;
   readonly #algorithms = new Map<string, Algorithm>();
+  readonly gangs = new Gangs();
 
   constructor(o: StateOptions) {
     const { cache } = this;
@@ -71,10 +74,19 @@ export class SchedulerState {
     return this.#algorithms.get(pod.spec.schedulerName);
   }
 
-  /** Whether scheduling gates or missing ResourceClaims hold the pod back (PreEnqueue). */
+  /** Whether gates, missing ResourceClaims or an incomplete gang hold the pod back (PreEnqueue). */
   isGated(pod: Pod): boolean {
-    if (waitsForClaims(pod)) return true;
+    if (waitsForClaims(pod) || this.gangs.isIncomplete(pod)) return true;
     return pod.spec.schedulingGates.length > 0 && this.algorithmOf(pod)?.profile.gates === true;
+  }
+
+  /** Lets the pods of a gang into the queue when this one completes it. */
+  joinGang(pod: Pod, nowNs: number): void {
+    if (!this.gangs.add(pod)) return;
+    for (const uid of this.gangs.of(pod) ?? []) {
+      const other = this.queue.get(uid)?.pod;
+      if (other !== undefined) this.queue.update(other, this.isGated(other), nowNs);
+    }
   }
 
   /** eventhandlers.go `AdmissionCheck`, whatever plugins the profile has. */

@@ -30,6 +30,10 @@ export interface SchedulerFeatures {
   readonly forgetsDeleted: boolean;
   /** Feature gate NominatedNodeNameForExpectation: pods that wait to bind get a nominated node. */
   readonly nominatesBeforeBinding: boolean;
+  /** The default device allocator tries each set of devices in one order (kubernetes#133678). */
+  readonly combinesDevices?: boolean;
+  /** Feature gate DRASchedulerFilterTimeout: the search on one node ends after 10 s. */
+  readonly limitsDeviceSearch?: boolean;
   /** Workers update one gauge before and after every node (kubernetes#128999). */
   readonly countsEachNode?: boolean;
 }
@@ -49,6 +53,8 @@ export function featuresOf(version: string): SchedulerFeatures {
     followsClaims: minor >= 37,
     forgetsDeleted: minor >= 35,
     nominatesBeforeBinding: minor >= 35,
+    combinesDevices: minor >= 36,
+    limitsDeviceSearch: minor >= 34,
     countsEachNode: minor >= 26 && minor < 33,
   };
 }

@@ -1,13 +1,14 @@
-/** Models a cluster's workload (objects, churn, requests, agents) and pod startup time by stage. */
+/** Models a cluster's workload (objects, churn, requests) and pod startup time by stage. */
 
+export { isWorkload } from './accounts/desired-state.ts';
 export { ObjectWork } from './accounts/object-work.ts';
+export { LIST_NS_MAX } from './accounts/open-calls.ts';
 export { RELIST_NS, SLOW_STEP_NS } from './accounts/pod-starts.ts';
 export type { WorkloadOutcome } from './accounts/workload-progress.ts';
-export { Agent } from './agents.ts';
 export { driverConstants } from './driver/constants.ts';
 export type { BenchmarkReport } from './driver/report.ts';
 export { ClusterHealth } from './health/cluster-health.ts';
-export { storedAs } from './idle-objects.ts';
+export { gated, idleObject, storedAs } from './idle-objects.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';
 export { LifecycleLog } from './lifecycle-log.ts';
 export { type LoadWorld, RunningLoad } from './loads.ts';
@@ -15,6 +16,9 @@ export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './obje
 export { podFinalizers } from './pod-finalizer.ts';
 export { loadHost, PodWatcher } from './pod-watcher.ts';
 export { startReadyzPoller } from './readyz-poller.ts';
+export { RequestLoad, type RequestSender } from './request-load.ts';
+export { REWRITE_S, type Requests } from './request-targets.ts';
+export { RetryLoop } from './retry-loop.ts';
 export { revisionLifetimes } from './revision-lifetimes.ts';
 export { rolloutSets } from './rollout-order.ts';
 export { cronPeriodNs, type SteadyWrite, steadyWrites } from './steady-writes.ts';
@@ -28,3 +32,4 @@ export {
   Timeline,
   type TimelineReport,
 } from './timeline.ts';
+export { informersOf, NO_OBJECT } from './watch-load.ts';

@@ -13,10 +13,12 @@ import {
   type ApiResult,
   type KubeObject,
   LABEL_COPY,
+  LABEL_POD_GROUP,
   metaOf,
   type Pod,
   pendingPod,
   type ResourceName,
+  reportedAs,
   selectorOf,
   shiftedLoad,
   subjectOf,
@@ -68,6 +70,8 @@ export interface LoadWorld {
   objectsOf(resource: ResourceName): readonly KubeObject[];
   /** Paths of the objects created by `requests` loads, by resource. */
   readonly created: Map<ResourceName, string[]>;
+  /** Whether the objects of a resource have a namespace. */
+  isNamespaced(resource: ResourceName): boolean;
   readonly library: Pick<
     ClientLibrary,
     'client' | 'cohort' | 'informers' | 'reflector' | 'replica'
@@ -119,7 +123,7 @@ export class LoadMeter {
 
   #callsLike(call: ApiCall): OpenCalls {
     const { verb } = call;
-    const resource = subjectOf(call);
+    const resource = reportedAs(subjectOf(call));
     const key = `${verb} ${resource}`;
     const known = this.#calls.get(key);
     if (known !== undefined) return known;
@@ -145,7 +149,7 @@ export class LoadMeter {
   record(call: ApiCall, result: Pick<ApiResult, 'code' | 'reason'>, latencyNs: number): void {
     const { metrics } = this.#ctx;
     const { verb, members = 1 } = call;
-    const resource = subjectOf(call);
+    const resource = reportedAs(subjectOf(call));
     const key = `${verb} ${resource}`;
     const labels = { load: this.#load, verb, resource };
     let tally = this.#latency.get(key);
@@ -286,7 +290,8 @@ export class RunningLoad {
     const index = this.#next++;
     const name = `${load.name}-${index}`;
     const namespace = `${load.name}-${index % load.namespaces}`;
-    const labels = withLabel(load.template.labels, LABEL_COPY, name);
+    const own = withLabel(load.template.labels, LABEL_COPY, name);
+    const labels = load.template.spec.gangSize ? withLabel(own, LABEL_POD_GROUP, name) : own;
     const meta = metaOf(this.#world.uids, sim.nowNs, { name, namespace, labels });
     const { replicas } = load;
     const simulated = load.simulated ?? load;

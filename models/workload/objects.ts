@@ -6,11 +6,15 @@ import {
   DEFAULT_HISTORY,
   type Deployment,
   type HorizontalPodAutoscaler,
+  JOB_SET,
   type Job,
+  type JobSet,
   type KindWithout,
   type KubeObject,
   LABEL_COPY,
   LABEL_NAME,
+  LABEL_POD_GROUP,
+  LABEL_QUEUE,
   type LabelSelector,
   type Labels,
   metaOf,
@@ -59,7 +63,11 @@ export function copyNamespace(set: ObjectSetScenario, copy: number): string {
 }
 
 /** Returns the API resource for an object set's kind. */
-export function resourceOf(set: Pick<ObjectSetScenario, 'kind'>): ResourceInfo {
+export function resourceOf(set: Pick<ObjectSetScenario, 'kind' | 'custom'>): ResourceInfo {
+  if (set.custom !== undefined) {
+    const { resource, kind, namespaced } = set.custom;
+    return { ...resourceInfo(resource), kind, namespaced };
+  }
   const info = resourceInfos.find(({ kind }) => kind === set.kind);
   assert(info !== undefined, `no resource of kind ${set.kind}`);
   return info;
@@ -71,7 +79,12 @@ export function copyPath(set: ObjectSetScenario, copy: number): string {
 }
 
 function copyLabels(set: ObjectSetScenario, name: string): Labels {
-  return set.copies === 1 ? set.labels : withLabel(set.labels, LABEL_COPY, name);
+  const { copies, queue, template, kind } = set;
+  let labels = copies === 1 ? set.labels : withLabel(set.labels, LABEL_COPY, name);
+  if (queue !== undefined) labels = withLabel(labels, LABEL_QUEUE, queue);
+  if (template?.spec.gangSize === undefined) return labels;
+  // The copies of a set of bare pods are one gang.
+  return withLabel(labels, LABEL_POD_GROUP, kind === 'Pod' ? set.name : name);
 }
 
 function copySelector(set: ObjectSetScenario, name: string): LabelSelector {
@@ -202,7 +215,7 @@ class CopyMaker {
       case 'DaemonSet':
         return this.#daemonSet();
       case 'Job':
-        return { ...this.#base('jobs'), spec: this.#jobSpec(), status: NEW_JOB_STATUS } as Job;
+        return this.#job();
       case 'CronJob':
         return this.#cronJob();
       case 'Pod':
@@ -274,7 +287,7 @@ class CopyMaker {
   #meta(resource: ResourceName): ObjectMeta {
     return metaOf(this.#uids, this.#nowNs, {
       name: this.#name,
-      namespace: resourceInfo(resource).namespaced ? this.#namespace : '',
+      namespace: (this.#set.custom ?? resourceInfo(resource)).namespaced ? this.#namespace : '',
       labels: this.#labels,
     });
   }
@@ -392,6 +405,17 @@ class CopyMaker {
     };
   }
 
+  /** Kueue's webhook suspends what names a queue. */
+  #job(): Job | JobSet {
+    const { jobSet, queue } = this.#set;
+    const suspend = this.#set.suspend || queue !== undefined;
+    const job = this.#jobSpec();
+    if (jobSet !== undefined)
+      return { ...this.#base(JOB_SET.resource), spec: { ...jobSet, job, suspend }, restarts: 0 };
+    const spec = suspend ? { ...job, suspend } : job;
+    return { ...this.#base('jobs'), spec, status: NEW_JOB_STATUS };
+  }
+
   #cronJob(): CronJob {
     const { due, copies } = this.#set;
     const { spreadNs = 0 } = due ?? this.#set;
@@ -454,13 +478,14 @@ class CopyMaker {
   }
 
   #quota(): ResourceQuota {
-    const { pods, limits, ...requests } = this.#set.hard;
+    const { pods, limits, objects, ...requests } = this.#set.hard;
     const hardLimits = limits && { ...NO_RESOURCES, ...limits };
     return {
       ...this.#base('resourcequotas'),
       hardPods: pods,
       hardRequests: { ...NO_RESOURCES, ...requests, ephemeralBytes: Infinity },
       ...(hardLimits && { hardLimits }),
+      ...(objects && { hardObjects: objects }),
       used: unusedQuota(hardLimits),
     };
   }

@@ -11,13 +11,13 @@ import {
   type ApiCall,
   type ApiResult,
   changed,
+  isCustomResource,
   isServedFromMemory,
   type KubeObject,
-  LABEL_AGENT,
   metaOf,
   type Pod,
   type PodSpec,
-  resourceInfo,
+  type ResourceName,
   shiftedLoad,
 } from '../../spec/objects/index.ts';
 import type { RateInterval } from '../../spec/scenario/index.ts';
@@ -152,7 +152,8 @@ export class RequestLoad {
   /** Records a new object as a target for deletes, or forgets one that could not be created. */
   #onAnswer(call: ApiCall, { code }: ApiResult): void {
     if (call.verb !== 'create' || call.object === undefined || call.dryRun) return;
-    const { verb, resource, dryRun, lifetimeNs } = this.#load;
+    const { verb, dryRun, lifetimeNs } = this.#load;
+    const resource = verb === 'delete' ? this.#createdKind() : this.#load.resource;
     const { path } = call.object.meta;
     if (lifetimeNs !== undefined) {
       if (code === 201) this.#deleteAfter(lifetimeNs, path);
@@ -189,25 +190,31 @@ export class RequestLoad {
   /** A dry run needs its object, so the load first creates one for real if there is none. */
   #dryRun(): ApiCall {
     const { verb } = this.#load;
-    const resource = this.#resource;
     const needsObject = verb !== 'create' && verb !== 'deletecollection';
     if (needsObject && this.#paths.length === 0) return this.#createTarget();
-    if (verb === 'delete') return { verb, resource, path: this.#target(), dryRun: true };
+    if (verb === 'delete') return { verb, ...this.#placeOf(this.#target()), dryRun: true };
     return { ...(needsObject ? this.#rewrite() : this.#plainCall()), dryRun: true };
   }
 
   #plainCall(): ApiCall {
-    const { verb, resource, subresource, consistency, limit, selects, only } = this.#load;
+    const { verb, subresource, consistency, limit, selects } = this.#load;
     switch (verb) {
       case 'list':
       case 'deletecollection': {
-        const part = { ...(selects < 1 && { selects }), ...(only !== undefined && { only }) };
-        const what = scopeAround(this.#target(), this.#load.scope);
+        const target = this.#target();
+        const resource =
+          this.#allowed.otherKinds.get(target) ??
+          (verb === 'list' || target !== '' ? this.#load.resource : this.#createdKind());
+        const part = selects < 1 && { selects };
+        const what = scopeAround(target, this.#load.scope);
         const call = { verb, resource, ...what, consistency, limit, wantItems: false, ...part };
         return verb === 'list' ? call : changed(call, { selectsPath: this.#deletable() });
       }
-      case 'get':
-        return { verb, resource, subresource, path: this.#target(), consistency };
+      case 'get': {
+        const path = this.#target();
+        const resource = this.#allowed.otherKinds.get(path) ?? this.#load.resource;
+        return { verb, resource, subresource, path, consistency };
+      }
       case 'create':
         return this.#create();
       case 'delete':
@@ -220,11 +227,10 @@ export class RequestLoad {
   /** An update, a patch or an apply. */
   #rewrite(): ApiCall {
     const { verb, subresource, bytes, isSized } = this.#load;
-    const resource = this.#resource;
-    const path = this.#target();
+    const { resource, path } = this.#placeOf(this.#target());
     const share = changeShare(this.#load);
     const isChange = share === 1 || (share > 0 && this.#targets.uniform() < share);
-    const change = isSized && resource === 'customresources' ? growTo(bytes) : touch;
+    const change = isSized && isCustomResource(resource) ? growTo(bytes) : touch;
     return {
       verb,
       resource,
@@ -234,6 +240,17 @@ export class RequestLoad {
       // An apply sends the whole object.
       bodyBytes: verb === 'apply' && !isSized ? undefined : bytes,
     };
+  }
+
+  #placeOf(path: string): { readonly resource: ResourceName; readonly path: string } {
+    return { resource: this.#allowed.otherKinds.get(path) ?? this.#resource, path };
+  }
+
+  /** The kind, among those of this load, of which create loads have left the most objects. */
+  #createdKind(): ResourceName {
+    const { resource, alsoOn = [] } = this.#load;
+    const countOf = (kind: ResourceName): number => this.#world.created.get(kind)?.length ?? -1;
+    return alsoOn.reduce((most, kind) => (countOf(kind) > countOf(most) ? kind : most), resource);
   }
 
   /** Picks a random object path, or '' if there is none. */
@@ -247,7 +264,7 @@ export class RequestLoad {
     const { created } = this.#world;
     let ofLoads: ReadonlySet<string> | undefined;
     return (path) => {
-      ofLoads ??= new Set(created.get(this.#load.resource));
+      ofLoads ??= new Set(created.get(this.#createdKind()));
       return this.#allowed.allows(path) || (this.#load.prefix === undefined && ofLoads.has(path));
     };
   }
@@ -257,7 +274,7 @@ export class RequestLoad {
    * load, deletes a random initial object, or else creates and deletes objects in turn.
    */
   #delete(): ApiCall {
-    const { resource } = this.#load;
+    const resource = this.#createdKind();
     const created = this.#world.created.get(resource) ?? this.#own;
     if (created !== undefined) {
       const path = created.pop();
@@ -267,7 +284,7 @@ export class RequestLoad {
     }
     const { length } = this.#paths;
     const path = length === 0 ? '' : this.#paths.splice(this.#targets.below(length), 1)[0];
-    return { verb: 'delete', resource, path };
+    return { verb: 'delete', resource: this.#allowed.otherKinds.get(path) ?? resource, path };
   }
 
   #createTarget(): ApiCall {
@@ -277,13 +294,11 @@ export class RequestLoad {
   }
 
   #create(): ApiCall & { readonly object: KubeObject } {
-    const { agent, isSized, verb, only } = this.#load;
-    const resource = storedAs(this.#load.resource);
-    const kind = verb === 'create' && only !== undefined ? `${only}-` : '';
-    const name = `${kind}${this.#load.name}-${this.#made++}`;
-    const namespace = resourceInfo(resource).namespaced ? 'default' : '';
-    const labels = agent === undefined ? undefined : { [LABEL_AGENT]: agent };
-    const meta = metaOf(this.#world.uids, this.#ctx.sim.nowNs, { name, namespace, labels });
+    const { isSized, verb } = this.#load;
+    const resource = storedAs(verb === 'delete' ? this.#createdKind() : this.#load.resource);
+    const name = `${this.#load.name}-${this.#made++}`;
+    const namespace = this.#world.isNamespaced(resource) ? 'default' : '';
+    const meta = metaOf(this.#world.uids, this.#ctx.sim.nowNs, { name, namespace });
     // A pod is like the cluster's first one.
     const like = resource === 'pods' ? (this.#world.objectsOf('pods') as Pod[]).at(0) : undefined;
     this.#podSpec ??= gated(like?.spec);

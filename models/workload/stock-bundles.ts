@@ -24,7 +24,7 @@ export function pastObjects(stock: Stock, uptimeSeconds: number): number {
 }
 
 export function bundlesOf(stock: Stock, count: number): KubeObject[] {
-  const { resource, kind, bytes, namespace: prefix = 'default', namespaces } = stock;
+  const { resource, bytes, namespace: prefix = 'default', namespaces } = stock;
   const usual = count > OBJECTS_MIN * BUNDLES_WANTED ? OBJECTS_MAX : OBJECTS_MIN;
   const size = Math.ceil(Math.max(count / BUNDLES_MAX, Math.min(usual, count / (namespaces ?? 1))));
   const labels = {
@@ -36,7 +36,7 @@ export function bundlesOf(stock: Stock, count: number): KubeObject[] {
   return Array.from({ length: count && Math.ceil(count / size) }, (_, i) => {
     const numbered = namespaces === undefined ? prefix : `${prefix}-${i % namespaces}`;
     const namespace = resourceInfo(resource).namespaced ? numbered : '';
-    const meta = metaOf(uids, 0, { name: `${kind}-past-${i}`, namespace, labels });
+    const meta = metaOf(uids, 0, { name: `past-${i}`, namespace, labels });
     return {
       resource,
       meta,

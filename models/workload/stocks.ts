@@ -6,6 +6,7 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   DEFAULT_HISTORY,
+  isCustomResource,
   isServedFromMemory,
   type Labels,
   type ResourceName,
@@ -68,7 +69,7 @@ interface RunTimes {
 }
 
 export function kindOf(resource: ResourceName, name: string): string {
-  return resource === 'customresources' ? name : resource;
+  return isCustomResource(resource) ? name : resource;
 }
 
 /** The number of objects after the load has run for this long. */
@@ -263,7 +264,8 @@ function requestStocks(kubernetes: KubernetesScenario, times: RunTimes): Stock[]
       return { ...made, keptSeconds: Math.min(flow.keptSeconds, lifetimeNs / NS_PER_S) };
     const rateOf = (wanted: string): number =>
       flows
-        .filter(([one]) => one.verb === wanted && one.resource === resource && !one.lifetimeNs)
+        .filter(([one]) => one.verb === wanted && !one.lifetimeNs)
+        .filter(([one]) => one.resource === resource || one.alsoOn?.includes(resource))
         .reduce(
           (sum, [, one]) => sum + (one.keptSeconds < flow.keptSeconds ? 0 : one.perSecond),
           0,

@@ -9,7 +9,7 @@
 
 import type { Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import { shiftedLoad } from '../../spec/objects/index.ts';
+import { reportedAs, shiftedLoad } from '../../spec/objects/index.ts';
 import type { LoadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientOptions,
@@ -63,7 +63,7 @@ function startsSynced({ startNs, after }: Watches): boolean {
 export class WatchLoad {
   readonly #sim: Simulation;
   #load: Watches;
-  /** One reflector per API server. */
+  /** One reflector per API server and kind. */
   readonly #reflectors: readonly Reflector[];
 
   constructor(
@@ -76,18 +76,21 @@ export class WatchLoad {
     const { sim } = ctx;
     this.#sim = sim;
     this.#load = load;
-    const { name, resource } = load;
+    const { name, resource, alsoOn = [] } = load;
     const { count, ...what } = informersOf(load, world, sim);
     const synced = (members: number): void =>
       meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - this.#load.startNs);
     const parts = count === 0 ? [] : world.library.cohort(options, count, !startsSynced(load));
-    this.#reflectors = parts.map(({ client, members }) => {
+    this.#reflectors = parts.flatMap(({ client, members }) => {
       const informer = { ...what, members, onOthersSynced: synced };
       const decoded = (): void => synced(isHerd(informer) ? 1 : members);
       const sink = startsSynced(load) ? NO_SINK : new DecodingSink(ctx, client.name, decoded);
-      return world.library.reflector(client, resource, informer, sink);
+      return [
+        world.library.reflector(client, resource, informer, sink),
+        ...alsoOn.map((one) => world.library.reflector(client, one, { ...what, members }, NO_SINK)),
+      ];
     });
-    accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, this.#reflectors);
+    accountForWatches(ctx.metrics, load.measuredAs ?? name, reportedAs(resource), this.#reflectors);
   }
 
   start(originNs: number): void {

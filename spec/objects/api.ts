@@ -100,7 +100,7 @@ export interface ApiCall {
   readonly consistency?: ReadConsistency;
   readonly labelSelector?: LabelSelector;
   readonly fieldSelector?: FieldSelector;
-  /** list: one kind of custom resource, as the name of its object sets. No other kind is read. */
+  /** @deprecated Ignored. Name the custom kind in `resource`. */
   readonly only?: string;
   /** list: the fraction of objects that a selector matches, regardless of which; absent = all. */
   readonly selects?: number;

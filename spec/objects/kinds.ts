@@ -6,6 +6,7 @@
  * KEP-752 and kubernetes#138327. The others are estimates.
  */
 import type { ControllerName } from './controller-names.ts';
+import { type CustomResourceName, pluralAndGroup } from './custom-kinds.ts';
 
 export type KindTrait =
   | 'clusterScoped'
@@ -304,13 +305,15 @@ const KINDS = {
 } as const satisfies Record<string, KindDeclaration & Controlled>;
 
 type Kinds = typeof KINDS;
-export type ResourceName = keyof Kinds;
-export type KindName = Kinds[ResourceName]['kind'];
+/** A resource that every cluster has. */
+export type BuiltInResource = keyof Kinds;
+export type ResourceName = BuiltInResource | CustomResourceName;
+export type KindName = Kinds[BuiltInResource]['kind'];
 
 /** The resources that have every trait of the union `T`. */
 export type ResourceWith<T extends KindTrait> = {
-  [R in ResourceName]: [T] extends [Kinds[R]['traits'][number]] ? R : never;
-}[ResourceName];
+  [R in BuiltInResource]: [T] extends [Kinds[R]['traits'][number]] ? R : never;
+}[BuiltInResource];
 export type KindWith<T extends KindTrait> = Kinds[ResourceWith<T>]['kind'];
 
 /** For the default of a switch that needs a case for each kind with the traits. */
@@ -326,10 +329,11 @@ export type ByResource<T extends KindTrait, Value> = Readonly<
 export type Covers<Needed extends string, Listed> = Record<Exclude<Needed, Listed>, never>;
 
 // `Object.keys` forgets the type of the keys.
-export const resourceNames = Object.keys(KINDS) as readonly ResourceName[];
+export const resourceNames = Object.keys(KINDS) as readonly BuiltInResource[];
 
 export function declarationOf(resource: ResourceName): KindDeclaration {
-  return KINDS[resource];
+  if (!resource.includes('.')) return KINDS[resource as BuiltInResource];
+  return { ...KINDS.customresources, group: pluralAndGroup(resource)[1] };
 }
 
 /** The resources with all of these traits. Keep the result if you need it on a hot path. */

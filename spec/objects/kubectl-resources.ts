@@ -1,4 +1,5 @@
 /** Resolves the names that kubectl accepts for resources. */
+import { isCrdName } from './custom-kinds.ts';
 import {
   type Covers,
   declarationOf,
@@ -26,10 +27,12 @@ export const ALL: readonly ResourceName[] = IN_ALL;
 /** An optional version and a built-in API group. Other groups may reuse a name such as `nodes`. */
 const BUILT_IN = /^(v\d\w*\.?)?(apps|batch|autoscaling|policy|(?!metrics)[a-z.]+\.k8s\.io)?$/;
 
-/** Resolves 'po', 'pod', 'pods', 'Pod' or 'pods.v1.'; null if the resource is not modelled. */
+/** Resolves 'po', 'pod', 'pods', 'Pod', 'pods.v1.' or a CRD's name; null if it is not modelled. */
 export function resourceOf(word: string): ResourceName | null {
   const [name, ...group] = word.toLowerCase().split('.');
-  if (!BUILT_IN.test(group.join('.'))) return null;
+  if (!BUILT_IN.test(group.join('.'))) {
+    return isCrdName(word) && !word.endsWith('metrics.k8s.io') ? word : null;
+  }
   for (const resource of resourceNames) {
     const { kind, short } = declarationOf(resource);
     if (name === resource || name === short || name === kind.toLowerCase()) return resource;

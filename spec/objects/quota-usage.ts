@@ -17,8 +17,8 @@ function limitsOf({ containers, initContainers }: PodSpec): ResourceList {
 export function usedWith(used: ResourceQuota['used'], spec: PodSpec): ResourceQuota['used'] {
   const pods = used.pods + 1;
   const requests = addResources(used.requests, spec.requests);
-  if (used.limits === undefined) return { pods, requests };
-  return { pods, requests, limits: addResources(used.limits, limitsOf(spec)) };
+  if (used.limits === undefined) return { ...used, pods, requests };
+  return { ...used, pods, requests, limits: addResources(used.limits, limitsOf(spec)) };
 }
 
 export function unusedQuota(hardLimits: ResourceQuota['hardLimits']): ResourceQuota['used'] {

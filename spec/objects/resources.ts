@@ -27,7 +27,7 @@ export const METADATA_BYTES = 500;
 /** A CRD's bytes per field. kube-prometheus has 210 (validation/api-server/data/crds.csv). */
 export const SCHEMA_BYTES_PER_FIELD = 200;
 
-export const resourceInfos: readonly ResourceInfo[] = resourceNames.map((name) => {
+function infoOf(name: ResourceName): ResourceInfo {
   const { kind, group = '', bytes, index, traits } = declarationOf(name);
   return {
     name,
@@ -39,14 +39,17 @@ export const resourceInfos: readonly ResourceInfo[] = resourceNames.map((name) =
     isText: traits.includes('text'),
     indexed: index === undefined ? [] : [index],
   };
-});
+}
+
+export const resourceInfos: readonly ResourceInfo[] = resourceNames.map(infoOf);
 
 const byName = new Map(resourceInfos.map((info) => [info.name, info]));
 
+/** A custom kind counts as namespaced here. The objects of a cluster-scoped one have none. */
 export function resourceInfo(name: ResourceName): ResourceInfo {
   const info = byName.get(name);
-  if (info === undefined) throw new Error(`no resource ${name}`);
-  return info;
+  if (info === undefined && !name.includes('.')) throw new Error(`no resource ${name}`);
+  return info ?? infoOf(name);
 }
 
 /**

@@ -222,6 +222,8 @@ export interface PodSpec {
    * the pod (resourceClaimTemplateName) instead of a device plugin.
    */
   readonly deviceClaims?: readonly string[];
+  /** `minCount` of the pod's PodGroup, which `LABEL_POD_GROUP` names. Absent: no gang. */
+  readonly gangSize?: number;
   /** Annotation cluster-autoscaler.kubernetes.io/safe-to-evict of its pods; absent = not set. */
   readonly safeToEvict?: boolean;
   /** Finalizers that its pods get, and when a controller removes each; Infinity = never. */
@@ -316,7 +318,7 @@ export interface Node extends KubeObject {
 export const LABEL_NAME = 'kubernetes.io/metadata.name';
 /** Tells the copies of an object set apart: NAME-N. No manifest has it. */
 export const LABEL_COPY = 'wavetank/copy';
-/** The agent to whose CRDs a custom resource belongs. */
+/** On an object set: the agent to whose CRDs its custom resources belong. */
 export const LABEL_AGENT = 'wavetank/agent';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';
 export const LABEL_ZONE = 'topology.kubernetes.io/zone';

@@ -145,6 +145,8 @@ export interface Job extends KubeObject {
     readonly backoffLimit: number;
     readonly activeDeadlineNs: number;
     readonly ttlAfterFinishedNs: number;
+    /** A suspended Job has no pods. Default false. */
+    readonly suspend?: boolean;
     readonly template: PodTemplate;
   };
   readonly status: {
@@ -158,6 +160,8 @@ export interface Job extends KubeObject {
     readonly finishedNs: number;
     /** startTime, set by the Job's first sync. The active deadline counts from it. */
     readonly startNs?: number;
+    /** The condition Suspended. Default false. */
+    readonly isSuspended?: boolean;
     /** Reason of the FailureTarget condition: the Job has failed and its pods are terminating. */
     readonly failing?: 'BackoffLimitExceeded' | 'DeadlineExceeded';
     /** UIDs of finished pods that are not counted yet (`uncountedTerminatedPods`). */
@@ -328,10 +332,13 @@ export interface ResourceQuota extends KubeObject {
   readonly hardRequests: ResourceList | null;
   /** Absent, like `used.limits`, if the quota does not count the limits of containers. */
   readonly hardLimits?: ResourceList;
+  /** `count/RESOURCE`: the most objects. Absent, like `used.objects`, if it counts none. */
+  readonly hardObjects?: Readonly<Record<string, number>>;
   readonly used: {
     readonly pods: number;
     readonly requests: ResourceList;
     readonly limits?: ResourceList;
+    readonly objects?: Readonly<Record<string, number>>;
   };
 }
 

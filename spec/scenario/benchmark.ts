@@ -64,7 +64,7 @@ export interface BenchmarkCheck {
 
 export interface KindRef {
   readonly kind: string;
-  /** `customresources` for every kind without a model. */
+  /** A custom resource for every kind without a model. */
   readonly resource: ResourceName;
   readonly isNamespaced: boolean;
 }

@@ -6,6 +6,7 @@
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {
   ClaimTemplate,
+  CustomKind,
   Encoding,
   IntOrFraction,
   KindWith,
@@ -24,6 +25,7 @@ import type { CalibrationScenario } from './calibration.ts';
 import type { ApiClientScenario } from './clients.ts';
 import type { CaptureGap } from './gaps.ts';
 import type { NodeGroupScenario } from './nodes.ts';
+import type { OperatorScenario } from './operators.ts';
 import type { ManagedProvider } from './providers.ts';
 
 export type * from './nodes.ts';
@@ -47,6 +49,8 @@ export interface KubernetesScenario {
   /** How long the cluster has run before time 0; absent or 0: a cold start. */
   readonly uptimeNs?: number;
   readonly accumulation?: readonly AccumulationScenario[];
+  /** The custom kinds that have a resource of their own. Absent if there are none. */
+  readonly customKinds?: readonly CustomKind[];
   readonly calibration?: CalibrationScenario;
   /** Absent if there is none. */
   readonly gaps?: readonly CaptureGap[];
@@ -76,6 +80,8 @@ export interface KubernetesScenario {
   readonly load: readonly LoadScenario[];
   /** Add-ons that list, watch and scrape the API servers. */
   readonly agents: readonly AgentScenario[];
+  /** Absent if there are none. */
+  readonly operators?: readonly OperatorScenario[];
   /** Recognized flags that the model ignores. */
   readonly flagsWithoutEffect: readonly string[];
   /** The scenario file's `kubernetes` section, from which the rest derives. No model reads it. */
@@ -187,6 +193,8 @@ export interface WebhookScenario {
   readonly subresources?: true;
   /** The namespace and name of its Service. Absent: it runs outside the cluster. */
   readonly service?: string;
+  /** The operator that serves it. Calls are refused while none of its replicas runs. */
+  readonly operator?: string;
 }
 
 /** An APF priority level that overrides or adds to the bootstrap configuration. */
@@ -316,6 +324,8 @@ export interface AutoscalerScenario {
 /** A set of `copies` API objects built from one definition, with different names. */
 export interface ObjectSetScenario {
   readonly kind: KindWith<'declarable'>;
+  /** Absent for a built-in kind, and for custom resources of no particular kind. */
+  readonly custom?: CustomKind;
   readonly name: string;
   readonly copies: number;
   /** With several `namespaces`, a prefix: copies go round-robin to 'load-0', 'load-1', ... */
@@ -350,6 +360,9 @@ export interface ObjectSetScenario {
     readonly memoryBytes: number;
     /** Absent if the quota does not count the limits of containers. */
     readonly limits?: { readonly cpuMilli: number; readonly memoryBytes: number };
+    readonly extended?: Readonly<Record<string, number>>;
+    /** The most objects, by resource. */
+    readonly objects?: Readonly<Record<string, number>>;
   };
   readonly completions: number;
   readonly parallelism: number;
@@ -365,6 +378,10 @@ export interface ObjectSetScenario {
   readonly activeDeadlineNs: number;
   readonly ttlAfterFinishedNs: number;
   readonly suspend: boolean;
+  /** Makes each copy of a Job set a JobSet with this many of those Jobs. */
+  readonly jobSet?: { readonly jobs: number; readonly maxRestarts: number };
+  /** The queue in which Kueue admits each Job or JobSet. */
+  readonly queue?: string;
   readonly successfulJobsHistoryLimit?: number;
   readonly revisionHistoryLimit?: number;
   /** ConfigMap and Secret: `immutable`. */
@@ -464,6 +481,8 @@ export type LoadScenario = {
   | {
       readonly kind: 'watches';
       readonly resource: ResourceName;
+      /** The other kinds that `customresources` stands for. Each gets as many watches. */
+      readonly alsoOn?: readonly ResourceName[];
       readonly count: number;
       readonly perNode: number;
       /** Whether the watches receive no events. */
@@ -509,7 +528,9 @@ export interface RequestsScenario {
   readonly selects: number;
   /** Targets are the objects whose `namespace/name` starts with this. */
   readonly prefix?: string;
-  /** Targets are the custom resources of the object sets with this name. */
+  /** The other custom kinds whose objects are targets. New objects are of `resource`. */
+  readonly alsoOn?: readonly ResourceName[];
+  /** The name of the object sets whose kind is `resource`. No model reads it. */
   readonly only?: string;
   readonly encoding: Encoding;
   readonly ratePerSecond: number;
@@ -578,7 +599,7 @@ export interface AgentScenario {
   readonly client?: ApiClientScenario;
   /** Objects per page of a relist or a consistent list. Absent: no paging. */
   readonly pageSize?: number;
-  /** It has `count` watches of CRDs, and does not see the custom resources of `otherAgents`. */
+  /** It has `count` watches of CRDs. `lists` lacks the kinds of `otherAgents`. */
   readonly crds?: { readonly count: number; readonly otherAgents: readonly string[] };
   readonly writes?: readonly AgentWriteScenario[];
   /** Rates and clients are those of each active replica. */

@@ -6,6 +6,7 @@ import {
   parseSelector,
   type Selector,
 } from '../../engine/metrics/index.ts';
+import { reportedAs } from '../../spec/objects/index.ts';
 import {
   nearestName,
   type Problem,
@@ -71,7 +72,10 @@ function valuesOf(metric: string, label: string, scenario: Scenario): readonly s
   }
   if (metric.startsWith('apiserver_request_')) {
     if (label === 'verb') return API_VERBS;
-    if (label === 'resource') return resourceNames;
+    if (label === 'resource') {
+      const custom = kubernetes?.customKinds ?? [];
+      return [...resourceNames, ...custom.map(({ resource }) => reportedAs(resource))];
+    }
     if (label === 'scope') return ['resource', 'namespace', 'cluster'];
   }
   return null;

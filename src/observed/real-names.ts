@@ -19,7 +19,7 @@ export function commonLabels(metric: string, labels: Labels): Labels {
     metric.startsWith('etcd_request') && type !== undefined
       ? { ...others, resource: type }
       : labels;
-  // The simulator has one resource for all custom resources.
+  // A scenario need not declare each real custom kind, so they are compared together.
   if (resourceOf(named) === 'customresources') return { ...named, resource: 'customresources' };
   return named.resource === undefined
     ? named

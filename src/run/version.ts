@@ -5,4 +5,4 @@
 export const VERSION = '0.5.1';
 
 /** Changes whenever the numbers of an unchanged scenario may change. Part of every content key. */
-export const MODEL_REVISION = 35;
+export const MODEL_REVISION = 36;

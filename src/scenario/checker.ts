@@ -1,5 +1,6 @@
 /** Reports cross-field problems at the position where the fields were written. */
 
+import type { CustomKind } from '../../spec/objects/index.ts';
 import type { UnitKind } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
 import { headSpan } from './descriptions.ts';
@@ -50,6 +51,8 @@ export class Checker {
   readonly reader: Reader;
   /** The defaults that the field table lacks, by path. '' stands for none. */
   readonly defaults = new Map<string, string>();
+  /** The custom kinds that the file declares. They are read before anything that names them. */
+  customKinds: readonly CustomKind[] = [];
   readonly #root: MapNode;
   readonly #constants: KnownConstants | null;
 

@@ -27,7 +27,7 @@ export function typeWords(field: Field): string {
     case 'enum':
       return (field.values ?? []).length === 1
         ? (field.values ?? [])[0]
-        : `one of ${(field.values ?? []).join(', ')}`;
+        : `one of ${(field.values ?? []).join(', ')}${field.or ? `, or ${field.or}` : ''}`;
     case 'integer':
       return `a whole number${infinite}`;
     case 'distribution':

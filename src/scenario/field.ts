@@ -60,6 +60,8 @@ export interface Field<T = unknown> {
   /** The setting of the real component that this field corresponds to. */
   readonly flag?: string;
   readonly values?: readonly string[];
+  /** For choices: describes further values, which the scenario declares and a later check finds. */
+  readonly or?: string;
   readonly min?: string;
   readonly max?: string;
   /** The unit of a plain number, for a field whose name states it. */

@@ -18,7 +18,7 @@ import { parseDiskProfile } from './profile.ts';
 import { Reader } from './read.ts';
 import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
-export { kindRefOf } from './benchmark/kinds.ts';
+export { type KindContext, kindRefOf } from './benchmark/kinds.ts';
 export { BenchmarkError } from './benchmark/settings.ts';
 export { documentsOf, TemplateFiles } from './benchmark/template-files.ts';
 export { benchmarkFigureName, benchmarkOf } from './benchmark/thresholds.ts';
@@ -56,6 +56,8 @@ export interface ParseOptions {
   readonly sweep?: SweepOptions;
   /** The text is `printConfig` output, which is longer than the original file. */
   readonly printed?: boolean;
+  /** The processes of the run's own components, which faults can target as `component/NAME`. */
+  readonly components?: readonly string[];
   /** Adds `changedSettings` to each scenario. */
   readonly listsSettings?: boolean;
 }
@@ -97,6 +99,7 @@ function parseRoot(
     variables: options.variables,
     listsSettings: options.listsSettings,
     printed: options.printed,
+    components: options.components,
   });
   const overrides: Override[] = [];
   for (const override of options.overrides ?? []) {

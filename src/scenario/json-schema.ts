@@ -87,6 +87,7 @@ function fieldSchema(field: Field, definitions: Definitions): JsonSchema {
     case 'boolean':
       return { type: 'boolean' };
     case 'enum':
+      if (field.or !== undefined) return { anyOf: [{ enum: [...(field.values ?? [])] }, text] };
       return { enum: [...(field.values ?? [])] };
     case 'pair':
       return { type: 'array', items: text, minItems: 2, maxItems: 2 };

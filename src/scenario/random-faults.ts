@@ -39,7 +39,7 @@ export function randomFaultsOf(
     values.map(({ name }) => name),
     'random fault',
   );
-  const targets = new TargetNames(names);
+  const targets = new TargetNames(names, checker.reader.options);
   return values.map((value, i) => randomFaultOf(value, i, names, targets, checker));
 }
 

@@ -30,6 +30,7 @@ export interface ReadOptions {
   readonly reader: FileReader;
   readonly variables?: TemplateValues;
   readonly printed?: boolean;
+  readonly components?: readonly string[];
   readonly listsSettings?: boolean;
   /** Parses a profile file that a distribution names. It uses a `Reader` itself. */
   readonly parseProfile: typeof parseDiskProfile;
@@ -273,7 +274,7 @@ export class Reader {
 
   #enum(field: Field, node: ScalarNode, path: string): string | undefined {
     const values = field.values ?? [];
-    if (values.includes(node.text)) return node.text;
+    if (values.includes(node.text) || field.or !== undefined) return node.text;
     this.problem('WT1008', path, node.span, `\`${node.text}\` is not one of the choices`, {
       expected: typeWords(field),
       nearest: nearestName(node.text, values),

@@ -37,6 +37,7 @@ const MODELS = [
   'models/cloud',
   'models/node',
   'models/workload',
+  'models/operators',
 ];
 /** Modules that a Kubernetes component may import. It reaches the API only through client-go. */
 const COMPONENT = [
@@ -153,9 +154,12 @@ export const MODULES: Readonly<Record<string, Module>> = {
     types: ['spec/scenario'],
   },
   'models/workload': {
-    what: 'what happens to a cluster: objects, churn, requests, agents',
-    code: COMPONENT,
-    types: ['spec/scenario'],
+    what: 'what happens to a cluster: objects, churn, requests',
+    code: [...COMPONENT, 'spec/scenario'],
+  },
+  'models/operators': {
+    what: 'operators, JobSet, Kueue and agents',
+    code: [...COMPONENT, 'spec/scenario', 'models/workload'],
   },
   'src/template': { what: 'Go templates', code: ['engine/core'] },
   'src/scenario': {

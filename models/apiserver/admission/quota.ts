@@ -1,10 +1,10 @@
 /**
  * Models ResourceQuota admission (kubernetes/apiserver pkg/admission/plugin/resourcequota). A new
- * pod must fit every quota of its namespace, and is counted by a status write to each quota in
- * turn. Pods that arrive during these writes are batched into the next ones
+ * object must fit every quota of its namespace that counts it, and is charged by a status write to
+ * each in turn. Objects that arrive during these writes are batched into the next ones
  * (`quotaEvaluator.checkQuotas`).
  *
- * Not modelled: quotas on other objects and on storage, scopes, and the refusal of a container
+ * Not modelled: quotas on storage, scopes, and the refusal of a container
  * that lacks a value which the quota counts.
  */
 
@@ -49,15 +49,15 @@ export interface QuotaOptions {
   readonly onDecided: (request: Request, verdict: StoreCode) => void;
 }
 
-/** A pod creation waiting for quota admission. */
+/** A creation waiting for quota admission. */
 interface Waiter {
-  readonly pod: Pod;
+  readonly object: KubeObject;
   readonly deadlineNs: number;
   /** null once the request has been decided. */
   request: Request | null;
 }
 
-/** Quota admission state of one namespace. */
+/** Quota admission state of one resource in one namespace. */
 interface Evaluation {
   /** Pods included in the quota updates in flight. */
   checking: Waiter[];
@@ -68,7 +68,7 @@ export class QuotaAdmission {
   readonly #o: QuotaOptions;
   readonly #isOn: boolean;
   readonly #evaluations = new Map<string, Evaluation>();
-  /** Quota paths by namespace. Rebuilt when the number of quotas differs from `#pathsOf`. */
+  /** Quota paths by resource and namespace. Rebuilt when the number of quotas differs from `#pathsOf`. */
   readonly #paths = new Map<string, string[]>();
   #pathsOf = -1;
   /** Updated quotas that the cache may not have yet (resource_access.go `updatedQuotas`). */
@@ -86,33 +86,34 @@ export class QuotaAdmission {
     if (
       !this.#isOn ||
       kind.verb !== 'create' ||
-      kind.info.name !== 'pods' ||
       kind.subresource !== '' ||
       call.object === undefined
     )
       return false;
-    const { namespace } = call.object.meta;
-    if (this.#quotasOf(namespace) === undefined) return false;
-    let evaluation = this.#evaluations.get(namespace);
+    if ((this.#cacher?.size ?? 0) === 0) return false;
+    const scope = scopeOf(call.resource, call.object.meta.namespace);
+    if (this.#quotasOf(scope) === undefined) return false;
+    let evaluation = this.#evaluations.get(scope);
     if (evaluation === undefined) {
       evaluation = { checking: [], waiting: [] };
-      this.#evaluations.set(namespace, evaluation);
+      this.#evaluations.set(scope, evaluation);
     }
     const { deadlineNs } = request;
-    const waiter: Waiter = { pod: call.object as Pod, deadlineNs, request };
+    const waiter: Waiter = { object: call.object, deadlineNs, request };
     evaluation.waiting.push(waiter);
     if (this.#o.clock.nowNs + WAIT_NS_MAX < deadlineNs) {
       this.#o.timers.after(WAIT_NS_MAX, () => this.#decide(waiter, 'internal'));
     }
-    if (evaluation.checking.length === 0) this.#evaluate(namespace, evaluation);
+    if (evaluation.checking.length === 0) this.#evaluate(scope, evaluation);
     return true;
   }
 
   /** The path of a quota that has no room for this pod now. */
   exceededBy(namespace: string, spec: PodSpec): string | undefined {
     if (!this.#isOn) return undefined;
-    const quotas = this.#quotasOf(namespace)?.flatMap((path) => this.#known(path));
-    return quotas?.find((quota) => isExceeded(withPod(quota, spec)))?.meta.path;
+    const quotas = this.#quotasOf(scopeOf('pods', namespace))?.flatMap((path) => this.#known(path));
+    return quotas?.find((quota) => isExceeded(withPod(quota, spec), 'pods', spec.requests.extended))
+      ?.meta.path;
   }
 
   reset(): void {
@@ -125,7 +126,7 @@ export class QuotaAdmission {
     return this.#o.storage.of('resourcequotas').cacher;
   }
 
-  #quotasOf(namespace: string): readonly string[] | undefined {
+  #quotasOf(scope: string): readonly string[] | undefined {
     const cacher = this.#cacher;
     if (cacher === null || cacher.size === 0) return undefined;
     if (this.#pathsOf !== cacher.size) {
@@ -133,11 +134,13 @@ export class QuotaAdmission {
       this.#paths.clear();
       for (const object of cacher.values()) {
         const { namespace, path } = object.meta;
-        if (!limitsPods(object as ResourceQuota)) continue;
-        this.#paths.set(namespace, [...(this.#paths.get(namespace) ?? []), path]);
+        for (const resource of countedBy(object as ResourceQuota)) {
+          const counted = scopeOf(resource, namespace);
+          this.#paths.set(counted, [...(this.#paths.get(counted) ?? []), path]);
+        }
       }
     }
-    return this.#paths.get(namespace);
+    return this.#paths.get(scope);
   }
 
   /** Returns the latest known version of a quota, or an empty array if it was deleted. */
@@ -148,12 +151,12 @@ export class QuotaAdmission {
     return [written.resourceVersion > cached.resourceVersion ? written : cached];
   }
 
-  #evaluate(namespace: string, evaluation: Evaluation): void {
+  #evaluate(scope: string, evaluation: Evaluation): void {
     const all = evaluation.waiting;
     evaluation.checking = all;
     evaluation.waiting = [];
     const refusedBy = new Map<Waiter, string>();
-    this.#charge(this.#quotasOf(namespace) ?? [], all, refusedBy, (code) => {
+    this.#charge(this.#quotasOf(scope) ?? [], all, refusedBy, (code) => {
       evaluation.checking = [];
       for (const waiter of all) {
         const quota = refusedBy.get(waiter);
@@ -164,7 +167,7 @@ export class QuotaAdmission {
         }
         this.#decide(waiter, quota === undefined ? code : 'refused');
       }
-      if (evaluation.waiting.length > 0) this.#evaluate(namespace, evaluation);
+      if (evaluation.waiting.length > 0) this.#evaluate(scope, evaluation);
     });
   }
 
@@ -235,8 +238,10 @@ function take(
 ): KubeObject | string {
   let charged = quotas;
   for (const waiter of waiters) {
-    const after = charged.map((quota) => withPod(quota, waiter.pod.spec));
-    const full = after.find(isExceeded);
+    const after = charged.map((quota) => withObject(quota, waiter.object));
+    const { resource, spec } = waiter.object as Pod;
+    const extended = resource === 'pods' ? spec.requests.extended : {};
+    const full = after.find((quota) => isExceeded(quota, resource, extended));
     if (full === undefined) {
       charged = after;
       refusedBy.delete(waiter);
@@ -249,6 +254,15 @@ function withPod(quota: ResourceQuota, spec: PodSpec): ResourceQuota {
   return { ...quota, resourceVersion: 0, used: usedWith(quota.used, spec) };
 }
 
+function withObject(quota: ResourceQuota, object: KubeObject): ResourceQuota {
+  const { resource } = object;
+  if (resource === 'pods') return withPod(quota, (object as Pod).spec);
+  const objects = { ...quota.used.objects, [resource]: (quota.used.objects?.[resource] ?? 0) + 1 };
+  return { ...quota, resourceVersion: 0, used: { ...quota.used, objects } };
+}
+
+const scopeOf = (resource: string, namespace: string): string => `${resource} ${namespace}`;
+
 function isAbove(used: ResourceList, hard: ResourceList | null): boolean {
   return (
     hard !== null &&
@@ -258,16 +272,27 @@ function isAbove(used: ResourceList, hard: ResourceList | null): boolean {
   );
 }
 
-function isExceeded({ used, hardPods, hardRequests, hardLimits }: ResourceQuota): boolean {
+/** Only what the new object asks for counts, so a quota that is overdrawn lets other pods pass. */
+function isExceeded(quota: ResourceQuota, resource: string, extended: ResourceList['extended']) {
+  const { used, hardPods, hardRequests, hardLimits, hardObjects } = quota;
+  if (resource !== 'pods') return (used.objects?.[resource] ?? 0) > hardObjects![resource];
   return (
     used.pods > hardPods ||
     isAbove(used.requests, hardRequests) ||
-    isAbove(used.limits ?? NO_RESOURCES, hardLimits ?? null)
+    isAbove(used.limits ?? NO_RESOURCES, hardLimits ?? null) ||
+    Object.keys(extended).some(
+      (name) => used.requests.extended[name] > (hardRequests?.extended[name] ?? Infinity),
+    )
   );
+}
+
+function countedBy(quota: ResourceQuota): string[] {
+  return [...(limitsPods(quota) ? ['pods'] : []), ...Object.keys(quota.hardObjects ?? {})];
 }
 
 /** A quota without pod limits is neither checked nor updated (the evaluator's `Matches`). */
 function limitsPods({ hardPods, hardRequests: hard, hardLimits }: ResourceQuota): boolean {
   const limits = hard === null ? [] : [hard.cpuMilli, hard.memoryBytes, hard.ephemeralBytes];
-  return hardLimits !== undefined || Math.min(hardPods, ...limits) < Infinity;
+  const extended = Object.values(hard?.extended ?? {});
+  return hardLimits !== undefined || Math.min(hardPods, ...limits, ...extended) < Infinity;
 }

@@ -17,7 +17,7 @@ import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
 import { type Counter, NO_PLACE, type Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { resourceInfo } from '../../../spec/objects/index.ts';
+import { namesResource, resourceInfo } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 import { namespaceOf } from '../flow-control/bootstrap.ts';
 import type { Request } from '../request/request.ts';
@@ -99,7 +99,7 @@ export class Webhook {
     if (exceptNamespaces?.includes(namespace)) return false;
     if (namespace !== '' && namespaces?.includes(namespace) === false) return false;
     // `*` also matches node leases (plugin/webhook/predicates/rules/rules.go).
-    if (!resources.some((r) => r === '*' || r === kind.info.name)) return false;
+    if (!resources.some((entry) => namesResource(entry, kind.info.name))) return false;
     const operation = operationOf(kind.verb);
     return operation !== null && verbs.some((v) => v === '*' || v === operation);
   }
@@ -194,7 +194,8 @@ export class WebhookTable {
     for (const webhook of this.all) {
       const { resources } = webhook.options;
       if (webhook.options.kind !== 'conversion') continue;
-      if (resources.some((name) => name === kind.info.name)) return webhook;
+      if (resources.some((entry) => entry !== '*' && namesResource(entry, kind.info.name)))
+        return webhook;
     }
     return null;
   }

@@ -18,6 +18,7 @@ import {
   nodeNameOf,
   type ResourceInfo,
   type ResourceName,
+  reportedAs,
   resourceInfo,
 } from '../../../spec/objects/index.ts';
 import { GroupRead, type KeyEvent, Outcome, type OutcomeCode } from '../../etcd/index.ts';
@@ -126,7 +127,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#feed = new EtcdFeed(feeds, stored, this);
     this.#watchers = new Watchers(this.#info);
     const { metrics } = shared.ctx;
-    const labels = { resource: stored.name };
+    const labels = { resource: reportedAs(stored.name) };
     const seconds = (name: string, buckets: readonly number[]): Tally =>
       metrics.tally(name, labels, { unit: 'ns', buckets });
     this.#initTally = seconds(
@@ -138,7 +139,8 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       BUCKETS_DISPATCH,
     );
     this.#capacity = metrics.level('apiserver_watch_cache_capacity', {
-      ...labels,
+      // Capacities of several caches do not add up.
+      resource: stored.name,
       instance: shared.name,
     });
     this.#terminated = metrics.counter('apiserver_terminated_watchers_total', labels);

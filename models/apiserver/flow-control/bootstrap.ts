@@ -7,6 +7,7 @@
 import { compareText } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
+  namesResource,
   type ResourceName,
   type Subresource,
   subjectOf,
@@ -206,7 +207,7 @@ export function flowSchemas(
         user.groups.some((group) => g.groups.includes('*') || g.groups.includes(group)),
       (call) =>
         g.verbs.some((verb) => verb === '*' || verb === call.verb) &&
-        g.resources.some((resource) => resource === '*' || resource === subjectOf(call)),
+        g.resources.some((resource) => namesResource(resource, subjectOf(call))),
     ),
   );
   const names = new Set(own.map((s) => s.name));

@@ -8,6 +8,7 @@ import {
   isReview,
   isServedFromMemory,
   nonResourcePathOf,
+  reportedAs,
   resourceInfo,
   subjectOf,
 } from '../../../spec/objects/index.ts';
@@ -86,7 +87,7 @@ export class RequestKind {
     this.#metrics = metrics;
     this.#instance = instance;
     const nonResourcePath = nonResourcePathOf(call);
-    const resource = nonResourcePath === null ? subjectOf(call) : '';
+    const resource = nonResourcePath === null ? reportedAs(subjectOf(call)) : '';
     const part = nonResourcePath ?? (isReview(call) ? '' : subresource);
     const name = VERBS[verb];
     const labels = { verb: name, resource, subresource: part, scope };

@@ -9,8 +9,10 @@ import {
   type KubeObject,
   NO_OBJECTS,
   type ObjectTable,
+  pluralAndGroup,
   type ResourceName,
-  resourceInfos,
+  resourceInfo,
+  resourceNames,
   sumOver,
 } from '../../../spec/objects/index.ts';
 import type { EtcdCluster } from '../../etcd/index.ts';
@@ -51,26 +53,13 @@ export class ObjectStore {
   readonly sessions = new Map<number, ListSession>();
   readonly #resources = new Map<ResourceName, StoredResource>();
   readonly #rawGroups = new Map<EtcdCluster, number>();
+  readonly #listeners: ((name: ResourceName) => void)[] = [];
   #lastSession = 0;
 
   constructor(main: EtcdCluster, events: EtcdCluster | null) {
     this.main = main;
     this.events = events;
-    for (const { name, group, encoding } of resourceInfos) {
-      const cluster = name === 'events' && events !== null ? events : main;
-      const added = cluster.addGroup(name);
-      const prefixBytes = REGISTRY_BYTES + (group === '' ? 0 : group.length + 1) + name.length + 1;
-      const json = encoding === 'json';
-      this.#resources.set(name, {
-        name,
-        cluster,
-        ...added,
-        prefixBytes,
-        json,
-        initial: NO_OBJECTS,
-        past: { bundles: [], count: 0, bytes: 0 },
-      });
-    }
+    for (const name of resourceNames) this.#add(name);
     for (const cluster of this.clusters) {
       this.#rawGroups.set(cluster, cluster.shared.contents.addGroup(COMPACT_KEY));
     }
@@ -80,10 +69,38 @@ export class ObjectStore {
     return this.events === null ? [this.main] : [this.main, this.events];
   }
 
+  /** A custom kind gets its storage on first use, as in a real API server. */
   resource(name: ResourceName): StoredResource {
-    const found = this.#resources.get(name);
-    assert(found !== undefined, `no resource ${name} in storage`);
-    return found;
+    return this.#resources.get(name) ?? this.#add(name);
+  }
+
+  /** The built-in resources, and the custom kinds that have been used. */
+  get names(): ResourceName[] {
+    return [...this.#resources.keys()];
+  }
+
+  /** Calls `listener` for each resource, and later for each custom kind that is added. */
+  forEachResource(listener: (name: ResourceName) => void): void {
+    this.names.forEach(listener);
+    this.#listeners.push(listener);
+  }
+
+  #add(name: ResourceName): StoredResource {
+    const { group, encoding } = resourceInfo(name);
+    const [plural] = pluralAndGroup(name);
+    const cluster = name === 'events' && this.events !== null ? this.events : this.main;
+    const stored: StoredResource = {
+      name,
+      cluster,
+      ...cluster.addGroup(name),
+      prefixBytes: REGISTRY_BYTES + (group === '' ? 0 : group.length + 1) + plural.length + 1,
+      json: encoding === 'json',
+      initial: NO_OBJECTS,
+      past: { bundles: [], count: 0, bytes: 0 },
+    };
+    this.#resources.set(name, stored);
+    for (const listener of this.#listeners) listener(name);
+    return stored;
   }
 
   /** Lets etcd and the watch caches use the table's index. Call before `preload`. */

@@ -15,8 +15,8 @@ import {
   decodedBytes,
   minorVersion,
   type ResourceName,
+  reportedAs,
   resourceInfo,
-  resourceNames,
 } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { EtcdCluster } from '../../etcd/index.ts';
@@ -94,6 +94,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
   readonly #listeners: (() => void)[] = [];
   readonly #pastEvents = new Map<ResourceName, { count: number; eachBytes: number }>();
   readonly #phase: Stream;
+  #isRunning = false;
 
   constructor(ctx: ModelContext, o: EtcdReplicaStorageOptions) {
     this.#ctx = ctx;
@@ -104,7 +105,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     this.#phase = ctx.sim.stream(`${name}/compact/phase`);
     const costs = new StorageCosts(ctx.constants, tlsCostsOf(store.clusters[0].shared));
     this.#backends = store.clusters.map((cluster, i) => this.#createBackend(cluster, costs, i));
-    for (const resource of resourceNames) this.#addResource(resource);
+    store.forEachResource((resource) => this.#addResource(resource));
   }
 
   #createBackend(cluster: EtcdCluster, costs: StorageCosts, index: number): Backend {
@@ -167,20 +168,23 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       etcdTally: (operation: EtcdOperation, of: ResourceName) => this.#etcdTally(operation, of),
     };
     this.#resources.set(resource, new CachedResource(links, stored, cacher));
+    // A kind that is used for the first time has no objects to list.
+    if (this.#isRunning) cacher.start(true);
   }
 
   #etcdTally(operation: EtcdOperation, type: ResourceName): Tally {
     return this.#ctx.metrics.tally(
       'etcd_request_duration_seconds',
-      { operation, type },
+      { operation, type: reportedAs(type) },
       { unit: 'ns', buckets: BUCKETS_ETCD },
     );
   }
 
   of(resource: ResourceName): CachedResource {
     const found = this.#resources.get(resource);
-    assert(found !== undefined, `no storage of ${resource}`);
-    return found;
+    if (found !== undefined) return found;
+    this.#options.store.resource(resource);
+    return this.of(resource);
   }
 
   get isReady(): boolean {
@@ -253,6 +257,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
   start(preloaded: boolean): void {
     // Drop tasks that were scheduled while the previous process was exiting.
     this.#tasks.reset();
+    this.#isRunning = true;
     this.#pastEvents.clear();
     const { etcdCompactionIntervalNs: intervalNs } = this.#options.scenario;
     for (const { client, feeds, compactor, health } of this.#backends) {
@@ -273,6 +278,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
   }
 
   stop(): void {
+    this.#isRunning = false;
     for (const cache of this.#cachers.list) cache.stop();
     this.#cachers.reset();
     for (const { client, feeds, leases, health } of this.#backends) {

@@ -501,7 +501,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
 }
 
 function scopeOf(o: Scope): Scope {
-  const { namespace, labelSelector, fieldSelector, only } = o;
-  const scope = { namespace, labelSelector, fieldSelector, ...(only !== undefined && { only }) };
+  const { namespace, labelSelector, fieldSelector } = o;
+  const scope = { namespace, labelSelector, fieldSelector };
   return isEverything(scope) ? EVERYTHING_IN_SCOPE : scope;
 }

@@ -1,6 +1,6 @@
 /** Models the shared informers of one process. Each resource is listed and watched only once. */
 import { assert } from '../../../engine/core/index.ts';
-import { type ResourceName, resourceNames } from '../../../spec/objects/index.ts';
+import { isCustomResource, type ResourceName, resourceNames } from '../../../spec/objects/index.ts';
 import type { LibraryClient } from '../client/client.ts';
 import type { ClientLibrary } from '../library.ts';
 import type { ComponentProcess } from '../runtime/process.ts';
@@ -31,7 +31,7 @@ export class Factory implements InformerFactory {
     const known = this.#informers.get(key);
     // The cast is safe because the key includes the resource.
     if (known !== undefined) return known as unknown as Informer<R>;
-    if (!resourceNames.includes(resource)) {
+    if (!isCustomResource(resource) && !resourceNames.some((name) => name === resource)) {
       assert(false, `there is no resource ${resource}; there are ${resourceNames.join(', ')}`);
     }
     const informer = this.#create(resource, options, key);

@@ -50,6 +50,8 @@ export class ItemQueue implements WorkQueue {
   #queue: string[] = [];
   #head = 0;
   readonly #failures = new Map<string, number>();
+  /** The first failure of each key that backs off. It is kept only with `onSuccess`. */
+  #failingSinceNs: Map<string, number> | null = null;
   /** Delayed keys, with their timer slot and due time. */
   readonly #waiting = new Map<string, { readonly slot: number; readonly readyNs: number }>();
   readonly #slots: string[] = [];
@@ -69,6 +71,8 @@ export class ItemQueue implements WorkQueue {
   #isRead = false;
   /** Set by the queue's workers. */
   workers = 1;
+  /** @internal Called for each key whose sync did not fail. */
+  onSuccess: ((key: string) => void) | null = null;
   /** The time of each key in the queue and in a sync, by place; null before the first key. */
   #waits: { profile: WaitProfile; queued: number; syncing: number } | null = null;
 
@@ -119,6 +123,11 @@ export class ItemQueue implements WorkQueue {
     return this.#queue.length - this.#head;
   }
 
+  /** @internal The keys that wait, are in a sync or back off, each with the time since when. */
+  unfinished(): [key: string, sinceNs: number][] {
+    return [...this.#dirty, ...this.#processing, ...(this.#failingSinceNs ?? [])];
+  }
+
   /** Sets the single listener, which is called whenever a key is available. */
   onItem(listener: () => void): void {
     this.#onItem = listener;
@@ -153,6 +162,10 @@ export class ItemQueue implements WorkQueue {
     const o = this.#options;
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
+    if (failures === 0 && this.onSuccess !== null) {
+      this.#failingSinceNs ??= new Map();
+      this.#failingSinceNs.set(key, this.#sim.nowNs);
+    }
     this.#retries.add(1);
     let delayNs = o.baseDelayNs ?? 5e6;
     const maxNs = o.maxDelayNs ?? 1000e9;
@@ -162,6 +175,7 @@ export class ItemQueue implements WorkQueue {
 
   forget(key: string): void {
     this.#failures.delete(key);
+    this.#failingSinceNs?.delete(key);
   }
 
   retries(key: string): number {
@@ -219,6 +233,7 @@ export class ItemQueue implements WorkQueue {
     this.#worked.record(nowNs - startNs);
     this.#waited('syncing', nowNs - startNs);
     this.#processing.delete(key);
+    if (this.onSuccess !== null && !this.#failures.has(key)) this.onSuccess(key);
     if (!this.#dirty.has(key)) return;
     this.#requeuedNs.set(key, nowNs);
     this.#push(key);
@@ -230,6 +245,7 @@ export class ItemQueue implements WorkQueue {
     this.#processing.clear();
     this.#requeuedNs.clear();
     this.#failures.clear();
+    this.#failingSinceNs = null;
     for (const { slot } of this.#waiting.values()) this.#release(slot);
     this.#waiting.clear();
     this.#queue = [];

@@ -5,11 +5,11 @@ import {
   type Waits,
   type WaitTrail,
 } from '../../../engine/metrics/index.ts';
-import type { ApiCall } from '../../../spec/objects/index.ts';
+import { type ApiCall, reportedAs } from '../../../spec/objects/index.ts';
 
 /** Clients of every node share one name. */
 const OF_NODES = /^(kubelet|kube-proxy)\/.*/;
-const OF_USERS = /^(load|agent)\/[^/]*/;
+const OF_USERS = /^(load|agent|operator)\/[^/]*/;
 
 /** Removes replica numbers: 'kube-controller-manager/0/job' is 'kube-controller-manager/job'. */
 function sharedName(client: string): string {
@@ -54,7 +54,12 @@ export class CallWaits {
         return profile;
       }
     }
-    const labels = { client: this.#name, verb, resource, subresource: subresource ?? '' };
+    const labels = {
+      client: this.#name,
+      verb,
+      resource: reportedAs(resource),
+      subresource: subresource ?? '',
+    };
     const profile = this.#waits.profile('calls', labels);
     this.#routes.push({ call: { verb, resource, subresource }, profile });
     return profile;

@@ -1,7 +1,7 @@
 /**
  * Models the informers that the garbage collector and the quota controller share for CRD objects.
- * Discovery finds new and deleted resources every 30 s, and each new one is listed. Its watch gets
- * no events here, because one informer carries those of all custom resources.
+ * Discovery finds new and deleted resources every 30 s, and each new one is listed. A list that
+ * selects nothing stands for that, so a CRD that nothing uses needs no watch cache in the model.
  *
  * Source: kubernetes pkg/controller/garbagecollector/garbagecollector.go `Sync`.
  */
@@ -34,7 +34,7 @@ export function* monitorCrds(runtime: ManagerRuntime): Steps {
     const added = served.filter((name) => !monitored.has(name));
     yield* sendAll(
       client,
-      added.map((only) => ({ ...LIST, only })),
+      added.map((value) => ({ ...LIST, fieldSelector: { field: 'metadata.name', value } })),
     );
     process.addMemory((served.length - monitored.size) * eachBytes, process.demand.memory('CRDs'));
     monitored = new Set(served);

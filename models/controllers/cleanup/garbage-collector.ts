@@ -14,7 +14,6 @@ import {
   type KubeObject,
   type OwnerReference,
   type ResourceName,
-  resourceNames,
   withMeta,
 } from '../../../spec/objects/index.ts';
 import type { ApiClient, WorkQueue } from '../../client-go/index.ts';
@@ -68,7 +67,7 @@ export class GarbageCollector implements Controller {
       attemptToDelete: (node) => this.#enqueue(this.#toDelete, node),
       attemptToOrphan: (node) => this.#enqueue(this.#toOrphan, node),
     });
-    for (const resource of resourceNames) {
+    for (const resource of env.resources()) {
       if (resource !== 'events') this.#watch(resource);
     }
   }

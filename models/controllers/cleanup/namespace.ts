@@ -12,8 +12,8 @@
  * writes the namespace's conditions, which triggers the next pass after 5 s, sooner than the
  * estimate.
  *
- * Not modelled: the rest of discovery (it is cached); the type of each CRD, for which a real pass
- * makes two more requests.
+ * Not modelled: the rest of discovery (it is cached); CRDs that nothing uses, for each of which a
+ * real pass makes two more requests.
  */
 
 import { permutation } from '../../../engine/core/index.ts';
@@ -157,8 +157,8 @@ export class NamespaceController implements Controller {
    * write at different times, and the reads of each wait for the fsyncs of the others.
    */
   #inMapOrder(): ResourceName[] {
-    const order = permutation(OTHER_RESOURCES.length, () => this.#env.jitter.uniform());
-    return order.map((i) => OTHER_RESOURCES[i]);
+    const all = [...OTHER_RESOURCES, ...this.#env.resources().slice(resourceInfos.length)];
+    return permutation(all.length, () => this.#env.jitter.uniform()).map((i) => all[i]);
   }
 
   /** deleteAllContentForGroupVersionResource: a DELETE of the collection and a LIST. */

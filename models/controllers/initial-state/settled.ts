@@ -4,8 +4,9 @@
  *
  * Objects that select pods (services, budgets) or count them are built last: settled-policies.ts.
  *
- * Not modelled: old ReplicaSets, and Jobs, which start with the run.
+ * Not modelled: old ReplicaSets, and Jobs without a start time, which start with the run.
  */
+
 import type { Simulation } from '../../../engine/core/index.ts';
 import {
   changedStatus,
@@ -13,6 +14,7 @@ import {
   type DaemonSet,
   type Deployment,
   fenceposts,
+  type Job,
   type KubeObject,
   metaOf,
   type ObjectMeta,
@@ -28,8 +30,10 @@ import {
   type Uids,
   withLabel,
 } from '../../../spec/objects/index.ts';
+import { withStatus } from '../environment.ts';
 import { daemonPods } from '../workloads/daemonset.ts';
 import { daemonSpec } from '../workloads/daemonset-nodes.ts';
+import { INDEX_LABEL, JOB_FINALIZER } from '../workloads/job-pods.ts';
 import { podOf } from '../workloads/pod-control.ts';
 import { HASH_LABEL, hashedSelector } from '../workloads/rollout.ts';
 import { claimsOf, statefulPod } from '../workloads/statefulset.ts';
@@ -45,6 +49,8 @@ export const RUNNING: PodStatus = changedStatus(PENDING, {
   hasIP: true,
   startNs: 0,
 });
+
+const TRACKED = [JOB_FINALIZER];
 
 export interface SettleOptions {
   /** The simulation, at time 0. */
@@ -107,6 +113,9 @@ class Settler {
       case 'daemonsets':
         this.#daemonSet(object as DaemonSet);
         return;
+      case 'jobs':
+        this.#job(object as Job);
+        return;
       case 'pods':
         this.#run(object as Pod, this.#o.place((object as Pod).spec, object.meta));
         return;
@@ -119,8 +128,7 @@ class Settler {
       case 'horizontalpodautoscalers':
         return;
       default:
-        // The pods of Jobs start during the run.
-        object.resource satisfies ResourceWithout<'workload'> | 'jobs' | 'cronjobs';
+        object.resource satisfies ResourceWithout<'workload'> | 'cronjobs';
         this.objects.push(object);
     }
   }
@@ -208,6 +216,18 @@ class Settler {
       },
     };
     this.objects.push(settled);
+  }
+
+  #job(given: Job): void {
+    const { template, indexed } = given.spec;
+    const owners = [ownedBy(given)];
+    let ready = 0;
+    for (let i = 0; i < given.status.active; i++) {
+      const labels = indexed ? withLabel(template.labels, INDEX_LABEL, `${i}`) : undefined;
+      const pod = podOf(this.#o.uids, 0, given, template, { owners, labels, finalizers: TRACKED });
+      if (this.#run(pod, this.#o.place(template.spec, pod.meta))) ready++;
+    }
+    this.objects.push(ready === given.status.ready ? given : withStatus(given, { ready }));
   }
 
   #daemonSet(given: DaemonSet): void {

@@ -107,6 +107,7 @@ export function afterFailures(
 
 /** How many pods should be active. */
 export function wantedActive(job: Job, succeeded: number): number {
+  if (job.spec.suspend) return 0;
   return Math.max(0, Math.min(job.spec.parallelism, job.spec.completions - succeeded));
 }
 

@@ -6,7 +6,7 @@
  * finished pods cost two status writes in total, plus one patch each. Their replacements are
  * created first.
  *
- * Not modelled: suspend, pod failure policy, back-off per index, success policy, managedBy, pod
+ * Not modelled: pod failure policy, back-off per index, success policy, managedBy, pod
  * replacement policy Failed.
  */
 
@@ -162,7 +162,9 @@ export class JobController implements Controller {
     const owned = [...this.#env.pods.byIndex(INDEX_OWNER, String(job.meta.uid))];
     const tracked = owned.filter((pod) => !this.#released.has(pod.meta.uid));
     const pods = sortPods(job, tracked);
-    const startNs = job.status.startNs ?? clock.wallNs();
+    const isSuspended = job.spec.suspend === true;
+    // The active deadline counts from the latest resume.
+    const startNs = isSuspended ? undefined : (job.status.startNs ?? clock.wallNs());
     const done = { ...withEnded(job, pods.ended), startNs };
     const failure = this.#failureOf(job, done, pods.active);
     let error = '';
@@ -188,10 +190,13 @@ export class JobController implements Controller {
       ready: pods.ready,
       terminating: minor >= JOB_TERMINATING_SINCE ? terminating : 0,
       failing: failure,
+      ...(isSuspended !== (status.isSuspended ?? false) && { isSuspended }),
       finished,
       finishedNs: finished === '' ? Number.NaN : clock.wallNs(),
     });
     if (written !== '') return written;
+    if (isSuspended !== (job.status.isSuspended ?? false))
+      this.#recorder.record(job, isSuspended ? 'Suspended' : 'Resumed');
     const type = failure ? 'Warning' : 'Normal';
     if (finished !== '') this.#recorder.record(job, failure ?? 'Completed', '', type);
     return error;
@@ -267,11 +272,7 @@ export class JobController implements Controller {
   }
 
   /** Why the job has failed, if it has: too many failures or restarts, or out of time. */
-  #failureOf(
-    job: Job,
-    status: Job['status'] & { startNs: number },
-    active: readonly Pod[],
-  ): Failure {
+  #failureOf(job: Job, status: Job['status'], active: readonly Pod[]): Failure {
     const { backoffLimit, template } = job.spec;
     if (status.failing !== undefined) return status.failing;
     if (status.failed > backoffLimit) return 'BackoffLimitExceeded';
@@ -281,7 +282,7 @@ export class JobController implements Controller {
       if (restarts > 0 && restarts >= backoffLimit) return 'BackoffLimitExceeded';
     }
     const { activeDeadlineNs } = job.spec;
-    const leftNs = status.startNs + activeDeadlineNs - this.#env.clock.wallNs();
+    const leftNs = (status.startNs ?? Infinity) + activeDeadlineNs - this.#env.clock.wallNs();
     if (leftNs > 0 && leftNs < Number.POSITIVE_INFINITY)
       this.#queue.addAfter(job.meta.path, leftNs);
     return leftNs <= 0 ? 'DeadlineExceeded' : undefined;
@@ -364,6 +365,7 @@ export class JobController implements Controller {
       old.failed === status.failed &&
       old.finished === status.finished &&
       old.failing === status.failing &&
+      old.isSuspended === status.isSuspended &&
       old.uncounted === status.uncounted;
     if (same) return '';
     const next: Job = { ...withStatus(latest, status), bytes: job.bytes };

@@ -328,7 +328,9 @@ export class Algorithm {
     const byPods = this.#podAffinity === null ? FEASIBLE : this.#podAffinity.filter(row);
     if (byPods !== FEASIBLE) return byPods;
     if (this.#hasDevices) {
-      const devices = devicesVerdict(this.#shape.podClass.request, this.#cache.table, row);
+      const { request } = this.#shape.podClass;
+      this.work.searchDevices(request, this.#cache.table, row);
+      const devices = devicesVerdict(request, this.#cache.table, row);
       if (devices !== FEASIBLE) return devices;
     }
     return this.#filters.length === 0 ? FEASIBLE : this.#ownVerdict(row);

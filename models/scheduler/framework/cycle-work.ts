@@ -5,9 +5,12 @@
  *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go, framework/parallelize, plugins.
  */
+
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { NodeTable } from '../cache/node-table.ts';
+import type { PodRequest } from '../cache/pod-entry.ts';
+import { type DeviceCosts, searchNs } from '../plugins/dynamic-resources.ts';
 import type { VolumeVisits } from '../plugins/volumes.ts';
 import type { Decision } from './decision.ts';
 import type { PodShape } from './pod-shape.ts';
@@ -39,8 +42,9 @@ export interface CycleCosts {
   readonly mountedVolumeNs: number;
   readonly attachmentNs: number;
   readonly volumeVisitNs: number;
-  /** Allocating the devices of one claim on one node. */
+  /** Setting up the allocator for one claim on one node. */
   readonly deviceNodeNs: number;
+  readonly devices?: DeviceCosts;
   /** Cost of one score plugin per node. */
   readonly scoreNodeNs: number;
   /** The part of scoring a node that is serial: its result's allocation, and `selectHost`. */
@@ -95,6 +99,8 @@ export class CycleWork {
    * for every node, or scans all pods, which never fit in the CPU caches.
    */
   steadyNs = DOUBLE_ZERO;
+  /** The longest search for devices on one node, which one worker does alone. */
+  longestNs = 0;
   /** The parts of `parallelNs` in which these two plugins scan other pods. */
   spreadNs = DOUBLE_ZERO;
   podAffinityNs = DOUBLE_ZERO;
@@ -118,6 +124,7 @@ export class CycleWork {
     this.serialNs = this.#beforeNs;
     this.parallelNs = 0;
     this.steadyNs = 0;
+    this.longestNs = 0;
     this.spreadNs = 0;
     this.podAffinityNs = 0;
     this.serialOf.fill(0);
@@ -193,6 +200,13 @@ export class CycleWork {
       left = Math.max(0, left - removedBy[F_POD_AFFINITY]);
       this.parallelNs += left * claims * costs.deviceNodeNs;
     }
+  }
+
+  searchDevices(request: PodRequest, table: NodeTable, row: number): void {
+    const { devices } = this.#costs;
+    const ns = devices === undefined ? 0 : searchNs(request, table, row, devices);
+    this.#steady(ns);
+    this.longestNs = Math.max(this.longestNs, ns);
   }
 
   /** Charges PreScore, in which PodTopologySpread and InterPodAffinity count pods. */

@@ -179,7 +179,19 @@ export class SchedulingQueue {
   pop(): QueuedPod | undefined {
     let queued = this.#active.pop();
     if (queued === undefined && this.#options.popFromBackoff) queued = this.#backoff.pop();
-    if (queued === undefined) return undefined;
+    return queued && this.#beginFlight(queued);
+  }
+
+  /** Like `pop`, for one pod. Undefined if it is gated or in flight, or does not wait. */
+  take(uid: number): QueuedPod | undefined {
+    const queued = this.#pods.get(uid);
+    if (queued === undefined || queued.queue === 'none' || queued.queue === 'gated')
+      return undefined;
+    this.#withdraw(queued);
+    return this.#beginFlight(queued);
+  }
+
+  #beginFlight(queued: QueuedPod): QueuedPod {
     queued.queue = 'none';
     this.#countRejected(queued, -1);
     queued.attempts++;

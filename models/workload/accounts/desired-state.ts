@@ -35,7 +35,7 @@ export function wantedPods(object: Workload, completed: number): number {
   if (isBeingDeleted(object)) return 0;
   if (object.resource === 'jobs') {
     const { spec, status } = object;
-    if (status.finished !== '' || status.failing !== undefined) return 0;
+    if (status.finished !== '' || status.failing !== undefined || spec.suspend) return 0;
     return Math.max(0, Math.min(spec.parallelism, spec.completions - completed));
   }
   if (object.resource !== 'daemonsets') return object.spec.replicas;

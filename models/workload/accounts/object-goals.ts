@@ -2,6 +2,7 @@
 import {
   isRolloutComplete,
   type KubeObject,
+  type OperatedObject,
   type Pod,
   type ResourceName,
 } from '../../../spec/objects/index.ts';
@@ -26,7 +27,7 @@ export interface ObjectGoal {
 }
 
 /** Returns '' if the goal is reached, why it never can be, or null while it is open. */
-function outcomeOf({ kind, object, workload }: ObjectGoal): string | null {
+function outcomeOf({ kind, object, workload }: ObjectGoal, isOperated: boolean): string | null {
   if (kind === 'answered') return '';
   if (object === undefined) return null;
   if (kind === 'gone') return object === null && (workload?.isGone ?? true) ? '' : null;
@@ -35,6 +36,11 @@ function outcomeOf({ kind, object, workload }: ObjectGoal): string | null {
     const { spec, status } = object as Pod;
     if (status.phase === 'Failed') return 'failed';
     return status.ready || status.phase === 'Succeeded' || isIdlePod(spec) ? '' : null;
+  }
+  if (isOperated) {
+    const { status, meta } = object as OperatedObject;
+    if (status?.observedGeneration !== meta.generation) return null;
+    return { Ready: '', Failed: 'failed', Progressing: null }[status.state];
   }
   if (!isWorkload(object)) return '';
   const isScaled = workload?.isScaled ?? true;
@@ -49,6 +55,12 @@ function outcomeOf({ kind, object, workload }: ObjectGoal): string | null {
 export class ObjectGoals {
   /** By the object's path, which objects of several resources can share. */
   readonly #open = new Map<string, Set<ObjectGoal>>();
+  readonly #operated: ReadonlySet<ResourceName>;
+
+  /** `operated` has the resources whose status an operator writes. */
+  constructor(operated: ReadonlySet<ResourceName>) {
+    this.#operated = operated;
+  }
 
   /** Call it before the write is sent, so that it sees the write. */
   follow(goal: ObjectGoal): void {
@@ -85,7 +97,7 @@ export class ObjectGoals {
   }
 
   #check(goal: ObjectGoal): void {
-    const outcome = goal.isAnswered ? outcomeOf(goal) : null;
+    const outcome = goal.isAnswered ? outcomeOf(goal, this.#operated.has(goal.resource)) : null;
     if (outcome !== null) this.end(goal, outcome);
   }
 }

@@ -17,7 +17,7 @@ import {
   type Pod,
   type Service,
 } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { type KubernetesScenario, operatedResources } from '../../../spec/scenario/index.ts';
 import { BarePods } from '../health/bare-pods.ts';
 import { PodHealth, type PodOwner, type ServingGroup } from '../health/pod-health.ts';
 import { isIdlePod } from '../idle-objects.ts';
@@ -44,7 +44,7 @@ interface Deletion {
 
 export class ObjectWork {
   readonly health: PodHealth;
-  readonly goals = new ObjectGoals();
+  readonly goals: ObjectGoals;
   readonly benchmarkPods = new BenchmarkPods();
   readonly #ctx: ModelContext;
   readonly #bare = new BarePods();
@@ -64,6 +64,7 @@ export class ObjectWork {
     const { scheduler, cloud, autoscaler } = kubernetes;
     const schedulers = scheduler.profiles.map(({ schedulerName }) => schedulerName);
     this.#ctx = ctx;
+    this.goals = new ObjectGoals(operatedResources(kubernetes.operators));
     this.#accounts = new ObjectAccounts(ctx.metrics);
     this.starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
     this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);

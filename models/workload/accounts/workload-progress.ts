@@ -6,6 +6,7 @@ import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import {
   isBeingDeleted,
   isTerminal,
+  LABEL_QUEUE,
   type Pod,
   type PodSpec,
   resourceInfo,
@@ -244,6 +245,12 @@ export class WorkloadProgress implements PodOwner {
     }
     if (object.resource !== 'jobs' || this.#isRemoved || object.status.finished !== '') return;
     if (object.spec.parallelism === 0) return;
+    if (object.spec.suspend) {
+      // Kueue accounts for the Jobs that it holds.
+      if (!(LABEL_QUEUE in object.meta.labels))
+        jobs.open.add('unsimulated', 'are suspended, and nothing resumes them', idleNs);
+      return;
+    }
     const { containers } = object.spec.template.spec;
     const runsNs = Math.max(...containers.map(({ behaviour }) => behaviour.runsForNs));
     const isRunning = this.#active > this.#unready;

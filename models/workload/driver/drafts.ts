@@ -1,9 +1,4 @@
-/**
- * Builds API objects from rendered manifests, and remembers each manifest for later patches.
- *
- * All custom kinds share one namespaced resource. So a custom object's name starts with its kind,
- * and a cluster-scoped one is kept in `default`.
- */
+/** Builds API objects from rendered manifests, and remembers each manifest for later patches. */
 import {
   type ApiCall,
   changed,
@@ -27,21 +22,11 @@ import type {
 import { idleObject } from '../idle-objects.ts';
 import { objectsOf } from '../objects.ts';
 
-const isCustom = ({ resource }: KindRef): boolean => resource === 'customresources';
-
-function placeOf(
-  kind: KindRef,
-  namespace: string,
-  name: string,
-): { namespace: string; name: string } {
-  const own = kind.isNamespaced ? namespace || 'default' : '';
-  if (!isCustom(kind)) return { namespace: own, name };
-  return { namespace: own || 'default', name: `${kind.kind.toLowerCase()}-${name}` };
-}
+const namespaceOf = (kind: KindRef, namespace: string): string =>
+  kind.isNamespaced ? namespace || 'default' : '';
 
 export function storedPath(kind: KindRef, namespace: string, name: string): string {
-  const place = placeOf(kind, namespace, name);
-  return pathOf(place.namespace, place.name);
+  return pathOf(namespaceOf(kind, namespace), name);
 }
 
 /** The fields of a call on a collection. */
@@ -50,12 +35,10 @@ export function scopeOf({
   namespace = '',
   selector,
 }: ObjectSelection): Omit<ApiCall, 'verb'> {
-  const only = kind.kind.toLowerCase();
   return {
     resource: kind.resource,
     namespace: kind.isNamespaced ? namespace : '',
     ...(selector.requirements.length > 0 && { labelSelector: selector }),
-    ...(isCustom(kind) && { only, selectsPath: (path: string) => path.includes(`/${only}-`) }),
   };
 }
 
@@ -82,9 +65,9 @@ export class Drafts {
   }
 
   newObject(draft: ObjectDraft, namespace: string, nowNs: number): KubeObject {
-    const place = placeOf(draft.kind, namespace, draft.name);
     const meta = metaOf(this.#uids, nowNs, {
-      ...place,
+      name: draft.name,
+      namespace: namespaceOf(draft.kind, namespace),
       labels: draft.labels,
       generateName: draft.generatesName,
     });

@@ -84,9 +84,9 @@ function stopLimit(
   };
 }
 
-/** The end of an agent stops no other work. */
+/** The end of an agent or an operator stops no other work. */
 export function isOfAgent({ name }: Pick<Stop, 'name'>): boolean {
-  return name.startsWith('agent/');
+  return /^(agent|operator)\//.test(name);
 }
 
 export function isFinal(stop: Pick<Stop, 'kind' | 'name'>): boolean {

@@ -8,6 +8,7 @@ import { etcdLimits } from '../../../models/etcd/index.ts';
 import { machineLimits } from '../../../models/machine/index.ts';
 import { networkLimits } from '../../../models/network/index.ts';
 import { nodeLimits } from '../../../models/node/index.ts';
+import { operatorLimits, operatorRemedy } from '../../../models/operators/index.ts';
 import { schedulerLimits } from '../../../models/scheduler/index.ts';
 import {
   type Binding,
@@ -31,6 +32,7 @@ const declared = {
   ...schedulerLimits,
   ...nodeLimits,
   ...cloudLimits,
+  ...operatorLimits,
 };
 
 export type LimitKind = keyof typeof declared;
@@ -71,9 +73,10 @@ export function remediesFor(
 ): { readonly remedy: Remedy | null; readonly alternatives?: readonly Remedy[] } {
   const { scenario, consumer, factor } = binding;
   const { lift, others, isHardware } = LIMITS[kind];
-  const declared = [lift(binding), ...(others?.(binding) ?? [])].flatMap((one) =>
-    one?.set.length ? one : [],
-  );
+  const declared = [
+    operatorRemedy(kind, binding) ?? lift(binding),
+    ...(others?.(binding) ?? []),
+  ].flatMap((one) => (one?.set.length ? one : []));
   const rate = DISK_RATES[kind];
   const settings = declared
     .flatMap((one) => (rate ? (onProduct(one, rate, binding) ?? []) : one))

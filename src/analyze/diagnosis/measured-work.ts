@@ -2,7 +2,9 @@
  * What each metric measures, so that a threshold on it leads to the waits of that work. A metric
  * that is not listed measures no work that waits. Reruns still find the cause of its miss.
  */
+
 import { BENCHMARK_METRICS, STEP_METRIC } from '../../../engine/metrics/index.ts';
+import { RESTART_METRIC, RESTART_STAGE_METRIC } from '../../../models/operators/index.ts';
 import type { PodStage } from '../../../spec/objects/index.ts';
 
 /** Where API calls are timed. An SLI leaves out queues and webhooks. */
@@ -13,7 +15,7 @@ export type Measured =
   /** `isDirect`: those of the scenario's own etcd clients. */
   | { readonly work: 'etcd requests'; readonly isDirect?: true }
   | { readonly work: 'pods'; readonly stages?: readonly PodStage[]; readonly isSchedulable?: true }
-  | { readonly work: 'endpoints' | 'load balancers' | 'steps' | 'deletions' | 'syncs' }
+  | { readonly work: 'endpoints' | 'load balancers' | 'steps' | 'deletions' | 'syncs' | 'restarts' }
   | { readonly work: 'use'; readonly resource: 'cpu' | 'memory' };
 
 const ON_NODE: readonly PodStage[] = [
@@ -26,6 +28,11 @@ const ON_NODE: readonly PodStage[] = [
 ];
 
 const METRICS: readonly (readonly [Measured, names: string])[] = [
+  [{ work: 'restarts' }, `${RESTART_METRIC} ${RESTART_STAGE_METRIC}`],
+  [
+    { work: 'syncs' },
+    'controller_runtime_reconcile_time_seconds controller_runtime_reconcile_total',
+  ],
   [
     { work: 'calls', view: 'server' },
     `apiserver_request_duration_seconds apiserver_request_total

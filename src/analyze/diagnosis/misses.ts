@@ -9,6 +9,7 @@ import {
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
+import { RECONCILE_WORK, RESTART_WORK } from '../../../models/operators/index.ts';
 import { drainSteps, maintenanceSteps, stepName } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
@@ -29,6 +30,7 @@ import {
 import type { HealthSignal } from './health-signal.ts';
 import { maintenanceEvidence } from './maintenance-waits.ts';
 import { type CallView, MEASURED, type Measured } from './measured-work.ts';
+import { reconcileEvidence, restartEvidence } from './operator-waits.ts';
 import type { LabelFilter } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
@@ -99,6 +101,8 @@ function loadEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
 export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidence {
   const work = { kind: lost.kind, load: lost.load };
   if (lost.kind === 'deletions') return deletionEvidence(tracer, work);
+  if (lost.kind === RECONCILE_WORK) return reconcileEvidence(tracer, work);
+  if (lost.kind === RESTART_WORK) return restartEvidence(tracer, WORK_DEADLINE_NS);
   if (lost.kind === 'steps') return stepEvidence(tracer, lost.load);
   if (lost.kind === 'load balancers')
     return cloudEvidence(tracer, work, 'createLoadBalancer', WORK_DEADLINE_NS);
@@ -210,6 +214,8 @@ export function metricEvidence(
       );
     case 'deletions':
       return deletionEvidence(tracer, { kind: measured.work, load: '' });
+    case 'restarts':
+      return restartEvidence(tracer, slowNs);
     case 'syncs': {
       const matches = selecting(selector, (labels) => labels);
       const keys = tracer.reader.selectNear('keys', matches, slowNs);

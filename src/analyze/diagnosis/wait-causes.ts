@@ -28,11 +28,9 @@ function grouped(waits: readonly Wait[]): Group[] {
   const groups = new Map<string, Wait[]>();
   for (const wait of largestFirst(waits)) {
     // The clients of a component share a flag, and its replicas a kind of host.
-    const owner =
-      /^(rate-limit|cpu)/.test(wait.kind) && !wait.name.startsWith('load/')
-        ? wait.name.split('/')[0]
-        : '';
-    const isSeparate = SEPARATE.includes(wait.kind) || wait.name.startsWith('load/');
+    const isOwnClient = /^(load|operator)\//.test(wait.name);
+    const owner = /^(rate-limit|cpu)/.test(wait.kind) ? wait.name.split('/')[0] : '';
+    const isSeparate = SEPARATE.includes(wait.kind) || isOwnClient;
     const key = `${wait.kind} ${isSeparate ? wait.name : wait.kind === 'cpu' ? '' : owner}`;
     groups.set(key, [...(groups.get(key) ?? []), wait]);
   }

@@ -32,6 +32,15 @@ export function callsOf(client: string): LabelFilter {
   return (labels) => clients.includes(labels.client) && labels.resource !== 'events';
 }
 
+/** Whether a process is that of an operator, or of a component from the library. */
+export function isOfOperator(process: string): boolean {
+  return process !== '' && !/^(kube-|cloud-controller-manager|csi-)/.test(process);
+}
+
+export function clientOfProcess(process: string): string {
+  return process.replace(/\/\d+$/, '');
+}
+
 /** Gives `parts` the total time of `wait`. */
 export function dividing(wait: Wait, parts: readonly Wait[]): Wait[] {
   const sumNs = totalNs(parts);
@@ -210,17 +219,21 @@ export class WaitTracer {
   #sync(wait: Wait): Wait[] {
     const isOwn: LabelFilter = ({ name }) => name === wait.name;
     const syncs = this.reader.select('keys', isOwn).waits.find(({ kind }) => kind === 'sync');
-    const calls = this.reader.select('calls', callsOf(clientOfQueue(wait.name)));
+    const name = this.reader.labels('keys', isOwn)?.component ?? '';
+    const isOperator = isOfOperator(name);
+    const ownCalls = callsOf(isOperator ? clientOfProcess(name) : clientOfQueue(wait.name));
+    const calls = this.reader.select('calls', ownCalls);
     if (syncs === undefined || totalNs(calls.waits) >= syncs.ns / 2) {
       // One long call can take most of a sync, and the mean of all calls would hide it.
-      const long = this.reader.select('calls', callsOf(clientOfQueue(wait.name)), wait.meanNs / 2);
+      const long = this.reader.select('calls', ownCalls, wait.meanNs / 2);
       return dividing(
         wait,
         this.trace(totalNs(long.waits) > totalNs(calls.waits) / 2 ? long : calls),
       );
     }
-    const name = this.reader.labels('keys', isOwn)?.component ?? '';
-    return this.#divide({ ...wait, kind: 'process', name, meanNs: syncs.meanNs }, 1);
+    const { meanNs } = syncs;
+    if (isOperator) return [{ ...wait, kind: 'reconcile-time', meanNs }];
+    return this.#divide({ ...wait, kind: 'process', name, meanNs }, 1);
   }
 
   #schedulingCycles(component?: string): { ns: number; count: number } {

@@ -2,9 +2,11 @@
  * Remedies that change a client instead of the control plane. They start from the values in the
  * scenario file, which `kubernetes.grow` multiplies later. Generated clients have no such values.
  */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { resourceOf } from '../../../models/workload/index.ts';
 import { pathStep, type Remedy } from '../../../spec/limits/index.ts';
-import { resourceInfos } from '../../../spec/objects/index.ts';
+import { namesResource } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario, WrittenValue } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
 
@@ -42,9 +44,10 @@ function change(
 }
 
 function pageSizeFor({ objects }: KubernetesScenario, resources: readonly unknown[]): number {
-  const infos = resourceInfos.filter(({ name }) => resources.includes(name));
-  const bytes = objects.reduce((most, { kind, bytes, template }) => {
-    const own = infos.some((info) => info.kind === kind) ? bytes : 0;
+  const bytes = objects.reduce((most, set) => {
+    const { name } = resourceOf(set);
+    const { bytes, template } = set;
+    const own = resources.some((entry) => namesResource(`${entry}`, name)) ? bytes : 0;
     return Math.max(most, own, resources.includes('pods') ? (template?.bytes ?? 0) : 0);
   }, 1);
   return Math.min(PAGE_MAX, Math.max(PAGE_MIN, Number((PAGE_BYTES / bytes).toPrecision(1))));

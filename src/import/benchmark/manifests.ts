@@ -2,6 +2,7 @@
 
 import { mixUniform } from '../../../engine/core/index.ts';
 import type { Labels } from '../../../spec/objects/index.ts';
+import { isCustomResource } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkScenario,
   KindRef,
@@ -19,6 +20,7 @@ import {
   contentRefusals,
   documentsOf,
   type FileReader,
+  type KindContext,
   kindRefOf,
   nameRefusals,
   refusalText,
@@ -83,7 +85,7 @@ export function templateFilesOf(benchmark: BenchmarkScenario): TemplateFiles {
 export class BenchmarkManifests implements ManifestSource {
   readonly #files: TemplateFiles;
   readonly #sets: ObjectSets;
-  readonly #clusterKinds: readonly string[];
+  readonly #kinds: KindContext;
   readonly #skipped = new Map<string, SkippedPart>();
   readonly #parsed = new Map<string, readonly Json[]>();
   readonly #bytes = new WeakMap<JsonMap, number>();
@@ -94,10 +96,11 @@ export class BenchmarkManifests implements ManifestSource {
 
   constructor(
     benchmark: BenchmarkScenario,
-    { objects, nodeGroups }: Pick<KubernetesScenario, 'objects' | 'nodeGroups'>,
+    cluster: Pick<KubernetesScenario, 'objects' | 'nodeGroups' | 'customKinds'>,
   ) {
+    const { objects, nodeGroups, customKinds } = cluster;
     this.#files = templateFilesOf(benchmark);
-    this.#clusterKinds = benchmark.clusterKinds;
+    this.#kinds = { clusterKinds: benchmark.clusterKinds, customKinds, isCreated: true };
     const labels =
       benchmark.assumesNodeLabels &&
       new AssumedLabels(nodeGroups, (name) => {
@@ -135,8 +138,7 @@ export class BenchmarkManifests implements ManifestSource {
       const { items, draws } = this.#documents(rendering);
       const drafts = items.map((item, i) => {
         const manifest = labelled(mapOf(item), labels);
-        const context = { clusterKinds: this.#clusterKinds, isCreated: true };
-        const kind = kindRefOf(textOf(manifest.apiVersion), textOf(manifest.kind), context);
+        const kind = kindRefOf(textOf(manifest.apiVersion), textOf(manifest.kind), this.#kinds);
         const refusal = this.#refusalOf(manifest);
         const again = this.#again(rendering, labels, i);
         return { ...this.#draft(kind, manifest, again, refusal === undefined), refusal };
@@ -160,7 +162,7 @@ export class BenchmarkManifests implements ManifestSource {
     generatesName,
   }: Pick<ObjectDraft, 'kind' | 'name' | 'generatesName'>): string | undefined {
     const metadata = generatesName ? { generateName: name } : { name };
-    const ruled = kind.resource === 'customresources' ? '' : kind.kind;
+    const ruled = isCustomResource(kind.resource) ? '' : kind.kind;
     return refusalText(nameRefusals({ kind: ruled, manifest: { metadata } }));
   }
 
@@ -232,11 +234,7 @@ export class BenchmarkManifests implements ManifestSource {
     if (refusal !== undefined) return refusal;
     const changesSpec = !isSame(before.spec, after.spec);
     const { kind, resource } = old.kind;
-    if (
-      changesSpec &&
-      resource !== 'customresources' &&
-      (old.set === null || resource === 'pods')
-    ) {
+    if (changesSpec && !isCustomResource(resource) && (old.set === null || resource === 'pods')) {
       this.#skip(`spec in ${file}`, `the ${kind} is written, but nothing acts on the change`);
     }
     const draft = attempt(file, () => this.#draft(old.kind, after, () => after, old.set !== null));

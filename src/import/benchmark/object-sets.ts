@@ -1,7 +1,7 @@
 /** Converts one rendered manifest to an object set, with the readers of the importer. */
 
 import { hashText } from '../../../engine/core/index.ts';
-import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
+import { isCustomResource, isPauseImage, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
 import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
 import {
@@ -50,7 +50,7 @@ export class ObjectSets {
   /** Null for a kind that has no object set. The set has no name, and the labels of its pods. */
   of(ref: KindRef, manifest: JsonMap): ObjectSetScenario | null {
     const kind = ref.resource === 'replicasets' ? 'ReplicaSet' : ref.kind;
-    if (ref.resource === 'customresources' || !kindIs(kind, 'declarable')) return null;
+    if (isCustomResource(ref.resource) || !kindIs(kind, 'declarable')) return null;
     if (kind === 'Pod' || kindIs(kind, 'workload')) {
       const set = this.#workloads.get(manifest) ?? this.#workload(kind, manifest);
       this.#workloads.set(manifest, set);

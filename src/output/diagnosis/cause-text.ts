@@ -46,6 +46,7 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
     return holder || (consumer?.client ? `most CPU time goes to ${consumerText(consumer)}` : '');
   }
   if (holder !== '') return `${holder} while it ${effectText(next, false)}`;
+  if (next.kind === 'reconcile-time') return `each reconcile takes ${formatSeconds(next.seconds)}`;
   const subject = { workers: 'their calls', 'image-pulls': 'the pulls' }[queue.kind as string];
   return subject === undefined
     ? `each cycle ${effectText(next, false)}`

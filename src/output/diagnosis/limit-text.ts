@@ -6,7 +6,7 @@ import { formatCount, formatSeconds } from '../format.ts';
 /** 'the job controller' for 'kube-controller-manager/job'; a load or agent by its own name. */
 export function clientName(client: string): string {
   const [component, part] = client.split('/');
-  if (component === 'load' || component === 'agent')
+  if (component === 'load' || component === 'agent' || component === 'operator')
     return `"${client.slice(component.length + 1)}"`;
   if (component === 'kube-controller-manager' && part !== undefined)
     return `the ${part} controller`;
@@ -24,8 +24,8 @@ const diskOf = ({ name, instances }: BindingLimit): string =>
   instances > 1 ? "etcd's disks" : `the disk of ${name.slice(0, name.lastIndexOf('/disk/'))}`;
 /** One replica by its name, and several by their component. */
 const processOf = ({ name, instances }: BindingLimit): string =>
-  name.startsWith('agent/')
-    ? `the agent "${name.split('/')[1]}"`
+  /^(agent|operator)\//.test(name)
+    ? `the ${name.split('/')[0]} "${name.split('/')[1]}"`
     : instances > 1
       ? name.split('/')[0]
       : name;
@@ -66,6 +66,10 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   workers: ({ name }) => `a worker of the ${queueOf(name)}`,
   'disabled-controller': ({ name }) => `the ${name}, which is disabled`,
   'endpoint-batching': () => "the EndpointSlice controller's batch period",
+  'reconcile-time': () => "the operator's own work",
+  'reconcile-loop': () => 'its own writes',
+  'failed-node': () =>
+    'a Job to fail, which needs all its pods gone, including one on a node that has failed',
   'scheduling-cycle': () => 'the scheduler, which places one pod at a time',
   'node-capacity': ({ name }) =>
     `a node that fits${name && ` (${name.slice(name.indexOf(' ') + 1)})`}`,
@@ -104,6 +108,8 @@ export function stopText(limit: BindingLimit): string {
       return `etcd elected a new leader ${when}, because a member heard no heartbeat in time`;
     case 'leader-lease':
       return `${processOf(limit)} lost its leader lease and exited ${when}`;
+    case 'reconcile-loop':
+      return `${processOf(limit)} triggers itself without end from ${at.slice(3)}: each reconcile makes a write that starts the next`;
     case 'probe':
       return `the kubelet killed ${processOf(limit)} after failed probes ${when}`;
     default: {

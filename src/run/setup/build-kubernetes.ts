@@ -29,9 +29,9 @@ import {
 import { CREDENTIAL_LIFE_NS, Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import { Nodes } from '../../../models/node/index.ts';
+import type { Agent, Operator } from '../../../models/operators/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
 import {
-  Agent,
   ClusterHealth,
   LifecycleLog,
   LoadSteps,
@@ -57,14 +57,16 @@ import {
   type Node,
   type ObjectTable,
   type ResourceName,
+  resourceInfo,
   setsByTarget,
   Uids,
 } from '../../../spec/objects/index.ts';
-import type {
-  ComponentScenario,
-  FaultScenario,
-  KubernetesScenario,
-  Scenario,
+import {
+  type ComponentScenario,
+  type FaultScenario,
+  type KubernetesScenario,
+  ownedSets,
+  type Scenario,
 } from '../../../spec/scenario/index.ts';
 import { BenchmarkManifests } from '../../import/index.ts';
 import { callGroupSize, IDEAL_CLOCK, isAggregated } from '../../scenario/index.ts';
@@ -79,6 +81,7 @@ import {
   unplacedWarning,
 } from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
+import { createAgents, createOperators } from './add-ons.ts';
 import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
@@ -127,7 +130,10 @@ export function buildKubernetes(
   const initial = snapshots?.get(source) ?? new Snapshot(source);
   const leases = [...components, ...cloud.drivers].map((one) => one.initialLease());
   if (cloud.autoscaler !== null) leases.push(cloud.autoscaler.initialLease());
-  const agents = createAgents(ctx, base, nodes, leases);
+  const agents = createAgents(base, nodes);
+  base.operators = createOperators(base);
+  const addOns = [...agents, ...base.operators];
+  leases.push(...addOns.flatMap((one) => one.initialLease() ?? []));
   const k3s = kubernetes.distribution === 'k3s' ? createK3s(ctx, base, components, leases) : [];
   const objects = initial.objectsWith(ofNodes, leases);
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
@@ -136,8 +142,10 @@ export function buildKubernetes(
   const loads = base.createLoads(agents, steps, scenario);
   const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
   const finalizers = podFinalizers(kubernetes, base.library, base.apiAddresses);
-  const added = createOwn(ctx, scenario, base, own);
-  const parts = base.faultParts(scenario, { nodes, components, cloud: cloud.cloud, steps });
+  const replicas: FaultComponent[] = addOns.flatMap((one) => one.replicas);
+  const added = createOwn(ctx, scenario, base, own, replicas);
+  const targets = { nodes, components, addOns: replicas, cloud: cloud.cloud, steps };
+  const parts = base.faultParts(scenario, targets);
   const faults = new FaultDriver(parts, base.faults);
   watchControlPlane(ctx.metrics, [etcd, base.eventsEtcd ?? []].flat(), servers, components);
   return {
@@ -154,7 +162,7 @@ export function buildKubernetes(
       watcher.start();
       for (const component of added) component.start(true);
       for (const load of loads) steps.start(load);
-      for (const client of [...agents, ...finalizers]) client.start();
+      for (const client of [...addOns, ...finalizers]) client.start();
       faults.start();
     },
     finish: () => ({
@@ -230,29 +238,13 @@ function createK3s(
   return candidates;
 }
 
-function createAgents(ctx: ModelContext, base: Base, nodes: Nodes, leases: Lease[]): Agent[] {
-  const servers = {
-    apiAddresses: base.apiAddresses,
-    all: base.servers.replicas.map(({ name }) => name),
-    clock: IDEAL_CLOCK,
-  };
-  const { agents, nodeGroups } = base.kubernetes;
-  const isAllKwok = nodeGroups.length > 0 && nodes.pools.length === 0;
-  const running = agents.filter(({ kind }) => !isAllKwok || kind !== 'daemon');
-  return running.map((scenario) => {
-    const agent = new Agent(ctx, scenario, base.library, servers, nodes.nodeNames);
-    const lease = agent.initialLease();
-    if (lease !== null) leases.push(lease);
-    return agent;
-  });
-}
-
 /** Creates custom components last, so that they do not change the others' random draws. */
 function createOwn(
   ctx: ModelContext,
   scenario: Scenario,
   base: Base,
   own: readonly OwnComponent[],
+  replicas: FaultComponent[],
 ): readonly StartedComponent[] {
   if (own.length === 0) return [];
   const access = clusterAccess({
@@ -262,6 +254,10 @@ function createOwn(
     uids: base.uids,
     observer: base.timeline,
     servers: base.apiAddresses,
+    onProcess: (process) => {
+      const name = `component/${process.name}/0`;
+      replicas.push({ name, process, isLeader: true, release: (done) => done() });
+    },
     defaultHost: base.kubernetes.apiServer.replicas[0].host,
   });
   return own.map((component) => created(component, access));
@@ -300,8 +296,10 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   };
 }
 
-function hasOrCreates({ objects, load }: KubernetesScenario, resource: ResourceName): boolean {
-  const sets = [...objects, ...load.flatMap((one) => (one.kind === 'create' ? [one.set] : []))];
+function hasOrCreates(kubernetes: KubernetesScenario, resource: ResourceName): boolean {
+  const { objects, load, operators } = kubernetes;
+  const created = load.flatMap((one) => (one.kind === 'create' ? [one.set] : []));
+  const sets = [...objects, ...created, ...ownedSets(operators)];
   return (
     sets.some((set) => resourceOf(set).name === resource) ||
     load.some((one) => one.kind === 'benchmark' && one.benchmark.resources.includes(resource))
@@ -341,6 +339,7 @@ class Base {
   readonly apiAddresses: readonly string[];
   /** Components whose CRD controllers start with the first CRD object, so other runs skip them. */
   readonly awaitingCrds: { followCrds(initial: readonly CustomResourceDefinition[]): void }[] = [];
+  operators: readonly Operator[] = [];
   diskLoad?: () => DiskLoad;
   uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;
@@ -383,6 +382,7 @@ class Base {
     this.etcd.onCampaign(() => this.outages.onCampaign());
     this.etcd.onLeader(() => this.outages.onElected());
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
+    for (const { resource } of kubernetes.customKinds ?? []) this.#store.resource(resource);
     this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog);
     this.servers = new ApiServers(ctx, apiServer, {
       webhookServices: this.#webhookServices,
@@ -414,6 +414,7 @@ class Base {
       onResult: this.#onResult.bind(this),
       observer: this.timeline,
       uids: this.uids,
+      resources: () => this.#store.names,
       preloaded: (resource) => ({
         items: this.#preloaded.get(resource) ?? NO_OBJECTS,
         bundles: this.#store.resource(resource).past.bundles,
@@ -454,6 +455,7 @@ class Base {
   #changed(before: KubeObject | null, after: KubeObject | null): void {
     this.#work.changed(before, after);
     this.#webhookServices.changed(before, after);
+    for (const operator of this.operators) operator.changed(before, after);
   }
 
   objectResults(): ObjectResults {
@@ -544,7 +546,7 @@ class Base {
   }
 
   createLoads(agents: readonly Agent[], steps: LoadSteps, { hosts }: Scenario): RunningLoad[] {
-    const { load, objects, apiServer } = this.kubernetes;
+    const { load, objects, apiServer, customKinds = [] } = this.kubernetes;
     const creates = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
     // A benchmark tool runs on a machine of its own that is like a control-plane host.
     const { cores, cpuSpeed = 1 } = hosts.find(({ name }) => name === apiServer.replicas[0].host)!;
@@ -556,6 +558,8 @@ class Base {
       sets: setsByTarget([...objects, ...creates]),
       initialSets: this.kubernetes.objects,
       created: new Map(),
+      isNamespaced: (resource) =>
+        (customKinds.find((one) => one.resource === resource) ?? resourceInfo(resource)).namespaced,
       pathsOf: (resource: ResourceName) => [...(this.#preloaded.get(resource)?.keys ?? [])],
       objectsOf: (resource: ResourceName) => this.#preloaded.get(resource)?.items ?? [],
       library: this.library,
@@ -579,7 +583,7 @@ class Base {
 
   faultParts(
     scenario: Scenario,
-    parts: Pick<KubernetesWorld, 'nodes' | 'components' | 'cloud' | 'steps'>,
+    parts: Pick<KubernetesWorld, 'nodes' | 'components' | 'addOns' | 'cloud' | 'steps'>,
   ): WorldParts {
     const { etcd, eventsEtcd, network, credentials, outages } = this;
     const { kubernetes, servers, library, apiAddresses } = this;

@@ -11,6 +11,7 @@ import type {
   ComponentProcess,
   InformerFactory,
 } from '../../../models/client-go/index.ts';
+import { Backlog, managerParts } from '../../../models/operators/index.ts';
 import type { ClusterObserver, Uids, User } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 
@@ -55,6 +56,7 @@ export interface ClusterAccess extends ModelContext {
   readonly servers: readonly string[];
   /**
    * Creates a process on a host, with an API client and informers. Most components need no more.
+   * The backlog of its work queues counts as work not done. Faults target it as `component/NAME`.
    */
   parts(name: string, options?: PartsOptions): ComponentParts;
 }
@@ -64,7 +66,10 @@ const QPS = 5;
 const BURST = 10;
 
 export function clusterAccess(
-  o: Omit<ClusterAccess, 'parts'> & { readonly defaultHost: string },
+  o: Omit<ClusterAccess, 'parts'> & {
+    readonly defaultHost: string;
+    readonly onProcess: (process: ComponentProcess) => void;
+  },
 ): ClusterAccess {
   const { library, servers } = o;
   const parts = (name: string, options: PartsOptions = {}): ComponentParts => {
@@ -80,22 +85,23 @@ export function clusterAccess(
       memoryLimitBytes: Infinity,
       supervisor: 'kubelet',
     });
-    const client = library.client(
-      {
-        name,
-        user: options.user ?? serviceAccount(name),
-        networkHost: hostName,
-        qps: options.qps || QPS,
-        burst: options.burst || BURST,
-        timeoutNs: Infinity,
-        servers,
-        transport: name,
-      },
-      process,
-    );
-    const informers = library.informers(client, process);
-    process.onStart(() => informers.start(false));
-    return { process, client, informers };
+    const client = {
+      name,
+      user: options.user ?? serviceAccount(name),
+      networkHost: hostName,
+      qps: options.qps || QPS,
+      burst: options.burst || BURST,
+      timeoutNs: Infinity,
+      servers,
+    };
+    let backlog: Backlog | undefined;
+    const made = managerParts(library, process, client, () => {
+      backlog ??= new Backlog(o.metrics, name);
+      return backlog;
+    });
+    o.onProcess(process);
+    process.onStart(() => made.informers.start(false));
+    return made;
   };
   const { sim, metrics, constants, scenario, uids, observer } = o;
   return { sim, metrics, constants, scenario, library, uids, observer, servers, parts };

@@ -2,9 +2,11 @@
  * Builds the objects that exist when a run starts, and keeps them for later runs of the same
  * cluster (docs/dev/performance.md).
  */
+
 import type { Simulation } from '../../../engine/core/index.ts';
 import { Defaulting } from '../../../models/apiserver/index.ts';
 import { settledObjects } from '../../../models/controllers/index.ts';
+import { withChildren } from '../../../models/operators/index.ts';
 import { InitialState, namespacesOf, type Settle } from '../../../models/workload/index.ts';
 import {
   type KubeObject,
@@ -39,7 +41,7 @@ export class Snapshot {
   constructor({ sim, kubernetes, uids, ofNodes, placementSeed }: SnapshotSource) {
     const { maxEndpointsPerSlice, disabledControllers } = kubernetes.controllerManager;
     const settle: Settle = (given, where, known) =>
-      settledObjects(given, {
+      settledObjects(withChildren(given, kubernetes.operators ?? [], uids), {
         sim,
         uids,
         maxEndpointsPerSlice,
@@ -114,6 +116,7 @@ function keyOf({ etcd, kubernetes, uids, ofNodes, placementSeed }: SnapshotSourc
   const { apiServer, controllerManager } = kubernetes;
   return JSON.stringify([
     canonicalContents(kubernetes),
+    kubernetes.operators?.map(({ program }) => program),
     [...namespacesOf(kubernetes)],
     kubernetes.initialPlacement === 'afterChurn' ? placementSeed : null,
     [controllerManager.maxEndpointsPerSlice, controllerManager.disabledControllers],

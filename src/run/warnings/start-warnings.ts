@@ -21,7 +21,7 @@ export function overfullWarning([first, ...others]: readonly string[]): RunWarni
 /** All other workloads in `objects` already run at time 0. */
 export function startingJobsWarning(objects: readonly ObjectSetScenario[]): RunWarning[] {
   const pods = objects
-    .filter(({ kind }) => kind === 'Job')
+    .filter(({ kind, jobSet, queue, suspend }) => kind === 'Job' && !(jobSet || queue || suspend))
     .reduce((sum, set) => sum + set.copies * podsPerCopy(set, 0), 0);
   if (pods === 0) return [];
   const count = `${pods} ${pods === 1 ? 'pod' : 'pods'}`;

@@ -1,5 +1,12 @@
 /** Finds the resource in which the model stores a kind that a benchmark names. */
-import { resourceInfos, resourceIs } from '../../../spec/objects/index.ts';
+import {
+  type CustomKind,
+  findKind,
+  guessedPlural,
+  resourceInfos,
+  resourceIs,
+  undeclaredKind,
+} from '../../../spec/objects/index.ts';
 import type { KindRef } from '../../../spec/scenario/index.ts';
 
 /** Cluster-scoped kinds without a model, beside those whose name starts with `Cluster`. */
@@ -8,6 +15,8 @@ const CLUSTER_KINDS =
 
 export interface KindContext {
   readonly clusterKinds?: readonly string[];
+  /** The kinds that the scenario declares. */
+  readonly customKinds?: readonly CustomKind[];
   readonly isCreated?: boolean;
 }
 
@@ -20,6 +29,10 @@ export function kindRefOf(apiVersion: string, kind: string, context: KindContext
   if (info !== undefined && !(context.isCreated && resourceIs(info.name, 'backed'))) {
     return { kind, resource: info.name, isNamespaced: info.namespaced };
   }
+  const guessed = [guessedPlural(kind), group].filter(Boolean).join('.');
+  const { customKinds = [] } = context;
+  const declared = findKind(customKinds, `${kind}.${group}`) ?? findKind(customKinds, guessed);
+  if (declared) return { kind, resource: declared.resource, isNamespaced: declared.namespaced };
   const isOfCluster = CLUSTER_KINDS.test(kind) || context.clusterKinds?.includes(kind);
-  return { kind, resource: 'customresources', isNamespaced: !isOfCluster };
+  return { kind, resource: undeclaredKind(guessed), isNamespaced: !isOfCluster };
 }

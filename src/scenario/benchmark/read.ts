@@ -1,5 +1,7 @@
 /** Reads the files of a `benchmark` load into a plan. */
+
 import { compareText, hashText } from '../../../engine/core/index.ts';
+import type { CustomKind } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkPlan,
   BenchmarkScenario,
@@ -26,6 +28,7 @@ export interface BenchmarkContext {
   /** Worker nodes, after `grow`. */
   readonly nodes: number;
   readonly seed: string;
+  readonly customKinds?: readonly CustomKind[];
   /** Stored results must open, even if their benchmark is now refused. */
   readonly isStored?: boolean;
 }

@@ -1,7 +1,7 @@
 /** Collects what both readers find beside the plan: kinds, checks and skipped parts. */
 
 import { createStream, type Stream } from '../../../engine/core/index.ts';
-import { isPauseImage, type ResourceName } from '../../../spec/objects/index.ts';
+import { isCustomResource, isPauseImage, type ResourceName } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkCheck,
   BenchmarkFigure,
@@ -39,6 +39,7 @@ const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 export class Survey {
   readonly files: TemplateFiles;
   readonly population: BenchmarkPopulation;
+  readonly #context: BenchmarkContext;
   readonly #isStored: boolean;
   readonly #stream: Stream;
   readonly #resources = new Set<ResourceName>();
@@ -50,7 +51,9 @@ export class Survey {
   readonly #skipped = new Map<string, SkippedPart>();
   #runsPrograms = false;
 
-  constructor(files: TemplateFiles, { seed, nodes, isStored = false }: BenchmarkContext) {
+  constructor(files: TemplateFiles, context: BenchmarkContext) {
+    const { seed, nodes, isStored = false } = context;
+    this.#context = context;
     this.population = new BenchmarkPopulation(nodes);
     this.#isStored = isStored;
     this.files = files;
@@ -105,7 +108,9 @@ export class Survey {
   }
 
   kind(apiVersion: string, kind: string, isCreated = false): KindRef {
-    return kindRefOf(apiVersion, kind, { clusterKinds: this.#clusterKinds(), isCreated });
+    const { customKinds } = this.#context;
+    const clusterKinds = this.#clusterKinds();
+    return kindRefOf(apiVersion, kind, { clusterKinds, customKinds, isCreated });
   }
 
   /** Renders one instance of an object template, so that its errors show before the run. */
@@ -122,7 +127,7 @@ export class Survey {
       if (kind.kind === 'CustomResourceDefinition') {
         const spec = manifest.group('spec');
         this.#defined.set(spec.group('names').text('kind'), spec.text('scope', '') === 'Cluster');
-      } else if (kind.resource === 'customresources' && !this.#defined.has(kind.kind)) {
+      } else if (isCustomResource(kind.resource) && !this.#defined.has(kind.kind)) {
         this.skip('kind', kind.kind, 'stored by size, but nothing acts on it', false);
       }
       return {

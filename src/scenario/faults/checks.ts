@@ -27,7 +27,7 @@ export function checkFaults(
     faults.map((fault, i) => (verbOf(values[i]) === null ? '' : fault.name)),
     'fault',
   );
-  const targets = new TargetNames(names);
+  const targets = new TargetNames(names, checker.reader.options);
   for (const [i, fault] of faults.entries()) {
     const path = `faults[${i}]`;
     if (verbOf(values[i]) === null) continue;

@@ -2,7 +2,9 @@
  * Lists the valid fault targets and checks a target against them. The nodes of a group are matched
  * by name pattern, because there can be a million of them.
  */
+
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
+import type { ReadOptions } from '../read.ts';
 import type { FaultWorldNames, TargetClass } from './verb.ts';
 
 /** Maximum node names per group to suggest in an error message. */
@@ -10,11 +12,13 @@ const SHOWN_MAX = 8;
 
 export class TargetNames {
   readonly #names: FaultWorldNames;
+  readonly #options: Pick<ReadOptions, 'components' | 'printed'>;
   /** Names of imported nodes, built on first use. */
   #imported: Set<string> | null = null;
 
-  constructor(names: FaultWorldNames) {
+  constructor(names: FaultWorldNames, options: Pick<ReadOptions, 'components' | 'printed'> = {}) {
     this.#names = names;
+    this.#options = options;
   }
 
   knows(target: string, classes: readonly TargetClass[]): boolean {
@@ -48,6 +52,10 @@ export class TargetNames {
         return prefix === 'kube-proxy' && this.isNode(name);
       case 'runtime':
         return prefix === 'container-runtime' && this.isNode(name);
+      case 'addOn':
+        // Stored results do not know the components of the program that made them.
+        if (prefix === 'component' && this.#options.printed) return true;
+        return this.#addOns().includes(target.replace(/\/leader$/, ''));
       default:
         return this.#listOf(kind, classes).includes(target);
     }
@@ -73,6 +81,8 @@ export class TargetNames {
       case 'apiServer':
       case 'component':
         return this.#components(kind);
+      case 'addOn':
+        return this.#addOns();
       case 'node':
         return [
           ...this.#groups.map((group) => `nodes/${group.name}`),
@@ -85,6 +95,15 @@ export class TargetNames {
       case 'runtime':
         return this.#someNodes().map((name) => `container-runtime/${name}`);
     }
+  }
+
+  #addOns(): string[] {
+    const { operators = [], agents = [] } = this.#names.kubernetes ?? {};
+    return [
+      ...operators.map(({ name }) => `operator/${name}`),
+      ...agents.map(({ name }) => `agent/${name}`),
+      ...(this.#options.components ?? []).map((name) => `component/${name}`),
+    ];
   }
 
   #bothEtcds(name: string): string[] {

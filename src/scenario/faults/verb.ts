@@ -18,6 +18,7 @@ import type { YamlValue } from '../print-yaml.ts';
  * `hosts` or of the control plane; apiServer: `kube-apiserver/0`, `/all`, `/random`; component:
  * `kube-scheduler/0`, `/leader`, `/all` and so on; node: `node/NAME`, `nodes/GROUP`; zone:
  * `zone/NAME`; agent: `kubelet/NODE`; proxy: `kube-proxy/NODE`; runtime: `container-runtime/NODE`;
+ * addOn: `operator/NAME`, `agent/NAME`, `component/NAME`, each also with `/leader`;
  * end: `client`, `clients`, `loadBalancer`, `nodes`, `everything`, and a zone by its bare name.
  */
 export type TargetClass =
@@ -26,6 +27,7 @@ export type TargetClass =
   | 'host'
   | 'apiServer'
   | 'component'
+  | 'addOn'
   | 'node'
   | 'zone'
   | 'agent'
@@ -85,4 +87,9 @@ export const MACHINE_TARGETS: readonly TargetClass[] = [
   'node',
   'zone',
 ];
-export const PROCESS_TARGETS: readonly TargetClass[] = [...MACHINE_TARGETS, 'agent', 'proxy'];
+export const PROCESS_TARGETS: readonly TargetClass[] = [
+  ...MACHINE_TARGETS,
+  'addOn',
+  'agent',
+  'proxy',
+];

@@ -1,9 +1,25 @@
 /** Fields of installed CustomResourceDefinitions. */
 import type { ValueOf } from '../field.ts';
 import * as field from '../field.ts';
+import * as need from '../need.ts';
 
 const crdFields = {
-  name: field.string({ description: 'A label, such as the API group.', default: 'crds' }),
+  name: field.string({
+    description: "With `kind`, the CRD's name: PLURAL.GROUP. Otherwise a label.",
+    default: 'crds',
+  }),
+  kind: field.string({
+    description:
+      'Declares one custom kind. Objects, loads, agents, operators, webhooks and flow schemas can ' +
+      'then name it.',
+    defaultNote: 'the CRDs are only counted',
+    example: 'TrainJob',
+  }),
+  scope: field.choice(['Namespaced', 'Cluster'], {
+    description: 'Whether the objects of the kind have a namespace.',
+    default: 'Namespaced',
+    needs: need.given('kind'),
+  }),
   count: field.integer({ description: 'Number of CRDs.', default: '1', min: '0', max: '100000' }),
   versions: field.integer({
     description: 'Versions of each CRD.',
@@ -28,9 +44,9 @@ const crdFields = {
 
 export const crds = field.list(
   field.group(
-    () => ({ name: 'crds', description: 'A group of CRDs of equal size.', fields: crdFields }),
+    () => ({ name: 'crds', description: 'One CRD, or several of equal size.', fields: crdFields }),
     {
-      description: 'A group of CRDs of equal size.',
+      description: 'One CRD, or several of equal size.',
     },
   ),
   {

@@ -20,6 +20,7 @@ const writeFields = {
   resource: field.choice(['customresources', 'configmaps', 'secrets', 'events'], {
     description: 'Resource that it writes.',
     default: 'customresources',
+    or: 'a declared custom resource',
   }),
   size: field.bytes({
     description: 'Size of the object.',
@@ -41,7 +42,7 @@ const writeFields = {
   }),
 };
 
-const electionFields = {
+export const electionFields = {
   leaseDuration: field.duration({
     description: 'How long a standby waits before it takes the lease.',
     default: '15s',
@@ -76,7 +77,9 @@ export const agentFields = {
     needs: need.is('kind', 'deployment'),
   }),
   lists: field.list(field.string({ description: 'A resource.', example: 'pods' }), {
-    description: 'Resources that the agent lists.',
+    description:
+      'Resources that the agent lists. `*.GROUP` stands for the declared kinds of a group, and ' +
+      'customresources for all kinds, unless the list names a custom kind.',
     example: '[pods]',
   }),
   watches: field.boolean({

@@ -66,5 +66,27 @@ export const controllerFields = {
     min: '0s',
     example: '1h',
   }),
-  suspend: field.boolean({ description: 'CronJob: do not create Jobs.', default: 'false' }),
+  suspend: field.boolean({
+    description: 'CronJob: do not create Jobs. Job, JobSet: do not create pods.',
+    default: 'false',
+  }),
+  queue: field.string({
+    description: 'Job, JobSet: it is suspended until Kueue admits it in this queue.',
+    example: 'team',
+    flag: 'the label kueue.x-k8s.io/queue-name',
+  }),
+  jobs: field.integer({
+    description: 'JobSet: its Jobs. `replicas` and the fields of a Job describe each of them.',
+    defaultNote: '1',
+    min: '1',
+    max: '100000',
+    example: '4',
+    flag: 'replicatedJobs[].replicas',
+  }),
+  maxRestarts: field.integer({
+    description: 'JobSet: how often it replaces all its Jobs after one has failed.',
+    defaultNote: '0',
+    min: '0',
+    example: '3',
+  }),
 };

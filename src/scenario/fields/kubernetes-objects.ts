@@ -1,6 +1,6 @@
 /** Fields of the objects in a cluster. */
 
-import { kindsWith } from '../../../spec/objects/index.ts';
+import { kindsWith, minorVersion } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
@@ -142,6 +142,19 @@ export const templateFields = {
     description: 'Its scheduler.',
     default: 'default-scheduler',
   }),
+  gang: field.integer({
+    description:
+      'The scheduler places none of the pods of a workload until it can place this many. A ' +
+      'JobSet is one gang.',
+    defaultNote: 'each pod is placed alone',
+    min: '1',
+    example: '8',
+    flag: 'minCount of a PodGroup',
+    approximations: ({ scenario }) =>
+      minorVersion(scenario.kubernetes?.version ?? '1.36') < 36
+        ? ['a gang is placed in one cycle, as from 1.36 with the feature gate GangScheduling']
+        : [],
+  }),
   safeToEvict: field.boolean({
     description:
       'The `cluster-autoscaler.kubernetes.io/safe-to-evict` annotation. false: the pod ' +
@@ -190,6 +203,8 @@ export const templateGroup: Group<typeof templateFields> = {
       'runsFor',
       'exitCode',
       'stopsAfter',
+      'devices',
+      'gang',
       'safeToEvict',
       'finalizers',
       'size',
@@ -199,7 +214,7 @@ export const templateGroup: Group<typeof templateFields> = {
 
 export const kindsWithPods = [...kindsWith('declarable', 'workload'), 'Pod'] as const;
 
-const kinds = [...new Set([...kindsWithPods, ...kindsWith('declarable')])];
+const kinds = [...new Set([...kindsWithPods, 'JobSet' as const, ...kindsWith('declarable')])];
 
 const claimFields = {
   name: field.string({ description: 'Name of the volume.', required: true, example: 'data' }),
@@ -223,12 +238,30 @@ const hardFields = {
     flag: 'limits.memory',
     ...NO_LIMIT,
   }),
+  extended: field.map(field.number({ description: 'Amount.', min: '0', example: '8' }), {
+    description: 'Maximum total requests of other resources, and of devices by class.',
+    keys: 'resource',
+    example: '{ nvidia.com/gpu: 8 }',
+    flag: 'requests.NAME',
+  }),
+  objects: field.map(field.integer({ description: 'Objects.', min: '0', example: '100' }), {
+    description: 'Maximum number of objects, by resource.',
+    keys: 'resource',
+    example: '{ configmaps: 100 }',
+    flag: 'count/RESOURCE',
+  }),
 };
 
 export const objectSetFields = {
   kind: field.choice(kinds, {
     description: 'Kind of object.',
     default: 'Deployment',
+    or: 'a kind of `crds`',
+  }),
+  resource: field.string({
+    description: "CustomResource: its CRD's name. This declares the kind, as `crds` does.",
+    defaultNote: 'no particular kind',
+    example: 'trainjobs.trainer.example.com',
   }),
   name: field.string({
     description: 'Object name. Copies are named NAME-0, NAME-1 and so on.',
@@ -305,7 +338,7 @@ export const objectSetFields = {
   hard: field.group(
     () => ({ name: 'hard', description: 'Limits of a quota.', fields: hardFields }),
     {
-      description: 'ResourceQuota: limits above which new pods in the namespace are rejected.',
+      description: 'ResourceQuota: limits above which new objects in the namespace are rejected.',
     },
   ),
   value: field.integer({ description: 'PriorityClass: its value.', default: '0' }),

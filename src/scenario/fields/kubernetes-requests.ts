@@ -94,9 +94,9 @@ export const requestFields = {
   }),
   only: field.string({
     description:
-      'customresources: name of the object sets that stand for one kind. The load uses only ' +
-      'their objects, in every namespace, and a list reads no others. A create adds to the kind.',
-    defaultNote: 'all custom resources',
+      'customresources: selects the kind of the object sets with this name. Sets without a kind ' +
+      'become one.',
+    defaultNote: 'all custom kinds; a list reads that of a random object',
     example: 'helmreleases',
   }),
   selects: field.ratio({

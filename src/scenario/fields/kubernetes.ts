@@ -17,6 +17,7 @@ import { autoscalerGroup } from './kubernetes-autoscaler.ts';
 import { loadGroup } from './kubernetes-load.ts';
 import { nodeGroupGroup } from './kubernetes-nodes.ts';
 import { objectSetGroup } from './kubernetes-objects.ts';
+import { operatorGroup } from './kubernetes-operators.ts';
 import { etcdPod, probesOfComponents, probesOfServers } from './probes.ts';
 import { production } from './production.ts';
 
@@ -73,7 +74,11 @@ const webhookFields = {
     default: 'validating',
   }),
   resources: field.list(
-    field.choice([...resourceNames, '*'], { description: 'A resource, or `*`.', example: 'pods' }),
+    field.choice([...resourceNames, '*'], {
+      description: 'A resource, or `*`.',
+      example: 'pods',
+      or: 'a custom resource: PLURAL.GROUP, *.GROUP or PLURAL.*',
+    }),
     {
       description: 'Resources that trigger the webhook. Empty: all.',
       example: '[pods]',
@@ -626,6 +631,10 @@ export const kubernetesFields = {
   agents: field.list(
     field.group(() => agentGroup, { description: 'One kind of agent.' }),
     { description: 'Add-ons that list and watch the API, such as CNI and monitoring agents.' },
+  ),
+  operators: field.list(
+    field.group(() => operatorGroup, { description: 'One operator.' }),
+    { description: 'Controllers outside the control plane, such as JobSet, Kueue or your own.' },
   ),
 };
 

@@ -1,15 +1,19 @@
 /** Resolves and checks the agents of a scenario. Their presets have been applied. */
+import { isCustomResource, isKindPattern } from '../../../spec/objects/index.ts';
 import type { AgentProcessScenario, AgentScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { AgentValue } from '../fields/kubernetes-agents.ts';
 import { clientOf, RETRY_NS_MIN } from './client.ts';
+import { resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';
-import { requestsOf, resourceOf } from './requests.ts';
+import { requestsOf } from './requests.ts';
 
 /** client-go tools/leaderelection `JitterFactor`. */
 const JITTER = 1.2;
 /** Limit on leader election candidates, because each one is simulated individually. */
 const CANDIDATES_MAX = 20;
+/** No controller reads the content of these built-in resources. */
+const WRITTEN: readonly string[] = ['configmaps', 'secrets', 'events'];
 
 export function agentsOf(
   values: readonly AgentValue[],
@@ -40,7 +44,12 @@ function agentOf(value: AgentValue, path: string, checker: Checker): AgentScenar
     checker.at(path, 'WT1003', '`name` is missing', { hint });
   }
   const resources = (key: 'lists' | 'metadataOnly') =>
-    value[key].map((text, i) => resourceOf(text, `${path}.${key}[${i}]`, checker));
+    value[key].map((text, i) =>
+      // An agent with `crds` can watch kinds of which the cluster has no objects.
+      isKindPattern(text) && (value.crds !== undefined || text.includes('*'))
+        ? text
+        : resourceOf(text, `${path}.${key}[${i}]`, checker),
+    );
   const writes = writesOf(value, path, checker);
   const calls = value.calls.map((call, i) => requestsOf(call, `${path}.calls[${i}]`, checker));
   const process = processOf(value, path, checker);
@@ -91,7 +100,12 @@ function writesOf(value: AgentValue, path: string, checker: Checker) {
       const hint = 'add pods to lists, or set ownPods: true';
       checker.at(`${at}.perPod`, 'WT1109', 'the agent does not watch pods', { hint });
     }
-    return { resource, bytes: size, ratePerSecond: rate ?? 0, perPod };
+    const known = resourceOf(resource, `${at}.resource`, checker);
+    if (!isCustomResource(known) && !WRITTEN.includes(known)) {
+      const expected = `a custom resource, or one of ${WRITTEN.join(', ')}`;
+      checker.at(`${at}.resource`, 'WT1008', `an agent cannot write ${known}`, { expected });
+    }
+    return { resource: known, bytes: size, ratePerSecond: rate ?? 0, perPod };
   });
 }
 
@@ -112,7 +126,11 @@ function processOf(value: AgentValue, path: string, checker: Checker): AgentProc
   };
 }
 
-function electionOf({ leaderElection, kind, count }: AgentValue, path: string, checker: Checker) {
+export function electionOf(
+  { leaderElection, kind, count }: Pick<AgentValue, 'leaderElection' | 'kind' | 'count'>,
+  path: string,
+  checker: Checker,
+): AgentProcessScenario['election'] {
   if (leaderElection === undefined) return null;
   const { leaseDuration, renewDeadline, retryPeriod } = leaderElection;
   if (kind === 'daemon' || count > CANDIDATES_MAX) {

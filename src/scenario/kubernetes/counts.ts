@@ -7,11 +7,12 @@ import {
   nodeLabels,
   tolerates,
 } from '../../../spec/objects/index.ts';
-import type {
-  KubernetesScenario,
-  NodeGroupScenario,
-  ObjectSetScenario,
-  Scenario,
+import {
+  type KubernetesScenario,
+  type NodeGroupScenario,
+  type ObjectSetScenario,
+  type Scenario,
+  withOwned,
 } from '../../../spec/scenario/index.ts';
 
 export const WITH_REPLICAS: readonly string[] = kindsWith('declarable', 'replicated');
@@ -28,7 +29,7 @@ export function totalNodesWithJoining(groups: readonly NodeGroupScenario[]): num
 /** The pods that one object of a set runs at once. A CronJob has none until it creates a Job. */
 export function podsPerCopy(set: ObjectSetScenario, daemonSetNodes: number): number {
   const { kind, replicas, parallelism, completions } = set;
-  if (kind === 'Job') return Math.min(parallelism, completions);
+  if (kind === 'Job') return (set.jobSet?.jobs ?? 1) * Math.min(parallelism, completions);
   if (kind === 'DaemonSet') return daemonSetNodes;
   if (kind === 'Pod') return 1;
   if (kindIs(kind, 'replicated')) return replicas;
@@ -54,8 +55,8 @@ export function podsOfSet(set: ObjectSetScenario, groups: readonly NodeGroupScen
 }
 
 /** Counts the initial pods. */
-export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
-  return objects.reduce((sum, set) => sum + podsOfSet(set, nodeGroups), 0);
+export function podCount({ objects, nodeGroups, operators }: KubernetesScenario): number {
+  return withOwned(objects, operators).reduce((sum, set) => sum + podsOfSet(set, nodeGroups), 0);
 }
 
 /** A node has a kubelet, clients and watches, so it counts as several objects. */

@@ -1,29 +1,31 @@
 /** Converts the parsed Kubernetes part of a scenario to model input. */
 
 import { MODELLED_MINORS, SYNC_FLAGS } from '../../../spec/limits/index.ts';
-import { type ContainerImage, minorVersion } from '../../../spec/objects/index.ts';
-import type {
-  ApiServerGate,
-  ApiServerScenario,
-  CloudScenario,
-  ComponentScenario,
-  ControllerManagerScenario,
-  FlowSchemaScenario,
-  KubernetesScenario,
-  LeaderElectionScenario,
-  LoadScenario,
-  NodeGroupScenario,
-  SchedulerScenario,
-  WebhookScenario,
+import { type ContainerImage, findKind, minorVersion } from '../../../spec/objects/index.ts';
+import {
+  type ApiServerGate,
+  type ApiServerScenario,
+  type CloudScenario,
+  type ComponentScenario,
+  type ControllerManagerScenario,
+  type FlowSchemaScenario,
+  type KubernetesScenario,
+  type LeaderElectionScenario,
+  type LoadScenario,
+  type NodeGroupScenario,
+  type OperatorScenario,
+  ownedSets,
+  type SchedulerScenario,
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
-import { cloudGroup, type KubernetesValue, type WebhookValue } from '../fields/kubernetes.ts';
+import { cloudGroup, type KubernetesValue } from '../fields/kubernetes.ts';
 import { admissionPluginsOf } from './admission-plugins.ts';
 import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
 import { totalNodes } from './counts.ts';
 import { installedCrdsOf } from './crds.ts';
+import { declaredKinds } from './custom-kinds.ts';
 import { disabledControllersOf } from './disabled-controllers.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
 import { grown } from './grow.ts';
@@ -32,12 +34,15 @@ import { isWithinLimits } from './limits.ts';
 import { benchmarkLoadOf, loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
 import { nodeGroupOf } from './nodes.ts';
+import { checkBatchSets, operatorsOf, withOperatorWebhooks } from './operators.ts';
 import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { withProduction } from './production.ts';
 import { profilesOf } from './scheduler-profiles.ts';
 import { checkSteps } from './steps.ts';
+import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
+import { webhooksOf } from './webhooks.ts';
 import { writtenOf } from './written.ts';
 
 const S = 1e9;
@@ -75,6 +80,7 @@ export function kubernetesOf(
       expected: `1.${MODELLED_MINORS.first} or later`,
     });
   }
+  checker.customKinds = declaredKinds(value, checker);
   const parts = new Parts(value, context, checker);
   checkDuplicates(value, checker);
   const priorities = prioritiesOf(value);
@@ -83,6 +89,7 @@ export function kubernetesOf(
   );
   const workers = totalNodes(workerGroups(nodeGroups));
   const load = loadsOf(value, workers, context.seed, checker);
+  const operators = operatorsOf(value.operators, checker, priorities);
   const written = value === given ? { ...given, production: undefined } : given;
   const scenario: KubernetesScenario = {
     version: `1.${minor}`,
@@ -90,7 +97,7 @@ export function kubernetesOf(
       ...probesOf(value.etcdPod, value.controlPlane.supervisor),
       ...(distribution === 'rke2' && { serializableStartup: true }),
     },
-    apiServer: parts.apiServer(),
+    apiServer: parts.apiServer(operators),
     scheduler: parts.scheduler(),
     controllerManager: parts.controllerManager(),
     cloud: parts.cloud(),
@@ -103,6 +110,7 @@ export function kubernetesOf(
     initialPlacement: value.initialPlacement,
     load,
     agents: agentsOf(value.agents, installedCrdsOf(value.crds).crds?.count ?? 0, checker),
+    ...(operators.length > 0 && { operators }),
     flagsWithoutEffect: [],
     written: writtenOf(written, checker.reader, load),
     ...(distribution === 'kubeadm' ? {} : { distribution }),
@@ -117,8 +125,9 @@ export function kubernetesOf(
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
   checkNames(scenario, checker);
   checkTargets(scenario, checker);
+  checkBatchSets(scenario, checker);
   checkSteps(scenario.load, checker);
-  const resolved = { ...scenario, ...withReferences(scenario, checker) };
+  const resolved = withKindsApart({ ...scenario, ...withReferences(scenario, checker) }, checker);
   const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
     ...cluster,
@@ -178,9 +187,9 @@ function checkDuplicates(value: KubernetesValue, checker: Checker): void {
 }
 
 /** Adds the images of pod templates with `imagePresent` to every node group. */
-function withImages({ nodeGroups, objects, load }: KubernetesScenario) {
+function withImages({ nodeGroups, objects, load, operators }: KubernetesScenario) {
   const templates = [
-    ...objects.map((set) => set.template),
+    ...[...objects, ...ownedSets(operators)].map((set) => set.template),
     ...load.map((l) => {
       if (l.kind === 'create') return l.set.template;
       return l.kind === 'churn' || l.kind === 'rollout' ? l.template : null;
@@ -257,7 +266,7 @@ class Parts {
     this.#checker = checker;
   }
 
-  apiServer(): ApiServerScenario {
+  apiServer(operators: readonly OperatorScenario[]): ApiServerScenario {
     const v = this.#value.kubeAPIServer;
     const flags = this.#flags('kube-apiserver', v.extraArgs, 'kubeAPIServer');
     const count = this.#replicas(v.replicas, 'kubeAPIServer');
@@ -302,13 +311,15 @@ class Parts {
       ...(v.auditLevel === 'RequestResponse' && { auditsBodies: true }),
       ...(v.metricsLines !== undefined && { metricsLines: v.metricsLines }),
       tls: v.tls,
-      webhooks: v.webhooks.map((webhook) => webhookOf(webhook)),
+      webhooks: withOperatorWebhooks(webhooksOf(v.webhooks, this.#checker), operators),
       priorityLevels: v.priorityLevels,
       flowSchemas: v.flowSchemas.map((schema) => ({
         ...schema,
         // The casts are harmless: unknown verbs and resources match no request.
         verbs: schema.verbs as FlowSchemaScenario['verbs'],
-        resources: schema.resources as FlowSchemaScenario['resources'],
+        resources: schema.resources.map(
+          (text) => findKind(this.#checker.customKinds, text)?.resource ?? text,
+        ) as FlowSchemaScenario['resources'],
       })),
       admissionPlugins: admissionPluginsOf(flags),
       featureGates: flags.gates(apiServerGates),
@@ -483,24 +494,6 @@ function concurrentSyncs(flags: FlagReader): Record<string, number> {
   // A ReplicationController is simulated as a ReplicaSet.
   flags.ignore(SYNC_FLAGS.replicationcontroller);
   return syncs;
-}
-
-function webhookOf(value: WebhookValue): WebhookScenario {
-  const { resources, verbs, namespaces, exceptNamespaces, service } = value;
-  return {
-    name: value.name,
-    kind: value.kind,
-    resources: resources.length === 0 ? ['*'] : resources,
-    verbs: verbs.length === 0 ? ['create', 'update'] : verbs,
-    latency: value.latency.spec,
-    timeoutNs: value.timeout,
-    failurePolicy: value.failurePolicy,
-    reinvocation: value.reinvocation,
-    ...(namespaces.length > 0 && { namespaces }),
-    ...(exceptNamespaces.length > 0 && { exceptNamespaces }),
-    ...(value.subresources && { subresources: true }),
-    ...(service && { service: service.includes('/') ? service : `default/${service}` }),
-  };
 }
 
 function readyzPollerOf({

@@ -26,6 +26,7 @@ type OfEveryKind =
   | 'selector';
 
 export const kindsOfField: Readonly<Record<string, readonly string[] | undefined>> = {
+  resource: ['CustomResource'],
   replicas: [...kindsWith('declarable', 'replicated'), ...JOBS, ...AUTOSCALER],
   template: WITH_PODS,
   service: [...WITH_PODS, 'Service'],
@@ -60,7 +61,10 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   successfulJobsHistoryLimit: ['CronJob'],
   revisionHistoryLimit: ['Deployment'],
   spread: ['CronJob'],
-  suspend: ['CronJob'],
+  suspend: JOBS,
+  queue: ['Job'],
+  jobs: ['JobSet'],
+  maxRestarts: ['JobSet'],
   immutable: ['ConfigMap', 'Secret'],
   target: AUTOSCALER,
   maxReplicas: AUTOSCALER,
@@ -71,7 +75,11 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
 /** Rejects fields that do not apply to the kind. Defaults pass: printed scenarios include them. */
 export function checkKindFields(value: ObjectSetValue, path: string, checker: Checker): void {
   const { kind } = value;
-  const foreign = checker.keysAt(path).filter((key) => kindsOfField[key]?.includes(kind) === false);
+  // A JobSet also has the fields of its Jobs.
+  const kinds = kind === 'JobSet' ? [kind, 'Job'] : [kind];
+  const foreign = checker
+    .keysAt(path)
+    .filter((key) => kinds.every((one) => kindsOfField[key]?.includes(one) === false));
   if (foreign.length === 0 || checker.bad(`${path}.kind`)) return;
   const given = groupNode(objectSetGroup, value);
   const usual = groupNode(objectSetGroup, checker.reader.group(objectSetGroup, undefined, path));

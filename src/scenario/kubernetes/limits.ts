@@ -2,10 +2,11 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { setsByTarget } from '../../../spec/objects/index.ts';
-import type {
-  KubernetesScenario,
-  LoadScenario,
-  ObjectSetScenario,
+import {
+  type KubernetesScenario,
+  type LoadScenario,
+  type ObjectSetScenario,
+  withOwned,
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { nominalHorizonNs } from '../open-ended.ts';
@@ -74,14 +75,25 @@ export function isWithinLimits(
   const nodes = check('nodes', NODES_IN_ALL_MAX, groups);
   const sets = setsByTarget(setsOf(scenario));
   const runNs = nominalHorizonNs({ kubernetes: scenario, horizonNs });
+  const ofChildren = (owner: ObjectSetScenario, of: (set: ObjectSetScenario) => number): number =>
+    withOwned([owner], scenario.operators).reduce((sum, set, i) => sum + (i > 0 ? of(set) : 0), 0);
+  const childPods = (owner: ObjectSetScenario): number =>
+    ofChildren(owner, (set) => podsOf(set, nodes));
+  const all = (owner: ObjectSetScenario): number =>
+    owner.copies + ofChildren(owner, (set) => set.copies);
   check('pods', PODS_IN_ALL_MAX, [
-    ...shares('objects', objects, (set) => podsOf(set, nodes)),
-    ...shares('load', load, (one) => podsOfLoad(one, sets, nodes, runNs)),
+    ...shares('objects', objects, (set) => podsOf(set, nodes) + childPods(set)),
+    ...shares(
+      'load',
+      load,
+      (one) =>
+        podsOfLoad(one, sets, nodes, runNs) + (one.kind === 'create' ? childPods(one.set) : 0),
+    ),
     ...shares('agents', agents, ({ kind, count }) => (kind === 'daemon' ? nodes : count)),
   ]);
   check('objects', OBJECTS_IN_ALL_MAX, [
-    ...shares('objects', objects, (set) => set.copies),
-    ...shares('load', load, (one) => (one.kind === 'create' ? one.set.copies : 0)),
+    ...shares('objects', objects, all),
+    ...shares('load', load, (one) => (one.kind === 'create' ? all(one.set) : 0)),
   ]);
   return isWithin;
 }

@@ -7,8 +7,9 @@ import { BenchmarkError } from '../benchmark/settings.ts';
 import type { Checker } from '../checker.ts';
 import type { LoadValue } from '../fields/kubernetes-load.ts';
 import { clientOf } from './client.ts';
+import { resourceOf, withCrdNames } from './custom-kinds.ts';
 import { objectSetOf, templateOf } from './pods.ts';
-import { requestsOf, resourceOf } from './requests.ts';
+import { requestsOf } from './requests.ts';
 
 /** Derives a user's groups and authentication method from the user name. */
 export function userOf(name: string, agent: string): User {
@@ -106,7 +107,7 @@ export function loadOf(
   const change = changeOf(value, path, checker, priorities);
   if (change !== null) return { ...base, ...change };
   if (value.kubectl !== undefined) {
-    const { command, problem } = readKubectl(value.kubectl);
+    const { command, problem } = readKubectl(withCrdNames(value.kubectl, checker));
     if (problem !== null) checker.at(`${path}.kubectl`, 'WT1006', problem);
     return { ...base, kind: 'kubectl', command, everyNs: value.every };
   }
@@ -161,7 +162,7 @@ export function benchmarkLoadOf(
     const { options } = checker.reader;
     const benchmark = readBenchmark(
       value.benchmark,
-      { ...context, isStored: options.printed },
+      { ...context, customKinds: checker.customKinds, isStored: options.printed },
       options,
     );
     const { plan } = benchmark;

@@ -9,8 +9,8 @@ import { checkNetworkPlugins } from './network-plugin.ts';
 /** Rejects objects with the same kind, namespace and name: one would overwrite the other. */
 export function checkNames({ objects }: KubernetesScenario, checker: Checker): void {
   const seen = new Set<string>();
-  objects.forEach(({ kind, name, namespace, namespaces, copies }, i) => {
-    const key = [kind, namespace, namespaces > 1, name, copies > 1].join(' ');
+  objects.forEach(({ kind, custom, name, namespace, namespaces, copies }, i) => {
+    const key = [custom?.resource ?? kind, namespace, namespaces > 1, name, copies > 1].join(' ');
     if (seen.has(key)) {
       const message = `there are two ${kind} sets named ${name} in ${namespace}`;
       const hint = 'use a different name or namespace for each';
@@ -68,10 +68,11 @@ export function checkTargets(scenario: KubernetesScenario, checker: Checker): vo
       return;
     }
     const kinds = CHANGED_KINDS[load.kind] ?? [set.kind];
-    if (kinds.includes(set.kind)) return;
-    checker.at(where, 'WT1109', `cannot ${load.kind} a ${set.kind}`, {
+    const kind = load.kind in CHANGED_KINDS ? (set.custom?.kind ?? set.kind) : set.kind;
+    if (kinds.includes(kind)) return;
+    checker.at(where, 'WT1109', `cannot ${load.kind} a ${kind}`, {
       expected: `a ${kinds.join(', ')}`,
-      found: set.kind,
+      found: kind,
     });
   });
 }

@@ -4,6 +4,7 @@ import {
   type Container,
   type ContainerBehaviour,
   type ContainerImage,
+  JOB_SET,
   kindIs,
   LABEL_HOSTNAME,
   LABEL_ZONE,
@@ -28,6 +29,7 @@ import {
   templateGroup,
 } from '../fields/kubernetes-objects.ts';
 import { Cursor } from './cursor.ts';
+import { kindOfSet, resourceOf } from './custom-kinds.ts';
 import { checkKindFields, WITH_PODS } from './kind-fields.ts';
 import { nodeTermOf } from './pod-placement.ts';
 import { podSpecOf } from './pod-spec.ts';
@@ -181,20 +183,30 @@ function templateWithSpec(
   return {
     ...(refusal !== undefined && { refusal }),
     labels,
-    spec: { ...spec, ...metadataOf(value) },
+    spec: { ...withDevices(spec, value.devices), ...metadataOf(value) },
     bytes: value.size,
     imagePresent: value.imagePresent,
   };
 }
 
-function metadataOf(value: TemplateValue): Pick<PodSpec, 'safeToEvict' | 'finalizers'> {
-  const { safeToEvict } = value;
+function withDevices(spec: PodSpec, devices: TemplateValue['devices']): PodSpec {
+  const deviceClaims = Object.keys(devices);
+  if (deviceClaims.length === 0) return spec;
+  const extended = { ...spec.requests.extended, ...devices };
+  return { ...spec, deviceClaims, requests: { ...spec.requests, extended } };
+}
+
+function metadataOf(
+  value: TemplateValue,
+): Pick<PodSpec, 'safeToEvict' | 'finalizers' | 'gangSize'> {
+  const { safeToEvict, gang } = value;
   const finalizers = value.finalizers.map((one) => ({
     name: one.name,
     removeAfterNs: one.removeAfter,
   }));
   return {
     ...(safeToEvict !== undefined && { safeToEvict }),
+    ...(gang !== undefined && { gangSize: gang }),
     ...(finalizers.length > 0 && { finalizers }),
   };
 }
@@ -287,10 +299,23 @@ function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
   };
 }
 
-function hardOf(hard: ObjectSetValue['hard']): ObjectSetScenario['hard'] {
-  const requests = { pods: hard.pods, cpuMilli: hard.cpu, memoryBytes: hard.memory };
-  if (Math.min(hard.cpuLimits, hard.memoryLimits) === Infinity) return requests;
-  return { ...requests, limits: { cpuMilli: hard.cpuLimits, memoryBytes: hard.memoryLimits } };
+function hardOf(
+  hard: ObjectSetValue['hard'],
+  path: string,
+  checker: Checker,
+): ObjectSetScenario['hard'] {
+  const { extended, cpuLimits, memoryLimits } = hard;
+  const counts = Object.entries(hard.objects).map(
+    ([name, most]) => [resourceOf(name, `${path}.objects.${name}`, checker), most] as const,
+  );
+  const { pods = Infinity, ...objects } = Object.fromEntries(counts);
+  const limits = { cpuMilli: cpuLimits, memoryBytes: memoryLimits };
+  return {
+    ...{ pods: Math.min(pods, hard.pods), cpuMilli: hard.cpu, memoryBytes: hard.memory },
+    ...(Math.min(cpuLimits, memoryLimits) < Infinity && { limits }),
+    ...(Object.keys(extended).length > 0 && { extended }),
+    ...(Object.keys(objects).length > 0 && { objects }),
+  };
 }
 
 function controlsOf(value: ObjectSetValue) {
@@ -313,13 +338,16 @@ function controlsOf(value: ObjectSetValue) {
 }
 
 export function objectSetOf(
-  value: ObjectSetValue,
+  written: ObjectSetValue,
   path: string,
   checker: Checker,
   priorities: ReadonlyMap<string, number>,
 ): ObjectSetScenario {
-  checkKindFields(value, path, checker);
-  const name = value.name ?? value.kind.toLowerCase();
+  const { kind, custom } = kindOfSet(written, path, checker);
+  const value = { ...written, kind };
+  const isJobSet = custom?.resource === JOB_SET.resource && kind === 'Job';
+  checkKindFields(isJobSet ? written : value, path, checker);
+  const name = value.name ?? written.kind.toLowerCase();
   const template = WITH_PODS.includes(value.kind)
     ? templateOf(value.template, name, value.kind, {
         path: `${path}.template`,
@@ -335,7 +363,10 @@ export function objectSetOf(
   }
   const info = resourceInfos.find((i) => i.kind === value.kind);
   return {
-    kind: value.kind,
+    kind,
+    ...(custom && { custom }),
+    ...(isJobSet && { jobSet: { jobs: value.jobs ?? 1, maxRestarts: value.maxRestarts ?? 0 } }),
+    ...(value.queue !== undefined && { queue: value.queue }),
     name,
     copies: value.copies,
     namespace: value.namespace,
@@ -353,7 +384,7 @@ export function objectSetOf(
         : intOrFraction(value.minAvailable, `${path}.minAvailable`, checker),
     podManagementPolicy: value.podManagementPolicy,
     ...storageOf(value, path, checker),
-    hard: hardOf(value.hard),
+    hard: hardOf(value.hard, `${path}.hard`, checker),
     completions: value.completions ?? value.replicas,
     parallelism: value.parallelism ?? value.replicas,
     everyNs: value.every,

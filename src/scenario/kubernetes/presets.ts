@@ -30,6 +30,8 @@ const INVENTORY = [
   'volumeattachments',
 ];
 const ACCESS = ['serviceaccounts', 'roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'];
+const FLUX = ['source', 'kustomize', 'helm'];
+const OF_ISTIO = ['customresources', '*.networking.istio.io', '*.security.istio.io'];
 
 const election = (leaseDuration: string, renewDeadline: string, retryPeriod: string) => ({
   leaderElection: { leaseDuration, renewDeadline, retryPeriod },
@@ -46,7 +48,7 @@ const AGENTS: Readonly<Record<AgentPreset, object>> = {
     writes: [{ rate: '0.5/s', size: '20KB' }],
   },
   'cert-manager': {
-    lists: ['secrets', 'ingresses'],
+    lists: ['secrets', 'ingresses', '*.cert-manager.io', '*.acme.cert-manager.io'],
     crds: 6,
     metadataOnly: ['secrets'],
     encoding: 'json',
@@ -54,21 +56,21 @@ const AGENTS: Readonly<Record<AgentPreset, object>> = {
   },
   cilium: {
     kind: 'daemon',
-    lists: [...DISCOVERY, 'networkpolicies', 'customresources'],
+    lists: [...DISCOVERY, 'networkpolicies', 'customresources', '*.cilium.io'],
     crds: 6,
     ownPods: true,
     writes: [{ perPod: 1 }],
   },
   coredns: { count: 2, lists: DISCOVERY },
   flux: {
-    lists: ['customresources'],
+    lists: ['customresources', ...FLUX.map((group) => `*.${group}.toolkit.fluxcd.io`)],
     crds: 10,
     writes: [{ rate: '0.5/s', size: '5KB' }],
     ...election('35s', '30s', '5s'),
   },
   istiod: {
     count: 2,
-    lists: [...DISCOVERY, ...CONFIGURATION, 'pods', 'nodes', 'ingresses', 'customresources'],
+    lists: [...DISCOVERY, ...CONFIGURATION, 'pods', 'nodes', 'ingresses', ...OF_ISTIO],
     crds: 14,
     writes: [{ resource: 'configmaps', rate: '0.2/s', size: '500' }],
   },

@@ -1,9 +1,10 @@
 /** Resolves and checks the `requests` of a load and the `calls` of an agent. */
 
-import { type ResourceName, resourceNames, type Verb } from '../../../spec/objects/index.ts';
+import type { Verb } from '../../../spec/objects/index.ts';
 import type { RequestsScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { RequestsValue } from '../fields/kubernetes-requests.ts';
+import { resourceOf } from './custom-kinds.ts';
 
 type Route = Pick<RequestsScenario, 'verb' | 'resource' | 'subresource'>;
 type WithoutResource = Exclude<RequestsValue['verb'], Verb>;
@@ -28,13 +29,6 @@ const VERBS_OF = [
 ] as const;
 
 const DEFAULT_BYTES = 1000;
-
-export function resourceOf(text: string, path: string, checker: Checker): ResourceName {
-  const found = resourceNames.find((name) => name === text);
-  if (found !== undefined) return found;
-  checker.unknown(path, `there is no resource ${text}`, text, resourceNames, '');
-  return 'pods';
-}
 
 function takesNoResource(verb: RequestsValue['verb']): verb is WithoutResource {
   return verb in WITHOUT_RESOURCE;

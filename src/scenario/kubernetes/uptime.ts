@@ -4,7 +4,7 @@ import { resourceInfo } from '../../../spec/objects/index.ts';
 import type { AccumulationScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
-import { resourceOf } from './requests.ts';
+import { resourceOf } from './custom-kinds.ts';
 
 const WEEK_NS = 7 * 86_400 * NS_PER_S;
 

@@ -1,11 +1,11 @@
 /**
- * Models an agent's process: memory, leader election, exits and restarts. The kubelet restarts it
- * with the crash-loop back-off, and it then lists everything again.
+ * Models the process of an operator or an agent: memory, leader election, exits and restarts. The
+ * kubelet restarts it with the crash-loop back-off, and it then lists everything again.
  *
  * Without an election the replicas are identical, and one process represents all of them. With one,
  * each replica is a process, and only the leader has caches.
  *
- * Not modelled: the agent's CPU time, and the response buffers that it holds while it lists.
+ * Not modelled: an agent's CPU time, and the response buffers that it holds while it lists.
  */
 import { HealthTrack } from '../../engine/metrics/index.ts';
 import {
@@ -32,33 +32,45 @@ import {
 } from '../client-go/index.ts';
 import { Host } from '../machine/index.ts';
 
-export interface AgentProcessOptions {
+export interface OperatorProcessOptions {
   /** The agent's API client options. The client name is also the process name. */
   readonly client: ClientOptions;
   readonly count: number;
   readonly clock: ClockScenario;
   /** When the agent is installed; absent: before the run. */
   readonly startNs?: number;
-  readonly onActive: (preloaded: boolean) => void;
+  readonly onActive: (preloaded: boolean, process: ComponentProcess) => void;
   readonly onInactive: () => void;
 }
 
-export class AgentProcess {
+/** One process, as faults see it. */
+export interface OperatorReplicaState {
+  readonly name: string;
+  readonly process: ComponentProcess;
+  readonly isLeader: boolean;
+  release(done: () => void): void;
+}
+
+/** The cores of the node that it runs on. */
+const CORES = 4;
+
+export class OperatorProcess {
+  readonly replicas: readonly OperatorReplicaState[];
   readonly #library: ClientLibrary;
   readonly #scenario: AgentProcessScenario;
-  readonly #options: AgentProcessOptions;
+  readonly #options: OperatorProcessOptions;
   readonly #processes: readonly ComponentProcess[];
   readonly #electors: readonly LeaderElector[];
   #active: ComponentProcess | null = null;
   #isInstalled = false;
 
-  constructor(library: ClientLibrary, scenario: AgentProcessScenario, o: AgentProcessOptions) {
+  constructor(library: ClientLibrary, scenario: AgentProcessScenario, o: OperatorProcessOptions) {
     this.#library = library;
     this.#scenario = scenario;
     this.#options = o;
     const { name } = o.client;
     const { election, idleBytes, memoryLimitBytes } = scenario;
-    const machine = { name, cores: 1, memoryBytes: Infinity, zone: '', disks: [] };
+    const machine = { name, cores: CORES, memoryBytes: Infinity, zone: '', disks: [] };
     const host = new Host(library.ctx, name, { ...machine, clock: o.clock });
     const limits = { cpuWeight: 100, cpuQuotaCores: Infinity, memoryLimitBytes, idleBytes };
     this.#processes = Array.from({ length: election === null ? 1 : o.count }, (_, i) =>
@@ -75,6 +87,15 @@ export class AgentProcess {
         o.onInactive();
       });
     }
+    const isActive = (process: ComponentProcess): boolean => this.#active === process;
+    this.replicas = this.#processes.map((process) => ({
+      name: process.name,
+      process,
+      get isLeader() {
+        return isActive(process);
+      },
+      release: (done) => done(),
+    }));
     if (memoryLimitBytes < Infinity) this.#watchKills();
   }
 
@@ -155,7 +176,7 @@ export class AgentProcess {
     // The previous leader may not have noticed yet that it lost the lease.
     if (this.#active !== null) this.#options.onInactive();
     this.#active = process;
-    this.#options.onActive(preloaded);
+    this.#options.onActive(preloaded, process);
   }
 
   #elector(process: ComponentProcess, election: LeaderElectionScenario): LeaderElector {

@@ -2,19 +2,17 @@
  * Sends an agent's `calls`. One `RequestLoad` per kind of call stands for all replicas, and uses
  * their connections in turn. The calls stop while the agent is down.
  */
-import type { ModelContext } from '../../engine/resource/index.ts';
-import type { ApiCall, ApiResult } from '../../spec/objects/index.ts';
-import type { AgentScenario } from '../../spec/scenario/index.ts';
+import type { ModelContext } from '../../../engine/resource/index.ts';
+import type { ApiCall, ApiResult } from '../../../spec/objects/index.ts';
+import type { AgentScenario } from '../../../spec/scenario/index.ts';
 import {
   type CohortPart,
   type InformerOptions,
   NO_SINK,
   type Reflector,
-} from '../client-go/index.ts';
-import type { LoadWorld } from './loads.ts';
-import { RequestLoad, type RequestSender } from './request-load.ts';
-import type { Requests } from './request-targets.ts';
-import { informersOf } from './watch-load.ts';
+} from '../../client-go/index.ts';
+import type { LoadWorld, Requests } from '../../workload/index.ts';
+import { informersOf, RequestLoad, type RequestSender } from '../../workload/index.ts';
 
 export interface AgentReplicas {
   readonly parts: readonly CohortPart[];
@@ -52,7 +50,6 @@ export class AgentCalls {
       const requests: Requests = {
         ...call,
         name: `agent-${name}-call-${i}`,
-        agent: name,
         startNs: start?.atNs ?? 0,
         stopNs: Infinity,
         ratePerSecond: count * call.ratePerSecond,
@@ -65,14 +62,16 @@ export class AgentCalls {
       }
       const { count: watches, ...what } = informersOf(requests, world, ctx.sim);
       this.#watches.push(() =>
-        parts.map(({ client, members }) => {
+        parts.flatMap(({ client, members }) => {
           const informer = {
             ...what,
             ...retriesOf(agent),
             processes: members,
             members: Math.ceil((watches * members) / count),
           };
-          return world.library.reflector(client, call.resource, informer, NO_SINK);
+          return [call.resource, ...(call.alsoOn ?? [])].map((resource) =>
+            world.library.reflector(client, resource, informer, NO_SINK),
+          );
         }),
       );
     }

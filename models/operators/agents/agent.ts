@@ -9,20 +9,20 @@
  * have a few thousand lines.
  */
 
-import type { ModelContext } from '../../engine/resource/index.ts';
+import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
   type ApiCall,
   type ApiResult,
   changed,
   type FieldSelector,
+  isCustomResource,
   type KubeObject,
-  LABEL_AGENT,
   type Lease,
   type Pod,
   type ResourceName,
   type Service,
-} from '../../spec/objects/index.ts';
-import type { AgentScenario, ClockScenario } from '../../spec/scenario/index.ts';
+} from '../../../spec/objects/index.ts';
+import type { AgentScenario, ClockScenario } from '../../../spec/scenario/index.ts';
 import {
   type ApiClient,
   type ClientLibrary,
@@ -31,16 +31,14 @@ import {
   NO_SINK,
   type Reflector,
   type ReflectorSink,
-} from '../client-go/index.ts';
-import { RESIDENT_FOR_NS } from '../machine/index.ts';
-import { accountForInformers } from './accounts/informers.ts';
+} from '../../client-go/index.ts';
+import { RESIDENT_FOR_NS } from '../../machine/index.ts';
+import type { LoadWorld } from '../../workload/index.ts';
+import { loadHost, NO_OBJECT, RetryLoop } from '../../workload/index.ts';
+import { accountForInformers } from '../informer-accounts.ts';
+import { OperatorProcess, type OperatorReplicaState } from '../process.ts';
 import { AgentCalls, retriesOf } from './agent-calls.ts';
-import { AgentProcess } from './agent-process.ts';
 import { AgentWriter } from './agent-writer.ts';
-import type { LoadWorld } from './loads.ts';
-import { loadHost } from './pod-watcher.ts';
-import { RetryLoop } from './retry-loop.ts';
-import { NO_OBJECT } from './watch-load.ts';
 
 /** scrape_timeout of Prometheus. */
 const SCRAPE_TIMEOUT_NS = 10e9;
@@ -74,7 +72,7 @@ export class Agent {
   readonly #scrapers: readonly ApiClient[];
   readonly #listType: number;
   readonly #scrapeType: number;
-  readonly #process: AgentProcess | null;
+  readonly #process: OperatorProcess | null;
   readonly #writer: AgentWriter | null;
   readonly #retries: RetryLoop | null;
   #calls: AgentCalls | null = null;
@@ -142,14 +140,17 @@ export class Agent {
     const { clock } = servers;
     const startNs = scenario.start?.atNs;
     this.#process = process
-      ? new AgentProcess(library, process, { client, count, clock, startNs, ...hooks })
+      ? new OperatorProcess(library, process, { client, count, clock, startNs, ...hooks })
       : null;
     const send = (member: number, call: ApiCall, done: (code: number) => void) =>
       this.#send(member, call, ({ code }) => done(code));
     const isUp = (member: number) => this.#isUp(member);
-    const labels = scenario.crds && { [LABEL_AGENT]: scenario.name };
-    const writer = { name: scenario.name, members: this.#members, labels, isUp, send };
+    const writer = { name: scenario.name, members: this.#members, isUp, send };
     this.#writer = writes ? new AgentWriter(library, writes, writer) : null;
+  }
+
+  get replicas(): readonly OperatorReplicaState[] {
+    return this.#process?.replicas ?? [];
   }
 
   initialLease(): Lease | null {
@@ -277,16 +278,9 @@ export class Agent {
     for (const { client } of this.#parts) client.stop();
   }
 
-  #viewOf(
-    resource: ResourceName,
-  ): Pick<InformerOptions, 'encoding' | 'metadataOnly' | 'labelSelector'> {
-    const { encoding, metadataOnly, crds } = this.#scenario;
-    const values = resource === 'customresources' ? (crds?.otherAgents ?? []) : [];
-    const labelSelector = {
-      requirements: [{ key: LABEL_AGENT, operator: 'NotIn' as const, values }],
-    };
+  #viewOf(resource: ResourceName): Pick<InformerOptions, 'encoding' | 'metadataOnly'> {
+    const { encoding, metadataOnly } = this.#scenario;
     return {
-      ...(values.length === 0 ? {} : { labelSelector }),
       ...(encoding === undefined ? {} : { encoding }),
       ...(metadataOnly?.includes(resource) ? { metadataOnly: true } : {}),
     };
@@ -333,10 +327,10 @@ export class Agent {
     });
   }
 
-  /** The watch of `customresources` carries the events of all its CRDs. The others stay idle. */
+  /** Its CRDs beyond those in `lists` have no objects, so their watches stay idle. */
   #onIdleCrds(): Watching[] {
     const { crds, lists } = this.#scenario;
-    const idle = (crds?.count ?? 0) - (lists.includes('customresources') ? 1 : 0);
+    const idle = (crds?.count ?? 0) - lists.filter(isCustomResource).length;
     return (idle > 0 ? this.#groups() : []).map(({ member, members }) => {
       const options = { members: members * idle, namespace: 'kube-system', ...NO_OBJECT };
       return this.#informer(member, 'customresources', options, NO_SINK);

@@ -3,19 +3,18 @@
  * creates its objects and rewrites them in turn. Like a controller with a work queue, it does not
  * write one object twice at a time. A failed write is not retried.
  */
-import { NS_PER_S } from '../../engine/core/index.ts';
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   type KubeObject,
-  type Labels,
   metaOf,
   type OpaqueObject,
   pathOf,
   type WatchEvent,
-} from '../../spec/objects/index.ts';
-import type { AgentWriteScenario } from '../../spec/scenario/index.ts';
-import type { ClientLibrary } from '../client-go/index.ts';
-import { REWRITE_S } from './request-targets.ts';
+} from '../../../spec/objects/index.ts';
+import type { AgentWriteScenario } from '../../../spec/scenario/index.ts';
+import type { ClientLibrary } from '../../client-go/index.ts';
+import { REWRITE_S } from '../../workload/index.ts';
 
 const NAMESPACE = 'kube-system';
 /** Busy objects that a write skips, such as during an outage. After that, writes conflict. */
@@ -24,7 +23,6 @@ const SKIPPED_MAX = 100;
 export interface AgentWriterOptions {
   readonly name: string;
   readonly members: number;
-  readonly labels: Labels | undefined;
   readonly isUp: (member: number) => boolean;
   readonly send: (member: number, call: ApiCall, done: (code: number) => void) => void;
 }
@@ -109,8 +107,7 @@ export class AgentWriter {
     }
     this.#created.add(name);
     const { uids, ctx } = this.#library;
-    const { labels } = this.#options;
-    const meta = metaOf(uids, ctx.sim.nowNs, { name, namespace: NAMESPACE, labels });
+    const meta = metaOf(uids, ctx.sim.nowNs, { name, namespace: NAMESPACE });
     // The resources that an agent may write have no content that a controller reads.
     const object = { resource, meta, bytes, resourceVersion: 0, data: {} } as OpaqueObject;
     this.#options.send(member, { verb: 'create', resource, namespace: NAMESPACE, object }, done);

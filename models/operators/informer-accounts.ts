@@ -6,9 +6,9 @@ import {
   type Metrics,
   WORK_DEADLINE_NS,
   type WorkAccount,
-} from '../../../engine/metrics/index.ts';
-import type { Reflector, ReflectorState } from '../../client-go/index.ts';
-import { LIST_NS_MAX } from './open-calls.ts';
+} from '../../engine/metrics/index.ts';
+import type { Reflector, ReflectorState } from '../client-go/index.ts';
+import { LIST_NS_MAX } from '../workload/index.ts';
 
 /** An informer that lost its watch may back off for a minute, and then list. */
 const RESYNC_NS_MAX = 60e9 + LIST_NS_MAX;

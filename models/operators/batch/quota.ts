@@ -1,0 +1,57 @@
+/** The nominal quota of one ClusterQueue, and what its admitted Workloads hold of it. */
+import type { QueuedWorkload, ResourceList } from '../../../spec/objects/index.ts';
+
+export class Quota {
+  readonly #limits: readonly number[];
+  readonly #extended: readonly string[];
+  readonly #used: number[];
+  /** By the UID of a Workload. */
+  readonly #held = new Map<number, readonly number[]>();
+
+  constructor({ cpuMilli, memoryBytes, extended }: ResourceList) {
+    this.#extended = Object.keys(extended);
+    this.#limits = [cpuMilli, memoryBytes, ...Object.values(extended)];
+    this.#used = this.#limits.map(() => 0);
+  }
+
+  /** The number of admitted Workloads, and their use. */
+  get summary(): string {
+    return `${this.#held.size} ${this.#used}`;
+  }
+
+  /** Equal for Workloads that need the same. */
+  shapeOf(workload: QueuedWorkload): string {
+    return `${workload.priority} ${this.#needs(workload)}`;
+  }
+
+  fits(workload: QueuedWorkload): boolean {
+    return this.#needs(workload).every((need, i) => this.#used[i] + need <= this.#limits[i]);
+  }
+
+  canEverFit(workload: QueuedWorkload): boolean {
+    return this.#needs(workload).every((need, i) => need <= this.#limits[i]);
+  }
+
+  holds({ meta }: QueuedWorkload): boolean {
+    return this.#held.has(meta.uid);
+  }
+
+  hold(workload: QueuedWorkload): void {
+    this.release(workload);
+    const needs = this.#needs(workload);
+    this.#held.set(workload.meta.uid, needs);
+    for (const [i, need] of needs.entries()) this.#used[i] += need;
+  }
+
+  release({ meta }: QueuedWorkload): void {
+    for (const [i, need] of (this.#held.get(meta.uid) ?? []).entries()) this.#used[i] -= need;
+    this.#held.delete(meta.uid);
+  }
+
+  #needs({ requests, pods, reclaimable }: QueuedWorkload): number[] {
+    const extended = this.#extended.map((name) => requests.extended[name] ?? 0);
+    return [requests.cpuMilli, requests.memoryBytes, ...extended].map(
+      (each) => each * (pods - reclaimable),
+    );
+  }
+}

@@ -1,0 +1,214 @@
+/**
+ * Models the controller that a scenario declares. A reconcile takes its time, makes its calls,
+ * creates the missing children in turn, and updates the status. It reads everything else from its
+ * cache. An error ends it, and it is tried again after the back-off.
+ *
+ * Each write carries the number of reconciles in a row that only writes of operators have started.
+ * If that number keeps growing, the operator triggers itself, alone or with others.
+ *
+ * Not modelled: finalizers, and updates of children after a change of their owner.
+ */
+import { createSampler, type Sampler } from '../../engine/dist/index.ts';
+import {
+  type ApiCall,
+  controllerOf,
+  isBeingDeleted,
+  type KubeObject,
+  metaOf,
+  type OperatedObject,
+  ownedBy,
+  pathOf,
+  type ResourceName,
+  resourceInfo,
+} from '../../spec/objects/index.ts';
+import {
+  operatorClient,
+  type ReconcileCall,
+  type ReconcileProgram,
+} from '../../spec/scenario/index.ts';
+import { isSuccess, type WorkQueue } from '../client-go/index.ts';
+import { gated, idleObject, resourceOf, storedAs } from '../workload/index.ts';
+import {
+  childNamespace,
+  childrenOf,
+  isReady,
+  isSameStatus,
+  objectsOfChild,
+  statusOf,
+} from './children.ts';
+import { createCall, type Manager, type Task, updateCall } from './manager.ts';
+
+/** No chain of operators that ends is this long. */
+const CHAIN_MAX = 10;
+const PATCH_BYTES = 300;
+
+/** A new `chain` object marks a version that a reconcile has written. */
+type Written = KubeObject & { readonly chain?: { readonly length: number } };
+
+export class DeclaredController {
+  readonly #manager: Manager;
+  readonly #program: ReconcileProgram;
+  readonly #operated: ReadonlySet<ResourceName>;
+  readonly #queue: WorkQueue;
+  readonly #time: Sampler;
+  /** The length of the chain that has queued a key. Absent: something else has. */
+  readonly #chains = new Map<string, number>();
+  #statusWrites = 0;
+
+  constructor(manager: Manager, program: ReconcileProgram, operated: ReadonlySet<ResourceName>) {
+    this.#operated = operated;
+    const { name, workers } = manager.scenario;
+    const { sim } = manager.library.ctx;
+    this.#manager = manager;
+    this.#program = program;
+    this.#time = createSampler(program.time, sim.stream(`${manager.process.name}/reconcile`));
+    this.#queue = manager.controller(name, workers, (key) => this.#reconcile(key));
+    manager.watch(program.resource, (object, old, isDeleted) => {
+      const isStatusOnly = !isDeleted && old?.meta.generation === object.meta.generation;
+      if (!(program.ignoresStatus && isStatusOnly)) this.#trigger(object.meta.path, object, old);
+    });
+    for (const resource of new Set(program.owns.map((set) => resourceOf(set).name))) {
+      manager.watch(resource, (child, old) => {
+        const owner = controllerOf(child);
+        if (owner?.resource === program.resource) this.#trigger(owner.path, child, old);
+      });
+    }
+    for (const resource of program.watches) {
+      manager.watch(resource, (object, old) => {
+        if (this.#cached(object.meta.path)) this.#trigger(object.meta.path, object, old);
+      });
+    }
+    manager.onSynced(() => this.#spreadRequeues());
+  }
+
+  #cached(key: string): OperatedObject | undefined {
+    const cached: KubeObject | undefined = this.#manager.informer(this.#program.resource).get(key);
+    return cached;
+  }
+
+  #trigger(key: string, object: Written, old: Written | null): void {
+    const isOfOperator = object.chain !== undefined && object.chain !== old?.chain;
+    if (isOfOperator) this.#chains.set(key, object.chain.length);
+    else this.#chains.delete(key);
+    this.#queue.add(key);
+  }
+
+  /** In an operator that has run for long, the requeues are spread over their period. */
+  #spreadRequeues(): void {
+    const { resource, requeueAfterNs } = this.#program;
+    if (this.#manager.nowNs > 0 || requeueAfterNs === Infinity) return;
+    const all = [...this.#manager.informer(resource).values()];
+    for (const [i, { meta }] of all.entries()) {
+      this.#queue.addAfter(meta.path, Math.ceil((requeueAfterNs * (i + 0.5)) / all.length));
+    }
+  }
+
+  *#reconcile(key: string): Task<boolean> {
+    const chain = { length: (this.#chains.get(key) ?? 0) + 1 };
+    this.#chains.delete(key);
+    let object = this.#cached(key);
+    if (object === undefined || isBeingDeleted(object)) return true;
+    if (chain.length > CHAIN_MAX) this.#reportLoop(key);
+    const { calls, requeueAfterNs } = this.#program;
+    const timeNs = this.#time.next(this.#manager.nowNs);
+    if (timeNs > 0) yield timeNs;
+    for (const call of calls) {
+      for (let i = 0; i < call.count; i++) {
+        const latest: KubeObject | null = yield* this.#call(call, object, { ...chain });
+        if (latest === null) return false;
+        object = latest;
+      }
+    }
+    const counts = yield* this.#createChildren(object);
+    if (counts === null || !(yield* this.#writeStatus(object, counts, chain))) return false;
+    if (requeueAfterNs < Infinity) this.#queue.addAfter(key, requeueAfterNs);
+    return true;
+  }
+
+  #reportLoop(key: string): void {
+    const { backlog, library, scenario, nowNs } = this.#manager;
+    backlog.markEndless(key);
+    library.ctx.metrics.waits.stop('reconcile-loop', operatorClient(scenario.name), nowNs);
+  }
+
+  /** Returns the latest known version of the reconciled object, or null after an error. */
+  *#call(call: ReconcileCall, owner: KubeObject, chain: Written['chain']): Task<KubeObject | null> {
+    const { verb } = call;
+    const manager = this.#manager;
+    const isOwn = call.resource === owner.resource;
+    const isRead = verb === 'get' || verb === 'list';
+    const resource = isOwn || isRead ? call.resource : storedAs(call.resource);
+    const namespace = resourceInfo(resource).namespaced ? childNamespace(owner) : '';
+    const path = isOwn ? owner.meta.path : pathOf(namespace, owner.meta.name);
+    const mutate = (current: KubeObject): Written =>
+      verb === 'apply' ? current : { ...current, resourceVersion: 0, chain };
+    const request: ApiCall =
+      verb === 'create'
+        ? createCall(this.#newObject(resource, namespace, owner, chain, true))
+        : verb === 'list'
+          ? { verb, resource, namespace, consistency: 'consistent', wantItems: false }
+          : verb === 'get'
+            ? { verb, resource, path, consistency: 'consistent' }
+            : { verb, resource, path, mutate, ...(verb === 'patch' && { bodyBytes: PATCH_BYTES }) };
+    let result = yield* manager.send(request);
+    if (result.code === 404 && (isRead || isOwn)) return owner;
+    if (result.code === 404)
+      result = yield* manager.send(createCall(this.#newObject(resource, namespace, owner, chain)));
+    if (!isSuccess(result)) return null;
+    return isOwn && verb !== 'create' ? (result.object ?? owner) : owner;
+  }
+
+  #newObject(
+    resource: ResourceName,
+    namespace: string,
+    owner: KubeObject,
+    chain: Written['chain'],
+    generateName = false,
+  ): Written {
+    const { library, nowNs } = this.#manager;
+    const owners = resource === 'events' ? undefined : [ownedBy(owner)];
+    const { name } = owner.meta;
+    const meta = metaOf(library.uids, nowNs, { name, namespace, owners, generateName });
+    const { typicalBytes } = resourceInfo(resource);
+    const object = idleObject(resource, meta, typicalBytes, gated(undefined));
+    return resource === 'pods' ? object : { ...object, chain };
+  }
+
+  /** Returns the numbers of ready children and of all children, or null after an error. */
+  *#createChildren(owner: KubeObject): Task<readonly [ready: number, all: number] | null> {
+    const manager = this.#manager;
+    const children = childrenOf(this.#program, owner);
+    let ready = 0;
+    for (const child of children) {
+      const { name: resource, namespaced } = resourceOf(child.set);
+      const path = pathOf(namespaced ? childNamespace(owner) : '', child.name);
+      const cached = manager.informer(resource).get(path);
+      if (cached !== undefined) {
+        if (isReady(cached, this.#operated)) ready++;
+        continue;
+      }
+      for (const object of objectsOfChild(child, owner, manager.library.uids, manager.nowNs)) {
+        const result = yield* manager.send(createCall(object));
+        // The cache may not have a child yet that an earlier reconcile has created.
+        if (!isSuccess(result) && result.reason !== 'AlreadyExists') return null;
+      }
+    }
+    return [ready, children.length];
+  }
+
+  *#writeStatus(
+    object: OperatedObject,
+    [ready, all]: readonly [number, number],
+    chain: Written['chain'],
+  ): Task<boolean> {
+    const { status: when } = this.#program;
+    const next = statusOf(object, ready, all);
+    if (when === 'never') return true;
+    if (when === 'onChange' && isSameStatus(object.status, next)) return true;
+    const status = when === 'always' ? { ...next, summary: `${this.#statusWrites++}` } : next;
+    // A status that follows its children ends with them, however many there are.
+    const change = when === 'always' ? { status, chain } : { status };
+    const result = yield* this.#manager.send(updateCall(object, change, 'status'));
+    return isSuccess(result) || result.code === 404;
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Models controller-runtime's manager in one process: API clients, a cache, and controllers with a
+ * work queue and workers each. A failed reconcile backs off from 5 ms to 1,000 s.
+ *
+ * Follows controller-runtime 0.24 (pkg/manager, pkg/internal/controller). Its priority queue has no
+ * limit on the rate of retries, and each kind has a REST client with its own rate limit.
+ *
+ * Not modelled: the resync every 10 h, and the low priority of the objects of an initial list.
+ */
+import type { Waitable } from '../../engine/core/index.ts';
+import type { ApiCall, ApiResult, KubeObject, ResourceName } from '../../spec/objects/index.ts';
+import type { OperatorScenario } from '../../spec/scenario/index.ts';
+import {
+  type ApiClient,
+  type ClientLibrary,
+  type ClientOptions,
+  type ComponentProcess,
+  type EventRecorder,
+  type Informer,
+  type InformerFactory,
+  Workers,
+  type WorkQueue,
+} from '../client-go/index.ts';
+import type { Backlog } from './backlog.ts';
+
+export type Task<T> = Generator<number | Waitable, T, void>;
+/** Returns false after an error, which requeues the key with a back-off. */
+export type Reconcile = (key: string) => Task<boolean>;
+
+const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
+
+export interface ManagerParts {
+  readonly process: ComponentProcess;
+  readonly client: ApiClient;
+  readonly informers: InformerFactory;
+}
+
+/** Gives a process a client and informers. Each work queue of the process adds to `backlog`. */
+export function managerParts(
+  library: ClientLibrary,
+  process: ComponentProcess,
+  options: ClientOptions,
+  backlog: () => Backlog,
+): ManagerParts {
+  const client = library.client({ ...options, transport: process.name }, process);
+  library.onQueueOf(process, (queue) => backlog().follow(queue));
+  return { process, client, informers: library.informers(client, process) };
+}
+
+export class Manager {
+  readonly library: ClientLibrary;
+  readonly process: ComponentProcess;
+  readonly scenario: OperatorScenario;
+  readonly backlog: Backlog;
+  readonly events: EventRecorder;
+  /** True while handlers receive the objects that existed before the run. */
+  isPreloading = false;
+  readonly #options: ClientOptions;
+  readonly #parts: ManagerParts;
+  readonly #clients = new Map<ResourceName, ApiClient>();
+
+  constructor(
+    library: ClientLibrary,
+    process: ComponentProcess,
+    scenario: OperatorScenario,
+    options: ClientOptions,
+    backlog: Backlog,
+  ) {
+    this.library = library;
+    this.process = process;
+    this.scenario = scenario;
+    this.backlog = backlog;
+    this.#options = options;
+    this.#parts = managerParts(library, process, options, () => backlog);
+    this.events = library.recorder(this.#clientFor('events'), process);
+    this.onSynced(() => {
+      this.isPreloading = false;
+    });
+  }
+
+  get nowNs(): number {
+    return this.library.ctx.sim.nowNs;
+  }
+
+  /** Called when the process may work: at its start, or when it has become the leader. */
+  start(preloaded: boolean): void {
+    this.isPreloading = preloaded;
+    this.#parts.informers.start(preloaded);
+  }
+
+  onSynced(listener: () => void): void {
+    this.#parts.informers.onSynced(listener);
+  }
+
+  informer<R extends ResourceName>(resource: R): Informer<R> {
+    return this.#parts.informers.informer(resource);
+  }
+
+  /** Calls `changed` for each change of a resource during the run. `old` is null for a new one. */
+  watch(
+    resource: ResourceName,
+    changed: (object: KubeObject, old: KubeObject | null, isDeleted: boolean) => void,
+  ): void {
+    this.informer(resource).addHandlers({
+      onAdd: (object) => {
+        if (!this.isPreloading) changed(object, null, false);
+      },
+      onUpdate: (object, old) => changed(object, old, false),
+      onDelete: (object) => changed(object, object, true),
+    });
+  }
+
+  controller(name: string, workers: number, reconcile: Reconcile): WorkQueue {
+    const { library, process } = this;
+    const { metrics } = library.ctx;
+    const queue = library.queue({ name, process, ratePerSecond: Infinity });
+    const labels = { controller: name };
+    const times = metrics.tally('controller_runtime_reconcile_time_seconds', labels, {
+      buckets: BUCKETS,
+    });
+    const [errors, successes] = ['error', 'success'].map((result) =>
+      metrics.counter('controller_runtime_reconcile_total', { ...labels, result }),
+    );
+    const { sim } = library.ctx;
+    function* sync(key: string): Task<boolean> {
+      const startNs = sim.nowNs;
+      const isDone = yield* reconcile(key);
+      times.record(sim.nowNs - startNs);
+      (isDone ? successes : errors).add(1);
+      return isDone;
+    }
+    const running = new Workers(library.ctx, { process, queue, count: workers, sync });
+    this.onSynced(() => running.start());
+    return queue;
+  }
+
+  /** Sends a call without waiting for it. */
+  call(call: ApiCall, done: (result: ApiResult) => void): void {
+    this.#clientFor(call.resource).call(call, done);
+  }
+
+  *send(call: ApiCall): Task<ApiResult> {
+    const pending = this.#clientFor(call.resource).start(call);
+    yield pending;
+    return pending.result!;
+  }
+
+  /** Keeps `parallel` of the calls in flight, and returns their results in order. */
+  *sendAll(calls: readonly ApiCall[], parallel: number): Task<ApiResult[]> {
+    const results: ApiResult[] = [];
+    const pending = calls.slice(0, parallel).map((one) => this.#clientFor(one.resource).start(one));
+    for (let i = 0; i < calls.length; i++) {
+      yield pending[i];
+      results.push(pending[i].result!);
+      const next = calls[i + parallel];
+      if (next !== undefined) pending.push(this.#clientFor(next.resource).start(next));
+    }
+    return results;
+  }
+
+  #clientFor(resource: ResourceName): ApiClient {
+    if (this.scenario.sharesRateLimit) return this.#parts.client;
+    const { library, process } = this;
+    const client =
+      this.#clients.get(resource) ??
+      library.client({ ...this.#options, transport: process.name }, process);
+    this.#clients.set(resource, client);
+    return client;
+  }
+}
+
+export function createCall(object: KubeObject): ApiCall {
+  return { verb: 'create', resource: object.resource, namespace: object.meta.namespace, object };
+}
+
+/** An update of the cached version. It conflicts if the cache is behind. */
+export function updateCall<T extends KubeObject>(
+  cached: T,
+  change: Partial<T>,
+  subresource: ApiCall['subresource'] = '',
+): ApiCall {
+  const { resource, meta, resourceVersion } = cached;
+  const object = { ...cached, ...change, resourceVersion: 0 };
+  return { verb: 'update', resource, subresource, path: meta.path, resourceVersion, object };
+}

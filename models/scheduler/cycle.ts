@@ -1,0 +1,100 @@
+/** Makes the decisions of one scheduling cycle: for one pod, or for all pods of a gang. */
+import { isBeingDeleted, NONE, type SchedulingAttempt } from '../../spec/objects/index.ts';
+import { describeAttempt } from './attempt.ts';
+import type { Algorithm } from './framework/algorithm.ts';
+import type { PreemptionOutcome } from './framework/preemption.ts';
+import type { VolumeDecision } from './plugins/volumes.ts';
+import type { QueuedPod } from './queue/scheduling-queue.ts';
+import type { SchedulerState } from './state.ts';
+
+/** The result for one pod. `row` is its node, or -1. */
+export interface Placement {
+  readonly queued: QueuedPod;
+  readonly row: number;
+  readonly volumes: readonly VolumeDecision[];
+  readonly rejectors: number;
+  readonly messageHash: number;
+  readonly outcome: PreemptionOutcome | null;
+  /** Null if nothing observes the run. */
+  readonly attempt: SchedulingAttempt | null;
+}
+
+export interface CycleCost {
+  serialNs: number;
+  parallelNs: number;
+  /** The part of `parallelNs` that does not depend on the CPU's caches. */
+  steadyNs: number;
+  /** The longest piece of `parallelNs` that one worker must do alone. */
+  longestNs: number;
+}
+
+export interface CycleContext {
+  readonly state: SchedulerState;
+  readonly algorithm: Algorithm;
+  readonly nowNs: number;
+  readonly isObserved: boolean;
+}
+
+export function placePod(queued: QueuedPod, context: CycleContext, preempts: boolean): Placement {
+  const { state, algorithm, nowNs, isObserved } = context;
+  const { pod } = queued;
+  const { table } = state.cache;
+  const decision = algorithm.schedule(pod, state.nominator);
+  const { row } = decision;
+  let outcome: PreemptionOutcome | null = null;
+  if (row < 0) {
+    algorithm.work.fail();
+    if (preempts) outcome = state.preemption.run(pod, algorithm, state.nominator, nowNs);
+  }
+  const node = row < 0 || !algorithm.usesVolumes ? null : table.nodes[row];
+  return {
+    queued,
+    row,
+    attempt: isObserved ? describeAttempt(algorithm, table, outcome, nowNs) : null,
+    volumes: node === null ? NONE : (algorithm.volumes.decide(node) ?? NONE),
+    rejectors: decision.rejectors,
+    messageHash: row < 0 ? decision.messageHash : 0,
+    outcome,
+  };
+}
+
+/** Takes the other waiting pods of the gang from the queue. Null if `first` can be placed alone. */
+export function gangOf(first: QueuedPod, { gangs, queue, cache }: SchedulerState) {
+  const members = gangs.of(first.pod);
+  if (members === undefined) return null;
+  const placed = [...members].filter((uid) => cache.podOf(uid) !== undefined).length;
+  const needed = (first.pod.spec.gangSize ?? 0) - placed;
+  if (needed <= 0) return null;
+  const others = [...members].flatMap((uid) => queue.take(uid) ?? []);
+  for (const one of others) if (isBeingDeleted(one.pod)) queue.done(one);
+  return { needed, pods: [first, ...others.filter(({ pod }) => !isBeingDeleted(pod))] };
+}
+
+/** Each pod sees those before it on their nodes. The cache is left as it was. */
+export function placeGang(
+  { needed, pods }: NonNullable<ReturnType<typeof gangOf>>,
+  context: CycleContext,
+): { readonly placements: Placement[]; readonly cost: CycleCost } {
+  const { cache } = context.state;
+  const { work } = context.algorithm;
+  const cost = { serialNs: 0, parallelNs: 0, steadyNs: 0, longestNs: 0 };
+  let unfit: Placement | undefined;
+  const placements = pods.map((queued): Placement => {
+    // Nothing has changed since an equal pod did not fit, so its result and its cost repeat.
+    const isHopeless = unfit?.queued.pod.spec === queued.pod.spec;
+    const placement = isHopeless ? { ...unfit!, queued } : placePod(queued, context, false);
+    for (const part of Object.keys(cost) as (keyof CycleCost)[]) cost[part] += work[part];
+    if (placement.row >= 0) cache.assume(queued.pod, placement.row);
+    unfit = placement.row < 0 ? placement : undefined;
+    return placement;
+  });
+  const fitting = placements.filter(({ row }) => row >= 0);
+  for (const { queued } of fitting) cache.forget(queued.pod.meta.uid);
+  if (fitting.length >= needed) return { placements, cost };
+  // If pods of the gang have been deleted, all the others can fit. Any event then retries them.
+  const failure = placements.find(({ row }) => row < 0) ?? {
+    ...placements[0],
+    ...{ row: -1, rejectors: 0, messageHash: 1, attempt: null },
+  };
+  return { placements: pods.map((queued) => ({ ...failure, queued })), cost };
+}

@@ -1,0 +1,62 @@
+/** Creates a cluster's agents and operators. */
+import type { ApiServers } from '../../../models/apiserver/index.ts';
+import type { ClientLibrary } from '../../../models/client-go/index.ts';
+import type { Nodes } from '../../../models/node/index.ts';
+import { Agent, Operator } from '../../../models/operators/index.ts';
+import {
+  type AgentScenario,
+  type FaultScenario,
+  type KubernetesScenario,
+  operatedResources,
+} from '../../../spec/scenario/index.ts';
+import { IDEAL_CLOCK } from '../../scenario/index.ts';
+
+export interface AddOnPlace {
+  readonly kubernetes: KubernetesScenario;
+  readonly faults: readonly FaultScenario[];
+  readonly library: ClientLibrary;
+  readonly servers: ApiServers;
+  readonly apiAddresses: readonly string[];
+}
+
+const PLAIN_PROCESS = {
+  idleBytes: 40e6,
+  memoryLimitBytes: Infinity,
+  election: null,
+  restartAtNs: Infinity,
+} as const;
+
+/** An agent that never exits needs no process, unless a fault hits it. */
+function withProcess(agent: AgentScenario, faults: readonly FaultScenario[]): AgentScenario {
+  const isHit = faults.some(
+    ({ action }) => 'target' in action && `${action.target}/`.startsWith(`agent/${agent.name}/`),
+  );
+  return isHit ? { process: PLAIN_PROCESS, ...agent } : agent;
+}
+
+export function createAgents(place: AddOnPlace, nodes: Nodes): Agent[] {
+  const { kubernetes, library, apiAddresses, faults } = place;
+  const all = place.servers.replicas.map(({ name }) => name);
+  const servers = { apiAddresses, all, clock: IDEAL_CLOCK };
+  const isAllKwok = kubernetes.nodeGroups.length > 0 && nodes.pools.length === 0;
+  return kubernetes.agents
+    .filter(({ kind }) => !isAllKwok || kind !== 'daemon')
+    .map(
+      (one) => new Agent(library.ctx, withProcess(one, faults), library, servers, nodes.nodeNames),
+    );
+}
+
+export function createOperators(place: AddOnPlace): Operator[] {
+  const { kubernetes, library, servers, apiAddresses } = place;
+  const { operators = [], apiServer } = kubernetes;
+  const operated = operatedResources(operators);
+  return operators.map((scenario) => {
+    const webhooks = apiServer.webhooks.filter(({ operator }) => operator === scenario.name);
+    const onServing = (isServing: boolean): void => {
+      for (const { name } of webhooks)
+        servers.setWebhookOutage(name, isServing ? 'none' : 'refused');
+    };
+    const own = { servers: apiAddresses, clock: IDEAL_CLOCK, operated, onServing };
+    return new Operator(library, scenario, own);
+  });
+}

@@ -1,0 +1,182 @@
+/** Fields of operators: controllers outside the control plane. */
+import type { Group, ValueOf } from '../field.ts';
+import * as field from '../field.ts';
+import * as need from '../need.ts';
+import { electionFields } from './kubernetes-agents.ts';
+import { objectSetGroup } from './kubernetes-objects.ts';
+
+const DECLARED = need.given('for');
+const NO_LIMIT = { default: 'unlimited', infinite: 'unlimited', min: '0' } as const;
+
+const callFields = {
+  verb: field.choice(['get', 'list', 'create', 'update', 'patch', 'apply'], {
+    description:
+      'list reads the namespace, and create makes one more child. The others act on the object ' +
+      'with the name of the reconciled one. update and patch change it; apply does not.',
+    required: true,
+    example: 'get',
+  }),
+  resource: field.string({ description: 'A resource.', required: true, example: 'secrets' }),
+  count: field.integer({ description: 'Calls in a row.', default: '1', min: '1', max: '10000' }),
+};
+
+const reconcileFields = {
+  time: field.distribution('duration', {
+    description: 'Time of one reconcile besides its API calls, such as calls to a cloud.',
+    default: '0s',
+    example: '50ms',
+  }),
+  calls: field.list(
+    field.group(() => ({ name: 'reconcileCall', description: 'A call.', fields: callFields }), {
+      description: 'A call.',
+    }),
+    {
+      description:
+        'API calls of every reconcile, in order. Omit reads from the cache, the creation of ' +
+        '`owns` and the status write.',
+      example: '[{ verb: get, resource: secrets }]',
+    },
+  ),
+  status: field.choice(['onChange', 'always', 'never'], {
+    description:
+      'When it writes the status. onChange: for a new generation, and when the number of ready ' +
+      'children changes. always: with a new value each time, such as a timestamp.',
+    default: 'onChange',
+  }),
+  requeueAfter: field.duration({
+    description: 'Each object is reconciled again this long after a success.',
+    default: 'forever',
+    infinite: 'forever',
+    min: '1ms',
+    flag: 'Result.RequeueAfter',
+  }),
+};
+
+const queueFields = {
+  name: field.string({ description: 'Name.', required: true, example: 'team' }),
+  cpu: field.cpu({ description: 'Quota of CPU requests.', flag: 'nominalQuota', ...NO_LIMIT }),
+  memory: field.bytes({ description: 'Quota of memory requests.', ...NO_LIMIT }),
+  extended: field.map(field.number({ description: 'Amount.', min: '0', example: '64' }), {
+    description: 'Quotas of other resources. One that is not listed has no limit.',
+    keys: 'resource',
+    example: '{ nvidia.com/gpu: 64 }',
+  }),
+  strategy: field.choice(['BestEffortFIFO', 'StrictFIFO'], {
+    description: 'StrictFIFO: a workload that does not fit blocks those behind it.',
+    default: 'BestEffortFIFO',
+    flag: 'queueingStrategy',
+  }),
+};
+
+export const operatorFields = {
+  preset: field.choice(['jobset', 'kueue'], {
+    description: 'The controller of JobSet or of Kueue, with its kinds, webhooks and defaults.',
+    example: 'jobset',
+  }),
+  for: field.string({
+    description: 'The kind that it reconciles: one of `crds`, or a built-in resource.',
+    example: 'TrainJob',
+  }),
+  name: field.string({
+    description: 'Name. Faults target it as operator/NAME.',
+    defaultNote: 'the preset, or `for` in lower case',
+    example: 'trainer',
+  }),
+  watches: field.list(field.string({ description: 'A kind or resource.', example: 'secrets' }), {
+    description:
+      'What it caches besides `for` and `owns`. A change reconciles the object of the same name.',
+    example: '[secrets]',
+    needs: DECLARED,
+  }),
+  triggers: field.choice(['all', 'generation'], {
+    description: 'Which updates of its objects start a reconcile. generation: those of the spec.',
+    default: 'all',
+    flag: 'GenerationChangedPredicate',
+    needs: DECLARED,
+  }),
+  workers: field.integer({
+    description: 'Reconciles that run at once.',
+    defaultNote: '1; for kueue 5',
+    min: '1',
+    max: '10000',
+    example: '10',
+    flag: 'MaxConcurrentReconciles',
+  }),
+  qps: field.number({
+    description: 'Rate limit of its API client. Before controller-runtime 0.21 it was 20.',
+    defaultNote: 'unlimited; for jobset 500, for kueue 300',
+    infinite: 'unlimited',
+    min: '0.01',
+    example: '20',
+    flag: 'rest.Config.QPS',
+  }),
+  burst: field.integer({
+    description: 'Burst of that limit.',
+    defaultNote: '1.5 times qps; for a preset 500',
+    min: '1',
+    example: '30',
+    needs: need.given('qps', 'preset'),
+  }),
+  sharedRateLimit: field.boolean({
+    description: 'Whether all kinds share that limit. Otherwise each kind has its own.',
+    defaultNote: 'false; for kueue true',
+    example: 'true',
+    flag: 'rest.Config.RateLimiter',
+    needs: need.given('qps', 'preset'),
+  }),
+  reconcile: field.group(
+    () => ({ name: 'reconcile', description: 'One reconcile.', fields: reconcileFields }),
+    { description: 'What one reconcile does.', needs: DECLARED },
+  ),
+  owns: field.list(
+    field.group(() => objectSetGroup, { description: 'Children of one kind.' }),
+    {
+      description:
+        'The children of each object, in its namespace. They are named OWNER-NAME. It creates ' +
+        'those that are missing, and a change of one reconciles its owner.',
+      example: '[{ kind: Job, replicas: 8 }]',
+      needs: DECLARED,
+    },
+  ),
+  queues: field.list(
+    field.group(() => ({ name: 'queue', description: 'A ClusterQueue.', fields: queueFields }), {
+      description: 'A ClusterQueue.',
+    }),
+    {
+      description: "Kueue's queues. They do not borrow from each other, and do not preempt.",
+      example: '[{ name: team, extended: { nvidia.com/gpu: 64 } }]',
+      needs: need.is('preset', 'kueue'),
+    },
+  ),
+  replicas: field.integer({
+    description: 'Processes. With more than one, they elect a leader.',
+    default: '1',
+    min: '1',
+    max: '20',
+  }),
+  leaderElection: field.optionalGroup(
+    () => ({ name: 'leaderElection', description: 'Leader election.', fields: electionFields }),
+    { description: 'Only the leader works. Presets and several replicas have it by default.' },
+  ),
+  memoryLimit: field.bytes({
+    description: 'A replica is OOM-killed at this memory: 40 MB and its caches.',
+    default: 'unlimited',
+    infinite: 'unlimited',
+    min: '48MiB',
+  }),
+  user: field.string({
+    description: 'Its service account.',
+    defaultNote: 'system:serviceaccount:NAME-system:NAME',
+    example: 'system:serviceaccount:kube-system:trainer',
+  }),
+};
+
+export const operatorGroup: Group<typeof operatorFields> = {
+  name: 'operator',
+  description: 'An operator, with the defaults of controller-runtime.',
+  fields: operatorFields,
+  shorthand: 'preset',
+  choose: { among: ['preset', 'for'], required: true },
+};
+
+export type OperatorValue = ValueOf<typeof operatorFields>;
