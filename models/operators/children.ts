@@ -24,12 +24,12 @@ import { runningJobSet } from './batch/jobset-objects.ts';
 import { InitialAdmissions } from './batch/queued-jobs.ts';
 
 /** One copy of one set of `owns`. */
-export interface Child {
+export interface OwnedChild {
   readonly set: ObjectSetScenario;
   readonly name: string;
 }
 
-export function childrenOf({ owns }: ReconcileProgram, { meta }: KubeObject): Child[] {
+export function childrenOf({ owns }: ReconcileProgram, { meta }: KubeObject): OwnedChild[] {
   return owns.flatMap((set) =>
     Array.from({ length: set.copies }, (_, copy) => ({
       set,
@@ -40,7 +40,7 @@ export function childrenOf({ owns }: ReconcileProgram, { meta }: KubeObject): Ch
 
 /** The child, and the Service or volume that goes with it. They get the owner's labels. */
 export function objectsOfChild(
-  { set, name }: Child,
+  { set, name }: OwnedChild,
   owner: KubeObject,
   uids: Uids,
   nowNs: number,

@@ -36,7 +36,7 @@ import {
   objectsOfChild,
   statusOf,
 } from './children.ts';
-import { createCall, type Manager, type Task, updateCall } from './manager.ts';
+import { createCall, type Manager, type ReconcileSteps, updateCall } from './manager.ts';
 
 /** No chain of operators that ends is this long. */
 const CHAIN_MAX = 10;
@@ -103,7 +103,7 @@ export class DeclaredController {
     }
   }
 
-  *#reconcile(key: string): Task<boolean> {
+  *#reconcile(key: string): ReconcileSteps<boolean> {
     const chain = { length: (this.#chains.get(key) ?? 0) + 1 };
     this.#chains.delete(key);
     let object = this.#cached(key);
@@ -132,7 +132,11 @@ export class DeclaredController {
   }
 
   /** Returns the latest known version of the reconciled object, or null after an error. */
-  *#call(call: ReconcileCall, owner: KubeObject, chain: Written['chain']): Task<KubeObject | null> {
+  *#call(
+    call: ReconcileCall,
+    owner: KubeObject,
+    chain: Written['chain'],
+  ): ReconcileSteps<KubeObject | null> {
     const { verb } = call;
     const manager = this.#manager;
     const isOwn = call.resource === owner.resource;
@@ -175,7 +179,9 @@ export class DeclaredController {
   }
 
   /** Returns the numbers of ready children and of all children, or null after an error. */
-  *#createChildren(owner: KubeObject): Task<readonly [ready: number, all: number] | null> {
+  *#createChildren(
+    owner: KubeObject,
+  ): ReconcileSteps<readonly [ready: number, all: number] | null> {
     const manager = this.#manager;
     const children = childrenOf(this.#program, owner);
     let ready = 0;
@@ -200,7 +206,7 @@ export class DeclaredController {
     object: OperatedObject,
     [ready, all]: readonly [number, number],
     chain: Written['chain'],
-  ): Task<boolean> {
+  ): ReconcileSteps<boolean> {
     const { status: when } = this.#program;
     const next = statusOf(object, ready, all);
     if (when === 'never') return true;

@@ -21,11 +21,11 @@ import {
   Workers,
   type WorkQueue,
 } from '../client-go/index.ts';
-import type { Backlog } from './backlog.ts';
+import type { OperatorBacklog } from './backlog.ts';
 
-export type Task<T> = Generator<number | Waitable, T, void>;
+export type ReconcileSteps<T> = Generator<number | Waitable, T, void>;
 /** Returns false after an error, which requeues the key with a back-off. */
-export type Reconcile = (key: string) => Task<boolean>;
+export type Reconcile = (key: string) => ReconcileSteps<boolean>;
 
 const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
@@ -40,7 +40,7 @@ export function managerParts(
   library: ClientLibrary,
   process: ComponentProcess,
   options: ClientOptions,
-  backlog: () => Backlog,
+  backlog: () => OperatorBacklog,
 ): ManagerParts {
   const client = library.client({ ...options, transport: process.name }, process);
   library.onQueueOf(process, (queue) => backlog().follow(queue));
@@ -51,7 +51,7 @@ export class Manager {
   readonly library: ClientLibrary;
   readonly process: ComponentProcess;
   readonly scenario: OperatorScenario;
-  readonly backlog: Backlog;
+  readonly backlog: OperatorBacklog;
   readonly events: EventRecorder;
   /** True while handlers receive the objects that existed before the run. */
   isPreloading = false;
@@ -64,7 +64,7 @@ export class Manager {
     process: ComponentProcess,
     scenario: OperatorScenario,
     options: ClientOptions,
-    backlog: Backlog,
+    backlog: OperatorBacklog,
   ) {
     this.library = library;
     this.process = process;
@@ -122,7 +122,7 @@ export class Manager {
       metrics.counter('controller_runtime_reconcile_total', { ...labels, result }),
     );
     const { sim } = library.ctx;
-    function* sync(key: string): Task<boolean> {
+    function* sync(key: string): ReconcileSteps<boolean> {
       const startNs = sim.nowNs;
       const isDone = yield* reconcile(key);
       times.record(sim.nowNs - startNs);
@@ -139,14 +139,14 @@ export class Manager {
     this.#clientFor(call.resource).call(call, done);
   }
 
-  *send(call: ApiCall): Task<ApiResult> {
+  *send(call: ApiCall): ReconcileSteps<ApiResult> {
     const pending = this.#clientFor(call.resource).start(call);
     yield pending;
     return pending.result!;
   }
 
   /** Keeps `parallel` of the calls in flight, and returns their results in order. */
-  *sendAll(calls: readonly ApiCall[], parallel: number): Task<ApiResult[]> {
+  *sendAll(calls: readonly ApiCall[], parallel: number): ReconcileSteps<ApiResult[]> {
     const results: ApiResult[] = [];
     const pending = calls.slice(0, parallel).map((one) => this.#clientFor(one.resource).start(one));
     for (let i = 0; i < calls.length; i++) {

@@ -14,7 +14,7 @@ import {
 } from '../../spec/scenario/index.ts';
 import type { ClientLibrary, ComponentProcess } from '../client-go/index.ts';
 import { loadHost } from '../workload/index.ts';
-import { Backlog } from './backlog.ts';
+import { OperatorBacklog } from './backlog.ts';
 import { JobSetController } from './batch/jobset.ts';
 import { Kueue } from './batch/kueue.ts';
 import { queuedKeyOf, waitsForKueue } from './batch/queued-jobs.ts';
@@ -32,10 +32,10 @@ export interface OperatorPlace {
   readonly onServing: (isServing: boolean) => void;
 }
 
-export class Operator {
+export class OperatorModel {
   readonly #library: ClientLibrary;
   readonly #scenario: OperatorScenario;
-  readonly #backlog: Backlog;
+  readonly #backlog: OperatorBacklog;
   readonly #process: OperatorProcess;
   readonly #managers = new Map<ComponentProcess, Manager>();
   readonly #restarts: Restarts | null;
@@ -45,7 +45,7 @@ export class Operator {
     const { servers, clock, onServing } = place;
     this.#library = library;
     this.#scenario = scenario;
-    this.#backlog = new Backlog(library.ctx.metrics, name);
+    this.#backlog = new OperatorBacklog(library.ctx.metrics, name);
     this.#restarts = program.kind === 'jobset' ? new Restarts(library.ctx) : null;
     const own = { name: operatorClient(name), networkHost: loadHost, timeoutNs: Infinity };
     const client = { ...own, user, qps, burst, servers };

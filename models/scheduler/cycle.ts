@@ -8,7 +8,7 @@ import type { QueuedPod } from './queue/scheduling-queue.ts';
 import type { SchedulerState } from './state.ts';
 
 /** The result for one pod. `row` is its node, or -1. */
-export interface Placement {
+export interface CycleOutcome {
   readonly queued: QueuedPod;
   readonly row: number;
   readonly volumes: readonly VolumeDecision[];
@@ -35,7 +35,11 @@ export interface CycleContext {
   readonly isObserved: boolean;
 }
 
-export function placePod(queued: QueuedPod, context: CycleContext, preempts: boolean): Placement {
+export function placePod(
+  queued: QueuedPod,
+  context: CycleContext,
+  preempts: boolean,
+): CycleOutcome {
   const { state, algorithm, nowNs, isObserved } = context;
   const { pod } = queued;
   const { table } = state.cache;
@@ -74,12 +78,12 @@ export function gangOf(first: QueuedPod, { gangs, queue, cache }: SchedulerState
 export function placeGang(
   { needed, pods }: NonNullable<ReturnType<typeof gangOf>>,
   context: CycleContext,
-): { readonly placements: Placement[]; readonly cost: CycleCost } {
+): { readonly placements: CycleOutcome[]; readonly cost: CycleCost } {
   const { cache } = context.state;
   const { work } = context.algorithm;
   const cost = { serialNs: 0, parallelNs: 0, steadyNs: 0, longestNs: 0 };
-  let unfit: Placement | undefined;
-  const placements = pods.map((queued): Placement => {
+  let unfit: CycleOutcome | undefined;
+  const placements = pods.map((queued): CycleOutcome => {
     // Nothing has changed since an equal pod did not fit, so its result and its cost repeat.
     const isHopeless = unfit?.queued.pod.spec === queued.pod.spec;
     const placement = isHopeless ? { ...unfit!, queued } : placePod(queued, context, false);

@@ -24,7 +24,7 @@ import {
 import { coldShare } from '../machine/index.ts';
 import { Binder, type BinderOwner, type PodBinding } from './binder.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { type CycleCost, gangOf, type Placement, placeGang, placePod } from './cycle.ts';
+import { type CycleCost, type CycleOutcome, gangOf, placeGang, placePod } from './cycle.ts';
 import { FailureHandler } from './failure.ts';
 import type { Algorithm } from './framework/algorithm.ts';
 import type { SchedulerMetrics } from './metrics.ts';
@@ -55,7 +55,7 @@ interface Cycle {
   readonly algorithm: Algorithm;
   readonly startNs: number;
   /** One pod, or those of a gang. */
-  readonly placements: readonly Placement[];
+  readonly placements: readonly CycleOutcome[];
 }
 
 export class SchedulingLoop implements BinderOwner {
@@ -224,7 +224,7 @@ export class SchedulingLoop implements BinderOwner {
     this.kick();
   }
 
-  #assume(state: SchedulerState, { queued, row, volumes }: Placement, startNs: number): void {
+  #assume(state: SchedulerState, { queued, row, volumes }: CycleOutcome, startNs: number): void {
     const { cache, nominator, queue } = state;
     const { uid } = queued.pod.meta;
     if (queue.get(uid) !== queued || cache.podOf(uid) !== undefined) {
@@ -276,7 +276,7 @@ export class SchedulingLoop implements BinderOwner {
   }
 
   /** handleSchedulingFailure: the status is patched before the next pod is looked at. */
-  #failed(state: SchedulerState, placement: Placement, startNs: number, then: () => void): void {
+  #failed(state: SchedulerState, placement: CycleOutcome, startNs: number, then: () => void): void {
     const { nowNs } = this.#ctx.sim;
     const { messageHash, outcome, queued, rejectors } = placement;
     this.#o.metrics.attempt('unschedulable', nowNs - startNs);

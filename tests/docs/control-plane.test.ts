@@ -93,6 +93,9 @@ const described: Readonly<Record<string, string>> = {
   balanceByChange: 'kube-scheduler: the balance score rates the change that a pod causes',
   countsAttachments: 'kube-scheduler: VolumeAttachments count against the limit of a node',
   indexesAttachments: 'kube-scheduler: VolumeAttachments are indexed by node',
+  limitsDeviceSearch:
+    'kube-scheduler: the search for devices on one node ends after 10 s (DRASchedulerFilterTimeout)',
+  combinesDevices: 'kube-scheduler: each set of devices is tried in one order only',
   followsClaims: 'kube-scheduler: a pod with a claim causes no scan of all claims in use',
   forgetsDeleted: 'kube-scheduler: a pod deleted during binding frees its resources at once',
   nominatesBeforeBinding:

@@ -8,16 +8,28 @@ import { CLUSTER_CASES, CLUSTER_IDLE, CLUSTER_SCENES } from './cluster-cases.ts'
 import { ETCD_CASES, ETCD_IDLE, ETCD_SCENES } from './etcd-cases.ts';
 import { FAULT_CASES, FAULT_IDLE } from './fault-cases.ts';
 import { OBJECT_CASES, OBJECT_IDLE, OBJECT_SCENES } from './object-cases.ts';
+import { OPERATOR_CASES, OPERATOR_IDLE, OPERATOR_SCENES } from './operator-cases.ts';
 import type { Table } from './scenes.ts';
 
 /** The settings for all fields below a path. Those of shorter paths come first. */
-export const SCENES: Table = { ...ETCD_SCENES, ...CLUSTER_SCENES, ...OBJECT_SCENES };
+export const SCENES: Table = {
+  ...ETCD_SCENES,
+  ...CLUSTER_SCENES,
+  ...OBJECT_SCENES,
+  ...OPERATOR_SCENES,
+};
 
 /**
  * `VALUE; SETTINGS` for the fields that need more than their scene. Without a value, the walk tries
  * the field's example and values of its type.
  */
-export const CASES: Table = { ...ETCD_CASES, ...FAULT_CASES, ...CLUSTER_CASES, ...OBJECT_CASES };
+export const CASES: Table = {
+  ...ETCD_CASES,
+  ...FAULT_CASES,
+  ...CLUSTER_CASES,
+  ...OBJECT_CASES,
+  ...OPERATOR_CASES,
+};
 
 /** Further settings under which a field's `needs` does not hold. `need.is` finds its own. */
 export const IDLE: Readonly<Record<string, readonly string[]>> = {
@@ -25,6 +37,7 @@ export const IDLE: Readonly<Record<string, readonly string[]>> = {
   ...FAULT_IDLE,
   ...CLUSTER_IDLE,
   ...OBJECT_IDLE,
+  ...OPERATOR_IDLE,
   'kubernetes.nodeGroups.images': ['kubernetes.nodeGroups[0].emulator=kwok'],
   'kubernetes.nodeGroups.runtime': ['kubernetes.nodeGroups[0].emulator=kwok'],
   'kubernetes.nodeGroups.networkPlugin': ['kubernetes.nodeGroups[0].emulator=kwok'],
@@ -65,7 +78,6 @@ export const WITHOUT_EFFECT: Table = {
   'kubernetes.calibration.etcd.memory': NOTED,
   'kubernetes.calibration.kubeAPIServer.cpu': NOTED,
   'kubernetes.calibration.kubeAPIServer.memory': NOTED,
-  'kubernetes.crds.name': LABEL,
   'kubernetes.provider': NOTED,
   'etcd.gaps.kind': GAP,
   'etcd.gaps.text': GAP,

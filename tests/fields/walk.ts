@@ -176,7 +176,7 @@ function choiceChecks(leaf: Leaf): NamedCheck[] {
 }
 
 const PARTS = {
-  objects: /^kubernetes\.(objects|load|agents|production|crds)\b/,
+  objects: /^kubernetes\.(objects|load|agents|production|crds|operators)\b/,
   cluster: /^kubernetes\b/,
   etcd: /^/,
 };

@@ -37,7 +37,10 @@ export type HealthReason =
   /** A load's watches are not open. */
   | 'noWatch'
   /** An agent's informers have not listed their objects. */
-  | 'notSynced';
+  | 'notSynced'
+  /** An operator's objects have waited too long for it, or it reconciles them without end. */
+  | 'backlog'
+  | 'loop';
 
 export interface HealthReading {
   readonly state: HealthState;

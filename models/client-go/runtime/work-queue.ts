@@ -128,6 +128,11 @@ export class ItemQueue implements WorkQueue {
     return [...this.#dirty, ...this.#processing, ...(this.#failingSinceNs ?? [])];
   }
 
+  /** @internal */
+  isInSync(key: string): boolean {
+    return this.#processing.has(key);
+  }
+
   /** Sets the single listener, which is called whenever a key is available. */
   onItem(listener: () => void): void {
     this.#onItem = listener;

@@ -19,7 +19,7 @@ import {
 import type { QueueScenario } from '../../../spec/scenario/index.ts';
 import { isSuccess, type WorkQueue } from '../../client-go/index.ts';
 import type { Excuse } from '../backlog.ts';
-import { type Manager, type Task, updateCall } from '../manager.ts';
+import { type Manager, type ReconcileSteps, updateCall } from '../manager.ts';
 import { ClusterQueue } from './cluster-queue.ts';
 import { QUEUE_PLACES } from './queued-jobs.ts';
 
@@ -44,7 +44,7 @@ export function statusPatch(
   return { verb: 'apply', resource, subresource: 'status', path, uid, mutate, bodyBytes };
 }
 
-export class Admission {
+export class KueueAdmission {
   readonly #manager: Manager;
   readonly #queues = new Map<string, ClusterQueue>();
   readonly #statuses: readonly WorkQueue[];
@@ -130,7 +130,7 @@ export class Admission {
     this.#manager.process.spawn(this.#run());
   }
 
-  *#run(): Task<void> {
+  *#run(): ReconcileSteps<void> {
     const { process, library } = this.#manager;
     const cycleNs = library.ctx.constants.get('clientGo.syncNs');
     const queues = [...this.#queues.values()];
@@ -162,20 +162,20 @@ export class Admission {
     });
   }
 
-  *#reject(queue: ClusterQueue, workload: QueuedWorkload): Task<void> {
+  *#reject(queue: ClusterQueue, workload: QueuedWorkload): ReconcileSteps<void> {
     queue.reject(workload);
     if (workload.admission === '')
       yield* this.#manager.send(statusPatch(workload, { admission: 'Pending' }));
     this.#manager.events.record(workload, 'Pending', '', 'Warning');
   }
 
-  *#writeStatus(object: QueueObject | undefined, name: string): Task<boolean> {
+  *#writeStatus(object: QueueObject | undefined, name: string): ReconcileSteps<boolean> {
     const { summary } = this.#queues.get(name)!;
     if (object === undefined || object.summary === summary) return true;
     return isSuccess(yield* this.#manager.send(updateCall(object, { summary }, 'status')));
   }
 }
 
-function* pause(ns: number): Task<void> {
+function* pause(ns: number): ReconcileSteps<void> {
   yield ns;
 }

@@ -22,7 +22,7 @@ import {
 } from '../../../spec/objects/index.ts';
 import { isSuccess } from '../../client-go/index.ts';
 import { isSameStatus } from '../children.ts';
-import { createCall, type Manager, type Task, updateCall } from '../manager.ts';
+import { createCall, type Manager, type ReconcileSteps, updateCall } from '../manager.ts';
 import { attemptOf, jobName, jobOf, serviceOf, summaryOf } from './jobset-objects.ts';
 
 /** pkg/constants `MaxParallelism`. */
@@ -48,7 +48,7 @@ export class JobSetController {
     manager.watch('services', ofOwner);
   }
 
-  *#reconcile(key: string): Task<boolean> {
+  *#reconcile(key: string): ReconcileSteps<boolean> {
     const manager = this.#manager;
     const jobSet = manager.informer(JOB_SET.resource).get(key) as JobSet | undefined;
     if (jobSet === undefined || isBeingDeleted(jobSet)) return true;
@@ -73,19 +73,19 @@ export class JobSetController {
     );
   }
 
-  *#sendAll(calls: readonly ApiCall[]): Task<boolean> {
+  *#sendAll(calls: readonly ApiCall[]): ReconcileSteps<boolean> {
     const results = yield* this.#manager.sendAll(calls, PARALLEL_CALLS);
     return results.every((result) => isSuccess(result) || result.code === 404);
   }
 
-  *#delete(jobs: readonly Job[]): Task<boolean> {
+  *#delete(jobs: readonly Job[]): ReconcileSteps<boolean> {
     const paths = jobs.filter((job) => !isBeingDeleted(job)).map(({ meta }) => meta.path);
     const call = { verb: 'delete', resource: 'jobs', propagation: 'Foreground' } as const;
     return yield* this.#sendAll(paths.map((path) => ({ ...call, path })));
   }
 
   /** A Job of an earlier attempt keeps its name taken until it is gone. */
-  *#create(jobSet: JobSet): Task<boolean> {
+  *#create(jobSet: JobSet): ReconcileSteps<boolean> {
     const manager = this.#manager;
     const { uids } = manager.library;
     const { path, namespace } = jobSet.meta;
@@ -102,7 +102,7 @@ export class JobSetController {
   }
 
   /** Suspends or resumes the Jobs, one after the other. */
-  *#followSuspend({ spec: { suspend } }: JobSet, jobs: readonly Job[]): Task<boolean> {
+  *#followSuspend({ spec: { suspend } }: JobSet, jobs: readonly Job[]): ReconcileSteps<boolean> {
     for (const job of jobs.filter(({ spec }) => spec.suspend !== suspend)) {
       const result = yield* this.#manager.send(updateCall(job, withSpec(job, { suspend })));
       if (!isSuccess(result)) return false;
@@ -115,7 +115,7 @@ export class JobSetController {
     status: OperatedStatus,
     event = '',
     restarts = jobSet.restarts,
-  ): Task<boolean> {
+  ): ReconcileSteps<boolean> {
     if (restarts === jobSet.restarts && isSameStatus(jobSet.status, status)) return true;
     const result = yield* this.#manager.send(updateCall(jobSet, { status, restarts }, 'status'));
     if (isSuccess(result) && event !== '') this.#manager.events.record(jobSet, event);

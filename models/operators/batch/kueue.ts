@@ -19,8 +19,8 @@ import {
 import type { KueueProgram } from '../../../spec/scenario/index.ts';
 import { isSuccess } from '../../client-go/index.ts';
 import { mainQueueOf } from '../limits.ts';
-import { createCall, type Manager, type Task } from '../manager.ts';
-import { Admission, statusPatch } from './admission.ts';
+import { createCall, type Manager, type ReconcileSteps } from '../manager.ts';
+import { KueueAdmission, statusPatch } from './admission.ts';
 import { progressOf, type QueuedJob, queuedKeyOf, workloadOf } from './queued-jobs.ts';
 
 const WORKLOADS = KUEUE_KINDS.workload.resource;
@@ -61,10 +61,10 @@ export class Kueue {
     });
     // It caches all pods, for the plain pods that it can manage.
     manager.informer('pods');
-    new Admission(manager, queues);
+    new KueueAdmission(manager, queues);
   }
 
-  *#reconcile(key: string): Task<boolean> {
+  *#reconcile(key: string): ReconcileSteps<boolean> {
     const manager = this.#manager;
     const place = this.#jobs.get(key);
     const cached: KubeObject | undefined =
@@ -82,7 +82,7 @@ export class Kueue {
     return yield* this.#write(call, job, 'CreatedWorkload');
   }
 
-  *#follow(job: QueuedJob, workload: QueuedWorkload): Task<boolean> {
+  *#follow(job: QueuedJob, workload: QueuedWorkload): ReconcileSteps<boolean> {
     const { isFinished, podsReady, reclaimable } = progressOf(job);
     if (isFinished) {
       const call = statusPatch(workload, { admission: 'Finished' });
@@ -101,12 +101,12 @@ export class Kueue {
     return yield* this.#write(patchOf(job, resume), job, 'Started');
   }
 
-  *#release(workload: QueuedWorkload): Task<boolean> {
+  *#release(workload: QueuedWorkload): ReconcileSteps<boolean> {
     if (workload.meta.finalizers.length === 0) return true;
     return yield* this.#write(patchOf(workload, (one) => withMeta(one, { finalizers: [] })));
   }
 
-  *#write(call: ApiCall, job?: QueuedJob, event = ''): Task<boolean> {
+  *#write(call: ApiCall, job?: QueuedJob, event = ''): ReconcileSteps<boolean> {
     const result = yield* this.#manager.send(call);
     if (isSuccess(result) && job !== undefined) this.#manager.events.record(job, event);
     return isSuccess(result) || result.code === 404;

@@ -109,7 +109,8 @@ function unreached(
   const reported = runs[0].warnings.flatMap(({ flowSchemas = [] }) => flowSchemas);
   const matched = seen(summary, 'flow_schema', SCHEMA_METRIC, DISPATCHED_METRIC);
   const schemas = unused(kubernetes.apiServer.flowSchemas, new Set([...matched, ...reported]));
-  const webhooks = unused(kubernetes.apiServer.webhooks, seen(summary, 'name', WEBHOOK_METRIC));
+  const own = kubernetes.apiServer.webhooks.filter(({ operator }) => operator === undefined);
+  const webhooks = unused(own, seen(summary, 'name', WEBHOOK_METRIC));
   return [
     ...(schemas.length > 0 ? [schemaWarning(schemas)] : []),
     ...(webhooks.length > 0 ? [webhookWarning(webhooks)] : []),

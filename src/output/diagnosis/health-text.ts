@@ -38,6 +38,7 @@ function ofWanted(count: number, { wanted }: HealthSignal): string {
 /** The name in a table: 'pods serving (web)'. */
 export function healthName({ kind, subject, reason }: HealthSignal): string {
   if (reason === 'notSynced') return `informers synced (${subject})`;
+  if (reason === 'backlog' || reason === 'loop') return `objects reconciled (${subject})`;
   if (kind === 'requests' && subject === '') return 'API requests served';
   return subject === '' ? NAMES[kind] : `${NAMES[kind]} (${subject})`;
 }
@@ -76,6 +77,10 @@ function requestsClause(signal: HealthSignal): string {
   const lost = wanted - worst;
   if (signal.reason === 'notSynced')
     return `${ofWanted(lost, signal)} informers of "${subject}" were not synced ${during(signal)}`;
+  if (signal.reason === 'backlog')
+    return `"${subject}" had a backlog ${during(signal)} (up to ${counted(lost, 'object')} overdue)`;
+  if (signal.reason === 'loop')
+    return `"${subject}" triggered itself without end ${during(signal)}`;
   if (signal.reason === 'noWatch') {
     return `${ofWanted(lost, signal)} watches of "${subject}" were not open ${during(signal)}`;
   }

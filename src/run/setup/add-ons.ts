@@ -2,7 +2,7 @@
 import type { ApiServers } from '../../../models/apiserver/index.ts';
 import type { ClientLibrary } from '../../../models/client-go/index.ts';
 import type { Nodes } from '../../../models/node/index.ts';
-import { Agent, Operator } from '../../../models/operators/index.ts';
+import { Agent, OperatorModel } from '../../../models/operators/index.ts';
 import {
   type AgentScenario,
   type FaultScenario,
@@ -46,7 +46,7 @@ export function createAgents(place: AddOnPlace, nodes: Nodes): Agent[] {
     );
 }
 
-export function createOperators(place: AddOnPlace): Operator[] {
+export function createOperators(place: AddOnPlace): OperatorModel[] {
   const { kubernetes, library, servers, apiAddresses } = place;
   const { operators = [], apiServer } = kubernetes;
   const operated = operatedResources(operators);
@@ -57,6 +57,6 @@ export function createOperators(place: AddOnPlace): Operator[] {
         servers.setWebhookOutage(name, isServing ? 'none' : 'refused');
     };
     const own = { servers: apiAddresses, clock: IDEAL_CLOCK, operated, onServing };
-    return new Operator(library, scenario, own);
+    return new OperatorModel(library, scenario, own);
   });
 }

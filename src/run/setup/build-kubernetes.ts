@@ -29,7 +29,7 @@ import {
 import { CREDENTIAL_LIFE_NS, Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import { Nodes } from '../../../models/node/index.ts';
-import type { Agent, Operator } from '../../../models/operators/index.ts';
+import type { Agent, OperatorModel } from '../../../models/operators/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
 import {
   ClusterHealth,
@@ -339,7 +339,7 @@ class Base {
   readonly apiAddresses: readonly string[];
   /** Components whose CRD controllers start with the first CRD object, so other runs skip them. */
   readonly awaitingCrds: { followCrds(initial: readonly CustomResourceDefinition[]): void }[] = [];
-  operators: readonly Operator[] = [];
+  operators: readonly OperatorModel[] = [];
   diskLoad?: () => DiskLoad;
   uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;

@@ -11,7 +11,7 @@ import type {
   ComponentProcess,
   InformerFactory,
 } from '../../../models/client-go/index.ts';
-import { Backlog, managerParts } from '../../../models/operators/index.ts';
+import { managerParts, OperatorBacklog } from '../../../models/operators/index.ts';
 import type { ClusterObserver, Uids, User } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 
@@ -94,9 +94,9 @@ export function clusterAccess(
       timeoutNs: Infinity,
       servers,
     };
-    let backlog: Backlog | undefined;
+    let backlog: OperatorBacklog | undefined;
     const made = managerParts(library, process, client, () => {
-      backlog ??= new Backlog(o.metrics, name);
+      backlog ??= new OperatorBacklog(o.metrics, name);
       return backlog;
     });
     o.onProcess(process);

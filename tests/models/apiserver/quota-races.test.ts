@@ -45,7 +45,11 @@ function verdictAfter(lostRaces: number): string {
     onDecided,
   };
   const kind = { verb: 'create', info: { name: 'pods' }, subresource: '' };
-  const request = { kind, call: { object: podOf('pod', 100) }, deadlineNs: Infinity };
+  const request = {
+    kind,
+    call: { resource: 'pods', object: podOf('pod', 100) },
+    deadlineNs: Infinity,
+  };
   // The casts are safe: both stubs have every field that quota admission reads.
   new QuotaAdmission(options as unknown as QuotaOptions).check(request as unknown as Request);
   return verdict;

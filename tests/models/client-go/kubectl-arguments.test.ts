@@ -88,7 +88,7 @@ test('finds what kubectl refuses, and what is not modelled', () => {
     ['get pods a -A', 'get pods -A', '-A'],
     ['get pods pod/a', 'get pod/a', 'pod/a', 'TYPE/NAME'],
     ['get constructor', 'get pods', 'constructor'],
-    ['get nodes.longhorn.io', 'get nodes', 'nodes.longhorn.io'],
+    ['get nodes.metrics.k8s.io', 'get nodes.longhorn.io', 'nodes.metrics.k8s.io'],
     [
       'delete pods --field-selector status.phase=Failed',
       'delete pods --field-selector spec.nodeName=n',
@@ -141,7 +141,7 @@ test('a command with a verb, a resource and a name opens, with a note on the res
     ['scale deployment web --replicas=5 --record', { onlyReads: false, replicas: 5 }, '--record'],
     ['get pods --all-namespace', { onlyReads: false, allNamespaces: false }, '--all-namespace'],
     [
-      'get nodes.longhorn.io',
+      'get widgets',
       { onlyReads: true, targets: [{ resource: 'customresources' }] },
       'customresources',
     ],
