@@ -31,6 +31,8 @@ test('auto fidelity batches heartbeats from 3,000 nodes, and exact above 10,000'
 
 test('auto fidelity merges no heartbeats with a fault, few cores, a slow disk or high load', () => {
   assert.equal(cohortOf(5000, { faults: [{ at: '5s', kill: 'etcd/leader', for: '1s' }] }), 1);
+  assert.equal(cohortOf(5000, { faults: [{ at: '5s', kill: 'nodes/worker' }] }), 1);
+  assert.equal(cohortOf(5000, { faults: [{ at: '5s', kill: 'node/worker-7' }] }), 15);
   assert.equal(cohortOf(5000, {}, { controlPlane: { replicas: 1, cores: 4 } }), 1);
   assert.equal(cohortOf(5000, { etcd: { members: 1, disk: { fsync: '5ms' } } }), 1);
   assert.equal(cohortOf(5000, { etcd: { members: 1, disk: { iops: '500/s' } } }), 1);

@@ -145,7 +145,7 @@ export class EndpointSliceController implements Controller {
     }
     const triggerNs = this.#triggers.next(
       key,
-      this.#members.of(key).values(),
+      this.#members.of(key),
       service.meta.createdNs,
     );
     const error = (yield* this.#reconcile(service, slices, desired, triggerNs)) || skipped;

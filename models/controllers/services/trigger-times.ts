@@ -7,24 +7,32 @@
  */
 import type { Pod } from '../../../spec/objects/index.ts';
 
+/** Forgets the pods that are gone. */
+function transitionsOf(pods: Iterable<Pod>): Map<number, number> {
+  const timed = [...pods].filter(({ status }) => !Number.isNaN(status.readySinceNs));
+  return new Map(timed.map(({ meta, status }) => [meta.uid, status.readySinceNs]));
+}
+
 export class TriggerTimes {
   /** Last known transition of each pod, by service. Null: all up to time 0 are known. */
   readonly #known = new Map<string, Map<number, number> | null>();
 
   /** Time of the earliest change since the last call for this service; undefined if unknown. */
-  next(service: string, pods: Iterable<Pod>, serviceCreatedNs: number): number | undefined {
+  next(service: string, members: ReadonlyMap<unknown, Pod>, serviceCreatedNs: number): number | undefined {
     const before = this.#known.get(service);
-    const now = new Map<number, number>();
+    const known = before ?? new Map<number, number>();
+    let count = 0;
     let earliestNs = before === undefined ? serviceCreatedNs : Number.POSITIVE_INFINITY;
-    for (const pod of pods) {
+    for (const pod of members.values()) {
       const { uid } = pod.meta;
       const changedNs = pod.status.readySinceNs;
       if (Number.isNaN(changedNs)) continue;
-      now.set(uid, changedNs);
-      const knownNs = before === null ? 0 : (before?.get(uid) ?? Number.NEGATIVE_INFINITY);
+      count++;
+      const knownNs = before === null ? 0 : (known.get(uid) ?? Number.NEGATIVE_INFINITY);
+      if (before === null || changedNs !== knownNs) known.set(uid, changedNs);
       if (before !== undefined && changedNs > knownNs) earliestNs = Math.min(earliestNs, changedNs);
     }
-    this.#known.set(service, now);
+    this.#known.set(service, known.size > 2 * count ? transitionsOf(members.values()) : known);
     return earliestNs === Number.POSITIVE_INFINITY ? undefined : earliestNs;
   }
 

@@ -7,6 +7,7 @@ import {
   type Pod,
   resourcesWith,
   type SelectorRequirement,
+  type TopologySpreadConstraint,
 } from '../../../spec/objects/index.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { PodGroup } from '../cache/pod-groups.ts';
@@ -28,6 +29,8 @@ export interface PodShape {
   serviceVersion: number;
   spreadFilter: SpreadFilter | null;
   spreadScore: SpreadScore | null;
+  /** The key under which shapes share `spreadScore`. */
+  scoreKey: string;
   readonly podAffinity: PodAffinityState;
 }
 
@@ -36,6 +39,8 @@ export class PodShapes {
   readonly #defaultSpread: boolean;
   /** Least recently used first. */
   readonly #used = new Set<PodShape>();
+  /** Each pod of an indexed Job or a StatefulSet is a shape, and their scores are the same. */
+  readonly #scores = new Map<string, { readonly score: SpreadScore; users: number }>();
 
   constructor(cache: ClusterCache, defaultSpread: boolean) {
     this.#cache = cache;
@@ -79,6 +84,7 @@ export class PodShapes {
       serviceVersion: 0,
       spreadFilter: null,
       spreadScore: null,
+      scoreKey: '',
       podAffinity: new PodAffinityState(this.#cache, group, podClass.spec.affinity),
     };
   }
@@ -86,7 +92,7 @@ export class PodShapes {
   #drop(shape: PodShape): void {
     this.#used.delete(shape);
     shape.spreadFilter?.dispose();
-    shape.spreadScore?.dispose();
+    this.#releaseScore(shape);
     shape.podAffinity.dispose();
     const { shapes } = shape.podClass;
     const left = (shapes.get(shape.group.id) ?? []).filter((s) => s !== shape);
@@ -99,18 +105,15 @@ export class PodShapes {
     const { podClass, group } = shape;
     const explicit = podClass.spec.topologySpread;
     shape.spreadFilter?.dispose();
-    shape.spreadScore?.dispose();
     shape.spreadFilter = null;
-    shape.spreadScore = null;
+    this.#releaseScore(shape);
     const context = this.#cache;
     if (explicit.length > 0) {
       shape.serviceVersion = -1;
       const hard = explicit.filter((c) => c.whenUnsatisfiable === 'DoNotSchedule');
       const soft = explicit.filter((c) => c.whenUnsatisfiable === 'ScheduleAnyway');
       if (hard.length > 0) shape.spreadFilter = new SpreadFilter(context, podClass, group, hard);
-      if (soft.length > 0) {
-        shape.spreadScore = new SpreadScore(context, podClass, group.namespace, soft, true);
-      }
+      if (soft.length > 0) this.#setScore(shape, soft, true);
       return;
     }
     if (!this.#defaultSpread) {
@@ -121,8 +124,31 @@ export class PodShapes {
     // If the owner is not in the informer yet, rebuild the constraints next time.
     shape.serviceVersion = complete ? this.#cache.serviceVersion : 0;
     if (requirements.length === 0) return;
-    const specs = systemDefaults({ requirements });
-    shape.spreadScore = new SpreadScore(context, podClass, group.namespace, specs, false);
+    this.#setScore(shape, systemDefaults({ requirements }), false);
+  }
+
+  #setScore(shape: PodShape, specs: TopologySpreadConstraint[], isExplicit: boolean): void {
+    const { podClass, group } = shape;
+    // Explicit constraints are part of the class.
+    const selector = isExplicit ? null : specs[0].labelSelector;
+    const key = JSON.stringify([podClass.id, group.namespace, selector]);
+    const shared = this.#scores.get(key) ?? {
+      score: new SpreadScore(this.#cache, podClass, group.namespace, specs, isExplicit),
+      users: 0,
+    };
+    shared.users++;
+    this.#scores.set(key, shared);
+    shape.spreadScore = shared.score;
+    shape.scoreKey = key;
+  }
+
+  #releaseScore(shape: PodShape): void {
+    if (shape.spreadScore === null) return;
+    if (--this.#scores.get(shape.scoreKey)!.users === 0) {
+      shape.spreadScore.dispose();
+      this.#scores.delete(shape.scoreKey);
+    }
+    shape.spreadScore = null;
   }
 
   /** Combines the selectors of a pod's Services and controller (spread.go `DefaultSelector`). */

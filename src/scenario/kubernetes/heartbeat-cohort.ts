@@ -2,7 +2,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
-import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { isOpenEnded } from '../open-ended.ts';
 import { totalNodesWithJoining } from './counts.ts';
 
@@ -18,6 +18,8 @@ const AUTO_FROM_NODES = 3000;
 const BENCHMARK_FROM_NODES = 100;
 /** A cohort's heartbeats run as one CPU task. With fewer cores, other requests queue behind it. */
 const AUTO_CORES_MIN = 8;
+/** The failures of this many single nodes leave the others in their cohorts. */
+const NODE_FAULTS_MAX = 10;
 /** The kubelet's default interval between lease renewals. */
 const RENEWAL_SECONDS = 10;
 /** It shares no factor with the 2 to 6 calls of a pod, so each of them is simulated in turn. */
@@ -54,10 +56,16 @@ function requestsPerSecond({ kubernetes }: Scenario): number {
   return sum;
 }
 
-/** Whether heartbeats can be grouped: no faults, spare CPU and disk, and few other requests. */
+/** A node that fails leaves its cohort, and the control plane stays healthy. */
+function hitsOneNode({ action }: FaultScenario): boolean {
+  return action.kind === 'kill' && action.target.startsWith('node/');
+}
+
+/** Whether heartbeats can be grouped: a healthy control plane with room, and few other requests. */
 function mayUseCohorts(scenario: Scenario, nodes: number): boolean {
   const { fidelity, faults, randomFaults } = scenario;
-  if (fidelity === 'exact' || faults.length > 0 || randomFaults !== undefined) return false;
+  if (fidelity === 'exact' || randomFaults !== undefined) return false;
+  if (faults.length > NODE_FAULTS_MAX || !faults.every(hitsOneNode)) return false;
   const renewalsPerSecond = nodes / RENEWAL_SECONDS;
   return (
     hasSpareCores(scenario) &&
