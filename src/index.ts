@@ -1,7 +1,15 @@
 /** The library's entry point, safe in a browser. docs/guide/library.md documents these names. */
 
 export { isSuccess, Workers } from '../models/client-go/index.ts';
-export { metaOf, type OpaqueObject, type Pod } from '../spec/objects/index.ts';
+export {
+  type Job,
+  metaOf,
+  NEW_JOB_STATUS,
+  type OpaqueObject,
+  ownedBy,
+  PLAIN_POD_SPEC,
+  type Pod,
+} from '../spec/objects/index.ts';
 export {
   type ComponentForecast,
   type ComponentUse,
@@ -12,7 +20,7 @@ export {
 // Everything else that a release has exported.
 export * from './compat/index.ts';
 export { UserError } from './host/user-error.ts';
-export { csvFiles } from './output/index.ts';
+export { csvFiles, renderText } from './output/index.ts';
 export {
   createRun,
   type OwnComponent,

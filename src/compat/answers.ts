@@ -13,7 +13,6 @@ import {
   detailsText,
   figureColumns,
   markdownText,
-  noColors,
   noteSections,
   paintOf,
   paragraphs,
@@ -32,10 +31,6 @@ import { type BriefOf, briefOf, type Report, reportOf } from './documents.ts';
 export interface ReportOptions {
   readonly folder?: string;
   readonly files?: readonly string[];
-}
-
-export interface TextOptions extends ReportOptions {
-  readonly colors?: Colors;
 }
 
 interface RunBriefOptions extends RunAnswerOptions {
@@ -61,10 +56,6 @@ export function sweepBrief(
   options: RunBriefOptions,
 ): BriefOf {
   return runBrief(summary, { ...options, columns: figureColumns(summary, figures) });
-}
-
-export function renderText(summary: Summary, options: TextOptions = {}): string {
-  return detailsText(runAnswer(summary, options), options.colors ?? noColors);
 }
 
 export function notesText(summary: Summary, colors: Colors): string {

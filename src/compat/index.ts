@@ -79,7 +79,6 @@ export {
   isBeingDeleted,
   isShared,
   isTerminal,
-  type Job,
   KUBECTL_VERBS,
   type KubectlArguments,
   type KubeObject,
@@ -102,7 +101,6 @@ export {
   minorVersion,
   mountsClaims,
   type Namespace,
-  NEW_JOB_STATUS,
   NO_AFFINITY,
   NO_PROVISIONER,
   NO_RESOURCES,
@@ -118,11 +116,9 @@ export {
   type ObjectOf,
   type ObjectTypes,
   type OwnerReference,
-  ownedBy,
   PENDING,
   type PersistentVolume,
   type PersistentVolumeClaim,
-  PLAIN_POD_SPEC,
   type PodAffinityTerm,
   type PodDisruptionBudget,
   type PodPhase,
@@ -383,6 +379,7 @@ export {
   profilesByName,
   profileYaml,
 } from '../import/index.ts';
+export type { TextOptions } from '../output/index.ts';
 export {
   type Advice,
   type AvailabilityReport,

@@ -90,6 +90,7 @@ export { fullView, noteSections, screenBlocks, textSections } from './render/vie
 export { xml } from './render/xml.ts';
 export { type ReviewFindings, reviewAnswer } from './review.ts';
 export { figureColumns, type RunAnswerOptions, type RunRemarks, runAnswer } from './run-answer.ts';
+export { renderText, type TextOptions } from './run-text.ts';
 export { sequenceDiagram } from './sequence.ts';
 export { sweepAnswer } from './sweep-answer.ts';
 export type { AvailabilityReport } from './tables/availability.ts';

@@ -115,7 +115,56 @@ thresholds:
   - { metric: wavetank_offered_work, expect: availability >= 99% }
 `;
 
-const TEMPLATES = { etcd, capacity, ci };
+const training = `# A node of a training job on 4,000 nodes fails. How long until all pods run again?
+# Run it with \`wavetank run FILE\`. It takes about a minute. See docs/guide/training-jobs.md.
+apiVersion: ${API_VERSION}
+kind: Scenario
+metadata: { name: my-training-job }
+# Long enough for the restart to end. One that does not end fails the threshold.
+horizon: 2m
+warmup: 0s
+replications: 1
+
+etcd: { version: "3.6", members: 3 }
+
+kubernetes:
+  version: "1.35"
+  controlPlane: { replicas: 3, cores: 32, memory: 128Gi }
+  # These rate limits decide how fast pods are replaced. The defaults are 20 and 50.
+  kubeControllerManager:
+    extraArgs: { kube-api-qps: "200", kube-api-burst: "400" }
+  kubeScheduler: { config: { clientConnection: { qps: 200, burst: 400 } } }
+  nodeGroups:
+    # Eight nodes are spare.
+    - { name: gpu, count: 4008, cpu: 96, memory: 1Ti, extended: { nvidia.com/gpu: 8 } }
+  operators: [jobset]
+  objects:
+    # 16 Jobs of 250 pods. When one pod fails, JobSet replaces all of them.
+    - kind: JobSet
+      name: train
+      jobs: 16
+      replicas: 250
+      completionMode: Indexed
+      backoffLimit: 0
+      maxRestarts: 3
+      template: { runsFor: forever, extended: { nvidia.com/gpu: 8 } }
+  load:
+    # The pod of a dead node never ends, and blocks the restart. Put your own repair here.
+    - name: repair
+      start: 60s
+      kubectl: delete pods --field-selector spec.nodeName=gpu-7 --force
+    # The rest of the cluster: other Jobs share the controllers and the scheduler.
+    - { name: others, start: 62s, rate: 1/s, create: { kind: Job, copies: 40, template: { runsFor: 5s } } }
+
+faults:
+  - { name: failure, at: 1s, kill: node/gpu-7 }
+
+thresholds:
+  - { metric: wavetank_jobset_restart_duration_seconds, expect: max < 2m }
+  - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: mean < 100ms }
+`;
+
+const TEMPLATES = { etcd, capacity, ci, training };
 export type TemplateName = keyof typeof TEMPLATES;
 
 /** Returns a field's description, which is the second line of its `explain` output. */

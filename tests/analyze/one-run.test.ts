@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { createStream } from '../../engine/core/index.ts';
 import { evaluateThreshold, findOverload, summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/compat/index.ts';
+import { renderText } from '../../src/output/index.ts';
 import { buildRun, MS, makeScenario, S, threshold } from '../support/run-result.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

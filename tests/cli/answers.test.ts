@@ -1,11 +1,13 @@
 /** Tests the first lines of real runs, the notes, and results of releases without a diagnosis. */
+
 import * as assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/index.ts';
-import { renderMarkdown, renderText } from '../../src/compat/index.ts';
+import { renderMarkdown } from '../../src/compat/index.ts';
+import { renderText } from '../../src/output/index.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, verdictText } from './answer-text.ts';

@@ -52,7 +52,7 @@ export const OPERATOR_CASES: Table = {
     'queues.memory': '128MiB',
     'queues.extended': '{nvidia.com/gpu: 1}',
     'queues.strategy': `StrictFIFO; .cpu=300m; ${LOAD}[1]={name: wide, create: {kind: Job, name: wide, replicas: 9, queue: team}}; ${LOAD}[0].start=500ms`,
-    'leaderElection.leaseDuration': `8s; ${ELECTED}; ${fault('kill: operator/run/0')}`,
+    'leaderElection.leaseDuration': `8s; ${ELECTED}; ${fault('kill: operator/run/leader')}`,
   }),
 };
 

@@ -10,9 +10,9 @@ import {
   summarize,
   type ThresholdResult,
 } from '../../src/analyze/index.ts';
-import { briefText, renderMarkdown, renderText, runBrief } from '../../src/compat/index.ts';
+import { briefText, renderMarkdown, runBrief } from '../../src/compat/index.ts';
 import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
-import { noColors } from '../../src/output/index.ts';
+import { noColors, renderText } from '../../src/output/index.ts';
 import { S, stallRun, stallScenario } from '../support/run-result.ts';
 
 const test = suite('the answer');

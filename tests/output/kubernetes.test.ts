@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { podStages } from '../../spec/objects/index.ts';
 import { type Summary, summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/compat/index.ts';
+import { renderText } from '../../src/output/index.ts';
 import type { PodCounts, PodReport, TimelineReport } from '../../src/run/index.ts';
 import { buildRun, MS, makeScenario, S, type Script } from '../support/run-result.ts';
 

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import pc from 'picocolors';
 import { suite } from 'uvu';
 import { type Summary, summarize } from '../../src/analyze/index.ts';
-import { renderMarkdown, renderText } from '../../src/compat/index.ts';
+import { renderMarkdown } from '../../src/compat/index.ts';
 import { span } from '../../src/output/answer.ts';
 import {
   formatBytes,
@@ -15,7 +15,7 @@ import {
   formatShare,
   formatValue,
 } from '../../src/output/format.ts';
-import { renderJson } from '../../src/output/index.ts';
+import { renderJson, renderText } from '../../src/output/index.ts';
 import { plot } from '../../src/output/plot.ts';
 import { blocksMarkup } from '../../src/output/render/html.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';

@@ -1,8 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { componentUse, summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/compat/index.ts';
-import { csvFiles, csvText } from '../../src/output/index.ts';
+import { csvFiles, csvText, renderText } from '../../src/output/index.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
 import { above, assertShape, including } from '../support/shape.ts';
 

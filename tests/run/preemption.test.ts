@@ -1,8 +1,9 @@
 /** Tests how a run reports preemption. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/compat/index.ts';
+import { renderText } from '../../src/output/index.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';

@@ -50,6 +50,7 @@ const CODES = {
     'unplaced',
     'overfull',
     'starting-jobs',
+    'kinds-apart',
     'leader-placement',
     'neighbour-in-flight',
     'no-cni-pod',

@@ -20,8 +20,8 @@ export function define(command: Command, _: Io, finish: Finish): void {
     .description('Writes a commented starter scenario. Never overwrites a file.')
     .argument('[file]', 'output file', 'scenario.yaml')
     .addOption(
-      new Option('-t, --template <use>', 'etcd what-if, capacity plan or CI gate')
-        .choices(['etcd', 'capacity', 'ci'])
+      new Option('-t, --template <use>', 'etcd what-if, capacity plan, CI gate or training job')
+        .choices(['etcd', 'capacity', 'ci', 'training'])
         .default('etcd'),
     )
     .addHelpText(

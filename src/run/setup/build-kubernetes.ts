@@ -76,6 +76,7 @@ import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { nodeWarnings } from '../warnings/node-warnings.ts';
 import {
+  kindsApartWarning,
   overfullWarning,
   startingJobsWarning,
   unplacedWarning,
@@ -176,6 +177,7 @@ export function buildKubernetes(
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
         ...startWarnings(initial, kubernetes),
+        ...(own.length > 0 ? kindsApartWarning(kubernetes.customKinds) : []),
         ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),

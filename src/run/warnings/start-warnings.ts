@@ -1,4 +1,5 @@
 /** Warns about anomalies in a cluster's initial pods. */
+import { type CustomKind, reportedAs } from '../../../spec/objects/index.ts';
 import { type ObjectSetScenario, podsPerCopy } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 
@@ -30,4 +31,14 @@ export function startingJobsWarning(objects: readonly ObjectSetScenario[]): RunW
     'Their start counts as load. For pods that already run, use a Deployment or bare Pods, or ' +
     'raise `warmup`.';
   return [{ code: 'starting-jobs', message, hint }];
+}
+
+/** A component of the library watches one resource, and `only` or an agent can add others. */
+export function kindsApartWarning(kinds: readonly CustomKind[] = []): RunWarning[] {
+  const apart = kinds.map(({ resource }) => resource).filter((one) => reportedAs(one) !== one);
+  if (apart.length === 0) return [];
+  const message = `A component that watches customresources does not see ${apart.join(', ')}`;
+  return [
+    { code: 'kinds-apart', message, hint: 'Give it an informer for each kind that it needs.' },
+  ];
 }
