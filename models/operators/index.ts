@@ -2,7 +2,12 @@
 
 export { Agent } from './agents/agent.ts';
 export { OperatorBacklog, RECONCILE_WORK } from './backlog.ts';
-export { RESTART_METRIC, RESTART_STAGE_METRIC, RESTART_WORK } from './batch/restarts.ts';
+export {
+  RESTART_METRIC,
+  RESTART_STAGE_METRIC,
+  RESTART_STAGES,
+  RESTART_WORK,
+} from './batch/restarts.ts';
 export { withChildren } from './children.ts';
 export { operatorLimits, operatorRemedy } from './limits.ts';
 export { type ManagerParts, managerParts } from './manager.ts';

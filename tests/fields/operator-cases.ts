@@ -43,6 +43,8 @@ export const OPERATOR_CASES: Table = {
     replicas: '2',
     memoryLimit: `48MiB; ${OBJECTS}=[{kind: Run, name: old, copies: 100, size: 200KB}]`,
     user: 'kubernetes-super-admin',
+    reconcile: '{time: 200ms}',
+    queues: '[{name: team, cpu: 100m}]',
     'reconcile.time': '200ms',
     'reconcile.requeueAfter': '1s',
     'reconcile.calls.resource': 'configmaps',

@@ -31,7 +31,7 @@ const STAGES = {
   scheduling: 'scheduling pods',
   start: 'starting pods',
 } as const;
-const STAGE_NAMES = Object.keys(STAGES) as (keyof typeof STAGES)[];
+export const RESTART_STAGES = Object.keys(STAGES) as (keyof typeof STAGES)[];
 
 /** The pods of one attempt that exist, have a node, and run or have succeeded. */
 type Counts = [created: number, bound: number, running: number];
@@ -66,7 +66,9 @@ export class Restarts {
       },
     );
     const help = { help: 'The part of a restart that one stage took.', series: false };
-    this.#stages = STAGE_NAMES.map((stage) => metrics.tally(RESTART_STAGE_METRIC, { stage }, help));
+    this.#stages = RESTART_STAGES.map((stage) =>
+      metrics.tally(RESTART_STAGE_METRIC, { stage }, help),
+    );
     this.#account = metrics.work({
       labels: { kind: RESTART_WORK, load: '' },
       deadlineNs: WORK_DEADLINE_NS,
@@ -74,7 +76,7 @@ export class Restarts {
     });
     metrics.onOpenWork((nowNs) => {
       for (const { timesNs } of this.#followed.values()) {
-        const stage = STAGE_NAMES[timesNs.length - 1];
+        const stage = RESTART_STAGES[timesNs.length - 1];
         if (stage) this.#account.open.add('waiting', `still ${STAGES[stage]}`, nowNs - timesNs[0]);
       }
     });

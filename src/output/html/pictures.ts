@@ -8,6 +8,7 @@ import { withWorstRunFirst } from './course-figure.ts';
 import { curves } from './curves.ts';
 import { type PageInput, type ReportPoint, reportPoints } from './inputs.ts';
 import type { Picture } from './picture.ts';
+import { restartBars } from './restart-bars.ts';
 import { spectra, spreadOut } from './spectra.ts';
 import { stageBars } from './stage-bars.ts';
 import { storePictures } from './store-chart.ts';
@@ -33,6 +34,7 @@ function pictureGroups(
   const replications =
     single && first.runs.length > 1 ? ` (replication ${first.runs[0].replication})` : '';
   const groups: PictureGroup[] = [
+    { title: 'Restart', pictures: restartBars(points) },
     { title: 'Results by parameter', pictures: curves(points, summary.axes) },
     { title: 'The cluster', pictures: single ? topology(first, '') : [] },
     { title: `Over time${replications}`, pictures: single ? timeLines(first, '') : [] },

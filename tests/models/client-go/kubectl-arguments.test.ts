@@ -99,7 +99,7 @@ test('finds what kubectl refuses, and what is not modelled', () => {
     ['logs deploy/web', 'logs pod/web', 'logs', 'pods'],
     ['delete --raw /api/v1/pods', 'get --raw /api/v1/pods', 'delete', '--raw'],
     ['get --raw /api/v1/pods?limit=many', 'get --raw /api/v1/pods?limit=5', 'limit'],
-    ['get --raw /apis/example.com/v1/widgets', 'get --raw /apis/batch/v1/jobs', 'widgets'],
+    ['get --raw /apis/batch/v1/widgets', 'get --raw /apis/example.com/v1/widgets', 'widgets'],
   ];
   for (const [text, corrected, ...names] of refused) {
     const { problems } = read(text);
@@ -141,7 +141,7 @@ test('a command with a verb, a resource and a name opens, with a note on the res
     ['scale deployment web --replicas=5 --record', { onlyReads: false, replicas: 5 }, '--record'],
     ['get pods --all-namespace', { onlyReads: false, allNamespaces: false }, '--all-namespace'],
     [
-      'get widgets',
+      'get nodes.metrics.k8s.io',
       { onlyReads: true, targets: [{ resource: 'customresources' }] },
       'customresources',
     ],

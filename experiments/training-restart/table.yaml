@@ -1,0 +1,6 @@
+- { title: Restart, from: estimates, where: { metric: wavetank_jobset_restart_duration_seconds, figure: max } }
+- { title: Detection, from: estimates, where: { metric: wavetank_jobset_restart_stage_duration_seconds, figure: max, labels: stage=detection } }
+- { title: Deletion, from: estimates, where: { metric: wavetank_jobset_restart_stage_duration_seconds, figure: max, labels: stage=deletion } }
+- { title: Creation, from: estimates, where: { metric: wavetank_jobset_restart_stage_duration_seconds, figure: max, labels: stage=creation } }
+- { title: Longest wait of a Job's sync, from: estimates, where: { metric: workqueue_queue_duration_seconds, figure: max, labels: '* name=job' }, combine: max }
+- { title: Status patch mean, from: estimates, where: { metric: apiserver_request_sli_duration_seconds, figure: mean, labels: 'resource=pods *subresource=status verb=PATCH' } }
