@@ -1,5 +1,12 @@
 /** Stores real results: a batch as lines of JSON, and a kept case as a scenario with its runs. */
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse, stringify } from 'yaml';
@@ -7,6 +14,7 @@ import type { Recording } from './trial.ts';
 
 const BATCHES = fileURLToPath(new URL('batches', import.meta.url));
 const CASES = fileURLToPath(new URL('cases', import.meta.url));
+export const BATCH_CASES = fileURLToPath(new URL('../batch/cases', import.meta.url));
 
 function filesOf(directory: string): string[] {
   mkdirSync(directory, { recursive: true });
@@ -18,14 +26,24 @@ function linesOf<T>(file: string): T[] {
   return lines.map((line) => JSON.parse(line));
 }
 
-/** All recordings, by the seed of a drawn scenario or by `cases/NAME`. */
+/** The scenarios of a directory by name, each with the real runs that it has so far. */
+export function casesIn(directory: string): [string, Recording][] {
+  const files = filesOf(directory).filter((file) => file.endsWith('.yaml'));
+  return files.map((file) => {
+    const name = file.slice(0, -'.yaml'.length);
+    const scenario = parse(readFileSync(join(directory, file), 'utf8'));
+    const runs = join(directory, `${name}.jsonl`);
+    return [name, { scenario, real: existsSync(runs) ? linesOf(runs) : [] }];
+  });
+}
+
+/** All recordings, by the seed of a drawn scenario, by `cases/NAME` or by `batch/NAME`. */
 export function recordings(): Map<string, Recording> {
   const drawn = filesOf(BATCHES).flatMap((file) => linesOf<Recording>(join(BATCHES, file)));
   const all = new Map(drawn.map((recording) => [String(recording.scenario.seed), recording]));
-  for (const file of filesOf(CASES).filter((name) => name.endsWith('.yaml'))) {
-    const name = file.slice(0, -'.yaml'.length);
-    const scenario = parse(readFileSync(join(CASES, file), 'utf8'));
-    all.set(`cases/${name}`, { scenario, real: linesOf(join(CASES, `${name}.jsonl`)) });
+  for (const [name, recording] of casesIn(CASES)) all.set(`cases/${name}`, recording);
+  for (const [name, recording] of casesIn(BATCH_CASES)) {
+    if (recording.real.length > 0) all.set(`batch/${name}`, recording);
   }
   return all;
 }

@@ -30,7 +30,7 @@ const COMMON_FIELDS = [
 ];
 const PARTS = /^(faults|workload|kubernetes,(load|objects)),\d+$/;
 
-function resolved(value: Plain): Scenario {
+export function resolved(value: Plain): Scenario {
   const options = { file: 'scenario', profiles: profilesByName };
   const { scenario, problems } = parseScenarioData(value, options);
   if (scenario !== null) return scenario;

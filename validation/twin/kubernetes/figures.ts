@@ -1,7 +1,7 @@
 /** Reduces the requests and the final objects of either side to the same figures. */
 import { namespacesOf } from '../../../models/workload/initial.ts';
 import type { ResourceName } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { type KubernetesScenario, operatorClient } from '../../../spec/scenario/index.ts';
 import type { Observation } from '../subject.ts';
 
 /** A request that the API server has answered. */
@@ -63,9 +63,18 @@ const BY_APP: readonly ResourceName[] = [
 /** Requests whose pace the rate limits of the controllers and the scheduler set. */
 const PACED = ['controllers create pods', 'scheduler create pods/binding'];
 const PACED_REQUESTS_MIN = 50;
+/** From the first write of a user to the last successful one of an operator. */
+export const OPERATOR_TIME = 'operators, until their last write';
+
+/** Leases are renewed at a fixed rate, whatever the work is. */
+export function isWrite(verb: string, resource: string): boolean {
+  return /^(create|update|patch|delete|deletecollection)$/.test(verb) && resource !== 'leases';
+}
 
 /** Null for nodes and other clients that the rig only imitates: their requests prove nothing. */
-function callerOf(user: string): string | null {
+function callerOf(user: string, { operators = [] }: KubernetesScenario): string | null {
+  const operator = operators.find((one) => one.user.name === user);
+  if (operator !== undefined) return operatorClient(operator.name);
   if (user === LOAD_USER) return 'users';
   if (user === 'system:kube-scheduler') return 'scheduler';
   if (/:(kube-proxy|csi-controller)$/.test(user)) return null;
@@ -73,10 +82,29 @@ function callerOf(user: string): string | null {
   return isController ? 'controllers' : null;
 }
 
-export function addRequests({ counts, seconds }: Observation, requests: readonly Served[]): void {
+/** Leaves out events, which are sent in the background. */
+function operatorSeconds(
+  { operators = [] }: KubernetesScenario,
+  requests: readonly Served[],
+): number {
+  const writes = requests.filter(
+    ({ verb, resource, code }) => isWrite(verb, resource) && resource !== 'events' && code < 300,
+  );
+  const first = writes.find(({ user }) => user === LOAD_USER);
+  const last = writes.filter(({ user }) => operators.some((one) => one.user.name === user)).at(-1);
+  return first && last ? last.atS - first.atS : 0;
+}
+
+export function addRequests(
+  { counts, seconds }: Observation,
+  kubernetes: KubernetesScenario,
+  requests: readonly Served[],
+): void {
+  const operatorS = operatorSeconds(kubernetes, requests);
+  if (operatorS > 0) seconds[OPERATOR_TIME] = Number(operatorS.toFixed(2));
   const timesS = new Map<string, number[]>();
   for (const { user, verb, resource, code, atS } of requests) {
-    const caller = callerOf(user);
+    const caller = callerOf(user, kubernetes);
     if (caller === null || verb === 'watch') continue;
     const name = `${caller} ${verb} ${resource}${code < 300 ? '' : ` ${code}`}`;
     for (const key of [name, `${caller}, all requests`]) counts[key] = (counts[key] ?? 0) + 1;

@@ -168,7 +168,7 @@ export function simulate(given: Scenario, seed: string): Observation {
   const { run, cluster } = build(scenario, seed, (server, nowS) => audit(server, nowS, log));
   const result = runToEnd(run);
   const observation: Observation = { outcomes: {}, counts: {}, seconds: {}, cpuSeconds: {} };
-  addRequests(observation, log);
+  addRequests(observation, scenario.kubernetes!, log);
   addMetrics(observation, result);
   const objects = COMPARED.flatMap((resource) => finalObjects(cluster, result, resource));
   addObjects(observation, scenario.kubernetes!, objects);

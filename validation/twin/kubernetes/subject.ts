@@ -67,7 +67,7 @@ async function measure(scenario: Scenario): Promise<Observation> {
       atS * 1000 >= cluster.originMs ||
       (user === 'system:kube-scheduler' && /^(events|pods\/status)$/.test(resource)),
   );
-  addRequests(observation, requests);
+  addRequests(observation, kubernetes, requests);
   addObjects(observation, kubernetes, await finalObjects(cluster.admin));
   return observation;
 }

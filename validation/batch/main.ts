@@ -1,0 +1,73 @@
+/** Predicts, measures and compares the cases of operators: `npx tsx validation/batch/main.ts -h`. */
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Command } from 'commander';
+import { markdownTable } from '../../src/output/index.ts';
+import { tableWriter } from '../page-table.ts';
+import { BATCH_CASES, casesIn } from '../twin/recordings.ts';
+import { measure } from '../twin/sandbox.ts';
+import { accepted, type Recording } from '../twin/trial.ts';
+import { FIGURES, figuresOf } from './figures.ts';
+import { BLIND, blindFigures, resultOf, scoreTable, simulated, table } from './results.ts';
+
+type Cases = readonly [name: string, recording: Recording][];
+
+const PAGE = fileURLToPath(new URL('README.md', import.meta.url));
+
+const casesOf = (prefix = ''): Cases =>
+  casesIn(BATCH_CASES).filter(([name]) => name.startsWith(prefix));
+
+/** A prediction is never replaced, and none is added after a real run. */
+function predict(): void {
+  const known = blindFigures();
+  for (const [name, recording] of casesOf()) {
+    if (known.has(name) || recording.real.length > 0) continue;
+    const figures = figuresOf(simulated(recording));
+    appendFileSync(BLIND, `${[name, ...FIGURES.map((figure) => figures[figure])]}\n`);
+  }
+}
+
+async function measureAll(prefix?: string): Promise<void> {
+  const cases = casesOf(prefix).map(([name, { scenario }]) => [name, accepted(scenario)] as const);
+  if (cases.length === 0) throw new Error(`the name of no case starts with ${prefix}`);
+  for (const [name, scenario] of cases) {
+    try {
+      const run = await measure(scenario);
+      appendFileSync(join(BATCH_CASES, `${name}.jsonl`), `${JSON.stringify(run)}\n`);
+      console.log(`${name}: ${JSON.stringify(figuresOf([run]))}`);
+    } catch (error) {
+      console.error(`${name}: not measured: ${error}`);
+      process.exitCode = 2;
+    }
+  }
+  replay();
+}
+
+function replay(): void {
+  const recorded = casesOf().filter(([, { real }]) => real.length > 0);
+  if (recorded.length === 0) throw new Error('no case has a real run');
+  const results = recorded.map(([name, recording]) => resultOf(name, recording));
+  const write = tableWriter(PAGE, 'validation/batch/main.ts');
+  const tables = { score: scoreTable(results), cases: table(results) };
+  for (const [name, [heads, ...rows]] of Object.entries(tables)) {
+    write(name, heads, rows);
+    console.log(`\n${markdownTable(heads, rows).join('\n')}`);
+  }
+}
+
+const command = new Command('npx tsx validation/batch/main.ts');
+command.command('predict').description('store the predictions of new cases').action(predict);
+command
+  .command('measure [prefix]')
+  .description('add a real run to each case whose name starts so, and replay')
+  .action(measureAll);
+command
+  .command('replay')
+  .description('compare the real runs with the model, and write the tables')
+  .action(replay);
+
+await command.parseAsync().catch((error: Error) => {
+  console.error(`batch: ${error.message}`);
+  process.exitCode = 2;
+});
