@@ -69,10 +69,14 @@ export class RealCluster {
       `system:node:${manifest.metadata?.name}`,
       'system:nodes',
     ]);
+    const operators = this.#operatorUsers.map((name) => [name, 'system:serviceaccounts']);
     writeFileSync('audit.json', JSON.stringify(AUDIT_POLICY));
     const plane = new ControlPlane(BIN, PORT, {
       etcdServers: kubernetes.apiServer.replicas[0].etcdMembers.map((one) => etcd.clientUrl(one)),
-      users: { [LOAD_USER]: 'kubeadm:cluster-admins', ...Object.fromEntries(nodes) },
+      users: {
+        [LOAD_USER]: 'kubeadm:cluster-admins',
+        ...Object.fromEntries([...nodes, ...operators]),
+      },
       apiServerFlags: `--audit-policy-file=${resolve('audit.json')} --audit-log-maxsize=10000
         --audit-log-path=${this.auditLog} ${extraArgs(kubernetes, 'kubeAPIServer')}`,
     });
@@ -103,21 +107,24 @@ export class RealCluster {
     return this.#admin;
   }
 
+  get #operatorUsers(): string[] {
+    return (this.kubernetes.operators ?? []).map(({ user }) => user.name);
+  }
+
   get hasBegun(): boolean {
     return Date.now() >= this.originMs;
   }
 
-  /** Starts all but the scheduler, which must not place the initial pods. */
+  /** Starts the API server and the nodes. */
   async start(): Promise<void> {
     await this.plane.startApiServer(0);
     this.components['kube-apiserver'].start(this.plane.child('kube-apiserver'));
     await this.admin.create(collectionOf('clusterrolebindings'), {
       metadata: { name: LOAD_USER },
       roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
-      subjects: [{ kind: 'User', name: LOAD_USER }],
+      subjects: [LOAD_USER, ...this.#operatorUsers].map((name) => ({ kind: 'User', name })),
     });
     for (const machine of this.machines) if (machine.readyAtNs < 0) await this.boot(machine);
-    this.components['kube-controller-manager'].start();
   }
 
   async boot(machine: Machine): Promise<void> {

@@ -28,7 +28,7 @@ export interface FinalObject {
 export type Facts = Readonly<Record<string, number | string | boolean | undefined>>;
 
 export const LOAD_USER = 'kubernetes-admin';
-export const COMPARED = [
+const COMPARED = [
   'pods',
   'nodes',
   'namespaces',
@@ -52,6 +52,10 @@ export const COMPARED = [
   'roles',
   'networkpolicies',
 ] as const satisfies readonly ResourceName[];
+
+export function comparedOf({ customKinds = [] }: KubernetesScenario): ResourceName[] {
+  return [...COMPARED, ...customKinds.map(({ resource }) => resource)];
+}
 
 const BY_APP: readonly ResourceName[] = [
   'pods',

@@ -2,17 +2,19 @@
 import type { PersistentVolumeClaim, Pod } from 'kubernetes-types/core/v1.js';
 import { namespacesOf } from '../../../models/workload/initial.ts';
 import { LABEL_COPY, type Labels } from '../../../spec/objects/index.ts';
-import type {
-  KubernetesScenario,
-  ObjectSetScenario,
-  PodTemplateScenario,
-  Scenario,
+import {
+  type KubernetesScenario,
+  type ObjectSetScenario,
+  ownedSets,
+  type PodTemplateScenario,
+  type Scenario,
 } from '../../../spec/scenario/index.ts';
 import { until } from '../processes/control-plane.ts';
 import { isReady } from '../processes/scripted-pods.ts';
 import { SELECTED_NODE, startFinalizer, startVolumeDriver, startWebhook } from './add-ons.ts';
 import type { RealCluster } from './cluster.ts';
 import { collectionOf, manifestsOf } from './manifests.ts';
+import { startOperator } from './operators.ts';
 import { initialPods } from './simulate.ts';
 
 export function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario[] {
@@ -20,7 +22,7 @@ export function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario
 }
 
 export function templatesOf(kubernetes: KubernetesScenario): PodTemplateScenario[] {
-  const owners = [...setsOf(kubernetes), ...kubernetes.load];
+  const owners = [...setsOf(kubernetes), ...ownedSets(kubernetes.operators), ...kubernetes.load];
   return owners.flatMap((one) => ('template' in one && one.template) || []);
 }
 
@@ -29,7 +31,9 @@ export async function createInitial(
   { admin, kubernetes }: RealCluster,
   isWanted: (kind: string) => boolean,
 ): Promise<void> {
-  for (const set of kubernetes.objects.filter(({ kind }) => isWanted(kind))) {
+  for (const set of kubernetes.objects.filter(({ kind, custom }) =>
+    isWanted(custom?.kind ?? kind),
+  )) {
     for (let copy = 0; copy < set.copies; copy++) {
       for (const { collection, body } of manifestsOf(set, copy))
         await admin.create(collection, body);
@@ -106,6 +110,7 @@ export async function settle(cluster: RealCluster, scenario: Scenario): Promise<
     const account = `${collectionOf('serviceaccounts', name)}/default`;
     await until(account, async () => (await admin.send('GET', account)).code === 200);
   }
+  for (const operator of kubernetes.operators ?? []) await startOperator(cluster, operator);
   startVolumeDriver(cluster);
   startFinalizer(cluster, templates);
   await createInitial(cluster, (kind) => !/^(Namespace|ResourceQuota|Job|CronJob)$/.test(kind));
@@ -113,5 +118,6 @@ export async function settle(cluster: RealCluster, scenario: Scenario): Promise<
   await until('quiet controllers', () => cluster.isQuiet(1000));
   await bindClaims(cluster);
   await createInitial(cluster, (kind) => kind === 'ResourceQuota');
-  await Promise.all(kubernetes.apiServer.webhooks.map((one, i) => startWebhook(cluster, one, i)));
+  const scripted = kubernetes.apiServer.webhooks.filter(({ operator }) => operator === undefined);
+  await Promise.all(scripted.map((one, i) => startWebhook(cluster, one, i)));
 }

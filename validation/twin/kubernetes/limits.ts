@@ -3,11 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { resourceOf } from '../../../models/workload/objects.ts';
-import type {
-  FaultScenario,
-  KubernetesScenario,
-  LoadScenario,
-  Scenario,
+import {
+  type FaultScenario,
+  type KubernetesScenario,
+  type LoadScenario,
+  type Scenario,
+  withOwned,
 } from '../../../spec/scenario/index.ts';
 import { faultRefusals } from '../etcd/faults.ts';
 import { CLUSTER_FIELDS, clusterRefusals, FAULT_FIELDS, fieldsUnder } from '../etcd/settings.ts';
@@ -15,6 +16,7 @@ import { BIN } from './cluster.ts';
 import { isClusterFault } from './faults.ts';
 import { setsOf, templatesOf } from './initial-state.ts';
 import { contentOf } from './manifests.ts';
+import { operatorRefusals } from './operators.ts';
 import { initialPods } from './simulate.ts';
 
 const TEMPLATE = `labels cpu memory extended readyAfter readinessProbe runsFor exitCode stopsAfter
@@ -25,7 +27,7 @@ const OBJECT = `kind name copies namespace namespaces replicas size labels selec
   minAvailable podManagementPolicy completions parallelism concurrencyPolicy minReadySeconds paused
   progressDeadlineSeconds partition completionMode backoffLimit activeDeadlineSeconds suspend
   ttlSecondsAfterFinished successfulJobsHistoryLimit revisionHistoryLimit claims.* hard.pods
-  hard.cpu hard.memory`;
+  hard.cpu hard.memory queue jobs maxRestarts`;
 const SECTIONS = {
   controlPlane: 'topology cores cpuSpeed',
   kubeAPIServer: 'extraArgs.*',
@@ -35,6 +37,12 @@ const SECTIONS = {
   kubeScheduler: 'extraArgs.* config.clientConnection.*',
   nodeGroups: `name names count joining joinAt joinRate zones cpu memory extended reservedCpu
     reservedMemory labels taints.* kubelet.maxPods`,
+  // The rig's own CRDs have no schema. The size only tells the model so.
+  crds: 'name kind schemaSize',
+  operators: `preset for name triggers workers qps burst queues.* reconcile.time.* reconcile.calls.*
+    reconcile.status reconcile.requeueAfter`,
+  'operators.owns': OBJECT,
+  'operators.owns.template': TEMPLATE,
   objects: OBJECT,
   'objects.template': TEMPLATE,
   load: `name start stop rate kubectl scale.target scale.replicas rollout rollout.target patch.*
@@ -49,6 +57,7 @@ const SECTIONS = {
 
 export const FIELDS: readonly string[] = [
   'kubernetes.version',
+  'kubernetes.operators',
   ...Object.entries(SECTIONS).flatMap(([path, names]) => fieldsUnder(`kubernetes.${path}`, names)),
   ...CLUSTER_FIELDS,
   ...FAULT_FIELDS,
@@ -93,18 +102,43 @@ function blockedSets(scenario: Scenario): string[] {
     .map(({ name }) => `${name}: the rig cannot start an ordered StatefulSet with Pending pods`);
 }
 
+/** Initial objects exist long before time 0, so their pods must not end. */
+function endingSets({ objects, operators }: KubernetesScenario): string[] {
+  const operated = withOwned(objects, operators).filter(
+    (set) => set.jobSet || !objects.includes(set),
+  );
+  return operated
+    .filter(
+      ({ template }) => template && template.spec.containers[0].behaviour.runsForNs < Infinity,
+    )
+    .map(
+      ({ name }) => `${name}: the rig needs runsFor: forever for the initial pods of an operator`,
+    );
+}
+
+function crdRefusals({ written }: KubernetesScenario): string[] {
+  // The scenario's reader has checked this shape.
+  const listed = (written.crds ?? []) as { kind?: string }[];
+  return listed.some(({ kind }) => kind === undefined)
+    ? ['crds: the rig needs a kind for each']
+    : [];
+}
+
 export function refusals(scenario: Scenario): string[] {
   const kubernetes = scenario.kubernetes!;
   const found = [
     ...versionRefusals(kubernetes.version),
     ...clusterRefusals(scenario),
     ...blockedSets(scenario),
+    ...crdRefusals(kubernetes),
+    ...operatorRefusals(kubernetes),
+    ...endingSets(kubernetes),
     ...scenario.faults.flatMap(refusalsOfFault),
   ];
   for (const set of setsOf(kubernetes)) {
     const isPadded = set.kind === 'ConfigMap' || set.kind === 'Secret';
     if (contentOf(set, {}) === null) found.push(`${set.name}: the rig has no ${set.kind}`);
-    if (!isPadded && set.bytes !== resourceOf(set).typicalBytes)
+    if (!isPadded && set.bytes !== resourceOf({ kind: set.kind }).typicalBytes)
       found.push(`${set.name}: the rig cannot set its size`);
   }
   for (const { spec } of templatesOf(kubernetes)) {

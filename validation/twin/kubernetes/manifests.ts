@@ -4,9 +4,12 @@ import { copyName, copyNamespace, resourceOf } from '../../../models/workload/ob
 import {
   type IntOrFraction,
   LABEL_COPY,
+  LABEL_QUEUE,
   type Labels,
   nodeLabels,
   type PodAffinityTerm,
+  pluralAndGroup,
+  type ResourceInfo,
   type ResourceList,
   type ResourceName,
   resourceInfo,
@@ -29,11 +32,28 @@ export interface Manifest {
 const FOREVER_MS = 1e9;
 /** The metadata and managed fields of a ConfigMap or Secret, in protobuf. */
 const METADATA_BYTES = 200;
+/** Those of a custom resource, in JSON. */
+const CUSTOM_METADATA_BYTES = 500;
+/** Every other group is in v1. */
+const VERSIONS: Readonly<Record<string, string>> = {
+  'jobset.x-k8s.io': 'v1alpha2',
+  'kueue.x-k8s.io': 'v1beta2',
+};
+
+function apiVersionOf(resource: ResourceName): string {
+  const group = pluralAndGroup(resource)[1] || resourceInfo(resource).group;
+  return group === '' ? 'v1' : `${group}/${VERSIONS[group] ?? 'v1'}`;
+}
+
+export function typeOf(resource: ResourceName, kind: string): object {
+  return { apiVersion: apiVersionOf(resource), kind };
+}
 
 export function collectionOf(resource: ResourceName, namespace = ''): string {
-  const { group, namespaced } = resourceInfo(resource);
-  const scope = namespaced && namespace !== '' ? `/namespaces/${namespace}` : '';
-  return `${group === '' ? '/api' : `/apis/${group}`}/v1${scope}/${resource}`;
+  const version = apiVersionOf(resource);
+  const scope =
+    resourceInfo(resource).namespaced && namespace !== '' ? `/namespaces/${namespace}` : '';
+  return `/${version === 'v1' ? 'api' : 'apis'}/${version}${scope}/${pluralAndGroup(resource)[0]}`;
 }
 
 const finite = (value: number): number | undefined => (value < Infinity ? value : undefined);
@@ -119,6 +139,14 @@ export function dataOf(resource: ResourceName, bytes: number): object {
   return { [field]: { value: 'x'.repeat(Math.max(1, bytes - METADATA_BYTES)) } };
 }
 
+function jobSetSpec(
+  { jobs, maxRestarts }: NonNullable<ObjectSetScenario['jobSet']>,
+  spec: object,
+): object {
+  const replicatedJobs = [{ name: 'workers', replicas: jobs, template: { spec } }];
+  return { replicatedJobs, failurePolicy: { maxRestarts } };
+}
+
 function workloadSpec(set: ObjectSetScenario, template: object, matchLabels: Labels): object {
   const common = { template, selector: { matchLabels }, minReadySeconds: set.minReadyNs / 1e9 };
   const strategy = (rollingUpdate: object): object =>
@@ -135,7 +163,7 @@ function workloadSpec(set: ObjectSetScenario, template: object, matchLabels: Lab
   };
   switch (set.kind) {
     case 'Job':
-      return job;
+      return { suspend: set.suspend, ...(set.jobSet ? jobSetSpec(set.jobSet, job) : job) };
     case 'CronJob':
       return {
         schedule: '* * * * *',
@@ -195,6 +223,9 @@ export function contentOf(set: ObjectSetScenario, labels: Labels): { metadata?: 
     },
     ConfigMap: dataOf('configmaps', set.bytes),
     Secret: dataOf('secrets', set.bytes),
+    CustomResource: set.custom && {
+      spec: { value: 'x'.repeat(Math.max(1, set.bytes - CUSTOM_METADATA_BYTES)) },
+    },
     Namespace: {},
     ServiceAccount: {},
     Lease: {},
@@ -209,12 +240,20 @@ export function contentOf(set: ObjectSetScenario, labels: Labels): { metadata?: 
 export function manifestsOf(set: ObjectSetScenario, copy: number): Manifest[] {
   const name = copyName(set, copy);
   const labels = set.copies === 1 ? set.labels : { ...set.labels, [LABEL_COPY]: name };
-  const manifest = (resource: ResourceName, content: { metadata?: object } | null): Manifest => ({
+  const queue = set.queue && { [LABEL_QUEUE]: set.queue };
+  const manifest = (
+    { name: resource, kind }: ResourceInfo,
+    content: { metadata?: object } | null,
+  ): Manifest => ({
     collection: collectionOf(resource, copyNamespace(set, copy)),
     name,
-    body: { ...content, metadata: { ...content?.metadata, name, labels } },
+    body: {
+      ...typeOf(resource, kind),
+      ...content,
+      metadata: { ...content?.metadata, name, labels: { ...labels, ...queue } },
+    },
   });
-  const object = manifest(resourceOf(set).name, contentOf(set, labels));
+  const object = manifest(resourceOf(set), contentOf(set, labels));
   if (set.service === null || set.template === null) return [object];
-  return [object, manifest('services', serviceOf(set, labels))];
+  return [object, manifest(resourceInfo('services'), serviceOf(set, labels))];
 }

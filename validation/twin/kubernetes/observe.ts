@@ -7,9 +7,10 @@ import type { EndpointSlice } from 'kubernetes-types/discovery/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1.js';
 import type { ResourceName } from '../../../spec/objects/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Api } from '../processes/api.ts';
 import { isReady } from '../processes/scripted-pods.ts';
-import { COMPARED, type Facts, type FinalObject, reasonsOf, type Served } from './figures.ts';
+import { comparedOf, type Facts, type FinalObject, reasonsOf, type Served } from './figures.ts';
 import { collectionOf } from './manifests.ts';
 
 export const AUDIT_POLICY = {
@@ -67,9 +68,20 @@ const FACTS: Partial<Record<ResourceName, (object: never) => Facts>> = {
   persistentvolumes: ({ status }: PersistentVolume) => ({ phase: status?.phase }),
 };
 
-export async function finalObjects(api: Api): Promise<FinalObject[]> {
-  const lists = COMPARED.map(async (resource) => {
-    const items = await api.list<{ metadata: ObjectMeta }>(collectionOf(resource));
+/** The state that validation/batch/operator.go writes, and the restarts of a JobSet. */
+interface CustomStatus {
+  readonly state?: string;
+  readonly restarts?: number;
+}
+
+export async function finalObjects(
+  api: Api,
+  kubernetes: KubernetesScenario,
+): Promise<FinalObject[]> {
+  const lists = comparedOf(kubernetes).map(async (resource) => {
+    const items = await api.list<{ metadata: ObjectMeta; status?: CustomStatus }>(
+      collectionOf(resource),
+    );
     return items.map((object) => ({
       resource,
       namespace: object.metadata.namespace ?? '',
@@ -77,7 +89,10 @@ export async function finalObjects(api: Api): Promise<FinalObject[]> {
       app: object.metadata.labels?.app,
       isTerminating: object.metadata.deletionTimestamp !== undefined,
       // The items of a resource have the type that its entry takes.
-      facts: FACTS[resource]?.(object as never) ?? {},
+      facts: FACTS[resource]?.(object as never) ?? {
+        state: object.status?.state,
+        restarts: object.status?.restarts,
+      },
     }));
   });
   return (await Promise.all(lists)).flat();
@@ -90,7 +105,10 @@ export function servedSince(file: string, originMs: number): Served[] {
     const { user, verb, objectRef, responseStatus, stageTimestamp } = JSON.parse(line);
     const atS = (Date.parse(stageTimestamp) - originMs) / 1000;
     if (objectRef === undefined || atS < 0) return [];
-    const resource = [objectRef.resource, objectRef.subresource].filter(Boolean).join('/');
+    const { apiGroup = '', subresource } = objectRef;
+    const isCustom = apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io');
+    const name = isCustom ? `${objectRef.resource}.${apiGroup}` : objectRef.resource;
+    const resource = [name, subresource].filter(Boolean).join('/');
     return { user: user.username ?? '', verb, resource, code: responseStatus.code, atS };
   });
 }

@@ -3,8 +3,13 @@ import {
   type ApiEndpoint,
   type ApiResult,
   isBeingDeleted,
+  isCustomResource,
+  JOB_SET,
+  type JobSet,
+  type KubeObject,
   nonResourcePathOf,
   type ObjectOf,
+  type OperatedObject,
   type Pod,
   type ResourceName,
 } from '../../../spec/objects/index.ts';
@@ -20,7 +25,7 @@ import {
   addObjects,
   addRequests,
   addResult,
-  COMPARED,
+  comparedOf,
   type Facts,
   type FinalObject,
   LOAD_USER,
@@ -65,6 +70,13 @@ const FACTS: { [R in ResourceName]?: (object: ObjectOf<R>, result: RunResult) =>
   persistentvolumeclaims: ({ phase }) => ({ phase }),
   persistentvolumes: ({ phase }) => ({ phase }),
 };
+
+function customFacts(object: KubeObject): Facts {
+  if (object.resource === JOB_SET.resource) return { restarts: (object as JobSet).restarts };
+  return isCustomResource(object.resource)
+    ? { state: (object as OperatedObject).status?.state }
+    : {};
+}
 
 function build(
   scenario: Scenario,
@@ -141,7 +153,7 @@ function finalObjects<R extends ResourceName>(
     name: object.meta.name,
     app: object.meta.labels.app,
     isTerminating: isBeingDeleted(object),
-    facts: FACTS[resource]?.(object, result) ?? {},
+    facts: FACTS[resource]?.(object, result) ?? customFacts(object),
   }));
 }
 
@@ -170,7 +182,9 @@ export function simulate(given: Scenario, seed: string): Observation {
   const observation: Observation = { outcomes: {}, counts: {}, seconds: {}, cpuSeconds: {} };
   addRequests(observation, scenario.kubernetes!, log);
   addMetrics(observation, result);
-  const objects = COMPARED.flatMap((resource) => finalObjects(cluster, result, resource));
+  const objects = comparedOf(scenario.kubernetes!).flatMap((resource) =>
+    finalObjects(cluster, result, resource),
+  );
   addObjects(observation, scenario.kubernetes!, objects);
   const lists = log.filter(
     ({ user, verb, resource, code }) =>

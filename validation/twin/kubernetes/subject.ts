@@ -15,6 +15,7 @@ import { FIELDS, refusals } from './limits.ts';
 import { RealLoad } from './loads.ts';
 import { collectionOf } from './manifests.ts';
 import { finalObjects, servedSince } from './observe.ts';
+import { installKinds } from './operators.ts';
 import { simulate } from './simulate.ts';
 
 const PROGRAMS = ['apiserver', 'controller-manager', 'scheduler'] as const;
@@ -24,7 +25,10 @@ const QUIET_MS = 3000;
 /** Returns at time 0. */
 async function prepare(cluster: RealCluster, scenario: Scenario): Promise<void> {
   await cluster.start();
+  await installKinds(cluster);
+  cluster.components['kube-controller-manager'].start();
   await settle(cluster, scenario);
+  // The scheduler must not place the initial pods.
   cluster.components['kube-scheduler'].start();
   const lease = `${collectionOf('leases', 'kube-system')}/kube-scheduler`;
   await until('the scheduler', async () => (await cluster.admin.send('GET', lease)).code === 200);
@@ -68,7 +72,7 @@ async function measure(scenario: Scenario): Promise<Observation> {
       (user === 'system:kube-scheduler' && /^(events|pods\/status)$/.test(resource)),
   );
   addRequests(observation, kubernetes, requests);
-  addObjects(observation, kubernetes, await finalObjects(cluster.admin));
+  addObjects(observation, kubernetes, await finalObjects(cluster.admin, kubernetes));
   return observation;
 }
 

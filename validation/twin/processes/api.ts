@@ -127,7 +127,11 @@ export class Api {
     const open = (): void => {
       if (stopped || this.isClosed) return;
       const stream = this.#session
-        .request({ ':path': `${path}?${query}`, accept, authorization: this.#authorization })
+        .request({
+          ':path': `${path}${path.includes('?') ? '&' : '?'}${query}`,
+          accept,
+          authorization: this.#authorization,
+        })
         .on('error', () => {})
         .on('close', () => setTimeout(open, 1000).unref());
       close = () => stream.close(constants.NGHTTP2_CANCEL);

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Api, GO_WINDOWS } from './api.ts';
 
@@ -134,9 +134,14 @@ export class ControlPlane {
     );
   }
 
-  /** Starts another program of `bin`, which `stop` also ends. */
-  startProgram(name: string, program: string, flags: string): ChildProcess {
-    this.#spawn(program, flags, [], name);
+  /** Starts another program, of `bin` unless its path is absolute. `stop` also ends it. */
+  startProgram(
+    name: string,
+    program: string,
+    flags: string,
+    prefix: readonly string[] = [],
+  ): ChildProcess {
+    this.#spawn(program, flags, prefix, name);
     return this.child(name);
   }
 
@@ -263,7 +268,11 @@ export class ControlPlane {
 
   #spawn(program: string, flags: string, prefix: readonly string[] = [], name = program): void {
     const log = openSync(join(this.#directory, `${name}.log`), 'w');
-    const [command, ...args] = [...prefix, join(this.#bin, program), ...flags.trim().split(/\s+/)];
+    const [command, ...args] = [
+      ...prefix,
+      resolve(this.#bin, program),
+      ...flags.trim().split(/\s+/),
+    ];
     const child = spawn(command, args, {
       cwd: this.#directory,
       stdio: ['ignore', log, log],

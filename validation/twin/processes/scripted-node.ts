@@ -6,6 +6,7 @@ import type { ControlPlane } from './control-plane.ts';
 import { type PodHost, ScriptedPods } from './scripted-pods.ts';
 
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
+const NOT_HEADLESS = '!service.kubernetes.io/headless';
 
 function usualNode(index: number): Node {
   const name = `node-${index}`;
@@ -50,7 +51,7 @@ export class ScriptedNode implements PodHost {
     });
     this.#proxy.watch('/api/v1/nodes', `metadata.name=${name}`);
     for (const client of [api, this.#proxy]) client.watch('/api/v1/services');
-    this.#proxy.watch('/apis/discovery.k8s.io/v1/endpointslices');
+    this.#proxy.watch(`/apis/discovery.k8s.io/v1/endpointslices?labelSelector=${NOT_HEADLESS}`);
     api.watch('/apis/storage.k8s.io/v1/csidrivers');
     api.watch('/apis/node.k8s.io/v1/runtimeclasses');
     api.watch<Pod>('/api/v1/pods', `spec.nodeName=${name}`, (type, pod) => pods.onPod(type, pod));
