@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Api, GO_WINDOWS } from './api.ts';
 
@@ -268,11 +268,8 @@ export class ControlPlane {
 
   #spawn(program: string, flags: string, prefix: readonly string[] = [], name = program): void {
     const log = openSync(join(this.#directory, `${name}.log`), 'w');
-    const [command, ...args] = [
-      ...prefix,
-      resolve(this.#bin, program),
-      ...flags.trim().split(/\s+/),
-    ];
+    const path = isAbsolute(program) ? program : join(this.#bin, program);
+    const [command, ...args] = [...prefix, path, ...flags.trim().split(/\s+/)];
     const child = spawn(command, args, {
       cwd: this.#directory,
       stdio: ['ignore', log, log],
