@@ -279,6 +279,7 @@ export function accuracyPages(root: string): Map<string, string> {
     filled('docs/accuracy.md', {
       fleet: fleetTable(root),
       operators: operatorTable(root),
+      batch: partOf(read('validation/batch/README.md'), 'score').trim().split('\n'),
       etcd: etcdTable(load),
       'etcd events': ratioTable(otherEtcdRatios(results)),
       components: ratioTable(components),

@@ -57,6 +57,7 @@ export const CHOICES: Table = {
   ...under(OBJECTS, {
     kind: `${LOAD}=[]; .={name: one}`,
     'kind=HorizontalPodAutoscaler': `${OBJECTS}[1]={name: web} => .target=web`,
+    'kind=JobSet': 'kubernetes.operators=[jobset]',
     'template.pullPolicy=Never': PULLS,
     'template.restartPolicy=OnFailure': '.exitCode=0',
     accessMode: `${CLOUD}; horizon=8s; ${OBJECTS}[1]={kind: StorageClass, name: standard}`,

@@ -1,7 +1,7 @@
 /** Tests suspended Jobs, JobSet, Kueue and gangs. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { JOB_SET, type Job, type JobSet } from '../../spec/objects/index.ts';
+import { JOB_SET, type Job, type JobSet, KUEUE_KINDS } from '../../spec/objects/index.ts';
 import { requestCount } from '../support/request-counts.ts';
 import { type Ran, ran, restartOf, unfinished } from './batch-support.ts';
 import { pods, type Value } from './kubernetes-support.ts';
@@ -105,8 +105,9 @@ test('a workload above the whole quota is work not done', () => {
 
 test('Kueue admits a JobSet as a whole', () => {
   const load = [{ name: 'train', create: { ...train, queue: 'team' } }];
-  const started = [40, 48].map((most) => running(queued({ extended: { [GPU]: most } }, load)));
-  assert.deepEqual(started, [0, 6]);
+  const [held, admitted] = [40, 48].map((most) => queued({ extended: { [GPU]: most } }, load));
+  assert.deepEqual([running(held), running(admitted)], [0, 6]);
+  assert.equal(admitted.objects(KUEUE_KINDS.workload.resource).length, 1);
 });
 
 test('while Kueue is down, its webhook refuses Jobs', () => {

@@ -5,6 +5,7 @@ import {
   type JobSet,
   KUEUE_KINDS,
   type KubeObject,
+  controllerOf,
   LABEL_QUEUE,
   metaOf,
   ownedBy,
@@ -29,6 +30,8 @@ const isJobSet = (job: KubeObject): job is JobSet => job.resource === JOB_SET.re
 export function queuedKeyOf(object: KubeObject): string {
   const { resource, meta } = object;
   if ((resource !== 'jobs' && !isJobSet(object)) || !(LABEL_QUEUE in meta.labels)) return '';
+  // The Workload of a JobSet covers its Jobs.
+  if (controllerOf(object)?.resource === JOB_SET.resource) return '';
   return pathOf(meta.namespace, `${isJobSet(object) ? 'jobset' : 'job'}-${meta.name}`);
 }
 
