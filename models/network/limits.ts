@@ -8,19 +8,31 @@ const NEAR_NS = 1e6;
 /** Beyond this round trip, hosts are in different regions. */
 const RTT_USUAL_NS = 10e6;
 
-/** Shortens a default round trip, and that of every pair which is further apart than zones. */
-function nearer(
-  network: NetworkScenario,
-  fields: readonly ('peerRtt' | 'clientRtt')[],
-  between: string,
-): Remedy | null {
+const ENDS = { peerRtt: 'etcd members', clientRtt: 'clients and servers' } as const;
+const NAMED_MAX = 3;
+
+function namesText(names: readonly string[]): string {
+  const more = names.length - NAMED_MAX;
+  return [...names.slice(0, NAMED_MAX), ...(more > 0 ? [`${more} more pairs`] : [])].join(
+    ', and between ',
+  );
+}
+
+/** Shortens default round trips, and that of every pair which is further apart than zones. */
+function nearer(network: NetworkScenario, fields: readonly (keyof typeof ENDS)[]): Remedy | null {
   const far = [
-    ...fields.map((field) => ({ path: `network.${field}`, rttNs: mean(network[field]) })),
-    ...network.pairs.map(({ rtt }, i) => ({ path: `network.pairs.${i}.rtt`, rttNs: mean(rtt) })),
+    ...fields.map((field) => ({
+      ...{ path: `network.${field}`, rttNs: mean(network[field]) },
+      ends: `${ENDS[field]} (${field})`,
+    })),
+    ...network.pairs.map(({ rtt, between }, i) => ({
+      ...{ path: `network.pairs.${i}.rtt`, rttNs: mean(rtt) },
+      ends: between.join(' and '),
+    })),
   ].filter(({ rttNs }) => rttNs > 2 * NEAR_NS);
   if (far.length === 0) return null;
   return {
-    setting: `the round trip between ${between}`,
+    setting: `the round trip between ${namesText(far.map(({ ends }) => ends))}`,
     from: Math.max(...far.map(({ rttNs }) => rttNs)) / 1e9,
     to: NEAR_NS / 1e9,
     unit: 's',
@@ -28,19 +40,27 @@ function nearer(
   };
 }
 
+/** The ends of the links that lose packets; '' if the whole network does, and null if none does. */
+export function lossyLink({ lossProbability, pairs }: NetworkScenario): string | null {
+  if (lossProbability > 0) return '';
+  const lossy = pairs.filter((pair) => pair.lossProbability > 0);
+  return namesText(lossy.map(({ between }) => between.join(' and '))) || null;
+}
+
 export const networkLimits = {
   'peer-latency': {
     isHardware: true,
     nature: 'delay',
     usualNs: RTT_USUAL_NS,
-    lift: ({ scenario }) => nearer(scenario.network, ['peerRtt'], 'etcd members'),
+    lift: ({ scenario }) => nearer(scenario.network, ['peerRtt']),
   },
   'client-latency': {
     isHardware: true,
     nature: 'delay',
     usualNs: RTT_USUAL_NS,
-    lift: ({ scenario }) =>
-      nearer(scenario.network, ['clientRtt', 'peerRtt'], 'clients and servers'),
+    // An API server is a client of etcd, and reaches other hosts as the members do.
+    lift: ({ scenario: { network, kubernetes } }) =>
+      nearer(network, kubernetes === null ? ['clientRtt'] : ['clientRtt', 'peerRtt']),
   },
   'network-bandwidth': {
     isHardware: true,
@@ -67,7 +87,14 @@ export const networkLimits = {
         loss === 0 ? [] : `network${i === 0 ? '' : `.pairs.${i - 1}`}.loss=0%`,
       );
       const from = `${Number((100 * Math.max(...losses)).toPrecision(3))} %`;
-      return { setting: 'packet loss', from, to: '0 %', unit: '1', set };
+      const link = lossyLink(network);
+      return {
+        setting: `packet loss${link ? ` between ${link}` : ''}`,
+        from,
+        to: '0 %',
+        unit: '1',
+        set,
+      };
     },
   },
 } as const satisfies Record<string, Limit>;

@@ -2,9 +2,14 @@
 
 export { Agent } from './agents/agent.ts';
 export { Backlog, RECONCILE_WORK } from './backlog.ts';
-export { RESTART_METRIC, RESTART_STAGE_METRIC, RESTART_WORK } from './batch/restarts.ts';
+export {
+  RESTART_METRIC,
+  RESTART_STAGE_METRIC,
+  RESTART_WORK,
+  type RestartStage,
+} from './batch/restarts.ts';
 export { withChildren } from './children.ts';
-export { operatorLimits, operatorRemedy } from './limits.ts';
+export { mainQueueOf, operatorLimits, operatorPath, operatorRemedy } from './limits.ts';
 export { type ManagerParts, managerParts } from './manager.ts';
 export { Operator } from './operator.ts';
 export type { OperatorReplicaState } from './process.ts';

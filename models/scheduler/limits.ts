@@ -1,5 +1,6 @@
 /** The limits of scheduling: the serial scheduling cycle, and room on the nodes. */
 import { type Binding, type Limit, pathStep, type Remedy } from '../../spec/limits/index.ts';
+import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 import { machineLimits } from '../machine/index.ts';
 
 /** The scheduler always looks for this many feasible nodes (schedule_one.go). */
@@ -8,12 +9,23 @@ const PERCENTAGE_MIN = 5;
 /** Filters that more nodes of the same kind satisfy. */
 const WANTS_NODES = ['', 'NodeResourcesFit', 'NodePorts', 'InterPodAffinity', 'NodeVolumeLimits'];
 
+/** If the pods' specs are not known, a group must at least have the resource that is short. */
+function helpfulGroups({ scenario, names, groups }: Binding): NodeGroupScenario[] {
+  const { nodeGroups } = scenario.kubernetes!;
+  if (groups !== undefined) return nodeGroups.filter(({ name }) => groups.includes(name));
+  const short = names[0].split(' ').at(-1)!;
+  const offering = nodeGroups.filter(({ allocatable }) => allocatable.extended[short] > 0);
+  return offering.length > 0 ? offering : [...nodeGroups];
+}
+
 /** Null unless the autoscaler can have filled a group. `size` has the nodes that it added. */
-function higherMaximum({ scenario, size }: Binding): Remedy | null {
-  const { nodeGroups, autoscaler } = scenario.kubernetes!;
+function higherMaximum(binding: Binding): Remedy | null {
+  const { scenario, size } = binding;
+  const { autoscaler } = scenario.kubernetes!;
+  const helpful = helpfulGroups(binding);
   const full = (autoscaler?.groups ?? []).flatMap(({ group, max }, index) => {
-    const { count } = nodeGroups.find(({ name }) => name === group)!;
-    return max > 0 && count + size >= max ? { group, max, index } : [];
+    const found = helpful.find(({ name }) => name === group);
+    return found && max > 0 && found.count + size >= max ? { group, max, index } : [];
   });
   if (full.length === 0) return null;
   const names = full.map(({ group }) => `"${group}"`).join(' and ');
@@ -24,16 +36,18 @@ function higherMaximum({ scenario, size }: Binding): Remedy | null {
   return { setting: `the autoscaler's maximum for ${names}`, from, to: 2 * from, unit: '1', set };
 }
 
-function moreNodes({ scenario, factor }: Binding): Remedy | null {
-  const groups = scenario.kubernetes!.nodeGroups.filter(({ count }) => count > 0);
+function moreNodes(binding: Binding): Remedy | null {
+  const { scenario, factor } = binding;
+  const groups = helpfulGroups(binding).filter(({ count }) => count > 0);
   const from = groups.reduce((sum, { count }) => sum + count, 0);
   const times = Math.min(factor, 4);
   const set = groups.map(
     ({ name, count }) => `kubernetes.nodeGroups${pathStep(name)}.count=${count * times}`,
   );
-  return from === 0
-    ? null
-    : { setting: 'the number of nodes', from, to: from * times, unit: '1', set };
+  const isAll = groups.length === scenario.kubernetes!.nodeGroups.length;
+  const which = isAll ? '' : ` in ${groups.map(({ name }) => `"${name}"`).join(' and ')}`;
+  const setting = `the number of nodes${which}`;
+  return from === 0 ? null : { setting, from, to: from * times, unit: '1', set };
 }
 
 export const schedulerLimits = {

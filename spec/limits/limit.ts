@@ -47,6 +47,8 @@ export interface Binding {
   readonly size: number;
   /** The client and the kind of work that use most of the resource, if they are known. */
   readonly consumer?: { readonly client: string; readonly use: string } | null;
+  /** The node groups that the waiting pods can run on, if that is known. */
+  readonly groups?: readonly string[];
   /** Set if the limit is only near, so that nothing has to recover from it. */
   readonly isAhead?: boolean;
 }

@@ -72,6 +72,8 @@ export interface ChangedSetting {
   /** As a scenario writes them. The default is null if it is empty or depends on other fields. */
   readonly value: string;
   readonly default: string | null;
+  /** If `default` is null: the value that then applies, or a description of it. */
+  readonly fallback?: string;
   /** Absent unless both are finite numbers. */
   readonly isBelowDefault?: boolean;
   /** A property of hardware or of a service, whose default is only an example. */

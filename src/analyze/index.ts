@@ -68,10 +68,11 @@ export type {
   FaultCause,
   LimitCause,
   LoadCause,
+  MissMeasure,
   Remedy,
   SettingCause,
 } from './diagnosis/cause.ts';
-export { causesOf, isSameCause, uniqueCauses } from './diagnosis/causes.ts';
+export { causesOf, explaining, isSameCause, uniqueCauses } from './diagnosis/causes.ts';
 export { causesOfChange } from './diagnosis/change-causes.ts';
 export { type ChangeDiagnosis, diagnoseChange } from './diagnosis/change-diagnosis.ts';
 export {

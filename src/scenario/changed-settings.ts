@@ -9,7 +9,7 @@ import { pathStep } from '../../spec/limits/index.ts';
 import type { ChangedSetting, Scenario } from '../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../spec/units/index.ts';
 import type { Checker } from './checker.ts';
-import { type DocumentNode, type MapNode, plainOf } from './document.ts';
+import { type DocumentNode, entryOf, type MapNode, plainOf } from './document.ts';
 import type { DistributionValue } from './field.ts';
 import type { BaseValue } from './fields/scenario.ts';
 import { type WrittenField, walkWritten } from './written-fields.ts';
@@ -31,6 +31,7 @@ const NO_SETTINGS = anyOf(String.raw`
   kubernetes.kubeAPIServer.(metricsLines|flowSchemas)
   kubernetes.kubeAPIServer.webhooks.(kind|resources|verbs|subresources|\w*[nN]amespaces)
   kubernetes.nodeGroups.(count|emulator|join\w+|extended|labels|names|objectSize|taints|images)
+  kubernetes.operators.(for|watches|owns|queues|user|reconcile.calls)
   kubernetes.agents.(?!memoryLimit|leaderElection)\w+`);
 
 /** What an operator buys or is given. Every latency and bandwidth is of this kind too. */
@@ -83,7 +84,18 @@ function isBetter({ field, name, value }: WrittenField, usual: unknown): boolean
   return [0.5, 0.9999].every((share) => quantile(own.spec, share) <= quantile(other.spec, share));
 }
 
-function changedField(written: WrittenField, checker: Checker): ChangedSetting[] {
+/** What the file sets for all members, such as `etcd.disk.fsync` for the override of one. */
+function inheritedText(name: string, root: MapNode): string | undefined {
+  let node: DocumentNode | undefined = root;
+  for (const key of name.replace('.overrides', '').split('.')) {
+    // A disk can be written as its profile alone.
+    if (node?.kind === 'map') node = entryOf(node, key)?.value;
+    else if (key !== 'fsync') return undefined;
+  }
+  return node && textOf(node);
+}
+
+function changedField(written: WrittenField, checker: Checker, root: MapNode): ChangedSetting[] {
   const { field, node, value, path, name, items, setPath } = written;
   const text = checker.defaults.get(path) ?? field.default;
   const usual = checker.reader.value({ ...field, default: text }, undefined, path);
@@ -92,8 +104,11 @@ function changedField(written: WrittenField, checker: Checker): ChangedSetting[]
   const isHardware = HARDWARE.test(name) || ['distribution', 'bandwidth'].includes(field.type);
   // Without its own value, a member has that of the others.
   const isInherited = name.startsWith('etcd.overrides.');
+  const inherited = isInherited ? (inheritedText(name, root) ?? text) : undefined;
+  const fallback = inherited || (text ? undefined : field.defaultNote);
   return [
     {
+      ...(fallback !== undefined && { fallback }),
       ...{ field: name, items, paths: [setPath], value: textOf(node), isHardware },
       ...{ default: isInherited ? null : text || null, ...sideOf(value, usual) },
     },
@@ -113,7 +128,8 @@ export function changedSettings(
     if (!name.includes('.')) return SECTIONS.test(name);
     if (NO_SETTINGS.test(name) || idle.has(path)) return false;
     if ((field.item ?? field).type === 'group') return true;
-    found.push(...(field.type === 'flags' ? changedFlags : changedField)(written, checker));
+    if (field.type === 'flags') found.push(...changedFlags(written, checker));
+    else found.push(...changedField(written, checker, root));
     return false;
   });
   const keyOf = ({ field, value, paths }: ChangedSetting): string =>

@@ -53,7 +53,13 @@ function inside(field: Field, node: DocumentNode, value: unknown, at: Place, vis
     for (const [i, child] of node.items.entries()) {
       const name = child.kind === 'map' ? entryOf(child, 'name')?.value : undefined;
       const place = placeOf(`[${i}]`, name?.kind === 'scalar' ? name.text : i);
-      inside(item, child, (value as unknown[])[i], place, visit);
+      const own = (value as Values[])[i];
+      // A link has no name, and neither has an operator that is a preset.
+      const ends = Array.isArray(own?.between) ? own.between.join(' and ') : undefined;
+      const known =
+        ends ?? (at.name === 'kubernetes.operators' ? (own.preset ?? own.for) : undefined);
+      const items = place.items.length === 0 && known !== undefined ? [`${known}`] : place.items;
+      inside(item, child, own, { ...place, items }, visit);
     }
   } else if (item?.type === 'group' && node.kind === 'map') {
     for (const { key, value: child } of node.entries) {

@@ -10,6 +10,7 @@ import {
   type BindingLimit,
   type Cause,
   type Diagnosis,
+  explaining,
   hasMisses,
   isAbnormal,
   isSameCause,
@@ -209,6 +210,8 @@ class Inquiry {
     const others = isCorrected
       ? []
       : (this.events.independent ?? (loops.length > 0 && remedy ? [] : remaining));
+    // A fault starts a restart, but limits decide how long that takes.
+    const ofStages = fails(best) ? remaining.filter((one) => 'stage' in one) : [];
     // Work always waits somewhere, so a usual delay is no cause beside a wrong setting, or if
     // shortening it did nothing.
     const isRefuted = (one: Cause): boolean =>
@@ -221,15 +224,36 @@ class Inquiry {
       ...settings.map((setting) =>
         withLimits(setting, limits, isCorrected && settings.length === 1),
       ),
-      ...[...cured.map(({ cause }) => cause), ...others.filter((one) => !isRefuted(one))]
+      ...[
+        ...cured.map(({ cause }) => cause),
+        ...ofStages,
+        ...others.filter((one) => !isRefuted(one)),
+      ]
         .filter((one) => !isEvent(one))
         .map((one) => limits.find((first) => isSameCause(first, one)) ?? one)
         .map((one) => (one.kind === 'load' ? [...limits.filter(isAbnormal), one] : [one])),
     ];
     const rank = (group: readonly Cause[]): number =>
-      Number(group.some((one) => this.#reruns.explainsFirst(one) === false));
-    const all = groups.sort((a, b) => rank(a) - rank(b)).flat();
+      Number(group.some((one) => this.#reruns.explainsFirst(one) === false || one.explains));
+    const all = groups
+      .map((group) => this.#withMiss(group, tried))
+      .sort((a, b) => rank(a) - rank(b))
+      .flat();
     return uniqueCauses(all).map((cause) => withRemedies(cause, tried));
+  }
+
+  /** What reruns showed of the miss that a group of causes explains replaces what the waits did. */
+  #withMiss(group: readonly Cause[], { cured, best }: TriedRemedies): readonly Cause[] {
+    const reruns = this.#reruns;
+    const first = leadingId(reruns.original.point);
+    const isOnlyCure =
+      cured.length === 1 &&
+      group.some((one) => isSameCause(one, cured[0].cause)) &&
+      shrinkages(reruns.original.point, best.point).some(({ id }) => id === first);
+    const isFirst = (one: Cause) => one.kind === 'load' || reruns.explainsFirst(one);
+    if (isOnlyCure || group.some(isFirst)) return explaining(undefined, group);
+    const [other] = group.flatMap((one) => reruns.otherMissOf(one) ?? []);
+    return other === undefined ? group : explaining(other, group);
   }
 }
 

@@ -6,6 +6,7 @@ import {
   hasMisses,
   hasRecovered,
   isSameCause,
+  LIMITS,
   leadingId,
   lifetimeOf,
   type Remedy,
@@ -68,6 +69,12 @@ function candidatesOf({ causes, outcome }: State): Step[] {
   return [...steps, ...tolerant, ...(room === undefined ? [] : [{ remedy: room }])];
 }
 
+/** Hardware, and ways to survive a fault, are not proposed for a miss that no threshold judges. */
+function isCostly({ cause }: Step): boolean {
+  if (cause === undefined) return false;
+  return 'path' in cause ? LIMITS[cause.kind].isHardware === true : cause.kind === 'fault';
+}
+
 function pathOf(assignment: string): string {
   return assignment.slice(0, assignment.indexOf('='));
 }
@@ -118,7 +125,9 @@ class RemedyTrials {
     // A remedy that did not help alone gets another chance only on top of a second one.
     const failed =
       unproven > 0 ? [] : [...this.failed.values()].map(({ remedy }) => remedy.set.join());
-    return candidatesOf(state).filter(({ remedy }) => !failed.includes(remedy.set.join()));
+    const steps = candidatesOf(state).filter(({ remedy }) => !failed.includes(remedy.set.join()));
+    const [was, is] = [this.start, state].map(({ outcome }) => outcome.point.diagnosis!.verdict);
+    return was === 'fail' && is === 'pass' ? steps.filter((one) => !isCostly(one)) : steps;
   }
 
   attempt(from: State, step: Step): Promise<State | 'skip' | 'stop'> {

@@ -3,6 +3,7 @@ import {
   type Cause,
   hasMisses,
   leadingId,
+  type MissMeasure,
   type PointSummary,
   type Shrinkage,
   shrinkages,
@@ -87,6 +88,7 @@ export class Reruns {
   readonly #rerun: Rerun;
   readonly #known = new Map<string, Outcome>();
   readonly #explains = new Map<string, boolean>();
+  readonly #otherMisses = new Map<string, MissMeasure>();
   readonly #countMax: number;
   readonly #extraEvents: number;
   #eventsLeft: number;
@@ -158,14 +160,23 @@ export class Reruns {
   noteEffect({ kind, name }: Pick<Cause, 'kind' | 'name'>, before: Outcome, after: Outcome): void {
     const first = leadingId(this.original.point);
     const isLast = !fails(after) && ![...this.#explains.values()].includes(true);
-    const shrinks = shrinkages(before.point, after.point).some(({ id }) => id === first);
+    const shrunk = shrinkages(before.point, after.point);
+    const shrinks = shrunk.some(({ id }) => id === first);
     const key = `${kind} ${name}`;
+    const measure = (shrunk.find(isClear) ?? shrunk[0])?.move.measure;
+    if (measure && measure.kind !== 'room') this.#otherMisses.set(key, measure);
     this.#explains.set(key, this.#explains.get(key) || shrinks || isLast);
   }
 
   /** Whether a cause explains the first line's miss; undefined if no rerun has tested it alone. */
   explainsFirst({ kind, name }: Cause): boolean | undefined {
     return this.#explains.get(`${kind} ${name}`);
+  }
+
+  /** The miss that shrank without a cause that does not explain the first line's miss. */
+  otherMissOf(cause: Cause): MissMeasure | undefined {
+    if (this.explainsFirst(cause) !== false) return undefined;
+    return this.#otherMisses.get(`${cause.kind} ${cause.name}`);
   }
 
   #keyOf(scenario: Scenario): string {

@@ -46,6 +46,12 @@ const ENDPOINTS = [
   'slos=[healthy]',
 ];
 
+const operator = (fields: string): string[] => [
+  'kubernetes.crds=[{name: runs.example.com, kind: Run}]',
+  `kubernetes.operators=[{name: runner, for: Run, ${fields}}]`,
+  `${LOAD}={name: runs, start: 2s, rate: 10/s, create: {kind: Run, name: run, copies: 150}}`,
+];
+
 export const PLANTED: readonly Planted[] = [
   { kind: 'fsync', cluster: etcd, set: (pick) => [`etcd.disk.fsync=${pick(30, 60)}ms`] },
   {
@@ -357,6 +363,45 @@ export const PLANTED: readonly Planted[] = [
       `${NODES}={name: worker, count: 3, kubelet: {maxPods: 8}}`,
       `${CHURN}.pods=2/s`,
       'thresholds.1.expect=p75 < 4s',
+    ],
+  },
+  {
+    kind: 'workers',
+    title: 'of an operator',
+    name: 'runner',
+    cluster: kubernetes,
+    set: () => operator('reconcile: {time: 200ms}'),
+  },
+  {
+    kind: 'rate-limit',
+    title: 'of an operator',
+    name: 'operator/runner',
+    cluster: kubernetes,
+    set: () => operator('qps: 3, workers: 4'),
+  },
+  {
+    kind: 'reconcile-time',
+    name: 'runner',
+    cluster: kubernetes,
+    set: () => operator('workers: 300, reconcile: {time: 12s}'),
+  },
+  {
+    kind: 'reconcile-loop',
+    name: 'operator/runner',
+    cluster: kubernetes,
+    set: () => [...operator('reconcile: {time: 20ms, status: always}'), `${LOAD}.create.copies=1`],
+  },
+  {
+    kind: 'failed-node',
+    name: 'worker-1',
+    cluster: kubernetes,
+    set: () => [
+      'horizon=80s',
+      'kubernetes.load=[]',
+      'kubernetes.operators=[jobset]',
+      `${OBJECTS}={kind: JobSet, name: train, jobs: 2, replicas: 6, backoffLimit: 0, maxRestarts: 1, template: {runsFor: forever}}`,
+      'faults=[{at: 5s, kill: node/worker-1}]',
+      'thresholds=[{metric: wavetank_jobset_restart_duration_seconds, expect: max < 70s}]',
     ],
   },
   {

@@ -31,7 +31,8 @@ const STAGES = {
   scheduling: 'scheduling pods',
   start: 'starting pods',
 } as const;
-const STAGE_NAMES = Object.keys(STAGES) as (keyof typeof STAGES)[];
+export type RestartStage = keyof typeof STAGES;
+const STAGE_NAMES = Object.keys(STAGES) as RestartStage[];
 
 /** The pods of one attempt that exist, have a node, and run or have succeeded. */
 type Counts = [created: number, bound: number, running: number];
@@ -78,6 +79,18 @@ export class Restarts {
         if (stage) this.#account.open.add('waiting', `still ${STAGES[stage]}`, nowNs - timesNs[0]);
       }
     });
+    metrics.waits.onFinish((nowNs) => {
+      for (const { timesNs } of this.#followed.values()) this.#recordWaits([...timesNs, nowNs]);
+    });
+  }
+
+  /** For the diagnosis, which also needs the stages of a restart that has not ended. */
+  #recordWaits(timesNs: readonly number[]): void {
+    const { waits } = this.#ctx.metrics;
+    for (let i = 1; i < timesNs.length; i++) {
+      const place = waits.place('restart stage', STAGE_NAMES[i - 1]);
+      waits.profile(RESTART_WORK, {}).recordAt(place, timesNs[i] - timesNs[i - 1]);
+    }
   }
 
   changed(before: KubeObject | null, after: KubeObject | null): void {
@@ -156,6 +169,7 @@ export class Restarts {
     if (timesNs.length === 0) return;
     this.#whole.record(nowNs - timesNs[0]);
     for (const [i, stage] of this.#stages.entries()) stage.record(timesNs[i + 1] - timesNs[i]);
+    this.#recordWaits(timesNs);
     this.#account.succeeded();
     followed.timesNs = [];
   }

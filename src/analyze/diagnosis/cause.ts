@@ -3,15 +3,23 @@
 import type { Remedy } from '../../../spec/limits/index.ts';
 import type { ChangedSetting, ClockScenario, FaultAction } from '../../../spec/scenario/index.ts';
 import type { Loop } from '../recovery/types.ts';
+import type { ThresholdResult } from '../verdicts/thresholds.ts';
+import type { HealthSignal } from './health-signal.ts';
 import type { LimitKind } from './limits.ts';
 
 export type { Remedy } from '../../../spec/limits/index.ts';
 
 /** The largest user of a resource. */
 export interface Consumer {
-  /** A client, such as 'load/noisy' or 'kube-controller-manager/job'; '' if none stands out. */
+  /**
+   * A client, such as 'load/noisy' or 'kube-controller-manager/job'; '' if none stands out.
+   * 'objects/NAME' is an object set that no load changes.
+   */
   readonly client: string;
-  /** A cause of CPU or memory use, such as 'lists'; '' for seats. */
+  /**
+   * A cause of CPU or memory use, such as 'lists'; '' for seats; 'objects' for the scheduler, a
+   * controller or an operator.
+   */
   readonly use: string;
 }
 
@@ -43,11 +51,26 @@ export interface MissedWork {
   readonly load: string;
 }
 
+/** What missed. `outage` and `ill` are times, and `lost` is a share of the work. */
+export type MissMeasure =
+  | ({ readonly kind: 'threshold' } & Pick<ThresholdResult, 'metric' | 'statistic' | 'window'>)
+  | { readonly kind: 'outage' | 'ill'; readonly signal: Pick<HealthSignal, 'kind' | 'subject'> }
+  | { readonly kind: 'lost'; readonly work: MissedWork };
+
+/** One stage of work that has several, such as the restart of a JobSet. */
+export interface WorkStage {
+  readonly name: string;
+  /** The mean time of this stage, and of all stages. */
+  readonly seconds: number;
+  readonly ofSeconds: number;
+}
+
 export interface LimitCause extends BindingLimit {
   /** null if the limit stopped a process or etcd, and so all work. */
   readonly work: MissedWork | null;
   /** Other loads whose requests wait as long for the same seats. */
   readonly bystanders?: readonly string[];
+  readonly stage?: WorkStage;
   /** This limit's share of the time of the work that missed, 0..1. */
   readonly share: number;
   /** Where the work waited, then what that waited for, and so on. It includes this limit. */
@@ -128,7 +151,7 @@ export interface BenchmarkCause {
   readonly remedy: null;
 }
 
-export type Cause =
+export type Cause = (
   | BenchmarkCause
   | SettingCause
   | LoadCause
@@ -137,4 +160,8 @@ export type Cause =
   | FaultCause
   | ClockCause
   | UseCause
-  | ApplicationCause;
+  | ApplicationCause
+) & {
+  /** Set if it does not explain the first miss: the one that it explains. */
+  readonly explains?: MissMeasure;
+};

@@ -23,7 +23,7 @@ import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { lostShare, type WorkSummary } from '../verdicts/work.ts';
-import type { BindingLimit, Cause, FaultCause, UseCause } from './cause.ts';
+import type { BindingLimit, Cause, FaultCause, MissMeasure, UseCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { faultCauses, isFinal, isOfAgent, stopCause } from './event-causes.ts';
 import type { Evidence } from './evidence.ts';
@@ -59,6 +59,7 @@ const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
 };
 
 interface Miss {
+  readonly measure: MissMeasure;
   readonly window?: Segment;
   /** When it began, if that is known without the evidence. */
   readonly sinceNs?: number | null;
@@ -68,8 +69,31 @@ interface Miss {
 
 function missOfWork(work: WorkSummary): Miss {
   return {
+    measure: { kind: 'lost', work: { kind: work.kind, load: work.load } },
     isOfStep: work.kind === STEP_WORK,
     evidence: (tracer) => lostWorkEvidence(tracer, work),
+  };
+}
+
+function measureOf({ metric, statistic, window }: ThresholdResult): MissMeasure {
+  return { kind: 'threshold', metric, statistic, window };
+}
+
+function missOfThreshold(threshold: ThresholdResult): Miss {
+  return {
+    measure: measureOf(threshold),
+    window: threshold,
+    isOfStep: threshold.metric === ALL_STEPS_DONE.metric,
+    evidence: (tracer) => thresholdEvidence(tracer, threshold),
+  };
+}
+
+function missOfHealth(signal: HealthSignal): Miss {
+  const { kind, subject, state, sinceNs } = signal;
+  return {
+    measure: { kind: state === 'outage' ? state : 'ill', signal: { kind, subject } },
+    sinceNs,
+    evidence: (tracer) => healthEvidence(tracer, signal),
   };
 }
 
@@ -124,6 +148,14 @@ function withBenchmarkFailure(causes: Cause[], runs: readonly RunResult[]): Caus
   return [{ kind: 'benchmark', name: failure.kind, text: failure.text, remedy: null }];
 }
 
+/** The causes as those of a later miss, or of the first if `measure` is undefined. */
+export function explaining(measure: MissMeasure | undefined, causes: readonly Cause[]): Cause[] {
+  return causes.map(({ explains: _earlier, ...cause }) => ({
+    ...cause,
+    ...(measure && { explains: measure }),
+  }));
+}
+
 /** Whether two causes are the same limit or event. */
 export function isSameCause(a: Cause, b: Cause): boolean {
   if (a.kind !== b.kind) return false;
@@ -170,27 +202,18 @@ export function causesOf(
       ? 2
       : Number(threshold.verdict === 'fail' && threshold.metric === WORK_METRIC);
   const ofHealth = (state: HealthSignal['state']): Miss[] =>
-    health
-      .filter((signal) => signal.state === state)
-      .map((signal) => ({
-        sinceNs: signal.sinceNs,
-        evidence: (tracer) => healthEvidence(tracer, signal),
-      }));
+    health.filter((signal) => signal.state === state).map(missOfHealth);
   const ofThresholds = missed
     // The signals themselves tell more than a threshold on health.
     .filter((one) => selectorOf(one).name !== HEALTH_METRIC && useCause(one, runs).length === 0)
     .sort((a, b) => weightOf(b) - weightOf(a))
-    .map(
-      (threshold): Miss => ({
-        window: threshold,
-        isOfStep: threshold.metric === ALL_STEPS_DONE.metric,
-        evidence: (tracer) => thresholdEvidence(tracer, threshold),
-      }),
-    );
+    .map(missOfThreshold);
   const ofWork = work.filter((one) => lostShare(one) > LOST_SHARE_MAX).map(missOfWork);
   const traced = (misses: readonly Miss[]): Cause[][] =>
-    misses.slice(0, MISSES_MAX).map((miss) => causesOfMiss(miss, runs, scenario));
-  const uses = missed.flatMap((threshold) => useCause(threshold, runs)).slice(0, 1);
+    misses
+      .slice(0, MISSES_MAX)
+      .map((miss) => explaining(miss.measure, causesOfMiss(miss, runs, scenario)));
+  const uses = missed.flatMap((one) => explaining(measureOf(one), useCause(one, runs))).slice(0, 1);
   const [first = [], ...later] = [
     ...traced(ofHealth('outage')),
     leading && isMissed(leading) ? useCause(leading, runs) : [],
@@ -198,7 +221,7 @@ export function causesOf(
     uses,
     ...traced([...ofHealth('degraded'), ...ofWork]),
   ].filter(({ length }) => length > 0);
-  const all = [...first, ...later.flat()];
+  const all = [...explaining(undefined, first), ...later.flat()];
   const loops = loopCauses(scenario, recovery);
   // A cluster that collapsed was healthy before, in spite of the faults that it began with.
   const isSuspect = (one: Cause) => one.kind === 'fault' && (loops.length === 0 || one.atNs > 0);

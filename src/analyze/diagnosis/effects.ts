@@ -15,16 +15,14 @@ import { isUpper } from '../verdicts/expectation.ts';
 import { judgeGrowth } from '../verdicts/regression.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { lostShare, lostWork, workName } from '../verdicts/work.ts';
-import type { MissedWork } from './cause.ts';
+import type { MissMeasure } from './cause.ts';
 import type { HealthSignal } from './health-signal.ts';
 import { leadingMiss, worstWork } from './leading-miss.ts';
 import type { Room } from './room.ts';
 
-/** What was measured. `outage` and `ill` are times, and `lost` is a share of the work. */
+/** What was measured. */
 export type Measure =
-  | ({ readonly kind: 'threshold' } & Pick<ThresholdResult, 'metric' | 'statistic' | 'window'>)
-  | { readonly kind: 'outage' | 'ill'; readonly signal: Pick<HealthSignal, 'kind' | 'subject'> }
-  | { readonly kind: 'lost'; readonly work: MissedWork }
+  | MissMeasure
   | { readonly kind: 'room'; readonly room: Pick<Room, 'kind' | 'name'> };
 
 /** One measure in two runs. A value is null if the run has none, as under overload. */

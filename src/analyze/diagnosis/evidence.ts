@@ -1,7 +1,9 @@
 /** Collects the waits and refusals of one kind of work that missed, traced to limits. */
-import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
+import { type Segment, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import { clientOfQueue, disabledController } from '../../../models/controllers/index.ts';
+import type { PodReport } from '../../run/index.ts';
 import type { MissedWork } from './cause.ts';
+import { isInNamespace, type Owner, POD_QUEUES } from './owners.ts';
 import { type PodQuery, slowPods } from './pod-waits.ts';
 import {
   type LabelFilter,
@@ -11,6 +13,19 @@ import {
   type Wait,
 } from './wait-reader.ts';
 import { dividing, type WaitTracer } from './wait-tracer.ts';
+
+/** The work that missed, if it is only a part of the cluster's. */
+export interface Scope {
+  readonly owners: readonly Owner[];
+  /** The work queues that it passes, and the clients of its loads. */
+  readonly queues: readonly string[];
+  readonly clients: readonly string[];
+  readonly span?: Segment;
+}
+
+export function scopeOf(owners: readonly Owner[]): Scope {
+  return { owners, queues: owners.flatMap(({ queues }) => queues), clients: [] };
+}
 
 export interface Evidence {
   readonly work: MissedWork;
@@ -22,27 +37,27 @@ export interface Evidence {
   readonly refusal: Refusal | null;
   /** When the work missed; empty if that is not known. */
   readonly whenNs: readonly number[];
+  readonly scope?: Scope;
+  /** From the begin of the first wait to the end of the last, if that is known. */
+  readonly span?: Segment;
+  /** The pods that waited for a node that fits. */
+  readonly unfit?: readonly PodReport[];
 }
 
-/** The work queues that create and delete pods. */
-const POD_QUEUES = [
-  'deployment',
-  'replicaset',
-  'replicationcontroller',
-  'statefulset',
-  'daemonset',
-  'job',
-  'cronjob',
-  'horizontalpodautoscaler',
-];
-const DELETION_QUEUES = [
-  ...POD_QUEUES,
+/** The work queues that only delete. */
+export const CLEANUP_QUEUES = [
   'garbage_collector_attempt_to_delete',
   'namespace',
   'ttl_jobs_to_delete',
 ];
 /** A step of a controller that takes this long can add up to an overdue pod. */
 const SLOW_STEP_NS = 1e9;
+const LATE_PODS: PodQuery = {
+  slowNs: WORK_DEADLINE_NS,
+  fromRequest: true,
+  unschedulable: true,
+  everyStage: true,
+};
 
 export function evidenceOf(
   tracer: WaitTracer,
@@ -94,17 +109,26 @@ function waitsForDisabled({ scenario }: WaitTracer, queues: readonly string[], n
   return names.map((name) => ({ kind: 'disabled-controller', name, ns, meanNs: ns }));
 }
 
+/** A quota refuses only the objects of its namespace. */
+function canRefuse({ kind, name }: Refusal, scope: Scope | undefined): boolean {
+  if (kind !== 'resource-quota' || scope === undefined) return true;
+  return scope.owners.some((owner) => isInNamespace(owner, name.split('/')[0]));
+}
+
 /** What keeps controllers, and the loads that create their objects, from acting in time. */
 export function controllerEvidence(
   tracer: WaitTracer,
   work: MissedWork,
   queues: readonly string[],
+  scope?: Scope,
 ): Evidence {
   const { reader, scenario } = tracer;
-  const loads = (scenario.kubernetes?.load ?? [])
-    .filter(({ kind }) => kind !== 'requests' && kind !== 'watches' && kind !== 'kubectl')
-    .map(({ name }) => `load/${name}`);
-  const clients = [...loads, ...queues.map(clientOfQueue)];
+  const loads =
+    scope?.clients ??
+    (scenario.kubernetes?.load ?? [])
+      .filter(({ kind }) => kind !== 'requests' && kind !== 'watches' && kind !== 'kubectl')
+      .map(({ name }) => `load/${name}`);
+  const clients = [...loads, ...queues.map((queue) => tracer.clientOf(queue))];
   const keys = reader.selectNear('keys', ({ name }) => queues.includes(name), SLOW_STEP_NS);
   const sent = reader.select('calls', ({ client }) => loads.includes(client), SLOW_STEP_NS);
   const writes = reader.select(
@@ -112,12 +136,17 @@ export function controllerEvidence(
     ({ client, resource }) => clients.includes(client) && resource !== 'events',
     Infinity,
   );
-  const [refusal = null] = writes.refusals;
+  const refusal = writes.refusals.find((one) => canRefuse(one, scope)) ?? null;
   const waits = [...tracer.trace(keys), ...tracer.trace(sent)];
   const whenNs = [...keys.whenNs, ...sent.whenNs, ...writes.whenNs];
   const found =
     waits.length > 0 ? merged(waits) : waitsForDisabled(tracer, queues, WORK_DEADLINE_NS);
-  return { work, limitNs: WORK_DEADLINE_NS, waits: found, refusal, whenNs };
+  return { work, limitNs: WORK_DEADLINE_NS, waits: found, refusal, whenNs, scope };
+}
+
+/** A pod or a restart waits for the tokens of many calls, which is longer than one call waits. */
+export function perUnit(waits: readonly Wait[], units: number): Wait[] {
+  return waits.map((one) => (one.kind === 'rate-limit' ? { ...one, meanNs: one.ns / units } : one));
 }
 
 /** `missing` pods per run were never created, so they have no stages. */
@@ -126,6 +155,7 @@ export function podEvidence(
   work: MissedWork,
   query: PodQuery,
   missing: number,
+  scope?: Scope,
 ): Evidence {
   const { slowNs } = query;
   const slow = slowPods(tracer.reader, query);
@@ -139,14 +169,15 @@ export function podEvidence(
     // They are overdue, so each has waited longer than the limit.
     { kind: 'controllers', name: '', ns: uncreated * 1.5 * slowNs, meanNs: 1.5 * slowNs },
   ]);
-  const own = tracer.traceAll(pods.waits.filter(({ kind }) => kind !== 'controllers'));
-  if (upstream === undefined)
-    return { work, limitNs: slowNs, waits: own, refusal: null, whenNs: pods.whenNs };
-  const controllers = controllerEvidence(tracer, work, POD_QUEUES);
+  const traced = tracer.traceAll(pods.waits.filter(({ kind }) => kind !== 'controllers'));
+  const own = perUnit(traced, pods.count);
+  const about = { work, limitNs: slowNs, scope, span: pods.span, unfit: pods.unfit };
+  if (upstream === undefined) return { ...about, waits: own, refusal: null, whenNs: pods.whenNs };
+  const controllers = controllerEvidence(tracer, work, scope?.queues ?? POD_QUEUES, scope);
+  const creation = dividing(upstream, controllers.waits);
   return {
-    work,
-    limitNs: slowNs,
-    waits: merged([...own, ...dividing(upstream, controllers.waits)]),
+    ...about,
+    waits: merged([...own, ...(scope ? perUnit(creation, pods.count + uncreated) : creation)]),
     refusal: upstream.ns >= (own[0]?.ns ?? 0) ? controllers.refusal : null,
     whenNs: pods.count > 0 ? pods.whenNs : controllers.whenNs,
   };
@@ -155,14 +186,33 @@ export function podEvidence(
 /** Pods that started late. Unlike their start-up latency, this includes the wait to be created. */
 export function latePodEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
   const { reader } = tracer;
-  const slowNs = WORK_DEADLINE_NS;
-  const query = { slowNs, fromRequest: true, unschedulable: true, everyStage: true };
+  const { slowNs } = LATE_PODS;
   // The stages of a pod that a controller adds later begin at its creation.
   const lateSyncs =
-    slowPods(reader, query).count > 0
+    slowPods(reader, LATE_PODS).count > 0
       ? 0
       : reader.select('keys', ({ name }) => POD_QUEUES.includes(name), slowNs).count;
-  return podEvidence(tracer, work, query, lateSyncs / reader.runs.length);
+  return podEvidence(tracer, work, LATE_PODS, lateSyncs / reader.runs.length);
+}
+
+/** The late pods of one workload; null if it has none, or the scenario does not list it. */
+export function workloadEvidence(
+  tracer: WaitTracer,
+  work: MissedWork,
+  path: string,
+): Evidence | null {
+  const { owners, reader } = tracer;
+  const owner = owners.of(path);
+  if (owner === undefined) return null;
+  const pods = reader.runs.flatMap(({ timeline }) => timeline?.pods ?? []);
+  const among = new Set(pods.filter((pod) => owners.of(pod.path) === owner));
+  const query = { ...LATE_PODS, among };
+  if (slowPods(reader, query).count === 0) return null;
+  const loads = tracer.scenario.kubernetes!.load.filter((one) =>
+    owners.ofLoad(one).includes(owner),
+  );
+  const clients = loads.map(({ name }) => `load/${name}`);
+  return podEvidence(tracer, work, query, 0, { ...scopeOf([owner]), clients });
 }
 
 /** What refuses the controllers' creations of pods. Those pods have no stages to wait in. */
@@ -174,8 +224,9 @@ export function refusedPods({ reader }: WaitTracer): Refusal | null {
 }
 
 /** A deletion waits for controllers, and then for the kubelet to stop the pod and report it. */
-export function deletionEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
-  const controllers = controllerEvidence(tracer, work, DELETION_QUEUES);
+export function deletionEvidence(tracer: WaitTracer, work: MissedWork, scope?: Scope): Evidence {
+  const queues = [...(scope?.queues ?? POD_QUEUES), ...CLEANUP_QUEUES];
+  const controllers = controllerEvidence(tracer, work, queues, scope);
   const kubelets = tracer.reader.select(
     'calls',
     ({ client, resource }) => client === 'kubelet' && resource === 'pods',

@@ -15,7 +15,9 @@ export type Measured =
   /** `isDirect`: those of the scenario's own etcd clients. */
   | { readonly work: 'etcd requests'; readonly isDirect?: true }
   | { readonly work: 'pods'; readonly stages?: readonly PodStage[]; readonly isSchedulable?: true }
-  | { readonly work: 'endpoints' | 'load balancers' | 'steps' | 'deletions' | 'syncs' | 'restarts' }
+  | { readonly work: 'endpoints' | 'load balancers' | 'steps' | 'deletions' | 'restarts' }
+  /** `isWorkOnly`: without the time in the queue. */
+  | { readonly work: 'syncs'; readonly isOfOperators?: true; readonly isWorkOnly?: true }
   | { readonly work: 'use'; readonly resource: 'cpu' | 'memory' };
 
 const ON_NODE: readonly PodStage[] = [
@@ -29,9 +31,10 @@ const ON_NODE: readonly PodStage[] = [
 
 const METRICS: readonly (readonly [Measured, names: string])[] = [
   [{ work: 'restarts' }, `${RESTART_METRIC} ${RESTART_STAGE_METRIC}`],
+  [{ work: 'syncs', isOfOperators: true }, 'controller_runtime_reconcile_total'],
   [
-    { work: 'syncs' },
-    'controller_runtime_reconcile_time_seconds controller_runtime_reconcile_total',
+    { work: 'syncs', isOfOperators: true, isWorkOnly: true },
+    'controller_runtime_reconcile_time_seconds',
   ],
   [
     { work: 'calls', view: 'server' },
@@ -122,9 +125,10 @@ const METRICS: readonly (readonly [Measured, names: string])[] = [
   [{ work: 'load balancers' }, 'wavetank_service_address_duration_seconds'],
   [{ work: 'steps' }, STEP_METRIC],
   [{ work: 'deletions' }, 'wavetank_namespace_deletion_seconds'],
+  [{ work: 'syncs' }, 'workqueue_depth workqueue_queue_duration_seconds'],
   [
-    { work: 'syncs' },
-    `workqueue_depth workqueue_queue_duration_seconds workqueue_work_duration_seconds
+    { work: 'syncs', isWorkOnly: true },
+    `workqueue_work_duration_seconds
      workqueue_longest_running_processor_seconds workqueue_unfinished_work_seconds`,
   ],
   [

@@ -5,6 +5,7 @@ import {
   type Labels,
   parseSelector,
   type Selector,
+  STEP_METRIC,
   WORK_DEADLINE_NS,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
@@ -26,13 +27,15 @@ import {
   podEvidence,
   refusedPods,
   requestEvidence,
+  workloadEvidence,
 } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
 import { maintenanceEvidence } from './maintenance-waits.ts';
 import { type CallView, MEASURED, type Measured } from './measured-work.ts';
 import { reconcileEvidence, restartEvidence } from './operator-waits.ts';
+import { ownStepEvidence } from './step-waits.ts';
 import type { LabelFilter } from './wait-reader.ts';
-import type { WaitTracer } from './wait-tracer.ts';
+import { isOfOperator, type WaitTracer } from './wait-tracer.ts';
 
 const BINDING_SLOW_NS = NS_PER_S / 5;
 const PODS: MissedWork = { kind: 'pods', load: '' };
@@ -120,14 +123,43 @@ export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidenc
     : podEvidence(tracer, work, { ...query, everyStage: true }, 0);
 }
 
-/** A step waits for the deletion or for the start of its pods. `name` is '' for any step. */
+/** A step waits for the deletion or for the start of its pods. */
 function stepEvidence(tracer: WaitTracer, name: string): Evidence {
   const maintenance = maintenanceSteps(tracer.scenario).get(name);
   if (maintenance !== undefined) return maintenanceEvidence(tracer, name, maintenance);
-  const load = tracer.scenario.kubernetes?.load.find((one) => stepName(one) === name);
-  if (load?.kind === 'delete' || drainSteps(tracer.scenario).has(name))
+  if (drainSteps(tracer.scenario).has(name))
     return deletionEvidence(tracer, { kind: 'deletions', load: '' });
-  return metricEvidence(tracer, parseSelector(POD_STARTUP_METRIC), 0, true)!;
+  const loads = tracer.scenario.kubernetes?.load.filter((one) => stepName(one) === name) ?? [];
+  // The scenario does not list the objects of a benchmark, so all pods stand for them.
+  return (
+    ownStepEvidence(tracer, name, loads) ??
+    metricEvidence(tracer, parseSelector(POD_STARTUP_METRIC), 0, true)!
+  );
+}
+
+/** Of the steps that a selector matches, one that did not finish, or else the longest. */
+function slowestStep({ reader }: WaitTracer, selector: Selector): string {
+  const tookNs = (load: string): number =>
+    reader.sampled(STEP_METRIC, (labels) => labels.load === load).ns || Infinity;
+  const steps = reader.runs[0].metrics.tallies
+    .filter((tally) => selector.matches(tally))
+    .map(({ labels: { load } }) => ({ load, ns: tookNs(load) }));
+  return steps.reduce((a, b) => (b.ns > a.ns ? b : a), { load: '', ns: 0 }).load;
+}
+
+function syncEvidence(
+  tracer: WaitTracer,
+  selector: Selector,
+  { isOfOperators, isWorkOnly }: Extract<Measured, { work: 'syncs' }>,
+  slowNs: number,
+): Evidence {
+  const selects = selecting(selector, (labels) => ({ ...labels, controller: labels.name }));
+  const matches: LabelFilter = (labels) =>
+    (!isOfOperators || isOfOperator(labels.component)) && selects(labels);
+  const keys = tracer.reader.selectNear('keys', matches, slowNs);
+  const waits = keys.waits.filter(({ kind }) => !isWorkOnly || kind === 'sync');
+  const work = { kind: isOfOperators ? RECONCILE_WORK : 'syncs', load: '' };
+  return evidenceOf(tracer, work, slowNs, { ...keys, waits });
 }
 
 function cloudEvidence(
@@ -208,19 +240,15 @@ export function metricEvidence(
     case 'load balancers':
       return cloudEvidence(tracer, { kind: measured.work, load: '' }, 'createLoadBalancer', slowNs);
     case 'steps':
-      return stepEvidence(
-        tracer,
-        selector.matchers.find(({ label }) => label === 'load')?.value ?? '',
-      );
+      return stepEvidence(tracer, slowestStep(tracer, selector));
     case 'deletions':
       return deletionEvidence(tracer, { kind: measured.work, load: '' });
     case 'restarts':
-      return restartEvidence(tracer, slowNs);
-    case 'syncs': {
-      const matches = selecting(selector, (labels) => labels);
-      const keys = tracer.reader.selectNear('keys', matches, slowNs);
-      return evidenceOf(tracer, { kind: measured.work, load: '' }, slowNs, keys);
-    }
+      return restartEvidence(tracer, slowNs, (stage) =>
+        selecting(selector, (labels) => labels)({ stage }),
+      );
+    case 'syncs':
+      return syncEvidence(tracer, selector, measured, slowNs);
     default:
       return null;
   }
@@ -293,6 +321,9 @@ export function healthEvidence(
     case 'requests':
       return loadEvidence(tracer, { kind: 'requests', load: subject });
     case 'pods': {
+      const path = subject.includes('/') ? subject : `default/${subject}`;
+      const own = workloadEvidence(tracer, PODS, path);
+      if (own !== null) return own;
       const lost = workOf(tracer.reader.runs).find(
         (work) => work.kind === 'pods' && lostWork(work) > 0,
       );

@@ -1,7 +1,8 @@
 /** Finds where the pods waited that started late or not at all, from the times of their stages. */
+import type { Segment } from '../../../engine/metrics/index.ts';
 import { RELIST_NS, SLOW_STEP_NS } from '../../../models/workload/index.ts';
 import { type PodStage, podStages } from '../../../spec/objects/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport, RunResult } from '../../run/index.ts';
 import { filterReason } from '../pods.ts';
 import { APPLICATION } from './node-waits.ts';
 import { merged, type Wait, type WaitReader } from './wait-reader.ts';
@@ -35,6 +36,8 @@ export interface PodQuery {
   readonly everyStage: boolean;
   /** The stages that count; all if absent. */
   readonly stages?: readonly PodStage[];
+  /** The pods that count; all if absent. */
+  readonly among?: ReadonlySet<PodReport>;
 }
 
 export interface SlowPods {
@@ -42,6 +45,27 @@ export interface SlowPods {
   readonly count: number;
   /** When the first pod became overdue; empty if none did. */
   readonly whenNs: readonly number[];
+  /** From the begin of the first to the end of the last; absent if there are none. */
+  readonly span?: Segment;
+  /** Those that waited for a node that fits. */
+  readonly unfit: readonly PodReport[];
+}
+
+/** The share of a group's pods that stand for its end. */
+const LAST_SHARE = 0.1;
+
+export function beganNsOf({ stagesNs }: PodReport): number {
+  return stagesNs.find((atNs) => atNs !== null) ?? 0;
+}
+
+/** Of a group of pods, those that never started, or else those that started last. */
+export function lastPods(run: RunResult, belongs: (pod: PodReport) => boolean): PodReport[] {
+  const pods = (run.timeline?.pods ?? []).filter(belongs);
+  const open = pods.filter(({ stagesNs, deletedNs }) => (stagesNs.at(-1) ?? deletedNs) === null);
+  if (open.length > 0) return open;
+  const started = pods.filter(({ stagesNs }) => stagesNs.at(-1) !== null);
+  started.sort((a, b) => b.stagesNs.at(-1)! - a.stagesNs.at(-1)!);
+  return started.slice(0, Math.ceil(LAST_SHARE * started.length));
 }
 
 function waitsBefore(
@@ -93,19 +117,25 @@ function waitsOf(pod: PodReport, endNs: number, query: PodQuery): Wait[] {
 
 export function slowPods({ runs, window }: WaitReader, query: PodQuery): SlowPods {
   const waits: Wait[] = [];
-  let [count, firstNs] = [0, Infinity];
+  const unfit: PodReport[] = [];
+  let [count, firstNs, lastNs] = [0, Infinity, 0];
   for (const { timeline, simulatedNs, metrics } of runs) {
     const fromNs = Math.max(window.fromNs, metrics.segments[0]?.fromNs ?? 0);
     for (const pod of timeline?.pods ?? []) {
-      const beganNs = pod.stagesNs.find((atNs) => atNs !== null) ?? 0;
+      if (query.among?.has(pod) === false) continue;
+      const beganNs = beganNsOf(pod);
       const endNs = pod.stagesNs.at(-1) ?? pod.deletedNs ?? simulatedNs;
       if (endNs < fromNs || beganNs > window.toNs || endNs - beganNs < query.slowNs) continue;
       const own = waitsOf(pod, simulatedNs, query);
       if (own.reduce((sum, { ns }) => sum + ns, 0) < query.slowNs) continue;
       waits.push(...own);
       count++;
-      firstNs = Math.min(firstNs, beganNs + query.slowNs);
+      firstNs = Math.min(firstNs, beganNs);
+      lastNs = Math.max(lastNs, endNs);
+      if (own.some(({ kind }) => kind === 'node-capacity')) unfit.push(pod);
     }
   }
-  return { waits: merged(waits), count, whenNs: count === 0 ? [] : [firstNs] };
+  if (count === 0) return { waits: [], count, whenNs: [], unfit };
+  const span = { fromNs: firstNs, toNs: lastNs };
+  return { waits: merged(waits), count, whenNs: [firstNs + query.slowNs], span, unfit };
 }

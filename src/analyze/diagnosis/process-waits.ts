@@ -8,6 +8,7 @@
  */
 import type { ResourceResult } from '../../../engine/metrics/index.ts';
 import { processOf } from '../../../models/machine/index.ts';
+import { lossyLink } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { largestFirst, type Wait, type WaitReader } from './wait-reader.ts';
 
@@ -69,9 +70,9 @@ export class ProcessWaits {
 
   #loss(wait: Wait): Wait | null {
     const { network } = this.#scenario;
-    const isLossy = [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0);
-    return isLossy && wait.meanNs >= LOSS_NS_MIN
-      ? { ...wait, kind: 'packet-loss', name: '' }
+    const name = lossyLink(network);
+    return name !== null && wait.meanNs >= LOSS_NS_MIN
+      ? { ...wait, kind: 'packet-loss', name }
       : null;
   }
 

@@ -3,8 +3,10 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { BindingLimit, Cause, Consumer, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import type { Evidence } from './evidence.ts';
+import { fittingGroups } from './fitting-groups.ts';
 import { isLimitKind, LIMITS, type LimitKind, remediesFor } from './limits.ts';
 import { APPLICATION } from './node-waits.ts';
+import { largestUser } from './shared-limits.ts';
 import { largestFirst, totalNs, type Wait } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
@@ -50,20 +52,25 @@ export function isAbnormal({ kind, seconds, turns = 1, effect }: BindingLimit): 
   return effect !== 'wait' || nature !== 'delay' || turns * seconds * NS_PER_S > usualNs;
 }
 
-function consumerOf(tracer: WaitTracer, wait: Wait): Consumer | null {
+function consumerOf(tracer: WaitTracer, wait: Wait, evidence: Evidence): Consumer | null {
   const client = tracer.holderOf(wait);
   if (client !== '') return { client, use: '' };
   const plugin = wait.kind === 'scheduling-cycle' ? tracer.slowPlugin() : '';
   if (plugin !== '') return { client: '', use: plugin };
-  const found = wait.kind.startsWith('cpu')
-    ? largestUse(tracer.reader.runs, wait.name, 'cpu')
-    : null;
+  if (!wait.kind.startsWith('cpu')) return largestUser(tracer, wait, evidence);
+  const found = largestUse(tracer.reader.runs, wait.name, 'cpu');
   return found && { client: found.client, use: found.use };
 }
 
-function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: number): BindingLimit {
+function limitOf(
+  tracer: WaitTracer,
+  group: Group,
+  kind: LimitKind,
+  factor: number,
+  evidence: Evidence,
+): BindingLimit {
   const { name, names, meanNs } = group;
-  const consumer = consumerOf(tracer, group);
+  const consumer = consumerOf(tracer, group, evidence);
   return {
     kind,
     name,
@@ -80,6 +87,7 @@ function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: numb
       factor,
       size: tracer.sizeOf(group),
       consumer,
+      groups: kind === 'node-capacity' ? fittingGroups(tracer, evidence.unfit ?? []) : undefined,
     }),
   };
 }
@@ -88,13 +96,18 @@ function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: numb
  * Follows a limit to what it waits for, as long as one limit takes most of that time. Returns null
  * for a queue that is full only because its occupants wait for something unexplained.
  */
-function pathOf(tracer: WaitTracer, first: Group, factor: number): BindingLimit[] | null {
+function pathOf(
+  tracer: WaitTracer,
+  first: Group,
+  factor: number,
+  evidence: Evidence,
+): BindingLimit[] | null {
   const path: BindingLimit[] = [];
   let group: Group | undefined = first;
   while (group !== undefined && path.length < PATH_MAX) {
     const { kind }: Group = group;
     if (!isLimitKind(kind)) return null;
-    path.push(limitOf(tracer, group, kind, factor));
+    path.push(limitOf(tracer, group, kind, factor, evidence));
     const [next]: Group[] = grouped(tracer.behind(group));
     group = next?.share >= 0.5 ? next : undefined;
   }
@@ -110,10 +123,11 @@ export function causeOfPath(
   return { ...(path.findLast(isAbnormal) ?? path[0]), work, share, path };
 }
 
-function refusalCause(tracer: WaitTracer, { work, refusal }: Evidence): LimitCause | null {
+function refusalCause(tracer: WaitTracer, evidence: Evidence): LimitCause | null {
+  const { work, refusal } = evidence;
   if (refusal === null) return null;
   const group = { ...refusal, ns: 1, meanNs: 0, names: [refusal.name], share: 1 };
-  const [first, ...rest] = pathOf(tracer, group, FACTOR_MAX) ?? [];
+  const [first, ...rest] = pathOf(tracer, group, FACTOR_MAX, evidence) ?? [];
   if (first === undefined) return null;
   const count = refusal.count / tracer.reader.runs.length;
   return causeOfPath([{ ...first, effect: 'refusal', count }, ...rest], work, 1);
@@ -134,13 +148,13 @@ export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[
     // Four times the ratio: twice to remove the wait, and twice for room.
     const ratio = evidence.limitNs > 0 ? group.meanNs / evidence.limitNs : 1;
     const factor = Math.min(FACTOR_MAX, Math.max(FACTOR_MIN, Math.ceil(4 * ratio)));
-    const path = pathOf(tracer, group, factor);
+    const path = pathOf(tracer, group, factor, evidence);
     if (path === null) return [];
     const { work } = evidence;
     const bystanders =
       work.load === '' ? [] : tracer.loadsWaitingFor(group).filter((load) => load !== work.load);
-    return [
-      { ...causeOfPath(path, work, group.share), ...(bystanders.length > 0 && { bystanders }) },
-    ];
+    const { share, stage } = group;
+    const cause = { ...causeOfPath(path, work, share), ...(stage && { stage }) };
+    return [{ ...cause, ...(bystanders.length > 0 && { bystanders }) }];
   });
 }

@@ -15,6 +15,7 @@ import {
 import type { RunResult } from '../../run/index.ts';
 import { counterSum } from '../metric-row.ts';
 import { selectSegments } from '../verdicts/window.ts';
+import type { WorkStage } from './cause.ts';
 
 /** Time that work spent at a place. Its kind is that of a limit, or one that leads to limits. */
 export interface Wait {
@@ -26,6 +27,7 @@ export interface Wait {
   readonly meanNs: number;
   /** Set if one call waited there many times in a row. `meanNs` is the time of one turn. */
   readonly turns?: number;
+  readonly stage?: WorkStage;
 }
 
 export interface Refusal {

@@ -9,6 +9,7 @@ import { mean } from '../../../engine/dist/index.ts';
 import { clientOfQueue } from '../../../models/controllers/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { NodeWaits } from './node-waits.ts';
+import { Owners } from './owners.ts';
 import { PASSES_MAX, ProcessWaits } from './process-waits.ts';
 import {
   type LabelFilter,
@@ -48,6 +49,14 @@ export function dividing(wait: Wait, parts: readonly Wait[]): Wait[] {
   return parts.map((part) => ({ ...part, ns: (part.ns / sumNs) * wait.ns }));
 }
 
+/**
+ * The rate limiter, if most calls waited in it. It then sets the pace of a loop that makes them,
+ * because faster work would only wait longer for its tokens.
+ */
+function pacingLimiter({ waits, count }: Selection): Wait | undefined {
+  return waits.find(({ kind, ns, meanNs }) => kind === 'rate-limit' && ns / meanNs > count / 2);
+}
+
 const SCALED_UP = 'cluster_autoscaler_scaled_up_nodes_total';
 
 export class WaitTracer {
@@ -55,12 +64,25 @@ export class WaitTracer {
   readonly scenario: Scenario;
   readonly #processes: ProcessWaits;
   readonly #nodes: NodeWaits;
+  readonly #queueProcesses = new Map<string, string>();
+  #owners: Owners | undefined;
 
   constructor(reader: WaitReader, scenario: Scenario) {
     this.reader = reader;
     this.scenario = scenario;
     this.#processes = new ProcessWaits(reader, scenario);
     this.#nodes = new NodeWaits(reader, scenario);
+  }
+
+  get owners(): Owners {
+    this.#owners ??= new Owners(this.scenario.kubernetes);
+    return this.#owners;
+  }
+
+  /** The client that the workers of a queue make their calls with. */
+  clientOf(queue: string): string {
+    const process = this.#processOf(queue);
+    return isOfOperator(process) ? clientOfProcess(process) : clientOfQueue(queue);
   }
 
   /** Returns waits whose kinds are those of limits, largest first. Their total time is the same. */
@@ -158,14 +180,12 @@ export class WaitTracer {
           ? dividing(wait, this.trace(reads))
           : one(found);
       }
+      case 'workers':
+        return this.#workers(wait);
       case 'sync':
         return this.#sync(wait);
       case 'scheduler queue':
-        return one(
-          this.#schedulingCycles().ns < wait.meanNs / 2
-            ? null
-            : { ...wait, kind: 'scheduling-cycle', name: this.#scheduler() },
-        );
+        return this.#schedulerQueue(wait);
       case 'calls':
         return this.#calls(wait, wait.name) ?? one(null);
       case 'binding':
@@ -215,13 +235,19 @@ export class WaitTracer {
     return calls.count === 0 ? null : dividing(wait, this.trace(calls));
   }
 
+  /** The backlog of an operator whose rate limit sets the pace is no wait for workers. */
+  #workers(wait: Wait): Wait[] {
+    if (!isOfOperator(this.#processOf(wait.name))) return [wait];
+    const limiter = pacingLimiter(this.reader.select('calls', callsOf(this.clientOf(wait.name))));
+    return [limiter ? { ...wait, kind: limiter.kind, name: limiter.name } : wait];
+  }
+
   /** A sync waits for its controller's calls, and otherwise for the CPU. */
   #sync(wait: Wait): Wait[] {
     const isOwn: LabelFilter = ({ name }) => name === wait.name;
     const syncs = this.reader.select('keys', isOwn).waits.find(({ kind }) => kind === 'sync');
-    const name = this.reader.labels('keys', isOwn)?.component ?? '';
-    const isOperator = isOfOperator(name);
-    const ownCalls = callsOf(isOperator ? clientOfProcess(name) : clientOfQueue(wait.name));
+    const name = this.#processOf(wait.name);
+    const ownCalls = callsOf(this.clientOf(wait.name));
     const calls = this.reader.select('calls', ownCalls);
     if (syncs === undefined || totalNs(calls.waits) >= syncs.ns / 2) {
       // One long call can take most of a sync, and the mean of all calls would hide it.
@@ -232,8 +258,35 @@ export class WaitTracer {
       );
     }
     const { meanNs } = syncs;
-    if (isOperator) return [{ ...wait, kind: 'reconcile-time', meanNs }];
+    if (isOfOperator(name)) return [{ ...wait, kind: 'reconcile-time', meanNs }];
     return this.#divide({ ...wait, kind: 'process', name, meanNs }, 1);
+  }
+
+  #processOf(queue: string): string {
+    const process =
+      this.#queueProcesses.get(queue) ??
+      this.reader.labels('keys', ({ name }) => name === queue)?.component ??
+      '';
+    this.#queueProcesses.set(queue, process);
+    return process;
+  }
+
+  /**
+   * A pod waits for the cycles of the pods ahead of it. The cycle of a pod that fits nowhere ends
+   * only when its status is patched, so the queue also waits for those calls.
+   */
+  #schedulerQueue(wait: Wait): Wait[] {
+    const patches = this.reader.select(
+      'calls',
+      ({ client, verb, resource }) =>
+        client === 'kube-scheduler' && verb === 'patch' && resource === 'pods',
+    );
+    const { ns } = this.#schedulingCycles();
+    const cycles = { ...wait, kind: 'scheduling-cycle', name: this.#scheduler(), ns };
+    const parts = merged([cycles, ...this.trace(patches)]);
+    if (totalNs(parts) < wait.meanNs / 2) return dividing(wait, []);
+    const limiter = pacingLimiter(patches);
+    return dividing(wait, limiter && totalNs(patches.waits) > ns ? [limiter] : parts);
   }
 
   #schedulingCycles(component?: string): { ns: number; count: number } {

@@ -187,11 +187,12 @@ function componentConditions(kubernetes: KubernetesScenario, nodes: number): Con
   ];
 }
 
-function distributionConditions({ distribution }: KubernetesScenario): Condition[] {
+function distributionConditions({ distribution, written }: KubernetesScenario): Condition[] {
+  const hasExternalEtcd = Object(written.controlPlane).topology === 'external';
   return [
     {
       code: 'kine',
-      applies: distribution !== undefined,
+      applies: distribution !== undefined && !hasExternalEtcd,
       bias: 'optimistic',
       text: `${distribution} is simulated on etcd. kine (SQLite, MySQL, PostgreSQL) is not modelled: expect it to be slower under load.`,
     },

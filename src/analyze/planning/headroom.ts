@@ -138,12 +138,34 @@ function rateLimits(summary: PointSummary, { kubernetes }: Scenario): Headroom[]
     ...(nodes === 0 ? [] : [{ name: 'kubelet', qps: kubelets, atMost: false }]),
   ];
   return limits.flatMap(({ name, qps, atMost }) => {
-    let calls = 0;
-    for (const { labels, estimates } of named(summary, 'rest_client_requests_total')) {
-      if (labels.component === name) calls += estimates.rate?.mean ?? 0;
-    }
-    return calls === 0 ? [] : [{ kind: 'qps' as const, name, used: calls / qps, atMost }];
+    const calls =
+      name === 'kube-scheduler'
+        ? schedulerCalls(summary)
+        : rateOf(summary, 'rest_client_requests_total', ({ component }) => component === name);
+    // A burst lets a short run exceed the rate.
+    const used = atMost ? calls / qps : Math.min(1, calls / qps);
+    return calls === 0 ? [] : [{ kind: 'qps' as const, name, used, atMost }];
   });
+}
+
+function rateOf(
+  summary: PointSummary,
+  name: string,
+  matches: (labels: MetricSummary['labels']) => boolean,
+): number {
+  return named(summary, name)
+    .filter(({ labels }) => matches(labels))
+    .reduce((sum, { estimates }) => sum + (estimates.rate?.mean ?? 0), 0);
+}
+
+/** Bindings, status patches and evictions. Events and the lease have rate limiters of their own. */
+function schedulerCalls(summary: PointSummary): number {
+  const isOfPod = ({ component, method }: MetricSummary['labels']): boolean =>
+    component === 'kube-scheduler' && (method === 'PATCH' || method === 'DELETE');
+  return (
+    rateOf(summary, 'scheduler_schedule_attempts_total', ({ result }) => result === 'scheduled') +
+    rateOf(summary, 'rest_client_requests_total', isOfPod)
+  );
 }
 
 function etcdSize(summary: PointSummary, { etcd }: Scenario): Headroom[] {

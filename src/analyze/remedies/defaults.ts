@@ -19,7 +19,15 @@ const REAL_NAMES: Readonly<Record<string, string>> = {
   shares: 'nominalConcurrencyShares',
 };
 
+const OPERATOR_NAMES: Readonly<Record<string, string>> = {
+  workers: 'MaxConcurrentReconciles',
+  qps: "the client's QPS",
+  burst: "the client's burst",
+};
+
 const NODES = 'kubernetes.nodeGroups.';
+const OPERATORS = 'kubernetes.operators';
+const LINKS = 'network.pairs';
 const SCHEDULER_FILE = 'kubernetes.kubeScheduler.config';
 
 /** What the fields of a section belong to. The longest section counts. */
@@ -31,6 +39,8 @@ const OWNERS: Readonly<Record<string, string>> = {
   'kubernetes.kubeAPIServer.webhooks': 'the webhook',
   'kubernetes.kubeAPIServer.priorityLevels': 'the priority level',
   'kubernetes.agents': 'the agent',
+  [OPERATORS]: 'the operator',
+  [LINKS]: 'the link between',
   'kubernetes.controlPlane': 'the control-plane hosts',
   'kubernetes.clusterAutoscaler': 'the cluster autoscaler',
   'kubernetes.etcdPod': 'etcd',
@@ -57,11 +67,13 @@ function named({ field, items }: ChangedSetting): Named {
     }
     const owner = OWNERS[section] ?? component;
     if (owner === undefined) continue;
+    const names = { ...REAL_NAMES, ...(section === OPERATORS && OPERATOR_NAMES) };
     const more = items.length > 1 ? ` and ${items.length - 1} more` : '';
+    const item = section === LINKS ? items[0] : `"${items[0]}"`;
     const which =
-      items.length === 0 ? '' : `${section.startsWith(NODES) ? ' on' : ''} "${items[0]}"${more}`;
+      items.length === 0 ? '' : `${section.startsWith(NODES) ? ' on' : ''} ${item}${more}`;
     return {
-      text: `${REAL_NAMES[rest] ?? rest} of ${owner}${which}`,
+      text: `${names[rest] ?? rest} of ${owner}${which}`,
       ...(section === SCHEDULER_FILE && {
         real: { component: 'kube-scheduler', place: 'config', name: rest },
       }),
@@ -95,6 +107,10 @@ function realDefault(setting: ChangedSetting, { kubernetes }: Scenario): RealSet
   return real ? [{ ...real, value }] : [];
 }
 
+function defaultText({ default: usual, fallback }: ChangedSetting): string {
+  return (usual ?? fallback)?.replace(/^{ lognormal: { (.*) } }$/, '$1') ?? 'none';
+}
+
 /** Null if the provider does not let the owner change the settings. */
 export function defaultRemedy(
   settings: readonly ChangedSetting[],
@@ -109,9 +125,13 @@ export function defaultRemedy(
       ? {
           setting: settingName(first),
           from: others.length === 0 ? first.value : null,
-          to: first.default?.replace(/^{ lognormal: { (.*) } }$/, '$1') ?? 'its default',
+          to: defaultText(first),
         }
-      : { setting: settings.map(settingName).join(' and '), from: null, to: 'their defaults' }),
+      : {
+          setting: settings.map(settingName).join(' and '),
+          from: settings.map(({ value }) => value).join(' and '),
+          to: settings.map(defaultText).join(' and '),
+        }),
     ...{ unit: '1', set: restoring(settings), ...(isReal && { real }) },
     ...(isProtection && { caveat: 'Check first that your security policy allows this.' }),
   };

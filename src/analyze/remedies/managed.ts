@@ -12,7 +12,7 @@ import { type ManagedUse, tiersOf } from '../providers/managed.ts';
 
 /** The scenario paths of nodes, API objects, clients and quotas of the cloud account. */
 const OWNED =
-  /^kubernetes\.(version|nodeGroups|objects|load|agents|clusterAutoscaler\.groups|kubeAPIServer\.(webhooks|priorityLevels|flowSchemas)|cloudControllerManager\.\w+Qps)\b/;
+  /^kubernetes\.(version|nodeGroups|objects|load|agents|operators|clusterAutoscaler\.groups|kubeAPIServer\.(webhooks|priorityLevels|flowSchemas)|cloudControllerManager\.\w+Qps)\b/;
 
 /** The default of --max-requests-inflight plus that of --max-mutating-requests-inflight. */
 const SEATS_DEFAULT = 600;

@@ -14,6 +14,7 @@ import type { ChangedSetting } from '../../scenario/index.ts';
 import { formatCount, formatSeconds, formatShare } from '../format.ts';
 import { clockText, faultText } from './fault-text.ts';
 import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
+import { measureText } from './measure-text.ts';
 import { loopText } from './recovery-text.ts';
 import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
 
@@ -41,6 +42,7 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
     queue.consumer?.use === '' ? `${clientName(queue.consumer.client)} holds the seats` : '';
   if (next === undefined) {
     const { consumer } = queue;
+    if (consumer?.use === 'objects') return '';
     if (queue.kind === 'scheduling-cycle' && consumer !== null)
       return `most of each cycle goes to the plugin ${consumer.use}, which scans all pods`;
     return holder || (consumer?.client ? `most CPU time goes to ${consumerText(consumer)}` : '');
@@ -53,14 +55,28 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
     : `${subject} ${effectText(next, true)}`;
 }
 
-function limitSentences({ path, work, bystanders = [] }: LimitCause): string[] {
+/** Who used up a limit of the scheduler, a controller or an operator. */
+function userTexts({ path }: LimitCause): string[] {
+  const { client } = path.findLast(({ consumer }) => consumer?.use === 'objects')?.consumer ?? {};
+  return client === undefined ? [] : [`${clientName(client)} uses up that limit`];
+}
+
+function stageTexts({ stage }: LimitCause): string[] {
+  if (stage === undefined) return [];
+  const [time, all] = [stage.seconds, stage.ofSeconds].map((one) => formatSeconds(one));
+  return [`the stage "${stage.name}" takes ${time} of ${all}`];
+}
+
+function limitSentences(cause: LimitCause): string[] {
+  const { path, work, bystanders = [] } = cause;
   const stops = path.filter(({ effect }) => effect === 'stop').map(stopText);
   const waits = path.filter(({ effect }) => effect !== 'stop');
   if (waits.length === 0 || work === null) return stops;
   const loads = [work.load, ...bystanders.slice(0, 2)].map((load) => `"${load}"`);
   const who = workName({ kind: work.kind, load: work.load && loads.join(' and ') });
   const behind = waits.map((limit, i) => behindText(limit, waits[i + 1])).filter(Boolean);
-  return [...stops, `${who} ${effectText(waits[0], true)}`, ...behind];
+  const wait = `${who} ${effectText(waits[0], true)}`;
+  return [...stops, ...stageTexts(cause), wait, ...behind, ...userTexts(cause)];
 }
 
 function settingsText(settings: readonly ChangedSetting[]): string {
@@ -105,9 +121,16 @@ function sentencesOf(cause: Cause): string[] {
   }
 }
 
+/** A cause of a later miss begins with that miss. */
+function withMiss({ explains }: Cause, [first, ...rest]: readonly string[]): string[] {
+  if (first === undefined) return [];
+  return [explains === undefined ? first : `for ${measureText(explains)}: ${first}`, ...rest];
+}
+
 /** Limits that share the time of the same work, so that neither alone is the cause. */
 function mixed(causes: readonly Cause[]): LimitCause[] {
-  const limits = causes.filter((cause) => 'path' in cause);
+  // The time of a stage tells more than a share.
+  const limits = causes.flatMap((one) => ('path' in one && !one.stage && !one.explains ? one : []));
   const alike = limits.filter(
     ({ work }) => work !== null && workName(work) === workName(limits[0].work ?? work),
   );
@@ -119,12 +142,15 @@ export function causeTexts({ causes, trial }: Pick<Diagnosis, 'causes' | 'trial'
   const shared = trial?.remedy ? [] : mixed(causes);
   const all = causes.flatMap((cause): string[][] => {
     const part = shared.find((one) => one === cause);
-    if (part === undefined) return [sentencesOf(cause)];
+    if (part === undefined) return [withMiss(cause, sentencesOf(cause))];
     if (part !== shared[0]) return [];
     const parts = shared.map((one) => `${limitText(one, false)} (${formatShare(one.share)})`);
     const who = workName(part.work!);
     return [
-      [`the evidence is mixed: ${who} spend their time waiting for ${parts.join(' and for ')}`],
+      [
+        `the evidence is mixed: ${who} spend their time waiting for ${parts.join(' and for ')}`,
+        ...new Set(shared.flatMap(userTexts)),
+      ],
     ];
   });
   // Several causes can begin with the same stop.

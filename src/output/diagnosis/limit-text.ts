@@ -6,7 +6,7 @@ import { formatCount, formatSeconds } from '../format.ts';
 /** 'the job controller' for 'kube-controller-manager/job'; a load or agent by its own name. */
 export function clientName(client: string): string {
   const [component, part] = client.split('/');
-  if (component === 'load' || component === 'agent' || component === 'operator')
+  if (['load', 'objects', 'agent', 'operator'].includes(component))
     return `"${client.slice(component.length + 1)}"`;
   if (component === 'kube-controller-manager' && part !== undefined)
     return `the ${part} controller`;
@@ -48,7 +48,7 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   'client-latency': () => 'the network between clients and servers',
   'network-bandwidth': ({ name }) =>
     `the network bandwidth of ${name.replace(/\/(nic\/\w+|wire)$/, '')}`,
-  'packet-loss': () => 'retransmissions of lost packets',
+  'packet-loss': ({ name }) => `retransmissions of lost packets${name && ` between ${name}`}`,
   'etcd-quota': () => "etcd's quota",
   'etcd-request-size': () => "etcd's limit on the size of a request",
   defragmentation: (limit) => `the copy of the database on ${diskOf(limit)}`,
@@ -66,10 +66,11 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   workers: ({ name }) => `a worker of the ${queueOf(name)}`,
   'disabled-controller': ({ name }) => `the ${name}, which is disabled`,
   'endpoint-batching': () => "the EndpointSlice controller's batch period",
-  'reconcile-time': () => "the operator's own work",
+  'reconcile-time': ({ name }) => `the work of "${name}" besides its API calls`,
   'reconcile-loop': () => 'its own writes',
-  'failed-node': () =>
-    'a Job to fail, which needs all its pods gone, including one on a node that has failed',
+  'failed-node': ({ name, instances }) =>
+    `a Job to fail. Its pod on ${instances > 1 ? 'a failed node' : `the failed node ${name}`} ` +
+    'must be gone first, which needs the Node to return or to be deleted',
   'scheduling-cycle': () => 'the scheduler, which places one pod at a time',
   'node-capacity': ({ name }) =>
     `a node that fits${name && ` (${name.slice(name.indexOf(' ') + 1)})`}`,

@@ -7,7 +7,6 @@ import {
   hasRecovered,
   isBeyondLimit,
   isMiss,
-  type Measure,
   type Move,
   type Remedy,
   runsToDecide,
@@ -15,14 +14,13 @@ import {
   type ThresholdResult,
   type Trial,
   type TriedRemedy,
-  workName,
 } from '../../analyze/index.ts';
 import { benchmarkFigureName } from '../../scenario/index.ts';
 import { lines, type Paragraphs, paragraphs, type Section, section, verbatim } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatValue, inWords } from '../format.ts';
 import { causeTexts, remedyText } from './cause-text.ts';
-import { healthSubject } from './health-text.ts';
+import { measureText } from './measure-text.ts';
 import { recoveryPhrase } from './recovery-text.ts';
 import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
 import { thresholdLabel, thresholdSubject } from './threshold-label.ts';
@@ -39,19 +37,6 @@ export interface TrialContext {
   readonly runs: number;
   /** The command runs several points, so it would not repeat the rerun of one. */
   readonly isSweep?: boolean;
-}
-
-function measureText(measure: Measure): string {
-  switch (measure.kind) {
-    case 'threshold':
-      return thresholdSubject(measure);
-    case 'lost':
-      return `${workName(measure.work)} not done`;
-    case 'room':
-      return `use of ${measure.room.name}`;
-    default:
-      return `${measure.kind === 'ill' ? 'ill health' : 'outage'} of ${healthSubject(measure.signal)}`;
-  }
 }
 
 /** 'p99 of API latency 9.6 s → 41 ms'. */
@@ -218,19 +203,39 @@ function clearedTexts({ harmless, settings, failsWithLessLoad, isUnexplained }: 
   ];
 }
 
-export function trialParagraphs(diagnosis: Diagnosis, context: TrialContext): Paragraphs[] {
-  const { trial, causes, verdict } = diagnosis;
+/** Only a rerun without a fault shows that it matters. A random fault is named after its entry. */
+function isSuspect({ kind, name }: Cause, trial: Trial | undefined): boolean {
+  if (kind !== 'fault') return false;
+  return trial?.undecided.some((one) => `${name}:`.startsWith(`${one.name}:`)) ?? true;
+}
+
+/** The causes of the first miss, the faults that no rerun has confirmed, and the other causes. */
+function causeParagraphs({ trial, causes, verdict }: Diagnosis): Paragraphs[] {
+  const suspects = causes.filter((one) => isSuspect(one, trial));
+  const found = causes.filter((one) => !suspects.includes(one));
+  const first = found.filter(({ explains }) => explains === undefined);
+  const others = found.filter((one) => !first.includes(one));
   const isUnexplained = trial ? trial.isUnexplained : verdict === 'fail' && causes.length === 0;
   const none =
     causes.length > 0
-      ? 'none was found for the first miss. For the others:'
+      ? `none was found for the first miss.${first.length > 0 ? ' For the others:' : ''}`
       : `none was found. No wait for a limit explains the miss${trial ? '' : ', and there was no rerun'}.`;
+  const own = [
+    ...(isUnexplained ? [none] : []),
+    ...causeTexts({ causes: first, trial }),
+    ...(trial ? clearedTexts(trial) : []),
+  ];
   return [
-    paragraphs('Cause', [
-      isUnexplained ? none : '',
-      ...causeTexts(diagnosis),
-      ...(trial ? clearedTexts(trial) : []),
-    ]),
+    paragraphs('Cause', own),
+    paragraphs('Suspect', causeTexts({ causes: suspects })),
+    paragraphs('Also', causeTexts({ causes: others, trial })),
+  ];
+}
+
+export function trialParagraphs(diagnosis: Diagnosis, context: TrialContext): Paragraphs[] {
+  const { trial, causes } = diagnosis;
+  return [
+    ...causeParagraphs(diagnosis),
     ...(trial ? triedParagraphs(trial, context) : untriedParagraphs(causes, context.command)),
   ];
 }

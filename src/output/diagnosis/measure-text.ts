@@ -1,0 +1,19 @@
+/** Names what missed. */
+import { type Measure, workName } from '../../analyze/index.ts';
+import { healthSubject } from './health-text.ts';
+import { thresholdSubject } from './threshold-label.ts';
+
+export function measureText(measure: Measure): string {
+  switch (measure.kind) {
+    case 'threshold':
+      return thresholdSubject(measure);
+    case 'lost':
+      return `${workName(measure.work)} not done`;
+    case 'room':
+      return `use of ${measure.room.name}`;
+    case 'ill':
+      return `ill health of ${healthSubject(measure.signal)}`;
+    case 'outage':
+      return `outage of ${healthSubject(measure.signal)}`;
+  }
+}

@@ -1,0 +1,57 @@
+/** Diagnoses a small scenario, with or without reruns, and gives the lines that a user reads. */
+import { type Diagnosis, type PointSummary, remediesOf } from '../../src/analyze/index.ts';
+import { explanation } from '../../src/output/diagnosis/explanation.ts';
+import { headline } from '../../src/output/diagnosis/headline.ts';
+import { runToEnd, startRun } from '../../src/run/index.ts';
+import { parseScenario } from '../../src/scenario/index.ts';
+import { explain, type Rerun } from '../../src/trial/index.ts';
+import { simulate } from './clusters.ts';
+
+export interface Answered extends Diagnosis {
+  readonly point: PointSummary;
+  /** The assignments of the remedy that was tried, or else of the first one. */
+  readonly set: readonly string[];
+  readonly labels: readonly string[];
+  readonly text: string;
+}
+
+export const HEAD = `
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: case }
+replications: 1
+warmup: 0s`;
+
+export function answerOf(point: PointSummary): Answered {
+  const diagnosis = point.diagnosis!;
+  const { trial, causes } = diagnosis;
+  const remedies = trial ? (trial.remedy?.remedies ?? []) : remediesOf(causes).slice(0, 1);
+  const paragraphs = explanation([point], 'run');
+  const lines = paragraphs.map(({ label, texts }) => `${label}: ${texts.join(' ')}`);
+  return {
+    ...{ ...diagnosis, point, set: remedies.flatMap(({ set }) => set) },
+    labels: paragraphs.map(({ label }) => label),
+    text: [headline([point]).text, ...lines].join('\n'),
+  };
+}
+
+/** `body` is a scenario without its first lines. */
+export function untried(body: string, ...set: string[]): Answered {
+  return answerOf(simulate(HEAD + body, set).point);
+}
+
+export async function tried(body: string, ...set: string[]): Promise<Answered> {
+  const subject = simulate(HEAD + body, set);
+  const read = (more: readonly string[]) =>
+    parseScenario(HEAD + body, {
+      file: 'case.yaml',
+      overrides: [...set, ...more],
+      listsSettings: true,
+    }).scenario;
+  const rerun: Rerun = async ({ scenario, of: { seed } }) => {
+    const plan = { point: 0, replication: 0, queue: 'two-tier', verify: false } as const;
+    return runToEnd(startRun({ ...plan, seed, scenario }));
+  };
+  const diagnosis = await explain({ ...subject, read }, rerun, Infinity);
+  return answerOf({ ...subject.point, diagnosis });
+}
