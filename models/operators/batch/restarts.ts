@@ -32,7 +32,7 @@ const STAGES = {
   start: 'starting pods',
 } as const;
 export type RestartStage = keyof typeof STAGES;
-const STAGE_NAMES = Object.keys(STAGES) as RestartStage[];
+export const RESTART_STAGES = Object.keys(STAGES) as RestartStage[];
 
 /** The pods of one attempt that exist, have a node, and run or have succeeded. */
 type Counts = [created: number, bound: number, running: number];
@@ -67,7 +67,9 @@ export class Restarts {
       },
     );
     const help = { help: 'The part of a restart that one stage took.', series: false };
-    this.#stages = STAGE_NAMES.map((stage) => metrics.tally(RESTART_STAGE_METRIC, { stage }, help));
+    this.#stages = RESTART_STAGES.map((stage) =>
+      metrics.tally(RESTART_STAGE_METRIC, { stage }, help),
+    );
     this.#account = metrics.work({
       labels: { kind: RESTART_WORK, load: '' },
       deadlineNs: WORK_DEADLINE_NS,
@@ -75,7 +77,7 @@ export class Restarts {
     });
     metrics.onOpenWork((nowNs) => {
       for (const { timesNs } of this.#followed.values()) {
-        const stage = STAGE_NAMES[timesNs.length - 1];
+        const stage = RESTART_STAGES[timesNs.length - 1];
         if (stage) this.#account.open.add('waiting', `still ${STAGES[stage]}`, nowNs - timesNs[0]);
       }
     });
@@ -88,7 +90,7 @@ export class Restarts {
   #recordWaits(timesNs: readonly number[]): void {
     const { waits } = this.#ctx.metrics;
     for (let i = 1; i < timesNs.length; i++) {
-      const place = waits.place('restart stage', STAGE_NAMES[i - 1]);
+      const place = waits.place('restart stage', RESTART_STAGES[i - 1]);
       waits.profile(RESTART_WORK, {}).recordAt(place, timesNs[i] - timesNs[i - 1]);
     }
   }

@@ -29,7 +29,7 @@ import {
 import { CREDENTIAL_LIFE_NS, Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import { Nodes } from '../../../models/node/index.ts';
-import type { Agent, Operator } from '../../../models/operators/index.ts';
+import type { Agent, OperatorModel } from '../../../models/operators/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
 import {
   ClusterHealth,
@@ -76,6 +76,7 @@ import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { nodeWarnings } from '../warnings/node-warnings.ts';
 import {
+  kindsApartWarning,
   overfullWarning,
   startingJobsWarning,
   unplacedWarning,
@@ -176,6 +177,7 @@ export function buildKubernetes(
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
         ...startWarnings(initial, kubernetes),
+        ...(own.length > 0 ? kindsApartWarning(kubernetes.customKinds) : []),
         ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
@@ -339,7 +341,7 @@ class Base {
   readonly apiAddresses: readonly string[];
   /** Components whose CRD controllers start with the first CRD object, so other runs skip them. */
   readonly awaitingCrds: { followCrds(initial: readonly CustomResourceDefinition[]): void }[] = [];
-  operators: readonly Operator[] = [];
+  operators: readonly OperatorModel[] = [];
   diskLoad?: () => DiskLoad;
   uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;
