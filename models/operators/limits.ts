@@ -1,4 +1,4 @@
-/** The limits of operators, and their remedies for the limits that they share with other clients. */
+/** The limits of operators, and their remedies for the limits that other clients have too. */
 import { mean } from '../../engine/dist/index.ts';
 import { WORK_DEADLINE_NS } from '../../engine/metrics/index.ts';
 import {

@@ -38,6 +38,9 @@ const OCCASIONAL: Readonly<Record<string, string>> = {
     'cluster_autoscaler_evicted_pods_total cluster_autoscaler_failed_scale_ups_total cluster_autoscaler_scaled_down_nodes_total cluster_autoscaler_scaled_up_nodes_total cluster_autoscaler_unneeded_nodes_count cluster_autoscaler_unremovable_nodes_count',
   'unscheduled pods': 'scheduler_unschedulable_pods wavetank_quota_refused_pods_total',
   'a benchmark': Object.values(BENCHMARK_METRICS).join(' '),
+  'an operator': 'controller_runtime_reconcile_time_seconds controller_runtime_reconcile_total',
+  'the JobSet operator':
+    'wavetank_jobset_restart_duration_seconds wavetank_jobset_restart_stage_duration_seconds',
   'a cloud':
     'wavetank_cloud_call_duration_seconds wavetank_cloud_call_errors_total wavetank_cloud_calls_total wavetank_cloud_routes_total wavetank_service_address_duration_seconds',
   'a kubectl load':

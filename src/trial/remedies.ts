@@ -55,7 +55,8 @@ export interface TriedRemedies extends Pick<Trial, 'remedy' | 'dropped' | 'untri
   readonly best: Outcome;
 }
 
-function candidatesOf({ causes, outcome }: State): Step[] {
+/** `original` has what a fault hit. Replicas that a remedy adds are not tuned in turn. */
+function candidatesOf({ causes, outcome }: State, original: Scenario): Step[] {
   const room = outcome.point.diagnosis?.room?.remedy;
   const steps = remediesOf(causes).map((remedy) => ({
     remedy,
@@ -63,7 +64,7 @@ function candidatesOf({ causes, outcome }: State): Step[] {
   }));
   const tolerant = causes.flatMap((cause) =>
     cause.kind === 'fault'
-      ? toleranceRemedies(cause, outcome.scenario).map((remedy) => ({ remedy, cause }))
+      ? toleranceRemedies(cause, original).map((remedy) => ({ remedy, cause }))
       : [],
   );
   return [...steps, ...tolerant, ...(room === undefined ? [] : [{ remedy: room }])];
@@ -125,7 +126,8 @@ class RemedyTrials {
     // A remedy that did not help alone gets another chance only on top of a second one.
     const failed =
       unproven > 0 ? [] : [...this.failed.values()].map(({ remedy }) => remedy.set.join());
-    const steps = candidatesOf(state).filter(({ remedy }) => !failed.includes(remedy.set.join()));
+    const all = candidatesOf(state, this.start.outcome.scenario);
+    const steps = all.filter(({ remedy }) => !failed.includes(remedy.set.join()));
     const [was, is] = [this.start, state].map(({ outcome }) => outcome.point.diagnosis!.verdict);
     return was === 'fail' && is === 'pass' ? steps.filter((one) => !isCostly(one)) : steps;
   }

@@ -52,6 +52,12 @@ test('a rate limit is the cause, and not the workers that wait for it', async ()
   assert.equal(trial?.remedy?.after.verdict, 'pass');
 });
 
+test('a backlog that harms health has the cause of its reconciles', () => {
+  const set = [`${OPERATOR}.qps=2`, 'horizon=45s', 'thresholds=[]', 'slos=[healthy]'];
+  const { causes } = recorded(untried(TRAINER, ...set));
+  assertShape(causes, [{ kind: 'rate-limit', work: { kind: 'reconciles' }, explains: undefined }]);
+});
+
 test('a threshold on the time of a reconcile is not told about the queue before it', () => {
   const set = [
     `${OPERATOR}.reconcile.time=400ms`,

@@ -266,12 +266,7 @@ test('the crash of the only member gets more members, and that of all members no
         `faults=[{at: 3s, for: 12s, kill: ${target}}]`,
       ])
     ).changes;
-  // The member that crashes is then the leader, so a faster election helps too.
-  assert.deepEqual(await changes(1, 'etcd/0'), [
-    'etcd.members=3',
-    'etcd.extraArgs.election-timeout=500',
-    'etcd.extraArgs.heartbeat-interval=50',
-  ]);
+  assert.deepEqual(await changes(1, 'etcd/0'), ['etcd.members=3']);
   assert.equal(await changes(3, 'etcd/all'), undefined);
 });
 

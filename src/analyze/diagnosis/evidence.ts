@@ -3,7 +3,7 @@ import { type Segment, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts
 import { clientOfQueue, disabledController } from '../../../models/controllers/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import type { MissedWork } from './cause.ts';
-import { isInNamespace, type Owner, POD_QUEUES } from './owners.ts';
+import { isInNamespace, POD_QUEUES, type WorkOwner } from './owners.ts';
 import { type PodQuery, slowPods } from './pod-waits.ts';
 import {
   type LabelFilter,
@@ -15,15 +15,15 @@ import {
 import { dividing, type WaitTracer } from './wait-tracer.ts';
 
 /** The work that missed, if it is only a part of the cluster's. */
-export interface Scope {
-  readonly owners: readonly Owner[];
+export interface WorkScope {
+  readonly owners: readonly WorkOwner[];
   /** The work queues that it passes, and the clients of its loads. */
   readonly queues: readonly string[];
   readonly clients: readonly string[];
   readonly span?: Segment;
 }
 
-export function scopeOf(owners: readonly Owner[]): Scope {
+export function scopeOf(owners: readonly WorkOwner[]): WorkScope {
   return { owners, queues: owners.flatMap(({ queues }) => queues), clients: [] };
 }
 
@@ -37,7 +37,7 @@ export interface Evidence {
   readonly refusal: Refusal | null;
   /** When the work missed; empty if that is not known. */
   readonly whenNs: readonly number[];
-  readonly scope?: Scope;
+  readonly scope?: WorkScope;
   /** From the begin of the first wait to the end of the last, if that is known. */
   readonly span?: Segment;
   /** The pods that waited for a node that fits. */
@@ -110,7 +110,7 @@ function waitsForDisabled({ scenario }: WaitTracer, queues: readonly string[], n
 }
 
 /** A quota refuses only the objects of its namespace. */
-function canRefuse({ kind, name }: Refusal, scope: Scope | undefined): boolean {
+function canRefuse({ kind, name }: Refusal, scope: WorkScope | undefined): boolean {
   if (kind !== 'resource-quota' || scope === undefined) return true;
   return scope.owners.some((owner) => isInNamespace(owner, name.split('/')[0]));
 }
@@ -120,7 +120,7 @@ export function controllerEvidence(
   tracer: WaitTracer,
   work: MissedWork,
   queues: readonly string[],
-  scope?: Scope,
+  scope?: WorkScope,
 ): Evidence {
   const { reader, scenario } = tracer;
   const loads =
@@ -155,7 +155,7 @@ export function podEvidence(
   work: MissedWork,
   query: PodQuery,
   missing: number,
-  scope?: Scope,
+  scope?: WorkScope,
 ): Evidence {
   const { slowNs } = query;
   const slow = slowPods(tracer.reader, query);
@@ -224,7 +224,11 @@ export function refusedPods({ reader }: WaitTracer): Refusal | null {
 }
 
 /** A deletion waits for controllers, and then for the kubelet to stop the pod and report it. */
-export function deletionEvidence(tracer: WaitTracer, work: MissedWork, scope?: Scope): Evidence {
+export function deletionEvidence(
+  tracer: WaitTracer,
+  work: MissedWork,
+  scope?: WorkScope,
+): Evidence {
   const queues = [...(scope?.queues ?? POD_QUEUES), ...CLEANUP_QUEUES];
   const controllers = controllerEvidence(tracer, work, queues, scope);
   const kubelets = tracer.reader.select(

@@ -315,8 +315,10 @@ export function thresholdEvidence(tracer: WaitTracer, threshold: ThresholdResult
 
 export function healthEvidence(
   tracer: WaitTracer,
-  { kind, subject }: HealthSignal,
+  { kind, subject, reason }: HealthSignal,
 ): Evidence | null {
+  if (reason === 'backlog' || reason === 'loop')
+    return reconcileEvidence(tracer, { kind: RECONCILE_WORK, load: subject });
   switch (kind) {
     case 'requests':
       return loadEvidence(tracer, { kind: 'requests', load: subject });

@@ -14,7 +14,7 @@ import {
 } from '../../../spec/scenario/index.ts';
 
 /** An object set, or the workloads of a churn load. */
-export interface Owner {
+export interface WorkOwner {
   readonly name: string;
   /** Null for a churn load. */
   readonly set: ObjectSetScenario | null;
@@ -48,7 +48,7 @@ function reconcilersOf(resource: ResourceName, operators: readonly OperatorScena
     .map(mainQueueOf);
 }
 
-function ownerOfSet(set: ObjectSetScenario, operators: readonly OperatorScenario[]): Owner {
+function ownerOfSet(set: ObjectSetScenario, operators: readonly OperatorScenario[]): WorkOwner {
   const all = withOwned([set], operators);
   const queuesOf = (one: ObjectSetScenario): string[] => [
     ...(QUEUES[one.kind] ?? []),
@@ -67,16 +67,16 @@ function ownerOfSet(set: ObjectSetScenario, operators: readonly OperatorScenario
   };
 }
 
-export function isInNamespace(owner: Owner, namespace: string): boolean {
+export function isInNamespace(owner: WorkOwner, namespace: string): boolean {
   return owner.namespace === (owner.hasNamespaces ? namespace.replace(/-\d+$/, '') : namespace);
 }
 
 export class Owners {
-  readonly all: readonly Owner[];
+  readonly all: readonly WorkOwner[];
   readonly #operators: readonly OperatorScenario[];
-  readonly #byName = new Map<string, Owner[]>();
+  readonly #byName = new Map<string, WorkOwner[]>();
   /** The owners that loads create, by the name of the load. */
-  readonly #created = new Map<string, Owner>();
+  readonly #created = new Map<string, WorkOwner>();
 
   constructor(kubernetes: KubernetesScenario | null) {
     const { objects = [], load: loads = [], operators = [] } = kubernetes ?? {};
@@ -99,9 +99,9 @@ export class Owners {
   }
 
   /** The owner of a pod or a workload: of those that its name begins with, the longest. */
-  of(path: string): Owner | undefined {
+  of(path: string): WorkOwner | undefined {
     const [namespace, name = ''] = path.split('/');
-    const fits = (one: Owner): boolean => one.specs.length > 0 && isInNamespace(one, namespace);
+    const fits = (one: WorkOwner): boolean => one.specs.length > 0 && isInNamespace(one, namespace);
     for (let end = name.length; end > 0; end = name.lastIndexOf('-', end - 1)) {
       const owner = this.#byName.get(name.slice(0, end))?.find(fits);
       if (owner !== undefined) return owner;
@@ -110,7 +110,7 @@ export class Owners {
   }
 
   /** What a load creates or changes. */
-  ofLoad(load: LoadScenario): readonly Owner[] {
+  ofLoad(load: LoadScenario): readonly WorkOwner[] {
     if (load.kind === 'rollouts') {
       const { only } = load;
       return this.all.filter(

@@ -4,9 +4,9 @@ import { podStages } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import type { Consumer } from './cause.ts';
-import { CLEANUP_QUEUES, type Evidence, type Scope } from './evidence.ts';
+import { CLEANUP_QUEUES, type Evidence, type WorkScope } from './evidence.ts';
 import { loadSpans } from './load-spans.ts';
-import type { Owner } from './owners.ts';
+import type { WorkOwner } from './owners.ts';
 import type { Wait } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
@@ -33,7 +33,7 @@ class Users {
   readonly #span: Segment;
   readonly #loads: readonly LoadScenario[];
   readonly #spans: ReadonlyMap<string, Segment>;
-  readonly #clients = new Map<Owner, string>();
+  readonly #clients = new Map<WorkOwner, string>();
 
   constructor(tracer: WaitTracer, span: Segment) {
     const { load: loads } = tracer.scenario.kubernetes!;
@@ -51,7 +51,7 @@ class Users {
     }
   }
 
-  clientOf(owner: Owner | undefined): string {
+  clientOf(owner: WorkOwner | undefined): string {
     return owner === undefined ? '' : (this.#clients.get(owner) ?? `objects/${owner.name}`);
   }
 
@@ -60,7 +60,7 @@ class Users {
   }
 
   /** A load counts with the pods that were created for it, or with its writes if those are more. */
-  ofController(serves: (queue: string) => boolean, scope: Scope | undefined): Use {
+  ofController(serves: (queue: string) => boolean, scope: WorkScope | undefined): Use {
     const { reader, owners } = this.#tracer;
     const use = this.#pods(
       ({ stagesNs }, owner) =>
@@ -86,7 +86,7 @@ class Users {
     return use;
   }
 
-  #pods(counts: (pod: PodReport, owner: Owner | undefined) => boolean): Use {
+  #pods(counts: (pod: PodReport, owner: WorkOwner | undefined) => boolean): Use {
     const { reader, owners } = this.#tracer;
     const use: Use = new Map();
     for (const pod of reader.runs.flatMap(({ timeline }) => timeline?.pods ?? [])) {

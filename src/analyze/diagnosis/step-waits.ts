@@ -7,7 +7,7 @@ import {
   deletionEvidence,
   type Evidence,
   podEvidence,
-  type Scope,
+  type WorkScope,
 } from './evidence.ts';
 import { loadSpans } from './load-spans.ts';
 import { beganNsOf, lastPods } from './pod-waits.ts';
@@ -33,7 +33,7 @@ function plannedNs(load: LoadScenario): number {
 function startEvidence(
   tracer: WaitTracer,
   work: Evidence['work'],
-  scope: Scope,
+  scope: WorkScope,
   spans: readonly Segment[],
   plannedNs: number,
 ): Evidence {
