@@ -113,6 +113,8 @@ export class EventSuspects {
     return uniqueCauses([
       ...this.blamed().filter(({ kind }) => kind === 'fault'),
       ...clockCauses(outcome.scenario).filter((cause) => this.#isIn(this.verdicts.guilty, cause)),
+      // The longest stage of a restart matters more than what also misses without the fault.
+      ...own.filter((cause) => 'stage' in cause && cause.explains === undefined),
       ...hidden.map((cause) => own.find((one) => isSameCause(one, cause)) ?? cause),
       ...own,
     ]);

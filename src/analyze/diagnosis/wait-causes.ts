@@ -14,6 +14,8 @@ import type { WaitTracer } from './wait-tracer.ts';
 const SHARE_MIN = 0.25;
 /** A limit with this share is the only cause. */
 const SHARE_ALONE = 0.65;
+/** Stages follow each other and the longest can have a floor, so a short one is named too. */
+const STAGE_SHARE_MIN = 0.1;
 const PATH_MAX = 3;
 const FACTOR_MIN = 2;
 const FACTOR_MAX = 10;
@@ -138,9 +140,10 @@ export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[
   const refused = refusalCause(tracer, evidence);
   if (refused !== null) return [refused];
   const groups = grouped(evidence.waits);
+  const hasStages = groups[0]?.stage !== undefined;
   const leading = groups
-    .slice(0, groups[0]?.share >= SHARE_ALONE ? 1 : 2)
-    .filter(({ share }) => share >= SHARE_MIN);
+    .slice(0, groups[0]?.share >= SHARE_ALONE && !hasStages ? 1 : 2)
+    .filter(({ share }) => share >= (hasStages ? STAGE_SHARE_MIN : SHARE_MIN));
   return leading.flatMap((group): Cause[] => {
     if (group.kind === APPLICATION) {
       return [{ kind: APPLICATION, name: '', seconds: group.meanNs / NS_PER_S, remedy: null }];
