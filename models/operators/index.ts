@@ -7,9 +7,10 @@ export {
   RESTART_STAGE_METRIC,
   RESTART_STAGES,
   RESTART_WORK,
+  type RestartStage,
 } from './batch/restarts.ts';
 export { withChildren } from './children.ts';
-export { operatorLimits, operatorRemedy } from './limits.ts';
+export { mainQueueOf, operatorLimits, operatorPath, operatorRemedy } from './limits.ts';
 export { type ManagerParts, managerParts } from './manager.ts';
 export { OperatorModel } from './operator.ts';
 export type { OperatorReplicaState } from './process.ts';
