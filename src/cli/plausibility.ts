@@ -6,15 +6,7 @@ import {
   parseSelector,
   type Selector,
 } from '../../engine/metrics/index.ts';
-import { reportedAs } from '../../spec/objects/index.ts';
-import {
-  nearestName,
-  type Problem,
-  podsPerCopy,
-  resourceNames,
-  type Scenario,
-  totalNodesWithJoining,
-} from '../scenario/index.ts';
+import { nearestName, type Problem, podsPerCopy, resourceNames, type Scenario, totalNodesWithJoining, reportedAs } from '../scenario/index.ts';
 import type { CatalogEntry } from './metric-catalog.ts';
 
 export type Implausibility = Pick<Problem, 'code' | 'path' | 'message' | 'nearest' | 'hint'> & {

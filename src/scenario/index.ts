@@ -220,7 +220,7 @@ function readScenario(
   };
 }
 
-export { drainSteps, maintenanceSteps, resourceNames, stepName } from '../../spec/objects/index.ts';
+export { drainSteps, maintenanceSteps, reportedAs, resourceNames, stepName } from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
   COMPONENT_FIELDS,

@@ -78,8 +78,8 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'spec/scenario': {
     what: 'types of a resolved scenario',
-    code: [],
-    types: ['engine/dist', 'spec/objects'],
+    code: ['spec/objects'],
+    types: ['engine/dist'],
   },
   'spec/units': { what: 'the grammar of numbers, durations and units', code: [] },
   'spec/limits': { what: 'how models declare their limits', code: [], types: ['spec/scenario'] },

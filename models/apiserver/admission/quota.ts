@@ -68,7 +68,7 @@ export class QuotaAdmission {
   readonly #o: QuotaOptions;
   readonly #isOn: boolean;
   readonly #evaluations = new Map<string, Evaluation>();
-  /** Quota paths by resource and namespace. Rebuilt when the number of quotas differs from `#pathsOf`. */
+  /** Quota paths by resource and namespace. Rebuilt when there are not `#pathsOf` quotas. */
   readonly #paths = new Map<string, string[]>();
   #pathsOf = -1;
   /** Updated quotas that the cache may not have yet (resource_access.go `updatedQuotas`). */

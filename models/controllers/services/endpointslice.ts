@@ -143,11 +143,7 @@ export class EndpointSliceController implements Controller {
       if (this.#nodes.get(pod.nodeName) === undefined) skipped = 'NodeNotFound';
       else desired.set(pod.meta.uid, endpoint);
     }
-    const triggerNs = this.#triggers.next(
-      key,
-      this.#members.of(key),
-      service.meta.createdNs,
-    );
+    const triggerNs = this.#triggers.next(key, this.#members.of(key), service.meta.createdNs);
     const error = (yield* this.#reconcile(service, slices, desired, triggerNs)) || skipped;
     if (error !== '')
       this.#recorder.record(service, 'FailedToUpdateEndpointSlices', error, 'Warning');

@@ -18,7 +18,11 @@ export class TriggerTimes {
   readonly #known = new Map<string, Map<number, number> | null>();
 
   /** Time of the earliest change since the last call for this service; undefined if unknown. */
-  next(service: string, members: ReadonlyMap<unknown, Pod>, serviceCreatedNs: number): number | undefined {
+  next(
+    service: string,
+    members: ReadonlyMap<unknown, Pod>,
+    serviceCreatedNs: number,
+  ): number | undefined {
     const before = this.#known.get(service);
     const known = before ?? new Map<number, number>();
     let count = 0;

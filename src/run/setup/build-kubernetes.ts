@@ -176,8 +176,7 @@ export function buildKubernetes(
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
-        ...startWarnings(initial, kubernetes),
-        ...(own.length > 0 ? kindsApartWarning(kubernetes.customKinds) : []),
+        ...startWarnings(initial, kubernetes, own),
         ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
@@ -187,8 +186,13 @@ export function buildKubernetes(
   };
 }
 
-function startWarnings(initial: Snapshot, { objects }: KubernetesScenario): RunWarning[] {
+function startWarnings(
+  initial: Snapshot,
+  { objects, customKinds }: KubernetesScenario,
+  own: readonly OwnComponent[],
+): RunWarning[] {
   return [
+    ...(own.length > 0 ? kindsApartWarning(customKinds) : []),
     ...unplacedWarning(initial.unplaced.length - initial.leftPending),
     ...overfullWarning(initial.overfull),
     ...startingJobsWarning(objects),

@@ -1,4 +1,4 @@
-/** Reads the custom kinds that a scenario declares, and resolves the names of kinds and resources. */
+/** Reads a scenario's custom kinds, and resolves the names of kinds and resources. */
 
 import {
   type CustomKind,

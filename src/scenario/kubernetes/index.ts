@@ -75,11 +75,7 @@ export function kubernetesOf(
   const value = withProduction(given, nodes, checker);
   const { distribution = 'kubeadm' } = value.controlPlane;
   const minor = minorVersion(value.version);
-  if (minor < MODELLED_MINORS.first) {
-    checker.at(`${path}.version`, 'WT1204', `Kubernetes ${value.version} is not modelled`, {
-      expected: `1.${MODELLED_MINORS.first} or later`,
-    });
-  }
+  checkVersion(value.version, checker);
   checker.customKinds = declaredKinds(value, checker);
   const parts = new Parts(value, context, checker);
   checkDuplicates(value, checker);
@@ -134,6 +130,13 @@ export function kubernetesOf(
     nodeGroups: withImages(cluster).map((group) => autoscaled(group, cluster)),
     flagsWithoutEffect: parts.withoutEffect,
   };
+}
+
+function checkVersion(version: string, checker: Checker): void {
+  if (minorVersion(version) >= MODELLED_MINORS.first) return;
+  checker.at('kubernetes.version', 'WT1204', `Kubernetes ${version} is not modelled`, {
+    expected: `1.${MODELLED_MINORS.first} or later`,
+  });
 }
 
 function loadsOf(

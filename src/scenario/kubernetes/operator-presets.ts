@@ -1,4 +1,4 @@
-/** The defaults, kinds and webhooks of JobSet and Kueue. docs/models/operators.md has the sources. */
+/** The defaults, kinds and webhooks of JobSet and Kueue (docs/models/operators.md). */
 import { type CustomKind, JOB_SET, KUEUE_KINDS } from '../../../spec/objects/index.ts';
 import type { OperatorScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 
