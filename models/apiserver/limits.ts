@@ -63,13 +63,19 @@ function largerQuota({ scenario, names: [path], factor }: Binding): Remedy | nul
     (set) => set.kind === 'ResourceQuota' && (name === set.name || name.startsWith(`${set.name}-`)),
   );
   if (index < 0) return null;
-  const { pods, cpuMilli, memoryBytes, limits: ofLimits } = sets[index].hard;
+  const { pods, cpuMilli, memoryBytes, limits: ofLimits, extended, objects } = sets[index].hard;
+  const named = (map: string, amounts: Readonly<Record<string, number>> = {}) =>
+    Object.entries(amounts).map(
+      ([key, from]) => ({ field: `${map}${pathStep(key)}`, from, suffix: '', unit: '1' }) as const,
+    );
   const limits = [
     { field: 'pods', from: pods, suffix: '', unit: '1' },
     { field: 'cpu', from: cpuMilli / 1000, suffix: '', unit: '1' },
     { field: 'memory', from: memoryBytes, suffix: 'B', unit: 'bytes' },
     { field: 'cpuLimits', from: (ofLimits?.cpuMilli ?? Infinity) / 1000, suffix: '', unit: '1' },
     { field: 'memoryLimits', from: ofLimits?.memoryBytes ?? Infinity, suffix: 'B', unit: 'bytes' },
+    ...named('extended', extended),
+    ...named('objects', objects),
   ] as const;
   const finite = limits.filter(({ from }) => from < Infinity);
   const raised = (from: number): number => Math.max(1, generous(from, factor));

@@ -25,6 +25,7 @@ import {
   type PodStatus,
   podVersion,
   type ReplicaSet,
+  type ResourceQuota,
   type ResourceWithout,
   type StatefulSet,
   type Uids,
@@ -81,7 +82,18 @@ export function settledObjects(given: readonly KubeObject[], o: SettleOptions): 
   for (const object of rest) if (object.resource !== 'daemonsets') settler.add(object);
   for (const object of settler.storage.objects(o)) settler.objects.push(object);
   for (const object of settledPolicies(given, settler, o)) settler.objects.push(object);
-  return settler.objects;
+  return settler.objects.map((object) => withCounts(object, settler.objects));
+}
+
+/** A quota's counts of objects include those that the other steps derive. */
+function withCounts(object: KubeObject, all: readonly KubeObject[]): KubeObject {
+  const quota = object as ResourceQuota;
+  if (object.resource !== 'resourcequotas' || quota.hardObjects === undefined) return object;
+  const objects = Object.fromEntries(Object.keys(quota.hardObjects).map((name) => [name, 0]));
+  for (const { resource, meta } of all)
+    if (meta.namespace === quota.meta.namespace && resource in objects) objects[resource]++;
+  const settled: ResourceQuota = { ...quota, used: { ...quota.used, objects } };
+  return settled;
 }
 
 class Settler {
