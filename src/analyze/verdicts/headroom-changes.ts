@@ -1,4 +1,5 @@
 /** Compares what is left of the nodes, of ResourceQuotas and of etcd's quota. */
+import { resourceOfSet } from '../../../spec/scenario/index.ts';
 import {
   type KubernetesScenario,
   type ObjectSetScenario,
@@ -16,13 +17,17 @@ import type { Tolerance, ValuePair } from './regression.ts';
 import type { Verdict } from './thresholds.ts';
 import { checkGrowth, type Trend, withoutDoubt } from './trend.ts';
 
+const COUNT = 'count/';
 const REQUESTS = ['cpu', 'memory', 'pods'] as const;
-type Amounts = Record<(typeof REQUESTS)[number], number>;
+/** By one of `REQUESTS`. A quota adds extended resources, and `count/RESOURCE`. */
+type Amounts = Record<string, number>;
 
 export type HeadroomChange = { readonly kind: 'headroom'; readonly verdict: Verdict } & (
   | {
       /** `before` and `after` are the shares that the initial pods request. */
-      readonly of: keyof Amounts;
+      readonly of: (typeof REQUESTS)[number] | 'extended' | 'objects';
+      /** The extended resource, or the resource whose objects are counted. */
+      readonly resource?: string;
       /** The ResourceQuota; '' for the worker nodes. */
       readonly quota: string;
       readonly before: number;
@@ -55,20 +60,33 @@ const LASTS_SECONDS_MIN = 30 * 86_400;
 
 function requested(sets: readonly ObjectSetScenario[], groups: KubernetesScenario['nodeGroups']) {
   const sum: Amounts = { cpu: 0, memory: 0, pods: 0 };
+  const add = (name: string, amount: number): void => {
+    sum[name] = (sum[name] ?? 0) + amount;
+  };
   for (const set of sets) {
+    add(`${COUNT}${resourceOfSet(set)}`, set.copies);
     // Jobs queue for room, and then end.
     if (set.template === null || set.kind === 'Job') continue;
-    const [pods, { cpuMilli, memoryBytes }] = [podsOfSet(set, groups), set.template.spec.requests];
-    sum.cpu += pods * cpuMilli;
-    sum.memory += pods * memoryBytes;
-    sum.pods += pods;
+    const pods = podsOfSet(set, groups);
+    const { cpuMilli, memoryBytes, extended } = set.template.spec.requests;
+    const each = { ...extended, cpu: cpuMilli, memory: memoryBytes, pods: 1 };
+    for (const [name, amount] of Object.entries(each)) add(name, pods * amount);
   }
   return sum;
 }
 
 function shares(used: Amounts, all: Amounts): Amounts {
-  const [cpu, memory, pods] = REQUESTS.map((name) => used[name] / Math.max(1, all[name]));
-  return { cpu, memory, pods };
+  return Object.fromEntries(
+    Object.entries(all).map(([name, most]) => [name, (used[name] ?? 0) / Math.max(1, most)]),
+  );
+}
+
+function subjectOf(name: string) {
+  const of = REQUESTS.find((one) => one === name);
+  if (of !== undefined) return { of };
+  return name.startsWith(COUNT)
+    ? { of: 'objects' as const, resource: name.slice(COUNT.length) }
+    : { of: 'extended' as const, resource: name };
 }
 
 /** By the name of a ResourceQuota, and '' for the nodes, unless an autoscaler adds to them. */
@@ -87,7 +105,14 @@ function usedShares({ kubernetes }: Scenario): Map<string, Amounts> {
   for (const { kind, namespace, namespaces, name, hard } of objects) {
     if (kind !== 'ResourceQuota' || namespaces > 1) continue;
     const own = objects.filter((set) => set.namespace === namespace && set.namespaces === 1);
-    const limits = { cpu: hard.cpuMilli, memory: hard.memoryBytes, pods: hard.pods };
+    const counts = Object.entries(hard.objects ?? {}).map(([one, most]) => [COUNT + one, most]);
+    const limits = {
+      cpu: hard.cpuMilli,
+      memory: hard.memoryBytes,
+      pods: hard.pods,
+      ...hard.extended,
+      ...Object.fromEntries(counts),
+    };
     found.set(`${namespace}/${name}`, shares(requested(own, nodeGroups), limits));
   }
   return found;
@@ -97,14 +122,17 @@ function usedShares({ kubernetes }: Scenario): Map<string, Amounts> {
 function shareChanges({ before: earlier, after: now }: Scenarios, tolerance: Tolerance): Judged[] {
   const baseline = usedShares(earlier);
   return [...usedShares(now)].map(([quota, used]) => {
-    const changes = REQUESTS.map((of) => {
-      const [before, after] = [baseline.get(quota)?.[of] ?? 0, used[of]];
-      const checked = checkGrowth(
-        Math.max(before, after) > USED_MAX ? [[before, after]] : [],
-        tolerance,
-      );
-      return { kind: 'headroom' as const, ...checked, of, quota, before, after, limit: USED_MAX };
-    }).sort((a, b) => b.after - a.after);
+    const changes = Object.keys(used)
+      .map((name) => {
+        const [before, after] = [baseline.get(quota)?.[name] ?? 0, used[name]];
+        const checked = checkGrowth(
+          Math.max(before, after) > USED_MAX ? [[before, after]] : [],
+          tolerance,
+        );
+        const share = { ...subjectOf(name), quota, before, after, limit: USED_MAX };
+        return { kind: 'headroom' as const, ...checked, ...share };
+      })
+      .sort((a, b) => b.after - a.after);
     return changes.find(({ verdict }) => verdict === 'fail') ?? changes[0];
   });
 }

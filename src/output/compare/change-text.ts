@@ -94,12 +94,14 @@ export function headroomText(change: HeadroomChange): ChangeText {
   }
   const [before, after] = [change.before, change.after].map(formatShare);
   const whole = change.quota === '' ? 'the nodes' : `the ResourceQuota ${change.quota}`;
-  const what = `${REQUESTED[change.of]} of ${whole}`;
+  const { of, resource } = change;
+  const what = `${of === 'extended' || of === 'objects' ? resource : REQUESTED[of]} of ${whole}`;
+  const verb = of === 'objects' ? 'objects use' : 'pods request';
   const left = change.after > 1 ? 'it leaves no room' : 'it leaves little room';
   const clause =
     change.after < change.before
-      ? `pods request ${after} of the ${what}, down from ${before}`
-      : `${left}: pods request ${after} of the ${what}${change.before > 0 ? `, up from ${before}` : ''}`;
+      ? `${verb} ${after} of the ${what}, down from ${before}`
+      : `${left}: ${verb} ${after} of the ${what}${change.before > 0 ? `, up from ${before}` : ''}`;
   return {
     name: `requested ${what}`,
     before,
