@@ -32,8 +32,10 @@ export interface BenchmarkScenario {
   readonly pauseImages: readonly string[];
   /** The custom kinds that its CRDs define as cluster-scoped. */
   readonly clusterKinds: readonly string[];
-  /** The custom kinds that it creates, whose operators do not run. Absent if there are none. */
+  /** The custom kinds that it creates. Absent if there are none. */
   readonly operatorKinds?: readonly string[];
+  /** Those of them for which no operator is declared, each with the name of its CRD. */
+  readonly unoperatedKinds?: readonly { readonly kind: string; readonly crd: string }[];
   /** Whether every node counts as having the labels that its pods ask for. */
   readonly assumesNodeLabels?: true;
   readonly checks: readonly BenchmarkCheck[];

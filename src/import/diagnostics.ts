@@ -55,7 +55,12 @@ export class Diagnostics {
   readonly #groups = new Map<string, Group>();
   readonly #gaps = new Map<string, CaptureGap>();
   readonly #warned = new Set<string>();
+  readonly #notesPerReasonMax: number;
   #failed = false;
+
+  constructor(notesPerReasonMax = NOTES_PER_REASON_MAX) {
+    this.#notesPerReasonMax = notesPerReasonMax;
+  }
 
   get failed(): boolean {
     return this.#failed;
@@ -111,7 +116,7 @@ export class Diagnostics {
       message: shown(`and ${count} more: ${reason}`),
       hint: '',
     });
-    if (!this.#admits(`reason ${reason}`, NOTES_PER_REASON_MAX, rest)) return;
+    if (!this.#admits(`reason ${reason}`, this.#notesPerReasonMax, rest)) return;
     const line = place.line > 0 ? `line ${place.line}` : '';
     const index = place.index > 0 ? `object ${place.index}` : '';
     const at = [line, index].filter((text) => text !== '').join(', ');

@@ -10,7 +10,10 @@ export type { Place } from './diagnostics.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
 export { growthLines } from './growth/trend.ts';
 export { harmlessFlag } from './kubernetes/allow-list.ts';
+export type { Hold } from './kubernetes/batch/collector.ts';
+export { batchKindOf, KUEUE_GROUP, PRESET_RESOURCES } from './kubernetes/batch/kinds.ts';
 export { Collector, NAMESPACED } from './kubernetes/collector.ts';
+export { customResourceOf } from './kubernetes/crds.ts';
 export { provisioningToolOf } from './kubernetes/declared/declared-clusters.ts';
 export type { ParseFailure } from './kubernetes/documents.ts';
 export { readObjects } from './kubernetes/documents.ts';
@@ -37,6 +40,7 @@ export {
   textsOf,
 } from './kubernetes/json.ts';
 export { groupOf, isBuiltInGroup, kindOf } from './kubernetes/kinds.ts';
+export { type KnownCluster, knownClusterOf } from './kubernetes/known-cluster.ts';
 export { LimitRanges } from './kubernetes/limit-ranges.ts';
 export { itemsOf } from './kubernetes/list-items.ts';
 export { setNameOf } from './kubernetes/other-objects.ts';

@@ -1,7 +1,7 @@
 /** Measures the load of the simulated components themselves, to subtract from a real cluster's. */
 import type { Labels } from '../../engine/metrics/index.ts';
 import { type MetricRow, metricRows, selectSegments } from '../analyze/index.ts';
-import { type ComponentLoad, callKey, isRead, isWrite } from '../import/index.ts';
+import { type ComponentLoad, callKey, isRead, isWrite, resourceOf } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { COMPONENTS } from '../scenario/index.ts';
 
@@ -75,11 +75,8 @@ export function componentLoad(result: RunResult): ComponentLoad {
       'apiserver_flowcontrol_dispatched_requests_total',
       (labels) => labels.flow_schema,
     ),
-    receivedEvents: run.ratesBy(
-      'apiserver_watch_cache_events_received_total',
-      ({ resource }) => resource,
-    ),
-    sentEvents: run.ratesBy('apiserver_watch_events_total', ({ resource }) => resource),
+    receivedEvents: run.ratesBy('apiserver_watch_cache_events_received_total', resourceOf),
+    sentEvents: run.ratesBy('apiserver_watch_events_total', resourceOf),
     watches: run.sum('apiserver_longrunning_requests', 'mean'),
     use: run.use,
     storeBytes: run.max('etcd_mvcc_db_total_size_in_bytes', 'mean'),

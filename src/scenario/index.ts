@@ -26,6 +26,7 @@ export { toolOf } from './benchmark/tools.ts';
 export { IDEAL_CLOCK } from './build.ts';
 export { hasProduction } from './kubernetes/added-nodes.ts';
 export { readObjectSet } from './kubernetes/object-set-value.ts';
+export { operatorDeclaration, queueDeclaration } from './kubernetes/operator-declaration.ts';
 export { type ManifestError, parseManifest } from './kubernetes/parse-manifest.ts';
 export {
   ALL_STEPS_DONE,

@@ -136,7 +136,8 @@ test('bounds a client by the rules that let it list or watch', () => {
     { apiGroups: ['example.test'], resources: ['as', 'bs'], verbs: ['*'] },
   ];
   const { source, agent } = clientOf(role('op', rules));
-  assert.deepEqual([source, agent.lists, agent.crds], ['bound', ['pods', 'customresources'], 2]);
+  const lists = ['pods', 'as.example.test', 'bs.example.test'];
+  assert.deepEqual([source, agent.lists, agent.crds], ['bound', lists, 2]);
   const own = clientOf(role('op', LISTS_PODS, 'Role')).agent;
   assert.deepEqual(
     [own.lists, own.calls],

@@ -68,7 +68,7 @@ function webhooksFrom(rules: readonly object[], kind = 'ValidatingWebhookConfigu
 test('an imported webhook matches only the groups, operations and resources in its rules', () => {
   const operations = ['CREATE', 'UPDATE'];
   const own = { apiGroups: ['cert-manager.io'], operations, resources: ['*/*'] };
-  assert.equal(webhooksFrom([own]).calls, ['create,update: customresources']);
+  assert.equal(webhooksFrom([own]).calls, ['create,update: *.cert-manager.io']);
   const batch = { apiGroups: ['batch'], operations: ['*'], resources: ['*'] };
   assert.equal(webhooksFrom([batch]).calls, ['create,update,delete: jobs,cronjobs']);
   const pods = { apiGroups: [''], operations: ['DELETE'], resources: ['pods', 'pods/status'] };
@@ -112,9 +112,10 @@ test('a FlowSchema matches only if one rule has both the subject and the resourc
   const someone = { groups: [], agent: '', authentication: 'x509' } as const;
   const isCaught = (name: string, verb: ApiCall['verb'], resource: ApiCall['resource']) =>
     own.some((s) => s.matchesUser({ ...someone, name }) && s.matchesCall({ verb, resource }));
-  assert.ok(isCaught('argocd', 'get', 'customresources'));
+  assert.ok(isCaught('argocd', 'get', 'applications.argoproj.io'));
+  assert.not.ok(isCaught('argocd', 'get', 'applications.example.com'));
   assert.ok(isCaught('viewer', 'list', 'events'));
-  assert.not.ok(isCaught('viewer', 'get', 'customresources'));
+  assert.not.ok(isCaught('viewer', 'get', 'applications.argoproj.io'));
   assert.not.ok(isCaught('viewer', 'list', 'pods'));
   assert.not.ok(isCaught('argocd', 'list', 'events'));
 });

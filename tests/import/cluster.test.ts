@@ -379,7 +379,7 @@ ${JSON.stringify(node('n'))}
   assert.equal([group.kubelet.nodeStatusUpdateNs, group.kubelet.runtimeTimeoutNs], [20e9, 120e9]);
   assert.is(group.kubelet.maxPods, 50);
   const [webhook] = kubernetes.apiServer.webhooks;
-  assert.equal(webhook.resources, ['pods', 'customresources']);
+  assert.equal(webhook.resources, ['pods', 'widgets.*']);
   assert.equal(
     [webhook.verbs, webhook.timeoutNs, webhook.failurePolicy],
     [['create'], 3e9, 'Ignore'],

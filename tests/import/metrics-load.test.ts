@@ -83,7 +83,7 @@ test('a list of one CRD does not return the objects of all', () => {
   const counts = objects({ 'as.example.com': 100, 'bs.example.com': 300 });
   assert.match(
     scenario(counts, { [call('LIST', 'as', ',group="example.com",scope="cluster"')]: 1 }),
-    /selects: 25%/,
+    /verb: list, resource: as.example.com,/,
   );
 });
 

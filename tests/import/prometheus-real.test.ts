@@ -1,6 +1,7 @@
 /** Calibration from captures of kube-apiserver 1.34, etcd and Prometheus. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { parse } from 'yaml';
 import { ClusterDraft, type Observation, observe } from '../../src/import/index.ts';
 import { findIncident, observedTimeline } from '../../src/observed/index.ts';
 import { file, NO_WORK, text } from './support.ts';
@@ -50,7 +51,12 @@ test('ignores the API server metrics and version of prometheus-adapter', () => {
 
 test('objects that 1.34 reports twice count once, and built-in kinds are not custom', () => {
   const yaml = scenario(capture('apiserver-1.34.txt'));
-  assert.match(yaml, /kind: CustomResource, name: customresources, copies: 3\b/);
+  const sets: { kind: string; copies: number }[] = parse(yaml).kubernetes.objects;
+  const custom = sets.filter(({ kind }) => kind === 'CustomResource');
+  assert.is(
+    custom.reduce((sum, { copies }) => sum + copies, 0),
+    3,
+  );
   assert.match(yaml, /kind: Deployment,?\s+name: web,?\s+copies: 2,?\s+replicas: 4\b/);
 });
 

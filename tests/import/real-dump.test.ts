@@ -73,8 +73,8 @@ test('a rollout replaces each pod within the namespace quota', () => {
   assert.deepEqual([started, unscheduled], [4, 1]);
 });
 
-test('reports a Service quota and a non-CPU HPA as not modelled', () => {
-  assert.match(imported.notes[0].message, /: services/);
+test('imports a Service quota, and reports a non-CPU HPA as not modelled', () => {
+  assert.ok(scenarioOf(imported).objects.some(({ hard }) => hard.objects?.services !== undefined));
   assert.deepEqual(kindOf(imported, 'HorizontalPodAutoscaler')?.skipped, [
     { reason: 'it does not scale on CPU utilization', count: 1 },
   ]);

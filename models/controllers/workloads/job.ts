@@ -134,7 +134,7 @@ export class JobController implements Controller {
     const owner = controllerOf(pod);
     if (owner !== null && owner.resource !== 'jobs') return;
     if (!pod.meta.finalizers.includes(JOB_FINALIZER)) this.#released.delete(pod.meta.uid);
-    if (owner === null || this.#jobs.get(owner.path)?.meta.uid !== owner.uid) {
+    if (owner === null || this.#isOrphan(pod)) {
       if (pod.meta.finalizers.includes(JOB_FINALIZER)) this.#orphans.add(pod.meta.path);
       return;
     }
@@ -143,10 +143,19 @@ export class JobController implements Controller {
     this.#queue.addAfter(owner.path, BATCH_NS);
   }
 
-  /** Removes the finalizer from a pod whose Job is gone (`syncOrphanPod`). */
+  #isOrphan(pod: Pod): boolean {
+    const owner = controllerOf(pod);
+    return owner === null || this.#jobs.get(owner.path)?.meta.uid !== owner.uid;
+  }
+
+  /**
+   * Removes the finalizer from a pod whose Job is gone (`syncOrphanPod`). It checks again, because
+   * after a start the cache can have a pod before its Job.
+   */
   *#releaseOrphan(path: string): ControllerSync {
     const pod = this.#env.pods.get(path);
     if (pod === undefined || !pod.meta.finalizers.includes(JOB_FINALIZER)) return '';
+    if (!this.#isOrphan(pod)) return '';
     const error = errorOf(yield* send(this.#client, releaseCall(pod)));
     return error === 'NotFound' ? '' : error;
   }

@@ -119,7 +119,9 @@ export class Tool {
     const { starts, benchmarkPods } = this.driver.world.work;
     const missing = starts.missingIn(benchmarkPods.namespaces);
     if (missing !== '') return `pods wait for ${missing}`;
-    const kinds = lacksObjects ? this.benchmark.operatorKinds : undefined;
+    const kinds = lacksObjects
+      ? this.benchmark.unoperatedKinds?.map(({ kind }) => kind)
+      : undefined;
     return kinds === undefined ? '' : `no operator is simulated for ${kinds.join(', ')}`;
   }
 

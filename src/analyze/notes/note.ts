@@ -58,6 +58,7 @@ const CODES = {
     'flags-without-effect',
     'supported-limit',
     'default-variables',
+    'no-operator',
   ],
   run: [
     'interrupted',

@@ -49,12 +49,12 @@ function remarksOf(
   const members = judged.flatMap((one) => one.members);
   const ofFiles = [...members.flatMap(({ cluster }) => cluster.remarks), ...change.remarks];
   const simulated = new Set(simulatedFiles(judged));
-  const located = ({ code, change: one, text }: Remark): LocatedRemark[] => {
+  const located = ({ code, change: one, text, declaration }: Remark): LocatedRemark[] => {
     const { file = '', line = 0, object = '', causes = [] } = one ?? {};
     // Any of these files can be behind it, so none may count as without effect.
     const others = causes.filter((name) => name !== file && !simulated.has(name));
     return [
-      { code, file, line, object, text },
+      { code, file, line, object, text, ...(declaration && { declaration }) },
       ...others.map((name) => ({ code, file: name, line: 0, object, text })),
     ];
   };

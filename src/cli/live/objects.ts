@@ -6,7 +6,7 @@ import type { Io } from '../io.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { LiveClient } from './client.ts';
 import { type Item, type List, type ListPage, listAll } from './list.ts';
-import { POLICY_BINDINGS, RESOURCES, type Resource } from './resources.ts';
+import { OPTIONAL, RESOURCES, type Resource } from './resources.ts';
 import type { Capture, CapturedPage, Listed } from './saved.ts';
 
 /** kubectl's own page size. Kinds whose objects can reach 1 MB get smaller pages. */
@@ -47,7 +47,7 @@ async function listResource(client: LiveClient, resource: Resource, onPage: () =
     list = await listAll(client, { name, path, pageItems, keep });
     if (list.failure?.reason !== 'NotFound') break;
   }
-  const isAbsent = list.failure?.reason === 'NotFound' && POLICY_BINDINGS.includes(plural);
+  const isAbsent = list.failure?.reason === 'NotFound' && OPTIONAL.includes(plural);
   return isAbsent ? { pages: [], count: 0 } : list;
 }
 

@@ -2,8 +2,15 @@
 import type { Covers, ResourceWith } from '../../../spec/objects/index.ts';
 
 const BINDINGS = ['validatingadmissionpolicybindings', 'mutatingadmissionpolicybindings'] as const;
-/** Only a binding puts a policy into effect. Older servers do not have these resources. */
-export const POLICY_BINDINGS: readonly string[] = BINDINGS;
+const DEVICES = [
+  'deviceclasses',
+  'resourceslices',
+  'resourceclaims',
+  'resourceclaimtemplates',
+] as const;
+const POD_GROUPS = ['podgroups', 'workloads'] as const;
+/** Older servers do not have these resources. Only a binding puts a policy into effect. */
+export const OPTIONAL: readonly string[] = [...BINDINGS, ...DEVICES, ...POD_GROUPS];
 
 /** Resources by API group. Of several versions, the first one that the server has is used. */
 const BUILT_IN = [
@@ -18,6 +25,8 @@ const BUILT_IN = [
   ['networking.k8s.io', 'v1', ['ingresses', 'networkpolicies']],
   ['storage.k8s.io', 'v1', ['storageclasses', 'csinodes']],
   ['scheduling.k8s.io', 'v1', ['priorityclasses']],
+  ['scheduling.k8s.io', 'v1beta1 v1alpha2 v1alpha1', POD_GROUPS],
+  ['resource.k8s.io', 'v1 v1beta2 v1beta1', DEVICES],
   [
     'flowcontrol.apiserver.k8s.io',
     'v1 v1beta3 v1beta2',

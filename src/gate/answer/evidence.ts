@@ -8,6 +8,7 @@ export type EvidenceUnit =
   | 'pods-ran'
   | 'pods-stopped'
   | 'pods-charged'
+  | 'reconciled'
   | 'evictions'
   | 'calls'
   | 'requests';
@@ -16,6 +17,7 @@ const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
   'pods-ran': (count) => `${counted(count, 'pod')} started`,
   'pods-stopped': (count) => `${counted(count, 'pod')} stopped`,
   'pods-charged': (count) => `${counted(count, 'pod')} admitted`,
+  reconciled: (count) => `${counted(count, 'object')} reconciled`,
   evictions: (count) => `${counted(count, 'eviction')} allowed`,
   calls: (count) => `${counted(count, 'call')} matched`,
   requests: (count) => `${counted(count, 'API request')} served`,

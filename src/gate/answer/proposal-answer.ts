@@ -152,6 +152,14 @@ function doubtParts(doubt: Doubt): Part[] {
   return [paragraphs('Doubt', [text]), verbatim([`  ${doubt.clients[0].declaration}`])];
 }
 
+/** One example is enough, because the declarations of all kinds have the same form. */
+function declarationParts({ unjudged }: ProposalReport): Part[] {
+  const { object, declaration } = unjudged.find((one) => one.declaration) ?? {};
+  if (declaration === undefined) return [];
+  const text = `To simulate ${object}, put your own values into this file, and pass it with --over:`;
+  return [paragraphs('Declare', [text]), verbatim(declaration.map((line) => `  ${line}`))];
+}
+
 function triedText(proposal: ProposalReport): string {
   const { changes, reruns } = proposal;
   const count = accused(proposal).length;
@@ -299,6 +307,7 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
       changesPart(report, proposal),
       listPart('Other clusters', bad.length > 0 ? others : []),
       listPart('Not judged', remarkTexts(remarks), 'warn'),
+      ...declarationParts(proposal),
       ...fileParts(proposal),
       listPart('Assumed', proposal.assumptions),
     ],

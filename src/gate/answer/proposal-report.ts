@@ -58,6 +58,8 @@ export interface LocatedRemark extends Located {
   /** A `RemarkCode`. */
   readonly code?: string;
   readonly text: string;
+  /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
+  readonly declaration?: readonly string[];
 }
 
 export interface BoundClient extends Located {

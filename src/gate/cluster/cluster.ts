@@ -16,10 +16,11 @@ import {
 } from '../../import/index.ts';
 import { grownCounts, workerGroups } from '../../scenario/index.ts';
 import type { Proposal } from '../proposal/types.ts';
-import { assumedDevices } from './assumed-devices.ts';
+import { assumedDevices, unknownClasses, withDevices } from './assumed-devices.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 import { missingClaims, missingClasses } from './missing-storage.ts';
+import { joinedOperators, operatorsIn } from './operators.ts';
 import { laidOver, withValidPlacements } from './overlay.ts';
 import { kindOf, nameOf, podsOf, requestOf } from './sets.ts';
 import { unattachedClaims, withUnattachedClaims } from './unattached-storage.ts';
@@ -197,8 +198,21 @@ function withoutNodeRules(set: JsonMap, groups: readonly JsonMap[]): JsonMap {
   };
 }
 
+/** A controller that either side needs is installed on both, so that its own load is no harm. */
+function withPresetsOf(layers: readonly Layer[], scenario: JsonMap): JsonMap {
+  const presets = new Set(
+    layers.flatMap(({ fields }) => operatorsIn(fields)).map((one) => one.preset),
+  );
+  const needed = { kubernetes: { operators: [...presets].map((preset) => ({ preset })) } };
+  return presets.size === 0
+    ? scenario
+    : withKubernetes(scenario, { operators: joinedOperators(scenario, needed) });
+}
+
 export class ImportedCluster {
   readonly nodes: Proposal['nodes'];
+  /** The classes of claimed devices that no node has. Every node gets this many. */
+  readonly unknownClasses: Record<string, number>;
   readonly #choice: ClusterChoice;
   readonly #base: Layer;
   /** Hosts and nodes that only the change states. The baseline runs on them too. */
@@ -253,11 +267,12 @@ export class ImportedCluster {
       production: this.#profile,
     });
     const defaults = [lacksHosts ? THREE_HOSTS : {}, ...tuned.map(({ layer }) => layer)];
-    this.#lower = [
-      ...defaults,
-      { kubernetes },
-      expected ? withAssumedLabels(scenario) : scenario,
-    ].reduce(layered, FRAME);
+    const own = expected ? withAssumedLabels(scenario) : scenario;
+    this.#lower = [...defaults, { kubernetes }, withPresetsOf([base, head], own)].reduce(
+      layered,
+      FRAME,
+    );
+    this.unknownClasses = unknownClasses([base, head], this.#lower);
   }
 
   get #isAssumed(): boolean {
@@ -281,6 +296,7 @@ export class ImportedCluster {
     const first = hasNodes(layer.fields) ? undefined : this.#firstNodes;
     const fields = first ? layered(layer.fields, first) : layer.fields;
     let scenario = laidOver(this.#lower, { ...layer, fields }, this.#base);
+    scenario = withDevices(scenario, this.unknownClasses);
     if (this.#factor !== 1) scenario = withMoreWorkers(scenario, this.#factor);
     if (this.#isAssumed && at(this.#choice.scenario, 'kubernetes', 'controlPlane') === undefined) {
       const { cores, memoryGiB } = this.#choice.largeHost;
@@ -307,6 +323,10 @@ export class ImportedCluster {
     );
     const claims = this.#claims.map(({ name }) => textOf(name));
     const unattached = unattachedClaims(scenario).map(nameOf);
+    const stated = operatorsIn(this.#choice.scenario).map(({ preset }) => preset);
+    const presets = operatorsIn(head.fields)
+      .map(({ preset }) => textOf(preset))
+      .filter((one) => !stated.includes(one));
     const settings = ['control-plane hosts that are large enough', ...this.#tuned];
     return [
       this.nodes === 'assumed' ? 'Nodes have 8 cores and 32 GiB. Add --over to use your own.' : '',
@@ -318,6 +338,7 @@ export class ImportedCluster {
         ? `Every node meets the rules on the labels ${listed([...new Set(labels)])}.`
         : '',
       this.#devices.length > 0 ? `Every node has enough of ${listed(this.#devices)}.` : '',
+      presets.length > 0 ? `The cluster runs ${listed(presets)}, with default settings.` : '',
       claims.length > 0 ? `The PersistentVolumeClaim ${listed(claims)} exists elsewhere.` : '',
       unattached.length > 0
         ? `By its StorageClass, the claim ${listed(unattached)} serves several pods at once.`

@@ -4,8 +4,10 @@ import {
   Collector,
   compact,
   type Diagnostic,
+  type Hold,
   importCollected,
   type JsonMap,
+  type KnownCluster,
   mapOf,
   pathKey,
   type Rejection,
@@ -15,7 +17,6 @@ import {
 } from '../../import/index.ts';
 import type { Manifest } from '../proposal/manifests.ts';
 import { withMinimumReplicas } from './autoscaled.ts';
-import { isHeldJob } from './held-jobs.ts';
 import { itemsAt, withKubernetes } from './merge.ts';
 
 export interface Layer {
@@ -29,22 +30,23 @@ export interface Layer {
   readonly webhookServices: ReadonlyMap<string, string>;
   /** The kinds of which the scenario has every object. */
   readonly usedKinds: readonly string[];
+  /** The Jobs that create no pods until something that is not simulated starts them. */
+  readonly held: ReadonlyMap<string, Hold>;
   readonly rejections: readonly Rejection[];
   readonly notes: readonly Diagnostic[];
 }
 
 /** A set that stands for all objects of a kind must not replace the cluster's set of that kind. */
-function withOwnName(set: JsonMap): JsonMap {
+function withOwnName(set: JsonMap, { operated }: KnownCluster): JsonMap {
+  if (operated.some((resource) => resource === set.resource)) return set;
   const [kind, name] = [textOf(set.kind), textOf(set.name)];
   const isMerged = kind === 'CustomResource' || name === setNameOf(kind);
   return isMerged ? { ...set, name: `manifest-${name}` } : set;
 }
 
-export function layerOf(objects: readonly Manifest[]): Layer {
-  const collector = new Collector();
-  for (const one of withMinimumReplicas(objects)) {
-    if (!isHeldJob(one)) collector.object(one.value, one.place);
-  }
+export function layerOf(objects: readonly Manifest[], cluster: KnownCluster): Layer {
+  const collector = new Collector(cluster);
+  for (const one of withMinimumReplicas(objects)) collector.object(one.value, one.place);
   const options = {
     name: 'manifests',
     description: '',
@@ -57,7 +59,7 @@ export function layerOf(objects: readonly Manifest[]): Layer {
   const { members, ...etcd } = mapOf(scenario.etcd);
   // Without any sign of the control plane, the import assumes one member.
   const hasMembers = members !== 1 || at(scenario, 'kubernetes', 'controlPlane') !== undefined;
-  const sets = itemsAt(scenario, 'objects').map(withOwnName);
+  const sets = itemsAt(scenario, 'objects').map((set) => withOwnName(set, cluster));
   const { kubernetes } = withKubernetes(scenario, compact({ objects: sets }));
   const { kubelet, kubeProxy, webhooks } = collector.configuration;
   const unscaled = objects
@@ -69,6 +71,7 @@ export function layerOf(objects: readonly Manifest[]): Layer {
     unscaled: new Set(unscaled),
     webhookServices: new Map(webhooks.map((one) => [textOf(one.fields.name), servicePathOf(one)])),
     usedKinds: kinds.filter(({ used, read }) => used >= read).map(({ kind }) => kind),
+    held: collector.batch.held,
     rejections: collector.tally.rejections,
     notes,
   };

@@ -13,21 +13,24 @@ import {
 
 /** The keys of the lists whose items add up. Any other list is replaced as a whole. */
 const ADDING = `objects load agents crds nodeGroups webhooks priorityLevels flowSchemas accumulation
-  workload hosts faults randomFaults thresholds slos gaps`.split(/\s+/);
+  operators queues workload hosts faults randomFaults thresholds slos gaps`.split(/\s+/);
 /** Mappings that hold one of several alternatives. */
 const WHOLE = ['fsync', 'latency', 'peerRtt', 'clientRtt'];
 
-/** The key of an object set: its kind, namespace and name. */
+/** The key of an object set: its kind or custom resource, its namespace and its name. */
 export function setKey(set: Json): string {
   const kind = textOf(at(set, 'kind'), 'Deployment');
   const namespace = textOf(at(set, 'namespace'), 'default');
-  return pathKey(kind, namespace, textOf(at(set, 'name'), kind.toLowerCase()));
+  const type = textOf(at(set, 'resource'), kind);
+  return pathKey(type, namespace, textOf(at(set, 'name'), kind.toLowerCase()));
 }
 
 /** What identifies an item of the list `list`. An item without a name is its own identity. */
 export function itemKey(list: string, item: Json): string {
   if (list === 'objects') return setKey(item);
-  return textOf(at(item, 'name') ?? at(item, 'preset') ?? item) || keyOf(item);
+  const first =
+    list === 'operators' ? (at(item, 'preset') ?? at(item, 'name') ?? at(item, 'for')) : null;
+  return textOf(first ?? at(item, 'name') ?? at(item, 'preset') ?? item) || keyOf(item);
 }
 
 function withoutItems(list: string, items: Json | undefined, others: Json): Json[] {

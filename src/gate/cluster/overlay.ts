@@ -11,6 +11,7 @@ import {
 } from '../../import/index.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, setKey, withKubernetes, withoutLayer } from './merge.ts';
+import { joinedOperators } from './operators.ts';
 
 /** Fields of a pod template that are measured or assumed. A manifest can show only `runsFor`. */
 const BEHAVIOUR = ['size', 'images', 'imagePresent', 'readyAfter', 'runsFor', 'stopsAfter'];
@@ -86,5 +87,7 @@ export function laidOver(cluster: JsonMap, layer: Layer, earlier: Layer): JsonMa
     kubernetes: { kubeAPIServer: { webhooks } },
   });
   const merged = layered(withoutLayer(cluster, earlier.fields), upper);
-  return withKubernetes(merged, { nodeGroups: nodeGroupsOf(cluster, layer, earlier) });
+  const operators = joinedOperators(cluster, layer.fields);
+  const nodeGroups = nodeGroupsOf(cluster, layer, earlier);
+  return withKubernetes(merged, { nodeGroups, ...compact({ operators }) });
 }

@@ -12,9 +12,12 @@ export interface SetChange {
 /** The standard load creates about as many. */
 export const FEW_PODS = 100;
 
-export const kindOf = (set: JsonMap): string => textOf(set.kind, 'Deployment');
+/** A JobSet counts as a Job with all its pods. */
+export const kindOf = (set: JsonMap): string =>
+  set.kind === 'JobSet' ? 'Job' : textOf(set.kind, 'Deployment');
 export const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'default');
-export const nameOf = (set: JsonMap): string => textOf(set.name, kindOf(set).toLowerCase());
+export const nameOf = (set: JsonMap): string =>
+  textOf(set.name, textOf(set.kind, 'Deployment').toLowerCase());
 export const hasPods = (set: JsonMap): boolean => WITH_PODS.includes(kindOf(set));
 
 export function setsOf(scenario: JsonMap): Map<string, JsonMap> {
@@ -25,7 +28,7 @@ export function setsOf(scenario: JsonMap): Map<string, JsonMap> {
 export function podsOf(set: JsonMap | undefined, nodes: number): number {
   if (set === undefined || !hasPods(set)) return 0;
   const each = kindOf(set) === 'DaemonSet' ? nodes : numberOf(set.parallelism ?? set.replicas, 1);
-  return numberOf(set.copies, 1) * each;
+  return numberOf(set.copies, 1) * numberOf(set.jobs, 1) * each;
 }
 
 /** A Job runs once, so a small one is part of applying a change, not of the cluster after it. */

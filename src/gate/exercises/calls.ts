@@ -1,7 +1,16 @@
 /** Builds API calls that match the webhooks and FlowSchemas of a change. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
-import { compact, type JsonMap, keyOf, textList, textOf } from '../../import/index.ts';
+import {
+  at,
+  compact,
+  type JsonMap,
+  keyOf,
+  PRESET_RESOURCES,
+  textList,
+  textOf,
+} from '../../import/index.ts';
 import { itemsAt } from '../cluster/merge.ts';
+import { operatorFinder } from '../cluster/operators.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';
 import { writesOf } from '../proposal/effects.ts';
 
@@ -21,20 +30,34 @@ export interface MatchingCalls {
 }
 
 const RATE = '2/s';
+const TARGETS = 100;
 /** A rule with many subjects gets calls from this many. */
 const USERS_MAX = 3;
 const VERBS = ['list', 'get', 'create', 'update', 'patch', 'delete', 'watch'];
+const READS = ['list', 'get', 'watch'];
 /** Calls on these resources start no other work. */
 const QUIET = ['configmaps', 'secrets', 'customresources'];
 
 function resourceOf(rule: JsonMap): string {
   const given = textList(rule.resources);
   const isAny = given.length === 0 || given.includes('*');
-  return QUIET.find((name) => isAny || given.includes(name)) ?? given[0];
+  const quiet = QUIET.find((name) => isAny || given.includes(name));
+  // A pattern gets a kind of its own, on which no operator acts.
+  const kinds = given.map((name) =>
+    name.replace(/^\*\./, 'examples.').replace(/\.\*$/, '.example.com'),
+  );
+  return (
+    quiet ??
+    kinds.find((name) => name.includes('.') && !PRESET_RESOURCES.includes(name)) ??
+    kinds[0]
+  );
 }
 
 function requestsOf(verb: string, resource: string): JsonMap {
-  const isNamespaced = resourceInfos.some((info) => info.name === resource && info.namespaced);
+  // The controller of a preset cannot read an object that a load has made up.
+  if (PRESET_RESOURCES.includes(resource) && !READS.includes(verb))
+    return { verb: 'create', resource, dryRun: true, rate: RATE };
+  const isNamespaced = resourceInfos.find((info) => info.name === resource)?.namespaced ?? true;
   const scope = isNamespaced && (verb === 'list' || verb === 'watch') ? 'namespace' : undefined;
   return compact({
     verb,
@@ -42,6 +65,21 @@ function requestsOf(verb: string, resource: string): JsonMap {
     scope,
     ...(verb === 'watch' ? { clients: 1 } : { rate: RATE }),
   });
+}
+
+/**
+ * Objects for the calls on custom kinds. With only the few that a load creates for itself, slow
+ * updates would conflict. An operator would give each object children, so its kind gets none.
+ */
+export function callTargets(rules: readonly MatchingCalls[], scenario: JsonMap): JsonMap[] {
+  const operatorOf = operatorFinder(scenario);
+  const resources = rules.flatMap(({ loads }) =>
+    loads.map((load) => textOf(at(load, 'requests', 'resource'))),
+  );
+  return [...new Set(resources)]
+    .filter((resource) => resource.includes('.') && !PRESET_RESOURCES.includes(resource))
+    .map((resource) => ({ kind: 'CustomResource', resource, name: 'called', copies: TARGETS }))
+    .filter((set) => operatorOf(set) === undefined);
 }
 
 function webhookCalls(webhook: JsonMap): MatchingCalls {

@@ -1,9 +1,10 @@
 /** Applies changed workloads to a running cluster, as the merge of the change would. */
 
-import { at, compact, type JsonMap, keyOf, mapOf, textOf } from '../../import/index.ts';
+import { at, compact, type JsonMap, keyOf, listOf, mapOf, textOf } from '../../import/index.ts';
 import { WITH_PODS } from '../../scenario/index.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, setKey, withKubernetes } from '../cluster/merge.ts';
+import { operatorFinder, queuesIn } from '../cluster/operators.ts';
 import {
   changedSets,
   hasPods,
@@ -15,13 +16,13 @@ import {
 } from '../cluster/sets.ts';
 import { signatureOf } from '../proposal/effects.ts';
 import { ROLLING } from '../proposal/manifests.ts';
-import type { MatchingCalls } from './calls.ts';
+import { callTargets, type MatchingCalls } from './calls.ts';
 import type { AppliedWorkload } from './exercise.ts';
 import { type Exercise, type Preview, SHORT_WARMUP_SECONDS, START, shortRun } from './exercise.ts';
 import { pacedSeconds, turnSeconds } from './pace.ts';
 
 /** Kinds whose pods are never updated, so a new version is created. */
-const CREATED = WITH_PODS.filter((kind) => !ROLLING.includes(kind));
+const CREATED = [...WITH_PODS.filter((kind) => !ROLLING.includes(kind)), 'CustomResource'];
 
 /** A call is overdue after 5 s, so a shorter run would show none. */
 const ROLLOUT_SECONDS_MIN = 6;
@@ -55,7 +56,7 @@ export function createdFrom(given: JsonMap): JsonMap {
 export function distinctNames(sets: readonly JsonMap[]): Map<string, string> {
   const taken = new Set<string>();
   const names = new Map<string, string>();
-  for (const kind of [...ROLLING, ...CREATED]) {
+  for (const kind of [...ROLLING, ...CREATED.filter((one) => WITH_PODS.includes(one))]) {
     for (const set of sets.filter((one) => kindOf(one) === kind)) {
       if (names.has(setKey(set))) continue;
       const name = nameOf(set);
@@ -67,7 +68,7 @@ export function distinctNames(sets: readonly JsonMap[]): Map<string, string> {
   return names;
 }
 
-/** The sets of `after` that are new, or that differ in more than their size. */
+/** The sets of `after` that are new, that differ in more than their size, or whose queue does. */
 export function editedSets(
   before: JsonMap,
   after: JsonMap,
@@ -78,8 +79,10 @@ export function editedSets(
       .filter((one) => signatureOf(one.before ?? {}) !== signatureOf(one.after ?? {}))
       .map((one) => one.after),
   );
+  const known = new Set(queuesIn(before).map(keyOf));
+  const queues = queuesIn(after).flatMap((one) => (known.has(keyOf(one)) ? [] : [one.name]));
   return itemsAt(after, 'objects').filter(
-    (set) => edited.has(set) || restarted.includes(setKey(set)),
+    (set) => edited.has(set) || restarted.includes(setKey(set)) || queues.includes(set.queue),
   );
 }
 
@@ -89,7 +92,7 @@ export function appliedWorkload(set: JsonMap, names: ReadonlyMap<string, string>
     key: setKey(set),
     set: createdFrom({ ...set, name: names.get(setKey(set)) ?? nameOf(set) }),
     turnSeconds: turnSeconds(set),
-    load: `${kindOf(set).toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
+    load: `${textOf(set.resource ?? set.kind, 'Deployment').toLowerCase()}-${namespaceOf(set)}-${textOf(set.name)}`,
     isScaled: false,
   };
 }
@@ -107,7 +110,10 @@ class Rollouts {
     this.#before = setsOf(before);
     const sets = itemsAt(after, 'objects');
     this.#names = distinctNames([...sets, ...this.#before.values()]);
-    const all = editedSets(before, after, restarted).filter(hasPods);
+    const operatorOf = operatorFinder(after);
+    const all = editedSets(before, after, restarted).filter(
+      (set) => hasPods(set) || operatorOf(set),
+    );
     const isScaled = (set: JsonMap): boolean =>
       ROLLING.includes(kindOf(set)) &&
       !restarted.includes(setKey(set)) &&
@@ -115,7 +121,11 @@ class Rollouts {
         signatureOf({ ...this.#before.get(setKey(set)), replicas: 0 });
     const isReplaced = (set: JsonMap): boolean => this.#before.has(setKey(set)) && !isScaled(set);
     const nodes = nodesOf(after);
-    const pods = all.reduce((sum, set) => sum + this.#workOf(set, nodes, isReplaced(set)), 0);
+    const children = all.flatMap((set) => listOf(operatorOf(set)?.owns).map(mapOf));
+    const pods = [...all, ...children].reduce(
+      (sum, set) => sum + this.#workOf(set, nodes, isReplaced(set)),
+      0,
+    );
     this.pacedSeconds = Math.max(0, ...all.map((set) => pacedSeconds(set, nodes, isReplaced(set))));
     this.busySeconds = pods / Math.min(SCHEDULER_QPS, controllerQps(after));
     this.workloads = all.map((set) => ({
@@ -171,10 +181,11 @@ export function rolloutOf(
   const { workloads, busySeconds, pacedSeconds: paced } = rollouts;
   if (workloads.length + rules.length === 0) return [];
   const calls = rules.flatMap(({ loads }) => loads);
+  const targets = callTargets(rules, after);
   const lasting = (seconds: number): Exercise => {
     const apply = (scenario: JsonMap): JsonMap => {
       const { objects, load } = rollouts.toward(scenario);
-      const more = { kubernetes: { load: [...load, ...calls] } };
+      const more = { kubernetes: { load: [...load, ...calls], objects: targets } };
       return shortRun(
         withKubernetes(scenario, { objects }),
         Math.ceil(seconds),

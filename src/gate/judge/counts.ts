@@ -50,6 +50,11 @@ function stoppedPods({ set }: AppliedWorkload, side: SimulatedSide): number {
   return podsOf(set, 1) > 0 ? 0 : total(outcomesOf(set, side.runs[0]), ({ deleted }) => deleted);
 }
 
+/** The step of an object with an operator ends when that operator has done its work. */
+function reconciled({ set, load }: AppliedWorkload, side: SimulatedSide): number {
+  return Number(set.resource !== undefined && stepSeconds(load, side) !== undefined);
+}
+
 /** The evidence of the runs that have the change, or the reason why there is none. */
 export function evidenceFor(
   { change, set, workloads, rules }: ChangedObject,
@@ -84,6 +89,7 @@ export function evidenceFor(
   return (
     TickEvidence.of('pods-ran', pods(startedPods)) ??
     TickEvidence.of('pods-stopped', pods(stoppedPods)) ??
+    TickEvidence.of('reconciled', pods(reconciled)) ??
     'none of its pods started in any run'
   );
 }

@@ -70,9 +70,9 @@ function throttled({ point, scenario }: SimulatedSide): string[] {
   });
 }
 
-function located({ code, change, text }: Remark): LocatedRemark {
+function located({ code, change, text, declaration }: Remark): LocatedRemark {
   const { file = '', line = 0, object = '' } = change ?? {};
-  return { code, file, line, object, text };
+  return { code, file, line, object, text, ...(declaration && { declaration }) };
 }
 
 function idleFlags(
@@ -175,14 +175,18 @@ function shrinkingOf(all: readonly ChangeComparison[]): string[] {
 }
 
 function assumptionsOf(
-  { assumptions, clients }: Proposal,
+  { assumptions, clients, changes }: Proposal,
   rules: readonly MatchingCalls[],
 ): string[] {
   const assumed = rules.filter((rule) => rule.hasAssumedLatency).map(({ name }) => name);
+  const operated = [...new Set(changes.flatMap((one) => (one.operated ? one.kind : [])))];
   const presets = clients.filter(({ source }) => source === 'preset');
   return [
     assumed.length > 0
       ? `A call to ${listed(assumed)} takes 5 ms (p99 50 ms). The annotation wavetank/latency sets that.`
+      : '',
+    operated.length > 0
+      ? `Each ${listed(operated)} has the children that its operator declares, whatever its spec says.`
       : '',
     ...presets.map(({ object, agent }) => `${object} acts like the preset ${agent.preset}.`),
     ...assumptions,

@@ -10,8 +10,12 @@ import type { SimulatedSide } from './side-checks.ts';
 
 /** The copies of a set, and the namespaces that they are spread over, end in a number. */
 function isCopyOf(set: JsonMap, { kind, path }: { kind: string; path: string }): boolean {
+  const [namespace, full] = path.split('/');
+  // An operator names a child after its owner.
+  if (set.resource !== undefined)
+    return namespace === namespaceOf(set) && full.startsWith(`${nameOf(set)}-`);
   if (kind !== kindOf(set)) return false;
-  const [namespace, name] = path.split('/');
+  const name = set.kind === 'JobSet' ? full.replace(/-workers-\d+$/, '') : full;
   const stemOf = (text: string, count: Json | undefined): string =>
     numberOf(count, 1) > 1 ? text.replace(/-\d+$/, '') : text;
   return (

@@ -2,7 +2,7 @@
 import { at, compact, type JsonMap, textOf } from '../../import/index.ts';
 import { setKey } from '../cluster/merge.ts';
 import { actsOnPods, workloadsUnder } from '../cluster/relations.ts';
-import { hasPods, setsOf } from '../cluster/sets.ts';
+import { changedSets, hasPods, setsOf } from '../cluster/sets.ts';
 import { webhooksIn } from '../cluster/webhook-servers.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
@@ -38,7 +38,7 @@ function rulesOf(
 }
 
 function workloadsOf(
-  { kind, object, names }: ManifestChange,
+  { kind, object, names, operated }: ManifestChange,
   set: JsonMap,
   sets: ReadonlyMap<string, JsonMap>,
 ): string[] | undefined {
@@ -49,33 +49,49 @@ function workloadsOf(
       .filter((one) => hasPods(one) && (at(one, 'template', 'spec', 'priority') ?? 0) === set.value)
       .map(setKey);
   }
-  if (!hasPods(set)) return undefined;
+  if (!hasPods(set) && !operated) return undefined;
   // The import completes a generateName.
   if (names[0] === '') return [...sets.keys()].filter((key) => key.startsWith(object));
   // A static pod of the control plane has no set. It stands for the flags of a component.
   return kind === 'Pod' && !sets.has(setKey(set)) ? undefined : [setKey(set)];
 }
 
-export function subjectsOf(
+/** The workloads that are in a ClusterQueue, or that differ without an object that they name. */
+function referringWorkloads(
   { changes, scenarioWith }: Proposal,
-  changed: readonly MatchingCalls[],
-): ChangedObject[] {
+  change: ManifestChange,
+  after: JsonMap,
+): string[] {
+  const sets =
+    change.kind === 'ClusterQueue'
+      ? [...setsOf(after).values()].filter(({ queue }) => queue === change.names[0])
+      : changedSets(scenarioWith(changes.filter((one) => one !== change)), after).flatMap((one) =>
+          one.after ? [one.after] : [],
+        );
+  return sets.filter(hasPods).map(setKey);
+}
+
+export function subjectsOf(proposal: Proposal, changed: readonly MatchingCalls[]): ChangedObject[] {
+  const { changes, scenarioWith } = proposal;
   if (changes.length === 0) return [];
   const after = scenarioWith(changes);
   const sets = setsOf(after);
   return changes.map((change) => {
-    const { kind, namespace, names, action, isOpaque } = change;
+    const { kind, namespace, names, action, isOpaque, operated, isReferred } = change;
     const named = compact({
       kind: kind === 'ReplicationController' ? 'ReplicaSet' : kind,
+      resource: operated,
       namespace,
       name: names[0],
     });
     const set = sets.get(setKey(named)) ?? named;
     const isGeneral = action === 'removed' || kind === '' || isOpaque;
+    const workloads = () =>
+      isReferred ? referringWorkloads(proposal, change, after) : workloadsOf(change, set, sets);
     return {
       change,
       set,
-      workloads: isGeneral ? undefined : workloadsOf(change, set, sets),
+      workloads: isGeneral ? undefined : workloads(),
       rules: isGeneral ? undefined : rulesOf(change, changed, after),
     };
   });

@@ -2,7 +2,7 @@
  * Finds the API clients among workloads. What a client does comes from its own annotation, or else
  * from the preset of a known add-on, or else from all that its RBAC rules let it list and watch.
  */
-import { resourceInfos } from '../../../spec/objects/index.ts';
+import { isCrdName, namesResource, resourceInfos } from '../../../spec/objects/index.ts';
 import {
   at,
   compact,
@@ -91,7 +91,7 @@ function rulesOf(binding: Manifest, rbac: readonly Manifest[]): readonly Json[] 
   return [role, ...rbac.filter(isAggregated)].flatMap(({ value }) => listOf(at(value, 'rules')));
 }
 
-/** One entry for each resource that the rules let it list or watch, so custom ones repeat. */
+/** The resources that the rules let it list or watch. */
 function listable(rules: readonly Json[]): string[] {
   return rules.flatMap((rule) => {
     const mayList = textList(at(rule, 'verbs')).some((verb) => /^(list|watch|\*)$/.test(verb));
@@ -102,21 +102,40 @@ function listable(rules: readonly Json[]): string[] {
   });
 }
 
-function boundOf(bindings: readonly Manifest[], rbac: readonly Manifest[]): JsonMap {
+/** The patterns of custom kinds among `names`, unless `customresources` stands for all. */
+function customAmong(names: readonly string[]): string[] {
+  if (names.includes('*') || names.includes(CUSTOM)) return [];
+  const all = [...new Set(names.filter((name) => name.includes('.')))];
+  return all.filter((name) => !all.some((wider) => wider !== name && namesResource(wider, name)));
+}
+
+/** `crds` are the names of the CRDs in the manifests. */
+function boundOf(
+  bindings: readonly Manifest[],
+  rbac: readonly Manifest[],
+  crds: readonly string[],
+): JsonMap {
   const [everywhere, inNamespace] = ['ClusterRoleBinding', 'RoleBinding'].map((kind) =>
     listable(bindings.flatMap((one) => (one.kind === kind ? (rulesOf(one, rbac) ?? []) : []))),
   );
   const among = (names: readonly string[]): string[] =>
     RESOURCES.filter((name) => names.includes(name) || names.includes('*'));
-  const lists = among(everywhere);
+  const custom = customAmong(everywhere);
+  const lists = [...among(everywhere), ...custom];
+  const kindsOf = (pattern: string): string[] =>
+    isCrdName(pattern) ? [pattern] : crds.filter((name) => namesResource(pattern, name));
   const isNamespaced = (name: string): boolean =>
     resourceInfos.some((info) => info.name === name && info.namespaced);
-  const calls = among(inNamespace)
-    .filter((name) => !lists.includes(name) && isNamespaced(name))
+  // A call needs one kind. Without the CRDs of a pattern, it may watch any.
+  const named = customAmong(inNamespace).flatMap((one) =>
+    kindsOf(one).length > 0 ? kindsOf(one) : CUSTOM,
+  );
+  const calls = [...new Set([...among(inNamespace).filter(isNamespaced), ...named])]
+    .filter((name) => !lists.some((listed) => namesResource(listed, name)))
     .map((resource) => ({ verb: 'watch', resource, scope: 'namespace', clients: 1 }));
-  const custom = everywhere.filter((name) => name === CUSTOM).length;
-  const crds = everywhere.includes('*') ? 'unlimited' : custom || undefined;
-  return compact({ lists, calls, crds, encoding: lists.length > 0 ? 'json' : undefined });
+  const count = custom.reduce((sum, one) => sum + Math.max(1, kindsOf(one).length), 0);
+  const watched = everywhere.includes('*') ? 'unlimited' : count || undefined;
+  return compact({ lists, calls, crds: watched, encoding: lists.length > 0 ? 'json' : undefined });
 }
 
 /** The fields of the annotation. As in `agents`, a single value names a preset. */
@@ -137,7 +156,8 @@ function presetOf({ kind, name }: Manifest, pod: Json | undefined): string | und
 }
 
 function declarationOf(isDaemon: boolean, bound: JsonMap): string {
-  const lists = textList(bound.lists);
+  // In YAML, a plain value cannot start with *.
+  const lists = textList(bound.lists).map((name) => (name.startsWith('*') ? `'${name}'` : name));
   const fields =
     isDaemon && lists.includes('pods')
       ? '{ lists: [pods], ownNodeOnly: true }'
@@ -145,7 +165,11 @@ function declarationOf(isDaemon: boolean, bound: JsonMap): string {
   return `${ANNOTATION}: "${fields}"`;
 }
 
-function clientOf(workload: Manifest, rbac: readonly Manifest[]): ManifestClient[] {
+function clientOf(
+  workload: Manifest,
+  rbac: readonly Manifest[],
+  crds: readonly string[],
+): ManifestClient[] {
   const { kind, namespace, name, value, place } = workload;
   const pod = at(value, 'spec', 'template', 'spec');
   const account = textOf(at(pod, 'serviceAccountName') ?? at(pod, 'serviceAccount'), 'default');
@@ -154,7 +178,7 @@ function clientOf(workload: Manifest, rbac: readonly Manifest[]): ManifestClient
   );
   const [declared, preset] = [declaredOf(workload), presetOf(workload, pod)];
   const source = declared ? 'declared' : preset ? 'preset' : 'bound';
-  const fields = declared ?? (preset ? { preset } : boundOf(bindings, rbac));
+  const fields = declared ?? (preset ? { preset } : boundOf(bindings, rbac, crds));
   const unknownRoles = (source === 'bound' ? bindings : [])
     .filter((one) => rulesOf(one, rbac) === undefined)
     .map((one) => textOf(at(one.value, 'roleRef', 'name')));
@@ -174,7 +198,10 @@ function clientOf(workload: Manifest, rbac: readonly Manifest[]): ManifestClient
 
 export function clientsOf(objects: readonly Manifest[]): ManifestClient[] {
   const rbac = objects.filter(({ kind }) => /^(Cluster)?Role(Binding)?$/.test(kind));
+  const crds = objects
+    .filter(({ kind, name }) => kind === 'CustomResourceDefinition' && isCrdName(name))
+    .map(({ name }) => name);
   return objects
     .filter(({ kind, isRepeat }) => ROLLING.includes(kind) && !isRepeat)
-    .flatMap((workload) => clientOf(workload, rbac));
+    .flatMap((workload) => clientOf(workload, rbac, crds));
 }

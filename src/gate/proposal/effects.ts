@@ -92,7 +92,7 @@ function labelOf(path: readonly string[]): string {
 }
 
 const isNamed = (list: Json | undefined): boolean =>
-  listOf(list).some((item) => at(item, 'name') !== undefined);
+  listOf(list).some((item) => (at(item, 'name') ?? at(item, 'preset')) !== undefined);
 
 function itemEffects(path: readonly string[], before: Json | undefined, after: Json | undefined) {
   const list = path[path.length - 1];

@@ -2,9 +2,12 @@
 
 import {
   at,
+  batchKindOf,
   type JsonMap,
   jsonBytes,
+  type KnownCluster,
   keyOf,
+  knownClusterOf,
   listed,
   listOf,
   maySkipMore,
@@ -12,14 +15,23 @@ import {
 } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
 import { type ClusterChoice, ImportedCluster } from '../cluster/cluster.ts';
-import { isHeldJob } from '../cluster/held-jobs.ts';
 import { type Layer, layerOf } from '../cluster/manifest-layer.ts';
 import { layered } from '../cluster/merge.ts';
+import { withResources } from '../cluster/operators.ts';
 import { admissionOf } from './admission.ts';
 import { clientsOf, type ManifestClient } from './clients.ts';
 import { effectsBetween, signatureOf } from './effects.ts';
 import { type Difference, differences, type Manifests, ROLLING, undone } from './manifests.ts';
-import { isOpaque, newWarnings, rejectionsOf, unjudgedOf } from './remarks.ts';
+import {
+  customResourceIn,
+  heldRemark,
+  holdOf,
+  isOpaque,
+  newWarnings,
+  rejectionsOf,
+  unjudgedOf,
+  unknownDeviceRemarks,
+} from './remarks.ts';
 import { publicEffects } from './secret-values.ts';
 import type { ManifestChange, Proposal, Remark } from './types.ts';
 
@@ -69,10 +81,12 @@ function restarts({ before, after }: Difference): boolean {
 /** Imports the manifests with any subset of their differences, each subset once. */
 class Versions {
   readonly all: readonly Difference[];
+  readonly cluster: KnownCluster;
   readonly #head: Manifests;
   readonly #known = new Map<string, { layer: Layer; clients: readonly ManifestClient[] }>();
 
-  constructor(head: Manifests, all: readonly Difference[]) {
+  constructor(head: Manifests, all: readonly Difference[], cluster: KnownCluster) {
+    this.cluster = cluster;
     this.#head = head;
     this.all = all;
   }
@@ -82,7 +96,7 @@ class Versions {
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     const objects = undone(this.#head, reverted);
-    const version = { layer: layerOf(objects), clients: clientsOf(objects) };
+    const version = { layer: layerOf(objects, this.cluster), clients: clientsOf(objects) };
     this.#known.set(key, version);
     return version;
   }
@@ -110,7 +124,7 @@ function modelledOf(
 ): Difference[] {
   const isCertain = (one: Difference): boolean => {
     const { before, after } = one;
-    if (after && isHeldJob(after)) return false;
+    if (one.isReferred || holdOf(one, head)) return false;
     const isResized = one.action !== 'changed' || Math.abs(growthOf(one)) > RESIZED_BYTES;
     const isUsed = (after ? head : base).usedKinds.includes((after ?? before)?.kind ?? '');
     return restarts(one) || (isResized && isUsed);
@@ -158,23 +172,46 @@ export function manifestProposal(
   };
 }
 
-function appliedProposal(
-  baseline: Manifests,
-  proposed: Manifests,
-  choice: ClusterChoice,
-): Proposal {
-  const all = differences(baseline, proposed).map((one) => ({
-    ...one,
-    isOpaque: [one.before, one.after].every((side) => side === undefined || isOpaque(side)),
-  }));
+/** Adds how much of the object is simulated. */
+function sorted(change: Difference, cluster: KnownCluster): Difference {
+  const sides = [change.after, change.before].flatMap((side) => side ?? []);
+  const resource = customResourceIn(sides[0], cluster);
+  const operated = cluster.operated.find((one) => one === resource);
+  const kind = batchKindOf(sides[0].value);
+  const isReferred = kind !== undefined && kind !== 'JobSet' && kind !== 'ResourceSlice';
+  return { ...change, operated, isReferred, isOpaque: !operated && sides.every(isOpaque) };
+}
+
+/** What a change with these versions leaves open, beside the objects that are refused. */
+function openRemarks(
+  imported: readonly Difference[],
+  modelled: readonly Difference[],
+  versions: Versions,
+  { unknownClasses }: ImportedCluster,
+): Remark[] {
+  const { layer } = versions.without([]);
+  return [
+    ...unknownDeviceRemarks(modelled, layer, Object.keys(unknownClasses)),
+    ...imported.flatMap((one) => {
+      const hold = holdOf(one, layer);
+      if (hold !== undefined) return heldRemark(one, hold);
+      return modelled.includes(one) ? [] : unjudgedOf(one, versions.cluster);
+    }),
+  ];
+}
+
+function appliedProposal(baseline: Manifests, proposed: Manifests, given: ClusterChoice): Proposal {
+  const known = knownClusterOf(given.scenario);
+  const choice = { ...given, scenario: withResources(given.scenario, known) };
+  const all = differences(baseline, proposed).map((one) => sorted(one, known));
   const opaque = all.filter((one) => one.isOpaque && one.object !== '');
   const isBulky = opaque.reduce((sum, one) => sum + growthOf(one), 0) > OPAQUE_BYTES;
   if (isBulky || all.some((one) => !one.isOpaque)) {
-    return importedProposal(new Versions(proposed, all), isBulky ? opaque : [], choice);
+    return importedProposal(new Versions(proposed, all, known), isBulky ? opaque : [], choice);
   }
-  const unjudged = all.flatMap(unjudgedOf);
+  const unjudged = all.flatMap((one) => unjudgedOf(one, known));
   const scenarioWith = (): JsonMap =>
-    importedProposal(new Versions(proposed, []), [], choice).scenarioWith([]);
+    importedProposal(new Versions(proposed, [], known), [], choice).scenarioWith([]);
   return { ...NOTHING, unjudged, nodes: 'assumed', scenarioWith };
 }
 
@@ -212,6 +249,7 @@ function importedProposal(
   const modelled = modelledOf(candidates, [base.layer, head.layer], (reverted) =>
     signatureOf(scenarioWithout(reverted)),
   );
+  const accepted = imported.filter((one) => !refused.has(one));
   const changes = [...modelled, ...bulky];
   const clients = head.clients.filter(isChanged);
   const signature = (): string => {
@@ -229,7 +267,7 @@ function importedProposal(
     unjudged: [
       ...unknownRolesOf(clients, all),
       ...unsupported,
-      ...imported.filter((one) => !modelled.includes(one) && !refused.has(one)).flatMap(unjudgedOf),
+      ...openRemarks(accepted, modelled, versions, cluster),
       ...(unread.length > 0 ? [] : newWarnings(base.layer, head.layer, candidates)),
     ],
     unread,

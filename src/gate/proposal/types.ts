@@ -19,6 +19,10 @@ export interface ManifestChange {
   readonly causes: readonly string[];
   /** Only its size is simulated. */
   readonly isOpaque?: boolean;
+  /** The custom resource of an object that has a declared operator. */
+  readonly operated?: string;
+  /** It acts only through the workloads that refer to it, as a queue or a device claim does. */
+  readonly isReferred?: boolean;
   readonly action: 'added' | 'changed' | 'removed';
 }
 
@@ -35,6 +39,7 @@ export type RemarkCode =
   | 'not-modelled'
   | 'not-kubernetes'
   | 'operator'
+  | 'unknown-devices'
   | 'not-tried'
   | 'template'
   | 'not-deployed'
@@ -47,6 +52,8 @@ export interface Remark {
   /** Absent if the remark is not about one object. */
   readonly change?: ManifestChange;
   readonly text: string;
+  /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
+  readonly declaration?: readonly string[];
 }
 
 export interface Proposal {

@@ -96,9 +96,9 @@ export class BenchmarkManifests implements ManifestSource {
 
   constructor(
     benchmark: BenchmarkScenario,
-    cluster: Pick<KubernetesScenario, 'objects' | 'nodeGroups' | 'customKinds'>,
+    cluster: Pick<KubernetesScenario, 'objects' | 'nodeGroups' | 'customKinds' | 'operators'>,
   ) {
-    const { objects, nodeGroups, customKinds } = cluster;
+    const { nodeGroups, customKinds } = cluster;
     this.#files = templateFilesOf(benchmark);
     this.#kinds = { clusterKinds: benchmark.clusterKinds, customKinds, isCreated: true };
     const labels =
@@ -107,7 +107,7 @@ export class BenchmarkManifests implements ManifestSource {
         const reason = 'every node is assumed to meet the rules on it';
         this.#skipped.set(name, { part: 'label', name, reason, isCheck: false });
       });
-    this.#sets = new ObjectSets(objects, (name, reason) => this.#skip(name, reason), labels);
+    this.#sets = new ObjectSets(cluster, (name, reason) => this.#skip(name, reason), labels);
   }
 
   #skip(name: string, reason: string): void {

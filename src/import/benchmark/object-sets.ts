@@ -1,9 +1,11 @@
 /** Converts one rendered manifest to an object set, with the readers of the importer. */
 
 import { hashText } from '../../../engine/core/index.ts';
-import { isCustomResource, isPauseImage, kindIs } from '../../../spec/objects/index.ts';
+import { isCustomResource, isPauseImage, JOB_SET, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
 import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
+import { jobSetParts } from '../kubernetes/batch/job-sets.ts';
+import { LINK_FIELDS } from '../kubernetes/batch/links.ts';
 import {
   at,
   compact,
@@ -23,12 +25,14 @@ import type { NoteTaker } from '../kubernetes/tally.ts';
 import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
 import { podTemplateOf } from '../kubernetes/workloads.ts';
 import type { AssumedLabels } from './assumed-labels.ts';
+import { type BatchCluster, BenchmarkBatch } from './batch.ts';
 import { podBytes } from './sizes.ts';
 
 export class ObjectSets {
   readonly #skip: (field: string, reason: string) => void;
   readonly #labels: AssumedLabels | undefined;
   readonly #priorities = new PriorityClasses();
+  readonly #batch: BenchmarkBatch;
   readonly #storage = new StorageCollector();
   /** The cluster's first StorageClass stands for its default one. */
   readonly #defaultClass: string | undefined;
@@ -38,18 +42,21 @@ export class ObjectSets {
   #workloads = new WeakMap<JsonMap, ObjectSetScenario>();
 
   constructor(
-    initial: readonly ObjectSetScenario[],
+    cluster: BatchCluster & { readonly objects: readonly ObjectSetScenario[] },
     skip: (field: string, reason: string) => void,
     labels?: AssumedLabels,
   ) {
     this.#labels = labels;
     this.#skip = skip;
-    this.#defaultClass = initial.find(({ kind }) => kind === 'StorageClass')?.name;
+    this.#batch = new BenchmarkBatch(cluster, skip);
+    this.#defaultClass = cluster.objects.find(({ kind }) => kind === 'StorageClass')?.name;
   }
 
   /** Null for a kind that has no object set. The set has no name, and the labels of its pods. */
   of(ref: KindRef, manifest: JsonMap): ObjectSetScenario | null {
     const kind = ref.resource === 'replicasets' ? 'ReplicaSet' : ref.kind;
+    if (ref.resource === JOB_SET.resource && this.#batch.hasJobSets) return this.#jobSet(manifest);
+    if (this.#batch.add(manifest)) this.#workloads = new WeakMap();
     if (isCustomResource(ref.resource) || !kindIs(kind, 'declarable')) return null;
     if (kind === 'Pod' || kindIs(kind, 'workload')) {
       const set = this.#workloads.get(manifest) ?? this.#workload(kind, manifest);
@@ -83,14 +90,21 @@ export class ObjectSets {
     return compact({ storageClass: this.#defaultClass, ...this.#storage.withClass(claim) });
   }
 
-  #workload(kind: string, manifest: JsonMap): ObjectSetScenario {
+  #jobSet(manifest: JsonMap): ObjectSetScenario {
+    const [first, ...others] = jobSetParts(manifest, this.#note('JobSet'));
+    if (first === undefined) throw new BenchmarkError('spec.replicatedJobs has no Jobs');
+    for (const name of others.flatMap(({ names }) => names))
+      this.#skip(`the Jobs ${name} of a JobSet`, 'only the Jobs with the most pods are simulated');
+    return this.#workload('Job', first.job, { kind: 'JobSet', ...first.fields });
+  }
+
+  #workload(kind: string, manifest: JsonMap, ofJobSet: JsonMap = {}): ObjectSetScenario {
     const written = mapOf(podTemplateOf(kind, manifest));
     const { spec, leftOut } = cleanSpec(written.spec, 'Always');
-    const isSuspended = kind === 'Job' && at(manifest, 'spec', 'suspend') === true;
+    const { devices, ...batch } = this.#batch.fieldsOf(kind, manifest, written);
     for (const field of [
-      ...leftOut,
+      ...leftOut.filter((name) => !LINK_FIELDS.includes(name)),
       ...fieldsLeftOut(kind, manifest),
-      ...(isSuspended ? ['suspend'] : []),
     ]) {
       this.#skip(`${field} of a ${kind}`, 'not modelled');
     }
@@ -106,10 +120,11 @@ export class ObjectSets {
       ),
       // Only these two fields of a spec depend on the labels.
       labels: /(mis)?matchLabelKeys/.test(JSON.stringify(spec)) ? labels : undefined,
+      devices,
       ...this.#behaviourOf(kind, mapOf(written.spec)),
     });
     const claims = listOf(fields.claims).map((claim) => this.#withClass(mapOf(claim)));
-    const set = this.#read(compact({ kind, ...fields, claims, template }));
+    const set = this.#read(compact({ kind, ...fields, ...batch, ...ofJobSet, claims, template }));
     const selector = at(manifest, 'spec', 'selector');
     const hash = kind === 'Pod' ? undefined : hashText(keyOf(written)).slice(0, 10);
     return {

@@ -7,6 +7,7 @@ import type { Draft } from '../prometheus/draft.ts';
 import { OBJECTS } from '../prometheus/objects.ts';
 import type { Questions } from '../prometheus/questions.ts';
 import { resourceKey, resourceOf, UNMODELLED } from '../prometheus/resources.ts';
+import { setsOf } from '../prometheus/sets.ts';
 import { knownBytes, typicalBytes } from '../prometheus/stored-bytes.ts';
 import { countTrend } from './count-trend.ts';
 import { CONFIDENCES, FOLLOWS_CLUSTER, type KindGrowth } from './trend.ts';
@@ -49,13 +50,14 @@ function joined(dumped: KindGrowth, counted: KindGrowth | undefined): KindGrowth
 function createdKinds(draft: Draft): KindGrowth[] {
   return listOf(draft.get('kubernetes.load')).flatMap((load) => {
     const field = (name: string): string => textOf(at(load, 'requests', name));
-    const resource = field('resource');
+    const own = setsOf(draft, 'customresources').find((set) => set.resource === field('resource'));
+    const resource = own ? 'customresources' : field('resource');
     if (field('verb') !== 'create' || resource === 'events' || at(load, 'requests', 'dryRun'))
       return [];
     const evidence = `created at ${field('rate')}, and no input shows whether they stay`;
     return [
       {
-        name: field('only') || resource,
+        name: textOf(own?.name) || field('only') || resource,
         resource,
         perSecond: 0,
         confidence: 'low',

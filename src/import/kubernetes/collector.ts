@@ -4,6 +4,9 @@ import { kindIs, resourceInfos } from '../../../spec/objects/index.ts';
 import { parseManifest } from '../../scenario/index.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
+import { BatchCollector } from './batch/collector.ts';
+import { batchKindOf, KUEUE_GROUP } from './batch/kinds.ts';
+import { BATCH_ANNOTATIONS } from './batch/links.ts';
 import { Configuration } from './configuration.ts';
 import { CrdCollector } from './crds.ts';
 import { DeclaredClusters } from './declared/declared-clusters.ts';
@@ -13,6 +16,7 @@ import { HOST_KINDS, HostFiles, hostObjectOfMap } from './host-files.ts';
 import { installerObjectOf } from './installers.ts';
 import { at, isMap, type Json, type JsonMap, mapOf, textOf } from './json.ts';
 import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
+import type { KnownCluster } from './known-cluster.ts';
 import { LeaseCollector } from './leases.ts';
 import { LimitRanges } from './limit-ranges.ts';
 import { itemsOf, withKindOfShape } from './list-items.ts';
@@ -67,21 +71,24 @@ export const CONFIG_MAPS: Readonly<Record<string, string>> = {
 };
 
 export class Collector implements DumpSink {
-  readonly tally = new ImportTally();
+  /** The cluster below, if the input is manifests that go on top of one. */
+  readonly cluster: KnownCluster | undefined;
+  readonly tally: ImportTally;
   readonly configuration = new Configuration();
   readonly #hostFiles = new HostFiles(this.configuration);
-  readonly nodes = new NodeCollector(this.tally);
+  readonly nodes: NodeCollector;
   readonly provider = new ProviderEvidence(this.configuration);
-  readonly declared = new DeclaredClusters(this.tally, this.configuration);
+  readonly declared: DeclaredClusters;
   readonly priorities = new PriorityClasses();
   readonly limitRanges = new LimitRanges();
-  readonly workloads = new WorkloadCollector(this.tally, this.priorities, this.limitRanges);
+  readonly workloads: WorkloadCollector;
+  readonly batch: BatchCollector;
   readonly storage = new StorageCollector();
   readonly others: OtherObject[] = [];
   readonly flowSchemas: JsonMap[] = [];
   readonly priorityLevels: JsonMap[] = [];
-  readonly leases = new LeaseCollector(this.tally);
-  readonly crds = new CrdCollector();
+  readonly leases: LeaseCollector;
+  readonly crds: CrdCollector;
   readonly creationTimes = new CreationTimes();
   /** Workloads are added last, because their PriorityClasses may come later in the dump. */
   readonly #waiting: (() => void)[] = [];
@@ -89,6 +96,19 @@ export class Collector implements DumpSink {
   /** By the kind of a list: whether its last page is missing. */
   readonly #isCut = new Map<string, boolean>();
   broke = false;
+
+  constructor(cluster?: KnownCluster) {
+    this.cluster = cluster;
+    // Each manifest needs its own warnings, or it would pass without them.
+    const tally = new ImportTally(cluster && Infinity);
+    this.tally = tally;
+    this.nodes = new NodeCollector(tally);
+    this.declared = new DeclaredClusters(tally, this.configuration);
+    this.workloads = new WorkloadCollector(tally, this.priorities, this.limitRanges);
+    this.batch = new BatchCollector(tally, cluster);
+    this.leases = new LeaseCollector(tally);
+    this.crds = new CrdCollector(cluster?.kinds ?? []);
+  }
 
   broken({ place, message, hint }: ParseFailure): void {
     this.broke = true;
@@ -214,7 +234,13 @@ export class Collector implements DumpSink {
     const { value, name, place } = object;
     this.creationTimes.add(kind, object);
     if (kind === 'Node') this.provider.addNode(value);
-    if (kind === 'Node') this.nodes.add(value, name, place);
+    const batchKind = batchKindOf(value);
+    // A cluster that manifests go on top of has these CRDs with and without them.
+    if (batchKind && !this.cluster && !isBuiltInGroup(groupOf(value))) this.crds.see(value);
+    if (batchKind === 'JobSet') this.#waiting.push(() => this.workloads.addJobSet(object));
+    else if (batchKind !== undefined) this.batch.add(batchKind, object);
+    else if (kind === 'Workload' && groupOf(value) === KUEUE_GROUP) this.#queuedWorkload(object);
+    else if (kind === 'Node') this.nodes.add(value, name, place);
     else if (kind === 'CSINode') this.nodes.addDrivers(value, name);
     else if (kind === 'Lease' && isBuiltInGroup(groupOf(value))) this.leases.add(object);
     else if (kind === 'Pod') this.#pod(object);
@@ -238,6 +264,16 @@ export class Collector implements DumpSink {
         this.tally.noteAt(place, `${kind} ${name}`)(reason, '', omission);
       }
     } else this.#other(kind, object);
+  }
+
+  /** The simulated Kueue creates the Workloads of the Jobs in its queues. */
+  #queuedWorkload(object: NamedObject): void {
+    const isOfJob = ['Job', 'JobSet'].includes(controllerOf(object.value)?.kind ?? '');
+    const kept = small({ ...object, value: { ...object.value, spec: null } });
+    this.#waiting.push(() => {
+      if (!isOfJob || !this.batch.hasQueues) this.#other('Workload', kept);
+      else this.tally.skipped('Workload', 'the simulated components create it');
+    });
   }
 
   #pod(object: NamedObject): void {
@@ -338,7 +374,11 @@ function nameOf({ metadata }: JsonMap, place: Place): string {
 function small(object: NamedObject): NamedObject {
   const { status, ...value } = object.value;
   const { managedFields: _, annotations, ...rest } = mapOf(value.metadata);
-  const metadata = { ...rest, annotations: { [SAFE_TO_EVICT]: at(annotations, SAFE_TO_EVICT) } };
+  const read = [SAFE_TO_EVICT, ...BATCH_ANNOTATIONS].filter(
+    (key) => at(annotations, key) !== undefined,
+  );
+  const kept = Object.fromEntries(read.map((key) => [key, at(annotations, key)]));
+  const metadata = { ...rest, annotations: kept };
   const phase = at(status, 'phase') ?? null;
   const conditions = value.kind === 'Job' ? (at(status, 'conditions') ?? null) : null;
   const succeeded = at(status, 'succeeded') ?? null;

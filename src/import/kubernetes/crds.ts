@@ -1,25 +1,68 @@
-/** Sums the number and schema size of a dump's CustomResourceDefinitions, by API group. */
-import { compareText } from '../../../engine/core/index.ts';
-import type { CrdSchema } from '../../../spec/objects/index.ts';
+/**
+ * Reads a dump's CustomResourceDefinitions. A kind with objects is declared. Of the others, only
+ * the number and the schema size are summed, by API group.
+ */
+import { compareText, groupBy } from '../../../engine/core/index.ts';
+import {
+  type CrdSchema,
+  type CustomKind,
+  findKind,
+  guessedPlural,
+  isCrdName,
+  resourceInfos,
+} from '../../../spec/objects/index.ts';
 import { formatUnit } from '../../scenario/index.ts';
-import { at, isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
+import {
+  at,
+  compact,
+  isMap,
+  type Json,
+  type JsonMap,
+  jsonBytes,
+  listOf,
+  mapOf,
+  textOf,
+} from './json.ts';
 import { groupOf, kindInGroup } from './kinds.ts';
 
-interface CrdSet {
-  readonly name: string;
-  readonly versions: number;
-  count: number;
-  bytes: number;
-  fields: number;
+interface Crd extends CrdSchema {
+  readonly kind: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly isOfCluster: boolean;
+}
+
+/** The resource of a custom kind whose CRD is not in the input; '' if its group is not valid. */
+export function customResourceOf(
+  kind: string,
+  group: string,
+  known: readonly CustomKind[],
+): string {
+  const guessed = `${guessedPlural(kind)}.${group}`;
+  return findKind(known, `${kind}.${group}`)?.resource ?? (isCrdName(guessed) ? guessed : '');
+}
+
+function sizeFields(crds: readonly Crd[]): JsonMap {
+  const [{ versions }] = crds;
+  const mean = (of: 'schemaBytes' | 'schemaFields'): number =>
+    Math.round(crds.reduce((sum, crd) => sum + crd[of], 0) / (crds.length * versions));
+  const schemaSize = formatUnit('bytes', mean('schemaBytes'));
+  return { versions, schemaSize, schemaFields: mean('schemaFields') };
 }
 
 export class CrdCollector {
   /** The kinds that the CRDs define, in the form that `kindInGroup` returns. */
   readonly kinds = new Set<string>();
-  readonly #sets = new Map<string, CrdSet>();
+  readonly #known: readonly CustomKind[];
   /** Kinds as `Kind.group`: those that CRDs define, and those of the custom resources. */
-  readonly #defined = new Set<string>();
+  readonly #defined = new Map<string, Crd>();
   readonly #seen = new Set<string>();
+  readonly #all: Crd[] = [];
+
+  /** `known` are the kinds that the cluster's scenario declares. */
+  constructor(known: readonly CustomKind[]) {
+    this.#known = known;
+  }
 
   /** Records the kind of a custom resource. */
   see(resource: JsonMap): void {
@@ -32,36 +75,43 @@ export class CrdCollector {
   }
 
   add(crd: JsonMap): void {
-    const spec = mapOf(crd.spec);
-    const name = textOf(spec.group);
-    this.kinds.add(kindInGroup(textOf(at(spec, 'names', 'kind')), name));
-    this.#defined.add(`${textOf(at(spec, 'names', 'kind'))}.${name}`);
-    const { versions, schemaBytes, schemaFields } = crdSchemaOf(crd);
-    const key = `${name} ${versions}`;
-    const set = this.#sets.get(key) ?? {
-      name,
-      versions,
-      count: 0,
-      bytes: 0,
-      fields: 0,
-    };
-    set.bytes += schemaBytes;
-    set.fields += schemaFields;
-    set.count++;
-    this.#sets.set(key, set);
+    const { group: given, names, scope } = mapOf(crd.spec);
+    const [group, kind] = [textOf(given), textOf(at(names, 'kind'))];
+    const resource = `${textOf(at(names, 'plural'))}.${group}`;
+    const added = { kind, group, resource, isOfCluster: scope === 'Cluster', ...crdSchemaOf(crd) };
+    this.kinds.add(kindInGroup(kind, group));
+    this.#defined.set(`${kind}.${group}`, added);
+    this.#all.push(added);
   }
 
-  /** Returns the value for the scenario field `kubernetes.crds`. */
-  finish(): JsonMap[] {
-    return [...this.#sets]
-      .sort(([a], [b]) => compareText(a, b))
-      .map(([, { name, count, versions, bytes, fields }]) => ({
-        name: name || undefined,
-        count,
-        versions,
-        schemaSize: formatUnit('bytes', Math.round(bytes / (count * versions))),
-        schemaFields: Math.round(fields / (count * versions)),
-      }));
+  /** `PLURAL.GROUP`, or '' if the group is not valid. */
+  resourceOf(kind: string, group: string): string {
+    const resource = this.#defined.get(`${kind}.${group}`)?.resource ?? '';
+    return isCrdName(resource) ? resource : customResourceOf(kind, group, this.#known);
+  }
+
+  /** Returns the value for `kubernetes.crds`. It declares the kinds of these resources. */
+  finish(resources: ReadonlySet<string>): JsonMap[] {
+    // A scenario's kinds need names of their own.
+    const taken = new Set(['JobSet', ...resourceInfos.map(({ kind }) => kind)]);
+    const declared = this.#all.filter(
+      ({ kind, resource }) =>
+        resources.has(resource) && /^[A-Z]\w*$/.test(kind) && taken.size < taken.add(kind).size,
+    );
+    const counted = this.#all.filter((crd) => !declared.includes(crd));
+    return [
+      ...declared.map((crd) =>
+        compact({
+          name: crd.resource,
+          kind: crd.kind,
+          scope: crd.isOfCluster ? 'Cluster' : undefined,
+          ...sizeFields([crd]),
+        }),
+      ),
+      ...[...groupBy(counted, ({ group, versions }) => `${group} ${versions}`)]
+        .sort(([a], [b]) => compareText(a, b))
+        .map(([, own]) => compact({ name: own[0].group, count: own.length, ...sizeFields(own) })),
+    ];
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { LABEL_HOSTNAME, LABEL_ZONE } from '../../../spec/objects/index.ts';
 import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../scenario/index.ts';
-import type { Place } from '../diagnostics.ts';
+import { NOWHERE, type Place } from '../diagnostics.ts';
 import {
   at,
   compact,
@@ -109,6 +109,17 @@ export class NodeCollector {
     });
     this.#volumeLimits.set(name, Object.fromEntries(limits));
     this.#tally.used('CSINode');
+  }
+
+  /** Adds the devices of ResourceSlices, by node and class. */
+  addDevices(devices: ReadonlyMap<string, JsonMap>): void {
+    for (const [i, row] of this.#rows.entries()) {
+      const extended = { ...mapOf(row.fields.extended), ...devices.get(row.name) };
+      if (devices.has(row.name)) this.#rows[i] = { ...row, fields: { ...row.fields, extended } };
+    }
+    const reason = 'the devices of a node that is not in the input are skipped';
+    for (const name of devices.keys())
+      if (!this.names.has(name)) this.#tally.note('warning', NOWHERE, '', reason, name);
   }
 
   finish(asked: ReadonlySet<string>, kubelet: JsonMap, kubeProxy: JsonMap): NodesFound {

@@ -9,6 +9,8 @@ import {
 } from '../../../spec/objects/index.ts';
 import { formatUnit, readPodSpec } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
+import { PRESET_RESOURCES } from './batch/kinds.ts';
+import type { CrdCollector } from './crds.ts';
 import {
   at,
   compact,
@@ -182,13 +184,39 @@ function mountedKeys(workloads: Iterable<ImportedWorkload>): Set<string> {
 /** The name of the sets into which the objects of a kind are merged. */
 export const setNameOf = (kind: string): string => kind.toLowerCase().replace(/\.|$/, 's$&');
 
-/** Groups non-workload objects into object sets. `workloads` resolves autoscaler targets. */
+/** Finds the resource of each custom object, and a name for the sets of its kind. */
+class CustomSets {
+  readonly #crds: CrdCollector;
+  /** The group of the first kind with each set name. */
+  readonly #groups = new Map<string, string>();
+
+  constructor(crds: CrdCollector) {
+    this.#crds = crds;
+  }
+
+  of({ kind, group }: OtherObject): { readonly resource: string; readonly name: string } {
+    const resource = this.#crds.resourceOf(kind.split('.')[0], group);
+    const name = setNameOf(kind);
+    if (!this.#groups.has(name)) this.#groups.set(name, group);
+    return {
+      resource: PRESET_RESOURCES.includes(resource) ? '' : resource,
+      name: this.#groups.get(name) === group || resource === '' ? name : resource,
+    };
+  }
+}
+
+/**
+ * Groups non-workload objects into object sets. `workloads` resolves autoscaler targets. An object
+ * of an `operated` resource keeps its name.
+ */
 export function otherSets(
   others: readonly OtherObject[],
   workloads: ReadonlyMap<string, ImportedWorkload>,
-  crds: ReadonlySet<string>,
+  crds: CrdCollector,
   tally: ImportTally,
+  operated: readonly string[],
 ): readonly JsonMap[] {
+  const custom = new CustomSets(crds);
   const buckets = new Map<string, Bucket>();
   const mounted = mountedKeys(workloads.values());
   const apart = new Map<string, Set<string>>();
@@ -196,7 +224,9 @@ export function otherSets(
     apart.set(kind, (apart.get(kind) ?? new Set()).add(namespace));
   }
   for (const other of others) {
-    const kind = setKindOf(other, crds, tally);
+    const own = other.group === '' ? undefined : custom.of(other);
+    const { resource = '', name: merged = setNameOf(other.kind) } = own ?? {};
+    const kind = setKindOf(other, crds.kinds, tally, operated.includes(resource));
     if (kind === '') continue;
     if (isLeftOut(other, workloads, tally)) continue;
     tally.used(other.kind);
@@ -208,13 +238,13 @@ export function otherSets(
     const isMounted =
       mounted.has(pathKey(kind, other.namespace, other.name)) &&
       !/^(secrets|configmaps)(-\d+)?$/.test(other.name);
-    const named = other.fields !== null || isMounted;
-    const name = named ? other.name : setNameOf(other.kind);
+    const named = other.fields !== null || isMounted || operated.includes(resource);
+    const name = named ? other.name : merged;
     const namespace = many && !named ? 'imported' : other.namespace;
-    const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);
+    const key = keyOf([kind, other.kind, resource, namespace, named ? name : '', fields]);
     const immutable = isMounted ? other.immutable : undefined;
     const bucket: Bucket = buckets.get(key) ?? {
-      set: compact({ kind, name, namespace, ...fields, cpuDemand, immutable }) as Record<
+      set: compact({ kind, resource, name, namespace, ...fields, cpuDemand, immutable }) as Record<
         string,
         Json
       >,
@@ -238,13 +268,18 @@ export function otherSets(
 }
 
 /** Returns an object's kind in the scenario. An unsupported kind counts as skipped and gives ''. */
-function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: ImportTally): string {
+function setKindOf(
+  other: OtherObject,
+  crds: ReadonlySet<string>,
+  tally: ImportTally,
+  isKnown: boolean,
+): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
   if (other.group === '' && !crds.has(other.kind)) {
     tally.unstored(other.kind, 'no modelled component reads this kind');
     return '';
   }
-  if (!crds.has(other.kind)) {
+  if (!crds.has(other.kind) && !isKnown) {
     const reason = 'unknown kind: treated as a custom resource of the same size';
     tally.note('warning', other.place, other.kind, reason);
   }

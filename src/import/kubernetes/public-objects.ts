@@ -7,6 +7,8 @@
 import type { KindWith } from '../../../spec/objects/index.ts';
 import { podFields } from '../../scenario/index.ts';
 import { withoutUserInfo } from '../user-info.ts';
+import { type BatchKind, batchKindOf } from './batch/kinds.ts';
+import { BATCH_ANNOTATIONS, BATCH_LABELS } from './batch/links.ts';
 import { at, isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
 import { groupOf, isBuiltInGroup } from './kinds.ts';
 import { cleanSpec } from './pod-spec.ts';
@@ -58,9 +60,10 @@ const METADATA = {
   ownerReferences: keys('apiVersion kind name controller'),
   annotations: keys(`${SAFE_TO_EVICT} apf.kubernetes.io/autoupdate-spec
     storageclass.kubernetes.io/is-default-class storageclass.beta.kubernetes.io/is-default-class
-    volume.beta.kubernetes.io/storage-class kwok.x-k8s.io/node`),
+    volume.beta.kubernetes.io/storage-class kwok.x-k8s.io/node ${BATCH_ANNOTATIONS.join(' ')}`),
 };
 const LABELLED = { ...METADATA, labels: true } as const;
+const QUEUED = { ...METADATA, labels: keys(BATCH_LABELS.join(' ')) };
 const CLAIM = {
   metadata: METADATA,
   spec: keys('accessModes resources storageClassName volumeName'),
@@ -73,12 +76,13 @@ const JOB_SPEC = {
   template: { metadata: LABELLED, spec: podSpec },
 };
 const WORKLOAD = {
+  metadata: QUEUED,
   spec: {
     ...JOB_SPEC,
     ...keys(`replicas minReadySeconds strategy updateStrategy paused progressDeadlineSeconds
       podManagementPolicy schedule concurrencyPolicy startingDeadlineSeconds revisionHistoryLimit
       successfulJobsHistoryLimit`),
-    jobTemplate: { spec: JOB_SPEC },
+    jobTemplate: { metadata: QUEUED, spec: JOB_SPEC },
     volumeClaimTemplates: CLAIM,
   },
   status: { succeeded: true, conditions: keys('type status') },
@@ -152,9 +156,49 @@ const SHAPES: Shapes<string> & Shapes<KindWith<'declarable' | 'actedOn'>> = {
   },
 };
 
+const DEVICE_REQUEST = keys('deviceClassName count allocationMode adminAccess selectors capacity');
+const DEVICE_CLAIM = {
+  devices: {
+    requests: { ...DEVICE_REQUEST, exactly: DEVICE_REQUEST, firstAvailable: DEVICE_REQUEST },
+    constraints: true,
+  },
+} as const;
+const DEVICE = keys('consumesCounters allowMultipleAllocations taints');
+
+/** A driver's parameters in claims and classes can hold credentials, so they are left out. */
+const BATCH_SHAPES: Shapes<BatchKind> = {
+  ClusterQueue: WHOLE_SPEC,
+  LocalQueue: WHOLE_SPEC,
+  ResourceFlavor: WHOLE_SPEC,
+  WorkloadPriorityClass: keys('value'),
+  PodGroup: WHOLE_SPEC,
+  Workload: WHOLE_SPEC,
+  JobSet: {
+    metadata: QUEUED,
+    spec: {
+      ...keys('suspend successPolicy startupPolicy managedBy ttlSecondsAfterFinished'),
+      failurePolicy: { ...keys('maxRestarts restartStrategy'), rules: keys('action') },
+      volumeClaimPolicies: {},
+      replicatedJobs: {
+        ...keys('name replicas dependsOn'),
+        template: { metadata: METADATA, spec: JOB_SPEC },
+      },
+    },
+    status: { conditions: keys('type status') },
+  },
+  DeviceClass: { spec: keys('selectors extendedResourceName') },
+  ResourceClaim: { spec: DEVICE_CLAIM },
+  ResourceClaimTemplate: { spec: { spec: DEVICE_CLAIM } },
+  ResourceSlice: {
+    spec: { ...keys('driver nodeName pool'), devices: { ...DEVICE, basic: DEVICE } },
+  },
+};
+
 function publicObject(object: JsonMap): JsonMap {
   const kind = isBuiltInGroup(groupOf(object)) ? textOf(object.kind) : '';
-  const own = Object.hasOwn(SHAPES, kind) ? SHAPES[kind] : {};
+  const batchKind = batchKindOf(object);
+  const ofKind = Object.hasOwn(SHAPES, kind) ? SHAPES[kind] : {};
+  const own = batchKind === undefined ? ofKind : BATCH_SHAPES[batchKind];
   return {
     ...mapOf(picked(object, { apiVersion: true, kind: true, metadata: METADATA, ...own })),
     ...(kind === 'ConfigMap' && publicConfigMap(object)),

@@ -94,7 +94,7 @@ function nameOf(set: Json): string {
 function partOf(path: string): string {
   const flag = /^(?:kubernetes\.\w+|etcd)\.extraArgs\.[\w-]+/.exec(path);
   const item =
-    /^kubernetes\.(?:objects|nodeGroups|agents|kubeAPIServer\.\w+)\[\d+\](\.kube\w+\.\w+)?/.exec(
+    /^kubernetes\.(?:objects|nodeGroups|agents|operators|kubeAPIServer\.\w+)\[\d+\](\.kube\w+\.\w+)?/.exec(
       path,
     );
   const field =

@@ -1,22 +1,25 @@
-/** Maps the resources named in webhook and flow schema rules to simulated resources. */
-import { resourceInfos } from '../../../spec/objects/index.ts';
+/** Maps the resources named in webhook, flow schema and RBAC rules to simulated resources. */
+import { isKindPattern, resourceInfos } from '../../../spec/objects/index.ts';
 import { at, type Json, listOf, textOf } from './json.ts';
 import { isBuiltInGroup } from './kinds.ts';
 
 export const textList = (value: Json | undefined): readonly string[] =>
   listOf(value).map((item) => textOf(item));
 
-/** Returns the simulated resources in the rule's API groups that `name` matches ('*' for all). */
+/**
+ * Returns the simulated resources in the rule's API groups that `name` matches ('*' for all).
+ * Custom kinds are `PLURAL.GROUP`, `*.GROUP` or `PLURAL.*`.
+ */
 export function simulatedResources(rule: Json, name: string): readonly string[] {
   const groups = textList(at(rule, 'apiGroups'));
-  const isAnyGroup = groups.length === 0 || groups.includes('*');
-  if (name === '*' && isAnyGroup) return ['*'];
-  const found = resourceInfos
-    .filter((info) => info.name !== 'customresources')
+  if (groups.length === 0 || groups.includes('*')) {
+    const isKnown = name === '*' || resourceInfos.some((info) => info.name === name);
+    return isKnown ? [name] : [`${name}.*`].filter(isKindPattern);
+  }
+  const builtIn = resourceInfos
+    .filter((info) => info.name !== 'customresources' && groups.includes(info.group))
     .filter((info) => name === '*' || name === info.name)
-    .filter((info) => isAnyGroup || groups.includes(info.group))
     .map((info) => info.name);
-  if (name !== '*' && found.length > 0) return found;
-  const isCustom = isAnyGroup || groups.some((group) => !isBuiltInGroup(group));
-  return isCustom ? [...found, 'customresources'] : found;
+  const custom = groups.filter((group) => !isBuiltInGroup(group)).map((one) => `${name}.${one}`);
+  return [...builtIn, ...custom.filter(isKindPattern)];
 }

@@ -49,14 +49,8 @@ const EVENTS = '/events';
 export function scenarioOf(collector: Collector, options: ScenarioOptions): ValidScenario | null {
   const { configuration, storage, tally } = collector;
   collector.finish();
-  const roots = collector.workloads.finish(collector.nodes.names).map((root) => ({
-    ...root,
-    spec: withNodeNames(root.spec, collector.nodes.nameOfHost),
-    fields: compact({
-      ...root.fields,
-      claims: listOf(root.fields.claims).map((claim) => storage.withClass(mapOf(claim))),
-    }),
-  }));
+  const roots = rootsOf(collector);
+  collector.nodes.addDevices(collector.batch.devices.ofNodes);
   const dumped = collector.nodes.finish(
     new Set([...collector.workloads.asked, ...storage.asked]),
     configuration.kubelet,
@@ -73,7 +67,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
   noteUnreadFiles(configuration, tally);
   const sets = [
     ...workloadSets(roots, collector.nodes.names, collector, options),
-    ...otherSets(others, byKey, collector.crds.kinds, tally),
+    ...otherSets(others, byKey, collector.crds, tally, collector.cluster?.operated ?? []),
   ];
   const kubernetes = compact({
     version: versionOf('Kubernetes', configuration.version || nodes.version, tally),
@@ -98,7 +92,8 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     }),
     nodeGroups: nodes.groups,
     agents: agentsOf(collector),
-    crds: crdsOf(collector),
+    operators: collector.batch.operatorsOf(roots),
+    crds: crdsOf(collector, sets),
     objects: sets,
   });
   const value: JsonMap = {
@@ -111,6 +106,17 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     kubernetes,
   };
   return repaired(value, tally, options.isDataOnly);
+}
+
+function rootsOf({ workloads, batch, nodes, storage }: Collector): ImportedWorkload[] {
+  return batch.finish(workloads.finish(nodes.names)).map((root) => ({
+    ...root,
+    spec: withNodeNames(root.spec, nodes.nameOfHost),
+    fields: compact({
+      ...root.fields,
+      claims: listOf(root.fields.claims).map((claim) => storage.withClass(mapOf(claim))),
+    }),
+  }));
 }
 
 function versionOf(
@@ -134,9 +140,11 @@ function agentsOf({ leases, tally }: Collector): readonly JsonMap[] {
 }
 
 /** Every custom resource has a CRD, which costs memory whether or not the input shows it. */
-function crdsOf({ crds, tally }: Collector): readonly JsonMap[] {
+function crdsOf({ crds, tally, cluster }: Collector, sets: readonly JsonMap[]): readonly JsonMap[] {
+  // The cluster below manifests may declare other kinds under the same names.
+  const known = crds.finish(new Set(cluster ? [] : sets.map(({ resource }) => textOf(resource))));
   const count = crds.missing.length;
-  if (count === 0) return crds.finish();
+  if (count === 0) return known;
   const kinds = count === 1 ? '1 custom kind has' : `${count} custom kinds have`;
   const text = `${kinds} no CRD in the input, so each gets one with a schema of 20 KB.`;
   tally.assumptions.set('kubernetes.crds', `Assumed: ${text} Import \`kubectl get crds -o json\`.`);
@@ -144,7 +152,7 @@ function crdsOf({ crds, tally }: Collector): readonly JsonMap[] {
     'kube-apiserver',
     'etcd',
   ]);
-  return [...crds.finish(), { name: 'assumed', count }];
+  return [...known, { name: 'assumed', count }];
 }
 
 /** Warns about Services and PodDisruptionBudgets that select no pods. They are still imported. */
@@ -259,7 +267,7 @@ function workloadSets(
   for (const root of roots) {
     // Owned pods and static pods are already counted in the import summary.
     const isOfPods = root.kind === 'Pod' ? root.owner !== null : root.owner?.kind === 'Node';
-    if (!isOfPods) tally.used(root.kind);
+    if (!isOfPods && root.partOf === undefined) tally.used(root.kind);
     const own = root.kind === 'Pod' ? root.pods : 1;
     const set = compact({
       kind: root.kind,
@@ -273,7 +281,7 @@ function workloadSets(
       root.fields.claims !== undefined ||
       (root.kind === 'Pod' ? own > 1 : keepsNames);
     const apart = isNamed ? root.key : apartAs(root);
-    const key = keyOf([set, apart]);
+    const key = keyOf([set, apart, root.kind === 'Pod' ? root.links.group : '']);
     const known = merged.get(key);
     if (known !== undefined) known.all.push(root);
     else merged.set(key, { first: root, set, replicas: own, all: [root] });

@@ -1,7 +1,7 @@
 /** Imports webhook configurations: which webhook is called for which operations and resources. */
 
 import type { Labels } from '../../../spec/objects/index.ts';
-import { LABEL_NAME, requirementHolds } from '../../../spec/objects/index.ts';
+import { LABEL_NAME, namesResource, requirementHolds } from '../../../spec/objects/index.ts';
 import { requirementOf } from './budgets.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
@@ -149,12 +149,12 @@ function callsOf(rules: readonly Json[]): readonly Calls[] {
       operations.set(resource, known);
     }
   }
-  const ofAll = operations.get('*');
   const byVerbs = new Map<string, string[]>();
   for (const [resource, known] of operations) {
-    const own = OPERATIONS.filter(
-      (verb) => known.has(verb) && (resource === '*' || !ofAll?.has(verb)),
+    const ofWider = [...operations].flatMap(([other, verbs]) =>
+      other !== resource && namesResource(other, resource) ? [...verbs] : [],
     );
+    const own = OPERATIONS.filter((verb) => known.has(verb) && !ofWider.includes(verb));
     if (own.length === 0) continue;
     const key = own.join(' ');
     byVerbs.set(key, [...(byVerbs.get(key) ?? []), resource]);

@@ -8,6 +8,8 @@ import { kindIs } from '../../../spec/objects/index.ts';
 import { readPodSpec } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
 import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';
+import { jobSetParts } from './batch/job-sets.ts';
+import { LINK_FIELDS, linksOf, type WorkloadLinks } from './batch/links.ts';
 import {
   at,
   compact,
@@ -72,6 +74,9 @@ export interface ImportedWorkload {
   readonly behaviour: JsonMap;
   /** The other object set fields: all except names, template and nodes. */
   readonly fields: JsonMap;
+  readonly links: WorkloadLinks;
+  /** The key of the JobSet, if this set has only its smaller Jobs. */
+  readonly partOf?: string;
   /** The node of each pod in the dump. `finish` fills this in for owned pods. */
   readonly nodes: string[];
   pending: number;
@@ -108,8 +113,10 @@ export class WorkloadCollector {
   readonly #firsts = new Map<string, FirstPod>();
   /** The most recently matched representative per owner, which avoids hashing most specs. */
   readonly #latest = new Map<string, FirstPod>();
-  /** Keys of finished or suspended Jobs, whose pods are skipped. */
+  /** Keys of Jobs and JobSets that have finished or want no pods. Their pods are skipped. */
   readonly #idle = new Set<string>();
+  /** By the key of a JobSet and the name of a replicated Job, as the names of Jobs join them. */
+  readonly #ofJobSets = new Map<string, ImportedWorkload>();
   readonly #admitted = new AdmittedPods();
   readonly #priorities: PriorityClasses;
   readonly #limits: LimitRanges;
@@ -142,6 +149,35 @@ export class WorkloadCollector {
     }
     const made = this.#make(kind, object);
     if (made !== null) this.#workloads.set(made.key, made);
+  }
+
+  addJobSet(object: NamedObject): void {
+    const { value, name, place } = object;
+    const namespace = object.namespace || 'default';
+    const key = pathKey('JobSet', namespace, name);
+    const note = this.#tally.noteAt(place, key);
+    const parts = hasEnded('JobSet', value) ? null : jobSetParts(value, note);
+    if (parts === null || parts.length === 0) {
+      this.#tally.unstored('JobSet', parts === null ? 'it has ended' : 'it has no Jobs');
+      this.#idle.add(key);
+      return;
+    }
+    if (parts.length > 1)
+      note('its replicated Jobs differ, so each is admitted and restarted on its own', '');
+    for (const [i, { names, job, fields }] of parts.entries()) {
+      const made = this.#make('Job', { ...object, namespace, value: job }, 'JobSet');
+      if (made === null) return;
+      const own = i === 0 ? name : `${name}-${names[0]}`;
+      const part = {
+        ...made,
+        key: pathKey('JobSet', namespace, own),
+        name: own,
+        fields: { ...fields, ...made.fields },
+        ...(i > 0 && { partOf: key }),
+      };
+      this.#workloads.set(part.key, part);
+      for (const one of names) this.#ofJobSets.set(`${key}-${one}`, part);
+    }
   }
 
   addPod(object: NamedObject): void {
@@ -204,7 +240,10 @@ export class WorkloadCollector {
     }
     const roots: ImportedWorkload[] = [];
     for (const workload of this.#workloads.values()) {
-      if (this.#rootOf(workload) === workload)
+      const { owner, namespace } = workload;
+      if (owner?.kind === 'JobSet' && this.#idle.has(pathKey(owner.kind, namespace, owner.name)))
+        this.#tally.unstored(workload.kind, 'its owner was skipped');
+      else if (this.#rootOf(workload) === workload)
         roots.push(this.#withPods(workload, podsOf.get(workload)));
       else this.#tally.skipped(workload.kind, 'its owning controller creates it');
     }
@@ -261,6 +300,10 @@ export class WorkloadCollector {
 
   /** Follows owner references to the top-level workload. On a cycle, returns `workload`. */
   #rootOf(workload: ImportedWorkload): ImportedWorkload {
+    if (workload.owner?.kind === 'JobSet') {
+      const key = pathKey('JobSet', workload.namespace, workload.name.replace(/-\d+$/, ''));
+      return this.#ofJobSets.get(key) ?? workload;
+    }
     const seen = new Set([workload.key]);
     let root = workload;
     // A CronJob does not recreate its existing Jobs, so they are imported as standalone Jobs.
@@ -295,25 +338,25 @@ export class WorkloadCollector {
 
   readonly #circles = new Set<string>();
 
-  #make(kind: string, object: NamedObject): ImportedWorkload | null {
+  /** `shown` is the kind of the object that the manifest is a part of. */
+  #make(kind: string, object: NamedObject, shown = kind): ImportedWorkload | null {
     const { value, name, namespace, place, bytes } = object;
     const full = namespace === '' ? name : `${namespace}/${name}`;
     const template = podTemplateOf(kind, value);
     const job = kindIs(kind, 'batch');
     const { spec, leftOut } = cleanSpec(at(template, 'spec'), 'Always');
     const note: NoteTaker = (reason, detail) =>
-      this.#tally.note('warning', place, `${kind} ${full}`, reason, detail);
+      this.#tally.note('warning', place, `${shown} ${full}`, reason, detail);
     const resolved = this.#priorities.applied(this.#limits.applied(namespace, spec), note);
     const labels = textsOf(at(template, 'metadata', 'labels'));
     const { problems } = readPodSpec(resolved, labels);
     if (problems.length > 0) {
-      this.#tally.refuse(kind, UNREADABLE, place, full, problems[0]);
+      this.#tally.refuse(shown, UNREADABLE, place, full, problems[0]);
       return null;
     }
     // nodeName is imported for standalone pods, so warn about it only in templates.
     for (const field of leftOut.filter((name) => kind !== 'Pod' || name !== 'nodeName')) {
-      const reason = `${field} of pods is not modelled and is skipped`;
-      this.#tally.note('warning', place, `${kind} ${full}`, reason);
+      if (!LINK_FIELDS.includes(field)) note(`${field} of pods is not modelled and is skipped`, '');
     }
     for (const [key, wanted] of Object.entries(
       textsOf(at(value, 'spec', 'selector', 'matchLabels')),
@@ -341,7 +384,7 @@ export class WorkloadCollector {
     const volumes = listOf(resolved.volumes).filter((one) => !claimed.includes(at(one, 'name')));
     return {
       key: pathKey(kind, namespace, name),
-      kind: kind === 'ReplicationController' ? 'ReplicaSet' : kind,
+      kind: kind === 'ReplicationController' ? 'ReplicaSet' : shown,
       name,
       namespace,
       owner: controllerOf(value),
@@ -351,6 +394,7 @@ export class WorkloadCollector {
       spec: compact({ ...resolved, volumes, restartPolicy: restart }),
       behaviour: compact({ ...annotationsOf(template), runsFor }),
       fields,
+      links: linksOf(kind, value, template),
       nodes: [],
       pending: 0,
       podBytes: kind === 'Pod' ? bytes : 0,
@@ -392,22 +436,21 @@ function addNode({ kind, fields, nodes }: ImportedWorkload, node: string, ordina
   } else nodes.push(node);
 }
 
-/** Whether a pod or a Job has finished. */
+/** Whether a pod, a Job or a JobSet has finished. */
 export function hasEnded(kind: string, { status }: JsonMap): boolean {
   if (kind === 'Pod') return ['Succeeded', 'Failed'].includes(textOf(at(status, 'phase')));
   return listOf(at(status, 'conditions')).some(
     (condition) =>
-      ['Complete', 'Failed'].includes(textOf(at(condition, 'type'))) &&
+      ['Complete', 'Completed', 'Failed'].includes(textOf(at(condition, 'type'))) &&
       at(condition, 'status') === 'True',
   );
 }
 
-/** Returns why a Job creates no pods, or '' for an active Job or another kind. */
+/** Returns why a Job will create no pods, or '' for any other Job or kind. */
 function whyIdle(kind: string, value: JsonMap): string {
   if (kind !== 'Job') return '';
   if (hasEnded(kind, value)) return 'it has ended';
-  const isPaused = at(value, 'spec', 'suspend') === true || at(value, 'spec', 'parallelism') === 0;
-  return isPaused ? 'it is suspended' : '';
+  return at(value, 'spec', 'parallelism') === 0 ? 'it is suspended' : '';
 }
 
 export function podTemplateOf(kind: string, value: JsonMap): Json | undefined {

@@ -46,8 +46,12 @@ export const isWorthALoad = ({ verb, rate }: Pick<ObservedCallGroup, 'verb' | 'r
 /** Maps a real custom resource to its object sets, which a dump names after the kind. */
 export function setNamer(draft: Draft): (labels: ScrapedLabels) => string {
   const stem = (name: string): string => name.replace(/[iyes]*(?=\.|$)/, '');
+  // Without its CRD, the plural of a dumped kind is a guess.
   const names = new Map(
-    setsOf(draft, 'customresources').map(({ name }) => [stem(textOf(name)), textOf(name)]),
+    setsOf(draft, 'customresources').map(({ name, resource = name }) => [
+      stem(textOf(resource)),
+      textOf(name),
+    ]),
   );
   return (labels) => {
     const key = stem(resourceKey(labels));

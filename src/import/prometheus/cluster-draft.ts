@@ -17,6 +17,7 @@ import { Draft } from './draft.ts';
 import { addEtcd, addEtcdClients, addStore, hasEtcd } from './etcd-part.ts';
 import { addCrds, addObjects, addRolloutHistory, addUnlistedNodes } from './objects.ts';
 import { OpaqueStore } from './opaque-store.ts';
+import { addOperators } from './operators.ts';
 import { addPodLoad, assumePodLoad, LIFETIME } from './pod-load.ts';
 import { noteProcessGaps, noteUnmeasured } from './process-gaps.ts';
 import { addProvider } from './provider.ts';
@@ -109,6 +110,7 @@ export class ClusterDraft {
       if (!hasEtcd(ask))
         draft.put('etcd.disk', {}, 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.');
     }
+    addOperators(draft, ask, notes);
     addRolloutHistory(draft, ask, dump?.kinds ?? []);
     this.#growth = putGrowth(draft, ask, this.#dumpedGrowth);
     addThresholds(draft);

@@ -51,8 +51,10 @@ const BUCKETS_WANTED: readonly string[] = [
 /** The length of a saved scrape, which the reader adds as a gauge. */
 export const SCRAPE_LINES = 'wavetank_scrape_lines';
 
+export const OPERATOR_WORKERS = 'controller_runtime_max_concurrent_reconciles';
+
 const PREFIXES =
-  /^(etcd|grpc_server_handled|apiserver|kubernetes_(build_info|feature_enabled)|leader_election_master|node_collector_zone_size|scheduler|workqueue|rest_client|kubelet|kubeproxy|process_(start|cpu_seconds|resident_memory)|go_memstats_(last_gc|next_gc|heap_(inuse|idle|released))|go_gc_(duration|gogc|gomemlimit)|go_sched_gomaxprocs)/;
+  /^(controller_runtime_(max_concurrent|reconcile_(time|total))|etcd|grpc_server_handled|apiserver|kubernetes_(build_info|feature_enabled)|leader_election_master|node_collector_zone_size|scheduler|workqueue|rest_client|kubelet|kubeproxy|process_(start|cpu_seconds|resident_memory)|go_memstats_(last_gc|next_gc|heap_(inuse|idle|released))|go_gc_(duration|gogc|gomemlimit)|go_sched_gomaxprocs)/;
 
 export interface KnownName {
   readonly name: string;

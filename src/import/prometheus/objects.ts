@@ -1,8 +1,9 @@
 /** Adds the nodes and objects that the metrics count and the dump, if there is one, lacks. */
 
-import { type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
+import { isCrdName, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
 import type { YamlValue } from '../../scenario/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
+import { PRESET_RESOURCES } from '../kubernetes/batch/kinds.ts';
 import { at, listOf, numberOf } from '../kubernetes/json.ts';
 import type { KindCount } from '../kubernetes/tally.ts';
 import { formatCount } from '../units.ts';
@@ -123,18 +124,24 @@ function meanBytes(ask: Questions, isOwn: Match, count: number | undefined): num
   return isKnown ? Math.round(mean) : null;
 }
 
-/** One set for each of the most numerous custom kinds whose size is known. */
-function customSets(ask: Questions, place: Missing['place']): Record<string, YamlValue>[] {
+/** One set for each of the most numerous custom kinds. */
+function customSets(ask: Questions, { place, size }: Missing): Record<string, YamlValue>[] {
   const counted = ask.series(OBJECTS, (labels) => resourceOf(labels) === 'customresources');
   return [...new Set(counted.map(({ labels }) => resourceKey(labels)))]
     .map((key) => ({ key, copies: Math.round(peakCount(ask, key)) }))
-    .filter(({ copies }) => copies > 0)
+    .filter(({ key, copies }) => copies > 0 && isCrdName(key))
     .sort((a, b) => b.copies - a.copies)
     .slice(0, CUSTOM_SETS_MAX)
-    .flatMap(({ key, copies }) => {
+    .map(({ key, copies }) => {
       const bytes = meanBytes(ask, (labels) => resourceKey(labels) === key, copies);
-      const set = { kind: 'CustomResource', name: key, copies, ...place, size: `${bytes}B` };
-      return bytes === null || !/^[a-z0-9][a-z0-9.-]*$/.test(key) ? [] : [set];
+      return {
+        kind: 'CustomResource',
+        ...(!PRESET_RESOURCES.includes(key) && { resource: key }),
+        name: key,
+        copies,
+        ...place,
+        ...(bytes === null ? size('customresources') : { size: `${bytes}B` }),
+      };
     });
 }
 
@@ -194,7 +201,7 @@ export function addObjects(
     .filter((resource) => missing.count(resource) > 0)
     .map((resource) => `${formatCount(missing.count(resource))} ${resource}`);
   if (setsOf(draft, 'customresources').length === 0)
-    draft.append('kubernetes.objects', customSets(ask, missing.place));
+    draft.append('kubernetes.objects', customSets(ask, missing));
   const text = `Assumed: ${added.join(', ')} have a typical shape. Only their number is known; a dump has the rest.`;
   draft.append('kubernetes.objects', countedSets(missing, nodesOf(draft)), text);
 }

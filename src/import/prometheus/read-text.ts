@@ -10,7 +10,7 @@ import type { SeriesCollector } from './collector.ts';
 import { componentsOf } from './components.ts';
 import { isSameStart } from './identity.ts';
 import { knownText, scrapeLines } from './lines.ts';
-import { isCounter, SCRAPE_LINES } from './names.ts';
+import { isCounter, OPERATOR_WORKERS, SCRAPE_LINES } from './names.ts';
 import { publicLabels } from './public-metrics.ts';
 import { labelsKey, type ScrapedLabels } from './series.ts';
 
@@ -101,7 +101,8 @@ function scrapeOf(input: TextInput, samples: readonly PrometheusSample[]): Scrap
     process: input.process,
     atSeconds: input.atSeconds ?? Number.NaN,
     cpuSeconds: first('process_cpu_seconds_total')?.value ?? Number.NaN,
-    component: componentsOf(samples)[0] ?? '',
+    // An operator is known by its first controller.
+    component: componentsOf(samples)[0] ?? first(OPERATOR_WORKERS)?.labels.controller ?? '',
     id: first(SERVER_ID)?.labels.server_id ?? '',
     startSeconds: first(PROCESS_START)?.value ?? Number.NaN,
     lastGcSeconds: first(LAST_GC)?.value ?? Number.NaN,

@@ -11,7 +11,7 @@ import { listFields } from './list-fields.ts';
 import { userChooser } from './load-users.ts';
 import { objectCounts } from './objects.ts';
 import { resourceKey } from './resources.ts';
-import { nodesOf, sumOf } from './sets.ts';
+import { nodesOf, setsOf, sumOf } from './sets.ts';
 import { knownBytes } from './stored-bytes.ts';
 
 const PATH = 'kubernetes.load';
@@ -96,6 +96,12 @@ function fieldsOf(
   };
 }
 
+function targetOf(draft: Draft, { resource, only }: ObservedCallGroup): Fields {
+  if (only === '') return resource === '' ? {} : { resource };
+  const own = setsOf(draft, resource).find(({ name }) => name === only)?.resource;
+  return typeof own === 'string' ? { resource: own } : { resource, only };
+}
+
 function nameOf(group: ObservedCallGroup, all: readonly ObservedCallGroup[]): string {
   const { key, verb, resource, only, scope, isStatus, dryRun } = group;
   const hasScopes = all.some((one) => one.key === key && one.only === only && one.scope !== scope);
@@ -151,14 +157,13 @@ export function addRequests(
   const userOf = userChooser(servers, own);
   const assumed: Assumed = { json: [], changes: [] };
   const loads = kept.map((group): YamlValue => {
-    const { key, verb, resource, only, rate } = group;
+    const { key, verb, rate } = group;
     const name = nameOf(group, kept);
     return {
       name,
       requests: {
         verb,
-        ...(resource !== '' && { resource }),
-        ...(only !== '' && { only }),
+        ...targetOf(draft, group),
         rate: `${significant(rate)}/s`,
         ...fieldsOf(draft, servers, group, name, assumed),
       },

@@ -20,6 +20,10 @@ const ATTACHED = kindPattern(
 const BINDING = kindPattern('ClusterRoleBinding');
 const CLAIM = kindPattern('PersistentVolumeClaim');
 const PRIORITY = kindPattern('PriorityClass');
+const BATCH = kindPattern(
+  '\\w+Queue ResourceFlavor WorkloadPriorityClass PodGroup DeviceClass ResourceClaim\\w*',
+);
+const REFERS_TO_BATCH = /"kueue\.x-k8s\.io\/|"(resourceClaims|schedulingGroup)"|\/pod-group"/;
 /** The rules of other applications do not decide whether a change to these does harm. */
 const ROUTINE = /^(Deployment|StatefulSet|(Cron)?Job|ConfigMap|Secret|Service|Ingress|Namespace)$/;
 /** A change to these acts on other workloads. */
@@ -71,6 +75,7 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
   const [priorities, accounts, claims] = ['priorityClass', 'serviceAccount', 'claim'].map((field) =>
     wordPattern(text.match(new RegExp(`(?<="${field}Name":")[^"]+`, 'g')) ?? []),
   );
+  const isBatch = objects.some(({ value }) => REFERS_TO_BATCH.test(JSON.stringify(value)));
   const selected = wordPattern(objects.flatMap(namesToSelect));
   const servers = wordPattern(objects.flatMap(webhookServices));
   return [
@@ -78,6 +83,7 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
     (root) => root.has(QUOTA) && isNear(root),
     (root) => root.has(LIMIT_RANGE) && isNear(root),
     (root) => root.has(PRIORITY) && root.has(priorities),
+    (root) => isBatch && root.has(BATCH),
     (root) => root.has(CLAIM) && root.has(claims),
     (root) => root.has(BINDING) && root.has(accounts) && isNear(root),
     (root) => root.has(ATTACHED) && isNear(root) && root.has(selected),

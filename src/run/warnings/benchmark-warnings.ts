@@ -2,7 +2,7 @@
 
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { Scenario, SkippedPart } from '../../../spec/scenario/index.ts';
-import { benchmarkOf } from '../../scenario/index.ts';
+import { benchmarkOf, operatorDeclaration } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 
 /** 'hook a; measurements b, c'. */
@@ -29,7 +29,7 @@ export function benchmarkWarnings(
   skipped: readonly SkippedPart[] = [],
   { hasResults } = { hasResults: true },
 ): RunWarning[] {
-  const { allowsSkipped, defaulted = [] } = benchmarkOf(scenario) ?? {};
+  const { allowsSkipped, defaulted = [], unoperatedKinds = [] } = benchmarkOf(scenario) ?? {};
   const warnings: RunWarning[] = [];
   const [checks, others] = [true, false].map((isCheck) =>
     skipped.filter((one) => one.isCheck === isCheck && one.part !== 'label'),
@@ -47,6 +47,20 @@ export function benchmarkWarnings(
     const message = `Not simulated as written: ${listed(others)}.`;
     const hint = hasResults ? 'skipped.json has the reasons.' : reasonsOf(others);
     warnings.push({ code: 'skipped-parts', message, hint });
+  }
+  if (unoperatedKinds.length > 0) {
+    const [{ kind, crd }] = unoperatedKinds;
+    const kinds = unoperatedKinds.map((one) => one.kind).join(', ');
+    warnings.push({
+      code: 'no-operator',
+      message: `No operator is declared for ${kinds}, so nothing acts on these objects.`,
+      hint: `Put your own values into this file, and pass it with --over: ${operatorDeclaration(
+        kind,
+        crd,
+      )
+        .map((line) => line.trim())
+        .join(' ')}`,
+    });
   }
   const labels = skipped.filter(({ part }) => part === 'label').map(({ name }) => name);
   if (labels.length > 0) {

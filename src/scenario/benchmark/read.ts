@@ -29,6 +29,8 @@ export interface BenchmarkContext {
   readonly nodes: number;
   readonly seed: string;
   readonly customKinds?: readonly CustomKind[];
+  /** The resources that a declared operator reconciles. */
+  readonly operated?: readonly string[];
   /** Stored results must open, even if their benchmark is now refused. */
   readonly isStored?: boolean;
 }

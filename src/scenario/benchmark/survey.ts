@@ -1,7 +1,12 @@
 /** Collects what both readers find beside the plan: kinds, checks and skipped parts. */
 
 import { createStream, type Stream } from '../../../engine/core/index.ts';
-import { isCustomResource, isPauseImage, type ResourceName } from '../../../spec/objects/index.ts';
+import {
+  isCustomResource,
+  isPauseImage,
+  pluralAndGroup,
+  type ResourceName,
+} from '../../../spec/objects/index.ts';
 import type {
   BenchmarkCheck,
   BenchmarkFigure,
@@ -30,6 +35,7 @@ type Findings =
   | 'pauseImages'
   | 'clusterKinds'
   | 'operatorKinds'
+  | 'unoperatedKinds'
   | 'checks'
   | 'skipped';
 
@@ -47,6 +53,8 @@ export class Survey {
   /** Whether each kind that the benchmark's CRDs define is cluster-scoped. */
   readonly #defined = new Map<string, boolean>();
   readonly #operatorKinds = new Set<string>();
+  /** The name of the CRD of each such kind that has no operator. */
+  readonly #unoperated = new Map<string, string>();
   readonly #checks = new Map<string, BenchmarkCheck>();
   readonly #skipped = new Map<string, SkippedPart>();
   #runsPrograms = false;
@@ -119,7 +127,11 @@ export class Survey {
       const manifest = new Settings(document, use.file);
       const kind = this.kind(manifest.text('apiVersion'), manifest.text('kind'), true);
       this.#resources.add(kind.resource);
-      if (CUSTOM_GROUP.test(manifest.text('apiVersion'))) this.#operatorKinds.add(kind.kind);
+      const isOperated = this.#context.operated?.includes(kind.resource) ?? false;
+      if (CUSTOM_GROUP.test(manifest.text('apiVersion')) || isOperated) {
+        this.#operatorKinds.add(kind.kind);
+        if (!isOperated) this.#unoperated.set(kind.kind, pluralAndGroup(kind.resource).join('.'));
+      }
       for (const [, image] of JSON.stringify(document).matchAll(/"image":"([^"]*)"/g)) {
         if (isPauseImage(image)) this.#pauseImages.add(image);
         else this.#runsPrograms = true;
@@ -127,7 +139,7 @@ export class Survey {
       if (kind.kind === 'CustomResourceDefinition') {
         const spec = manifest.group('spec');
         this.#defined.set(spec.group('names').text('kind'), spec.text('scope', '') === 'Cluster');
-      } else if (isCustomResource(kind.resource) && !this.#defined.has(kind.kind)) {
+      } else if (isCustomResource(kind.resource) && !this.#defined.has(kind.kind) && !isOperated) {
         this.skip('kind', kind.kind, 'stored by size, but nothing acts on it', false);
       }
       return {
@@ -175,6 +187,9 @@ export class Survey {
       pauseImages: [...this.#pauseImages],
       clusterKinds: this.#clusterKinds(),
       ...(this.#operatorKinds.size > 0 && { operatorKinds: [...this.#operatorKinds] }),
+      ...(this.#unoperated.size > 0 && {
+        unoperatedKinds: [...this.#unoperated].map(([kind, crd]) => ({ kind, crd })),
+      }),
       checks: [...this.#checks.values()],
       skipped: [...this.#skipped.values()],
     };

@@ -34,6 +34,7 @@ import { isWithinLimits } from './limits.ts';
 import { benchmarkLoadOf, loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
 import { nodeGroupOf } from './nodes.ts';
+import { OPERATOR_PRESETS } from './operator-presets.ts';
 import { checkBatchSets, operatorsOf, withOperatorWebhooks } from './operators.ts';
 import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
@@ -146,6 +147,11 @@ function loadsOf(
   const counts = grownCounts(value.nodeGroups, value.grow ?? 1);
   const nodes = counts.reduce((sum, count, i) => sum + count - value.nodeGroups[i].count, workers);
   const first = value.load.find(({ benchmark }) => benchmark !== undefined);
+  const operated = value.operators.flatMap(({ preset, for: kind = '' }) =>
+    (preset ? OPERATOR_PRESETS[preset].kinds : [findKind(checker.customKinds, kind)]).flatMap(
+      (one) => one?.resource ?? [],
+    ),
+  );
   return value.load.map((load, i) => {
     const path = `kubernetes.load[${i}]`;
     if (load.benchmark !== undefined && load !== first) {
@@ -153,7 +159,7 @@ function loadsOf(
       checker.at(`${path}.name`, 'WT1109', 'a run can have only one benchmark', { hint });
     }
     return (
-      benchmarkLoadOf(load, path, checker, { nodes, seed }) ??
+      benchmarkLoadOf(load, path, checker, { nodes, seed, operated }) ??
       loadOf(load, path, checker, priorities, workers)
     );
   });

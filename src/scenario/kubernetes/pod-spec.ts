@@ -43,7 +43,9 @@ export const podFields = {
     nodeName: "use the object set's `nodes` to assign pods to nodes",
     activeDeadlineSeconds: "use the template's runsFor to end pods",
     readinessGates: "use the template's readinessProbe and readyAfter to delay readiness",
-    resourceClaims: 'request an extended resource instead',
+    resourceClaims: "use the template's devices",
+    schedulingGroup: "use the template's gang",
+    workloadRef: "use the template's gang",
   },
 };
 
