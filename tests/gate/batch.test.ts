@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { manifestProposal, readManifests } from '../../src/gate/index.ts';
-import { at, type JsonMap } from '../../src/import/index.ts';
+import { at, type JsonMap, listOf } from '../../src/import/index.ts';
 import { parseScenarioData } from '../../src/scenario/index.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import * as make from '../import/batch-objects.ts';
@@ -39,6 +39,7 @@ test('an object without its queue or operator is judged once its declaration is 
     const open = proposed([], [added]);
     assertShape(open, { changes: [], unjudged: [{ code: 'operator' }] });
     const declared = parse(open.unjudged[0].declaration!.join('\n'));
+    assert.deepEqual(parseScenarioData(declared, { file: 'a' }).problems, []);
     assertShape(proposed([], [added], declared), { changes: [{}], unjudged: [] });
   }
 });
@@ -98,9 +99,8 @@ test('the bound of a client has only the custom kinds that its rules name', () =
   const [{ agent, declaration }] = proposed([], [client, ...role('keeper', rules)]).clients;
   assertShape(agent, { lists: ['mice.a.test', '*.b.test'], crds: 2 });
   assert.deepEqual(parse(parse(declaration)['wavetank/client']).lists, agent.lists);
-  assertShape(proposed([], [client, ...role('keeper', rules, 'Role')]).clients, [
-    { agent: { calls: including({ resource: 'mice.a.test' }) } },
-  ]);
+  const [own] = proposed([], [client, ...role('keeper', rules, 'Role')]).clients;
+  assert.ok(listOf(own.agent.calls).some((call) => at(call, 'resource') === 'mice.a.test'));
 });
 
 const guard = (group: string, resource = 'trainers', operation = 'UPDATE') => ({
