@@ -9,7 +9,7 @@ import { unmodelled } from '../omissions.ts';
 import type { ImportTally, NoteTaker } from '../tally.ts';
 import { controllerOf, type ImportedWorkload, type NamedObject, pathKey } from '../workloads.ts';
 import { Devices } from './devices.ts';
-import { PodGroups } from './gangs.ts';
+import { ImportedGangs } from './gangs.ts';
 import type { BatchKind } from './kinds.ts';
 import { Queues } from './queues.ts';
 
@@ -51,7 +51,7 @@ export class BatchCollector {
   readonly devices = new Devices();
   /** By the key of the workload. Only manifests on top of a cluster are held. */
   readonly held = new Map<string, Hold>();
-  readonly #gangs = new PodGroups();
+  readonly #gangs = new ImportedGangs();
   readonly #queues: Queues;
   readonly #tally: ImportTally;
   readonly #isLayer: boolean;

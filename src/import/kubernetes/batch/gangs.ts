@@ -24,7 +24,7 @@ function groupOf(spec: Json | undefined): PodGroup {
   };
 }
 
-export class PodGroups {
+export class ImportedGangs {
   readonly #groups = new Map<string, PodGroup>();
 
   addGroup(namespace: string, name: string, { spec }: JsonMap): void {
