@@ -1,8 +1,8 @@
 /** Builds the children of an operator's objects, during a run and for its initial state. */
 import {
   isCustomResource,
+  isJobSet,
   isRolloutComplete,
-  JOB_SET,
   type JobSet,
   type KubeObject,
   LABEL_COPY,
@@ -86,7 +86,7 @@ export function withChildren(
   const programs = operators.map(({ program }) => program);
   const admissions = new InitialAdmissions(programs, uids);
   const settled = (object: KubeObject): KubeObject[] => {
-    if (object.resource === JOB_SET.resource) {
+    if (isJobSet(object)) {
       const [jobSet, ...workload] = admissions.admit(object as JobSet);
       return [...runningJobSet(jobSet as JobSet, uids), ...workload];
     }

@@ -1,7 +1,7 @@
 /** Models one operator of a scenario: its replicas, each with a manager that runs its program. */
 import {
   isBeingDeleted,
-  JOB_SET,
+  isJobSet,
   type KubeObject,
   type Lease,
   type OperatedObject,
@@ -96,7 +96,7 @@ export class OperatorModel {
     }
     const isOwn =
       program.kind === 'jobset'
-        ? object.resource === JOB_SET.resource
+        ? isJobSet(object)
         : object.resource === program.resource && program.status !== 'never';
     if (!isOwn) return;
     const { meta, status } = object as OperatedObject;

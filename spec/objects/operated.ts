@@ -33,6 +33,11 @@ export interface JobSet extends OperatedObject {
   readonly restarts: number;
 }
 
+/** False for the objects that a `requests` load creates, which have no spec. */
+export function isJobSet(object: KubeObject | null | undefined): object is JobSet {
+  return object?.resource === JOB_SET.resource && 'spec' in object;
+}
+
 /** On the Jobs and pods of a JobSet. */
 export const LABEL_JOB_SET = 'jobset.sigs.k8s.io/jobset-name';
 export const LABEL_ATTEMPT = 'jobset.sigs.k8s.io/restart-attempt';

@@ -41,6 +41,13 @@ test('one lost pod makes a JobSet replace all pods, and the stages add up', () =
   assert.ok(whole > 2 && Math.abs(sum - whole) < 1e-6, `${sum} and ${whole}`);
 });
 
+test('the controller leaves alone the JobSets of a requests load, and a warning says so', () => {
+  const requests = { verb: 'create', resource: JOB_SET.resource, rate: '2/s' };
+  const run = restarted({}, [{ name: 'empty', requests }], { horizon: '8s' });
+  assert.deepEqual([running(run), unfinished(run, 'jobset')], [6, []]);
+  assert.ok(run.result.warnings.some(({ code }) => code === 'approximated-load'));
+});
+
 test('without a restart left, the JobSet fails', () => {
   const run = restarted({ maxRestarts: 0 }, [
     { name: 'lose', start: '2s', kubectl: ON_FIRST_NODE },

@@ -89,7 +89,7 @@ export class KueueAdmission {
     const queue = workload && this.#queues.get(workload.queue);
     if (queue === undefined || workload === undefined) return null;
     if (!queue.quota.canEverFit(workload))
-      return { isLost: true, cause: 'larger than the quota of their queue' };
+      return { isLost: true, cause: 'never admitted (larger than the whole quota of the queue)' };
     const fullNs = this.#fullNs.get(queue) ?? -Infinity;
     const wasFull = queue.isFull || this.#manager.nowNs - fullNs < WORK_DEADLINE_NS;
     return wasFull ? { isLost: false, cause: 'waiting for quota' } : null;

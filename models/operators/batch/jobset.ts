@@ -12,6 +12,7 @@ import {
   type ApiCall,
   controllerOf,
   isBeingDeleted,
+  isJobSet,
   JOB_SET,
   type Job,
   type JobSet,
@@ -50,8 +51,8 @@ export class JobSetController {
 
   *#reconcile(key: string): ReconcileSteps<boolean> {
     const manager = this.#manager;
-    const jobSet = manager.informer(JOB_SET.resource).get(key) as JobSet | undefined;
-    if (jobSet === undefined || isBeingDeleted(jobSet)) return true;
+    const jobSet: KubeObject | undefined = manager.informer(JOB_SET.resource).get(key);
+    if (!isJobSet(jobSet) || isBeingDeleted(jobSet)) return true;
     const all = [...manager.informer('jobs').byIndex(BY_OWNER, `${jobSet.meta.uid}`)];
     const jobs = all.filter((job) => attemptOf(job) === jobSet.restarts);
     const { state = 'Progressing' } = jobSet.status ?? {};

@@ -1,11 +1,12 @@
 /** Reads Jobs and JobSets as Kueue does, and builds its objects (kueue pkg/controller/jobs). */
 import {
+  controllerOf,
+  isJobSet,
   JOB_SET,
   type Job,
   type JobSet,
   KUEUE_KINDS,
   type KubeObject,
-  controllerOf,
   LABEL_QUEUE,
   metaOf,
   ownedBy,
@@ -23,8 +24,6 @@ export const WORKLOAD_FINALIZER = 'kueue.x-k8s.io/resource-in-use';
 /** A Workload holds the pod template, and its conditions. */
 const WORKLOAD_BYTES = 4000;
 const QUEUE_BYTES = 2000;
-
-const isJobSet = (job: KubeObject): job is JobSet => job.resource === JOB_SET.resource;
 
 /** The path of the object's Workload; '' if Kueue does not manage it. */
 export function queuedKeyOf(object: KubeObject): string {

@@ -9,6 +9,7 @@ import { type Tally, WORK_DEADLINE_NS, type WorkAccount } from '../../../engine/
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
   isBeingDeleted,
+  isJobSet,
   isTerminal,
   JOB_SET,
   type JobSet,
@@ -97,7 +98,8 @@ export class Restarts {
 
   changed(before: KubeObject | null, after: KubeObject | null): void {
     const { resource, meta } = (after ?? before)!;
-    if (resource === JOB_SET.resource) this.#jobSetChanged(meta.path, after as JobSet | null);
+    if (resource === JOB_SET.resource)
+      this.#jobSetChanged(meta.path, isJobSet(after) ? after : null);
     const name = resource === 'pods' ? meta.labels[LABEL_JOB_SET] : undefined;
     const followed = name && this.#followed.get(pathOf(meta.namespace, name));
     if (followed) this.#podChanged(followed, before as Pod | null, after as Pod | null);

@@ -1,11 +1,11 @@
 /** Finds the `requests` loads and agent calls whose objects differ from real ones. */
 import { storedAs } from '../../../models/workload/index.ts';
-import { type ResourceName, resourcesWith } from '../../../spec/objects/index.ts';
+import { JOB_SET, type ResourceName, resourcesWith } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 import { listWarning } from './list-warning.ts';
 
-const WITH_PODS: readonly ResourceName[] = ['pods', ...resourcesWith('workload')];
+const WITH_PODS: readonly ResourceName[] = ['pods', ...resourcesWith('workload'), JOB_SET.resource];
 
 export function approximatedLoads({ load, agents }: KubernetesScenario): RunWarning[] {
   const writers = [
