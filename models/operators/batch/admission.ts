@@ -72,9 +72,14 @@ export class KueueAdmission {
     this.#statuses = QUEUE_PLACES.map(([resource, namespace]) => {
       const cache = manager.informer(resource);
       const name = `${manager.scenario.name}-${resource.split('.')[0].slice(0, -1)}`;
-      return manager.controller(name, 1, (queue) =>
+      const statuses = manager.controller(name, 1, (queue) =>
         this.#writeStatus(cache.get(pathOf(namespace, queue)), queue),
       );
+      // Its own write starts a reconcile at once, which writes what has changed meanwhile.
+      manager.watch(resource, ({ meta }) => {
+        if (this.#queues.has(meta.name)) statuses.add(meta.name);
+      });
+      return statuses;
     });
     manager.onSynced(() => {
       this.#state = 'idle';
