@@ -154,13 +154,13 @@ export const schedulerConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'scheduler.deviceMatchNs',
-    20_000,
+    14_000,
     8000,
     40_000,
     'fitted',
     `${CLAIMS}; one device's selectors`,
   ),
-  entry('scheduler.deviceStepNs', 4000, 1000, 6000, 'fitted', `${CLAIMS}; one step of a search`),
+  entry('scheduler.deviceStepNs', 2800, 1000, 6000, 'fitted', `${CLAIMS}; one step of a search`),
   entry(
     'scheduler.spreadNodeNs',
     660,

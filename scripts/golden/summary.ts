@@ -40,8 +40,14 @@ export function digestRow(experiment: string, size: Size, directory: string): Ro
     inconclusive: `${verdicts.length - passed - failed}`,
     input: dataDigest(findPackageRoot(), [`experiments/${experiment}`], /(?<!table\.yaml|\.md)$/),
     events: digestOf(runs.map((row) => row.digest)),
-    tables: digestOf(TABLES.map((name) => tableText(directory, name))),
+    tables: digestOf(TABLES.map((name) => withoutKeys(tableText(directory, name), runs))),
   };
+}
+
+/** The key of a run depends on the version number, which changes no result. */
+function withoutKeys(text: string, runs: readonly Row[]): string {
+  const keys = new Set(runs.map(({ key }) => key));
+  return text.replace(/\b[0-9a-f]{32}\b/g, (word) => (keys.has(word) ? '' : word));
 }
 
 /** Whether the event digest changed although the input and the model revision did not. */

@@ -42,7 +42,7 @@ const writeFields = {
   }),
 };
 
-export const electionFields = {
+const electionFields = {
   leaseDuration: field.duration({
     description: 'How long a standby waits before it takes the lease.',
     default: '15s',
@@ -58,6 +58,12 @@ export const electionFields = {
     default: '2s',
     min: '100ms',
   }),
+};
+
+export const electionGroup: Group<typeof electionFields> = {
+  name: 'leaderElection',
+  description: 'Leader election.',
+  fields: electionFields,
 };
 
 export const agentFields = {
@@ -173,10 +179,9 @@ export const agentFields = {
         'active replica.',
     },
   ),
-  leaderElection: field.optionalGroup(
-    () => ({ name: 'leaderElection', description: 'Leader election.', fields: electionFields }),
-    { description: 'deployment: only the leader works. It exits when it loses its lease.' },
-  ),
+  leaderElection: field.optionalGroup(() => electionGroup, {
+    description: 'deployment: only the leader works. It exits when it loses its lease.',
+  }),
   idleMemory: field.bytes({
     description: 'Memory of one replica with empty caches.',
     default: '40MB',

@@ -2,7 +2,7 @@
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
-import { electionFields } from './kubernetes-agents.ts';
+import { electionGroup } from './kubernetes-agents.ts';
 import { objectSetGroup } from './kubernetes-objects.ts';
 
 const DECLARED = need.given('for');
@@ -154,10 +154,9 @@ export const operatorFields = {
     min: '1',
     max: '20',
   }),
-  leaderElection: field.optionalGroup(
-    () => ({ name: 'leaderElection', description: 'Leader election.', fields: electionFields }),
-    { description: 'Only the leader works. Presets and several replicas have it by default.' },
-  ),
+  leaderElection: field.optionalGroup(() => electionGroup, {
+    description: 'Only the leader works. Presets and several replicas have it by default.',
+  }),
   memoryLimit: field.bytes({
     description: 'A replica is OOM-killed at this memory: 40 MB and its caches.',
     default: 'unlimited',
