@@ -125,11 +125,12 @@ horizon: 2m
 warmup: 0s
 replications: 1
 
-etcd: { version: "3.6", members: 3 }
+# One control-plane host keeps the run short. To test your hosts, set both counts to 3.
+etcd: { version: "3.6", members: 1 }
 
 kubernetes:
   version: "1.35"
-  controlPlane: { replicas: 3, cores: 32, memory: 128Gi }
+  controlPlane: { replicas: 1, cores: 64, memory: 256Gi }
   # These rate limits decide how fast pods are replaced. The defaults are 20 and 50.
   kubeControllerManager:
     extraArgs: { kube-api-qps: "200", kube-api-burst: "400" }
@@ -161,7 +162,8 @@ faults:
 
 thresholds:
   - { metric: wavetank_jobset_restart_duration_seconds, expect: max < 2m }
-  - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: mean < 100ms }
+  # Pods and one node are expected to be down, but the API is not.
+  - { metric: 'wavetank_ill_health_seconds{kind="requests"}', expect: max <= 0s }
 `;
 
 const TEMPLATES = { etcd, capacity, ci, training };
