@@ -4,14 +4,16 @@
  * resource, so one load stands for all of them.
  */
 import type { YamlValue } from '../../scenario/index.ts';
+import { textOf } from '../kubernetes/json.ts';
 import type { ComponentLoad, Servers } from './calls.ts';
 import { changeRate } from './changed-share.ts';
 import type { Draft } from './draft.ts';
 import type { Match, ResourceQuestions } from './questions.ts';
 import { resourceKey, resourceOf, withResource } from './resources.ts';
 import { levelOf, type ScrapedLabels } from './series.ts';
-import { nodesOf, sumOf } from './sets.ts';
+import { nodesOf, setsOf, sumOf } from './sets.ts';
 
+const CUSTOM = 'customresources';
 const OPEN = 'apiserver_longrunning_requests';
 /** Every watch gets a bookmark this often, and the metrics count it as an event. */
 const BOOKMARK_S = 60;
@@ -43,6 +45,8 @@ export function observedWatches(ask: ResourceQuestions, match: Match = () => tru
 }
 
 interface Watched {
+  /** The real resource, with its group. */
+  readonly key: string;
   readonly resource: string;
   readonly watches: number;
   /** Cluster-wide watches that are too few to be one per node, and that are not simulated. */
@@ -58,7 +62,7 @@ interface Watched {
 
 /** The part of a resource's `count` watchers that is a multiple of the node count. */
 function onNodes(count: number, resource: string, nodes: number): number {
-  if (count <= OPERATORS_MAX[resource === 'customresources' ? 'custom' : 'builtIn']) return 0;
+  if (count <= OPERATORS_MAX[resource === CUSTOM ? 'custom' : 'builtIn']) return 0;
   return Math.min(count, nodes * Math.floor(count / nodes + UNCOVERED_SHARE_MAX));
 }
 
@@ -74,7 +78,7 @@ function watchedResources(servers: Servers, nodes: number): Watched[] {
     const open = (scope: RegExp): number =>
       scale * observedWatches(ask, (labels) => isOwn(labels) && scope.test(labels.scope ?? ''));
     // Only the garbage collector watches a CRD.
-    const informers = resource === 'customresources' ? 1 : OWN_INFORMERS;
+    const informers = resource === CUSTOM ? 1 : OWN_INFORMERS;
     const [watches, wide] = [open(/^/), open(/cluster/)];
     const writesPerSecond = changeRate({ ...servers, ask }, isOwn) ?? 0;
     const perWrite = (name: string): number | null => {
@@ -90,6 +94,7 @@ function watchedResources(servers: Servers, nodes: number): Watched[] {
     const encodings = (perWrite('apiserver_watch_events_sizes_count') ?? 0) / replicas;
     const isPerEncoding = encodings > 0.5 && encodings < (0.8 * receivers) / replicas;
     return {
+      key,
       resource,
       watches,
       fixed: Math.max(0, others - ofAgents - informers),
@@ -98,6 +103,20 @@ function watchedResources(servers: Servers, nodes: number): Watched[] {
       ofAgents,
       hasJson: isPerEncoding ? encodings > 1.5 : null,
     };
+  });
+}
+
+/**
+ * The real resources behind each possible load. A watcher of `customresources` would open a watch
+ * on every kind, so each kind gets its own load if there are any.
+ */
+function groupsOf(all: readonly Watched[], resources: readonly string[], kinds: Set<string>) {
+  return resources.flatMap((resource) => {
+    const real = all.filter((one) => one.resource === resource);
+    if (resource !== CUSTOM || kinds.size === 0) return { resource, target: resource, real };
+    return real
+      .filter(({ key }) => kinds.has(key))
+      .map((one) => ({ resource, target: one.key, real: [one] }));
   });
 }
 
@@ -113,15 +132,19 @@ export function addWatches(draft: Draft, servers: Servers, own: ComponentLoad): 
     loads.push({ name, watches: { ...fields, count: Math.round(total - ofNodes), perNode } });
     left -= total;
   };
-  for (const [resource, received] of own.receivedEvents) {
-    const real = all.filter((one) => one.resource === resource);
+  const kinds = new Set(setsOf(draft, CUSTOM).map(({ resource }) => textOf(resource)));
+  kinds.delete('');
+  for (const { resource, target, real } of groupsOf(all, [...own.receivedEvents.keys()], kinds)) {
+    const received = own.receivedEvents.get(resource)!;
     const writes = sumOf(real, (one) => one.writesPerSecond);
     if (received === 0 || writes === 0) continue;
     const mean = (of: (one: Watched) => number): number =>
       sumOf(real, (one) => of(one) * one.writesPerSecond) / writes;
-    const isCustom = resource === 'customresources';
-    // The simulated garbage collector has one watch for all custom resources.
-    const ownWatches = isCustom ? 1 : sumOf(real, (one) => one.watches - one.fixed - one.ofAgents);
+    const isCustom = resource === CUSTOM;
+    // The simulated garbage collector has a watch for each kind, and one for all others.
+    const ownWatches = isCustom
+      ? kinds.size + 1
+      : sumOf(real, (one) => one.watches - one.fixed - one.ofAgents);
     const sent = (own.sentEvents.get(resource) ?? 0) - ownWatches / BOOKMARK_S;
     const simulated = (Math.max(0, sent) * servers.replicas) / received;
     const extra = mean(({ receivers }) => receivers) - simulated;
@@ -130,9 +153,9 @@ export function addWatches(draft: Draft, servers: Servers, own: ComponentLoad): 
       Math.min(ofAgents, onNodes(receivers - simulated, resource, nodes)),
     );
     const encoding = !isCustom && real[0].hasJson && { encoding: 'json' };
-    add(`watch-${resource}`, { resource, ...encoding }, extra, Math.min(extra, ofNodes));
+    add(`watch-${target}`, { resource: target, ...encoding }, extra, Math.min(extra, ofNodes));
     if (!isCustom && real[0].hasJson === null) asProtobuf.push(resource);
-    if (extra - ofNodes >= nodes * (1 - UNCOVERED_SHARE_MAX)) asOperators.push(resource);
+    if (extra - ofNodes >= nodes * (1 - UNCOVERED_SHARE_MAX)) asOperators.push(target);
   }
   if (left >= 1) {
     const ofNodes = Math.max(0, left - sumOf(all, ({ fixed }) => fixed));
