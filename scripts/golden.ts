@@ -87,6 +87,12 @@ async function simulate(file: string, out: string, options: Options): Promise<bo
   return COMPLETED_CODES.includes(await main(argv, io));
 }
 
+/** Whether a directory holds the result of a run that was not interrupted. */
+function isComplete(out: string): boolean {
+  const manifest = join(out, 'manifest.json');
+  return existsSync(manifest) && !JSON.parse(readFileSync(manifest, 'utf8')).interrupted;
+}
+
 /** Runs an experiment. Returns true if its result matches the golden files or they were updated. */
 export async function golden(
   root: string,
@@ -95,7 +101,7 @@ export async function golden(
   options: Options,
 ): Promise<boolean> {
   const before = process.cpuUsage();
-  const kept = existsSync(join(out, 'manifest.json'));
+  const kept = isComplete(out);
   if (
     !kept &&
     !(await simulate(join(root, 'experiments', name, 'experiment.yaml'), out, options))
