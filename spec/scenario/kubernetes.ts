@@ -175,6 +175,8 @@ export interface ApiServerScenario {
   readonly gc?: { readonly percent: number; readonly limitBytes: number };
   /** Sums over all installed CRDs; absent where there are none. */
   readonly crds?: Readonly<Record<'count' | 'versions' | 'schemaBytes' | 'schemaFields', number>>;
+  /** How many of `crds` are kinds, whose watch cache and watches are simulated; absent for none. */
+  readonly crdKinds?: number;
 }
 
 export interface WebhookScenario {

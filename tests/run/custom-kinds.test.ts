@@ -45,6 +45,15 @@ test('each kind has its own objects and metrics', () => {
   }
 });
 
+test('an idle kind has as many watches as a counted CRD', () => {
+  const watches = (declared: Value[]): number => {
+    const { metrics } = pointOf(ran({ crds: declared }, { horizon: '2s', warmup: '1s' }));
+    return metrics.find(({ name }) => name === 'apiserver_longrunning_requests')!.estimates.max!
+      .mean;
+  };
+  assert.equal(watches(crds), watches([{ name: 'example.com', count: crds.length }]));
+});
+
 test('a webhook matches by group and resource', () => {
   for (const [resource, calls] of MATCHES) {
     const webhooks = [{ name: 'check', resources: [resource], latency: '5ms' }];

@@ -10,15 +10,21 @@ const BUILT_IN_CACHES = 56;
 /** An empty cluster has 107 watches. 50 are simulated; most others are the server's informers. */
 const BUILT_IN_WATCHES = 57;
 
-/** Returns the idle watches per API server, including the garbage collector's one per CRD. */
-export function unsimulatedWatches({ crds, replicas }: ApiServerScenario): number {
-  return BUILT_IN_WATCHES + Math.round((crds?.count ?? 0) / replicas.length);
+/** Returns the idle watches per API server, with the garbage collector's one per counted CRD. */
+export function unsimulatedWatches({ crds, crdKinds = 0, replicas }: ApiServerScenario): number {
+  return BUILT_IN_WATCHES + Math.round(((crds?.count ?? 0) - crdKinds) / replicas.length);
 }
 
-/** CPU time per second of timers. Each CRD version has a watch cache, with its bookmarks. */
-export function idleWorkNs(constants: Constants, { crds }: ApiServerScenario): number {
+/**
+ * CPU time per second of timers. Each CRD version has a watch cache, with its bookmarks. One
+ * version of each kind is simulated, and pays for its own timers.
+ */
+export function idleWorkNs(
+  constants: Constants,
+  { crds, crdKinds = 0 }: ApiServerScenario,
+): number {
   const versionNs = constants.get('apiserver.crdVersionIdleNs');
-  return constants.get('apiserver.timersNs') + (crds?.versions ?? 0) * versionNs;
+  return constants.get('apiserver.timersNs') + ((crds?.versions ?? 0) - crdKinds) * versionNs;
 }
 
 /** Memory per etcd member. Each server has a client for each resource and for each CRD version. */

@@ -4,7 +4,9 @@ import { SCHEMA_BYTES_PER_FIELD } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { CrdsValue } from '../fields/crds.ts';
 
-export function installedCrdsOf(sets: readonly CrdsValue[]): Pick<ApiServerScenario, 'crds'> {
+export function installedCrdsOf(
+  sets: readonly CrdsValue[],
+): Pick<ApiServerScenario, 'crds' | 'crdKinds'> {
   const crds = { count: 0, versions: 0, schemaBytes: 0, schemaFields: 0 };
   for (const { count, versions, schemaSize, schemaFields } of sets) {
     crds.count += count;
@@ -12,5 +14,7 @@ export function installedCrdsOf(sets: readonly CrdsValue[]): Pick<ApiServerScena
     crds.schemaBytes += count * versions * schemaSize;
     crds.schemaFields += count * versions * (schemaFields ?? schemaSize / SCHEMA_BYTES_PER_FIELD);
   }
-  return crds.count === 0 ? {} : { crds };
+  if (crds.count === 0) return {};
+  const crdKinds = sets.filter(({ kind }) => kind !== undefined).length;
+  return crdKinds === 0 ? { crds } : { crds, crdKinds };
 }
