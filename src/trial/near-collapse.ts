@@ -2,7 +2,13 @@
  * Tests whether a recovery depends on the model's CPU costs. Close to a collapse, a few percent of
  * CPU speed decide the outcome, which is far less than the error of those costs.
  */
-import { type Diagnosis, hasRecovered, type PointSummary } from '../analyze/index.ts';
+import { processOf } from '../../models/machine/index.ts';
+import {
+  type Diagnosis,
+  hasRecovered,
+  type PointSummary,
+  type Recovery,
+} from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { outcomeOf, type Rerun } from './reruns.ts';
@@ -16,6 +22,8 @@ export const CPU_COST_FACTOR = 1.5;
 export const WARNING_FACTOR = 1.3;
 /** If no CPU is used more than this, slower ones cannot sustain an overload either. */
 const UTILIZATION_MIN = 0.05;
+/** Nor can they harm requests that were unharmed, if CPU use never peaked above this. */
+const PEAK_MIN = 1 / 3;
 /** A collapse has more events than a recovery, because of its retries. */
 const EVENTS = { times: 5, least: 5e6 } as const;
 
@@ -28,10 +36,32 @@ export function onSlowerCpus(scenario: Scenario, factor = CPU_COST_FACTOR): Scen
   return { ...scenario, hosts };
 }
 
-function usesCpu({ metrics }: RunResult): boolean {
+function uses({ metrics }: RunResult, kind: 'cpu' | 'go-runtime'): boolean {
   return metrics.resources.some(
-    ({ limit, utilization }) => limit?.kind === 'cpu' && utilization >= UTILIZATION_MIN,
+    ({ limit, utilization }) => limit?.kind === kind && utilization >= UTILIZATION_MIN,
   );
+}
+
+/** The highest share of a host's cores or of a CPU quota, if all processes peaked at once. */
+function peakCpuShare(scenario: Scenario, { metrics }: RunResult): number {
+  const shares: number[] = [];
+  const coresOn = new Map<string, number>();
+  for (const { name, field, labels, values } of metrics.series) {
+    if (name !== 'process_cpu_seconds_total' || field !== 'rate') continue;
+    const process = processOf(scenario, labels.instance);
+    if (process === undefined) continue;
+    const peak = values.reduce((most, cores) => (cores > most ? cores : most), 0);
+    coresOn.set(process.host, (coresOn.get(process.host) ?? 0) + peak);
+    shares.push(peak / process.cpuQuotaCores);
+  }
+  if (shares.length === 0) return Infinity;
+  const ofHosts = scenario.hosts.map(({ name, cores }) => (coresOn.get(name) ?? 0) / cores);
+  return Math.max(...shares, ...ofHosts);
+}
+
+function dependsOnCpu(scenario: Scenario, run: RunResult, { state }: Recovery): boolean {
+  if (!uses(run, 'cpu')) return false;
+  return state !== 'unharmed' || uses(run, 'go-runtime') || peakCpuShare(scenario, run) >= PEAK_MIN;
 }
 
 /** Repeats the first run of a point that recovered, and adds the outcome to its diagnosis. */
@@ -41,8 +71,8 @@ export async function withSlowerRecovery(
   [run]: readonly RunResult[],
   rerun: Rerun,
 ): Promise<Diagnosis | undefined> {
-  if (diagnosis?.recovery === undefined || !hasRecovered(diagnosis.recovery) || !usesCpu(run))
-    return diagnosis;
+  if (diagnosis?.recovery === undefined || !hasRecovered(diagnosis.recovery)) return diagnosis;
+  if (!dependsOnCpu(scenario, run, diagnosis.recovery)) return diagnosis;
   const slower = onSlowerCpus(scenario, WARNING_FACTOR);
   const eventsMax = Math.max(EVENTS.least, EVENTS.times * run.eventCount);
   const result = await rerun({ scenario: slower, of: run, eventsMax, label: 'on slower CPUs' });

@@ -147,6 +147,17 @@ test('a recovery that slower CPUs would prevent is reported as close to a collap
   record(openingText(near));
 });
 
+test('unharmed requests are tried on slower CPUs only if CPU use peaked high', async () => {
+  const recoveryOn = async (cores: number) => {
+    const fault = 'faults=[{ name: restart, at: 10s, kill: kube-scheduler/0 }]';
+    const set = [fault, `${RATE}=5/s`, 'horizon=30s', `kubernetes.controlPlane.cores=${cores}`];
+    return diagnosisOf(await wavetank('run', set)).recovery!;
+  };
+  const [small, large] = [await recoveryOn(2), await recoveryOn(4)];
+  assertShape(small, { state: 'unharmed', onSlowerCpus: { outcome: { state: 'unharmed' } } });
+  assert.deepEqual([large.state, large.onSlowerCpus], ['unharmed', undefined]);
+});
+
 test('capacity finds a limit of recovery below the steady limit, which `run` confirms', async () => {
   const vary = ['--vary', `${RATE}=2/s..24/s`, '--tolerance', '50', '--uncertainty', '0'];
   const { out } = await wavetank('capacity', [], ...vary, '--recovers-from', 'stall', '-o', 'json');
