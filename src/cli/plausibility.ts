@@ -6,7 +6,15 @@ import {
   parseSelector,
   type Selector,
 } from '../../engine/metrics/index.ts';
-import { nearestName, type Problem, podsPerCopy, resourceNames, type Scenario, totalNodesWithJoining, reportedAs } from '../scenario/index.ts';
+import {
+  nearestName,
+  type Problem,
+  podsPerCopy,
+  reportedAs,
+  resourceNames,
+  type Scenario,
+  totalNodesWithJoining,
+} from '../scenario/index.ts';
 import type { CatalogEntry } from './metric-catalog.ts';
 
 export type Implausibility = Pick<Problem, 'code' | 'path' | 'message' | 'nearest' | 'hint'> & {

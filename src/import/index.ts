@@ -100,6 +100,7 @@ export {
   TRACE_IMAGE,
   type Trace,
   type TraceReadOptions,
+  withCustomKind,
   withHashedSubjects,
 } from './replay/index.ts';
 export { calibrationText, FORMAT_NAMES, summaryLine } from './report.ts';

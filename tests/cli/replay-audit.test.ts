@@ -3,6 +3,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { pluralAndGroup } from '../../spec/objects/index.ts';
 import { assertShape, between } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
@@ -21,12 +22,12 @@ async function replay(
   gapMs: number,
   ...more: string[]
 ) {
-  const events = resources.map((resource, i) => ({
+  const events = resources.map(pluralAndGroup).map(([resource, apiGroup], i) => ({
     auditID: `${i}`,
     stage: 'ResponseComplete',
     verb,
     user: { username: 'alice' },
-    objectRef: { resource, namespace: 'a', name: 'b' },
+    objectRef: { resource, apiGroup, namespace: 'a', name: 'b' },
     stageTimestamp: `2026-01-01T00:00:${(10 + (i * gapMs) / 1000).toFixed(3)}Z`,
   }));
   const log = join(folder, 'audit.jsonl');
@@ -59,6 +60,24 @@ test('a burst gets time to finish, and its own rate is printed', async () => {
 test('calls that the horizon cuts off are counted', async () => {
   const printed = await replay('list', Array(10).fill('pods'), 1000, '-s', 'horizon=14500ms');
   assertShape(replayOf(printed), { accepted: 5, unfinished: 5 });
+});
+
+test('calls on a custom kind go to that kind if the scenario has it', async () => {
+  const [runs, other] = ['runs.a.test', 'others.b.test'];
+  const file = join(folder, 'kinds.json');
+  const kubernetes = {
+    crds: [{ name: runs, kind: 'Run' }],
+    objects: [{ kind: 'Run', copies: 5 }],
+  };
+  const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'kinds' } };
+  writeFileSync(file, JSON.stringify({ ...head, warmup: '1s', replications: 1, kubernetes }));
+  const printed = await replay('list', [runs, runs, runs, other], 100, '--scenario', file);
+  const lists = pointOf(printed)
+    .metrics.filter(
+      ({ name, labels }) => name === 'apiserver_request_total' && labels.verb === 'LIST',
+    )
+    .map(({ labels, estimates }) => [labels.resource, estimates.count?.mean]);
+  assertShape(Object.fromEntries(lists), { [runs]: 3, customresources: 1 });
 });
 
 test('patches are replayed as patches of their resource, or reported', async () => {

@@ -11,6 +11,7 @@ import {
   readTrace,
   TRACE_IMAGE,
   type Trace,
+  withCustomKind,
   withHashedSubjects,
 } from '../../import/index.ts';
 import { knownConstants } from '../../run/index.ts';
@@ -219,11 +220,12 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
     burst: 100,
     pods: trace.pods,
   };
+  const calls = trace.loads.map((one) => withCustomKind(one, kubernetes.customKinds ?? []));
   const load = [
     ...kubernetes.load,
     ...(trace.pods.length > 0 ? [pods] : []),
     // Watches start during the warm-up, because the logged informers had already listed.
-    ...trace.loads.map((one) =>
+    ...calls.map((one) =>
       'verb' in one && one.verb === 'watch' ? one : { ...one, startNs: one.startNs + warmupNs },
     ),
   ];

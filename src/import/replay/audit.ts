@@ -58,6 +58,8 @@ interface Kind {
   readonly user: Requests['user'];
   readonly verb: Verb;
   readonly resource: ResourceName;
+  /** PLURAL.GROUP of a custom resource. */
+  readonly only?: string;
   readonly subresource: Requests['subresource'];
   readonly scope: Requests['scope'];
   readonly consistency: Requests['consistency'];
@@ -189,7 +191,7 @@ export class AuditLog {
       .sort((a, b) => b[1] - a[1])
       .map(([name, count]) => `${name} (${count})`);
     const reason = 'resources that are not modelled are replayed as custom resources';
-    const hint = 'A list or watch of one of them covers all custom resources in the scenario.';
+    const hint = 'A list or watch of one of them covers all custom resources without a kind.';
     this.#tally.note('warning', NOWHERE, '', reason, names.join(', '), hint);
   }
 
@@ -329,7 +331,9 @@ function callOf(value: Json, verb: Verb, atNs: number): Call {
   if (reason !== '') return { atNs, reason };
   const body = at(value, 'requestObject');
   const name = textOf(at(value, 'objectRef', 'resource'));
-  const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
+  const group = textOf(at(value, 'objectRef', 'apiGroup'));
+  const isBuiltIn = isBuiltInGroup(group);
+  const custom = isBuiltIn ? {} : { only: `${name}.${group}` };
   const resource = resourceNames.find((known) => isBuiltIn && known === name);
   const subresource = reviewOf(value) ?? documentOf(value);
   return {
@@ -337,7 +341,7 @@ function callOf(value: Json, verb: Verb, atNs: number): Call {
     cameNs: timestampNs(textOf(at(value, 'requestReceivedTimestamp'))),
     kind:
       subresource === null
-        ? kindOf(value, verb, resource ?? 'customresources')
+        ? { ...kindOf(value, verb, resource ?? 'customresources'), ...custom }
         : { ...kindOf(value, verb, 'namespaces'), subresource },
     unmodelled: subresource === null && isBuiltIn && resource === undefined ? name : '',
     bytes: body === undefined ? 1000 : jsonBytes(body),

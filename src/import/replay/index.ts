@@ -14,6 +14,7 @@ import type { Trace, TraceReadOptions } from './types.ts';
 
 export { TRACE_IMAGE } from './arrivals.ts';
 export { withHashedSubjects } from './audit.ts';
+export { withCustomKind } from './audit-kinds.ts';
 export { linesOfChunks } from './lines.ts';
 export { nodeGroupsOf } from './node-list.ts';
 export type { Trace, TraceCounts, TraceReadOptions } from './types.ts';
