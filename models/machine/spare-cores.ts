@@ -11,8 +11,8 @@ import type { CpuMeter } from './cpu-meter.ts';
 /** Short jobs may use this share of the cores, and be this far ahead of it. */
 const SHORT_SHARE = 0.25;
 const SHORT_NS = 1e6;
-/** Fan-outs may delay their process by one time slice of Go. */
-const FAN_OUT_NS = 10e6;
+/** Fan-outs may delay their process this long. With 10 ms, a burst's p99 is up to 30 % too high. */
+const FAN_OUT_NS = 5e6;
 /** Most done events that can be pending; a power of 2. */
 const PENDING_MAX = 512;
 
