@@ -62,6 +62,7 @@ const COUNTS: readonly (readonly [string, string, Readonly<Record<string, string
   ['renewals', 'apiserver_request_total', { verb: 'PUT', resource: 'leases' }],
   ['status reports', 'apiserver_request_total', { verb: 'PATCH', resource: 'nodes' }],
   ['watch events', 'apiserver_watch_events_total', { resource: 'leases' }],
+  ['watch events of nodes', 'apiserver_watch_events_total', { resource: 'nodes' }],
 ];
 
 test('heartbeat batching preserves request, watch event and object counts', () => {

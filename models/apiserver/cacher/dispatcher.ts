@@ -97,8 +97,8 @@ export class Dispatcher {
       events += event.copies;
       if (this.#watchers.count === 0) continue;
       this.#watchers.concerned(currentOf(event), previousOf(event), this.#concerned);
-      for (const { members } of this.#concerned) {
-        workNs += costs.dispatchWatcherNs * members * event.copies;
+      for (const watcher of this.#concerned) {
+        workNs += costs.dispatchWatcherNs * watcher.members * watcher.copiesOf(event);
       }
     }
     this.#host.execute(workNs, events);

@@ -221,12 +221,22 @@ export class CacheWatcher implements CacheWatch {
     if (this.slot >= 0) this.#next();
   }
 
+  /**
+   * The events that each client gets for one change. Clients that each watch their own node are
+   * one watch on one node, which stands for all nodes already, and so for those of its cohort.
+   */
+  copiesOf({ copies }: { readonly copies: number }): number {
+    if (copies === 1 || this.members === 1) return copies;
+    return this.scope.fieldSelector?.field === 'metadata.name' ? 1 : copies;
+  }
+
   /** Returns an event's CPU time per client, and adds its size to the current batch. */
   #workNs(event: WatchEvent, source: KeyEvent): number {
     const { costs } = this.#host;
     const bytes = event.object === null ? EVENT_BYTES : this.#wireBytes(event.object);
-    this.#sendingBytes += bytes * source.copies;
-    return (costs.watcherBatchNs + bytes * costs.sendByteNs) * source.copies;
+    const copies = this.copiesOf(source);
+    this.#sendingBytes += bytes * copies;
+    return (costs.watcherBatchNs + bytes * costs.sendByteNs) * copies;
   }
 
   /** Encoding time per client. An event is encoded once and shared by all clients. */
@@ -324,7 +334,7 @@ export class CacheWatcher implements CacheWatch {
     if (events.length > 0) {
       this.resourceVersion = events[events.length - 1].resourceVersion;
       let count = 0;
-      for (const { copies } of events) count += copies;
+      for (const event of events) count += this.copiesOf(event);
       this.#host.count(count * this.members, bytes * this.members);
       if (!this.#sink.send(events, bytes)) {
         this.stop();
