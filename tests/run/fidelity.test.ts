@@ -17,11 +17,18 @@ function cluster(count: number, rest: Value = {}, kubernetes: Value = {}) {
 const cohortOf = (...args: Parameters<typeof cluster>) =>
   cluster(...args).kubernetes?.heartbeatCohort ?? 1;
 
+test('cohorts are smaller where an API server has many nodes per core', () => {
+  const sizes = [8, 10, 16].map((cores) =>
+    cohortOf(10_000, {}, { controlPlane: { replicas: 1, cores, memory: '32GiB' } }),
+  );
+  assert.deepEqual(sizes, [10, 12, 15]);
+});
+
 test('auto fidelity batches heartbeats from 3,000 nodes, and exact above 10,000', () => {
   const sizes = [2999, 3000, 5000, 10_000, 10_001];
   assert.deepEqual(
     sizes.map((nodes) => cohortOf(nodes)),
-    [1, 10, 15, 15, 15],
+    [1, 10, 15, 10, 15],
   );
   assert.deepEqual(
     sizes.map((nodes) => cohortOf(nodes, { fidelity: 'exact' })),

@@ -2,7 +2,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
-import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { ComponentScenario, FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { isOpenEnded } from '../open-ended.ts';
 import { totalNodesWithJoining } from './counts.ts';
 
@@ -18,6 +18,8 @@ const AUTO_FROM_NODES = 3000;
 const BENCHMARK_FROM_NODES = 100;
 /** A cohort's heartbeats run as one CPU task. With fewer cores, other requests queue behind it. */
 const AUTO_CORES_MIN = 8;
+/** Requests wait behind cohorts more often on a busier host. This limits size times nodes per core. */
+const SIZE_TIMES_LOAD_MAX = 12_500;
 /** The failures of this many single nodes leave the others in their cohorts. */
 const NODE_FAULTS_MAX = 10;
 /** The kubelet's default interval between lease renewals. */
@@ -25,12 +27,21 @@ const RENEWAL_SECONDS = 10;
 /** It shares no factor with the 2 to 6 calls of a pod, so each of them is simulated in turn. */
 const CALL_GROUP_SIZE = 13;
 
-function hasSpareCores({ etcd, hosts, kubernetes }: Scenario): boolean {
-  const processes = [...etcd.members, ...(kubernetes?.apiServer.replicas ?? [])];
-  return processes.every(({ host, cpuQuotaCores }) => {
+/** The cores of each etcd member or API server, less on a slow CPU. */
+function coresOf(
+  processes: readonly Pick<ComponentScenario, 'host' | 'cpuQuotaCores'>[],
+  { hosts }: Scenario,
+): number[] {
+  return processes.map(({ host, cpuQuotaCores }) => {
     const { cores = 0, cpuSpeed = 1 } = hosts.find(({ name }) => name === host) ?? {};
-    return Math.min(cores, cpuQuotaCores) * Math.min(1, cpuSpeed) >= AUTO_CORES_MIN;
+    return Math.min(cores, cpuQuotaCores) * Math.min(1, cpuSpeed);
   });
+}
+
+function hasSpareCores(scenario: Scenario): boolean {
+  const { etcd, kubernetes } = scenario;
+  const processes = [...etcd.members, ...(kubernetes?.apiServer.replicas ?? [])];
+  return coresOf(processes, scenario).every((cores) => cores >= AUTO_CORES_MIN);
 }
 
 /** On slower disks etcd commits heartbeats in batches, which cost less CPU than cohorts do. */
@@ -79,7 +90,9 @@ function defaultSize(scenario: Scenario, nodes: number): number {
     return Math.min(Math.max(Math.ceil(nodes / NODES_PER_MEMBER), SIZE_MIN), SIZE_MAX);
   }
   if (nodes < AUTO_FROM_NODES || !mayUseCohorts(scenario, nodes)) return 1;
-  return Math.min(Math.floor(nodes / AUTO_COHORTS_MIN), SIZE_MIN);
+  const cores = coresOf(scenario.kubernetes!.apiServer.replicas, scenario);
+  const load = nodes / cores.reduce((sum, one) => sum + one, 0);
+  return Math.floor(Math.min(nodes / AUTO_COHORTS_MIN, SIZE_TIMES_LOAD_MAX / load, SIZE_MIN));
 }
 
 /** Sets `kubernetes.heartbeatCohort`. It stays absent if each node sends its own heartbeats. */
