@@ -14,11 +14,11 @@ export interface AxisScale {
 
 const TICKS_ABOUT = 5;
 
-/** Returns a linear scale with round bounds that covers zero and all values. */
-export function linearScale(values: readonly number[]): AxisScale {
+/** Returns a linear scale that covers zero and all values. Its ticks are round numbers of `unit`. */
+export function linearScale(values: readonly number[], unit = 1): AxisScale {
   const largest = values.reduce((a, b) => Math.max(a, b), 0);
   const smallest = values.reduce((a, b) => Math.min(a, b), 0);
-  const step = roundStep((largest - smallest || 1) / TICKS_ABOUT);
+  const step = unit * roundStep((largest - smallest || 1) / unit / TICKS_ABOUT);
   const min = Math.floor(smallest / step + 1e-9) * step;
   const max = Math.max(min + step, Math.ceil(largest / step - 1e-9) * step);
   const ticks: number[] = [];

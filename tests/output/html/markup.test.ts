@@ -38,6 +38,7 @@ test('a linear scale begins at zero and ends at a round number above the data', 
   assert.deepEqual(scale.ticks, [0, 20, 40, 60, 80, 100]);
   assert.equal(scale.shareOf(25), 0.25);
   assert.equal(roundStep(0.03), 0.05);
+  assert.deepEqual(linearScale([250], 60).ticks, [0, 60, 120, 180, 240, 300]);
 });
 
 test('a logarithmic scale gives each decade the same width', () => {
