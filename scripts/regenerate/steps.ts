@@ -17,7 +17,7 @@ export interface Step {
 }
 
 /** Tests with these write a table or a snapshot if WAVETANK_UPDATE is set. */
-const WRITES = /support\/(accuracy-table|page-part|golden)|env\.WAVETANK_UPDATE/;
+const WRITES = /support\/(accuracy-table|page-part|golden)|page-commands|env\.WAVETANK_UPDATE/;
 const RECORDS_WORDING = /support\/wording/;
 
 function testsWith(pattern: RegExp, root: string): string[] {

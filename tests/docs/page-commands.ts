@@ -5,12 +5,10 @@
 import * as assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
+import type { Test } from 'uvu';
 import { call, type Printed, temporaryFolder } from '../cli/support.ts';
 import { ROOT } from '../tidy/sources.ts';
 import { type Block, blocks, type Command, commands, type Page, pages, words } from './markdown.ts';
-
-const test = suite('docs: commands');
 
 /** Maps the placeholder file names in the docs to example files. */
 const STAND_INS: Readonly<Record<string, string>> = {
@@ -83,7 +81,7 @@ function update(page: Page, block: Block, now: string): void {
   );
 }
 
-async function checkPage(page: Page): Promise<void> {
+export async function checkPage(page: Page): Promise<void> {
   const printed = new Map<string, Printed>();
   const leave = enter(page);
   try {
@@ -105,18 +103,9 @@ async function checkPage(page: Page): Promise<void> {
   }
 }
 
-for (const page of pages()) {
-  if (commands(page).length === 0) continue;
-  test(`every command of ${page.path} does what the page says`, async () => {
-    await checkPage(page);
-  });
+/** Adds a test for every second page that has commands. Two test files share the pages. */
+export function testPages(test: Test, half: 0 | 1): void {
+  const withCommands = pages().filter((page) => commands(page).length > 0);
+  for (const page of withCommands.filter((_, i) => i % 2 === half))
+    test(`every command of ${page.path} does what the page says`, () => checkPage(page));
 }
-
-test('detects a documented command with an unexpected exit code', async () => {
-  const page = (line: string) => ({ path: 'docs/x.md', text: `    ${line}\n` });
-  await checkPage(page('npx wavetank run gone.yaml # exit code 2'));
-  await assert.rejects(checkPage(page('npx wavetank run gone.yaml')), /docs\/x.md:1/);
-  await assert.rejects(checkPage(page('npx wavetank list --gone')), /docs\/x.md:1/);
-});
-
-test.run();
