@@ -153,7 +153,7 @@ test('unharmed requests are tried on slower CPUs only if CPU use peaked high', a
     const set = [fault, `${RATE}=5/s`, 'horizon=30s', `kubernetes.controlPlane.cores=${cores}`];
     return diagnosisOf(await wavetank('run', set)).recovery!;
   };
-  const [small, large] = [await recoveryOn(2), await recoveryOn(4)];
+  const [small, large] = [await recoveryOn(1), await recoveryOn(2)];
   assertShape(small, { state: 'unharmed', onSlowerCpus: { outcome: { state: 'unharmed' } } });
   assert.deepEqual([large.state, large.onSlowerCpus], ['unharmed', undefined]);
 });
