@@ -67,6 +67,7 @@ export const OPERATOR_IDLE = {
     triggers: [PRESET],
     reconcile: [PRESET],
     owns: [PRESET],
+    queues: [`${PRESET}; ${LOAD}=[]`],
     burst: ['.={for: Run}'],
     sharedRateLimit: ['.={for: Run}'],
   }),
