@@ -1,6 +1,7 @@
 /** Analyzes results: intervals, verdicts, bottlenecks, stages, comparisons and warnings. */
 
 export { STEP_METRIC, WORK_METRIC } from '../../engine/metrics/index.ts';
+export { processOf } from '../../models/machine/index.ts';
 export { RESTART_STAGE_METRIC, RESTART_STAGES } from '../../models/operators/index.ts';
 export { type ActiveRate, activeRates } from './active-rate.ts';
 export {

@@ -2,11 +2,11 @@
  * Tests whether a recovery depends on the model's CPU costs. Close to a collapse, a few percent of
  * CPU speed decide the outcome, which is far less than the error of those costs.
  */
-import { processOf } from '../../models/machine/index.ts';
 import {
   type Diagnosis,
   hasRecovered,
   type PointSummary,
+  processOf,
   type Recovery,
 } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';

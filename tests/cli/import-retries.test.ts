@@ -104,7 +104,7 @@ test('kinds that cannot be read are gaps, and the later ones are read', async ()
   assert.equal(code, 0, err);
   assert.match(yaml, /unread-kind,?\s+text: .*hooked.example.com.*webhook/);
   assert.match(err, /JSON.*: as.example.com, .*es.example.com/);
-  assert.match(yaml, /kind: CustomResource, name: things/);
+  assert.match(yaml, /kind: CustomResource,?\s+resource: things.example.com/);
   assert.deepEqual(
     broken.map((name) => limitsOf(requests, name).length),
     [7, 7, 7, 2, 2],

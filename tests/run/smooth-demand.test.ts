@@ -25,6 +25,8 @@ warmup: 2s
 seed: ${seed}
 etcd: { members: 1 }
 kubernetes:
+  # At the default rate limit, more churn would start no more pods.
+  kubeControllerManager: { extraArgs: { kube-api-qps: "200", kube-api-burst: "200" } }
   nodeGroups: [{ count: ${nodes} }]
   production: { podsPerNode: 5, daemonSets: 1, crds: ${crds}, podSize: ${podSize} }
   objects:
