@@ -221,7 +221,13 @@ function readScenario(
   };
 }
 
-export { drainSteps, maintenanceSteps, reportedAs, resourceNames, stepName } from '../../spec/objects/index.ts';
+export {
+  drainSteps,
+  maintenanceSteps,
+  reportedAs,
+  resourceNames,
+  stepName,
+} from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
   COMPONENT_FIELDS,

@@ -4,8 +4,8 @@ import { type CustomKind, namesResource, reportedAs } from '../../../spec/object
 import type { LoadScenario } from '../../scenario/index.ts';
 
 /**
- * A load from the log has its PLURAL.GROUP in `only`. If the scenario lacks that kind, the load goes
- * to the custom resources without a declared kind.
+ * A load from the log has its PLURAL.GROUP in `only`. If the scenario lacks that kind, the load
+ * goes to the custom resources without a declared kind.
  */
 export function withCustomKind(load: LoadScenario, kinds: readonly CustomKind[]): LoadScenario {
   if (load.kind !== 'requests' || load.resource !== 'customresources') return load;

@@ -14,7 +14,7 @@ export interface AxisScale {
 
 const TICKS_ABOUT = 5;
 
-/** Returns a linear scale that covers zero and all values. Its ticks are round numbers of `unit`. */
+/** Returns a linear scale over zero and all values. Its ticks are round numbers of `unit`. */
 export function linearScale(values: readonly number[], unit = 1): AxisScale {
   const largest = values.reduce((a, b) => Math.max(a, b), 0);
   const smallest = values.reduce((a, b) => Math.min(a, b), 0);

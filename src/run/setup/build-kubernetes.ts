@@ -124,11 +124,7 @@ export function buildKubernetes(
   const nodes = base.createNodes((node) => base.sign(node, components));
   const cloud = createCloud(ctx, base, nodes);
   const components: Component[] = [...createComponents(ctx, base, plugins), ...cloud.managers];
-  const placementSeed = ctx.sim.stream('placement').u32();
-  const ofNodes = nodes.initialObjects();
-  const { uids } = base;
-  const source = { sim: ctx.sim, etcd: scenario.etcd, kubernetes, uids, ofNodes, placementSeed };
-  const initial = snapshots?.get(source) ?? new Snapshot(source);
+  const { initial, ofNodes } = initialState(ctx, scenario, base, nodes, snapshots);
   const leases = [...components, ...cloud.drivers].map((one) => one.initialLease());
   if (cloud.autoscaler !== null) leases.push(cloud.autoscaler.initialLease());
   const agents = createAgents(base, nodes);
@@ -184,6 +180,20 @@ export function buildKubernetes(
       ],
     }),
   };
+}
+
+/** The objects that exist at the start, from the cache if an earlier run had the same ones. */
+function initialState(
+  { sim }: ModelContext,
+  { etcd }: Scenario,
+  { kubernetes, uids }: Base,
+  nodes: Nodes,
+  snapshots?: SnapshotCache,
+): { initial: Snapshot; ofNodes: ReturnType<Nodes['initialObjects']> } {
+  const placementSeed = sim.stream('placement').u32();
+  const ofNodes = nodes.initialObjects();
+  const source = { sim, etcd, kubernetes, uids, ofNodes, placementSeed };
+  return { initial: snapshots?.get(source) ?? new Snapshot(source), ofNodes };
 }
 
 function startWarnings(
@@ -403,10 +413,7 @@ class Base {
         firstCompactionNs: firstCompactionNs(scenario),
       }),
     });
-    this.apiAddresses =
-      apiServer.loadBalancer === 'loadBalancer'
-        ? ['loadBalancer']
-        : apiServer.replicas.map((replica) => replica.name);
+    this.apiAddresses = apiAddressesOf(apiServer);
     this.library = new ClientLibrary(ctx, {
       network: this.network,
       hosts: this.hosts,
@@ -656,6 +663,10 @@ function eventsScenario(scenario: Scenario): Scenario {
     name: m.name.replace('etcd/', 'etcd-events/'),
   }));
   return { ...scenario, etcd: { ...etcd, members, joining: [] } };
+}
+
+function apiAddressesOf({ loadBalancer, replicas }: KubernetesScenario['apiServer']): string[] {
+  return loadBalancer === 'loadBalancer' ? ['loadBalancer'] : replicas.map(({ name }) => name);
 }
 
 function loadBalancerOf(

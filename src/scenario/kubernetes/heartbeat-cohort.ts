@@ -18,7 +18,7 @@ const AUTO_FROM_NODES = 3000;
 const BENCHMARK_FROM_NODES = 100;
 /** A cohort's heartbeats run as one CPU task. With fewer cores, other requests queue behind it. */
 const AUTO_CORES_MIN = 8;
-/** Requests wait behind cohorts more often on a busier host. This limits size times nodes per core. */
+/** Limits size times nodes per core: requests wait behind cohorts more often on a busier host. */
 const SIZE_TIMES_LOAD_MAX = 12_500;
 /** The failures of this many single nodes leave the others in their cohorts. */
 const NODE_FAULTS_MAX = 10;

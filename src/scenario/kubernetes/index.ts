@@ -275,6 +275,16 @@ class Parts {
     this.#checker = checker;
   }
 
+  /** The etcd members that an API server uses, in the order in which it tries them. */
+  #etcdMembersOf(replica: number): string[] {
+    const host = controlPlaneHost(replica);
+    const all = this.#context.members.map((m) => m.name);
+    const own = this.#context.members.filter((m) => m.host === host).map((m) => m.name);
+    const { topology, etcdEndpoints } = this.#value.controlPlane;
+    const isLocal = topology === 'stacked' && etcdEndpoints !== 'all' && own.length > 0;
+    return isLocal ? own : [...all.slice(replica), ...all.slice(0, replica)];
+  }
+
   apiServer(operators: readonly OperatorScenario[]): ApiServerScenario {
     const v = this.#value.kubeAPIServer;
     const flags = this.#flags('kube-apiserver', v.extraArgs, 'kubeAPIServer');
@@ -286,15 +296,10 @@ class Parts {
       probes: probesOf(v, this.#value.controlPlane.supervisor),
     };
     const scenario: ApiServerScenario = {
-      replicas: Array.from({ length: count }, (_, i) => {
-        const host = controlPlaneHost(i);
-        const all = this.#context.members.map((m) => m.name);
-        const own = this.#context.members.filter((m) => m.host === host).map((m) => m.name);
-        const { topology, etcdEndpoints } = this.#value.controlPlane;
-        const isLocal = topology === 'stacked' && etcdEndpoints !== 'all' && own.length > 0;
-        const etcdMembers = isLocal ? own : [...all.slice(i), ...all.slice(0, i)];
-        return { ...this.#component('kube-apiserver', i, limits), etcdMembers };
-      }),
+      replicas: Array.from({ length: count }, (_, i) => ({
+        ...this.#component('kube-apiserver', i, limits),
+        etcdMembers: this.#etcdMembersOf(i),
+      })),
       loadBalancer: v.loadBalancer ?? (count === 1 ? 'none' : 'loadBalancer'),
       loadBalancerHealthIntervalNs: v.healthInterval,
       loadBalancerHealthThreshold: v.healthThreshold,
