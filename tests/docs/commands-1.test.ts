@@ -1,11 +1,13 @@
 /** Runs the commands of one half of the docs. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { checkPage, testPages } from './page-commands.ts';
+import { checkPage, halfOfPages } from './page-commands.ts';
 
 const test = suite('docs: commands 1');
 
-testPages(test, 0);
+for (const page of halfOfPages(0)) {
+  test(`every command of ${page.path} does what the page says`, () => checkPage(page));
+}
 
 test('detects a documented command with an unexpected exit code', async () => {
   const page = (line: string) => ({ path: 'docs/x.md', text: `    ${line}\n` });

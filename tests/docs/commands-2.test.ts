@@ -1,9 +1,11 @@
 /** Runs the commands of the other half of the docs. */
 import { suite } from 'uvu';
-import { testPages } from './page-commands.ts';
+import { checkPage, halfOfPages } from './page-commands.ts';
 
 const test = suite('docs: commands 2');
 
-testPages(test, 1);
+for (const page of halfOfPages(1)) {
+  test(`every command of ${page.path} does what the page says`, () => checkPage(page));
+}
 
 test.run();

@@ -5,7 +5,6 @@
 import * as assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Test } from 'uvu';
 import { call, type Printed, temporaryFolder } from '../cli/support.ts';
 import { ROOT } from '../tidy/sources.ts';
 import { type Block, blocks, type Command, commands, type Page, pages, words } from './markdown.ts';
@@ -103,9 +102,9 @@ export async function checkPage(page: Page): Promise<void> {
   }
 }
 
-/** Adds a test for every second page that has commands. Two test files share the pages. */
-export function testPages(test: Test, half: 0 | 1): void {
-  const withCommands = pages().filter((page) => commands(page).length > 0);
-  for (const page of withCommands.filter((_, i) => i % 2 === half))
-    test(`every command of ${page.path} does what the page says`, () => checkPage(page));
+/** Every second page that has commands. Two test files share the pages. */
+export function halfOfPages(half: 0 | 1): Page[] {
+  return pages()
+    .filter((page) => commands(page).length > 0)
+    .filter((_, i) => i % 2 === half);
 }

@@ -151,7 +151,8 @@ test('an agent holds one watch per CRD, and does not cache the objects of other 
       'kubernetes.crds=[{ name: c, count: 20 }]',
       `kubernetes.agents=[{ preset: cilium, crds: ${crds} }]`,
     );
-  assert.deepEqual([of('6') - of('1'), of('unlimited') - of('1')], [2 * 5, 2 * 19]);
+  // Its `lists` hold two kinds: the one that it writes, and the undeclared custom resources.
+  assert.deepEqual([of('6') - of('2'), of('unlimited') - of('2')], [2 * 4, 2 * 18]);
   const isKilled = (owner: string) =>
     eventsOf(
       'kubernetes.agents=[cilium, { preset: flux, memoryLimit: 64MiB }]',

@@ -11,7 +11,8 @@ const test = suite('objects of every kind');
 const HPA = 'HorizontalPodAutoscaler';
 
 function textOf(objects: readonly object[], load: readonly object[] = []): string {
-  const kubernetes = { nodeGroups: [{ name: 'node', count: 2 }], objects, load };
+  const nodeGroups = [{ name: 'node', count: 2 }];
+  const kubernetes = { nodeGroups, operators: ['jobset'], objects, load };
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'x' } };
   return JSON.stringify({ ...head, horizon: '25s', kubernetes });
 }

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { parse } from 'yaml';
 import type { Field, Group } from '../../src/scenario/field.ts';
 import { kubernetesGroup } from '../../src/scenario/fields/kubernetes.ts';
+import { operatorFields } from '../../src/scenario/fields/kubernetes-operators.ts';
 import { kindsOfField } from '../../src/scenario/kubernetes/kind-fields.ts';
 import { latency } from './arbitrary.ts';
 
@@ -30,6 +31,15 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
     { name: 'logs', lists: ['pods'], ownNodeOnly: true, relist: '1m', enforcesAfter: '100ms' },
     { name: 'writer', ownPods: true, writes: [{ rate: '1/s' }, { perPod: 2, size: '1KB' }] },
   ]),
+  // Operators and declared kinds are added at the end, because object sets need them.
+  'kubernetes.operators': null,
+  'operator.for': fc.constant('TrainJob'),
+  'operator.owns': fc.subarray([{ kind: 'Job', replicas: 2 }, { kind: 'Service' }]),
+  'operator.leaderElection': fc.constantFrom({}, { leaseDuration: '1m', renewDeadline: '40s' }),
+  'operator.preset': null,
+  'operator.queues': null,
+  'crds.kind': null,
+  'hard.objects': fc.constantFrom({}, { configmaps: 100 }, { TrainJob: 3, secrets: 0 }),
   'controlPlane.distribution': fc.constantFrom('kubeadm', 'rke2'),
   'production.podsPerNode': fc.constantFrom(0, 25),
   'kubeAPIServer.replicas': fc.constant(1),
@@ -163,7 +173,7 @@ function withoutRivals({ instead }: Group, values: fc.Arbitrary<Plain>): fc.Arbi
   });
 }
 
-const { nodeGroups, objects, load, accumulation } = kubernetesGroup.fields;
+const { nodeGroups, objects, load, accumulation, operators } = kubernetesGroup.fields;
 
 const withNames = (items: readonly unknown[], prefix: string): Plain[] =>
   items.map((item, i) => ({ ...(item as object), name: `${prefix}${i}` }));
@@ -207,6 +217,15 @@ function withValidSteps(loads: readonly Load[]): Load[] {
   }));
 }
 
+const queueField = operatorFields.queues.item as Field;
+
+/** An operator of TrainJobs, and the presets that a JobSet or a `queue` needs. */
+const operatorsValue: fc.Arbitrary<Plain> = fc
+  .tuple(fieldValue(operators.item as Field, ''), fieldValue(queueField, ''))
+  .map(([declared, queue]) => [declared, 'jobset', { preset: 'kueue', queues: [queue] }]);
+
+const TRAIN_JOBS = { name: 'trainjobs.trainer.example.com', kind: 'TrainJob' };
+
 /** A random `kubernetes` section. Loads can refer to `pool0`, `set0` and `changing` by name. */
 export const kubernetesValue: fc.Arbitrary<Plain> = fc
   .tuple(
@@ -215,8 +234,9 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
     named(objects, 'set', 1),
     named(load, 'load', 0),
     named(accumulation, 'kind', 0),
+    operatorsValue,
   )
-  .map(([value, groups, sets, loads, kinds]) => ({
+  .map(([value, groups, sets, loads, kinds, controllers]) => ({
     // The cluster autoscaler requires a cloud provider.
     ...('clusterAutoscaler' in (value as object) ? { cloudControllerManager: {} } : {}),
     ...withWebhookNames(value as WithWebhooks),
@@ -230,4 +250,6 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
     ],
     load: withValidSteps(loads as Load[]),
     accumulation: kinds,
+    crds: [...((value as { crds?: Plain[] }).crds ?? []), TRAIN_JOBS],
+    operators: controllers,
   }));
