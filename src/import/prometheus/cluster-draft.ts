@@ -15,6 +15,7 @@ import { observedUse } from './components.ts';
 import { addControlPlane } from './control-plane.ts';
 import { Draft } from './draft.ts';
 import { addEtcd, addEtcdClients, addStore, hasEtcd } from './etcd-part.ts';
+import { OPERATOR_WORKERS } from './names.ts';
 import { addCrds, addObjects, addRolloutHistory, addUnlistedNodes } from './objects.ts';
 import { OpaqueStore } from './opaque-store.ts';
 import { addOperators } from './operators.ts';
@@ -105,7 +106,7 @@ export class ClusterDraft {
       addPodLoad(draft, servers);
       this.steps = this.#stepsOf(servers, store);
     } else {
-      assumePodLoad(draft);
+      assumePodLoad(draft, ask.has(OPERATOR_WORKERS));
       extendHorizon(draft, null);
       if (!hasEtcd(ask))
         draft.put('etcd.disk', {}, 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.');

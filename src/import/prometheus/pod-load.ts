@@ -66,12 +66,14 @@ function rolloutsAt(rate: number): YamlValue {
 }
 
 /** Adds assumed rollouts to a cluster that was imported without metrics. */
-export function assumePodLoad(draft: Draft): void {
+export function assumePodLoad(draft: Draft, hasOperators: boolean): void {
   const rate =
     nodesOf(draft) === 0 ? 0 : sumOf(restartable(draft), replicasOf) / ASSUMED_LIFETIME_S;
   const load = rate < RATE_MIN ? [] : [rolloutsAt(rate)];
+  const rollouts = load.length === 0 ? 'no rollouts' : 'each pod is replaced every 2 h';
+  const other = hasOperators || draft.get('kubernetes.agents') ? 'other calls of ' : '';
   const text =
-    `Assumed: ${load.length === 0 ? 'no rollouts' : 'each pod is replaced every 2 h'}, and no ${draft.get('kubernetes.agents') ? 'other calls of ' : ''}operators or agents. ` +
+    `Assumed: ${rollouts}, and no ${other}operators or agents. ` +
     "Real use is often several times higher: also import the API server's metrics.";
   draft.put('kubernetes.load', load, text);
 }
