@@ -38,7 +38,12 @@ export {
 export { healthClause } from './diagnosis/health-text.ts';
 export { answerNotes, unusedClause, validAnswer } from './diagnosis/note-text.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
-export { remedyName, trialParagraphs, untriedText } from './diagnosis/trial-text.ts';
+export {
+  causeAndSuspect,
+  remedyName,
+  trialParagraphs,
+  untriedText,
+} from './diagnosis/trial-text.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { inWindow, thresholdValue } from './figures.ts';

@@ -23,6 +23,33 @@ function compare(...argv: string[]): Promise<Printed> {
 
 test.after(remove);
 
+const WITH_FAULT = `
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: with-fault }
+horizon: 20s
+etcd: { members: 3 }
+faults: [{ name: crash, at: 1s, kill: etcd/2, for: 2s }]
+kubernetes:
+  kubeScheduler: { config: { clientConnection: { burst: 1 } } }
+  nodeGroups: [{ name: worker, count: 2 }]
+  load: [{ name: web, start: 4s, create: { name: web, replicas: 20 } }]
+thresholds: [{ metric: kubelet_pod_start_sli_duration_seconds, expect: mean < 5s }]
+`;
+
+test('a fault that both sides have is a suspect, and one that the change adds is a cause', async () => {
+  const path = join(folder, 'with-fault.yaml');
+  writeFileSync(path, WITH_FAULT);
+  const labelOfFault = async (change: string) => {
+    const { out } = await compare(path, `${path}@${change}`, '--seeds', '2');
+    return /(\w+): +the fault "crash"/.exec(out)?.[1];
+  };
+  const slowScheduler = 'kubernetes.kubeScheduler.config.clientConnection.qps=1';
+  assert.equal(await labelOfFault(slowScheduler), 'Suspect');
+  const noScheduler = 'faults=[{ name: crash, at: 1s, kill: kube-scheduler/all }]';
+  assert.equal(await labelOfFault(noScheduler), 'Cause');
+});
+
 test('reports the effect of a slower disk with its interval and causes', async () => {
   const printed = await compare(file, SLOW, '--seeds', '3', '--details');
   assert.equal(printed.code, 0, printed.err);

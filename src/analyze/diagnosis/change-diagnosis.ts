@@ -14,9 +14,20 @@ export interface ChangeDiagnosis {
   readonly causes: readonly Cause[];
   /** What moved by more than the default tolerance of `gate`, in either direction. */
   readonly changes: readonly (HealthChange | UseChange)[];
+  /** Names of the faults that the change adds or alters; absent if there are none. */
+  readonly changedFaults?: readonly string[];
 }
 
 type Summarized = JudgedSide & { readonly point: PointSummary };
+
+function changedFaultsOf(before: Summarized, after: Summarized): string[] {
+  const faultsOf = ({ scenario }: Summarized) => [
+    ...scenario.faults,
+    ...(scenario.randomFaults ?? []),
+  ];
+  const earlier = new Set(faultsOf(before).map((one) => JSON.stringify(one)));
+  return faultsOf(after).flatMap((one) => (earlier.has(JSON.stringify(one)) ? [] : one.name));
+}
 
 /** `judged` is what `judgeSides` found between these sides. */
 export function diagnoseChange(
@@ -24,6 +35,7 @@ export function diagnoseChange(
   after: Summarized,
   judged: readonly Change[],
 ): ChangeDiagnosis {
+  const changedFaults = changedFaultsOf(before, after);
   return {
     before: before.point.diagnosis!,
     after: after.point.diagnosis!,
@@ -33,5 +45,6 @@ export function diagnoseChange(
       .flatMap((one) =>
         one.kind === 'health' || one.kind === 'cpu' || one.kind === 'memory' ? one : [],
       ),
+    ...(changedFaults.length > 0 && { changedFaults }),
   };
 }

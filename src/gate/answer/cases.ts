@@ -47,9 +47,10 @@ function explanationOf(check: GateCheck, report: CheckReport): string {
   if (check.verdict !== 'fail') return '';
   const tried = triedOf(check, report);
   if (tried) return tried.map(({ label, texts }) => `${label}: ${texts.join(' ')}`).join('\n');
-  const { cause, remedy, untried } = causeOf(check, report);
+  const { cause, suspect, remedy, untried } = causeOf(check, report);
   return [
     cause && `Cause: ${cause}`,
+    suspect && `Suspect: ${suspect}`,
     remedy && `Try: ${remedy}`,
     untried && `Not tried: ${untried}`,
   ]

@@ -10,7 +10,7 @@ import {
 import {
   type CheckedChange,
   type CheckRow,
-  causeText,
+  causeAndSuspect,
   changeText,
   diagnosisOf,
   harmCause,
@@ -150,7 +150,7 @@ export function triedOf(
 export function causeOf(
   { change, point }: GateCheck,
   { summary }: CheckReport,
-): { cause: string; remedy: string; untried?: string } {
+): { cause: string; suspect?: string; remedy: string; untried?: string } {
   const facts = change?.facts;
   if (facts?.kind === 'cpu' || facts?.kind === 'memory') {
     return { cause: harmCause(facts), remedy: `${ACCEPT} ${facts.kind}=LIMIT.` };
@@ -167,5 +167,5 @@ export function causeOf(
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];
   const diagnosis = causes.length > 0 ? { ...own, causes } : own;
   const untried = untriedText(diagnosis.causes, summary?.command);
-  return { cause: causeText(diagnosis), remedy: remedyText(diagnosis), untried };
+  return { ...causeAndSuspect(diagnosis), remedy: remedyText(diagnosis), untried };
 }

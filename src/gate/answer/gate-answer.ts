@@ -74,11 +74,12 @@ function explanationOf(
   const detail = paragraphs('Detail', [first.note && `${first.note}.`]);
   const tried = triedOf(first, report);
   if (tried !== null) return [...tried, detail];
-  const { cause, remedy, untried = '' } = causeOf(first, report);
+  const { cause, suspect = '', remedy, untried = '' } = causeOf(first, report);
   // The note of an inconclusive check says how to decide it.
   const open = first.verdict === 'inconclusive' && first.note === '' ? MORE_RUNS : '';
   return [
     paragraphs('Cause', [first.verdict === 'no-data' ? '' : cause]),
+    paragraphs('Suspect', [first.verdict === 'no-data' ? '' : suspect]),
     paragraphs('Try', [isFailed || first.verdict === 'overloaded' ? remedy : open]),
     paragraphs('Not tried', [isFailed ? untried : ''], 'dim'),
     detail,

@@ -200,7 +200,7 @@ function diagnosisOf(
   const files = [...new Set(accused(proposal).flatMap(({ causes = [] }) => causes))];
   const isOneKind = bad.every(({ change }) => change?.facts?.kind === first.change?.facts?.kind);
   const clients = firstOf(rejected, 2 * NAMES_MAX).join(', ');
-  const { cause, remedy } = causeOf(withoutOwnFault(first), report);
+  const { cause, suspect = '', remedy } = causeOf(withoutOwnFault(first), report);
   const full = bad.find(
     ({ change, verdict }) =>
       verdict === 'fail' && change?.facts?.kind === 'headroom' && 'quota' in change.facts,
@@ -210,6 +210,7 @@ function diagnosisOf(
     paragraphs('Change', [firstOf(effects, EFFECTS_MAX).join('; ')]),
     paragraphs('From', [files.length > 1 ? firstOf(files, 2 * NAMES_MAX).join(', ') : '']),
     paragraphs('Cause', [room, cause]),
+    paragraphs('Suspect', [suspect]),
     paragraphs('Rejected', [clients && `These clients now get 429: ${clients}.`]),
     paragraphs('Tried', [triedText(proposal)]),
     paragraphs('', [isOneKind ? acceptText(first, remedy) : ''], 'dim'),

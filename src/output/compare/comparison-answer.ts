@@ -25,9 +25,8 @@ import {
   span,
   table,
 } from '../answer.ts';
-import { causeText } from '../diagnosis/cause-text.ts';
 import type { Headline } from '../diagnosis/headline.ts';
-import { trialParagraphs, untriedParagraphs } from '../diagnosis/trial-text.ts';
+import { causeAndSuspect, trialParagraphs, untriedParagraphs } from '../diagnosis/trial-text.ts';
 import { counted, formatShare, formatValue } from '../format.ts';
 import { storeExplanation } from '../store-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
@@ -172,11 +171,13 @@ function stageTexts(found: ComparisonFindings): string[] {
     });
 }
 
+function diagnosisAt({ diagnosis = [] }: ComparisonFindings, effect: Effect) {
+  return diagnosis.find(({ against, axes }) => against === effect.against && axes === effect.axes);
+}
+
 /** Why the change does harm: the diagnosis of what misses now, or else where requests wait more. */
-function causesOf({ diagnosis = [] }: ComparisonFindings, effect: Effect): readonly Cause[] {
-  const at = diagnosis.find(
-    ({ against, axes }) => against === effect.against && axes === effect.axes,
-  );
+function causesOf(found: ComparisonFindings, effect: Effect): readonly Cause[] {
+  const at = diagnosisAt(found, effect);
   if (at === undefined || effect.trend !== 'worse') return [];
   const isRequest =
     effect.kind === 'step' || ('metric' in effect && effect.metric !== POD_STARTUP_METRIC);
@@ -204,8 +205,10 @@ function explanationOf(found: ComparisonFindings, [first]: readonly Effect[], it
   const isByStage =
     causes.length === 0 ||
     (first.kind === 'metric' && first.metric === REQUEST_METRIC && stages.length > 0);
+  const { cause, suspect } = causeAndSuspect({ causes }, diagnosisAt(found, first)?.changedFaults);
   return [
-    paragraphs('Cause', isByStage ? stages : [causeText({ causes })]),
+    paragraphs('Cause', isByStage ? stages : [cause]),
+    paragraphs('Suspect', isByStage ? [] : [suspect]),
     ...untriedParagraphs(causes),
   ];
 }

@@ -19,7 +19,7 @@ import { benchmarkFigureName } from '../../scenario/index.ts';
 import { lines, type Paragraphs, paragraphs, type Section, section, verbatim } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatValue, inWords } from '../format.ts';
-import { causeTexts, remedyText } from './cause-text.ts';
+import { causeText, causeTexts, remedyText } from './cause-text.ts';
 import { measureText } from './measure-text.ts';
 import { recoveryPhrase } from './recovery-text.ts';
 import { assignmentsText, changeText, followUpTexts } from './remedy-text.ts';
@@ -203,10 +203,32 @@ function clearedTexts({ harmless, settings, failsWithLessLoad, isUnexplained }: 
   ];
 }
 
-/** Only a rerun without a fault shows that it matters. A random fault is named after its entry. */
-function isSuspect({ kind, name }: Cause, trial: Trial | undefined): boolean {
-  if (kind !== 'fault') return false;
-  return trial?.undecided.some((one) => `${name}:`.startsWith(`${one.name}:`)) ?? true;
+/** A random fault is named after its entry. */
+function isFromEntry({ name }: Cause, entry: string): boolean {
+  return `${name}:`.startsWith(`${entry}:`);
+}
+
+/** Only a rerun without a fault shows that it matters. */
+function isSuspect(cause: Cause, trial: Trial | undefined): boolean {
+  if (cause.kind !== 'fault') return false;
+  return trial?.undecided.some(({ name }) => isFromEntry(cause, name)) ?? true;
+}
+
+/**
+ * The texts after "Cause:" and "Suspect:". In a comparison, the first side counts as a rerun
+ * without the `changedFaults`.
+ */
+export function causeAndSuspect(
+  { causes, trial }: Pick<Diagnosis, 'causes' | 'trial'>,
+  changedFaults: readonly string[] = [],
+): { cause: string; suspect: string } {
+  const suspects = causes.filter(
+    (one) => isSuspect(one, trial) && !changedFaults.some((name) => isFromEntry(one, name)),
+  );
+  return {
+    cause: causeText({ causes: causes.filter((one) => !suspects.includes(one)), trial }),
+    suspect: causeText({ causes: suspects }),
+  };
 }
 
 /** The causes of the first miss, the faults that no rerun has confirmed, and the other causes. */
