@@ -171,7 +171,10 @@ function stageTexts(found: ComparisonFindings): string[] {
     });
 }
 
-function diagnosisAt({ diagnosis = [] }: ComparisonFindings, effect: Effect) {
+function diagnosisAt(
+  { diagnosis = [] }: ComparisonFindings,
+  effect: Effect,
+): ComparedDiagnosis | undefined {
   return diagnosis.find(({ against, axes }) => against === effect.against && axes === effect.axes);
 }
 
