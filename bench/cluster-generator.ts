@@ -115,7 +115,11 @@ function deployments(draw: Draw, name: string, replicas: number, pods: number): 
     ...draw.maybe(0.5, { secrets: draw.pick(1, 1, 2), configMaps: draw.pick(0, 1, 2) }),
   };
   return {
-    ...{ kind: 'Deployment', name, copies, replicas, namespace: name },
+    kind: 'Deployment',
+    name,
+    copies,
+    replicas,
+    namespace: name,
     namespaces: Math.ceil(copies / draw.pick(3, 5, 10, 25)),
     ...draw.maybe(0.7, { service: 'ClusterIP' }),
     template,
@@ -141,8 +145,12 @@ function ownWorkloads(draw: Draw, nodes: number, podsMax: number): Part {
 /** The Secrets, ConfigMaps, CRDs and agents that `production` would otherwise add. */
 function ownAddOns(draw: Draw, nodes: number): Part {
   const stored = (kind: string, name: string, ...sizes: string[]) => ({
-    ...{ kind, name, namespace: 'team', namespaces: draw.pick(20, 50, 100) },
-    ...{ copies: nodes * draw.pick(1, 2, 5, 10), size: draw.pick(...sizes) },
+    kind,
+    name,
+    namespace: 'team',
+    namespaces: draw.pick(20, 50, 100),
+    copies: nodes * draw.pick(1, 2, 5, 10),
+    size: draw.pick(...sizes),
   });
   const objects = [
     stored('Secret', 'credentials', '1KB', '2KB', '5KB', '30KB'),
@@ -176,7 +184,9 @@ function podChanges(draw: Draw, hasProduction: boolean): Part {
   // `production` has up to 4 pods per second of its own.
   const often = hasProduction ? 0.5 : 1;
   const jobs = {
-    ...{ kind: 'Job', replicas: draw.pick(1, 1, 1, 4), lifetime: draw.pick('15s', '20s', '30s') },
+    kind: 'Job',
+    replicas: draw.pick(1, 1, 1, 4),
+    lifetime: draw.pick('15s', '20s', '30s'),
     template: { ...SMALL_REQUESTS, runsFor: draw.pick('3s', '5s', '10s') },
   };
   const previews = { replicas: draw.pick(1, 2, 5, 10), lifetime: draw.pick('20s', '30s', '60s') };
@@ -289,7 +299,8 @@ export function generatedCluster(seed: string, index: number): { name: string; t
     nodeGroups(draw, nodes),
   ];
   const scenario = {
-    ...{ apiVersion: 'wavetank/v1alpha1', kind: 'Scenario' },
+    apiVersion: 'wavetank/v1alpha1',
+    kind: 'Scenario',
     metadata: { name: `generated-${index}` },
     etcd,
     kubernetes: {

@@ -129,7 +129,9 @@ export class SizingView {
     const isNew = key !== this.#sent || this.#worker === null;
     const question: SizingQuestion = {
       id: ++this.#id,
-      ...{ nodes, provider, follows: this.#follows },
+      nodes,
+      provider,
+      follows: this.#follows,
       cluster: isNew ? (this.#own ?? { profile, pods }) : undefined,
     };
     if (isNew) {

@@ -22,11 +22,13 @@ function namesText(names: readonly string[]): string {
 function nearer(network: NetworkScenario, fields: readonly (keyof typeof ENDS)[]): Remedy | null {
   const far = [
     ...fields.map((field) => ({
-      ...{ path: `network.${field}`, rttNs: mean(network[field]) },
+      path: `network.${field}`,
+      rttNs: mean(network[field]),
       ends: `${ENDS[field]} (${field})`,
     })),
     ...network.pairs.map(({ rtt, between }, i) => ({
-      ...{ path: `network.pairs.${i}.rtt`, rttNs: mean(rtt) },
+      path: `network.pairs.${i}.rtt`,
+      rttNs: mean(rtt),
       ends: between.join(' and '),
     })),
   ].filter(({ rttNs }) => rttNs > 2 * NEAR_NS);

@@ -158,7 +158,10 @@ function newerKubelet({ scenario }: Binding): Remedy | null {
 const eventedPleg = inGroups(({ kubelet }) => {
   if (kubelet.eventedPleg || kubelet.onDemandRelist) return null;
   return {
-    ...{ setting: 'the feature gate EventedPLEG', from: 'false', to: 'true', unit: '1' },
+    setting: 'the feature gate EventedPLEG',
+    from: 'false',
+    to: 'true',
+    unit: '1',
     fields: ['kubelet.eventedPLEG=true'],
     caveat: 'This gate is alpha, and has kept static pods from starting (kubernetes#122697).',
   };
@@ -173,7 +176,10 @@ function fasterProxy({ kubeProxy }: NodeGroupScenario, _: number, minor: number)
   if (mode !== 'iptables') return null;
   const to = minor >= NFTABLES_SINCE.beta ? 'nftables' : 'ipvs';
   return {
-    ...{ setting: 'the mode of kube-proxy', from: mode, to, unit: '1' },
+    setting: 'the mode of kube-proxy',
+    from: mode,
+    to,
+    unit: '1',
     fields: [`kubeProxy.mode=${to}`],
     steps: [`Check first that the kernel and the network plugin support ${to}.`],
   };

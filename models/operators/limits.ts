@@ -69,8 +69,11 @@ function shorterReconcile(binding: Binding): Remedy | null {
   const from = mean(found.operator.program.time) / 1e9;
   const toMs = Math.floor((1000 * from) / generous(1, binding.factor));
   return {
-    ...{ setting: `the reconcile time of "${found.operator.name}"`, from, to: toMs / 1000 },
-    ...{ unit: 's', set: [`${found.path}.reconcile.time=${toMs}ms`] },
+    setting: `the reconcile time of "${found.operator.name}"`,
+    from,
+    to: toMs / 1000,
+    unit: 's',
+    set: [`${found.path}.reconcile.time=${toMs}ms`],
     steps: ['Do not wait in Reconcile: start slow work, and return with RequeueAfter.'],
   };
 }
@@ -98,7 +101,9 @@ function earlierDeletion({ scenario, names }: Binding): Remedy | null {
   const from = Math.max(...late.map(({ afterS }) => afterS));
   return {
     setting: 'the time until a failed Node is deleted',
-    ...{ from: from === Infinity ? 'never' : from, to: NODE_DELETION_S, unit: 's' },
+    from: from === Infinity ? 'never' : from,
+    to: NODE_DELETION_S,
+    unit: 's',
     set: late.flatMap(({ set }) => set),
     steps: [
       'Let a health check of the machines delete it. Its pods are then deleted within 40 to 60 s.',

@@ -98,7 +98,10 @@ export function placeGang(
   // If pods of the gang have been deleted, all the others can fit. Any event then retries them.
   const failure = placements.find(({ row }) => row < 0) ?? {
     ...placements[0],
-    ...{ row: -1, rejectors: 0, messageHash: 1, attempt: null },
+    row: -1,
+    rejectors: 0,
+    messageHash: 1,
+    attempt: null,
   };
   return { placements: pods.map((queued) => ({ ...failure, queued })), cost };
 }

@@ -191,7 +191,9 @@ function loadStocks(load: LoadScenario, { objects }: KubernetesScenario, times: 
     const keptNs = Math.min(lastsNs, runNs + set.ttlAfterFinishedNs);
     const field = 'create.ttlSecondsAfterFinished';
     const flow: Flow = {
-      ...{ source, perSecond, simulatedSeconds: Infinity },
+      source,
+      perSecond,
+      simulatedSeconds: Infinity,
       keptSeconds: Math.min(set.copies / perSecond, keptNs / NS_PER_S),
       ...(runNs < Infinity && {
         retention: { list: 'load', field, activeSeconds: runNs / NS_PER_S, stepSeconds: 1 },
@@ -208,7 +210,9 @@ function loadStocks(load: LoadScenario, { objects }: KubernetesScenario, times: 
   const { template, replicas, namespaces, asJobs } = load;
   const activeSeconds = asJobs ? jobRunNs(template) / NS_PER_S : 0;
   const flow: Flow = {
-    ...{ source, namespace: load.name, namespaces },
+    source,
+    namespace: load.name,
+    namespaces,
     simulatedSeconds: load.simulated ? load.simulated.lifetimeNs / NS_PER_S : simulatedSeconds,
     perSecond: load.podsPerSecond / replicas,
     keptSeconds: Math.min(load.lifetimeNs, lastsNs) / NS_PER_S,

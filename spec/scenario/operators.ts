@@ -96,7 +96,9 @@ export function withOwned(
     const { namespace, namespaces, copies } = owner;
     const children = ownedSets(own).map((set) => ({
       ...set,
-      ...{ namespace, namespaces, copies: copies * set.copies },
+      namespace,
+      namespaces,
+      copies: copies * set.copies,
     }));
     return [owner, ...withOwned(children, operators)];
   });

@@ -177,6 +177,22 @@ export function namedRates({
   return volume ? { iops: volume.iops, bytesPerSecond: volume.mibPerSecond * MIB } : disk;
 }
 
+/** The rates to order for a simulated need, rounded up. */
+function ratesWithMargin(
+  need: DiskRates,
+  scenario: Scenario,
+  headroom: number,
+  least?: DiskRates,
+): DiskRates {
+  const factor = MODEL_ERROR.disk / (1 - headroom);
+  const iopsMin = Math.max(least?.iops ?? 0, hasBursts(scenario) ? BURST_IOPS : 0);
+  const bytesPerSecond = Math.max(need.bytesPerSecond * factor, least?.bytesPerSecond ?? 0);
+  return {
+    iops: 100 * Math.ceil(Math.max(need.iops * factor + 1, iopsMin) / 100),
+    bytesPerSecond: MIB * Math.max(MIB_PER_SECOND_MIN, Math.ceil(bytesPerSecond / MIB)),
+  };
+}
+
 /** The requirement on the disk is the same with and without a cloud. */
 function planFor(
   hosts: number,
@@ -191,19 +207,10 @@ function planFor(
   const on =
     disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ??
     disks[disks.length - 1];
-  const { iops, bytesPerSecond } = diskNeed(demand, on, scenario);
   const quota = limits.find(({ kind }) => kind === 'etcd size')?.needed;
-  const factor = MODEL_ERROR.disk / (1 - headroom);
-  const iopsMin = Math.max(least?.rates?.iops ?? 0, hasBursts(scenario) ? BURST_IOPS : 0);
   const disk = {
     fsyncP99Seconds: on.fsyncP99Seconds,
-    iops: 100 * Math.ceil(Math.max(iops * factor + 1, iopsMin) / 100),
-    bytesPerSecond:
-      MIB *
-      Math.max(
-        MIB_PER_SECOND_MIN,
-        Math.ceil(Math.max(bytesPerSecond * factor, least?.rates?.bytesPerSecond ?? 0) / MIB),
-      ),
+    ...ratesWithMargin(diskNeed(demand, on, scenario), scenario, headroom, least?.rates),
     sizeGiB:
       Math.ceil((DATABASE_COPIES * (quota ?? scenario.etcd.quotaBackendBytes)) / GIB) + WAL_GIB,
   };
@@ -237,7 +244,15 @@ function planFor(
     likely: found.likely,
     recoverySeconds: found.recoverySeconds(cores),
     settings: limits.flatMap(({ remedy }) => remedy ?? []),
-    ...{ needed, steady, peak, isRecoveryBound, limits, disk, order, causes, forecast },
+    needed,
+    steady,
+    peak,
+    isRecoveryBound,
+    limits,
+    disk,
+    order,
+    causes,
+    forecast,
     ...marginSummary(scenario, demand),
   };
 }

@@ -97,15 +97,19 @@ function useOf(demand: ClusterDemand, tier: Tier): Required<ManagedUse> {
   return {
     // Those of loads count too, and finished ones until they are deleted.
     pods: Math.max(demand.pods, Math.round(objects('pods'))),
-    ...{ nodes: demand.nodes, databaseBytes: demand.databaseBytes },
+    nodes: demand.nodes,
+    databaseBytes: demand.databaseBytes,
     partitionBytes: largestPartition(demand, tier),
     largestTypeBytes: largestTypeBytes(demand),
     watches: memory.find(({ cause }) => cause === 'watches')?.count ?? 0,
     // Each request in flight holds at least one seat.
-    ...{ seats, mutatingInFlight: seats, readOnlyInFlight: seats },
+    seats,
+    mutatingInFlight: seats,
+    readOnlyInFlight: seats,
     podsScheduledPerSecond: countOf(demand, 'pod rate'),
     podsCreatedPerSecond: countOf(demand, 'pod rate'),
-    ...{ secrets: objects('secrets'), services: objects('services') },
+    secrets: objects('secrets'),
+    services: objects('services'),
     endpoints: countOf(demand, 'endpoints'),
   };
 }
@@ -140,7 +144,12 @@ function planOn(
     return [
       {
         ...limitOf({ kind: 'published', name, unit }, value, used, used * factor),
-        ...{ required: isAdvice ? 0 : required, reduce, condition, source, isAdvice, advice },
+        required: isAdvice ? 0 : required,
+        reduce,
+        condition,
+        source,
+        isAdvice,
+        advice,
         liftedBy: above.find((one) => one.value > value)?.tierName ?? partitioned?.name,
         assumption: required < used ? BURST_WAITS : assumptionOn(quantity, scenario),
         boundedBy: own.value === null ? above[0].tierName : undefined,

@@ -66,8 +66,12 @@ function changedFlags(written: WrittenField, { defaults }: Checker): ChangedSett
     const [value, usual] = [textOf(inner), defaults.get(`${path}.${key}`)];
     if (usual === undefined || flagValue(value) === flagValue(usual)) return [];
     return {
-      ...{ field: `${name}.${key}`, items, paths: [written.setPath + pathStep(key)] },
-      ...{ value, default: usual || null, isHardware: false },
+      field: `${name}.${key}`,
+      items,
+      paths: [written.setPath + pathStep(key)],
+      value,
+      default: usual || null,
+      isHardware: false,
       ...sideOf(flagValue(value), flagValue(usual)),
     };
   });
@@ -109,8 +113,13 @@ function changedField(written: WrittenField, checker: Checker, root: MapNode): C
   return [
     {
       ...(fallback !== undefined && { fallback }),
-      ...{ field: name, items, paths: [setPath], value: textOf(node), isHardware },
-      ...{ default: isInherited ? null : text || null, ...sideOf(value, usual) },
+      field: name,
+      items,
+      paths: [setPath],
+      value: textOf(node),
+      isHardware,
+      default: isInherited ? null : text || null,
+      ...sideOf(value, usual),
     },
   ];
 }

@@ -31,8 +31,14 @@ function group(fields: Fields, map: MapNode, own: Values, at: Place, visit: Visi
     if (!Object.hasOwn(fields, key)) continue;
     const step = at.path === '' ? key : `.${key}`;
     const written = {
-      ...{ path: at.path + step, setPath: at.setPath + step, name: at.name + step },
-      ...{ items: at.items, field: fields[key], node, value: own[key], own },
+      path: at.path + step,
+      setPath: at.setPath + step,
+      name: at.name + step,
+      items: at.items,
+      field: fields[key],
+      node,
+      value: own[key],
+      own,
     };
     if (visit(written)) inside(fields[key], node, own[key], written, visit);
   }
@@ -42,7 +48,9 @@ function group(fields: Fields, map: MapNode, own: Values, at: Place, visit: Visi
 function inside(field: Field, node: DocumentNode, value: unknown, at: Place, visit: Visit): void {
   const { item } = field;
   const placeOf = (step: string, key: string | number): Place => ({
-    ...{ name: at.name, path: at.path + step, setPath: at.setPath + pathStep(`${key}`) },
+    name: at.name,
+    path: at.path + step,
+    setPath: at.setPath + pathStep(`${key}`),
     items: at.items.length > 0 || typeof key === 'number' ? at.items : [key],
   });
   if (value === undefined) return;

@@ -290,9 +290,14 @@ export async function explain(
     ...(recovery &&
       events.failsAnyway && { recovery: { ...recovery, state: 'failed-before', loops: [] } }),
     trial: {
-      ...{ replication: original.run.replication, reruns: reruns.count },
+      replication: original.run.replication,
+      reruns: reruns.count,
       isOverBudget: reruns.isOverBudget || open.length > 0,
-      ...{ harmless, undecided, remedy, dropped, untried },
+      harmless,
+      undecided,
+      remedy,
+      dropped,
+      untried,
       ...(cleared.length + open.length > 0 && { settings: { harmless: cleared, undecided: open } }),
       ...(failsWithLessLoad && { failsWithLessLoad }),
       ...(isUnexplained && { isUnexplained }),

@@ -29,7 +29,9 @@ export function answerOf(point: PointSummary): Answered {
   const paragraphs = explanation([point], 'run');
   const lines = paragraphs.map(({ label, texts }) => `${label}: ${texts.join(' ')}`);
   return {
-    ...{ ...diagnosis, point, set: remedies.flatMap(({ set }) => set) },
+    ...diagnosis,
+    point,
+    set: remedies.flatMap(({ set }) => set),
     labels: paragraphs.map(({ label }) => label),
     text: [headline([point]).text, ...lines].join('\n'),
   };

@@ -106,7 +106,9 @@ function failover(pick: Pick) {
       load: [{ name: 'churn', churn: { pods: '0.5/s', replicas: 1, lifetime: '90s' } }],
     },
     faults: ['kube-scheduler', 'kube-controller-manager'].map((name) => ({
-      ...{ name, at: '3s', kill: `${name}/leader` },
+      name,
+      at: '3s',
+      kill: `${name}/leader`,
     })),
     thresholds: [
       startsWithin(30),

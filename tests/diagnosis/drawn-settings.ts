@@ -32,8 +32,14 @@ const FLAGS: Record<string, string[]> = {
 };
 /** What is scaled if a default is zero, unlimited or not stated. */
 const TYPICAL: Record<string, string> = {
-  ...{ duration: '1s', bytes: '2GB', rate: '100/s', bandwidth: '50MB/s', cpu: '1', ratio: '1%' },
-  ...{ integer: '20', number: '5' },
+  duration: '1s',
+  bytes: '2GB',
+  rate: '100/s',
+  bandwidth: '50MB/s',
+  cpu: '1',
+  ratio: '1%',
+  integer: '20',
+  number: '5',
 };
 /** A shorter period than this makes a run slow, not the cluster. */
 const DURATION_NS_MIN = 20e6;

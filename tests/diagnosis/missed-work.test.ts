@@ -32,7 +32,9 @@ function recorded(answer: Answered): Answered {
 test('unschedulable pods use up the rate limit of the scheduler, and more nodes are not advised', async () => {
   const { causes, set, trial } = recorded(await tried(cluster(SWEEP, WEB)));
   assertShape(causes[0], {
-    ...{ ...SCHEDULER, work: { kind: 'pods', load: 'web' }, explains: undefined },
+    ...SCHEDULER,
+    work: { kind: 'pods', load: 'web' },
+    explains: undefined,
     consumer: { client: 'load/sweep' },
   });
   assertShape(causes, lacking({ kind: 'node-capacity', explains: undefined }));
@@ -72,7 +74,8 @@ test("a large Deployment uses up the ReplicaSet controller's rate limit", () => 
   const big = '{ name: big, create: { kind: Deployment, name: big, copies: 8, replicas: 30 } }';
   const { causes, set } = recorded(untried(cluster(big, WEB)));
   assertShape(causes[0], {
-    ...{ kind: 'rate-limit', name: 'kube-controller-manager/replicaset' },
+    kind: 'rate-limit',
+    name: 'kube-controller-manager/replicaset',
     consumer: { client: 'load/big' },
   });
   assert.equal(untried(cluster(big, WEB), ...set).verdict, 'pass');

@@ -103,7 +103,8 @@ test('advise tries the same flag first', async () => {
   const smaller = ['kubernetes.nodeGroups.worker.count=70', 'horizon=20s'];
   const scenario = (set: readonly string[]) =>
     parseScenario(readFileSync(fileOf('job-churn'), 'utf8'), {
-      ...{ file: 'job-churn', profiles: profilesByName },
+      file: 'job-churn',
+      profiles: profilesByName,
       overrides: [...smaller, ...set],
     });
   const trial = (await explainFirstRun(scenario([]).scenario!, scenario, localStudy())).trial

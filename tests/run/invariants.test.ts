@@ -164,11 +164,16 @@ test('an eviction that a budget does not allow, or that leaves too few healthy p
   for (const pod of pods) invariants.listener(null, pod);
   const all = { requirements: [] };
   const budget: PodDisruptionBudget = {
-    ...{ resource: 'poddisruptionbudgets', meta: { ...pods[0].meta, name: 'all' }, bytes: 1 },
+    resource: 'poddisruptionbudgets',
+    meta: { ...pods[0].meta, name: 'all' },
+    bytes: 1,
     resourceVersion: 0,
     spec: { selector: all, minAvailable: { kind: 'number', value: 2 }, maxUnavailable: null },
     status: {
-      ...{ disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3 },
+      disruptionsAllowed: 1,
+      currentHealthy: 3,
+      desiredHealthy: 2,
+      expectedPods: 3,
       disruptedPods: {},
     },
   };

@@ -35,6 +35,14 @@ test('no function is longer than 70 lines', () => {
   }
 });
 
+test('no object literal is spread to pack lines', () => {
+  assertNone(all.flatMap(shape.checkPacking));
+  for (const text of ['x = { ...{ a, b } };', 'x = { ...({ a } as const) };'])
+    assert.equal(count(shape.checkPacking, text), 1, text);
+  for (const text of ['x = { ...a };', 'x = { ...(a && { b }) };', 'x = { ...(a ? { b } : {}) };'])
+    assert.equal(count(shape.checkPacking, text), 0, text);
+});
+
 test('every production file has a header comment', () => {
   assertNone(shipped.flatMap(shape.checkHeader));
   assert.equal(count(shape.checkHeader, "import x from 'y';\n/** Late. */"), 1);

@@ -52,6 +52,19 @@ export function checkFunctionLength(file: SourceFile): Finding[] {
   return found;
 }
 
+/** Finds spread object literals. They only keep the formatter from writing one member per line. */
+export function checkPacking(file: SourceFile): Finding[] {
+  return [...nodes(file.tree)]
+    .filter((node) => ts.isSpreadAssignment(node) && isObjectLiteral(node.expression))
+    .map((node) => finding(file, node, 'a spread object literal packs lines: write its members'));
+}
+
+function isObjectLiteral(node: ts.Expression): boolean {
+  const isWrapped =
+    ts.isParenthesizedExpression(node) || ts.isAsExpression(node) || ts.isSatisfiesExpression(node);
+  return isWrapped ? isObjectLiteral(node.expression) : ts.isObjectLiteralExpression(node);
+}
+
 /** Requires a header comment at the start of the file. */
 export function checkHeader({ path, text }: SourceFile): Finding[] {
   if (/^(#!.*\n)?\s*(\/\*\*|\/\/)/.test(text)) return [];

@@ -136,18 +136,27 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
     const open = lostWork(one) + one.pending;
     const harm = open / (open + one.succeeded) || 0;
     all.set(`lost ${workName(one)}`, {
-      ...{ measure: { kind: 'lost', work: { kind: one.kind, load: one.load } }, unit: 'ratio' },
-      ...{ value, harm, least: LOST_SHARE_MAX },
-      ...{ isMissed: value > LOST_SHARE_MAX, isLarge: value >= LOST_SHARE_LARGE },
+      measure: { kind: 'lost', work: { kind: one.kind, load: one.load } },
+      unit: 'ratio',
+      value,
+      harm,
+      least: LOST_SHARE_MAX,
+      isMissed: value > LOST_SHARE_MAX,
+      isLarge: value >= LOST_SHARE_LARGE,
     });
   }
   thresholds.forEach(({ verdict, reason, unfinished = 0, metric }, i) => {
     // A threshold can have an earlier deadline than the work itself.
     if (verdict !== 'fail' || reason !== 'lost-work' || metric === WORK_METRIC) return;
     all.set(thresholdIds(i).unfinished, {
-      ...{ measure: { kind: 'lost', work: { kind: 'work', load: '' } }, unit: 'ratio' },
-      ...{ value: unfinished, harm: unfinished, least: 0, whenDone: thresholdIds(i).value },
-      ...{ isMissed: true, isLarge: unfinished >= LOST_SHARE_LARGE },
+      measure: { kind: 'lost', work: { kind: 'work', load: '' } },
+      unit: 'ratio',
+      value: unfinished,
+      harm: unfinished,
+      least: 0,
+      whenDone: thresholdIds(i).value,
+      isMissed: true,
+      isLarge: unfinished >= LOST_SHARE_LARGE,
     });
   });
   addTimes('ill');
@@ -155,8 +164,13 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
     const { kind, name, used } = room;
     const isMissed = used > UTILIZATION_HIGH;
     all.set(`room ${kind} ${name}`, {
-      ...{ measure: { kind: 'room', room: { kind, name } }, unit: 'ratio' },
-      ...{ value: used, harm: used, least: 0, isMissed, isLarge: isMissed },
+      measure: { kind: 'room', room: { kind, name } },
+      unit: 'ratio',
+      value: used,
+      harm: used,
+      least: 0,
+      isMissed,
+      isLarge: isMissed,
     });
   }
   return all;

@@ -80,7 +80,11 @@ export function restartEvidence(
     }));
   });
   return {
-    ...{ work, limitNs, waits: merged(waits), whenNs: [], scope },
+    work,
+    limitNs,
+    waits: merged(waits),
+    whenNs: [],
+    scope,
     refusal: stages.at(-1)?.name === 'creation' ? controllers.refusal : null,
     unfit: found.flatMap(({ unfit = [] }) => unfit),
   };

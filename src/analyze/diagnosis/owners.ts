@@ -60,7 +60,10 @@ function ownerOfSet(set: ObjectSetScenario, operators: readonly OperatorScenario
       .map(mainQueueOf),
   ];
   return {
-    ...{ name: set.name, set, namespace: set.namespace, hasNamespaces: set.namespaces > 1 },
+    name: set.name,
+    set,
+    namespace: set.namespace,
+    hasNamespaces: set.namespaces > 1,
     replicas: set.replicas * (set.jobSet?.jobs ?? 1),
     specs: all.flatMap(({ template }) => template?.spec ?? []),
     queues: [...new Set(all.flatMap(queuesOf))],
@@ -86,8 +89,13 @@ export class Owners {
       if (load.kind === 'create') this.#created.set(name, ownerOfSet(load.set, operators));
       if (load.kind !== 'churn') continue;
       this.#created.set(name, {
-        ...{ name, set: null, namespace: name, hasNamespaces: true, replicas: load.replicas },
-        ...{ specs: [load.template.spec], queues: QUEUES[load.asJobs ? 'Job' : 'Deployment'] },
+        name,
+        set: null,
+        namespace: name,
+        hasNamespaces: true,
+        replicas: load.replicas,
+        specs: [load.template.spec],
+        queues: QUEUES[load.asJobs ? 'Job' : 'Deployment'],
       });
     }
     this.all = [...objects.map((set) => ownerOfSet(set, operators)), ...this.#created.values()];

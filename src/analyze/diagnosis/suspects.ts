@@ -15,7 +15,10 @@ export function clockCauses({ hosts, etcd }: Scenario): ClockCause[] {
     .filter(({ clock }) => isWrong(clock))
     .map(({ name, clock }) => {
       const remedyAt = (path: string): Remedy => ({
-        ...{ setting: `the clock of ${name}`, from: null, to: 'the correct time', unit: '1' },
+        setting: `the clock of ${name}`,
+        from: null,
+        to: 'the correct time',
+        unit: '1',
         set: [`${path}.clock={}`],
         steps: ['Check that NTP is synchronized on the host.'],
       });

@@ -46,7 +46,9 @@ export function plainBytes(
 function listedParts(kubernetes: KubernetesScenario): StorePart[] {
   const part = (resource: Stock['resource'], name: string, count: number, bytes: number) => ({
     ...plainBytes(kindOf(resource, name), count),
-    ...{ resource, bytes, fileBytes: objectFileBytes(bytes) },
+    resource,
+    bytes,
+    fileBytes: objectFileBytes(bytes),
   });
   return [
     ...kubernetes.nodeGroups.map(({ count, objectBytes }) => part('nodes', '', count, objectBytes)),

@@ -213,7 +213,10 @@ export function forecastOfParts(
   const lasting = parts.filter(({ keptSeconds }) => keptSeconds === Infinity);
   const fix = full && kubernetes && fixOf(parts, limits, share, kubernetes);
   return {
-    ...{ seconds, kinds: kindsOf(parts, seconds, periodSeconds), limits, periodSeconds },
+    seconds,
+    kinds: kindsOf(parts, seconds, periodSeconds),
+    limits,
+    periodSeconds,
     periodBytes: Math.round(sizeAt(parts, periodSeconds)),
     lastingBytesPerSecond: lasting.reduce((sum, one) => sum + one.perSecond * one.fileBytes, 0),
     full,

@@ -68,7 +68,10 @@ function changesOf(
   const value = stepSeconds === undefined ? duration : String(Math.floor(seconds / stepSeconds));
   const isTtl = stepSeconds === undefined && parts.some(({ resource }) => resource === 'jobs');
   const changes = pathsOf(source, kubernetes).map((path) => ({
-    ...{ source: name, field: field.replace(/.*\./, ''), value, set: `${path}=${value}` },
+    source: name,
+    field: field.replace(/.*\./, ''),
+    value,
+    set: `${path}=${value}`,
     ...(isTtl && { ttlSeconds: seconds }),
   }));
   const stored = Math.floor(parts[0].perSecond * kept);

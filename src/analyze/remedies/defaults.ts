@@ -132,7 +132,9 @@ export function defaultRemedy(
           from: settings.map(({ value }) => value).join(' and '),
           to: settings.map(defaultText).join(' and '),
         }),
-    ...{ unit: '1', set: restoring(settings), ...(isReal && { real }) },
+    unit: '1',
+    set: restoring(settings),
+    ...(isReal && { real }),
     ...(isProtection && { caveat: 'Check first that your security policy allows this.' }),
   };
   return canFollow(remedy, scenario) ? installed(remedy, scenario) : null;

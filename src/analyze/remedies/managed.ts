@@ -91,7 +91,10 @@ export function tierRemedies(kind: string, binding: Binding): Remedy[] {
     }
     return [
       {
-        ...{ setting: `the ${provider} tier`, from: null, to: name, unit: '1' },
+        setting: `the ${provider} tier`,
+        from: null,
+        to: name,
+        unit: '1',
         set: lever.set(value),
         ...(note !== undefined && { steps: [note] }),
         caveat: `${provider} does not publish its flags. They are derived from the tier's ${limit.label}.`,

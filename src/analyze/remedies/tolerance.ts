@@ -33,7 +33,9 @@ function failOpen({ target }: FaultCause, { apiServer }: KubernetesScenario): Re
   const path = `kubernetes.kubeAPIServer.webhooks${pathStep(target)}`;
   return [
     {
-      ...{ setting: `failurePolicy of the webhook "${target}"`, from: 'Fail', unit: '1' },
+      setting: `failurePolicy of the webhook "${target}"`,
+      from: 'Fail',
+      unit: '1',
       to: 'Ignore, with timeoutSeconds: 1',
       set: [`${path}.failurePolicy=Ignore`, `${path}.timeout=1s`],
       caveat: 'Requests then pass unchecked while the webhook is down or slow.',
@@ -91,13 +93,19 @@ function ofOperator(target: string, kubernetes: KubernetesScenario): Remedy[] {
   const { name, replicas, process } = operators[index];
   const path = operatorPath(kubernetes, index);
   const standby: Remedy = {
-    ...{ setting: `the replicas of "${name}"`, from: replicas, to: 2, unit: '1' },
+    setting: `the replicas of "${name}"`,
+    from: replicas,
+    to: 2,
+    unit: '1',
     set: [`${path}.replicas=2`],
   };
   const from = (process.election?.leaseDurationNs ?? 0) / NS_PER_S;
   const lease: Remedy = {
-    ...{ setting: `the lease duration of "${name}"`, from, to: SHORT_LEASE.leaseDuration },
-    ...{ unit: 's', caveat: LEASE_CAVEAT },
+    setting: `the lease duration of "${name}"`,
+    from,
+    to: SHORT_LEASE.leaseDuration,
+    unit: 's',
+    caveat: LEASE_CAVEAT,
     set: Object.entries(SHORT_LEASE).map(([key, to]) => `${path}.leaderElection.${key}=${to}s`),
   };
   return [
@@ -135,8 +143,11 @@ function earlierEviction({ written }: KubernetesScenario): Remedy[] {
   const value = `{${taint}, tolerationSeconds: ${TOLERATION_S}}`;
   return [
     {
-      ...{ setting: `the Deployments' tolerationSeconds for ${key}`, from: null, to: TOLERATION_S },
-      ...{ unit: '1', set: paths.map((path) => `${path}=${value}`) },
+      setting: `the Deployments' tolerationSeconds for ${key}`,
+      from: null,
+      to: TOLERATION_S,
+      unit: '1',
+      set: paths.map((path) => `${path}=${value}`),
       caveat: 'A short partition then evicts these pods too.',
     },
   ];

@@ -31,7 +31,11 @@ export function onProduct(remedy: Remedy, rate: Rate, { scenario, names }: Bindi
   const set = (...fields: string[]): string[] =>
     paths.flatMap((path) => fields.map((field) => `${path}.${field}`));
   const change = (setting: string, from: string, to: string, ...fields: string[]): Remedy => ({
-    ...{ setting, from, to, unit: '1', set: set(...fields) },
+    setting,
+    from,
+    to,
+    unit: '1',
+    set: set(...fields),
   });
   if (instance !== undefined && instanceLimits(instance)[rate].baseline <= now)
     return change("etcd's instances", instance, 'a type with higher disk limits', 'instance=null');

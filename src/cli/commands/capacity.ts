@@ -62,8 +62,13 @@ export interface CapacityCommandOptions
 function repeatOf(file: string, options: CapacityCommandOptions): string {
   const { vary, varyAlso, search, scaleWorkload, tier, tolerance, uncertainty } = options;
   const own = flagsOf({
-    ...{ vary, 'vary-also': varyAlso, search: search === 'predict' ? undefined : search },
-    ...{ 'scale-workload': scaleWorkload, tier, tolerance, uncertainty },
+    vary,
+    'vary-also': varyAlso,
+    search: search === 'predict' ? undefined : search,
+    'scale-workload': scaleWorkload,
+    tier,
+    tolerance,
+    uncertainty,
     'recovers-from': options.recoversFrom,
   });
   return quoteCommand([

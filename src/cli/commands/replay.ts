@@ -256,9 +256,15 @@ function repeatCommand(trace: string, options: ReplayCommandOptions): string {
   const { nodes, scenario, window, timeScale, scale, set, seed, replications } = options;
   const ends = window?.map((ns) => (Number.isFinite(ns) ? `${ns / NS_PER_S}s` : ''));
   const flags = flagsOf({
-    ...{ nodes, scenario, window: ends?.join('..') },
-    ...{ 'time-scale': timeScale !== 1 && timeScale, scale: scale !== 1 && scale },
-    ...{ 'arrivals-only': options.arrivalsOnly, s: set, seed, replications },
+    nodes,
+    scenario,
+    window: ends?.join('..'),
+    'time-scale': timeScale !== 1 && timeScale,
+    scale: scale !== 1 && scale,
+    'arrivals-only': options.arrivalsOnly,
+    s: set,
+    seed,
+    replications,
   });
   return quoteCommand(['replay', trace, ...flags]);
 }

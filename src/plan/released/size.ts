@@ -88,8 +88,16 @@ type Evidence = Omit<SizeAnswer, 'name' | 'verdict' | 'size' | 'headroom' | 'cau
 function withoutRuns({ plan, basis }: Sized, chosen: boolean): Evidence {
   const { size, use, causes, forecast, demand } = plan;
   return {
-    ...{ isEstimate: true, estimate: estimateOf(plan, basis), use, causes, forecast },
-    ...{ fullest: null, missed: [], missingPods: 0, seeds: 0, seconds: 0 },
+    isEstimate: true,
+    estimate: estimateOf(plan, basis),
+    use,
+    causes,
+    forecast,
+    fullest: null,
+    missed: [],
+    missingPods: 0,
+    seeds: 0,
+    seconds: 0,
     rows: [{ size, run: 'estimate', verdict: 'undecided', use, chosen, nodes: demand.nodes }],
   };
 }
@@ -104,7 +112,10 @@ function ofRuns({ attempts, probes, first, basis }: SimulatedSize, isGood: boole
     chosen: one === last && isGood,
   }));
   return {
-    ...{ failovers, diagnosis, forecast: forecastOf(summary, scenario), causes: summary.causes },
+    failovers,
+    diagnosis,
+    forecast: forecastOf(summary, scenario),
+    causes: summary.causes,
     estimate: estimateOf(first, basis),
     rows: [...probes.map((probe) => rowOf(probe, largeHosts(basis).size, 'probe')), ...rows],
     use: rows[rows.length - 1].use,
@@ -130,7 +141,12 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
   const { warnings, ...notes } = sizeNotes(basis, plan);
   const asked = when(options.estimate && sized.kind === 'simulated', `No estimate: ${declined}.`);
   return {
-    ...{ name: goal.name, verdict, headroom, size: plan.size, managed, declined },
+    name: goal.name,
+    verdict,
+    headroom,
+    size: plan.size,
+    managed,
+    declined,
     ...(sized.kind === 'simulated' ? ofRuns(sized, verdict === 'good') : withoutRuns(sized, fits)),
     fit: verdict === 'bad' ? 'exceeds' : verdict === 'good' ? fit : undefined,
     ...notes,

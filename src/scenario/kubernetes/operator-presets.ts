@@ -42,12 +42,18 @@ function webhooksOn(
 
 export const OPERATOR_PRESETS: Readonly<Record<OperatorPreset, Preset>> = {
   jobset: {
-    ...{ workers: 1, qps: 500, burst: 500, sharesRateLimit: false },
+    workers: 1,
+    qps: 500,
+    burst: 500,
+    sharesRateLimit: false,
     kinds: [JOB_SET],
     webhooks: webhooksOn(JOB_SET.resource, 'jobset'),
   },
   kueue: {
-    ...{ workers: 5, qps: 300, burst: 500, sharesRateLimit: true },
+    workers: 5,
+    qps: 300,
+    burst: 500,
+    sharesRateLimit: true,
     kinds: Object.values(KUEUE_KINDS),
     webhooks: [
       ...webhooksOn('jobs', 'job', OUTSIDE_SYSTEM),

@@ -311,7 +311,9 @@ function hardOf(
   const { pods = Infinity, ...objects } = Object.fromEntries(counts);
   const limits = { cpuMilli: cpuLimits, memoryBytes: memoryLimits };
   return {
-    ...{ pods: Math.min(pods, hard.pods), cpuMilli: hard.cpu, memoryBytes: hard.memory },
+    pods: Math.min(pods, hard.pods),
+    cpuMilli: hard.cpu,
+    memoryBytes: hard.memory,
     ...(Math.min(cpuLimits, memoryLimits) < Infinity && { limits }),
     ...(Object.keys(extended).length > 0 && { extended }),
     ...(Object.keys(objects).length > 0 && { objects }),

@@ -498,9 +498,9 @@ test('a quota update without etcd returns 504, not 403', () => {
   t.until(4 * S);
   for (const index of [0, 1, 2]) t.etcd!.kill(index, false);
   t.until(5 * S);
-  const object: KubeObject = {
+  const object = {
     ...t.object('pods', 'ns/a'),
-    ...{ spec: { requests: NO_RESOURCES } },
+    spec: { requests: NO_RESOURCES },
   };
   const pod = t.send({ verb: 'create', resource: 'pods', object }, { timeoutNs: 10 * S });
   t.until(60 * S);
