@@ -134,6 +134,8 @@ export async function declareTypes(outdir = join(ROOT, 'build/types')) {
   if (code !== 0) throw new Error('The declarations of the library were not written.');
   const { pruneTypes } = await import('./prune-types.mjs');
   pruneTypes(outdir, 'src/index.d.ts');
+  const { removeInternalMembers } = await import('./public-members.mjs');
+  removeInternalMembers(outdir, join(ROOT, 'scripts/public-members.txt'));
   const compat = join(outdir, 'src/compat/index.d.ts');
   await writeFile(compat, withDeprecations(await readFile(compat, 'utf8')));
 }

@@ -1,0 +1,49 @@
+// Keeps the members of model classes out of the published types, unless public-members.txt has them.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+
+// An import would scan the whole compiler for its exports, which doubles the time to load it.
+const ts = createRequire(import.meta.url)('typescript');
+
+export function parsePublicMembers(text) {
+  const entries = text.replace(/^#.*/gm, '').matchAll(/^(\w+):(.*(?:\n .*)*)/gm);
+  return new Map([...entries].map(([, type, names]) => [type, names.match(/\S+/g) ?? []]));
+}
+
+/** The classes and interfaces of a declaration file. */
+function typesIn(text) {
+  const file = ts.createSourceFile('types.d.ts', text, ts.ScriptTarget.Latest);
+  return file.statements
+    .filter((node) => ts.isClassDeclaration(node) || ts.isInterfaceDeclaration(node))
+    .map((node) => ({
+      name: node.name.text,
+      // Constructors stay. So does `#private`, which keeps a class apart from others of its shape.
+      members: node.members
+        .filter(({ name }) => name !== undefined && !ts.isPrivateIdentifier(name))
+        .map(({ name, pos, end }) => ({ name: name.getText(file), pos, end })),
+    }));
+}
+
+export function membersIn(text) {
+  return typesIn(text).flatMap((type) => type.members.map(({ name }) => `${type.name}.${name}`));
+}
+
+export function withPublicMembers(text, listed) {
+  return typesIn(text)
+    .filter((type) => listed.has(type.name))
+    .flatMap((type) => type.members.filter(({ name }) => !listed.get(type.name).includes(name)))
+    .reduceRight((rest, { pos, end }) => rest.slice(0, pos) + rest.slice(end), text);
+}
+
+export function removeInternalMembers(directory, listFile) {
+  const listed = parsePublicMembers(readFileSync(listFile, 'utf8'));
+  for (const name of readdirSync(directory, { recursive: true })) {
+    if (!name.endsWith('.d.ts')) continue;
+    const path = join(directory, name);
+    const text = readFileSync(path, 'utf8');
+    const types = text.match(/(?<=\b(?:class|interface) )\w+/g) ?? [];
+    if (types.some((type) => listed.has(type)))
+      writeFileSync(path, withPublicMembers(text, listed));
+  }
+}
