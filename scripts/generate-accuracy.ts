@@ -14,7 +14,8 @@ import { KNOWN_CLUSTERS } from '../validation/fleet/known.ts';
 import { predictions } from '../validation/operators/measured.ts';
 import { errorOf, errorRange, typicalError } from './error-words.ts';
 import { type Row, readTable } from './golden/tables.ts';
-import { partOf, withPart } from './page-part.ts';
+import { withPart } from './page-part.ts';
+import { simulatedTable } from './simulated-part.ts';
 
 const WRITER = 'scripts/generate-accuracy.ts';
 
@@ -265,7 +266,7 @@ export function accuracyPages(root: string): Map<string, string> {
   const load = readTable(results, 'load');
   const forecasts = readTable(join(root, 'validation/own-cluster'), 'forecasts');
   const components = COMPARISONS.map(([title, page, part, columns, rows]): Ratios => {
-    const table = partOf(read(`validation/${page}`), part);
+    const table = simulatedTable(read(`validation/${page}`), part);
     return [`[${title}](../validation/${page})`, ratiosOf(table, columns, rows)];
   });
   const filled = (path: string, parts: Readonly<Record<string, string[]>>): [string, string] => [
@@ -279,7 +280,7 @@ export function accuracyPages(root: string): Map<string, string> {
     filled('docs/accuracy.md', {
       fleet: fleetTable(root),
       operators: operatorTable(root),
-      batch: partOf(read('validation/batch/README.md'), 'score').trim().split('\n'),
+      batch: simulatedTable(read('validation/batch/README.md'), 'score').split('\n'),
       etcd: etcdTable(load),
       'etcd events': ratioTable(otherEtcdRatios(results)),
       components: ratioTable(components),
@@ -290,7 +291,7 @@ export function accuracyPages(root: string): Map<string, string> {
         load,
         forecasts,
         components,
-        partOf(read('docs/accuracy.md'), 'benchmarks'),
+        simulatedTable(read('docs/accuracy.md'), 'benchmarks'),
       ),
     }),
   ]);

@@ -26,7 +26,7 @@ import {
   summaryText,
 } from './golden/summary.ts';
 import { readTable, TABLES } from './golden/tables.ts';
-import { withPart } from './page-part.ts';
+import { withSimulatedPart } from './simulated-part.ts';
 
 export interface Difference {
   /** 1-based line number. */
@@ -66,7 +66,10 @@ export function goldenFiles(
   const columns = parse(readFileSync(join(root, 'experiments', name, 'table.yaml'), 'utf8'));
   const { points } = loadExperiment(root, name, nodeIo());
   const table = `\n${resultTable(columns, points, out)}\n\n`;
-  return files.set(readme, withPart(readFileSync(readme, 'utf8'), 'result', WRITER, table));
+  return files.set(
+    readme,
+    withSimulatedPart(readFileSync(readme, 'utf8'), 'result', WRITER, table),
+  );
 }
 
 const WRITER = 'npm run golden';

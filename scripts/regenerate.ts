@@ -1,8 +1,8 @@
 /**
  * Rewrites every generated page and digest that is out of date.
  *
- *   npm run regenerate               everything; over an hour after a model change
- *   npm run regenerate -- --quick    without full-size experiments and validation runs
+ *   npm run regenerate               everything, for a release; over an hour
+ *   npm run regenerate -- --quick    what a commit needs, also after a model change
  *   npm run regenerate -- WORD...    only the steps whose name starts with one of the words
  *   npm run regenerate -- --list     print what would run
  *   npm run regenerate -- --force    also run the steps that are up to date

@@ -6,22 +6,22 @@
  *   npm test -- raft cli/    fast and slow files whose path contains one of the words
  *   npm test -- --sources    all files, not bundled: coverage must count code that nobody calls
  *   npm test -- --isolate    a new process for each file
- *   npm test -- --record     writes the durations of slow files to tests/slow.txt
+ *   npm test -- --full       with any of the above: also what only a release needs
  *
  * A test that needs a missing program is skipped, listed and counted. CI=true forbids that. uvu is
  * silent about a forgotten `.run()`, a process that hangs and an empty run. Here each is a failure.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { bundleTests } from './bundle-tests.ts';
 import { type Finished, HANG_MS, TestProcesses } from './testing/processes.ts';
-import { longestFirst, parseSlowList, type SlowList, slowListText } from './testing/slow-list.ts';
+import { isSelected, readFileLists } from './testing/selection.ts';
+import { longestFirst, readTimes, storeTimes, type Times } from './testing/times.ts';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
-const SLOW_LIST = join(ROOT, 'tests', 'slow.txt');
-const FLAGS = ['--slow', '--sources', '--isolate', '--record'];
+const FLAGS = ['--slow', '--sources', '--isolate', '--full'];
 /** Matches a test that needs its own process: it changes V8, signal handlers or the environment. */
 const CHANGES_PROCESS = /'node:v8'|process\.(on|emit)\(|^process\.env\.\w+ = /m;
 
@@ -43,7 +43,9 @@ function count(text: string, word: string): number {
 
 /** Counts the suites in a test file that lack a `.run()` call. */
 export function forgottenRuns(source: string): number {
-  const suites = source.match(/^(?:const|let)\s+\w+\s*=\s*suite(?:<[^;]*?>)?\(/gm)?.length ?? 0;
+  const suites =
+    source.match(/^(?:const|let)\s+\w+\s*=\s*(?:suite|twoLevelSuite)(?:<[^;]*?>)?\(/gm)?.length ??
+    0;
   const runs = source.match(/^\s*\w+\.run\(\);?\s*$/gm)?.length ?? 0;
   return Math.max(0, suites - runs);
 }
@@ -90,24 +92,25 @@ function testFiles(folder: string): string[] {
     .sort();
 }
 
-/** Whether the arguments select the test file at `path`. */
-export function isSelected(path: string, argv: readonly string[], slow: SlowList): boolean {
-  const words = argv.filter((word) => !FLAGS.includes(word));
-  if (words.length > 0) return words.some((word) => path.includes(word));
-  if (argv.includes('--sources')) return true;
-  return slow.has(path) === argv.includes('--slow');
-}
-
 async function main(argv: readonly string[]): Promise<number> {
   process.chdir(ROOT);
-  const slow = parseSlowList(readFileSync(SLOW_LIST, 'utf8'));
+  const unknown = argv.find((word) => word.startsWith('--') && !FLAGS.includes(word));
+  if (unknown !== undefined) {
+    console.error(`unknown option ${unknown}. Options: ${FLAGS.join(', ')}`);
+    return 2;
+  }
+  const isFull = argv.includes('--full');
+  process.env.WAVETANK_FULL = isFull ? '1' : '0';
+  mkdirSync('build', { recursive: true });
+  const timesFile = join('build', isFull ? 'test-times-full.txt' : 'test-times.txt');
+  const lists = readFileLists(ROOT);
   const all = testFiles('tests').map((file) => file.split(sep).join('/'));
   const files = longestFirst(
-    all.filter((file) => isSelected(file, argv, slow)),
-    slow,
+    all.filter((file) => isSelected(file, argv, lists)),
+    readTimes(timesFile),
   );
   if (files.length === 0) {
-    console.error(`no test file matches ${argv.join(' ')}`);
+    console.error(`no test file matches ${argv.join(' ')}. Those in tests/full.txt need --full.`);
     return 2;
   }
   const fromSources = argv.includes('--sources');
@@ -123,17 +126,16 @@ async function main(argv: readonly string[]): Promise<number> {
     // A short run's cluster is then freed before it is copied to the old generation.
     '--max-semi-space-size=128',
   ]);
-  const { exitCode, durations } = await runFiles(files, (i, source) =>
+  const { exitCode, times } = await runFiles(files, (i, source) =>
     processes.run(modules[i], argv.includes('--isolate') || CHANGES_PROCESS.test(source)),
   );
   processes.close();
-  if (argv.includes('--record')) writeFileSync(SLOW_LIST, slowListText(slow, durations));
+  storeTimes(timesFile, times);
   return exitCode;
 }
 
 function bundle(files: readonly string[]): Promise<string[] | null> {
   // Bundle inside the project so that packages resolve. A unique directory allows parallel runs.
-  mkdirSync(join(ROOT, 'build'), { recursive: true });
   const outdir = mkdtempSync(join(ROOT, 'build', 'tests-'));
   process.on('exit', () => rmSync(outdir, { recursive: true, force: true }));
   process.on('SIGINT', () => process.exit(130));
@@ -144,12 +146,12 @@ function bundle(files: readonly string[]): Promise<string[] | null> {
   );
 }
 
-/** Runs test files in parallel and prints the results. The durations are in seconds. */
+/** Runs test files in parallel and prints the results. */
 async function runFiles(
   files: readonly string[],
   run: (i: number, source: string) => Promise<Finished>,
-): Promise<{ exitCode: number; durations: Map<string, number> }> {
-  const durations = new Map<string, number>();
+): Promise<{ exitCode: number; times: Times }> {
+  const times = new Map<string, number>();
   const startMs = Date.now();
   const maySkip = process.env.CI !== 'true';
   const sum = { passed: 0, failed: 0, skipped: 0, broken: 0 };
@@ -159,7 +161,7 @@ async function runFiles(
       const file = files[i];
       const fileMs = Date.now();
       const source = readFileSync(file, 'utf8');
-      const { output, exitCode } = await run(i, source);
+      const { output, exitCode, cpuSeconds } = await run(i, source);
       const outcome = judge(output, exitCode, source, maySkip);
       sum.passed += outcome.passed;
       sum.failed += outcome.failed;
@@ -167,8 +169,9 @@ async function runFiles(
       const red = outcome.problem !== '' || outcome.failed > 0;
       if (outcome.problem !== '') sum.broken++;
       const seconds = ((Date.now() - fileMs) / 1000).toFixed(1);
-      durations.set(file, Number(seconds));
-      console.log(`${red ? 'FAIL' : ' ok '} ${file}  ${outcome.passed} tests, ${seconds} s`);
+      times.set(file, cpuSeconds);
+      const took = `${seconds} s, ${cpuSeconds.toFixed(1)} CPU s`;
+      console.log(`${red ? 'FAIL' : ' ok '} ${file}  ${outcome.passed} tests, ${took}`);
       if (!red) for (const lines of skipLines(output)) console.log(lines);
       if (red) console.log(`${output.trimEnd()}\n${outcome.problem}\n`);
     }
@@ -176,10 +179,11 @@ async function runFiles(
   await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, lane));
   const seconds = ((Date.now() - startMs) / 1000).toFixed(0);
   const skipped = sum.skipped > 0 ? `, ${sum.skipped} skipped` : '';
-  console.log(`\n${files.length} files, ${seconds} s`);
+  const cpuSeconds = [...times.values()].reduce((a, b) => a + b);
+  console.log(`\n${files.length} files, ${seconds} s, ${cpuSeconds.toFixed(0)} CPU s`);
   // Count each file-level failure too, so that a failed run never prints "0 failed".
   console.log(`${sum.passed} passed, ${sum.failed + sum.broken} failed${skipped}`);
-  return { exitCode: sum.failed + sum.broken === 0 ? 0 : 1, durations };
+  return { exitCode: sum.failed + sum.broken === 0 ? 0 : 1, times };
 }
 
 if (process.argv[1]?.endsWith(`scripts${sep}test.ts`)) {

@@ -1,6 +1,6 @@
 /** Writes a generated table into a Markdown page. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { withPart } from '../scripts/page-part.ts';
+import { withSimulatedPart } from '../scripts/simulated-part.ts';
 import { markdownTable } from '../src/output/index.ts';
 
 type TableWriter = (name: string, heads: string[], rows: string[][]) => void;
@@ -9,6 +9,6 @@ type TableWriter = (name: string, heads: string[], rows: string[][]) => void;
 export function tableWriter(page: string, script: string): TableWriter {
   return (name, heads, rows) => {
     const part = `\n${markdownTable(heads, rows).join('\n')}\n\n`;
-    writeFileSync(page, withPart(readFileSync(page, 'utf8'), name, script, part));
+    writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), name, script, part));
   };
 }

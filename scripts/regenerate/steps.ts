@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { filesBelow } from '../../src/host/index.ts';
 import { experimentNames } from '../generate-claims.ts';
 import { readTable } from '../golden/tables.ts';
+import { readFileLists } from '../testing/selection.ts';
 import { codeDigest, dataDigest, digestOf } from './fingerprint.ts';
 
 export interface Step {
@@ -16,8 +17,9 @@ export interface Step {
   readonly fingerprint?: () => string;
 }
 
-/** Tests with these write a table or a snapshot if WAVETANK_UPDATE is set. */
-const WRITES = /support\/(accuracy-table|page-part|golden)|page-commands|env\.WAVETANK_UPDATE/;
+/** Tests with these write files if WAVETANK_UPDATE is set. */
+const WRITES_ACCURACY = /support\/accuracy-table/;
+const WRITES_SNAPSHOT = /support\/(page-part|golden)|page-commands|env\.WAVETANK_UPDATE/;
 const RECORDS_WORDING = /support\/wording/;
 
 function testsWith(pattern: RegExp, root: string): string[] {
@@ -51,15 +53,16 @@ export function stepsOf(root: string): Step[] {
     fingerprint: () => digestOf([codeDigest(root, code), dataDigest(root, data)]),
   });
   const tests = (name: string, files: string[], data: string[]): Step =>
-    step(name, ['scripts/test.ts', ...files], data, files);
+    step(name, ['scripts/test.ts', '--full', ...files], data, files);
   const table = (name: string, script: string): Step =>
     step(name, [`validation/${name}/${script}.ts`], [`validation/${name}`]);
   const quick = (slow: Step): Step => ({ ...slow, isSlow: false });
   const names = experimentNames(root);
   const experiments = names.map((name) => `experiments/${name}/experiment.yaml`);
-  const writers = testsWith(WRITES, root);
-  const measured = writers.filter((path) => /observed|footprint|scheduler-perf/.test(path));
-  const snapshots = writers.filter((path) => !measured.includes(path));
+  const writers = testsWith(WRITES_SNAPSHOT, root);
+  const { full } = readFileLists(root);
+  const guides = writers.filter((path) => full.includes(path));
+  const snapshots = writers.filter((path) => !full.includes(path));
   const measurements = [
     'api-server',
     'control-plane',
@@ -73,12 +76,14 @@ export function stepsOf(root: string): Step[] {
     // This step writes the planning margin, which later steps use.
     table('fleet', 'compare'),
     quick(step('profile-models', ['scripts/generate-profile-models.ts'], [])),
+    // Tests and worker threads run the build, which contains what the steps above wrote.
+    { name: 'build', command: ['scripts/ensure-installed.mjs'], isSlow: false },
     page('reference'),
     quick(step('digests', ['scripts/golden.ts', '--update', '--quick'], experiments)),
     ...names.map((name) => fullExperiment(root, name)),
     tests(
       'components',
-      measured,
+      testsWith(WRITES_ACCURACY, root),
       measurements.map((name) => `validation/${name}`),
     ),
     step('etcd', ['bin/wavetank.mjs', 'accuracy'], ['validation/etcd'], ['src/cli/entry.ts']),
@@ -89,11 +94,13 @@ export function stepsOf(root: string): Step[] {
       ['validation/kubernetes', 'examples/streamed-list.yaml', ...experiments],
     ),
     step('fleet-size', ['validation/fleet/compare.ts', '--size'], ['validation/fleet']),
+    step('batch', ['validation/batch/main.ts', 'replay'], ['validation/batch', 'validation/twin']),
     table('load-test', 'compare'),
     table('sizing', 'compare'),
     table('own-cluster', 'forecast'),
     ...['claims', 'symptoms', 'index', 'accuracy'].map(page),
     tests('wording', testsWith(RECORDS_WORDING, root), ['examples', 'tests/testdata']),
+    tests('guides', guides, ['docs', 'examples']),
     quick(tests('snapshots', snapshots, ['README.md', 'docs', 'examples', 'tests/testdata'])),
   ];
 }

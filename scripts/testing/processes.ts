@@ -6,12 +6,15 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 export const HANG_MS = 900_000;
 
 const END_OF_FILE = '<end of test file>';
+const CPU_TIME = /<CPU seconds: ([\d.]+)>/;
 const WORKER = fileURLToPath(new URL('worker.mjs', import.meta.url));
 
 export interface Finished {
   readonly output: string;
   /** Null after a timeout. */
   readonly exitCode: number | null;
+  /** On Linux, this includes the programs that the file ran. It is 0 if the process was killed. */
+  readonly cpuSeconds: number;
 }
 
 /** Waits until the child exits or reports the end of a test file. */
@@ -23,7 +26,12 @@ function finished(child: ChildProcess, timeoutMs: number): Promise<Finished> {
       clearTimeout(timer);
       for (const stream of streams) stream?.off('data', onData);
       child.off('close', onClose);
-      resolve({ output: output.replace(END_OF_FILE, ''), exitCode });
+      const cpuSeconds = Number(CPU_TIME.exec(output)?.[1] ?? 0);
+      resolve({
+        output: output.replace(END_OF_FILE, '').replace(CPU_TIME, ''),
+        exitCode,
+        cpuSeconds,
+      });
     };
     const onClose = (code: number | null): void => finish(code ?? 1);
     const onData = (data: string): void => {

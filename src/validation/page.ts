@@ -2,6 +2,7 @@
 
 import { type ConstantEntry, groupsBy } from '../../engine/core/index.ts';
 import { isClose } from '../analyze/index.ts';
+import { MODEL_REVISION } from '../run/index.ts';
 import type { PublishedFigure } from './published.ts';
 import type { EventComparison, ValidationReport } from './report.ts';
 import { type ErrorLine, errorLines, publishedErrors } from './tables.ts';
@@ -54,6 +55,7 @@ export function validationMarkdown(
   );
   return [
     `# Validation against a real etcd\n\nWritten by \`npm run validate\`. ${conditions}`,
+    `Model revision ${MODEL_REVISION}.`,
     ...interruption(report),
     ...sections,
     '',

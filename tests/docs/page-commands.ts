@@ -102,9 +102,9 @@ export async function checkPage(page: Page): Promise<void> {
   }
 }
 
-/** Every second page that has commands. Two test files share the pages. */
+/** Every second page with commands, except the README. Two test files share the pages. */
 export function halfOfPages(half: 0 | 1): Page[] {
   return pages()
-    .filter((page) => commands(page).length > 0)
+    .filter((page) => page.path !== 'README.md' && commands(page).length > 0)
     .filter((_, i) => i % 2 === half);
 }

@@ -7,7 +7,6 @@ import { resultTable } from '../../scripts/golden/result-table.ts';
 import { digestRow, digestsWith, summaryText } from '../../scripts/golden/summary.ts';
 import { readTable } from '../../scripts/golden/tables.ts';
 import { firstDifference } from '../../scripts/golden.ts';
-import { MODEL_REVISION } from '../../src/run/index.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import { ROOT, read } from '../tidy/sources.ts';
 
@@ -85,12 +84,12 @@ test('a result table has a row for each point with a value', ({ path }) => {
   );
 });
 
-test('golden results exist for exactly the current experiments and model revision', () => {
+test('golden results exist for exactly the current experiments', () => {
   const names = experimentNames(ROOT);
   const golden = join(ROOT, 'results/golden');
   assert.deepEqual(
-    readTable(golden, 'digests').map((row) => [row.experiment, row.size, +row.model_revision]),
-    names.flatMap((name) => ['full', 'quick'].map((size) => [name, size, MODEL_REVISION])),
+    readTable(golden, 'digests').map((row) => [row.experiment, row.size]),
+    names.flatMap((name) => ['full', 'quick'].map((size) => [name, size])),
   );
   const summaries = readdirSync(golden).filter((file) => file.endsWith('.csv'));
   assert.deepEqual(summaries.sort(), [...names, 'digests'].map((name) => `${name}.csv`).sort());

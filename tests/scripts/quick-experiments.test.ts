@@ -13,7 +13,8 @@ test.after(remove);
 for (const name of experimentNames(ROOT)) {
   test(`${name} has its committed digests`, async () => {
     const options = { size: 'quick', update: false, jobs: '1' } as const;
-    assert.ok(await golden(ROOT, name, join(path, name), options), 'run: npm run regenerate');
+    const hint = 'run: npm run regenerate -- --quick';
+    assert.ok(await golden(ROOT, name, join(path, name), options), hint);
   });
 }
 

@@ -46,6 +46,7 @@ for (const [what, body, exitCode] of UNCLEAN) {
     const [unclean, next] = [await run(body), await run('')];
     assert.deepEqual([unclean.exitCode, next.exitCode], [exitCode, 0]);
     assert.notEqual(next.pid, unclean.pid);
+    assert.ok(unclean.cpuSeconds > 0 && next.cpuSeconds > 0);
   });
 }
 

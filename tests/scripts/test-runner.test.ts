@@ -1,8 +1,11 @@
 import * as assert from 'node:assert';
+import { join } from 'node:path';
 import { suite } from 'uvu';
-import { forgottenRuns, isSelected, judge } from '../../scripts/test.ts';
-import { longestFirst, parseSlowList, slowListText } from '../../scripts/testing/slow-list.ts';
-import { paths, read } from '../tidy/sources.ts';
+import { forgottenRuns, judge } from '../../scripts/test.ts';
+import { isSelected, readFileLists } from '../../scripts/testing/selection.ts';
+import { longestFirst, readTimes, storeTimes } from '../../scripts/testing/times.ts';
+import { temporaryFolder } from '../cli/support.ts';
+import { paths, ROOT } from '../tidy/sources.ts';
 
 const test = suite('scripts/test');
 // Built from parts, so that the runner does not count this string as a suite that never runs.
@@ -46,31 +49,33 @@ test('reports a test file that runs no tests, crashes or hangs', () => {
   assert.match(judge(report(3, 3), null, SUITE + RUN).problem, /hangs/);
 });
 
-test('selects the fast or slow tests, and a name filter searches both', () => {
-  const slow = parseSlowList('tests/observed/a.test.ts 9\ntests/run/big.test.ts');
-  const files = ['tests/observed/a.test.ts', 'tests/run/big.test.ts', 'tests/run/small.test.ts'];
-  const selected = (...argv: string[]) => files.filter((file) => isSelected(file, argv, slow));
-  assert.deepEqual(selected(), files.slice(2));
-  assert.deepEqual(selected('--slow'), files.slice(0, 2));
-  assert.deepEqual(selected('run/'), files.slice(1));
-  assert.deepEqual(selected('--sources'), files);
+test('selects the fast, slow and full tests, and a name filter searches all of a level', () => {
+  const files = ['a/slow', 'b/slow', 'b/fast', 'b/full'];
+  const lists = { slow: ['a/slow', 'b/slow'], full: ['b/full'] };
+  const selected = (...argv: string[]) => files.filter((file) => isSelected(file, argv, lists));
+  assert.deepEqual(selected(), ['b/fast']);
+  assert.deepEqual(selected('--full'), ['b/fast']);
+  assert.deepEqual(selected('--slow'), ['a/slow', 'b/slow']);
+  assert.deepEqual(selected('--slow', '--full'), ['a/slow', 'b/slow', 'b/full']);
+  assert.deepEqual(selected('b/'), ['b/slow', 'b/fast']);
+  assert.deepEqual(selected('b/', '--full'), files.slice(1));
+  assert.deepEqual(selected('--sources', '--full'), files);
 });
 
-test('starts slow files without a duration first, then the longest', () => {
-  const slow = parseSlowList('# comment\na 9\nb 10\nc\n');
-  assert.deepEqual(longestFirst(['fast', 'a', 'b', 'c'], slow), ['c', 'b', 'a', 'fast']);
+test('starts new files first, then those that took longest when they last ran', () => {
+  const { path, remove } = temporaryFolder();
+  const file = join(path, 'times.txt');
+  storeTimes(file, new Map(Object.entries({ a: 20, b: 10 })));
+  storeTimes(file, new Map([['a', 9]]));
+  const times = readTimes(file);
+  remove();
+  assert.deepEqual(longestFirst(['a', 'b', 'new'], times), ['new', 'b', 'a']);
 });
 
-test('records durations only for the slow files that ran', () => {
-  const text = slowListText(parseSlowList('c\na 9\nb 10'), parseSlowList('a 2.5\nfast 1'));
-  assert.match(text, /\.\na 3\nb 10\nc\n$/);
-});
-
-test('every line of tests/slow.txt names a test file', () => {
+test('every line of tests/slow.txt and tests/full.txt names a test file', () => {
   const files = paths().filter((path) => path.endsWith('.test.ts'));
-  const stale = [...parseSlowList(read('tests/slow.txt')).keys()].filter(
-    (path) => !files.includes(path),
-  );
+  const { slow, full } = readFileLists(ROOT);
+  const stale = [...slow, ...full].filter((path) => !files.includes(path));
   assert.deepEqual(stale, []);
 });
 

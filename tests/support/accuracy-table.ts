@@ -1,7 +1,8 @@
 /** Compares a table of predictions with the stored one, so that only a worse prediction fails. */
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { partOf, withPart } from '../../scripts/page-part.ts';
+import { simulatedTable, withSimulatedPart } from '../../scripts/simulated-part.ts';
+import { IS_FULL } from './level.ts';
 
 const MANUAL = new URL('../../docs/', import.meta.url);
 const PREDICTIONS = new URL('../../validation/predictions.md', import.meta.url);
@@ -34,9 +35,9 @@ export function worseRows(stored: readonly string[], rows: readonly string[]): s
   });
 }
 
-const isUpdate = (): boolean => process.env.WAVETANK_UPDATE === '1';
+const isUpdate = (): boolean => IS_FULL && process.env.WAVETANK_UPDATE === '1';
 
-/** With WAVETANK_UPDATE=1, writes the table `name` of a page. It asserts nothing. */
+/** With WAVETANK_UPDATE=1 and --full, writes the table `name` of a page. It asserts nothing. */
 export function publish(
   page: URL,
   name: string,
@@ -45,13 +46,13 @@ export function publish(
 ): void {
   if (!isUpdate()) return;
   const text = `\n${[heads, heads.replaceAll(/[^|]+/g, '---'), ...rows].join('\n')}\n\n`;
-  writeFileSync(page, withPart(readFileSync(page, 'utf8'), name, writer, text));
+  writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), name, writer, text));
 }
 
 /**
  * Asserts that the stored table `name` has this header, as many rows, and no better predictions.
- * WAVETANK_UPDATE=1 stores the table instead. `writer` is the path of the calling test. The manual
- * is only written: the predictions that it shows are stored in validation/predictions.md.
+ * WAVETANK_UPDATE=1 with --full stores the table instead. `writer` is the path of the calling test.
+ * The manual is only written: its predictions are stored in validation/predictions.md.
  */
 export function assertNoWorse(
   page: URL,
@@ -63,8 +64,8 @@ export function assertNoWorse(
   for (const one of new Set([page, store])) publish(one, name, writer, table);
   if (isUpdate()) return;
   const [heads, ...rows] = table;
-  const [storedHeads, , ...stored] = partOf(readFileSync(store, 'utf8'), name).trim().split('\n');
-  const hint = `The table '${name}' changed. WAVETANK_UPDATE=1 stores it.`;
+  const [storedHeads, , ...stored] = simulatedTable(readFileSync(store, 'utf8'), name).split('\n');
+  const hint = `The table '${name}' changed. To store it: WAVETANK_UPDATE=1 npm test -- --full ${writer}`;
   assert.deepEqual([heads, rows.length], [storedHeads, stored.length], hint);
   const worse = worseRows(stored, rows);
   assert.ok(worse.length === 0, [hint, ...worse].join('\n'));

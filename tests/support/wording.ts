@@ -1,16 +1,20 @@
 /**
  * Collects the sentences that the tests of a file produce, for one snapshot test at its end. A
- * change of wording then fails only that test, and no simulation runs twice.
+ * change of wording then fails only that test, and no simulation runs twice. The short run masks
+ * simulated figures, so a model change rewrites no snapshot until the release.
  */
-import { realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Test } from 'uvu';
 import { VERSION } from '../../src/run/version.ts';
+import { maskFigures } from './figures.ts';
 import { matchesGolden } from './golden.ts';
+import { IS_FULL, type TwoLevelSuite } from './level.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+/** The figures in these snapshots come from the tests' input, so they are not masked. */
+const NOT_SIMULATED = /^(analyze|core|import)\/|flag-values|kubectl-arguments/;
 
 /** Without the version, and the paths and ports of this machine. */
 function portable(text: string): string {
@@ -21,6 +25,29 @@ function portable(text: string): string {
     .replace(/127\.0\.0\.1:\d+/g, '127.0.0.1:PORT');
 }
 
+/**
+ * The snapshot of the `recorded` texts by test. A test keeps its stored text if it was left out, or
+ * if only masked figures differ.
+ */
+export function snapshotText(
+  stored: string,
+  recorded: ReadonlyMap<string, readonly string[]>,
+  leftOut: readonly string[],
+  masksFigures: boolean,
+): string {
+  const sections = new Map<string, string>();
+  for (const section of stored.split(/\n(?=# )/)) {
+    const title = section.slice('# '.length, section.indexOf('\n'));
+    if (recorded.has(title) || leftOut.includes(title)) sections.set(title, section);
+  }
+  for (const [title, texts] of recorded) {
+    const now = `# ${title}\n${texts.join('\n').replace(/^# /gm, '\\# ')}\n`;
+    const isSame = masksFigures && maskFigures(now) === maskFigures(sections.get(title) ?? '');
+    if (!isSame) sections.set(title, now);
+  }
+  return [...sections.values()].join('\n');
+}
+
 export interface Wording {
   /** Adds texts below the name of the current test. */
   readonly record: (...texts: readonly (string | undefined)[]) => void;
@@ -28,7 +55,7 @@ export interface Wording {
 }
 
 /** `url` is the test file's `import.meta.url`. */
-export function wordingOf(test: Test, url: string): Wording {
+export function wordingOf(test: TwoLevelSuite, url: string): Wording {
   const name = relative(join(ROOT, 'tests'), fileURLToPath(url)).replace('.test.ts', '.txt');
   const byTest = new Map<string, readonly string[]>();
   let current = '';
@@ -40,8 +67,10 @@ export function wordingOf(test: Test, url: string): Wording {
     byTest.set(current, [...(byTest.get(current) ?? []), ...added]);
   }
   function assertSnapshot(): void {
-    const parts = [...byTest].map(([title, texts]) => `# ${title}\n${texts.join('\n')}\n`);
-    matchesGolden(join(ROOT, 'tests/testdata/wording', name), parts.join('\n'));
+    const path = join(ROOT, 'tests/testdata/wording', name);
+    const stored = existsSync(path) ? readFileSync(path, 'utf8') : '';
+    const masksFigures = !IS_FULL && !NOT_SIMULATED.test(name);
+    matchesGolden(path, snapshotText(stored, byTest, test.leftOut ?? [], masksFigures));
   }
   return { record, assertSnapshot };
 }

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { withPart } from '../../scripts/page-part.ts';
+import { withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { isClose } from '../../src/analyze/index.ts';
 import { formatValue } from '../../src/output/format.ts';
 import { markdownTable } from '../../src/output/index.ts';
@@ -74,4 +74,4 @@ const table = markdownTable(
 const page = new URL('../../docs/accuracy.md', import.meta.url);
 const writer = 'validation/kubernetes/compare.ts';
 const text = `\n${table.join('\n')}\n\n`;
-writeFileSync(page, withPart(readFileSync(page, 'utf8'), 'kubernetes', writer, text));
+writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'kubernetes', writer, text));

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { readTable } from '../../scripts/golden/tables.ts';
-import { withPart } from '../../scripts/page-part.ts';
+import { withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { forecastOf, summarize } from '../../src/analyze/index.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
@@ -103,5 +103,10 @@ const headings = [...columns.slice(0, 3), 'blind', 'current', ...columns.slice(5
 const table = `\n${markdownTable(headings, rows).join('\n')}\n\n`;
 writeFileSync(
   page,
-  withPart(readFileSync(page, 'utf8'), 'forecasts', 'validation/own-cluster/forecast.ts', table),
+  withSimulatedPart(
+    readFileSync(page, 'utf8'),
+    'forecasts',
+    'validation/own-cluster/forecast.ts',
+    table,
+  ),
 );

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
-import { withPart } from '../../scripts/page-part.ts';
+import { withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { isClose, type PointSummary, type ThresholdResult } from '../../src/analyze/index.ts';
 import { formatValue } from '../../src/output/format.ts';
 import { parseUnit } from '../../src/scenario/index.ts';
@@ -99,4 +99,4 @@ ${table.map((cells) => `| ${cells.join(' | ')} |`).join('\n')}
 `;
 const page = new URL('../../docs/accuracy.md', import.meta.url);
 const writer = 'validation/reports/generate.ts';
-writeFileSync(page, withPart(readFileSync(page, 'utf8'), 'reports', writer, text));
+writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'reports', writer, text));

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
-import { withPart } from '../../scripts/page-part.ts';
+import { withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { sizeControlPlane } from '../../src/study/index.ts';
 
 type Row = Readonly<
@@ -40,4 +40,4 @@ ${lines.join('\n')}
 `;
 const page = new URL('../../docs/accuracy.md', import.meta.url);
 const writer = 'validation/sizing/compare.ts';
-writeFileSync(page, withPart(readFileSync(page, 'utf8'), 'sizing', writer, text));
+writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'sizing', writer, text));

@@ -1,0 +1,19 @@
+/** Runs the commands of the README. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { read } from '../tidy/sources.ts';
+import { checkPage } from './page-commands.ts';
+
+const test = suite('docs: README');
+
+test('every command of the README does what it says', () =>
+  checkPage({ path: 'README.md', text: read('README.md') }));
+
+test('detects a documented command with an unexpected exit code', async () => {
+  const page = (line: string) => ({ path: 'docs/x.md', text: `    ${line}\n` });
+  await checkPage(page('npx wavetank run gone.yaml # exit code 2'));
+  await assert.rejects(checkPage(page('npx wavetank run gone.yaml')), /docs\/x.md:1/);
+  await assert.rejects(checkPage(page('npx wavetank list --gone')), /docs\/x.md:1/);
+});
+
+test.run();
