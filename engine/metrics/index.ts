@@ -43,6 +43,7 @@ export {
   type TallyHelp,
 } from './metrics.ts';
 export type { ResourceKind, ResourceProbe, ResourceShare } from './probe.ts';
+export { PROCESS_TIME, ProcessTime } from './process-time.ts';
 export {
   countBelow,
   meanOf,
@@ -62,17 +63,26 @@ export {
   type Selector,
   SelectorError,
 } from './selector.ts';
+export { SpanHistory } from './span-history.ts';
 export type { Tally, TallyUnit } from './tally.ts';
 export {
+  instantOf,
+  instantsIn,
   NO_PLACE,
-  type Stop,
-  type WaitPlace,
-  type WaitProfile,
-  type WaitProfileResult,
-  type WaitRow,
-  type Waits,
-  type WaitsResult,
+  PASSES_MAX,
+  UNAVAILABLE,
+  UNEXPLAINED,
+  type WaitSource,
   WaitTrail,
+} from './wait-trail.ts';
+export type {
+  Stop,
+  WaitPlace,
+  WaitProfile,
+  WaitProfileResult,
+  WaitRow,
+  Waits,
+  WaitsResult,
 } from './waits.ts';
 export {
   LOST_SHARE_MAX,

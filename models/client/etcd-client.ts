@@ -376,7 +376,7 @@ export class EtcdClients {
     this.#waits.record(slot, outcome);
     if (outcome === Outcome.ok || outcome === Outcome.notFound) {
       this.#latency.record(now - r.planned[slot]);
-      this.#stages.record(slot, now, this.#waits.stages.lengths);
+      this.#stages.record(slot, now);
       if (this.#lastAckNs >= 0)
         this.longestGapNs = Math.max(this.longestGapNs, now - this.#lastAckNs);
       this.#lastAckNs = now;

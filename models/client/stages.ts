@@ -7,6 +7,7 @@ import type { Tally } from '../../engine/metrics/index.ts';
 import {
   type EtcdCluster,
   opNames,
+  RequestStages,
   type RequestTable,
   stageNames,
   stagesOf,
@@ -17,6 +18,7 @@ const WINDOW = 1024;
 
 export class StageRecorder {
   readonly #requests: RequestTable;
+  readonly #measured: RequestStages;
   readonly #all: Tally[];
   readonly #slow: Tally[];
   readonly #stages: readonly number[];
@@ -28,6 +30,7 @@ export class StageRecorder {
   constructor(cluster: EtcdCluster, op: number) {
     const { metrics, requests } = cluster.shared;
     this.#requests = requests;
+    this.#measured = new RequestStages(cluster);
     this.#stages = stagesOf(op);
     const tally = (name: string, stage: number, help: string): Tally =>
       metrics.tally(name, { op: opNames[op], stage: stageNames[stage] }, { unit: 'ns', help });
@@ -44,7 +47,9 @@ export class StageRecorder {
   }
 
   /** Records the stage durations of the request in `slot`, whose response has just arrived. */
-  record(slot: number, now: number, lengths: Float64Array): void {
+  record(slot: number, now: number): void {
+    this.#measured.measure(slot, now);
+    const { lengths } = this.#measured;
     const total = now - this.#requests.planned[slot];
     const slow = total > this.#slowAboveNs;
     this.#window[this.#filled++] = total;

@@ -380,7 +380,10 @@ export class Admission {
   }
 
   #onResponded(slot: number, generation: number): void {
-    if (this.#shared.requests.isCurrent(slot, generation)) this.#send(slot, generation);
+    const { requests, sim } = this.#shared;
+    if (!requests.isCurrent(slot, generation)) return;
+    requests.left[slot] = sim.nowNs;
+    this.#send(slot, generation);
   }
 
   #onTimeout(slot: number, generation: number): void {

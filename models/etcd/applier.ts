@@ -170,6 +170,7 @@ export class Applier {
     if (index < this.#raft.log.firstIndex) return;
     const now = this.#shared.sim.nowNs;
     this.applying = true;
+    this.#backend.waits.waitForCpu();
     this.#startNs = now;
     const { log } = this.#raft;
     const first = log.proposal(index);
@@ -260,6 +261,7 @@ export class Applier {
   #onDone(): void {
     const now = this.#shared.sim.nowNs;
     assert(this.applying, 'an apply ended that had not begun');
+    this.#backend.waits.release();
     this.applying = false;
     const run = this.#run;
     const last = this.#runFrom + run.length - 1;

@@ -11,6 +11,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { Network } from '../network/index.ts';
 import { ClientPort, type ClientPortOptions, clientNodeName } from './client-port.ts';
+import { ElectionWaits } from './election-waits.ts';
 import { EtcdHealth } from './health.ts';
 import { LeaseTable } from './lease/lease-table.ts';
 import { type MemberCommand, Membership } from './lifecycle/membership.ts';
@@ -22,6 +23,7 @@ import { Operations } from './operations.ts';
 import { Peers } from './peers.ts';
 import { Kind, ProposalTable } from './proposals.ts';
 import { MessagePool } from './raft/index.ts';
+import { RaftWaits } from './raft-waits.ts';
 import { RequestTable } from './requests.ts';
 import type { EtcdShared } from './shared.ts';
 import { startAutoCompactor } from './storage/auto-compactor.ts';
@@ -71,6 +73,8 @@ export class EtcdCluster {
   readonly #portOfWorkload: Pick<ClientPort, 'answer'>[] = [];
   /** Index of the current or most recent leader. */
   leaderIndex: number;
+  readonly raftWaits: RaftWaits;
+  readonly #electionWaits: ElectionWaits;
   #clients: number;
   #preloaded = false;
   leaderTerm = 0;
@@ -134,6 +138,8 @@ export class EtcdCluster {
     shared.requests.onGivenUp = (slot) =>
       this.members[shared.requests.member[slot]].admission.forget(slot);
     this.#peers = new Peers(shared, this.members, pool);
+    this.raftWaits = new RaftWaits(shared, this.members, this.leaderIndex);
+    this.#electionWaits = new ElectionWaits(shared, this.name, this.raftWaits);
     this.#membership = this.#createMembership();
     this.recovery = new DisasterRecovery(shared, this.name, {
       members: this.members,
@@ -479,6 +485,8 @@ export class EtcdCluster {
   #onLeaderSeen(from: number, lead: number): void {
     const member = this.members[from];
     this.#observeCampaign(from);
+    if (lead === 0) this.#electionWaits.onLeaderLost(from, this.members[this.leaderIndex]);
+    else this.#electionWaits.onLeaderFound(from, lead === from + 1 && this.leaderTerm > 0);
     this.shared.metrics.health.check(this.shared.sim.nowNs);
     if (lead !== from + 1 || member.raft.state !== 'leader') return;
     const { term } = member.raft;
@@ -491,11 +499,11 @@ export class EtcdCluster {
     if (term <= this.leaderTerm) return;
     if (this.leaderTerm > 0) {
       this.elections++;
-      this.shared.metrics.waits.stop('election-timeout', this.name, this.shared.sim.nowNs);
       this.event('elected', member.name, `term ${term}`);
     }
     this.leaderTerm = term;
     this.leaderIndex = from;
+    this.raftWaits.onLeader(from);
     for (const listener of this.#onLeader) listener(from);
   }
 

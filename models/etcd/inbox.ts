@@ -12,6 +12,7 @@
  */
 
 import type { Stream } from '../../engine/core/index.ts';
+import type { HolderWaits } from '../machine/index.ts';
 import type { EtcdProcess } from './process.ts';
 import type { Message, MessagePool, Raft } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';
@@ -27,6 +28,7 @@ const HELD_AGE_MAX = 1 << 15;
 export interface InboxMember {
   readonly name: string;
   readonly process: EtcdProcess;
+  readonly inboxWaits: HolderWaits;
   readonly raft: Raft;
   readonly isListening: boolean;
   readonly inCluster: boolean;
@@ -136,7 +138,9 @@ export class Inbox {
       return;
     }
     this.#queue.push(slot, 0);
-    if (this.#reading < 0) this.#readNext();
+    if (this.#reading >= 0) return;
+    member.inboxWaits.waitForCpu();
+    this.#readNext();
   }
 
   #readNext(): void {
@@ -152,6 +156,7 @@ export class Inbox {
     this.#reading = -1;
     this.step(slot);
     if (this.#queue.size > 0) this.#readNext();
+    else this.#member.inboxWaits.release();
   }
 
   #stepFirst(message: Message): void {

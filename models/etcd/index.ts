@@ -21,7 +21,7 @@ export { logEntriesMax, residentBytes } from './memory.ts';
 export { CLIENT_SEND_BYTES_MAX, errorOf, type SizeLimit } from './message-limits.ts';
 export type { ProcedureState } from './operations.ts';
 export { EtcdProcess } from './process.ts';
-export { stageNames, stagesOf } from './request-stages.ts';
+export { RequestStages, stageNames, stagesOf } from './request-stages.ts';
 export { EtcdWaits } from './request-waits.ts';
 export {
   isAmbiguous,

@@ -8,7 +8,7 @@
 
 import { assert } from '../../engine/core/index.ts';
 import type { EtcdMemberScenario } from '../../spec/scenario/index.ts';
-import type { Disk, Host } from '../machine/index.ts';
+import { type Disk, HolderWaits, type Host } from '../machine/index.ts';
 import { Admission } from './admission.ts';
 import { Applier } from './applier.ts';
 import { Inbox } from './inbox.ts';
@@ -57,6 +57,7 @@ export class EtcdMember {
   readonly publication: Publication;
   raft: Raft;
   readonly loop: ReadyLoop;
+  readonly inboxWaits: HolderWaits;
   /** False if the member has been removed from the cluster, or not added yet. */
   inCluster = true;
   /** How often it was added. etcd assigns a new ID each time, and the model reuses the old one. */
@@ -112,6 +113,7 @@ export class EtcdMember {
     this.backendDisk = host.disk(o.backendDisk);
     this.space = new DiskSpace(shared, this.walDisk, this.backendDisk);
     const { sim } = shared;
+    this.inboxWaits = new HolderWaits(sim, this.process.waits);
     const select = sim.stream(`${o.name}/select`);
     this.#data = new DataDirectory(shared, this, pool, { voters, learners });
     this.raft = this.#data.create();
@@ -213,6 +215,7 @@ export class EtcdMember {
     if (loseData) this.#deleteFiles();
     else this.#recoverFiles();
     this.#inbox.reset();
+    for (const waits of [this.inboxWaits, this.loop.waits, this.backend.waits]) waits.release();
     this.#view.see(0);
   }
 

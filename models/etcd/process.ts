@@ -10,8 +10,15 @@
  */
 
 import { DOUBLE_ZERO, type Simulation, type Stream } from '../../engine/core/index.ts';
+import { SpanHistory } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import { type Account, coldWorkNs, type Host, type ProcessDemand } from '../machine/index.ts';
+import {
+  type Account,
+  type CpuWaits,
+  coldWorkNs,
+  type Host,
+  type ProcessDemand,
+} from '../machine/index.ts';
 
 export type MemberProcessState = 'up' | 'down' | 'paused';
 
@@ -22,6 +29,9 @@ export class EtcdProcess {
   readonly name: string;
   readonly host: Host;
   readonly demand: ProcessDemand;
+  readonly waits: CpuWaits;
+  /** When the process was down. */
+  readonly outages = new SpanHistory();
   readonly #sim: Simulation;
   readonly #coldNs: number;
   readonly #coldIdleMaxNs: number;
@@ -62,6 +72,7 @@ export class EtcdProcess {
     this.#besideType = ctx.sim.eventType(`${name}/beside`, () => {});
     const { weight, quotaCores } = options;
     this.#id = host.cpu.process(name, { weight, quotaCores, inOrder: true, demand: this.demand });
+    this.waits = host.cpu.waitsOf(this.#id);
   }
 
   /** Runs `workNs` of CPU time, then fires event (doneType, a, b), unless the process is killed. */
@@ -185,6 +196,7 @@ export class EtcdProcess {
   kill(): void {
     if (this.state === 'paused') this.host.cpu.resume(this.#id);
     this.state = 'down';
+    this.outages.begin(this.#sim.nowNs);
     this.incarnation++;
     this.#deferredType = [];
     this.#deferredA = [];
@@ -192,6 +204,7 @@ export class EtcdProcess {
   }
 
   start(): void {
+    this.outages.end(this.#sim.nowNs);
     this.state = 'up';
   }
 }

@@ -9,7 +9,7 @@
  */
 
 import { type EventId, NO_EVENT } from '../../engine/core/index.ts';
-import type { Counter } from '../../engine/metrics/index.ts';
+import { type Counter, SpanHistory } from '../../engine/metrics/index.ts';
 import type { EtcdProcess } from './process.ts';
 import { Outcome, type OutcomeCode } from './requests.ts';
 import type { EtcdShared } from './shared.ts';
@@ -27,6 +27,8 @@ export interface ReadIndexLinks {
 }
 
 export class ReadIndexLoop {
+  /** When a confirmed round waited for the apply worker. */
+  readonly awaitingApply = new SpanHistory();
   readonly #shared: EtcdShared;
   readonly #process: EtcdProcess;
   readonly #links: ReadIndexLinks;
@@ -72,6 +74,7 @@ export class ReadIndexLoop {
   onReadState(readId: number, index: number): void {
     if (!this.#open || readId !== this.#readId || this.#index >= 0) return;
     this.#index = index;
+    this.awaitingApply.begin(this.#shared.sim.nowNs);
     this.#cancelTimers();
     this.onApplied();
   }
@@ -79,11 +82,15 @@ export class ReadIndexLoop {
   /** Serves the current round's reads once the applied index reaches its read index. */
   onApplied(): void {
     if (!this.#open || this.#index < 0 || this.#links.appliedIndex() < this.#index) return;
+    const { requests, sim } = this.#shared;
+    this.awaitingApply.end(sim.nowNs);
     this.#open = false;
     const finished = this.#round;
     // Serving only schedules work, so no read is added to the round during this loop.
     while (finished.size > 0) {
       finished.shift();
+      if (requests.isCurrent(finished.slot, finished.generation))
+        requests.handed[finished.slot] = sim.nowNs;
       this.#links.serve(finished.slot, finished.generation);
     }
     if (this.#waiting.size > 0) this.#begin();
@@ -96,6 +103,7 @@ export class ReadIndexLoop {
 
   /** Drops all reads when the process exits. Clients see their connection break. */
   reset(): void {
+    this.awaitingApply.end(this.#shared.sim.nowNs);
     this.#cancelTimers();
     this.#waiting.clear();
     this.#round.clear();

@@ -10,7 +10,7 @@
 
 import { DOUBLE_ZERO } from '../../engine/core/index.ts';
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
-import type { Disk } from '../machine/index.ts';
+import { type Disk, HolderWaits } from '../machine/index.ts';
 import type { Applier } from './applier.ts';
 import { bucketsMilliseconds } from './metrics.ts';
 import type { EtcdProcess } from './process.ts';
@@ -35,6 +35,7 @@ export interface ReadyLoopLinks {
 }
 
 export class ReadyLoop {
+  readonly waits: HolderWaits;
   readonly #shared: EtcdShared;
   readonly #process: EtcdProcess;
   #raft: Raft;
@@ -91,6 +92,7 @@ export class ReadyLoop {
     this.#disk = disk;
     this.#applier = applier;
     this.#links = links;
+    this.waits = new HolderWaits(shared.sim, process.waits);
     const { sim, metrics, constants } = shared;
     const name = process.name;
     const labels = { member: name };
@@ -170,6 +172,7 @@ export class ReadyLoop {
     const hasReady = this.#raft.hasReady();
     if (!hasReady && !(hasCopies && this.#joint.areDue())) return;
     this.#busy = true;
+    this.waits.waitForCpu();
     const { sim } = this.#shared;
     if (sim.nowNs < this.#heldUntilNs) {
       sim.scheduleAt(this.#heldUntilNs, this.#heldType, 0, this.#process.incarnation);
@@ -281,14 +284,12 @@ export class ReadyLoop {
   #startSync(): boolean {
     const { bytes, operations } = this.#tail;
     const { incarnation } = this.#process;
-    if (operations > 1 && this.#disk.isThrottled)
-      return this.#disk.write(
-        bytes - JOURNAL.bytes,
-        this.#syncType,
-        JOURNAL.operations,
-        incarnation,
-      );
-    return this.#disk.fsync(bytes, this.#syncType, 0, incarnation, operations);
+    const isAccepted =
+      operations > 1 && this.#disk.isThrottled
+        ? this.#disk.write(bytes - JOURNAL.bytes, this.#syncType, JOURNAL.operations, incarnation)
+        : this.#disk.fsync(bytes, this.#syncType, 0, incarnation, operations);
+    this.waits.waitForDisk(this.#disk);
+    return isAccepted;
   }
 
   #onWritten(writesLeft: number, incarnation: number): void {
@@ -296,12 +297,14 @@ export class ReadyLoop {
     if (writesLeft > 0) {
       const bytes = JOURNAL.bytes / JOURNAL.operations;
       const step = writesLeft > 1 ? 'write' : 'fsync';
-      if (!this.#disk[step](bytes, this.#syncType, writesLeft - 1, incarnation))
-        this.#links.onWalFailure();
+      if (this.#disk[step](bytes, this.#syncType, writesLeft - 1, incarnation))
+        this.waits.waitForDisk(this.#disk);
+      else this.#links.onWalFailure();
       return;
     }
     if (this.#process.deferWhilePaused(this.#syncType, 0)) return;
     this.#fsync.record(this.#shared.sim.nowNs - this.#syncStartNs);
+    this.waits.waitForCpu();
     if (this.#skippedNs >= 0) this.#onExtraWritesSynced();
     else this.#process.execute(this.#loopNs / 3, this.#endType, 0, 0);
   }
@@ -355,6 +358,7 @@ export class ReadyLoop {
 
   /** Ends an iteration, and handles the ticks and the callback that waited for it. */
   #release(): void {
+    this.waits.release();
     this.#busy = false;
     if (this.#tickWaiting) {
       this.#tickWaiting = false;

@@ -1,39 +1,40 @@
 /**
- * Records where one client's requests to etcd wait. Time inside a member is recorded for that
- * member as a whole. Its stages block each other, so the diagnosis divides that time among the
- * member's disks, CPU and links by their own delays.
+ * Records why one client's requests to etcd wait. The times in a request's row tell where it was,
+ * and the histories of the locks, loops and paths there tell what they waited for.
  */
-import { type Labels, type WaitProfile, WaitTrail } from '../../engine/metrics/index.ts';
+import {
+  instantOf,
+  instantsIn,
+  type Labels,
+  type WaitProfile,
+  type WaitSource,
+  type WaitTrail,
+} from '../../engine/metrics/index.ts';
+import type { PathWaits } from '../network/index.ts';
 import type { ClientPort } from './client-port.ts';
 import type { EtcdCluster } from './cluster.ts';
-import { RequestStages, stageNames, stagesOf } from './request-stages.ts';
+import type { EtcdMember } from './member.ts';
+import { type RaftRoute, Route } from './raft-waits.ts';
 import { Op, Outcome, type OutcomeCode } from './requests.ts';
 
-const stage = (name: (typeof stageNames)[number]): number => stageNames.indexOf(name);
-const CLIENT_QUEUE = stage('client queue');
-const NETWORK_IN = stage('network in');
-const RAFT_LOOP = stage('raft loop wait');
-const WAL_FSYNC = stage('WAL fsync');
-const FOLLOWER = stage('follower');
-const RESPONSE = stage('response');
-const PEER_NETWORK = stage('peer network');
+/** When a stage ended. One that the request never finished lasts until `latestNs`. */
+function endOf(stampNs: number, earliestNs: number, latestNs: number): number {
+  return stampNs < latestNs ? Math.max(stampNs, earliestNs) : latestNs;
+}
 
-export class EtcdWaits {
-  /** The stages of the request that was recorded last, if it succeeded. */
-  readonly stages: RequestStages;
+export class EtcdWaits implements WaitSource {
   readonly #cluster: EtcdCluster;
-  readonly #trail = new WaitTrail();
   readonly #reads: WaitProfile;
   readonly #writes: WaitProfile;
-  readonly #members: readonly number[];
-  /** The configured round trip to each member. A delay that a fault adds is not included. */
-  readonly #rttNs: readonly number[];
+  /** By member. */
+  readonly #pathsOut: readonly PathWaits[];
+  readonly #pathsBack: readonly PathWaits[];
   readonly #client: number;
-  readonly #clientLatency: number;
-  readonly #peerLatency: number;
-  readonly #followers: number;
   readonly #kms: number;
   readonly #tooLarge: number;
+  /** The request that is being recorded. */
+  #slot = 0;
+  #kmsNs = 0;
 
   /** `workload` is '' for an API server. `process` is the client's process. */
   constructor(cluster: EtcdCluster, port: ClientPort, workload: string, process: string) {
@@ -41,16 +42,13 @@ export class EtcdWaits {
     const { waits } = metrics;
     const labels = (op: string): Labels => ({ workload, op });
     this.#cluster = cluster;
-    this.stages = new RequestStages(cluster);
     this.#reads = waits.profile('etcd requests', labels('read'));
     this.#writes = waits.profile('etcd requests', labels('write'));
-    this.#members = cluster.members.map(({ name }) => waits.place('process', name));
-    const from = network.host(port.networkHost);
-    this.#rttNs = cluster.members.map(({ name }) => network.rttNs(from, network.host(name)));
+    const own = network.host(port.networkHost);
+    const hosts = cluster.members.map(({ name }) => network.host(name));
+    this.#pathsOut = hosts.map((host) => network.waitsOf(own, host));
+    this.#pathsBack = hosts.map((host) => network.waitsOf(host, own));
     this.#client = waits.place('process', process);
-    this.#clientLatency = waits.place('client-latency');
-    this.#peerLatency = waits.place('peer-latency');
-    this.#followers = waits.place('followers');
     this.#kms = waits.place('kms');
     this.#tooLarge = waits.place('etcd-request-size');
   }
@@ -58,41 +56,83 @@ export class EtcdWaits {
   /** Records a request that has just ended. `kmsNs` of its time in the client was for the KMS. */
   record(slot: number, outcome: OutcomeCode, kmsNs = 0): void {
     const { requests, sim } = this.#cluster.shared;
-    const trail = this.#trail;
-    const member = requests.member[slot];
-    trail.reset();
-    if (outcome === Outcome.ok || outcome === Outcome.notFound) this.#addStages(slot, kmsNs);
-    else if (outcome === Outcome.tooLarge) trail.refusedBy = this.#tooLarge;
-    else if (member >= 0) trail.add(this.#members[member], sim.nowNs - requests.planned[slot]);
     const profile = requests.op[slot] === Op.range ? this.#reads : this.#writes;
-    profile.record(trail, requests.copies[slot]);
+    this.#slot = slot;
+    this.#kmsNs = kmsNs;
+    profile.recordStay(this, requests.planned[slot], sim.nowNs, requests.copies[slot]);
+    if (outcome === Outcome.tooLarge) profile.refused(this.#tooLarge, requests.copies[slot]);
   }
 
-  #addStages(slot: number, kmsNs: number): void {
-    const { shared, leaderIndex } = this.#cluster;
+  divide(fromNs: number, toNs: number, into: WaitTrail): void {
+    const { shared, members } = this.#cluster;
     const { requests } = shared;
-    const trail = this.#trail;
-    const { lengths } = this.stages;
-    this.stages.measure(slot, shared.sim.nowNs);
-    const member = requests.member[slot];
-    const stages = stagesOf(requests.op[slot]);
-    let leaderNs = 0;
-    let memberNs = 0;
-    for (let i = 0; i < stages.length; i++) {
-      const one = stages[i];
-      if (one === RAFT_LOOP || one === WAL_FSYNC) leaderNs += lengths[one];
-      else if (one === FOLLOWER) trail.add(this.#followers, lengths[one]);
-      else if (one !== CLIENT_QUEUE && one !== RESPONSE && one !== PEER_NETWORK) {
-        memberNs += lengths[one];
-      }
+    const slot = this.#slot;
+    const client = shared.metrics.waits.sourceOf(this.#client);
+    const member = members[requests.member[slot]];
+    const sentNs = endOf(requests.sent[slot], fromNs, toNs);
+    const kmsNs = Math.min(this.#kmsNs, sentNs - fromNs);
+    into.add(this.#kms, kmsNs);
+    if (member !== undefined && requests.attempts[slot] > 0)
+      this.#behindStore(member, Route.rounds, fromNs + kmsNs, sentNs, into);
+    else client.divide(fromNs + kmsNs, sentNs, into);
+    if (sentNs === toNs) return;
+    const respondedNs = endOf(requests.responded[slot], sentNs, toNs);
+    const arrivedNs = endOf(requests.arrived[slot], sentNs, respondedNs);
+    const { waits: server } = member.process;
+    server.divide(this.#pathsOut[member.index].addTrip(sentNs, arrivedNs, into), arrivedNs, into);
+    this.#inMember(member, arrivedNs, respondedNs, into);
+    const leftNs = endOf(requests.left[slot], respondedNs, toNs);
+    server.divide(respondedNs, leftNs, into);
+    client.divide(this.#pathsBack[member.index].addTrip(leftNs, toNs, into), toNs, into);
+  }
+
+  #inMember(member: EtcdMember, fromNs: number, toNs: number, into: WaitTrail): void {
+    const { shared, raftWaits: raft } = this.#cluster;
+    const { requests } = shared;
+    const slot = this.#slot;
+    const { index } = member;
+    if (requests.op[slot] === Op.leaseKeepAlive) {
+      this.#behindStore(member, Route.renewal, fromNs, toNs, into);
+      return;
     }
-    const inNs = Math.min(lengths[NETWORK_IN], this.#rttNs[member] / 2);
-    const outNs = Math.min(lengths[RESPONSE], this.#rttNs[member] / 2);
-    trail.add(this.#members[leaderIndex] ?? this.#members[member], leaderNs);
-    trail.add(this.#members[member], memberNs - inNs);
-    trail.add(this.#peerLatency, lengths[PEER_NETWORK]);
-    trail.add(this.#clientLatency, Math.round(inNs + outNs));
-    trail.add(this.#kms, kmsNs);
-    trail.add(this.#client, lengths[CLIENT_QUEUE] + lengths[RESPONSE] - outNs - kmsNs);
+    if (requests.op[slot] === Op.range) {
+      const readNs = endOf(requests.applying[slot], fromNs, toNs);
+      const isLocal = requests.serializable[slot] === 1;
+      const confirmedNs = isLocal ? fromNs : endOf(requests.handed[slot], fromNs, readNs);
+      this.#behindStore(member, Route.rounds, fromNs, confirmedNs, into);
+      this.#behindStore(member, Route.relay, confirmedNs, readNs, into);
+      member.process.waits.divide(readNs, toNs, into);
+      return;
+    }
+    const handedNs = endOf(requests.handed[slot], fromNs, toNs);
+    const committedNs = endOf(requests.committed[slot], fromNs, handedNs);
+    const syncedNs = endOf(requests.synced[slot], fromNs, committedNs);
+    const batchedNs = endOf(requests.batched[slot], fromNs, syncedNs);
+    raft.divide(index, Route.relay, fromNs, batchedNs, into);
+    raft.divide(index, Route.leader, batchedNs, syncedNs, into);
+    raft.divide(index, Route.quorum, syncedNs, committedNs, into);
+    raft.divide(index, Route.relay, committedNs, handedNs, into);
+    this.#behindStore(member, Route.relay, handedNs, toNs, into);
+  }
+
+  /** A wait for the holder of the backend's lock, and for `route` while the lock is free. */
+  #behindStore(
+    { backend, readIndex, index }: EtcdMember,
+    route: RaftRoute,
+    fromNs: number,
+    toNs: number,
+    into: WaitTrail,
+  ): void {
+    const instants = instantsIn(toNs - fromNs);
+    const partNs = (toNs - fromNs) / instants;
+    let freeParts = 0;
+    for (let i = 0; i < instants; i++) {
+      const atNs = instantOf(fromNs, partNs, i);
+      // A ReadIndex round waits for a quorum first, and only then for the apply worker.
+      const needsStore = route !== Route.rounds || readIndex.awaitingApply.has(atNs);
+      if (!needsStore || !backend.waits.addWait(atNs, partNs, into)) freeParts++;
+    }
+    if (freeParts > 0)
+      this.#cluster.raftWaits.divide(index, route, fromNs, toNs, into, freeParts * partNs);
   }
 }

@@ -140,10 +140,13 @@ export class RequestTable {
   batched = new Float64Array(SLOTS_AT_START);
   synced = new Float64Array(SLOTS_AT_START);
   committed = new Float64Array(SLOTS_AT_START);
+  /** For a read: the end of its ReadIndex round. */
   handed = new Float64Array(SLOTS_AT_START);
   applying = new Float64Array(SLOTS_AT_START);
   applied = new Float64Array(SLOTS_AT_START);
   responded = new Float64Array(SLOTS_AT_START);
+  /** When the response left the member. */
+  left = new Float64Array(SLOTS_AT_START);
   /** Called when a client abandons an attempt whose proposal is still pending. */
   onGivenUp: (slot: number) => void = () => {};
   #free = new Int32Array(SLOTS_AT_START);
@@ -206,6 +209,7 @@ export class RequestTable {
     this.applying[slot] = Number.NaN;
     this.applied[slot] = Number.NaN;
     this.responded[slot] = Number.NaN;
+    this.left[slot] = Number.NaN;
   }
 
   /** Gives the slot back; whatever still refers to it holds an old generation. */
@@ -273,6 +277,7 @@ export class RequestTable {
     this.applying = grown(this.applying);
     this.applied = grown(this.applied);
     this.responded = grown(this.responded);
+    this.left = grown(this.left);
     this.#free = grown(this.#free);
     this.capacity = capacity;
   }

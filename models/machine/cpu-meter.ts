@@ -6,6 +6,7 @@ import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
 import type { Counter, ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { componentOfProcess } from '../../spec/scenario/index.ts';
+import { CpuWaits } from './cpu-waits.ts';
 import type { ProcessDemand } from './demand.ts';
 import { beforeMetricFlush } from './metric-flush.ts';
 
@@ -30,6 +31,8 @@ interface ProcessMeter {
 }
 
 export class CpuMeter {
+  /** By process. */
+  readonly waits: CpuWaits[] = [];
   private readonly ctx: ModelContext;
   private readonly name: string;
   private readonly probe: ResourceProbe;
@@ -53,6 +56,7 @@ export class CpuMeter {
     const labels = { cpu: this.name, process };
     const component = componentOfProcess(process);
     const help = 'CPU time of a control-plane replica.';
+    this.waits.push(new CpuWaits(this.ctx.metrics.waits, process));
     this.processes.push({
       seconds:
         component &&

@@ -22,6 +22,7 @@ import type { ModelContext } from '../../engine/resource/index.ts';
 import { calibrationOfProcess } from '../../spec/scenario/index.ts';
 import { CpuMeter, type SpinCause } from './cpu-meter.ts';
 import type { CpuOptions, ProcessId, ProcessOptions } from './cpu-options.ts';
+import type { CpuWaits } from './cpu-waits.ts';
 import {
   A,
   B,
@@ -154,6 +155,10 @@ export class Cpu {
     this.place(job);
   }
 
+  waitsOf(process: ProcessId): CpuWaits {
+    return this.meter.waits[process];
+  }
+
   /** Lets work skip the assignment of cores while the host is mostly idle (spare-cores.ts). */
   useSpareCores(): void {
     this.spare ??= new SpareCores(this.sim, this.meter, this.cores);
@@ -268,6 +273,7 @@ export class Cpu {
       while (this.waiting.length > 0) this.waiting.take(this.sim.nowNs);
       this.leaveQueue();
     }
+    this.waitsOf(process).working.end(this.sim.nowNs);
     this.sharing.drop(process);
     this.spare?.drop(process);
     this.setHeld(process, this.held[process] & ~STOPPED);
@@ -425,7 +431,10 @@ export class Cpu {
     this.settle();
     while (waiting.length > 0 && this.running < this.cores) {
       waiting.rotate();
-      this.start(waiting.take(sim.nowNs));
+      const share = waiting.length / (waiting.length + this.cores);
+      const job = waiting.take(sim.nowNs);
+      this.waitsOf(job.process).queued.add(sim.nowNs - job.waitedNs, sim.nowNs, share);
+      this.start(job);
     }
     this.meter.queue(sim.nowNs, waiting.length);
     if (waiting.length > 0) this.planNext();
@@ -459,6 +468,7 @@ export class Cpu {
       this.meter.waited(job.process, job.waitedNs);
     } else {
       jobs[at + METERED] = 0;
+      this.meter.waits[job.process].working.extend(nowNs, endNs);
       this.running++;
       this.meter.busy(nowNs, this.running);
     }
@@ -519,6 +529,7 @@ export class Cpu {
     this.held[process] = held;
     if (before === 0 && held !== 0) {
       this.settle();
+      this.waitsOf(process).paused.begin(this.sim.nowNs);
       this.sharing.hold(process);
       for (let i = this.count - 1; i >= 0; i--) {
         // A job that ended at this instant may still have a pending done event. It is parked with
@@ -529,6 +540,7 @@ export class Cpu {
     } else if (before !== 0 && held === 0) {
       this.settle();
       if (this.sharing.jobs(process) > 0) this.moveAllToSharing();
+      this.waitsOf(process).paused.end(this.sim.nowNs);
       this.sharing.release(process);
     }
     this.sharing.plan();

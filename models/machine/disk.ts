@@ -23,6 +23,7 @@ import type { Counter } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { DiskScenario } from '../../spec/scenario/index.ts';
 import { DiskPlan } from './disk-plan.ts';
+import { DiskWaits } from './disk-waits.ts';
 import { RateBucket } from './rate-bucket.ts';
 
 /** Deeper queues are as good as unlimited: etcd never has this many syncs in flight. */
@@ -31,6 +32,7 @@ const QUEUE_DEPTH_MAX = 1024;
 export class Disk {
   readonly name: string;
   readonly options: DiskScenario;
+  readonly waits: DiskWaits;
   /** Bytes in use: grows by `allocate`, shrinks by `free`. */
   usedBytes = 0;
   /** Unfinished writes of other programs. Nothing overtakes those in the device's queue. */
@@ -72,6 +74,7 @@ export class Disk {
     this.sim = ctx.sim;
     this.response = o.fsyncKind === 'response';
     const slots = this.response || o.queueDepth > QUEUE_DEPTH_MAX ? Infinity : o.queueDepth;
+    this.waits = new DiskWaits(ctx.metrics.waits, name, slots === 1);
     this.plan = new DiskPlan(ctx, name, slots, (nowNs) => {
       this.operations.settle(nowNs);
       this.bandwidth.settle(nowNs);
@@ -145,18 +148,21 @@ export class Disk {
   /** Stalls the disk until `untilNs`. Requests in service then resume with their remaining time. */
   stall(untilNs: number): void {
     this.plan.stall(untilNs);
+    this.waits.impair();
   }
 
   /** Multiplies the latency of syncs and reads that start from now on. 1 restores normal speed. */
   slow(factor: number): void {
     assert(factor > 0, 'the slowdown factor must be above 0');
     this.factor = factor;
+    this.waits.impair();
     this.plan.replan((_kind, baseNs) => baseNs, factor);
   }
 
   /** Replaces the latency distribution for syncs that start from now on. */
   setFsync(spec: DistributionSpec): void {
     this.sampler = this.samplerOf(spec);
+    this.waits.impair();
     const nowNs = this.sim.nowNs;
     this.plan.replan(
       (kind, baseNs) => (kind === 'sync' ? this.sampler.next(nowNs) : baseNs),
@@ -237,20 +243,27 @@ export class Disk {
     this.transferred.add(Math.round(bytes));
     if (!this.response) {
       const queued = this.neighbourBytesAhead();
-      return Math.max(
-        this.bandwidth.take(bytes, nowNs, queued),
-        this.operations.take(operations, nowNs),
-        this.peakBandwidth.take(bytes, nowNs, queued),
-        this.peakOperations.take(operations, nowNs),
+      return this.waits.limited(
+        nowNs,
+        Math.max(
+          this.bandwidth.take(bytes, nowNs, queued),
+          this.peakBandwidth.take(bytes, nowNs, queued),
+        ),
+        Math.max(
+          this.operations.take(operations, nowNs),
+          this.peakOperations.take(operations, nowNs),
+        ),
       );
     }
     const debt = this.bandwidth.debt(nowNs) + this.operations.debt(nowNs);
     if (debt > 0 || this.plan.inFlight() >= this.options.queueDepth) this.contended.add(1);
-    return Math.max(
-      this.bandwidth.takeAlone(bytes, nowNs),
-      this.operations.takeAlone(operations, nowNs),
-      this.peakBandwidth.takeAlone(bytes, nowNs),
-      this.peakOperations.takeAlone(operations, nowNs),
+    return this.waits.limited(
+      nowNs,
+      Math.max(this.bandwidth.takeAlone(bytes, nowNs), this.peakBandwidth.takeAlone(bytes, nowNs)),
+      Math.max(
+        this.operations.takeAlone(operations, nowNs),
+        this.peakOperations.takeAlone(operations, nowNs),
+      ),
     );
   }
 

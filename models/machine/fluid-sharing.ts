@@ -60,6 +60,8 @@ interface Share {
   rate: number;
   budgetNs: number;
   periodEndNs: number;
+  /** When the quota last stopped the process. */
+  throttledNs: number;
   /** Maximum number of running jobs, at least the core count. Other jobs wait in FIFO order. */
   readonly threads: number;
   /** Length of a time slice in virtual time; Infinity disables preemption. */
@@ -138,6 +140,7 @@ export class FluidSharing {
       rate: 0,
       budgetNs: 0,
       periodEndNs: 0,
+      throttledNs: -Infinity,
       threads,
       turnNs,
       heap: [],
@@ -347,12 +350,25 @@ export class FluidSharing {
     this.updatedNs = this.sim.nowNs;
     if (this.jobCount === 0) return;
     for (const share of this.busy) {
+      if (!share.held && share.heap.length > 0) this.recordWaits(share, elapsedNs);
       if (share.rate === 0) continue;
       share.virtualNs += elapsedNs * share.rate;
       if (share.quotaNs !== Infinity) {
         share.budgetNs -= elapsedNs * share.rate * share.heap.length;
       }
     }
+  }
+
+  /** Jobs that queue up in a period after throttling wait because of the quota too. */
+  private recordWaits(share: Share, elapsedNs: number): void {
+    const { nowNs } = this.sim;
+    const waits = this.meter.waits[share.process];
+    const waiting = 1 - (share.rate * share.heap.length) / jobsOf(share);
+    waits.working.extend(nowNs - elapsedNs, nowNs);
+    if (waiting === 0) return;
+    if (share.rate === 0 && share.quotaNs !== Infinity) share.throttledNs = nowNs;
+    const history = nowNs - share.throttledNs < this.periodNs ? waits.throttled : waits.queued;
+    history.add(nowNs - elapsedNs, nowNs, waiting);
   }
 
   /** Completes finished jobs, and removes processes without jobs from `busy`. */

@@ -88,5 +88,6 @@ export class SpareCores {
     this.#pending[at] = this.#sim.nowNs + delayNs;
     this.#pending[at + 1] = this.#sim.schedule(delayNs, type, a, b);
     this.#pending[at + 2] = process;
+    this.#meter.waits[process].working.extend(this.#sim.nowNs, this.#pending[at]);
   }
 }

@@ -285,11 +285,12 @@ export class Connection {
   private transmit(bytes: number, delayNs: number, type: number, a: number, b: number): void {
     const { path, sim } = this;
     if (path.onMessage !== null) path.onMessage();
-    let atNs = sim.nowNs + path.linksNs(bytes, sim.nowNs);
+    const linksNs = path.linksNs(bytes, sim.nowNs);
     const latencyNs = this.latency === null ? this.fixedNs : this.latency.next(sim.nowNs);
-    atNs += latencyNs + path.addedNs + delayNs;
+    let atNs = sim.nowNs + linksNs + (latencyNs + path.addedNs + delayNs);
     if (atNs < this.lastArrivalNs) atNs = this.lastArrivalNs;
     this.lastArrivalNs = atNs;
+    path.waits.sent(sim.nowNs, atNs - sim.nowNs, linksNs, latencyNs + path.addedNs, delayNs);
     this.deliveredMessages++;
     this.deliveredBytes += bytes;
     sim.scheduleAt(atNs, type, a, b);

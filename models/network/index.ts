@@ -3,7 +3,7 @@ export { AckWindow } from './ack-window.ts';
 export { Connection, type ConnectionOptions, type DownReason } from './connection.ts';
 export { networkConstants } from './constants.ts';
 export { Lane, type LaneChange } from './lane.ts';
-export { lossyLink, networkLimits } from './limits.ts';
+export { networkLimits } from './limits.ts';
 export {
   type DisturbanceId,
   type HostId,
@@ -13,3 +13,4 @@ export {
   type PartitionMode,
   pairBetween,
 } from './network.ts';
+export type { PathWaits } from './path-waits.ts';

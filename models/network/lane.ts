@@ -40,6 +40,11 @@ export class Lane {
     this.fixedNs = random ? -1 : sampler.next(0);
   }
 
+  /** Its place in the wait profiles. */
+  get place(): number {
+    return this.path.waits.place;
+  }
+
   /** Whether both packets and acknowledgements get through. */
   get isOpen(): boolean {
     return this.path.open;
@@ -67,10 +72,13 @@ export class Lane {
    */
   arrivalNs(bytes: number, lastArrivalNs: number): number {
     const { path, sim } = this;
-    let atNs = sim.nowNs + path.linksNs(bytes, sim.nowNs);
-    atNs += (this.latency === null ? this.fixedNs : this.latency.next(sim.nowNs)) + path.addedNs;
-    if (path.lossProbability > 0) atNs += this.lossNs(bytes);
-    return Math.max(atNs, lastArrivalNs);
+    const linksNs = path.linksNs(bytes, sim.nowNs);
+    const latencyNs =
+      (this.latency === null ? this.fixedNs : this.latency.next(sim.nowNs)) + path.addedNs;
+    const lossNs = path.lossProbability > 0 ? this.lossNs(bytes) : 0;
+    const atNs = Math.max(sim.nowNs + linksNs + latencyNs + lossNs, lastArrivalNs);
+    path.waits.sent(sim.nowNs, atNs - sim.nowNs, linksNs, latencyNs, lossNs);
+    return atNs;
   }
 
   /** Returns the next retransmission time of data first sent at `sentNs` during a partition. */

@@ -12,6 +12,8 @@ import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import { Backlog } from '../machine/index.ts';
 
 export class NetworkLink {
+  /** Its place in the wait profiles. */
+  readonly place: number;
   private readonly nsPerByte: number;
   private readonly queueNs: number;
   private readonly probe: ResourceProbe | null;
@@ -23,7 +25,13 @@ export class NetworkLink {
   private starts = new Float64Array(16);
   private waiting = 0;
 
-  constructor(bytesPerSecond: number, queueBytes: number, probe: ResourceProbe | null) {
+  constructor(
+    bytesPerSecond: number,
+    queueBytes: number,
+    probe: ResourceProbe | null,
+    place: number,
+  ) {
+    this.place = place;
     this.nsPerByte = 1e9 / bytesPerSecond;
     this.queueNs = queueBytes * this.nsPerByte;
     this.probe = probe;

@@ -13,14 +13,16 @@
  * Source: tests/models/network/*.test.ts.
  */
 import { assert } from '../../engine/core/index.ts';
-import type { DistributionSpec } from '../../engine/dist/index.ts';
+import { type DistributionSpec, mean } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { NetworkPairScenario, NetworkScenario } from '../../spec/scenario/index.ts';
 import { beforeMetricFlush } from '../machine/index.ts';
 import { Connection, type ConnectionOptions } from './connection.ts';
 import { Lane } from './lane.ts';
+import { lossyLink } from './limits.ts';
 import { NetworkLink } from './link.ts';
 import { Path } from './path.ts';
+import { PathWaits } from './path-waits.ts';
 import { Tcp } from './tcp.ts';
 
 export type HostId = number;
@@ -125,6 +127,10 @@ export class Network {
     return this.path(from, to).rttNs;
   }
 
+  waitsOf(from: HostId, to: HostId): PathWaits {
+    return this.path(from, to).waits;
+  }
+
   /** Whether no partition separates two hosts that have connections to each other. */
   isOpen(a: string, b: string): boolean {
     if (this.disturbances.length === 0) return true;
@@ -165,6 +171,8 @@ export class Network {
 
   /** Adds `addNs` of latency in each direction between the two groups. */
   addDelay(groupA: readonly HostId[], groupB: readonly HostId[], addNs: number): DisturbanceId {
+    const { waits } = this.ctx.metrics;
+    for (const kind of ['peer-latency', 'client-latency']) waits.impair(waits.place(kind));
     return this.disturb({
       touches: between(groupA, groupB, false),
       begin: (path) => {
@@ -183,6 +191,8 @@ export class Network {
     probability: number,
   ): DisturbanceId {
     assert(probability >= 0 && probability < 1, 'loss probability must be in [0, 1)');
+    const { waits } = this.ctx.metrics;
+    waits.impair(waits.place('packet-loss', lossyLink(this.options) ?? ''));
     return this.disturb({
       touches: between(groupA, groupB, false),
       begin: (path) => path.addLoss(probability),
@@ -219,6 +229,8 @@ export class Network {
     const healed = !wasOpen && path.open;
     if (!cut && !healed) return;
     for (const side of [path, path.back]) {
+      if (cut) side.waits.partitions.begin(this.ctx.sim.nowNs);
+      else side.waits.partitions.end(this.ctx.sim.nowNs);
       for (const connection of side.connections) {
         if (cut) connection.pathCut();
         else connection.pathHealed();
@@ -243,15 +255,19 @@ export class Network {
       if (disturbance.touches(path)) disturbance.begin(path);
       if (disturbance.touches(back)) disturbance.begin(back);
     }
+    if (!path.open)
+      for (const { waits } of [path, back]) waits.partitions.begin(this.ctx.sim.nowNs);
     return path;
   }
 
   private createPath(from: HostId, to: HostId): Path {
     const { options, ctx } = this;
+    const waitsOf = (rtt: DistributionSpec): PathWaits =>
+      new PathWaits(ctx.metrics.waits, `${from} ${to}`, mean(rtt) / 2, lossyLink(options) ?? '');
     if (from === to) {
       const value = ctx.constants.get('network.loopbackRttNs');
       const rtt: DistributionSpec = { kind: 'constant', value };
-      return new Path({ from, to, rtt, lossProbability: 0, links: [] });
+      return new Path({ from, to, rtt, lossProbability: 0, links: [], waits: waitsOf(rtt) });
     }
     const pair = pairBetween(this.options.pairs, this.hosts[from], this.hosts[to]);
     const client = this.hosts[from].client === true || this.hosts[to].client === true;
@@ -262,10 +278,12 @@ export class Network {
       links.splice(1, 0, wire);
       this.wires.push(wire);
     }
+    const rtt = pair?.rtt ?? (client ? options.clientRtt : options.peerRtt);
     return new Path({
       from,
       to,
-      rtt: pair?.rtt ?? (client ? options.clientRtt : options.peerRtt),
+      rtt,
+      waits: waitsOf(rtt),
       lossProbability: pair?.lossProbability ?? options.lossProbability,
       links,
     });
@@ -287,7 +305,12 @@ export class Network {
     const measured = bytesPerSecond !== Infinity;
     const limit = { kind: 'network-bandwidth', name };
     const probe = measured ? this.ctx.metrics.resource(name, 'server-pool', 1, limit) : null;
-    return new NetworkLink(bytesPerSecond, queueBytes, probe);
+    return new NetworkLink(
+      bytesPerSecond,
+      queueBytes,
+      probe,
+      this.ctx.metrics.waits.place(limit.kind, name),
+    );
   }
 
   private settle(): void {

@@ -3,8 +3,10 @@ import { type DistributionSpec, mean } from '../../engine/dist/index.ts';
 import type { Connection } from './connection.ts';
 import type { Lane } from './lane.ts';
 import type { NetworkLink } from './link.ts';
+import type { PathWaits } from './path-waits.ts';
 
 export interface PathParts {
+  readonly waits: PathWaits;
   readonly from: number;
   readonly to: number;
   readonly rtt: DistributionSpec;
@@ -19,6 +21,7 @@ export class Path {
   readonly rtt: DistributionSpec;
   readonly links: readonly NetworkLink[];
   readonly connections: Connection[] = [];
+  readonly waits: PathWaits;
   /** The lane shared by lightweight client streams; null until first use. */
   lane: Lane | null = null;
   /** The reverse path, set by the network after it creates both. */
@@ -39,6 +42,7 @@ export class Path {
     this.to = parts.to;
     this.rtt = parts.rtt;
     this.links = parts.links;
+    this.waits = parts.waits;
     this.lossProbability = parts.lossProbability;
     this.builtLossProbability = parts.lossProbability;
     this.meanRttNs = Math.round(mean(parts.rtt));
@@ -74,8 +78,11 @@ export class Path {
     let waitNs = 0;
     let serialNs = 0;
     for (let i = 0; i < links.length; i++) {
-      waitNs = Math.max(waitNs, links[i].accept(bytes, nowNs));
-      serialNs = Math.max(serialNs, links[i].serialNs(bytes));
+      const queuedNs = links[i].accept(bytes, nowNs);
+      const ownNs = links[i].serialNs(bytes);
+      if (queuedNs + ownNs > waitNs + serialNs) this.waits.link = links[i].place;
+      waitNs = Math.max(waitNs, queuedNs);
+      serialNs = Math.max(serialNs, ownNs);
     }
     return Math.ceil(waitNs + serialNs);
   }

@@ -2,7 +2,13 @@
  * Publishes kube-scheduler's metrics with its buckets
  * (kubernetes/pkg/scheduler/metrics/metrics.go).
  */
-import type { Counter, Level, Tally, WaitProfile } from '../../engine/metrics/index.ts';
+import {
+  type Counter,
+  type Level,
+  ProcessTime,
+  type Tally,
+  type WaitProfile,
+} from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ComponentProcess } from '../client-go/index.ts';
 import { type CycleWork, cyclePoints } from './framework/cycle-work.ts';
@@ -24,6 +30,7 @@ function exponentialBuckets(start: number, factor: number, count: number): numbe
 
 export class SchedulerMetrics {
   readonly algorithm: Tally;
+  readonly inCycle: ProcessTime;
   /** The time of the plugins that scan all pods, for the diagnosis, and their places. */
   readonly #plugins: WaitProfile;
   readonly #spread: number;
@@ -60,6 +67,7 @@ export class SchedulerMetrics {
     this.#attempts = byResult(counter);
     this.#durations = byResult(tally);
     const labels = { component };
+    this.inCycle = new ProcessTime(metrics.waits, component, 'scheduling-cycle', component);
     this.#plugins = metrics.waits.profile('scheduler plugins', labels);
     this.#spread = metrics.waits.place('plugin', 'PodTopologySpread');
     this.#podAffinity = metrics.waits.place('plugin', 'InterPodAffinity');

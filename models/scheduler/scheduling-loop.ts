@@ -200,6 +200,7 @@ export class SchedulingLoop implements BinderOwner {
     const { nowNs } = this.#ctx.sim;
     const tookNs = nowNs - cycle.startNs;
     this.#o.metrics.algorithm.record(tookNs);
+    this.#o.metrics.inCycle.record(cycle.startNs, nowNs);
     this.#lastEndNs = nowNs;
     this.#o.metrics.cyclePoints(cycle.algorithm.work, this.#workers, tookNs);
     const { placements, startNs } = cycle;

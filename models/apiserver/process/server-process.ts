@@ -83,7 +83,12 @@ export class ServerProcess implements ReplicaCpu {
     this.runtime = RuntimeQueue.of(ctx, { name: o.name, threads: cores, speed, isProfiled }, () => {
       const waiting = new CpuTasks(sim, this, `${o.name}/runtime`);
       this.#waiting = waiting;
-      return (delayNs, then) => waiting.after(delayNs, then);
+      const { blocked } = host.cpu.waitsOf(this.#cpu);
+      const place = ctx.metrics.waits.place('go-runtime', o.name);
+      return (delayNs, then) => {
+        blocked.add(sim.nowNs, sim.nowNs + delayNs, place);
+        waiting.after(delayNs, then);
+      };
     });
     this.#memory = host.memory.process(o.name, {
       demand,

@@ -269,7 +269,7 @@ export class RequestPath implements RequestDriver {
     const spentNs = this.#sim.nowNs - request.stepNs;
     if (result.fromCache) {
       request.cacheNs += spentNs;
-      this.#waits.wasAt(request, this.#waits.cache);
+      this.#waits.wasInCache(request);
     } else request.etcdNs += spentNs;
     request.stepNs = this.#sim.nowNs;
     if (result.reason === NOT_REVIEWED) this.#callWebhooks(request);

@@ -1,6 +1,11 @@
 /** Tells a call's trail where the server keeps it waiting, and records who holds the seats. */
 import type { Simulation } from '../../../engine/core/index.ts';
-import { NO_PLACE, type WaitProfile, type Waits } from '../../../engine/metrics/index.ts';
+import {
+  NO_PLACE,
+  ProcessTime,
+  type WaitProfile,
+  type Waits,
+} from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { CallTrail } from '../../../spec/objects/index.ts';
 import type { Request } from './request.ts';
@@ -8,17 +13,19 @@ import type { Request } from './request.ts';
 export class RequestWaits {
   readonly process: number;
   readonly etcd: number;
-  readonly cache: number;
   readonly audit: number;
   /** A service outside the simulated hosts whose latency is a constant of the model. */
   readonly external: number;
+  readonly #cache: number;
+  readonly #inCache: ProcessTime;
   readonly #sim: Simulation;
 
   constructor({ sim, metrics: { waits } }: ModelContext, instance: string) {
     this.#sim = sim;
     this.process = waits.place('process', instance);
     this.etcd = waits.place('etcd');
-    this.cache = waits.place('watch cache', instance);
+    this.#inCache = new ProcessTime(waits, instance, 'watch cache', instance);
+    this.#cache = waits.place('watch cache', instance);
     this.audit = waits.place('audit-log', instance);
     this.external = waits.place('external');
   }
@@ -28,9 +35,10 @@ export class RequestWaits {
   }
 
   /** Corrects the current place, once it is known that the cache served a read. */
-  wasAt(request: Request, place: number): void {
+  wasInCache(request: Request): void {
     const trail = trailOf(request);
-    if (trail !== null) trail.place = place;
+    if (trail !== null) trail.place = this.#cache;
+    this.#inCache.record(request.stepNs, this.#sim.nowNs);
   }
 }
 

@@ -8,13 +8,14 @@
  * Sources: client-go util/workqueue/queue.go, delaying_queue.go, default_rate_limiters.go.
  */
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
-import type {
-  Counter,
-  Labels,
-  Level,
-  Metrics,
-  Tally,
-  WaitProfile,
+import {
+  type Counter,
+  type Labels,
+  type Level,
+  type Metrics,
+  ProcessTime,
+  type Tally,
+  type WaitProfile,
 } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { WorkQueue } from '../types.ts';
@@ -74,7 +75,8 @@ export class ItemQueue implements WorkQueue {
   /** @internal Called for each key whose sync did not fail. */
   onSuccess: ((key: string) => void) | null = null;
   /** The time of each key in the queue and in a sync, by place; null before the first key. */
-  #waits: { profile: WaitProfile; queued: number; syncing: number } | null = null;
+  #waits: { profile: WaitProfile; queued: number; syncing: number; inSync: ProcessTime } | null =
+    null;
 
   constructor(ctx: ModelContext, o: ItemQueueOptions) {
     this.name = o.name;
@@ -115,8 +117,10 @@ export class ItemQueue implements WorkQueue {
       profile: waits.profile('keys', { ...this.#labels, workers: `${this.workers}` }),
       queued: waits.place('workers', this.name),
       syncing: waits.place('sync', this.name),
+      inSync: new ProcessTime(waits, this.#labels.component, 'sync', this.name),
     };
     this.#waits.profile.recordAt(this.#waits[where], ns);
+    if (where === 'syncing') this.#waits.inSync.record(this.#sim.nowNs - ns, this.#sim.nowNs);
   }
 
   get length(): number {

@@ -46,6 +46,9 @@ export class HttpConnection {
   isOrphan = false;
   /** The client's host has failed, so the server is not notified when streams close. */
   isMute = false;
+  /** The places of both directions in the wait profiles. */
+  readonly placeToServer: number;
+  readonly placeToClient: number;
   readonly #to: Lane;
   readonly #from: Lane;
   readonly #events: TransportEvents;
@@ -79,6 +82,8 @@ export class HttpConnection {
     const lanes = port.lanes(dialer.hostId);
     this.#to = lanes.to;
     this.#from = lanes.from;
+    this.placeToServer = lanes.to.place;
+    this.placeToClient = lanes.from.place;
     this.#receivedNs = nowNs;
   }
 

@@ -94,7 +94,6 @@ export class Transport extends DeprecatedTransport implements ClientPath {
   readonly #lateType: number;
   readonly #timeoutType: number;
   /** Places of the wait profiles: on the way, and without a server that can serve the call. */
-  readonly #network: number;
   readonly #unavailable: number;
 
   constructor(ctx: ModelContext, o: TransportOptions) {
@@ -134,8 +133,7 @@ export class Transport extends DeprecatedTransport implements ClientPath {
     this.windowType = request('window', (r) => r.served?.resume());
     this.connections = new Connections(ctx, { ...o, ports, balancer }, this);
     this.#timeoutType = sim.eventType('client-go/timeout', (i) => this.#expire(i));
-    this.#network = waits.place('network');
-    this.#unavailable = waits.place('unavailable');
+    this.#unavailable = waits.unavailable;
     waits.onFinish((nowNs) => this.#requests.closeTrails(nowNs));
   }
 
@@ -196,7 +194,7 @@ export class Transport extends DeprecatedTransport implements ClientPath {
     const connection = r.http;
     if (r.state !== 'sent' || r.result !== null || connection === null) return;
     r.result = result;
-    r.waited?.enter(this.#network, this.sim.nowNs);
+    r.waited?.enter(connection.placeToClient, this.sim.nowNs);
     if (r.preloaded) {
       this.#answered(r);
       return;
@@ -224,7 +222,7 @@ export class Transport extends DeprecatedTransport implements ClientPath {
     r.connection = connection.index;
     r.sentNs = this.sim.nowNs;
     r.state = 'sent';
-    r.waited?.enter(this.#network, r.sentNs);
+    r.waited?.enter(connection.placeToServer, r.sentNs);
     const body = call.bodyBytes ?? call.object?.bytes ?? 0;
     const bytes = (this.#requestBytes + body) * (call.members ?? 1);
     connection.toServer(bytes, this.#arriveType, r.slot, r.generation);

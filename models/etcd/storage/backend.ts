@@ -10,7 +10,7 @@
  */
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
-import type { Disk } from '../../machine/index.ts';
+import { type Disk, HolderWaits } from '../../machine/index.ts';
 import { bucketsDefrag, bucketsMilliseconds } from '../metrics.ts';
 import type { EtcdProcess } from '../process.ts';
 import type { EtcdShared } from '../shared.ts';
@@ -67,6 +67,9 @@ export interface BackendCompactor {
 
 export class Backend {
   readonly data: StoredData;
+  /** What the holder of the lock waits for. That can be the apply worker. */
+  readonly waits: HolderWaits;
+  readonly #defragPlace: number;
   readonly #shared: EtcdShared;
   readonly #process: EtcdProcess;
   readonly #disk: Disk;
@@ -137,6 +140,8 @@ export class Backend {
     const { sim, metrics, constants } = shared;
     const name = process.name;
     const labels = { member: name };
+    this.waits = new HolderWaits(sim, process.waits);
+    this.#defragPlace = metrics.waits.place('defragmentation', disk.name);
     this.#timerType = sim.eventType(`${name}/backend/timer`, (_, incarnation) =>
       this.#onTimer(incarnation),
     );
@@ -260,6 +265,7 @@ export class Backend {
       return;
     }
     this.#holder = 'commit';
+    this.waits.waitForCpu();
     this.#commitStartNs = this.#shared.sim.nowNs;
     this.#committingIndex = this.#links.appliedIndex();
     this.data.beginCommit();
@@ -284,6 +290,9 @@ export class Backend {
   ): boolean {
     if (this.#holder !== 'none' || this.#links.isApplying()) return false;
     this.#holder = holder;
+    // Neither a faster core nor a faster disk shortens a defragmentation's copy in memory.
+    if (holder === 'defrag') this.waits.waitFor(this.#shared.metrics.waits.unavailable);
+    else this.waits.waitForCpu();
     const startNs = this.#shared.sim.nowNs;
     let left = syncs;
     this.#holdEnd = () => {
@@ -434,6 +443,8 @@ export class Backend {
   #sync({ bytes, operations }: BlockWrite, doneType: number, step: number): void {
     if (!this.#disk.fsync(bytes, doneType, step, this.#process.incarnation, operations))
       this.#links.onFailure();
+    else if (this.isDefragmenting) this.waits.waitFor(this.#defragPlace);
+    else this.waits.waitForDisk(this.#disk);
   }
 
   #clearPages(): void {
@@ -472,6 +483,7 @@ export class Backend {
   }
 
   #unlock(): void {
+    this.waits.release();
     this.#holder = 'none';
     if (this.#commitWanted) this.tryCommit();
     if (this.#holder === 'none') this.compactor?.beforeUnlock();

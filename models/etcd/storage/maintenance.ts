@@ -185,13 +185,17 @@ export class Maintenance {
     const { process, walDisk } = this.#member;
     const { bytes, operations } = newFileWrite(SNAPSHOT_FILE_BYTES);
     walDisk.fsync(bytes, this.#syncType, left - 1, process.incarnation, operations);
+    this.#member.backend.waits.waitForDisk(walDisk);
   }
 
   #onSynced(left: number, incarnation: number): void {
-    const { applier, process } = this.#member;
+    const { applier, backend, process } = this.#member;
     if (!process.isCurrent(incarnation) || process.deferWhilePaused(this.#syncType, left)) return;
     if (left > 0) this.#syncSnapshot(left);
-    else applier.setAway(false);
+    else {
+      if (!backend.locked) backend.waits.release();
+      applier.setAway(false);
+    }
   }
 
   /** Sends the whole database with a `snap` message. */

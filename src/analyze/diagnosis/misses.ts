@@ -34,8 +34,8 @@ import { maintenanceEvidence } from './maintenance-waits.ts';
 import { type CallView, MEASURED, type Measured } from './measured-work.ts';
 import { reconcileEvidence, restartEvidence } from './operator-waits.ts';
 import { ownStepEvidence } from './step-waits.ts';
-import type { LabelFilter } from './wait-reader.ts';
-import { isOfOperator, type WaitTracer } from './wait-tracer.ts';
+import { type LabelFilter, merged } from './wait-reader.ts';
+import { isOfOperator, OUTSIDE_SERVER, type WaitTracer } from './wait-tracer.ts';
 
 const BINDING_SLOW_NS = NS_PER_S / 5;
 const PODS: MissedWork = { kind: 'pods', load: '' };
@@ -53,7 +53,6 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
   delete: ['DELETE', 'DELETE'],
   deletecollection: ['DELETE', 'DELETE'],
 };
-const OUTSIDE_SERVER = ['rate-limit', 'network', 'unavailable'];
 const OUTSIDE_SLI = [...OUTSIDE_SERVER, 'priority-level', 'max-in-flight', 'webhook'];
 
 /** Applies a selector to a profile, as far as `seriesOf` knows the selector's labels. */
@@ -345,15 +344,31 @@ export function healthEvidence(
         },
       );
     case 'etcd':
-      return stopEvidence(tracer, 'election-timeout', '');
+      return requestEvidence(tracer, ETCD_REQUESTS, {
+        profile: 'etcd requests',
+        matches: () => true,
+        slowNs: tracer.scenario.etcd.electionTimeoutNs / 2,
+        failures: false,
+      });
     default:
       return null;
   }
 }
 
+/** What held up the heartbeats before each election. */
+function electionEvidence({ reader, scenario }: WaitTracer): Evidence {
+  const waits = reader.runs
+    .flatMap(({ metrics }) => metrics.waits?.stops ?? [])
+    .filter(({ kind }) => kind === 'election-timeout')
+    .flatMap(({ waits = [], count }) => waits.map((one) => ({ ...one, meanNs: one.ns / count })));
+  const work = { kind: 'Raft heartbeats', load: '' };
+  const limitNs = scenario.etcd.heartbeatIntervalNs;
+  return { work, limitNs, waits: merged(waits), refusal: null, whenNs: [] };
+}
+
 /** The waits that can have led to a lost lease, a failed probe or an election. */
 export function stopEvidence(tracer: WaitTracer, kind: string, process: string): Evidence | null {
-  const { etcd } = tracer.scenario;
+  if (kind === 'election-timeout') return electionEvidence(tracer);
   if (kind === 'leader-lease') {
     const client = `${process.split('/')[0]}/leader-election`;
     const query = {
@@ -367,15 +382,14 @@ export function stopEvidence(tracer: WaitTracer, kind: string, process: string):
       { profile: 'calls', ...query },
     );
   }
-  if (kind !== 'election-timeout' && kind !== 'probe') return null;
-  const slowNs = kind === 'probe' ? ETCD_DEADLINE_NS : etcd.electionTimeoutNs / 2;
+  if (kind !== 'probe') return null;
   const profile = process.startsWith('kube-apiserver') ? 'calls' : 'etcd requests';
   const work = profile === 'calls' ? API_CALLS : ETCD_REQUESTS;
   return requestEvidence(tracer, work, {
     profile,
     matches: () => true,
-    slowNs,
+    slowNs: ETCD_DEADLINE_NS,
     failures: false,
-    without: OUTSIDE_SERVER,
+    without: profile === 'calls' ? OUTSIDE_SERVER : [],
   });
 }

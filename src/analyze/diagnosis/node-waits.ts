@@ -1,7 +1,8 @@
 /** Divides the time of a pod's stages on its node, by the waits of the node's resources. */
+
+import { PASSES_MAX } from '../../../engine/metrics/index.ts';
 import { cloudLatencyNs } from '../../../models/cloud/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { PASSES_MAX } from './process-waits.ts';
 import { merged, totalNs, type Wait, type WaitReader } from './wait-reader.ts';
 
 /** The kind of a wait for the pod's own init containers and probes. */

@@ -5,12 +5,16 @@
  * example, is divided as that of the etcd requests which were as slow. `behind` then goes one step
  * further from a queue: to what the holders of its seats, or its workers, wait for.
  */
-import { mean } from '../../../engine/dist/index.ts';
+import {
+  PASSES_MAX,
+  PROCESS_TIME,
+  UNAVAILABLE,
+  UNEXPLAINED,
+} from '../../../engine/metrics/index.ts';
 import { clientOfQueue } from '../../../models/controllers/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { NodeWaits } from './node-waits.ts';
 import { Owners } from './owners.ts';
-import { PASSES_MAX, ProcessWaits } from './process-waits.ts';
 import {
   type LabelFilter,
   merged,
@@ -20,11 +24,27 @@ import {
   type WaitReader,
 } from './wait-reader.ts';
 
-/** The kind of a wait that no limit explains, such as one for a server that is down. */
-export const UNEXPLAINED = 'unexplained';
-
+/** Places that a call passes on its way to the server and back. */
+export const OUTSIDE_SERVER: readonly string[] = [
+  'rate-limit',
+  'client-latency',
+  'network-bandwidth',
+  'packet-loss',
+  UNAVAILABLE,
+];
 /** Places that a call passes before it gets its seats, or after it has released them. */
-const WITHOUT_SEATS = ['rate-limit', 'priority-level', 'max-in-flight', 'network', 'unavailable'];
+const WITHOUT_SEATS = [...OUTSIDE_SERVER, 'priority-level', 'max-in-flight'];
+/** Places of a call that a watch event passes too. */
+const ON_WATCH_PATH = [
+  'etcd',
+  'cpu',
+  'cpu-quota',
+  'go-runtime',
+  'client-latency',
+  'network-bandwidth',
+  'packet-loss',
+  UNAVAILABLE,
+];
 
 /** The calls that a client's work waits for. It does not wait for the Events that it sends. */
 export function callsOf(client: string): LabelFilter {
@@ -62,7 +82,6 @@ const SCALED_UP = 'cluster_autoscaler_scaled_up_nodes_total';
 export class WaitTracer {
   readonly reader: WaitReader;
   readonly scenario: Scenario;
-  readonly #processes: ProcessWaits;
   readonly #nodes: NodeWaits;
   readonly #queueProcesses = new Map<string, string>();
   #owners: Owners | undefined;
@@ -70,7 +89,6 @@ export class WaitTracer {
   constructor(reader: WaitReader, scenario: Scenario) {
     this.reader = reader;
     this.scenario = scenario;
-    this.#processes = new ProcessWaits(reader, scenario);
     this.#nodes = new NodeWaits(reader, scenario);
   }
 
@@ -86,21 +104,14 @@ export class WaitTracer {
   }
 
   /** Returns waits whose kinds are those of limits, largest first. Their total time is the same. */
-  trace({ waits, count, total }: Pick<Selection, 'waits' | 'count' | 'total'>): Wait[] {
+  trace({ waits }: Pick<Selection, 'waits'>): Wait[] {
     // Small waits cannot become the cause, and tracing them takes time.
     const leastNs = totalNs(waits) / 100;
-    return merged(
-      waits.flatMap((wait) =>
-        wait.ns < leastNs
-          ? { ...wait, kind: UNEXPLAINED, name: '' }
-          : this.#divide(wait, count / total),
-      ),
-    );
+    return merged(waits.flatMap((wait) => (wait.ns < leastNs ? wait : this.#divide(wait))));
   }
 
-  /** Traces waits that are not a selection, and so stand for most of their work. */
   traceAll(waits: readonly Wait[]): Wait[] {
-    return this.trace({ waits, count: 1, total: 2 });
+    return this.trace({ waits });
   }
 
   /** The client that holds most of a level's seats; '' if the wait is not for seats. */
@@ -131,16 +142,13 @@ export class WaitTracer {
     if (holder !== '') {
       const calls = this.reader.select('calls', ({ client }) => client === holder);
       return this.trace({
-        ...calls,
         waits: calls.waits.filter(({ kind }) => !WITHOUT_SEATS.includes(kind)),
       });
     }
     if (wait.kind === 'workers') return merged(this.#sync({ ...wait, kind: 'sync' }));
     if (wait.kind === 'image-pulls') return this.#nodes.downloads();
     if (wait.kind !== 'scheduling-cycle' || this.slowPlugin() !== '') return [];
-    const { ns, count } = this.#schedulingCycles();
-    const cycle = { ...wait, meanNs: ns / count };
-    return [this.#processes.explain([wait.name], cycle, 1) ?? { ...cycle, kind: 'cpu-speed' }];
+    return [...this.#inProcess(wait, 0).waits];
   }
 
   /** The workers of a queue, or the nodes that the autoscaler added; NaN for other limits. */
@@ -151,35 +159,14 @@ export class WaitTracer {
     return Number(this.reader.labels('keys', (labels) => labels.name === name)?.workers);
   }
 
-  #divide(wait: Wait, slowShare: number): Wait[] {
-    const one = (found: Wait | null): Wait[] => dividing(wait, found === null ? [] : [found]);
-    const { etcd, kubernetes } = this.scenario;
-    const names = (all: readonly { readonly name: string }[] = []): string[] =>
-      all.map(({ name }) => name);
+  #divide(wait: Wait): Wait[] {
     switch (wait.kind) {
-      case 'process':
-        return one(this.#processes.explain([wait.name], wait, slowShare));
-      case 'followers':
-        return one(
-          this.#processes.explain(names(etcd.members), wait, slowShare) ??
-            this.#distance(wait, 'peer-latency'),
-        );
       case 'watch delivery':
-        return one(this.#processes.explain(names(kubernetes?.apiServer.replicas), wait, slowShare));
-      case 'network':
-        return one(
-          this.#processes.explainNetwork(wait, slowShare) ?? this.#distance(wait, 'client-latency'),
-        );
+        return this.#watchDelivery(wait);
       case 'etcd':
         return this.#etcd(wait);
-      case 'watch cache': {
-        // A consistent read asks etcd for its revision, and then waits for the cache.
-        const found = this.#processes.explain([wait.name], wait, slowShare);
-        const reads = this.#etcdRequests('read', wait.meanNs / 2);
-        return reads.count > 0 && found?.kind !== 'cpu'
-          ? dividing(wait, this.trace(reads))
-          : one(found);
-      }
+      case 'watch cache':
+        return this.#watchCache(wait);
       case 'workers':
         return this.#workers(wait);
       case 'sync':
@@ -187,7 +174,7 @@ export class WaitTracer {
       case 'scheduler queue':
         return this.#schedulerQueue(wait);
       case 'calls':
-        return this.#calls(wait, wait.name) ?? one(null);
+        return this.#calls(wait, wait.name) ?? dividing(wait, []);
       case 'binding':
         return (
           this.#calls(wait, 'kube-scheduler') ??
@@ -197,18 +184,36 @@ export class WaitTracer {
         const attaching = this.#nodes.cloudCalls('attachVolume');
         return attaching.length > 0
           ? dividing(wait, attaching)
-          : (this.#calls(wait, 'kubelet') ?? one(null));
+          : (this.#calls(wait, 'kubelet') ?? dividing(wait, []));
       }
       default:
         return dividing(wait, this.#nodes.divide(wait) ?? [wait]);
     }
   }
 
-  /** Blames distance only if a configured round trip can explain the wait. */
-  #distance(wait: Wait, kind: string): Wait | null {
-    const { peerRtt, clientRtt, pairs } = this.scenario.network;
-    const longestNs = Math.max(...[peerRtt, clientRtt, ...pairs.map(({ rtt }) => rtt)].map(mean));
-    return longestNs * PASSES_MAX >= wait.meanNs ? { ...wait, kind, name: '' } : null;
+  /** What the process did during the stays at a place that took at least `slowNs`. */
+  #inProcess(wait: Wait, slowNs: number): Selection {
+    const isOwn: LabelFilter = ({ kind, name }) => kind === wait.kind && name === wait.name;
+    return this.reader.select(PROCESS_TIME, isOwn, slowNs);
+  }
+
+  /** A consistent read asks etcd for its revision, and then waits for the cache to reach it. */
+  #watchCache(wait: Wait): Wait[] {
+    const stays = this.#inProcess(wait, wait.meanNs / 2);
+    const reads = this.#etcdRequests('read', wait.meanNs / 2);
+    if (totalNs(reads.waits) >= totalNs(stays.waits) / 2) return dividing(wait, reads.waits);
+    return dividing(wait, stays.waits).flatMap((part) =>
+      part.kind === UNEXPLAINED ? this.#watchDelivery(part) : part,
+    );
+  }
+
+  /** An event takes the way of a write's response: etcd's apply worker, the server, the network. */
+  #watchDelivery(wait: Wait): Wait[] {
+    const { waits } = this.reader.select('calls', () => true, wait.meanNs / PASSES_MAX);
+    const shared = waits.filter(
+      ({ kind, meanNs }) => ON_WATCH_PATH.includes(kind) && meanNs >= wait.meanNs / PASSES_MAX,
+    );
+    return dividing(wait, this.traceAll(shared));
   }
 
   #etcdRequests(op: string, slowNs: number): Selection {
@@ -259,7 +264,7 @@ export class WaitTracer {
     }
     const { meanNs } = syncs;
     if (isOfOperator(name)) return [{ ...wait, kind: 'reconcile-time', meanNs }];
-    return this.#divide({ ...wait, kind: 'process', name, meanNs }, 1);
+    return dividing(wait, this.#inProcess(wait, meanNs / 2).waits);
   }
 
   #processOf(queue: string): string {

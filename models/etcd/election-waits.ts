@@ -1,0 +1,48 @@
+/**
+ * Records why etcd elected a new leader. The election timeout is a limit only if the old leader
+ * could have gone on: it ran, reached a quorum and did not hand its role over.
+ */
+import { WaitTrail } from '../../engine/metrics/index.ts';
+import type { EtcdMember } from './member.ts';
+import { type RaftWaits, Route } from './raft-waits.ts';
+import type { EtcdShared } from './shared.ts';
+
+export class ElectionWaits {
+  readonly #shared: EtcdShared;
+  readonly #cluster: string;
+  readonly #raft: RaftWaits;
+  /** For each member without a leader: what held the heartbeats up; null if none could come. */
+  readonly #silences = new Map<number, WaitTrail | null>();
+
+  constructor(shared: EtcdShared, cluster: string, raft: RaftWaits) {
+    this.#shared = shared;
+    this.#cluster = cluster;
+    this.#raft = raft;
+  }
+
+  /** Called whenever a member's role changes and it knows no leader. */
+  onLeaderLost(member: number, leader: EtcdMember): void {
+    if (this.#silences.has(member)) return;
+    const { sim, scenario } = this.#shared;
+    const fromNs = Math.max(0, sim.nowNs - scenario.electionTimeoutNs);
+    const couldLead =
+      leader.isListening &&
+      leader.inCluster &&
+      leader.raft.transferee === 0 &&
+      !leader.process.outages.has(fromNs) &&
+      this.#raft.reachesQuorum(member, leader.index);
+    const silence = couldLead ? new WaitTrail() : null;
+    const route = member === leader.index ? Route.rounds : Route.relay;
+    if (silence !== null) this.#raft.divide(member, route, fromNs, sim.nowNs, silence);
+    this.#silences.set(member, silence);
+  }
+
+  /** `hasWon` is true if the member has just replaced an earlier leader. */
+  onLeaderFound(member: number, hasWon: boolean): void {
+    const { metrics, sim } = this.#shared;
+    const silence = this.#silences.get(member);
+    this.#silences.delete(member);
+    if (hasWon && silence)
+      metrics.waits.stop('election-timeout', this.#cluster, sim.nowNs, silence);
+  }
+}
