@@ -23,6 +23,12 @@ export class ElectionWaits {
   /** Called whenever a member's role changes and it knows no leader. */
   onLeaderLost(member: number, leader: EtcdMember): void {
     if (this.#silences.has(member)) return;
+    // A leader that has stepped down is silent for its own reason.
+    const ofLeader = this.#silences.get(leader.index);
+    this.#silences.set(member, ofLeader === undefined ? this.#silenceOf(member, leader) : ofLeader);
+  }
+
+  #silenceOf(member: number, leader: EtcdMember): WaitTrail | null {
     const { sim, scenario } = this.#shared;
     const fromNs = Math.max(0, sim.nowNs - scenario.electionTimeoutNs);
     const couldLead =
@@ -31,10 +37,11 @@ export class ElectionWaits {
       leader.raft.transferee === 0 &&
       !leader.process.outages.has(fromNs) &&
       this.#raft.reachesQuorum(member, leader.index);
-    const silence = couldLead ? new WaitTrail() : null;
+    if (!couldLead) return null;
+    const silence = new WaitTrail();
     const route = member === leader.index ? Route.rounds : Route.relay;
-    if (silence !== null) this.#raft.divide(member, route, fromNs, sim.nowNs, silence);
-    this.#silences.set(member, silence);
+    this.#raft.divide(member, route, fromNs, sim.nowNs, silence);
+    return silence;
   }
 
   /** `hasWon` is true if the member has just replaced an earlier leader. */

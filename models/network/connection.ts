@@ -235,6 +235,7 @@ export class Connection {
       return;
     }
     const atNs = this.tcp.nextRetransmissionNs(sentNs, this.path.rttNs, nowNs);
+    this.path.waits.partitions.extend(nowNs, atNs);
     this.sim.scheduleAt(atNs, this.events.retransmit, this.index, this.life);
   }
 

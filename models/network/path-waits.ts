@@ -16,6 +16,7 @@ export class PathWaits implements WaitSource {
   /** Where an API call is while it travels on this path. */
   readonly place: number;
   readonly latencyNs: number;
+  /** Each lasts until TCP has sent the lost messages again. */
   readonly partitions = new SpanHistory();
   /** The place of the link that delayed the newest message most. */
   link = NO_PLACE;

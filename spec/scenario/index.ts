@@ -312,3 +312,4 @@ export interface WindowScenario {
   readonly fromNs: number;
   readonly toNs: number;
 }
+export { fitsEmptyNode } from './node-fit.ts';

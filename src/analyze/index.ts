@@ -89,7 +89,7 @@ export { faultCauses } from './diagnosis/event-causes.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
 export { isAllWork, leadingMiss, missedThresholds, worstWork } from './diagnosis/leading-miss.ts';
 export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
-export { isResolved, type RemedyTrial, remediesOf } from './diagnosis/remedies.ts';
+export { isResolved, type RemedyTrial, remediesOf, remediesToTry } from './diagnosis/remedies.ts';
 export { harms } from './diagnosis/remedy-harms.ts';
 export { busyWorkers } from './diagnosis/room.ts';
 export { clockCauses, withoutSuspects } from './diagnosis/suspects.ts';

@@ -10,7 +10,7 @@ import {
   LIMITS,
   type LimitKind,
   type Remedy,
-  remediesOf,
+  remediesToTry,
 } from '../analyze/index.ts';
 import { COMPONENTS, type Scenario } from '../scenario/index.ts';
 import type { Attempt } from './confirm.ts';
@@ -69,7 +69,7 @@ function fixesOf(
   const paths = causes.flatMap((cause) =>
     'path' in cause ? [cause, ...cause.path].map((limit) => ({ cause, limit })) : [],
   );
-  const fixes = remediesOf(causes).flatMap((remedy): (Remedy | Resource)[] => {
+  const fixes = remediesToTry(causes).flatMap((remedy): (Remedy | Resource)[] => {
     const path = paths.find(({ limit }) =>
       [limit.remedy, ...(limit.alternatives ?? [])].includes(remedy),
     );

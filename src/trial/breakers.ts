@@ -1,5 +1,5 @@
 /** Tries each change that may break a loop alone, because an owner can often make only some. */
-import { type Cause, hasRecovered, remediesOf, type TriedBreaker } from '../analyze/index.ts';
+import { type Cause, hasRecovered, remediesToTry, type TriedBreaker } from '../analyze/index.ts';
 import type { RemedySearch } from './remedies.ts';
 import type { Reruns } from './reruns.ts';
 
@@ -9,7 +9,7 @@ export async function tryBreakers(
 ): Promise<TriedBreaker[]> {
   const loops = reruns.original.point.diagnosis!.causes.filter(({ kind }) => kind === 'loop');
   const tried: TriedBreaker[] = [];
-  for (const remedy of remediesOf(loops)) {
+  for (const remedy of remediesToTry(loops)) {
     const scenario = read(remedy.set);
     if (scenario === null) continue;
     const outcome = await reruns.run(scenario, 'to break the loop');

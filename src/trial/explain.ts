@@ -20,7 +20,7 @@ import {
   leadingId,
   type PointSummary,
   pacedLoads,
-  remediesOf,
+  remediesToTry,
   type SettingCause,
   settingName,
   shrinkages,
@@ -46,8 +46,9 @@ export interface Explainable extends Pick<RemedySearch, 'read'> {
 }
 
 /** The cause with the remedy that helped, and without those that did not. */
-function withRemedies(cause: Cause, { cured, dropped }: TriedRemedies): Cause {
-  const helped = cured.find((step) => isSameCause(step.cause, cause))?.remedy;
+function withRemedies(proposed: Cause, { cured, dropped }: TriedRemedies): Cause {
+  const helped = cured.find((step) => isSameCause(step.cause, proposed))?.remedy;
+  const cause = helped && proposed.needsRerun ? { ...proposed, needsRerun: false } : proposed;
   if (cause.kind === 'clock') return { ...cause, remedy: helped ?? cause.remedy, alternatives: [] };
   if (cause.kind === 'loop') return { ...cause, remedy: helped ?? cause.remedy };
   if (!('path' in cause)) return cause;
@@ -78,7 +79,7 @@ function originalOf({ scenario, point, runs }: Explainable): Outcome | undefined
 function withLimits(cause: SettingCause, limits: readonly LimitCause[], isAlone: boolean): Cause[] {
   const { settings, remedy } = cause;
   const own = limits.filter((limit) =>
-    remediesOf([limit]).some((lift) => settings.some((one) => corrects(lift, one))),
+    remediesToTry([limit]).some((lift) => settings.some((one) => corrects(lift, one))),
   );
   const following = own.length === 0 && isAlone ? limits.filter(isAbnormal).slice(0, 1) : [];
   return [...own, cause, ...following].map((one) => ({ ...one, remedy }));
@@ -120,7 +121,7 @@ class Inquiry {
     this.breakers = await tryBreakers(this.#reruns, this.#read);
     await settings.testAll(
       false,
-      Math.min(1, remediesOf(this.#causesOf(settings.corrected)).length),
+      Math.min(1, remediesToTry(this.#causesOf(settings.corrected)).length),
     );
     await this.#isCorrected();
     let tried = await this.#tryRemedies();

@@ -10,7 +10,7 @@ import {
   leadingId,
   lifetimeOf,
   type Remedy,
-  remediesOf,
+  remediesToTry,
   shrinkages,
   type Trial,
   toleranceRemedies,
@@ -58,9 +58,9 @@ export interface TriedRemedies extends Pick<Trial, 'remedy' | 'dropped' | 'untri
 /** `original` has what a fault hit. Replicas that a remedy adds are not tuned in turn. */
 function candidatesOf({ causes, outcome }: State, original: Scenario): Step[] {
   const room = outcome.point.diagnosis?.room?.remedy;
-  const steps = remediesOf(causes).map((remedy) => ({
+  const steps = remediesToTry(causes).map((remedy) => ({
     remedy,
-    cause: causes.find((cause) => remediesOf([cause]).includes(remedy)),
+    cause: causes.find((cause) => remediesToTry([cause]).includes(remedy)),
   }));
   const tolerant = causes.flatMap((cause) =>
     cause.kind === 'fault'

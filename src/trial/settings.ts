@@ -10,7 +10,7 @@ import {
   harms,
   LIMITS,
   type Remedy,
-  remediesOf,
+  remediesToTry,
   restoring,
   type SettingCause,
   settingName,
@@ -61,7 +61,7 @@ export class SettingSuspects {
   /** Tests the settings that the remedies of the proposed causes would correct. */
   async followWaits(): Promise<void> {
     for (let isFound = true; isFound && fails(this.corrected); ) {
-      const led = remediesOf(this.#proposed()).flatMap((remedy) =>
+      const led = remediesToTry(this.#proposed()).flatMap((remedy) =>
         this.#open.filter((one) => !one.isHardware && corrects(remedy, one)),
       );
       isFound = await this.#search([...new Set(led)], 0);
@@ -154,8 +154,8 @@ export class SettingSuspects {
   /** A limit's own remedy is kept if it does as well, and the default is no usual value. */
   async #convict(settings: Settings, restored: Outcome): Promise<void> {
     const isOwn = (one: Remedy): boolean => settings.every((setting) => corrects(one, setting));
-    const limit = this.#proposed().find((one) => remediesOf([one]).some(isOwn));
-    const lifts = remediesOf(limit ? [limit] : []);
+    const limit = this.#proposed().find((one) => remediesToTry([one]).some(isOwn));
+    const lifts = remediesToTry(limit ? [limit] : []);
     // More memory comes after a limit on the client that fills it.
     const own = lifts.filter((one, i) => isOwn(one) || (i === 0 && one.lowers === 'client'));
     let [remedy, after] = [this.#defaultRemedy(settings, restored), restored];

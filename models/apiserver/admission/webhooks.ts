@@ -15,7 +15,7 @@
  */
 import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
-import { type Counter, NO_PLACE, type Tally } from '../../../engine/metrics/index.ts';
+import { type Counter, NO_PLACE, type Tally, type Waits } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import { namesResource, resourceInfo } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
@@ -56,6 +56,7 @@ export class Webhook {
   readonly #rejected: Tally;
   readonly #failedOpen: Counter;
   readonly #failedClosed: Counter;
+  readonly #waits: Waits;
 
   constructor(
     ctx: ModelContext,
@@ -68,6 +69,7 @@ export class Webhook {
     const { name, kind } = options;
     const type = KINDS[kind];
     this.place = ctx.metrics.waits.place('webhook', name);
+    this.#waits = ctx.metrics.waits;
     const tally = (rejected: string) =>
       ctx.metrics.tally(
         'apiserver_admission_webhook_admission_duration_seconds',
@@ -89,6 +91,7 @@ export class Webhook {
 
   /** Overrides the latency; null restores the configured latency. */
   setLatency(latency: DistributionSpec | null): void {
+    this.#waits.impair(this.place);
     this.#latency = createSampler(latency ?? this.options.latency, this.#stream);
   }
 
@@ -112,6 +115,7 @@ export class Webhook {
 
   /** Returns the duration of one call (ns), or `-duration - 1` if it fails the request. */
   call(atNs: number): number {
+    if (this.currentOutage !== 'none') this.#waits.impair(this.place);
     const { timeoutNs } = this.options;
     const outage = this.currentOutage;
     let ns = outage === 'refused' ? 0 : this.#latency.next(atNs);

@@ -29,12 +29,11 @@ import { LoadBalancers } from './load-balancers.ts';
 import { LostNodes } from './lost-nodes.ts';
 import { ObjectGoals } from './object-goals.ts';
 import { PodStarts } from './pod-starts.ts';
+import { RoomDeadlines } from './room-deadlines.ts';
 import { NEVER_CREATED, WorkloadProgress } from './workload-progress.ts';
 
 /** The namespace controller waits 5 s, and then polls until the pods' grace periods are over. */
 const NAMESPACE_DELETION_NS = 60e9;
-/** The cluster autoscaler's --max-node-provision-time. */
-const PROVISION_NS = 900e9;
 
 interface Deletion {
   readonly object: KubeObject;
@@ -61,7 +60,7 @@ export class ObjectWork {
   #hasStarted = false;
 
   constructor(ctx: ModelContext, timeline: Timeline, kubernetes: KubernetesScenario) {
-    const { scheduler, cloud, autoscaler } = kubernetes;
+    const { scheduler, cloud } = kubernetes;
     const schedulers = scheduler.profiles.map(({ schedulerName }) => schedulerName);
     this.#ctx = ctx;
     this.goals = new ObjectGoals(operatedResources(kubernetes.operators));
@@ -69,9 +68,9 @@ export class ObjectWork {
     this.starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
     this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);
     ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
-    const unfitNs = autoscaler === null ? WORK_DEADLINE_NS : PROVISION_NS;
+    const room = new RoomDeadlines(kubernetes);
     this.health = new PodHealth(ctx, this.benchmarkPods, (nowNs) =>
-      this.#overdueOwners(nowNs, unfitNs),
+      this.#overdueOwners(nowNs, room),
     );
   }
 
@@ -90,12 +89,9 @@ export class ObjectWork {
     return this.#ownerOf(pod) ?? (hasWorkload(pod) ? undefined : this.#bare);
   }
 
-  #overdueOwners(nowNs: number, unfitNs: number): Set<PodOwner | undefined> {
+  #overdueOwners(nowNs: number, room: RoomDeadlines): Set<PodOwner | undefined> {
     const owners = new Set<PodOwner | undefined>();
-    this.starts.eachOverdue(nowNs, unfitNs, (pod, fits) => {
-      // Batch pods may queue for room.
-      if (fits || pod.spec.restartPolicy === 'Always') owners.add(this.#podOwnerOf(pod));
-    });
+    this.starts.eachOverdue(nowNs, room, (pod) => owners.add(this.#podOwnerOf(pod)));
     return owners;
   }
 

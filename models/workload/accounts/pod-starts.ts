@@ -16,6 +16,7 @@ import {
 import type { Timeline } from '../timeline.ts';
 import { type ObjectAccounts, stateAfter } from './accounts.ts';
 import type { LostNodes } from './lost-nodes.ts';
+import type { RoomDeadlines } from './room-deadlines.ts';
 
 /** Time allowed for volumes or an image pull: the kubelet's timeout for attaching and mounting. */
 export const SLOW_STEP_NS = 120e9;
@@ -110,8 +111,8 @@ export class PodStarts {
     return overdue;
   }
 
-  /** Calls `found` for each owner's first overdue pod, and for pods unfit for `unfitNs`. */
-  eachOverdue(nowNs: number, unfitNs: number, found: (pod: Pod, fits: boolean) => void): void {
+  /** Calls `found` for each owner's first overdue pod, and for pods that lack room for too long. */
+  eachOverdue(nowNs: number, room: RoomDeadlines, found: (pod: Pod) => void): void {
     const owners = new Set<number>();
     for (const start of this.#starts.values()) {
       const waitedNs = nowNs - start.sinceNs;
@@ -120,9 +121,11 @@ export class PodStarts {
       const [state] = this.#stateOf(start, waitedNs);
       if (state === 'waiting') {
         owners.add(start.owner);
-        found(start.pod, true);
-      } else if (state === 'unschedulable' && !start.isInitial && waitedNs > unfitNs) {
-        if (start.pod.status.scheduled === 'Unschedulable') found(start.pod, false);
+        found(start.pod);
+      } else if (state === 'unschedulable' && !start.isInitial) {
+        const { status, spec } = start.pod;
+        if (status.scheduled === 'Unschedulable' && waitedNs > room.allowedNs(spec))
+          found(start.pod);
       }
     }
   }

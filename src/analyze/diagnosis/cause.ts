@@ -109,6 +109,15 @@ export interface ApplicationCause {
   readonly remedy: null;
 }
 
+/** A workload has fewer pods than its gang needs, so the scheduler never tries them. */
+export interface GangCause {
+  readonly kind: 'gang';
+  readonly name: string;
+  readonly needed: number;
+  readonly pods: number;
+  readonly remedy: null;
+}
+
 /** A host's clock is wrong. Only a rerun with a correct clock can show that this matters. */
 export interface ClockCause {
   readonly kind: 'clock';
@@ -161,7 +170,10 @@ export type Cause = (
   | ClockCause
   | UseCause
   | ApplicationCause
+  | GangCause
 ) & {
   /** Set if it does not explain the first miss: the one that it explains. */
   readonly explains?: MissMeasure;
+  /** Set if only a rerun can show that its remedies help. They are no advice until then. */
+  readonly needsRerun?: boolean;
 };

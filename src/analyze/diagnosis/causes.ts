@@ -23,16 +23,16 @@ import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { lostShare, type WorkSummary } from '../verdicts/work.ts';
-import type { BindingLimit, Cause, FaultCause, MissMeasure, UseCause } from './cause.ts';
+import { afterFault } from './after-faults.ts';
+import type { BindingLimit, Cause, MissMeasure, UseCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { faultCauses, isFinal, isOfAgent, stopCause } from './event-causes.ts';
 import type { Evidence } from './evidence.ts';
 import type { HealthSignal } from './health-signal.ts';
 import { leadingMiss } from './leading-miss.ts';
-import type { LimitKind } from './limits.ts';
 import { MEASURED } from './measured-work.ts';
 import { healthEvidence, lostWorkEvidence, selectorOf, thresholdEvidence } from './misses.ts';
-import { remediesOf } from './remedies.ts';
+import { remediesToTry } from './remedies.ts';
 import { causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import { WaitReader } from './wait-reader.ts';
 import { WaitTracer } from './wait-tracer.ts';
@@ -43,20 +43,6 @@ const OTHERS_MAX = 3;
 const MISSES_MAX = 4;
 /** A pod takes about this long to start on an idle cluster. */
 const LONG_WAIT_SECONDS = 2;
-
-/** A fault adds its delay to any hardware, so lifting these limits is no remedy for it. */
-const IMPOSED: Partial<Record<FaultCause['action'], readonly LimitKind[]>> = {
-  stallDisk: ['fsync'],
-  slowDisk: ['fsync'],
-  delay: ['peer-latency', 'client-latency'],
-  loss: ['packet-loss'],
-  webhook: ['webhook'],
-  defrag: ['cpu-speed'],
-  // A process that starts has one long CPU job, and a lost leader forces an election.
-  kill: ['cpu-speed', 'election-timeout'],
-  oomKill: ['cpu-speed'],
-  restart: ['cpu-speed'],
-};
 
 interface Miss {
   readonly measure: MissMeasure;
@@ -133,7 +119,13 @@ function causesOfMiss(miss: Miss, runs: readonly RunResult[], scenario: Scenario
   const waits = isStopped || evidence === null ? [] : causesOfEvidence(tracer, evidence);
   const isEarlier = Math.min(...whenNs) < faults[0]?.atNs;
   const limits = stop === null ? waits : isOfAgent(stop) ? [...waits, stop] : [stop, ...waits];
-  const causes = [...(isEarlier ? [] : faults.slice(-FAULTS_MAX)), ...limits];
+  const causes =
+    isEarlier || faults.length === 0
+      ? limits
+      : [
+          ...faults.slice(-FAULTS_MAX),
+          ...limits.map((one) => afterFault(one, faults[0].atNs, runs)),
+        ];
   return miss.isOfStep ? withBenchmarkFailure(causes, runs) : causes;
 }
 
@@ -168,13 +160,6 @@ export function uniqueCauses(causes: readonly Cause[]): Cause[] {
   return causes.filter((cause, i) => causes.findIndex((one) => isSameCause(one, cause)) === i);
 }
 
-function withoutImposed(cause: Cause, faults: readonly Cause[]): Cause {
-  const imposed = faults.flatMap((one) => (one.kind === 'fault' && IMPOSED[one.action]) || []);
-  const without = <Limit extends BindingLimit>(limit: Limit): Limit =>
-    imposed.includes(limit.kind) ? { ...limit, remedy: null, alternatives: undefined } : limit;
-  return 'path' in cause ? { ...without(cause), path: cause.path.map(without) } : cause;
-}
-
 function isUnusual(cause: Cause): boolean {
   return !('path' in cause) || isAbnormal(cause);
 }
@@ -182,7 +167,9 @@ function isUnusual(cause: Cause): boolean {
 function loopCauses(scenario: Scenario, recovery: Recovery | undefined): Cause[] {
   if (recovery?.state !== 'collapsed') return [];
   const [remedy = null, ...alternatives] = loopBreakers(scenario, recovery);
-  return [{ kind: 'loop', name: '', loops: recovery.loops, remedy, alternatives }];
+  return [
+    { kind: 'loop', name: '', loops: recovery.loops, remedy, alternatives, needsRerun: true },
+  ];
 }
 
 /** `health` is worst first. */
@@ -235,10 +222,10 @@ export function causesOf(
     .slice(0, OTHERS_MAX)
     .map((cause): Cause => {
       if (cause.kind !== 'etcd-quota') return cause;
-      const larger = remediesOf([cause]).map((one) => withQuotaLifetime(one, scenario, runs[0]));
+      const larger = remediesToTry([cause]).map((one) => withQuotaLifetime(one, scenario, runs[0]));
       const [remedy = null, ...alternatives] = [...retentionRemedies(store, scenario), ...larger];
       return { ...cause, remedy, alternatives };
     });
   // Faults come first, because the rest can follow from them.
-  return [...faults, ...loops, ...limits.map((cause) => withoutImposed(cause, faults))];
+  return [...faults, ...loops, ...limits];
 }

@@ -2,7 +2,7 @@
 import type { EventRow, Stop } from '../../../engine/metrics/index.ts';
 import type { FaultAction, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import type { BindingLimit, FaultCause, LimitCause } from './cause.ts';
+import type { BindingLimit, Cause, FaultCause, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { isLimitKind, type LimitKind, remediesFor } from './limits.ts';
 import { stopEvidence } from './misses.ts';
@@ -94,7 +94,7 @@ export function isFinal(stop: Pick<Stop, 'kind' | 'name'>): boolean {
 }
 
 /** The first final stop, or else the first stop. */
-export function stopCause(tracer: WaitTracer): LimitCause | null {
+export function stopCause(tracer: WaitTracer): (Cause & LimitCause) | null {
   const { runs, window } = tracer.reader;
   const stops = runs
     .flatMap(({ metrics }) => metrics.waits?.stops ?? [])
@@ -110,6 +110,9 @@ export function stopCause(tracer: WaitTracer): LimitCause | null {
   );
   const evidence = stopEvidence(tracer, first.kind, first.name);
   const [behind] = evidence === null ? [] : causesOfEvidence(tracer, evidence);
+  // More patience helps only if what took so long ends by itself, which is then not known.
+  if (behind === undefined && evidence !== null && evidence.waits.length > 0)
+    return { ...causeOfPath([limit], null, 1), needsRerun: true };
   if (behind === undefined || !('path' in behind) || !isAbnormal(behind))
     return causeOfPath([limit], null, 1);
   return causeOfPath([limit, ...behind.path], behind.work, 1);

@@ -3,6 +3,7 @@ import { type Segment, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts
 import { clientOfQueue, disabledController } from '../../../models/controllers/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import type { MissedWork } from './cause.ts';
+import { gangCause } from './gangs.ts';
 import { isInNamespace, POD_QUEUES, type WorkOwner } from './owners.ts';
 import { type PodQuery, slowPods } from './pod-waits.ts';
 import {
@@ -158,11 +159,13 @@ export function podEvidence(
   scope?: WorkScope,
 ): Evidence {
   const { slowNs } = query;
-  const slow = slowPods(tracer.reader, query);
+  const shortGangOf = ({ path }: PodReport): string | undefined =>
+    gangCause(tracer.owners.of(path))?.name;
+  const slow = slowPods(tracer.reader, { ...query, shortGangOf });
   const pods =
     slow.count > 0 || missing > 0
       ? slow
-      : slowPods(tracer.reader, { ...query, slowNs: slowNs / 2 });
+      : slowPods(tracer.reader, { ...query, shortGangOf, slowNs: slowNs / 2 });
   const uncreated = missing * tracer.reader.runs.length;
   const [upstream] = merged([
     ...pods.waits.filter(({ kind }) => kind === 'controllers'),

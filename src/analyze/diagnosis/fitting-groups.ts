@@ -1,26 +1,7 @@
 /** Finds the node groups in which more nodes would give waiting pods a place. */
-import { nodeLabels, type PodSpec, selectsNode, tolerates } from '../../../spec/objects/index.ts';
-import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
+import { fitsEmptyNode } from '../../../spec/scenario/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import type { WaitTracer } from './wait-tracer.ts';
-
-function fitsEmptyNode(spec: PodSpec, group: NodeGroupScenario): boolean {
-  const { labels, zones, taints, allocatable, name } = group;
-  const { cpuMilli, memoryBytes, extended } = spec.requests;
-  const isSelected = (zone: string): boolean =>
-    selectsNode(spec, { labels: nodeLabels(labels, name, zone), name });
-  return (
-    (zones.length > 0 ? zones : ['']).some(isSelected) &&
-    taints.every(
-      (taint) =>
-        taint.effect === 'PreferNoSchedule' ||
-        spec.tolerations.some((one) => tolerates(one, taint)),
-    ) &&
-    cpuMilli <= allocatable.cpuMilli &&
-    memoryBytes <= allocatable.memoryBytes &&
-    Object.entries(extended).every(([key, amount]) => amount <= (allocatable.extended[key] ?? 0))
-  );
-}
 
 /** The names of the groups; undefined if the scenario does not have the spec of every pod. */
 export function fittingGroups(
@@ -33,4 +14,26 @@ export function fittingGroups(
   return scenario
     .kubernetes!.nodeGroups.filter((group) => specs.some((spec) => fitsEmptyNode(spec, group)))
     .map(({ name }) => name);
+}
+
+/** As a filter's reason: the resource of which all these pods want more than any node has. */
+export function missingResource(
+  { owners, scenario }: WaitTracer,
+  pods: readonly PodReport[],
+): string | undefined {
+  const mostOf = (resource: string): number =>
+    Math.max(
+      0,
+      ...scenario.kubernetes!.nodeGroups.map(
+        ({ allocatable }) => allocatable.extended[resource] ?? 0,
+      ),
+    );
+  const missing = [...new Set(pods.map(({ path }) => owners.of(path)))].map((owner) =>
+    owner?.specs
+      .flatMap(({ requests }) => Object.entries(requests.extended))
+      .find(([resource, amount]) => amount > mostOf(resource)),
+  );
+  if (missing.length === 0 || missing.includes(undefined)) return undefined;
+  const [resource, amount] = missing[0]!;
+  return `NodeResourcesFit: no node has ${mostOf(resource) > 0 ? `${amount} ` : ''}${resource}`;
 }

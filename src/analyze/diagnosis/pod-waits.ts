@@ -38,6 +38,8 @@ export interface PodQuery {
   readonly stages?: readonly PodStage[];
   /** The pods that count; all if absent. */
   readonly among?: ReadonlySet<PodReport>;
+  /** The name of the pod's workload, if that is too small for its gang. */
+  readonly shortGangOf?: (pod: PodReport) => string | undefined;
 }
 
 export interface SlowPods {
@@ -82,6 +84,8 @@ function waitsBefore(
     meanNs: tookNs,
   });
   const [kind, name] = PLACES[stage];
+  const gang = kind === 'scheduler queue' && pod.attempts === 0 && query.shortGangOf?.(pod);
+  if (gang) return [wait('gang', gang)];
   const isUnfit = isOpen ? pod.last?.nodeName === '' : pod.attempts > 1;
   if (kind === 'scheduler queue' && isUnfit) {
     return query.unschedulable ? [wait('node-capacity', isOpen ? filterReason(pod) : '')] : [];

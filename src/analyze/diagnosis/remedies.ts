@@ -15,8 +15,13 @@ export function isResolved({ verdict, causes }: Diagnosis): boolean {
   return verdict !== 'fail' && verdict !== 'overloaded' && causes.length === 0;
 }
 
-/** Each cause's own remedy, then those of the other limits on its path, then alternatives. */
+/** The remedies that can be advised without a rerun, best first. */
 export function remediesOf(causes: readonly Cause[]): Remedy[] {
+  return remediesToTry(causes.filter(({ needsRerun }) => !needsRerun));
+}
+
+/** Each cause's own remedy, then those of the other limits on its path, then alternatives. */
+export function remediesToTry(causes: readonly Cause[]): Remedy[] {
   const behind = causes.flatMap((cause) => {
     if (!('path' in cause)) return [];
     // A queue in front of a delay passes more work if it is wider. In front of another queue, that

@@ -3,7 +3,8 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { BindingLimit, Cause, Consumer, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import type { Evidence } from './evidence.ts';
-import { fittingGroups } from './fitting-groups.ts';
+import { fittingGroups, missingResource } from './fitting-groups.ts';
+import { gangCause } from './gangs.ts';
 import { isLimitKind, LIMITS, type LimitKind, remediesFor } from './limits.ts';
 import { APPLICATION } from './node-waits.ts';
 import { largestUser } from './shared-limits.ts';
@@ -13,7 +14,7 @@ import type { WaitTracer } from './wait-tracer.ts';
 /** A limit with a smaller share of the time is not named. */
 const SHARE_MIN = 0.25;
 /** A limit with this share is the only cause. */
-const SHARE_ALONE = 0.65;
+export const SHARE_ALONE = 0.65;
 /** Stages follow each other and the longest can have a floor, so a short one is named too. */
 const STAGE_SHARE_MIN = 0.1;
 const PATH_MAX = 3;
@@ -75,7 +76,7 @@ function limitOf(
   const consumer = consumerOf(tracer, group, evidence);
   return {
     kind,
-    name,
+    name: (kind === 'node-capacity' && missingResource(tracer, evidence.unfit ?? [])) || name,
     instances: names.length,
     effect: 'wait',
     seconds: meanNs / NS_PER_S,
@@ -148,6 +149,8 @@ export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[
     if (group.kind === APPLICATION) {
       return [{ kind: APPLICATION, name: '', seconds: group.meanNs / NS_PER_S, remedy: null }];
     }
+    if (group.kind === 'gang')
+      return tracer.owners.all.flatMap((one) => (one.name === group.name && gangCause(one)) || []);
     // Four times the ratio: twice to remove the wait, and twice for room.
     const ratio = evidence.limitNs > 0 ? group.meanNs / evidence.limitNs : 1;
     const factor = Math.min(FACTOR_MAX, Math.max(FACTOR_MIN, Math.ceil(4 * ratio)));

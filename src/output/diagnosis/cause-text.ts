@@ -108,6 +108,11 @@ function sentencesOf(cause: Cause): string[] {
           ? `the benchmark's files are wrong: ${cause.text}`
           : "the benchmark's timeout is too short for what it waits for. No pod waited long for a limit",
       ];
+    case 'gang':
+      return [
+        `the gang of "${cause.name}" needs ${cause.needed} pods, and the workload has only ${cause.pods}`,
+        'the scheduler places none until the gang is complete',
+      ];
     case 'application':
       return [`pods spend ${formatSeconds(cause.seconds)} in their own init containers and probes`];
     case 'use': {
