@@ -85,6 +85,7 @@ export type {
   WaitsResult,
 } from './waits.ts';
 export {
+  type Backlog,
   LOST_SHARE_MAX,
   NO_SPARE_METRIC,
   READYZ_HANG_METRIC,

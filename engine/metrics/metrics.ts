@@ -85,6 +85,7 @@ export class Metrics {
   readonly #tables = new Map<string, BucketTable>();
   readonly #events: EventRow[] = [];
   readonly #accounts: WorkAccount[] = [];
+  readonly #backlogReporters: ((nowNs: number) => void)[] = [];
   readonly #workReporters: ((nowNs: number) => void)[] = [];
   #eventsDropped = 0;
 
@@ -188,6 +189,12 @@ export class Metrics {
     this.#workReporters.push(report);
   }
 
+  /** Like `onOpenWork`, for work that can pile up. `report` is also called after each quarter. */
+  onBacklog(report: (nowNs: number) => void): void {
+    this.onOpenWork(report);
+    this.#backlogReporters.push(report);
+  }
+
   /**
    * Registers the metrics of a queueing resource. The name must be unique. `limit` tells the
    * diagnosis which declared limit it is; every built-in resource has one.
@@ -260,10 +267,7 @@ export class Metrics {
         this.#openSegment();
         this.#boundariesPassed += 1;
       }
-      if (this.#nowNs === this.#quartersNs[this.#quartersPassed]) {
-        for (const probe of this.#probes.values()) probe.quarter();
-        this.#quartersPassed += 1;
-      }
+      if (this.#nowNs === this.#quartersNs[this.#quartersPassed]) this.#closeQuarter();
       this.#plan();
     }
     this.#nowNs = nowNs;
@@ -274,7 +278,7 @@ export class Metrics {
     this.cut(nowNs);
     if (this.#rowsClosed < this.#rows && nowNs > this.#rowStartNs()) this.#closeRow();
     if (nowNs > this.#segmentFromNs) this.#closeSegment();
-    if (this.#measuring) for (const probe of this.#probes.values()) probe.quarter();
+    if (this.#measuring) this.#closeQuarter();
     this.#finished = true;
     if (this.#eventsDropped > 0) {
       const detail = `${this.#eventsDropped} rows beyond the first ${EVENT_ROWS_MAX}`;
@@ -385,6 +389,13 @@ export class Metrics {
     for (const tally of this.#tallies) tally.segmentEnd();
     for (const account of this.#accounts) account.segmentEnd();
     this.#segments.push({ fromNs: this.#segmentFromNs, toNs: this.#nowNs });
+  }
+
+  #closeQuarter(): void {
+    for (const probe of this.#probes.values()) probe.quarter();
+    for (const report of this.#backlogReporters) report(this.#nowNs);
+    for (const account of this.#accounts) account.quarterEnd(this.#quartersPassed);
+    this.#quartersPassed += 1;
   }
 
   #plan(): void {

@@ -5,6 +5,7 @@
  */
 import { DOUBLE_ZERO } from '../core/index.ts';
 import { Histogram } from './histogram.ts';
+import { sumOf } from './quantiles.ts';
 import type { HistogramData, Labels } from './result.ts';
 
 /** The metric name that thresholds use to check that offered work gets done. */
@@ -73,7 +74,16 @@ export interface WorkIdentity {
   readonly series: readonly WorkSeries[];
 }
 
+/** The work that waits at one time, without what waits by design. */
+export interface Backlog {
+  readonly count: number;
+  /** The sum of its waits so far. */
+  readonly waitedNs: number;
+}
+
 export interface WorkResult extends WorkIdentity {
+  /** At the end of each quarter of the measured time; absent in results of earlier versions. */
+  readonly backlogs?: readonly Backlog[];
   readonly perSegment: readonly WorkSegment[];
 }
 
@@ -108,6 +118,7 @@ export class WorkAccount {
   longestNs = DOUBLE_ZERO;
   readonly #identity: WorkIdentity;
   readonly #perSegment: WorkSegment[];
+  readonly #backlogs: Backlog[] = [];
   #succeeded = 0;
   #succeededBefore = 0;
   #durationsNs = DOUBLE_ZERO;
@@ -174,8 +185,18 @@ export class WorkAccount {
     this.#perSegment.push({ succeeded, ended: this.ended.take(), open: this.open.take() });
   }
 
+  /** @internal Takes the open work as the backlog at the end of quarter `index`. */
+  quarterEnd(index: number): void {
+    while (this.#backlogs.length < index) this.#backlogs.push({ count: 0, waitedNs: 0 });
+    const due = this.open.take().filter(({ state }) => state === 'waiting' || state === 'blocked');
+    this.#backlogs.push({
+      count: due.reduce((sum, { waits }) => sum + waits.total, 0),
+      waitedNs: due.reduce((sum, { waits }) => sum + sumOf(waits), 0),
+    });
+  }
+
   /** @internal */
   result(): WorkResult {
-    return { ...this.#identity, perSegment: this.#perSegment };
+    return { ...this.#identity, perSegment: this.#perSegment, backlogs: this.#backlogs };
   }
 }

@@ -214,6 +214,22 @@ export class ClientLibrary {
     });
   }
 
+  /**
+   * Creates clients that together stand for up to `processes` connected ones, and divide the rate
+   * limit. They are spread evenly over the API servers, also after one server is lost.
+   */
+  pool(o: ClientOptions, processes: number): ApiClient[] {
+    const servers = this.transport.connections.ports.length;
+    const even = servers * Math.max(1, servers - 1);
+    const count = Math.max(1, Math.min(processes, even, o.qps < Infinity ? o.burst : even));
+    const part = { ...o, qps: o.qps / count, burst: o.burst / count };
+    return Array.from({ length: count }, (_, i) => {
+      const dialer = this.#dialer(part);
+      dialer.turn = i / count;
+      return this.#client(part, null, dialer);
+    });
+  }
+
   /** Returns the client of one process that is like `client`'s. Replica 0 is `client` itself. */
   replica(client: ApiClient, index: number): ApiClient {
     return clientOf(client).replica(index);
@@ -242,7 +258,7 @@ export class ClientLibrary {
     const client = new Client(this.transport, state, o.userOf);
     this.tokens.add(state, issuer);
     process?.onStop(() => client.stop());
-    process?.onStart(() => client.restart());
+    process?.beforeStart(() => client.restart());
     return client;
   }
 

@@ -42,7 +42,7 @@ export class RequestWork {
         report(nowNs - requests.planned[slot]);
       }
     };
-    metrics.onOpenWork((nowNs) => eachOpen(nowNs, (ns) => account.requestWaits(ns, pauseNs)));
+    metrics.onBacklog((nowNs) => eachOpen(nowNs, (ns) => account.requestWaits(ns, pauseNs)));
     metrics.health.onEnd((nowNs) =>
       eachOpen(nowNs, (ns) => {
         if (ns > this.#lateNs) this.#health.lost(nowNs, ns, account.skippedIn(ns, pauseNs));

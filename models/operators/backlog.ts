@@ -34,7 +34,7 @@ export class OperatorBacklog {
   constructor(metrics: Metrics, name: string) {
     const labels = { kind: RECONCILE_WORK, load: name };
     this.#account = metrics.work({ labels, deadlineNs: WORK_DEADLINE_NS, series: [] });
-    metrics.onOpenWork((nowNs) => this.#report(nowNs));
+    metrics.onBacklog((nowNs) => this.#report(nowNs));
     const track = new HealthTrack('requests', name);
     metrics.health.onRow((nowNs) => this.#check(track, nowNs));
     metrics.health.add((window) => {

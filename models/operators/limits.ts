@@ -25,10 +25,9 @@ export function mainQueueOf({ name, program }: OperatorScenario): string {
   return program.kind === 'kueue' ? `${name}-job` : name;
 }
 
-/** The path of an operator for `--set`. One without a `name` field is known by its place. */
-export function operatorPath({ written }: KubernetesScenario, index: number): string {
-  const { name = index } = Object(Object(written.operators)[index]);
-  return `kubernetes.operators${pathStep(`${name}`)}`;
+/** The path of an operator for `--set`. */
+export function operatorPath({ operators = [] }: KubernetesScenario, index: number): string {
+  return `kubernetes.operators${pathStep(operators[index].name)}`;
 }
 
 /** Finds an operator by its client, one of its processes or its main queue. */
@@ -50,7 +49,13 @@ export function operatorRemedy(kind: string, binding: Binding): Remedy | undefin
   if (kind === 'workers') {
     const to = generous(workers, binding.factor);
     const set = [`${path}.workers=${to}`];
-    return { setting: `MaxConcurrentReconciles of "${name}"`, from: workers, to, unit: '1', set };
+    return {
+      setting: `the workers (MaxConcurrentReconciles) of "${name}"`,
+      from: workers,
+      to,
+      unit: '1',
+      set,
+    };
   }
   if (kind === 'rate-limit') {
     const to = generous(qps, binding.factor);

@@ -16,36 +16,38 @@ const PERSISTENT: ApiClientScenario = {
   connections: Infinity,
 };
 
+/** The independent clients behind a load. The calls of a step depend on each other. */
+function sendersOf(load: LoadScenario): number {
+  if (load.kind !== 'requests') return 1;
+  return load.ratePerSecond > 0 ? Infinity : load.clients;
+}
+
 export class LoadClients implements RequestSender {
   readonly #sim: Simulation;
   readonly #meter: LoadMeter;
   readonly #library: LoadWorld['library'];
-  readonly #first: ApiClient;
+  readonly #pool: readonly ApiClient[];
   readonly #count: number;
   readonly #retries: RetryLoop | null;
   #sent = 0;
 
   constructor(
     ctx: ModelContext,
-    { kind, retries, client = retries ? PERSISTENT : undefined }: LoadScenario,
+    load: LoadScenario,
     options: ClientOptions,
     { library }: LoadWorld,
     meter: LoadMeter,
   ) {
+    const { kind, retries, client = retries ? PERSISTENT : undefined } = load;
     const { count, timeoutNs = Infinity, connections = Infinity, ignoresRetryAfter } = client ?? {};
     // A benchmark tool is one process, so each request beyond its streams dials.
     const isPool = kind !== 'benchmark' && count === undefined && connections === Infinity;
     this.#sim = ctx.sim;
     this.#meter = meter;
     this.#library = library;
-    this.#first = library.client({
-      ...options,
-      timeoutNs,
-      connectionsMax: connections,
-      isPool,
-      ignoresRetryAfter,
-    });
-    this.#count = count ?? 1;
+    const own = { ...options, timeoutNs, connectionsMax: connections, isPool, ignoresRetryAfter };
+    this.#pool = library.pool(own, isPool ? sendersOf(load) : 1);
+    this.#count = count ?? this.#pool.length;
     this.#retries = client?.retries ? new RetryLoop(ctx, options.name, client) : null;
   }
 
@@ -54,7 +56,8 @@ export class LoadClients implements RequestSender {
   }
 
   send(call: ApiCall, done: (result: ApiResult) => void): void {
-    const client = this.#library.replica(this.#first, this.#sent++ % this.#count);
+    const turn = this.#sent++ % this.#count;
+    const client = this.#pool.at(turn) ?? this.#library.replica(this.#pool[0], turn);
     if (this.#retries === null) this.#meter.send(client, call, this.#sim.nowNs, done);
     else this.#retries.run((then) => this.#meter.send(client, call, this.#sim.nowNs, then), done);
   }

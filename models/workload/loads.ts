@@ -74,7 +74,7 @@ export interface LoadWorld {
   isNamespaced(resource: ResourceName): boolean;
   readonly library: Pick<
     ClientLibrary,
-    'client' | 'cohort' | 'informers' | 'reflector' | 'replica'
+    'client' | 'cohort' | 'pool' | 'informers' | 'reflector' | 'replica'
   >;
   manifestsOf(benchmark: BenchmarkScenario): ManifestSource;
   /** The cores of the machine that runs a benchmark tool, times their speed. */
@@ -204,7 +204,7 @@ export class RunningLoad {
   /** Index of the next Deployment, or of the next pod of a trace. */
   #next = 0;
   /** Workloads created by a churn load, in order, for later deletion. */
-  readonly #alive: Pick<ApiCall, 'resource' | 'path'>[] = [];
+  readonly #alive: Required<Pick<ApiCall, 'resource' | 'path' | 'uid'>>[] = [];
   #rolloutOrder: readonly RolloutTarget[] | undefined;
 
   constructor(ctx: ModelContext, scenario: LoadScenario, options: ClientOptions, world: LoadWorld) {
@@ -274,10 +274,12 @@ export class RunningLoad {
     return Math.max(1, Math.round(gapNs));
   }
 
-  #send(call: ApiCall): void {
+  #send(call: ApiCall, onFailure?: () => void): void {
     assert(this.#driver !== null, 'this kind of load sends its own requests');
     this.#driver.send(call, (result) => {
-      this.#hasFailed ||= !isSuccess(result);
+      if (isSuccess(result)) return;
+      this.#hasFailed = true;
+      onFailure?.();
     });
   }
 
@@ -301,14 +303,16 @@ export class RunningLoad {
       ? newJob(meta, CHURNED_BYTES, replicas, template)
       : newDeployment(meta, CHURNED_BYTES, { replicas, selector, template });
     this.#createObject(workload);
-    this.#alive.push({ resource: workload.resource, path: meta.path });
+    this.#alive.push({ resource: workload.resource, path: meta.path, uid: meta.uid });
     if (simulated.lifetimeNs < Infinity) sim.schedule(simulated.lifetimeNs, this.#endType, index);
     sim.schedule(this.#gapNs(load.podsPerSecond / load.replicas, load.arrivals), this.#nextType);
   }
 
   /** Deletes a churned workload. */
   #end(index: number): void {
-    this.#send({ verb: 'delete', ...this.#alive[index], propagation: 'Background' });
+    const { resource, path, uid } = this.#alive[index];
+    const call = { verb: 'delete', resource, path, propagation: 'Background' } as const;
+    this.#send(call, () => this.#world.work.abandoned(uid));
   }
 
   #restartNext({ name, podsPerSecond, only }: Of<'rollouts'>): void {

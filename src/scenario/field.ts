@@ -114,6 +114,8 @@ export interface Group<F extends Fields = Fields> {
   readonly wordShorthand?: string;
   /** The field that is set when a list is written instead of the mapping. */
   readonly listShorthand?: string;
+  /** The name of a list item that has no `name`, from the text of its other fields. */
+  readonly defaultName?: (textOf: (field: string) => string | undefined) => string;
 }
 
 type ValueOfField<X> = X extends { readonly valueType?: () => infer T } ? T : never;

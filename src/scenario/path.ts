@@ -182,7 +182,7 @@ function setInList(
   const [step, ...rest] = steps;
   const list: ListNode =
     node?.kind === 'list' ? node : { kind: 'list', items: [], span: node?.span ?? target.span };
-  const names = list.items.map(nameOf);
+  const names = list.items.map((item) => nameOf(item, field.item as Field));
   let index = names.indexOf(step.name);
   if (index < 0 && /^\d{1,6}$/.test(step.name) && Number(step.name) <= names.length) {
     index = Number(step.name);
@@ -215,10 +215,15 @@ function setInList(
   return { node: { ...list, items } };
 }
 
-/** Returns an item's explicit `name`, or ''. The default name of a fault is not used. */
-function nameOf(item: DocumentNode): string {
-  const name = item.kind === 'map' ? entryOf(item, 'name')?.value : undefined;
-  return name?.kind === 'scalar' ? name.text : '';
+/** Returns an item's `name`, the default that its group declares, or ''. */
+function nameOf(item: DocumentNode, field: Field): string {
+  const group = field.group?.();
+  const textOf = (key: string): string | undefined => {
+    const short = group?.defaultName && key === group.shorthand ? item : undefined;
+    const node = item.kind === 'map' ? entryOf(item, key)?.value : short;
+    return node?.kind === 'scalar' ? node.text : undefined;
+  };
+  return textOf('name') ?? group?.defaultName?.(textOf) ?? '';
 }
 
 /** A `-s path=value` override from the command line. */

@@ -121,6 +121,11 @@ export class ComponentProcess {
     return this.isFrozen;
   }
 
+  /** Registers what the listeners of `onStart` need, such as an API client. It restarts first. */
+  beforeStart(listener: () => void): void {
+    this.#startListeners.unshift(listener);
+  }
+
   /** Registers a listener for restarts. The owner handles the first start itself. */
   onStart(listener: () => void): void {
     this.#startListeners.push(listener);

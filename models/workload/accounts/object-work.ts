@@ -57,6 +57,8 @@ export class ObjectWork {
   readonly #deletions = new Map<number, Deletion>();
   /** Pods that a load has sent and that etcd does not have. */
   readonly #sentPods = new Map<number, Pod>();
+  /** The same for workloads. */
+  readonly #sentWorkloads = new Map<number, Workload>();
   #hasStarted = false;
 
   constructor(ctx: ModelContext, timeline: Timeline, kubernetes: KubernetesScenario) {
@@ -67,7 +69,7 @@ export class ObjectWork {
     this.#accounts = new ObjectAccounts(ctx.metrics);
     this.starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
     this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);
-    ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
+    ctx.metrics.onBacklog((nowNs) => this.#report(nowNs));
     const room = new RoomDeadlines(kubernetes);
     this.health = new PodHealth(ctx, this.benchmarkPods, (nowNs) =>
       this.#overdueOwners(nowNs, room),
@@ -123,7 +125,18 @@ export class ObjectWork {
   /** A load sends this object. Its pods are wanted from now on, even if the request fails. */
   requested(object: KubeObject): void {
     if (object.resource === 'pods') this.#sentPods.set(object.meta.uid, object as Pod);
-    else if (isWorkload(object)) this.#account(object, null, object);
+    else if (isWorkload(object)) {
+      this.#sentWorkloads.set(object.meta.uid, object);
+      this.#account(object, null, object);
+    }
+  }
+
+  /** A load no longer wants this workload. If etcd never had it, no deletion will say so. */
+  abandoned(uid: number): void {
+    const object = this.#sentWorkloads.get(uid);
+    if (object === undefined) return;
+    this.#sentWorkloads.delete(uid);
+    this.#account(object, object, null);
   }
 
   /** Takes a write that etcd has applied. */
@@ -131,6 +144,7 @@ export class ObjectWork {
     const object = after ?? before;
     if (object === null || !this.#hasStarted) return;
     const workload = isWorkload(object) ? this.#workloads.get(object.meta.uid) : undefined;
+    if (before === null) this.#sentWorkloads.delete(object.meta.uid);
     this.#account(object, before, after);
     this.goals.written(object, after === null, workload);
   }

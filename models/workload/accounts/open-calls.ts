@@ -45,7 +45,7 @@ export class OpenCalls {
     this.#health = identity.labels.kind === 'polls' ? null : health.requests(work);
     this.#lateNs = Math.max(deadlineNs, slowNs);
     const excusedNs = (): number => Math.min(slowNs, STUCK_FACTOR * account.longestNs || Infinity);
-    metrics.onOpenWork((nowNs) => {
+    metrics.onBacklog((nowNs) => {
       for (const { sinceNs } of this.#open)
         account.requestWaits(nowNs - sinceNs, pauseNs, excusedNs());
     });

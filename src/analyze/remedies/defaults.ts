@@ -20,7 +20,7 @@ const REAL_NAMES: Readonly<Record<string, string>> = {
 };
 
 const OPERATOR_NAMES: Readonly<Record<string, string>> = {
-  workers: 'MaxConcurrentReconciles',
+  workers: 'the workers (MaxConcurrentReconciles)',
   qps: "the client's QPS",
   burst: "the client's burst",
 };

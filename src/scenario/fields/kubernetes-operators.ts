@@ -170,11 +170,16 @@ export const operatorFields = {
   }),
 };
 
+export function defaultOperatorName(preset: string | undefined, kind = ''): string {
+  return preset ?? kind.toLowerCase().split('.')[0];
+}
+
 export const operatorGroup: Group<typeof operatorFields> = {
   name: 'operator',
   description: 'An operator, with the defaults of controller-runtime.',
   fields: operatorFields,
   shorthand: 'preset',
+  defaultName: (textOf) => defaultOperatorName(textOf('preset'), textOf('for')),
   choose: { among: ['preset', 'for'], required: true },
 };
 

@@ -1,4 +1,5 @@
 /** Resolves and checks the operators of a scenario. */
+
 import { isCrdName, isCustomResource, type ResourceName } from '../../../spec/objects/index.ts';
 import {
   type KubernetesScenario,
@@ -12,6 +13,7 @@ import {
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { OperatorValue } from '../fields/kubernetes-operators.ts';
+import { defaultOperatorName } from '../fields/kubernetes-operators.ts';
 import { electionOf } from './agents.ts';
 import { declaredResourceOf, resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';
@@ -94,7 +96,7 @@ function queuesOf({ queues }: OperatorValue, path: string, checker: Checker): Qu
 }
 
 function nameOf({ name, preset, for: kind = '' }: OperatorValue, path: string, checker: Checker) {
-  const own = name ?? preset ?? kind.toLowerCase().split('.')[0];
+  const own = name ?? defaultOperatorName(preset, kind);
   if (!isCrdName(`${own}.x`)) {
     const expected = 'lower-case letters, digits, "-" and "."';
     checker.at(`${path}.name`, 'WT1006', `${own} is not a valid name`, { expected });
