@@ -20,9 +20,13 @@
  * queue and never count as growing. For a capped queue, drops replace growth in rules 1 and 2.
  */
 
+import type { Backlog } from '../../engine/metrics/index.ts';
+
 export const QUEUE_MIN = 30;
 const STANDARD_DEVIATIONS = 3;
 const SHARE_OF_A_QUARTER = 0.25;
+/** At this gain in half a run, as a share of the deadline, work is overdue within five runs. */
+const WAIT_GAIN_MIN = 0.05;
 
 export interface Growth {
   readonly growing: boolean;
@@ -61,6 +65,36 @@ export function queueGrowth(
     sinceQuarter: since,
     jobsPerSecond: (gained / runs.length) * (2e9 / measuredNs),
   };
+}
+
+/** Whether a value rose in each quarter, and in the last two by similar amounts. */
+function risesSteadily([first, second, third, last]: readonly number[]): boolean {
+  const least = SHARE_OF_A_QUARTER * (last - second);
+  return second >= first && least > 0 && Math.min(third - second, last - third) >= least;
+}
+
+/**
+ * The growth per second of a backlog of offered work; 0 if it does not grow. Unlike a queue, it has
+ * known waits, and a slow growth shows sooner in them. Its size must rise steadily, and its mean
+ * wait too. Without growth, the size would vary like a Poisson count.
+ */
+export function backlogGrowth(
+  ofRuns: readonly (readonly Backlog[])[],
+  deadlineNs: number,
+  measuredNs: number,
+): number {
+  const runs = ofRuns.filter((quarters) => quarters.length === 4);
+  const sums = (of: keyof Backlog): number[] =>
+    [0, 1, 2, 3].map((i) => runs.reduce((sum, quarters) => sum + quarters[i][of], 0));
+  const counts = sums('count');
+  const waitsNs = sums('waitedNs').map((ns, i) => ns / Math.max(1, counts[i]));
+  const gained = counts[3] - counts[1];
+  const grows =
+    risesSteadily(counts) &&
+    waitsNs[2] > waitsNs[0] &&
+    gained > STANDARD_DEVIATIONS * Math.sqrt(counts[1] + runs.length) &&
+    waitsNs[3] - waitsNs[1] > Math.max(WAIT_GAIN_MIN * deadlineNs, waitsNs[1] / 4);
+  return grows ? (gained / runs.length) * (2e9 / measuredNs) : 0;
 }
 
 /**

@@ -79,6 +79,7 @@ export { causesOfChange } from './diagnosis/change-causes.ts';
 export { type ChangeDiagnosis, diagnoseChange } from './diagnosis/change-diagnosis.ts';
 export {
   hasMisses,
+  healthCosts,
   leadingId,
   type Measure,
   type Move,
@@ -86,6 +87,7 @@ export {
   shrinkages,
 } from './diagnosis/effects.ts';
 export { faultCauses } from './diagnosis/event-causes.ts';
+export { harmOf } from './diagnosis/health.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
 export { isAllWork, leadingMiss, missedThresholds, worstWork } from './diagnosis/leading-miss.ts';
 export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
@@ -135,6 +137,7 @@ export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/
 export { hasCode, type Note, type NoteCode } from './notes/note.ts';
 export { joinedNoteLists, notesOf, type SummaryWarning } from './notes/notes.ts';
 export { patientLoads } from './notes/patient-clients.ts';
+export { reactionFindings } from './notes/reaction-notes.ts';
 export {
   MISSING_PODS_MAX,
   QUEUE_MEAN_MIN,
@@ -318,7 +321,9 @@ export type { UseChange } from './verdicts/use-changes.ts';
 export { isMiss, VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';
 export {
+  backlogText,
   countText,
+  isWorkMissed,
   LOST_SHARE_MAX,
   lostShare,
   lostWork,

@@ -5,6 +5,7 @@ import {
   harms,
   hasMisses,
   hasRecovered,
+  healthCosts,
   isSameCause,
   LIMITS,
   leadingId,
@@ -232,7 +233,14 @@ export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise
   const effect =
     (moves.find(({ id }) => id === leading) ?? moves.find(({ isClear }) => isClear) ?? moves[0])
       ?.move ?? null;
-  const tried = { remedies, effect, thresholds: point.thresholds, after: point.diagnosis! };
+  const costs = healthCosts(reruns.original.point, point);
+  const tried = {
+    remedies,
+    effect,
+    ...(costs.length > 0 && { costs }),
+    thresholds: point.thresholds,
+    after: point.diagnosis!,
+  };
   if (best.steps.length > 1) noteEffects(reruns, best);
   const isKept = ({ setting }: Remedy): boolean => remedies.some((one) => one.setting === setting);
   // A limit whose remedy did nothing alone matters less than the one that it hid.

@@ -8,6 +8,10 @@ import { HealthTrack, type HealthWindow, type RequestTotals, type RunHealth } fr
 
 /** Fewer failures in a row can be chance. */
 const FAILURES_MIN = 3;
+/** A quiet cluster's components call at least this often, to renew their leases. */
+const QUIET_NS_MAX = 2.5e9;
+/** Fewer mean intervals without a success can be chance. */
+const INTERVALS_MIN = 5;
 
 /** Failed and late requests that overlap, or follow each other closely. */
 interface Trouble {
@@ -17,6 +21,8 @@ interface Trouble {
   /** Requests that closed-loop clients would have sent while they waited. */
   skipped: number;
   longestNs: number;
+  /** Those of `lost` that failed on a certificate or a token. */
+  rejected: number;
 }
 
 /** A second or more without a success. */
@@ -63,15 +69,29 @@ export class RequestHealth {
     this.lost(nowNs, tookNs, skipped);
   }
 
+  /** Counts a failure on a certificate or a token. It is never chance, however few there are. */
+  rejected(nowNs: number, tookNs: number): void {
+    this.failed(nowNs, tookNs, 0);
+    this.#troubles[this.#troubles.length - 1].rejected++;
+  }
+
   /** Counts a request that failed, was late, or is overdue at the end of the run. */
   lost(nowNs: number, tookNs: number, skipped = 0): void {
-    const trouble = { fromNs: nowNs - tookNs, toNs: nowNs, lost: 1, skipped, longestNs: tookNs };
+    const trouble = {
+      fromNs: nowNs - tookNs,
+      toNs: nowNs,
+      lost: 1,
+      skipped,
+      longestNs: tookNs,
+      rejected: 0,
+    };
     for (let last = this.#troubles.at(-1); last !== undefined; last = this.#troubles.at(-1)) {
       const isApart = trouble.fromNs > last.toNs + NS_PER_S && this.#successNs > last.toNs;
       if (isApart) break;
       this.#troubles.pop();
       trouble.fromNs = Math.min(trouble.fromNs, last.fromNs);
       trouble.lost += last.lost;
+      trouble.rejected += last.rejected;
       trouble.skipped += last.skipped;
       trouble.longestNs = Math.max(trouble.longestNs, last.longestNs);
     }
@@ -114,6 +134,13 @@ export class RequestHealth {
     return this.#servedBefore(toNs) - this.#servedBefore(Math.min(fromNs, toNs - NS_PER_S));
   }
 
+  /** Some clients can fail while the others have nothing to ask, which is no outage of all. */
+  get #usualGapNs(): number {
+    if (this.#load !== '') return NS_PER_S;
+    const meanNs = this.#successNs / Math.max(1, this.#succeeded);
+    return Math.max(NS_PER_S, Math.min(QUIET_NS_MAX, INTERVALS_MIN * meanNs));
+  }
+
   #addOutages(track: HealthTrack, troubles: readonly Trouble[]): void {
     let first = 0;
     for (const gap of this.#gaps) {
@@ -121,7 +148,7 @@ export class RequestHealth {
       for (let i = first; i < troubles.length && troubles[i].fromNs < gap.toNs; i++) {
         const fromNs = Math.max(gap.fromNs, troubles[i].fromNs);
         const toNs = Math.min(gap.toNs, troubles[i].toNs);
-        const leastNs = gap.failures >= FAILURES_MIN ? NS_PER_S : this.#deadlineNs;
+        const leastNs = gap.failures >= FAILURES_MIN ? this.#usualGapNs : this.#deadlineNs;
         if (toNs - fromNs >= leastNs)
           track.add({ state: 'outage', value: 0, wanted: 1, fromNs, toNs });
       }
@@ -141,6 +168,7 @@ export class RequestHealth {
     const ill = measured.filter(
       (one) =>
         allCount ||
+        one.rejected > 0 ||
         ((one.lost >= FAILURES_MIN || one.longestNs > this.#deadlineNs) &&
           isMany(weight(one), this.#servedIn(one))),
     );
@@ -155,10 +183,12 @@ export class RequestHealth {
     const record = { ...track.record(window), totals: this.#totals };
     if (last === undefined) return { ...record, worst: served, wanted: served };
     const worst = sum(ill, (one) => this.#servedIn(one));
+    const lost = sum(ill, (one) => one.lost);
     return {
       ...record,
+      ...(2 * sum(ill, (one) => one.rejected) > lost && { reason: 'credentials' }),
       worst,
-      wanted: worst + sum(ill, ({ lost }) => lost),
+      wanted: worst + lost,
       recovered: last.toNs < this.#successNs && last.toNs <= window.toNs - NS_PER_S,
       longestNs: ill.reduce((most, { longestNs }) => Math.max(most, longestNs), 0),
     };

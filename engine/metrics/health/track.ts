@@ -34,6 +34,8 @@ export type HealthReason =
   | 'notReady'
   /** A process exceeded its memory limit. */
   | 'oomKilled'
+  /** Most requests failed on a certificate or a token. */
+  | 'credentials'
   /** A load's watches are not open. */
   | 'noWatch'
   /** An agent's informers have not listed their objects. */

@@ -18,7 +18,7 @@ import {
 } from '../../../spec/objects/index.ts';
 import { labelKeysOf, withLabelKeys } from './label-keys.ts';
 
-const TOLERATION_NS = 300 * NS_PER_S;
+export const TOLERATION_NS = 300 * NS_PER_S;
 const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
 export const NAMESPACE_FINALIZER = 'kubernetes';
 

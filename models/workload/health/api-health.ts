@@ -7,6 +7,18 @@ import type { ModelContext } from '../../../engine/resource/index.ts';
 import { type ApiCall, type ApiResult, isServedFromMemory } from '../../../spec/objects/index.ts';
 import { LIST_NS_MAX } from '../accounts/open-calls.ts';
 
+/** The errors that describe the request or its object, and not the state of the control plane. */
+const ABOUT_THE_REQUEST = [400, 404, 405, 409, 410, 413, 422, 501];
+
+/** Whether a healthy cluster gives this answer too. Any other code is a failure. */
+function isServed({ verb, subresource }: ApiCall, { code }: ApiResult): boolean {
+  if (code < 400) return code >= 200;
+  // A quota or a terminating namespace refuses a creation, and a disruption budget an eviction.
+  if (code === 403) return verb === 'create';
+  if (code === 429) return subresource === 'eviction';
+  return ABOUT_THE_REQUEST.includes(code);
+}
+
 export class ApiHealth {
   readonly #sim: ModelContext['sim'];
   readonly #health: RequestHealth;
@@ -21,13 +33,15 @@ export class ApiHealth {
     this.#health = health.requests(work);
   }
 
-  ended(call: ApiCall, { code }: ApiResult, sentNs: number): void {
+  ended(call: ApiCall, result: ApiResult, sentNs: number): void {
     const { verb } = call;
-    if (verb === 'watch' || isServedFromMemory(call)) return;
     const { nowNs } = this.#sim;
-    // A disruption budget refuses an eviction with 429 by design.
-    const isRejected = code === 429 && call.subresource !== 'eviction';
-    if (code === 0 || isRejected || (code >= 500 && code !== 501)) {
+    if (result.code === 401 || result.reason === 'Untrusted') {
+      this.#health.rejected(nowNs, nowNs - sentNs);
+      return;
+    }
+    if (verb === 'watch' || isServedFromMemory(call)) return;
+    if (!isServed(call, result)) {
       this.#health.failed(nowNs, nowNs - sentNs, 0);
       return;
     }

@@ -8,7 +8,6 @@
 
 import {
   HEALTH_METRIC,
-  LOST_SHARE_MAX,
   type Segment,
   STEP_WORK,
   WORK_METRIC,
@@ -22,7 +21,7 @@ import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
 import type { PointSummary } from '../summary.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
-import { lostShare, type WorkSummary } from '../verdicts/work.ts';
+import { isWorkMissed, type WorkSummary } from '../verdicts/work.ts';
 import { afterFault } from './after-faults.ts';
 import type { BindingLimit, Cause, MissMeasure, UseCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
@@ -86,6 +85,8 @@ function missOfHealth(signal: HealthSignal): Miss {
 /** A threshold that is undecided counts if its estimate is beyond the limit. */
 function isMissed(threshold: ThresholdResult): boolean {
   const { verdict, reason } = threshold;
+  // The work itself is traced instead.
+  if (reason === 'backlog') return false;
   if (verdict !== 'inconclusive') return verdict === 'fail' || verdict === 'overloaded';
   return reason === 'lost-work' || isBeyondLimit(threshold);
 }
@@ -195,7 +196,7 @@ export function causesOf(
     .filter((one) => selectorOf(one).name !== HEALTH_METRIC && useCause(one, runs).length === 0)
     .sort((a, b) => weightOf(b) - weightOf(a))
     .map(missOfThreshold);
-  const ofWork = work.filter((one) => lostShare(one) > LOST_SHARE_MAX).map(missOfWork);
+  const ofWork = work.filter(isWorkMissed).map(missOfWork);
   const traced = (misses: readonly Miss[]): Cause[][] =>
     misses
       .slice(0, MISSES_MAX)

@@ -14,7 +14,7 @@ import type { PointSummary } from '../summary.ts';
 import { isUpper } from '../verdicts/expectation.ts';
 import { judgeGrowth } from '../verdicts/regression.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
-import { lostShare, lostWork, workName } from '../verdicts/work.ts';
+import { isWorkMissed, lostShare, lostWork, workName } from '../verdicts/work.ts';
 import type { MissMeasure } from './cause.ts';
 import type { HealthSignal } from './health-signal.ts';
 import { leadingMiss, worstWork } from './leading-miss.ts';
@@ -54,6 +54,7 @@ const GONE_MOVE_MIN = 0.05;
 /** A move counts if it is this many times that in the control run. */
 const CONTROL_TIMES = 2;
 const ILL_SECONDS_MIN = 0.1;
+const COST_SECONDS_MIN = 1;
 export const ILL_SECONDS_LARGE = 3;
 export const LOST_SHARE_LARGE = 0.05;
 /** A value is far from its limit if their difference is this share of the larger one. */
@@ -109,8 +110,10 @@ export function leadingId(point: PointSummary): string {
   if (ids && readings.get(ids.value)?.isMissed) return ids.value;
   const isOfWork = miss?.metric === WORK_METRIC || miss?.reason === 'lost-work';
   if (worst?.state === 'degraded' && !isOfWork) return signalId('ill', worst);
-  const lost = point.work?.length ? `lost ${workName(worstWork(point))}` : '';
-  return readings.get(lost)?.isMissed ? lost : (ids?.unfinished ?? '');
+  const work = point.work?.length
+    ? [worstWork(point), ...point.work].find(isWorkMissed)
+    : undefined;
+  return work ? `lost ${workName(work)}` : (ids?.unfinished ?? '');
 }
 
 /** Everything that can miss, by an identity that holds across runs. The order is for display. */
@@ -141,7 +144,7 @@ function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<str
       value,
       harm,
       least: LOST_SHARE_MAX,
-      isMissed: value > LOST_SHARE_MAX,
+      isMissed: isWorkMissed(one),
       isLarge: value >= LOST_SHARE_LARGE,
     });
   }
@@ -225,6 +228,19 @@ export function shrinkages(
     const isClear = controls ? exceeds(was, is, 0, chance) : was.isLarge && isLarge;
     return { id, move: moveOf(was, is), isGone, isLarge, isClear };
   });
+}
+
+/** The ill health that is clearly longer in `after`, with one entry for each kind of signal. */
+export function healthCosts(before: PointSummary, after: PointSummary): Move[] {
+  const earlier = readingsOf(before);
+  const costs = new Map<HealthSignal['kind'], Move>();
+  for (const [id, is] of readingsOf(after)) {
+    const was = readingIn(earlier, id, is);
+    if (!('signal' in is.measure) || costs.has(is.measure.signal.kind)) continue;
+    if (exceeds(is, was, MOVE_MIN, COST_SECONDS_MIN))
+      costs.set(is.measure.signal.kind, moveOf(was, is));
+  }
+  return [...costs.values()];
 }
 
 /** Whether a threshold or health missed, work was lost, or a setting is nearly used up. */

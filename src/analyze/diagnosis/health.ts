@@ -1,5 +1,10 @@
 /** Combines the health that each run recorded into the signals of one point. */
-import { type HealthRecord, worstHealthFirst } from '../../../engine/metrics/index.ts';
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import {
+  type HealthKind,
+  type HealthRecord,
+  worstHealthFirst,
+} from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { HealthSignal } from './health-signal.ts';
 
@@ -8,6 +13,32 @@ const WORKLOADS_MAX = 5;
 
 function isIll({ state }: HealthRecord): boolean {
   return state !== 'healthy';
+}
+
+/** Users feel the other kinds only through these. */
+const FELT: readonly HealthKind[] = ['pods', 'requests', 'nodes', 'endpoints'];
+/** Kubelets and components repeat a failed call about this often. A load has its own signal. */
+const ATTEMPTS = 10;
+
+/** One lost request counts as much as one second without a pod, a node or an endpoint. */
+export function harmOf(signal: HealthRecord): number {
+  const { kind, subject, worst, wanted, durationNs, longestNs } = signal;
+  if (!FELT.includes(kind)) return 0;
+  const countsRequests = longestNs !== undefined;
+  const perRequest = subject === '' ? 1 / ATTEMPTS : 1;
+  return (wanted - worst) * (countsRequests ? perRequest : durationNs / NS_PER_S);
+}
+
+/** Sorts the kinds of degraded signals by their largest harm. Outages stay before them. */
+function largestHarmFirst(signals: readonly HealthSignal[]): HealthSignal[] {
+  const degraded = signals.filter(({ state }) => state === 'degraded');
+  const ofKind = ({ kind }: HealthSignal): number =>
+    Math.max(...degraded.filter((one) => one.kind === kind).map(harmOf));
+  return [
+    ...signals.filter(({ state }) => state === 'outage'),
+    ...[...degraded].sort((a, b) => ofKind(b) - ofKind(a)),
+    ...signals.filter((one) => !isIll(one)),
+  ];
 }
 
 /** Worst first. It is empty if a run is from a version that recorded no health. */
@@ -22,7 +53,7 @@ export function healthOf(runs: readonly Pick<RunResult, 'health'>[]): HealthSign
     const runsAffected = (known?.runsAffected ?? 0) + (isIll(record) ? 1 : 0);
     bySignal.set(key, { ...worst, runsAffected: Math.min(runs.length, runsAffected) });
   }
-  const signals = [...bySignal.values()].sort(worstHealthFirst);
+  const signals = largestHarmFirst([...bySignal.values()].sort(worstHealthFirst));
   const named = signals.filter(({ kind, subject }) => kind === 'pods' && subject !== '');
   const isShown = (signal: HealthSignal): boolean => {
     if (signal.kind !== 'pods') return true;

@@ -38,6 +38,8 @@ export interface TriedRemedy {
   readonly remedies: readonly Remedy[];
   /** The most important miss that shrank; null if a threshold passes only narrowly. */
   readonly effect: Move | null;
+  /** The health signals that are ill for longer with these changes; absent if there is none. */
+  readonly costs?: readonly Move[];
   readonly thresholds: readonly ThresholdResult[];
   readonly after: Diagnosis;
 }

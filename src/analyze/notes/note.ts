@@ -69,6 +69,7 @@ const CODES = {
     'message-too-large',
     'breakdown',
     'overload',
+    'before-reaction',
     'missing-pods',
     'dropped',
     'coordinated-omission',

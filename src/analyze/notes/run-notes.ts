@@ -18,6 +18,7 @@ import { fanOutFindings } from './fan-out-note.ts';
 import { lostDataFindings, maintenanceFindings } from './maintenance-notes.ts';
 import type { Finding } from './note.ts';
 import { patientClients } from './patient-clients.ts';
+import { reactionFindings } from './reaction-notes.ts';
 
 export const UTILIZATION_HIGH = 0.9;
 /**
@@ -41,6 +42,7 @@ export function runFindings(
     ...interrupted(summary),
     ...breakdowns(summary, scenario, runs),
     ...overload(summary),
+    ...reactionFindings(summary.point, scenario, isCalm(summary)),
     ...patientClients(summary, scenario),
     ...missingPods(summary),
     ...utilization(summary),
@@ -55,6 +57,11 @@ export function runFindings(
     ...warmUp(summary, scenario, runs),
     ...ofModels(summary, runs),
   ];
+}
+
+function isCalm({ diagnosis }: PointSummary): boolean {
+  const isHealthy = diagnosis?.health.every(({ state }) => state === 'healthy') ?? true;
+  return isHealthy && diagnosis?.verdict !== 'fail';
 }
 
 /** The event kinds in events.csv that mean a component failed, with the text of each warning. */

@@ -90,7 +90,7 @@ function withWorkThreshold(
     .map((window) =>
       evaluateThreshold({ ...ALL_WORK_DONE, metric, window }, runs, summary.overload),
     )
-    .find(({ verdict }) => verdict === 'fail');
+    .find(({ verdict }) => verdict === 'fail' || verdict === 'overloaded');
   return miss === undefined ? summary : { ...summary, thresholds: [...summary.thresholds, miss] };
 }
 

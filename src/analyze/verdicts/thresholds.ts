@@ -33,6 +33,7 @@ import {
   sparseQuantile,
   wilsonInterval,
 } from '../statistics/sparse-quantile.ts';
+import { withBacklogs } from './backlog-verdict.ts';
 import {
   type Expectation,
   exportedLimit,
@@ -72,6 +73,8 @@ export type VerdictReason =
   | 'near-limit'
   | 'bimodal'
   | 'growing'
+  /** The value meets the limit, but more and more of the work behind it waits. */
+  | 'backlog'
   | 'lost-work';
 
 /** How a user of `run` adds replications. */
@@ -141,7 +144,8 @@ export function evaluateExpectation(
   moreRuns = MORE_SEEDS,
 ): CountedResult {
   const result = judgeMetric(threshold, expectation, runs, overload, moreRuns);
-  return withOwedSamples(result, runs, parseSelector(threshold.metric).matches);
+  const selector = parseSelector(threshold.metric);
+  return withBacklogs(withOwedSamples(result, runs, selector.matches), runs, selector);
 }
 
 function judgeMetric(

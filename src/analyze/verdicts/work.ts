@@ -9,6 +9,7 @@ import {
   type WorkGroup,
   type WorkResult,
 } from '../../../engine/metrics/index.ts';
+import { backlogGrowth } from '../growth.ts';
 import type { SeriesFilter } from './matched-series.ts';
 import { selectSegments } from './window.ts';
 
@@ -34,6 +35,8 @@ export interface WorkSummary {
   readonly unschedulable: number;
   /** The part of `unschedulable` that waits for something that is not simulated. */
   readonly unsimulated?: { readonly cause: string; readonly count: number };
+  /** Set if more and more of it waits when the run ends: the growth per second. */
+  readonly backlogPerSecond?: number;
   /** Why work was lost, most frequent first. */
   readonly causes: readonly { readonly cause: string; readonly count: number }[];
 }
@@ -46,7 +49,10 @@ export interface WorkQuery {
   readonly limitNs?: number;
 }
 
-type Count = Exclude<keyof WorkSummary, 'kind' | 'load' | 'causes' | 'unsimulated'>;
+type Count = Exclude<
+  keyof WorkSummary,
+  'kind' | 'load' | 'causes' | 'unsimulated' | 'backlogPerSecond'
+>;
 type Totals = Record<Count, number> &
   WorkResult['labels'] & { causes: Map<string, number>; unsimulated?: WorkSummary['unsimulated'] };
 
@@ -106,7 +112,26 @@ export function workOf(
   return [...all.values()]
     .map((totals) => meanPerRun(totals, runs.length))
     .filter((work) => offeredWork(work) > 0)
+    .map((work) => withBacklog(work, runs, window))
     .sort((a, b) => lostShare(b) - lostShare(a) || compareText(sortName(a), sortName(b)));
+}
+
+/** A backlog concerns only a window that lasts to the end of the run. */
+function withBacklog(
+  work: WorkSummary,
+  runs: readonly { readonly metrics: MetricsResult }[],
+  window: WorkQuery['window'],
+): WorkSummary {
+  const { segments } = runs[0].metrics;
+  const [fromNs, toNs] = [segments.at(0)?.fromNs ?? 0, segments.at(-1)?.toNs ?? 0];
+  if (window !== undefined && window.toNs < toNs) return work;
+  const isOwn = ({ labels }: WorkResult): boolean => workName(labels) === workName(work);
+  const accounts = runs.flatMap(({ metrics }) => metrics.work?.filter(isOwn) ?? []);
+  const backlogs = accounts.map((one) => one.backlogs ?? []);
+  const growth = backlogGrowth(backlogs, accounts[0].deadlineNs, toNs - fromNs);
+  return growth > 0
+    ? { ...work, backlogPerSecond: (growth * accounts.length) / runs.length }
+    : work;
 }
 
 /** A step that never started comes after the step that held it up. */
@@ -141,6 +166,16 @@ export function sumWork(all: readonly WorkSummary[], of: (work: WorkSummary) => 
 export function lostShare(...all: readonly WorkSummary[]): number {
   const lost = sumWork(all, lostWork);
   return lost === 0 ? 0 : lost / (lost + sumWork(all, ({ succeeded }) => succeeded));
+}
+
+/** Whether more than a small share was lost, or its backlog grows. */
+export function isWorkMissed(work: WorkSummary): boolean {
+  return lostShare(work) > LOST_SHARE_MAX || work.backlogPerSecond !== undefined;
+}
+
+export function backlogText(work: WorkSummary): string {
+  const rate = countText(work.backlogPerSecond ?? 0);
+  return `the backlog of ${workName(work)} grows by ${rate} per second`;
 }
 
 /** 'pods', 'requests of writers'. */

@@ -63,6 +63,7 @@ export function seriesNote({ note, worstSeries }: ThresholdResult): string {
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);
   if (miss === undefined || isAllWork(miss, point) || miss.reason === 'not-simulated') return '';
+  if (miss.reason === 'backlog') return 'raise `horizon` to see whether the backlog levels off';
   if (miss.reason === 'lost-work') return isBeyondLimit(miss) ? '' : screenNote(miss);
   const [ill] = illHealth(point);
   if (ill !== undefined && (ill.state === 'outage' || isHealthThreshold(miss))) return '';

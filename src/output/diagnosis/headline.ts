@@ -2,11 +2,14 @@
 
 import { BENCHMARK_METRICS, STEP_WORK } from '../../../engine/metrics/index.ts';
 import {
+  backlogText,
   type Diagnosis,
   exitStatusOf,
   type HealthSignal,
+  harmOf,
   isAllWork,
   isBeyondLimit,
+  isWorkMissed,
   LOST_SHARE_MAX,
   leadingMiss,
   logfmt,
@@ -66,13 +69,28 @@ function illPoint(points: readonly PointSummary[]): PointSummary | undefined {
   return points.find(collapseOf) ?? withState('outage') ?? withState('degraded');
 }
 
-/** The point that an answer explains: the first that is worst, or the one with the least room. */
+/** The point that lost the largest share of one kind of work, or whose backlog grows. */
+function losingPoint(points: readonly PointSummary[]): PointSummary | undefined {
+  const shareAt = (point: PointSummary): number => lostShare(point.work!.find(isWorkMissed)!);
+  return points
+    .filter(({ work }) => work?.some(isWorkMissed))
+    .sort((a, b) => shareAt(b) - shareAt(a))[0];
+}
+
+/**
+ * The point that an answer names first and explains. Of those with the worst verdict, it is one
+ * with an outage, or else the first. If nothing missed, it is the one with the least room.
+ */
 export function leadingPoint(points: readonly PointSummary[]): PointSummary {
-  const [missed] = worstFirst(
-    points.flatMap((point) => missedThresholds(point).map(({ verdict }) => ({ verdict, point }))),
-  );
+  const [worst] = worstFirst(points.flatMap(missedThresholds));
+  if (worst !== undefined) {
+    const missed = points.filter((one) => missedThresholds(one)[0]?.verdict === worst.verdict);
+    return hasOutage(missed) ? illPoint(missed)! : missed[0];
+  }
   const used = (point: PointSummary): number => diagnosisOf(point).room?.used ?? 0;
-  return missed?.point ?? illPoint(points) ?? points.reduce((a, b) => (used(b) > used(a) ? b : a));
+  return (
+    illPoint(points) ?? losingPoint(points) ?? points.reduce((a, b) => (used(b) > used(a) ? b : a))
+  );
 }
 
 /** ' at disk=hdd' for one of several points. */
@@ -82,7 +100,7 @@ export function placeOf(point: PointSummary, points: readonly PointSummary[]): s
 
 /** What a threshold that does not pass found, without a capital or a full stop. */
 export function missClause(threshold: ThresholdResult, point: Pick<PointSummary, 'work'>): string {
-  if (threshold.reason === 'not-simulated') return threshold.note;
+  if (threshold.reason === 'not-simulated' || threshold.reason === 'backlog') return threshold.note;
   if (isAllWork(threshold, point)) return lostWorkText(worstWork(point));
   const step = point.work?.find((one) => one.kind === STEP_WORK && lostWork(one) > 0);
   const isOfSteps = threshold.metric === ALL_STEPS_DONE.metric && threshold.reason === 'lost-work';
@@ -122,6 +140,14 @@ export function hasOutage(points: readonly PointSummary[]): boolean {
   );
 }
 
+/** What a first line names after an outage: a larger harm that is not over, or the next outage. */
+function besideOutage([first, ...rest]: readonly HealthSignal[]): HealthSignal[] {
+  const outages = rest.filter(({ state }) => state === 'outage');
+  const harm = Math.max(...[first, ...outages].map(harmOf));
+  const larger = rest.filter((one) => first.recovered && !one.recovered && harmOf(one) > harm);
+  return [...larger, ...outages].slice(0, 1);
+}
+
 /** What missed. A threshold on health is told by the ill health itself. */
 function foundClauses(
   miss: ThresholdResult,
@@ -129,16 +155,16 @@ function foundClauses(
   points: readonly PointSummary[],
 ): string[] {
   const place = placeOf(point, points);
-  const [worst, next] = illHealth(point);
+  const [worst] = illHealth(point);
   const isOfHealth = isHealthThreshold(miss) && miss.verdict === 'fail' && worst !== undefined;
   const found = isOfHealth ? healthClause(worst) : missClause(miss, point);
   if (collapseOf(point)) return [`${collapseOf(point)}${place}`, ...(isOfHealth ? [] : [found])];
   if (worst?.state !== 'outage') {
     // The cause below the headline is then that of the ill health.
     if (worst && miss.metric === BENCHMARK_METRICS.skipped) return [found, illClause(points)];
-    return [...(hasOutage(points) ? [illClause(points)] : []), `${found}${place}`];
+    return [`${found}${place}`, ...(hasOutage(points) ? [illClause(points)] : [])];
   }
-  const more = !isOfHealth ? [found] : next?.state === 'outage' ? [healthClause(next)] : [];
+  const more = isOfHealth ? besideOutage(illHealth(point)).map(healthClause) : [found];
   return [`${healthClause(worst)}${place}`, ...more];
 }
 
@@ -165,12 +191,12 @@ function missedHeadline(points: readonly PointSummary[], options: HeadlineOption
 
 /** Work that was lost although no threshold judges it. */
 export function lostClause(points: readonly PointSummary[]): string {
-  const [worst] = points
-    .flatMap((point) => (point.work ?? []).slice(0, 1).map((work) => ({ point, work })))
-    .sort((a, b) => lostShare(b.work) - lostShare(a.work));
-  if (worst === undefined || lostShare(worst.work) <= LOST_SHARE_MAX)
-    return unsimulatedText(points.flatMap(({ work = [] }) => work));
-  return `${lostWorkText(worst.work)}${placeOf(worst.point, points)}`;
+  const point = losingPoint(points);
+  const work = point?.work?.find(isWorkMissed);
+  if (point === undefined || work === undefined)
+    return unsimulatedText(points.flatMap((one) => one.work ?? []));
+  const text = lostShare(work) > LOST_SHARE_MAX ? lostWorkText(work) : backlogText(work);
+  return `${text}${placeOf(point, points)}`;
 }
 
 function passedHeadline(points: readonly PointSummary[], { unused }: HeadlineOptions): Headline {

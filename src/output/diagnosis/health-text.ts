@@ -92,7 +92,8 @@ function requestsClause(signal: HealthSignal): string {
   if (outage !== undefined) {
     return `no ${one} succeeded ${during(outage)}${hung}`;
   }
-  const what = `${ofWanted(lost, signal)} ${many} failed or were late`;
+  const how = signal.reason === 'credentials' ? 'on a certificate or token' : 'or were late';
+  const what = `${ofWanted(lost, signal)} ${many} failed ${how}`;
   return signal.durationNs < 1e9
     ? `${what} at ${seconds(signal.sinceNs)}`
     : `${what} ${during(signal)}${hung}`;

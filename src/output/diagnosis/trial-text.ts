@@ -177,6 +177,7 @@ function triedParagraphs(trial: Trial, { command, runs, isSweep }: TrialContext)
     ]),
     paragraphs('Tried', [
       triedText(remedy, trial, runs),
+      remedy.costs ? `Worse: ${remedy.costs.map(moveText).join('; ')}.` : '',
       isSweep ? flags : `${command} ${flags}`.trim(),
       wayOn(remedy, runs),
     ]),
