@@ -112,6 +112,10 @@ export interface CapacityAnswer {
   readonly isBeyondAdvice?: boolean;
   /** The value to plan for, with margin and headroom; '' if no value has them. */
   readonly recommended?: string;
+  /** The safe end, if values beyond it fail or no run shows that they are easier. */
+  readonly passesFrom?: string;
+  /** What the runs add to the scenario, as `path=value`. With these, `run` repeats one. */
+  readonly assumes?: readonly string[];
   /** The cluster at `recommended`, if the search grows it. */
   readonly recommendedCluster?: ClusterSize;
   /** The cluster at the last passing value, or else at the first value that does not pass. */

@@ -1,9 +1,9 @@
 /** Finds and confirms the value that `wavetank capacity` tells the user to plan for. */
 
-import { hasFaults, SATURATED } from '../analyze/index.ts';
+import { hasFaults, lacksSamples, SATURATED } from '../analyze/index.ts';
 import { isOpenEnded } from '../scenario/index.ts';
 import type { Judged } from '../trial/index.ts';
-import { type CapacityEstimate, rounded } from './capacity-estimate.ts';
+import { type CapacityEstimate, growsCluster, rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import {
@@ -32,6 +32,8 @@ export interface UntriedPlan {
   readonly value: number | null;
   /** The last value that passes. */
   readonly limit: number;
+  /** The smallest value that passes, unless smaller ones are known to be easier. */
+  readonly from?: number;
   readonly descending: boolean;
   readonly supply: Supply;
   readonly estimate?: CapacityEstimate;
@@ -75,20 +77,37 @@ export function peakIn(run: Judged, supply: Supply): Peak {
   return peakOn(demandOf(run), { ...supply, scenario: run.scenario });
 }
 
+/** Less is easier only if full runs show it: the low end passes, and a larger value fails. */
+function passesFrom(question: Question, { capacity, judged }: Searched): number | undefined {
+  const { bad, descending } = capacity;
+  if (descending || question.isClockError) return undefined;
+  const full = [...judged].filter(([, { final }]) => final);
+  const first = full.findIndex(([, { verdict }]) => verdict === 'good');
+  const isEasy = full
+    .slice(0, first)
+    .every(([, { verdict, summary }]) => verdict !== 'bad' && lacksSamples(summary));
+  return isEasy && (bad !== null || growsCluster(question)) ? undefined : full[first][0];
+}
+
 /**
  * With an estimate, the plan is the last value at which every limit holds. If the runs failed where
  * no limit was near, latency is the limit, and the plan stays below it by the model error. Without
  * an estimate, the use is interpolated between the easiest run and the run at the limit.
  */
 export function plannedValue(
-  { range, isClockError }: Question,
+  question: Question,
   supply: Supply,
-  { capacity: { good, bad, descending }, judged }: Searched,
+  searched: Searched,
   estimate?: CapacityEstimate,
 ): Planned {
+  const { range, isClockError } = question;
+  const { capacity, judged } = searched;
+  const { good, bad, descending } = capacity;
   const at = judged.get(good ?? Number.NaN);
   if (good === null || at === undefined) return { kind: 'none' };
-  const plan = { kind: 'untried', limit: good, descending, supply } as const;
+  const from = passesFrom(question, searched);
+  const plan = { kind: 'untried', limit: good, descending, supply, from } as const;
+  const proven = (value: number): number | null => (value > 0 ? Math.max(from ?? 0, value) : null);
   // The margin covers errors in costs. The tolerances of clocks are constants of the real code.
   if (isClockError) return { ...plan, value: good };
   const round = (value: number): number =>
@@ -101,7 +120,7 @@ export function plannedValue(
       estimate.largest(holds),
       isExplained ? good : round(good / MODEL_ERROR.cpu),
     );
-    return { ...plan, value: value > 0 ? value : null, estimate };
+    return { ...plan, value: proven(value), estimate };
   }
   const [limit, easiest] = [[good, at] as const, [...judged][0]].map(([value, run]) => {
     return {
@@ -110,9 +129,9 @@ export function plannedValue(
     };
   });
   const isMemoryBound = (judged.get(bad ?? Number.NaN)?.oomKilled ?? '') !== '';
-  const question = { limit, easiest, descending, isMemoryBound, includesMargin: true };
-  const value = valueWithMargin({ ...question, osShare: () => 0 });
-  return { ...plan, value: round(value ?? 0) || null };
+  const margin = { limit, easiest, descending, isMemoryBound, includesMargin: true };
+  const value = valueWithMargin({ ...margin, osShare: () => 0 });
+  return { ...plan, value: proven(round(value ?? 0)) };
 }
 
 /** A scenario with its own faults is judged on those, and gets no further failover. */
@@ -147,7 +166,7 @@ export async function confirmedPlan(
     }
     const steady = {
       scenario: managed ? withoutLimits(scenarioAt(value)) : on.scenario,
-      length: managed ? ('full' as const) : ('probe' as const),
+      isBelowLimit: !managed,
       label: 'confirm, plan',
       tolerance: NOISE,
       limitsOf: (demand: ClusterDemand) =>
@@ -163,9 +182,8 @@ export async function confirmedPlan(
   };
   const attempts = await confirm(first, attempt, ({ plan, verdict, overruling }) => {
     const next = descending ? rounded(range, plan * STEP, Math.ceil) : rounded(range, plan / STEP);
-    return next > 0 && inRange(next) !== inRange(plan) && (verdict === 'bad' || overruling)
-      ? [next]
-      : [];
+    const isNew = next > 0 && next >= (start.from ?? 0) && inRange(next) !== inRange(plan);
+    return isNew && (verdict === 'bad' || overruling) ? [next] : [];
   });
   const last = attempts[attempts.length - 1];
   const value = last.verdict === 'bad' || last.overruling ? null : last.plan;

@@ -18,7 +18,8 @@ import {
   type ReadScenario,
   withDecidableStartup,
 } from '../trial/index.ts';
-import { forPlanning } from './demand/estimate.ts';
+import { forPlanning, impliedUptime } from './demand/estimate.ts';
+import { impliedCompaction } from './disk.ts';
 import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';
 
 export interface Question {
@@ -27,6 +28,8 @@ export interface Question {
   /** `path=value` of the second parameter; '' without one. */
   readonly also: string;
   readonly scenarioAt: (value: number, set?: readonly string[]) => Scenario;
+  /** The settings that every run of the search adds to the scenario as written. */
+  readonly assumes?: readonly string[];
   /** Search tolerance, as a fraction of the value. */
   readonly tolerance: number;
   /** Number of samples of the model constants. */
@@ -141,6 +144,8 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
   const slos = impliedSlos(read([]));
+  const today = written([]);
+  const assumes = [...slos, ...impliedUptime(today), ...impliedCompaction(today)];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;
@@ -152,7 +157,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
     };
     checkThresholds(scenarioAt(range.low));
     const isClockError = differInClocks(scenarioAt(range.low), scenarioAt(range.high));
-    const search = { tolerance, uncertainty, method };
+    const search = { tolerance, uncertainty, method, assumes };
     return { path, range, also, scenarioAt, ...search, scaleWorkload, isClockError, fault };
   });
 }

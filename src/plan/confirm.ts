@@ -95,7 +95,8 @@ export interface Subject {
   readonly steady: {
     readonly scenario: Scenario;
     readonly label: string;
-    readonly length: 'probe' | 'full';
+    /** A harder value has passed, so this run need not have the samples to prove a percentile. */
+    readonly isBelowLimit?: boolean;
     limitsOf(demand: ClusterDemand): readonly PlanLimit[];
     /** The factor by which the run may exceed a limit. */
     readonly tolerance: number;
@@ -111,12 +112,11 @@ export async function simulatePlan(
 ): Promise<SteadyOutcome> {
   const judged = await judgeTrial(
     withCompaction(steady.scenario),
-    steady.length,
+    'full',
     steady.label,
-    options,
+    steady.isBelowLimit ? { ...options, eventsMax: 0 } : options,
   );
-  // A probe is too short to decide a percentile.
-  if (judged.final ? judged.verdict !== 'good' : judged.verdict === 'bad')
+  if (steady.isBelowLimit ? judged.verdict === 'bad' : judged.verdict !== 'good')
     return { verdict: judged.verdict, judged, diagnosis: judged.summary.diagnosis };
   const demand = demandOf(judged);
   const exceeds = ({ withMargin, value }: PlanLimit): boolean =>

@@ -1,5 +1,5 @@
 /** What a reader must know besides the plan: what it assumed, replaced or left out. */
-import { cautionsWithout, hasFaults, type NoteCode } from '../analyze/index.ts';
+import { cautionsWithout, hasFaults, type NoteCode, reactionFindings } from '../analyze/index.ts';
 import { hasProduction, type Scenario } from '../scenario/index.ts';
 import { startupCautions } from '../trial/index.ts';
 import type { HostPlan } from './hosts.ts';
@@ -24,7 +24,12 @@ export function notesOn(
   own: readonly string[],
   omitted: readonly NoteCode<'model'>[] = [],
 ): Notes {
-  const warnings = [...own, ...cautionsWithout(scenario, [...omitted, ...ROUTINE])];
+  const early = reactionFindings(0, scenario, false).map((one) => `${one.message} ${one.hint}`);
+  const warnings = [
+    ...early.slice(0, 1),
+    ...own,
+    ...cautionsWithout(scenario, [...omitted, ...ROUTINE]),
+  ];
   const all = [...warnings, ...cautionsWithout(scenario, omitted), ...startupCautions(scenario)];
   return { warnings, cautions: [...new Set(all)] };
 }

@@ -127,7 +127,6 @@ function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise
   const steady = {
     scenario: scenarioOn(plan, basis),
     label: `confirm, ${tier ? `${tier.provider.toUpperCase()} (${tier.tier})` : `${hosts} x ${cores} cores, ${memoryGiB} GiB`}`,
-    length: 'full' as const,
     tolerance: basis.source === 'run' || isTight ? 1 : NOISE,
     // A tight plan is known to lack the margin, so only the use itself can overrule it.
     limitsOf: (demand: ClusterDemand) =>

@@ -42,7 +42,7 @@ export interface Judged {
   readonly run: RunResult;
   /** The first process that ran out of memory, or ''. */
   readonly oomKilled: string;
-  /** No longer run is needed: this one had full length, or was plainly overloaded. */
+  /** No longer run is needed: this one had full length, or a process ran out of memory. */
   readonly final: boolean;
 }
 
@@ -129,7 +129,7 @@ async function judgeFully(
 /** A run can pass although its load fills etcd within the uptime. A plan cannot. */
 function withStoreJudged(judged: Judged): Judged {
   const isFull = judged.scenario.kubernetes !== null && judged.summary.store?.full?.isPiledUp;
-  return isFull ? { ...judged, verdict: 'bad', final: true } : judged;
+  return isFull ? { ...judged, verdict: 'bad' } : judged;
 }
 
 /** The scenario at the given length; at full length where a short run would not represent it. */
@@ -147,8 +147,8 @@ export async function judgeTrial(
   const horizonNs = isStart ? START_NS : probeNs;
   const short = { ...withTimes(scenario, warmupNs, horizonNs), replications: 1 };
   const judged = await judgeOnce(short, `${label} (probe)`, options.study);
-  const overloaded = !isStart && isOverloaded(judged.summary);
-  return withStoreJudged({ ...judged, final: judged.oomKilled !== '' || overloaded });
+  // The full run begins with the same events, so it would have the same OOM kill.
+  return withStoreJudged({ ...judged, final: judged.oomKilled !== '' });
 }
 
 export function checkThresholds(scenario: Scenario, command = 'capacity'): void {

@@ -47,7 +47,7 @@ function assertEncloses({ good, bad, tested }: Capacity, limit: number): void {
   assert.deepEqual([tested.get(good), tested.get(bad)], ['good', 'bad']);
 }
 
-test('finds the limit in four short and two full runs if utilization is linear', () => {
+test('finds the limit in four short and three full runs if utilization is linear', () => {
   // Utilization reaches 1 at 18,000, because 0.1 + 18,000 / 20,000 = 1.
   const found = search(
     ({ value }) => (value <= 18_000 ? 'good' : 'bad'),
@@ -55,7 +55,7 @@ test('finds the limit in four short and two full runs if utilization is linear',
   );
   assertEncloses(found, 18_000);
   const lengths = found.trials.map(({ length }) => length);
-  assert.deepEqual(lengths, ['start', 'start', 'start', 'probe', 'full', 'full']);
+  assert.deepEqual(lengths, ['start', 'full', 'start', 'start', 'probe', 'full', 'full']);
 });
 
 test('brackets the limit even if predictions and short runs are wrong', () => {
@@ -78,6 +78,16 @@ test('where larger is better, the smallest passing value is found', () => {
   const { good, bad, descending } = search(({ value }) => (value >= 700 ? 'good' : 'bad'));
   assert.ok(descending && good !== null && bad !== null);
   assert.ok(bad < 700 && good >= 700 && good <= bad * 1.05);
+});
+
+test('full runs decide the direction, whatever short runs say', () => {
+  for (const ofProbes of ['good', 'bad', 'undecided'] as const) {
+    const { good, bad, descending, tested } = search(({ value, length }) =>
+      length !== 'full' ? ofProbes : value >= 700 ? 'good' : 'bad',
+    );
+    assert.ok(descending && bad! < 700 && good! >= 700, `${ofProbes}: ${bad} to ${good}`);
+    assert.equal(tested.get(NODES.high), 'good');
+  }
 });
 
 test('an undecided value is neither passing nor failing', () => {
@@ -140,9 +150,9 @@ test('a search that is over its budget confirms its last value and ends', () => 
 test('bisects with full runs if the estimate is only a range', () => {
   const range = { low: 1, high: 100, scale: 'lin', whole: false, tolerance: 0.05 } as const;
   for (const [limit, runsMax] of [
-    [5, 7],
-    [9, 7],
-    [19, 7],
+    [5, 8],
+    [9, 8],
+    [19, 8],
     [2, 15],
     [40, 15],
   ]) {
@@ -175,10 +185,10 @@ function searchMemory(limit: number): Capacity & { lengths: string[] } {
   }
 }
 
-test('a memory limit near or above the estimate takes one full run', () => {
-  assert.deepEqual(searchMemory(910).lengths, ['start', 'full']);
+test('a memory limit near or above the estimate takes one full run, and one at the low end', () => {
+  assert.deepEqual(searchMemory(910).lengths, ['start', 'full', 'full']);
   for (const limit of [955, 1000, 1060, 1300])
-    assert.deepEqual(searchMemory(limit).lengths, ['start', 'full', 'start']);
+    assert.deepEqual(searchMemory(limit).lengths, ['start', 'full', 'start', 'full']);
 });
 
 test('brackets a memory limit however wrong the estimate is', () => {

@@ -6,6 +6,7 @@ import { GROW_PATH } from '../../scenario/index.ts';
 import { type Answer, paragraphs, screenOnly, span, textPlot } from '../answer.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { grouped } from '../cluster-lines.ts';
+import { assignmentsText } from '../diagnosis/remedy-text.ts';
 import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
 import { type CapacityFindings, capacitySections } from './capacity-details.ts';
@@ -49,6 +50,11 @@ function planText(answer: CapacityAnswer): string {
     return `Tolerates a clock error of ${bad === '' ? 'at least' : 'up to'} ${named(good)}${also}.`;
   }
   if (!recommended) return `No value leaves the margin${on}, although ${named(good)} passes.`;
+  const { passesFrom } = answer;
+  if (cluster === undefined && passesFrom !== undefined) {
+    const to = passesFrom === recommended ? '' : ` to ${valueText(row, recommended)}`;
+    return `Plan for ${named(passesFrom)}${to}${on}.`;
+  }
   if (cluster === undefined)
     return `Plan for ${named(recommended)} or ${descending ? 'more' : 'less'}${on}.`;
   const growth = path === GROW_PATH ? `, ${named(recommended)}` : '';
@@ -71,6 +77,12 @@ function causeLines(answer: CapacityAnswer): string[] {
     ...(cause ? [] : fullest),
   ];
   return first === undefined ? [] : [`at ${valueText(row, row.bad)}, ${first}`, ...rest];
+}
+
+/** Without these, `run` can pass at a value that fails here. */
+function addedLines({ row, assumes = [], recommendedCluster }: CapacityAnswer): string[] {
+  const isShown = row.bad !== '' && assumes.length > 0 && recommendedCluster === undefined;
+  return isShown ? [`each has ${assignmentsText(assumes)}`] : [];
 }
 
 function peakLines({ plan, managed, recommended, isClockError }: CapacityAnswer): string[] {
@@ -128,6 +140,7 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
     blocks: [
       ...stepsTable(answer),
       paragraphs('Cause', causeLines(answer)),
+      paragraphs('Runs', addedLines(answer)),
       ...(managed ? tierParts(managed) : []),
       paragraphs('Risk', adviceLines(managed)),
       paragraphs('Peak', peakLines(answer)),

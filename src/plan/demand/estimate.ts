@@ -47,15 +47,17 @@ export function diskSettings(profile: string): string[] {
   return [disk, 'etcd.walDisk=null', 'etcd.backendDisk=null'];
 }
 
-/**
- * Defaults the uptime to a week, unless a calibration already includes the cluster's history. Adds
- * the burst of CronJobs.
- */
+/** Defaults the uptime to a week, unless a calibration already includes the cluster's history. */
+export function impliedUptime({ kubernetes }: Scenario): string[] {
+  const lacksHistory = kubernetes && (kubernetes.uptimeNs ?? kubernetes.calibration) === undefined;
+  return lacksHistory ? ['kubernetes.uptime=168h'] : [];
+}
+
+/** Adds the implied uptime and the burst of CronJobs. */
 export function forPlanning(read: ReadScenario): ReadScenario {
-  const { kubernetes } = read([]);
-  if (kubernetes === null) return read;
-  const hasHistory = (kubernetes.uptimeNs ?? kubernetes.calibration) !== undefined;
-  return (more) => withCronBurst(read(hasHistory ? more : ['kubernetes.uptime=168h', ...more]));
+  const written = read([]);
+  if (written.kubernetes === null) return read;
+  return (more) => withCronBurst(read([...impliedUptime(written), ...more]));
 }
 
 /** Removes what would stop a run before it shows the demand: etcd's quota and container limits. */

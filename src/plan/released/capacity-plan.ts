@@ -43,7 +43,7 @@ function ofAttempts(
 export function planFields(question: Question, planned: Planned): Partial<CapacityAnswer> {
   if (planned.kind === 'none') return {};
   const { range, path } = question;
-  const { value, limit, estimate, supply } = planned;
+  const { value, limit, estimate, supply, from } = planned;
   const last = planned.kind === 'tried' ? planned.attempts.at(-1) : undefined;
   const demand = last?.demand ?? estimate?.demandAt(value ?? range.low);
   const { nodes = 0, pods = 0 } = demand ?? {};
@@ -53,6 +53,7 @@ export function planFields(question: Question, planned: Planned): Partial<Capaci
     ...(demand && useAt(demand, supply, last?.failovers)),
     ...(planned.kind === 'tried' && ofAttempts(question, planned)),
     recommended: value === null ? '' : valueText(range, value),
+    ...(from !== undefined && { passesFrom: valueText(range, from) }),
     recommendedCluster:
       value && demand && growsCluster(question) ? { nodes, pods, grow } : undefined,
     hosts: supply.managed ? undefined : hostsOf(supply),

@@ -134,6 +134,7 @@ export function described(
     row,
     verdict: good !== null ? 'good' : bad === null || undecided.length > 0 ? 'undecided' : 'bad',
     ...failure,
+    assumes: question.assumes,
     cluster: shown && clusterSize(shown.scenario),
     thenGrownBy: shown && growthAfter(row.path, shown.scenario),
     causes: atGood?.summary.causes,

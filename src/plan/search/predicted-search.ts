@@ -1,8 +1,8 @@
 /**
  * Searches for capacity by prediction. Short probes measure the service demands, which predict the
- * next value to try. Only the two values that bracket the limit run at full length. Predictions
- * only choose what to simulate: every reported value has a simulated verdict. With no prediction,
- * or after a wrong one, the search falls back towards bisection.
+ * next value to try. Predictions and probes only choose what to simulate. Full runs decide the
+ * direction, the safe end of the range and the two values that bracket the limit. With no
+ * prediction, or after a wrong one, the search falls back towards bisection.
  */
 import type { CapacityVerdict } from '../../analyze/index.ts';
 import type { RunLength } from '../../trial/index.ts';
@@ -16,7 +16,7 @@ export interface SearchStep {
 
 export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly verdict: CapacityVerdict;
-  /** True if no longer run is needed: this one had full length or was clearly overloaded. */
+  /** True if no longer run is needed: this one had full length or ran out of memory. */
   readonly final: boolean;
   /** True if the budget is spent. The search then only confirms values that it has tried. */
   readonly isOverBudget?: boolean;
@@ -85,6 +85,8 @@ class PredictedSearch {
       if (value !== null) yield* this.#explore(Math.min(value, most), passing);
       else if (!last.final) yield* this.#try(last.value, 'full');
       else if (bad !== null && !bad.final) yield* this.#try(bad.value, 'full');
+      // A cluster that passes when it has grown as a whole also passes before.
+      else if (!passing[0].final && !this.#range.climbs) yield* this.#try(passing[0].value, 'full');
       else break;
     }
     yield* this.#leaveUndecided();
@@ -195,10 +197,18 @@ class PredictedSearch {
   /** Finds a value that does not fail and sets the search direction. False if all fail. */
   *#findStart(): Steps<boolean> {
     const { low, high, climbs } = this.#range;
-    for (const value of climbs ? [low] : [low, high, ...interiorValues(this.#range)]) {
+    const proven = [...this.#known.values()]
+      .filter(({ verdict, final }) => final && verdict === 'good')
+      .map(({ value }) => value)
+      .sort((a, b) => a - b);
+    const fails = [...this.#known.values()].some(
+      ({ value, verdict, final }) => final && verdict === 'bad' && value > proven[0],
+    );
+    const others = fails ? proven : [high, ...interiorValues(this.#range)];
+    for (const value of climbs ? [low] : [low, ...others]) {
       let found = yield* this.#explore(value, []);
-      if (found.verdict === 'bad' ? value === low : value === high)
-        found = yield* this.#try(value, 'full');
+      const isEnd = value === low || value === high;
+      if (climbs ? found.verdict === 'bad' : isEnd) found = yield* this.#try(value, 'full');
       if (found.verdict === 'bad') continue;
       this.#descending = value === high;
       this.#from = value === high ? low : value;
