@@ -17,9 +17,18 @@ const LASTS_S = [2, 20, 70, 400];
 /** Recovery time after the last fault: a forced detach (6 min) plus backoffs (5 min each). */
 const QUIET_S = 1100;
 /** Faults that are excluded because they need manual repair, as in a real cluster. */
-const FOR_GOOD: readonly string[] = ['fullDisk', 'leakMemory', 'ntp'];
+export const FOR_GOOD: readonly string[] = ['fullDisk', 'leakMemory', 'ntp'];
 /** Faults that are excluded because they are slow to simulate and need no recovery. */
 const COSTLY: readonly string[] = ['eventStorm', 'noisyNeighbour'];
+/** The faults that are drawn most often. Each takes one target. */
+export const COMMON_VERBS: readonly FaultAction['kind'][] = [
+  'kill',
+  'restart',
+  'pause',
+  'partition',
+  'drain',
+  'oomKill',
+];
 const WEBHOOK = { name: 'policy', resources: ['pods'], verbs: ['create', 'update'] };
 const WORKLOADS = ['web', 'db', 'agent'];
 /** A pod template of which two fill a node, while one leaves it underutilized. */
@@ -152,9 +161,8 @@ function loadOf(dice: Dice, i: number): Plain {
 
 function faultOf(dice: Dice, targets: TargetNames): Plain {
   const ending = lastingVerbs.filter((verb) => !FOR_GOOD.includes(verb) && !COSTLY.includes(verb));
-  const often = ['kill', 'restart', 'pause', 'partition', 'drain', 'oomKill'];
-  const verb = dice.pick(dice.chance(0.6) ? often : ending) as FaultAction['kind']; // all are verbs
-  const target = often.includes(verb)
+  const verb = dice.pick(dice.chance(0.6) ? COMMON_VERBS : ending) as FaultAction['kind'];
+  const target = COMMON_VERBS.includes(verb)
     ? targetOf(dice, targets.list(specOf(verb).targets))
     : givenTo(dice, verb, targets);
   // Drop loseData: a cluster cannot recover lost etcd data by itself.
@@ -168,7 +176,7 @@ function faultOf(dice: Dice, targets: TargetNames): Plain {
 }
 
 /** Picks a target class first, so that the many nodes do not crowd out control-plane targets. */
-function targetOf(dice: Dice, names: readonly string[]): string {
+export function targetOf(dice: Dice, names: readonly string[]): string {
   const classOf = (name: string) => name.split('/')[0];
   const chosen = dice.pick([...new Set(names.map(classOf))]);
   return dice.pick(names.filter((name) => classOf(name) === chosen));

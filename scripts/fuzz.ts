@@ -6,6 +6,8 @@
  *   npm run fuzz -- --count 20            that many scenarios
  *   npm run fuzz -- --seed S --count 1    the first scenario of a seed again
  *   npm run fuzz -- --recovery            check that clusters recover after their faults end
+ *   npm run fuzz -- --questions           check answers against other runs (docs/dev/questions.md)
+ *   npm run fuzz -- --questions FILE...   the same for stored questions; --no-shrink saves time
  *
  * Every eighth scenario also runs with the reference queue and other slice sizes, and must give the
  * same events.
@@ -26,6 +28,7 @@ import { drawScenario, type Plain, parsed } from './fuzz-draw.ts';
 import { fewerEvents, minimise } from './fuzz-minimise.ts';
 import { drawRecovery } from './fuzz-recovery.ts';
 import { undone } from './fuzz-unreconciled.ts';
+import { scoreQuestions } from './questions/score.ts';
 
 /** Event limit that detects runaway simulations. Normal fuzz scenarios stay far below it. */
 const EVENTS_MAX = 30_000_000;
@@ -175,14 +178,17 @@ function report(failure: Failure, folder: string): void {
   process.stdout.write(`FAILED ${failure.seed}: ${failure.message}\n  minimised: ${file}\n`);
 }
 
-function main(): void {
-  const { values } = parseArgs({
+async function main(): Promise<void> {
+  const { values, positionals: files } = parseArgs({
+    allowPositionals: true,
     options: {
       minutes: { type: 'string' },
       count: { type: 'string' },
       seed: { type: 'string' },
       out: { type: 'string' },
       recovery: { type: 'boolean' },
+      questions: { type: 'boolean' },
+      'no-shrink': { type: 'boolean' },
     },
   });
   const seed = values.seed ?? String(Date.now());
@@ -190,11 +196,18 @@ function main(): void {
   const count = values.count === undefined ? Number.POSITIVE_INFINITY : Number(values.count);
   const timed = values.count === undefined || values.minutes !== undefined;
   process.stdout.write(`seed ${seed}\n`);
+  const more = (i: number): boolean => i < count && (!timed || Date.now() < endMs);
+  const out = values.out ?? 'results/fuzz';
+  if (values.questions) {
+    const holds = await scoreQuestions({ seed, more, files, out, shrinks: !values['no-shrink'] });
+    process.exitCode = holds ? 0 : 1;
+    return;
+  }
   const totals = fuzz({
     seed,
     recovery: values.recovery,
-    more: (i) => i < count && (!timed || Date.now() < endMs),
-    onFailure: (failure) => report(failure, values.out ?? 'results/fuzz'),
+    more,
+    onFailure: (failure) => report(failure, out),
   });
   const verbs = Object.entries(totals.verbs).sort(([a], [b]) => compareText(a, b));
   process.stdout.write(
@@ -206,5 +219,5 @@ function main(): void {
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  main();
+  await main();
 }

@@ -1,0 +1,116 @@
+/** The laws on a run with harm: a cause is a cause, and advice helps. */
+import {
+  type Cause,
+  type Diagnosis,
+  type HealthSignal,
+  LIMITS,
+  leadingId,
+  type Remedy,
+  remediesOf,
+  shrinkages,
+} from '../../src/analyze/index.ts';
+import { planRuns } from '../../src/run/index.ts';
+import { budgetOf, explain, type Rerun } from '../../src/trial/index.ts';
+import { fails, type Outcome } from '../../src/trial/reruns.ts';
+import type { Plain } from '../fuzz-draw.ts';
+import type { Violation } from './question.ts';
+import { relieved } from './relief.ts';
+import { type Runs, read } from './runs.ts';
+
+/** Any change shifts timers, so a signal is worse only if its ill health grows by both. */
+const WORSE = { factor: 1.25, ns: 3e9 };
+
+export interface Answered {
+  readonly value: Plain;
+  readonly outcome: Outcome;
+  readonly runs: Runs;
+}
+
+/** The diagnosis of `wavetank run`, with its default budget of reruns. */
+export function triedDiagnosis({ value, outcome, runs }: Answered): Promise<Diagnosis> {
+  const { scenario, point, run } = outcome;
+  const rerun: Rerun = async (plan) => runs.within(planRuns([plan.scenario])[0], plan.eventsMax);
+  const subject = { scenario, point, runs: [run], read: read.bind(null, value) };
+  return explain(subject, rerun, budgetOf(scenario, [run]));
+}
+
+/** The causes of the first line's harm. */
+export function firstCauses({ causes, trial }: Diagnosis): Cause[] {
+  return trial?.isUnexplained ? [] : causes.filter(({ explains }) => explains === undefined);
+}
+
+function wayOf({ trial }: Diagnosis): string {
+  return trial ? 'with reruns' : 'without reruns';
+}
+
+export function causeViolations(answered: Answered, diagnosis: Diagnosis): Violation[] {
+  const { value, outcome, runs } = answered;
+  if (firstCauses(diagnosis).length === 0) return [];
+  const scenario = relieved(diagnosis.causes, value);
+  if (scenario === null) return [];
+  const [after, first] = [runs.outcome(scenario), leadingId(outcome.point)];
+  const moves = shrinkages(outcome.point, after.point);
+  if (!fails(after) || moves.some(({ id, isLarge }) => isLarge && id === first)) return [];
+  const names = diagnosis.causes.map(({ kind, name }) => `${kind} ${name}`).join(', ');
+  return [{ law: 'cause', message: `${wayOf(diagnosis)}: "${first}" remains without ${names}` }];
+}
+
+/** The longest time that a signal of one kind was ill, and the same for an outage. */
+function illTimesNs({ point }: Outcome, kind: HealthSignal['kind']): number[] {
+  const signals = point.diagnosis!.health.filter((one) => one.kind === kind);
+  return [
+    Math.max(0, ...signals.map(({ durationNs }) => durationNs)),
+    Math.max(0, ...signals.map(({ outage }) => outage?.durationNs ?? 0)),
+  ];
+}
+
+function worseKinds(before: Outcome, after: Outcome): HealthSignal['kind'][] {
+  const kinds = new Set(after.point.diagnosis!.health.map(({ kind }) => kind));
+  return [...kinds].filter((kind) => {
+    const [was, is] = [illTimesNs(before, kind), illTimesNs(after, kind)];
+    return is.some((ns, i) => ns > WORSE.factor * was[i] && ns > was[i] + WORSE.ns);
+  });
+}
+
+/** Whether the limits that cost nothing carry the load once they are lifted. */
+function settingsCarryLoad({ value, outcome, runs }: Answered): boolean {
+  const free = outcome.point.diagnosis!.causes.filter(
+    (one) =>
+      'path' in one &&
+      !LIMITS[one.kind].isHardware &&
+      [one.remedy, ...(one.alternatives ?? [])].some((remedy) => remedy && !takesLoad(remedy)),
+  );
+  const scenario = relieved(free, value);
+  return scenario !== null && !fails(runs.outcome(scenario));
+}
+
+/** The fields that say what the user asks of the cluster. */
+const LOAD = /^(workload|kubernetes\.(load|agents))\..*(rate|pods|clients)=|\.requeueAfter=/;
+
+function takesLoad({ lowers, set }: Remedy): boolean {
+  return lowers === 'load' || set.some((one) => LOAD.test(one));
+}
+
+export function adviceViolations(answered: Answered, diagnosis: Diagnosis): Violation[] {
+  const { value, outcome, runs } = answered;
+  const { trial, causes } = diagnosis;
+  const remedies = trial ? (trial.remedy?.remedies ?? []) : remediesOf(causes).slice(0, 1);
+  if (remedies.length === 0) return [];
+  const set = remedies.flatMap((one) => one.set);
+  const violated = (what: string): Violation[] => [
+    { law: 'advice', message: `${wayOf(diagnosis)}: ${set.join(' ')} ${what}` },
+  ];
+  const scenario = read(value, set);
+  if (scenario === null) return violated('is invalid');
+  const after = runs.outcome(scenario);
+  if (fails(after) && shrinkages(outcome.point, after.point).length === 0)
+    return violated('does not help');
+  const stated = (trial?.remedy?.costs ?? []).flatMap(({ measure }) =>
+    'signal' in measure ? measure.signal.kind : [],
+  );
+  const worse = worseKinds(outcome, after).filter((kind) => !stated.includes(kind));
+  if (worse.length > 0) return violated(`makes ${worse.join(', ')} worse`);
+  return remedies.some(takesLoad) && settingsCarryLoad(answered)
+    ? violated('takes load away that a setting carries')
+    : [];
+}

@@ -1,0 +1,95 @@
+/** The laws on a longer run: a pass lasts, and work ends. */
+import { NS_PER_S } from '../../engine/core/index.ts';
+import { countBelow } from '../../engine/metrics/index.ts';
+import { summarize, withoutSuspects } from '../../src/analyze/index.ts';
+import { lastingVerbs } from '../../src/scenario/fields/faults.ts';
+import { fails, type Outcome } from '../../src/trial/reruns.ts';
+import type { Plain } from '../fuzz-draw.ts';
+import { FOR_GOOD } from '../fuzz-recovery.ts';
+import type { Answered } from './diagnosis-laws.ts';
+import type { Violation } from './question.ts';
+import { read } from './runs.ts';
+
+const LONGER = 5;
+/** Multiples of the horizon, tried in turn. The last outlasts a back-off of 5 min. */
+const RECOVERY_TIMES = [3, 8, 25];
+/** The faults without a duration that leave the cluster as it was. */
+const PASSING = 'restart oomKill compact defrag snapshotSave moveLeader upgradeEtcd'.split(' ');
+/** The notes that say what grows, or what the run was too short for. */
+const GROWTH_NOTES = ['overload', 'burst-credits', 'before-reaction'];
+
+function longer({ value, outcome, runs }: Answered, times: number): Outcome {
+  const seconds = Math.ceil((times * outcome.scenario.horizonNs) / NS_PER_S);
+  return runs.outcome(read(value, [`horizon=${seconds}s`])!);
+}
+
+export function passes({ point }: Outcome): boolean {
+  return point.diagnosis!.verdict === 'pass';
+}
+
+/** An inconclusive run refutes nothing, unless its work piles up. */
+export function isRefuted({ point }: Outcome): boolean {
+  return point.thresholds.some(({ verdict }) => verdict === 'fail' || verdict === 'overloaded');
+}
+
+export function lastingViolations(answered: Answered): Violation[] {
+  const { scenario, run } = answered.outcome;
+  if (!passes(answered.outcome)) return [];
+  const { notes = [] } = summarize([run], [{ scenario }], { version: '', modelRevision: 0 });
+  if (notes.some(({ code }) => GROWTH_NOTES.includes(code))) return [];
+  const later = longer(answered, LONGER);
+  if (!isRefuted(later)) return [];
+  const missed = later.point.thresholds.find(({ verdict }) => verdict !== 'pass')!;
+  const message = `at ${LONGER} times the horizon, ${missed.metric} misses ${missed.expect}`;
+  return [{ law: 'lasts', message: `${message} ${missed.note}`, isFalsePass: true }];
+}
+
+function ends(fault: Plain): boolean {
+  if (fault.loseData || FOR_GOOD.some((verb) => verb in fault)) return false;
+  const isTimed = 'for' in fault || 'restartAfter' in fault;
+  return (isTimed ? lastingVerbs : PASSING).some((verb) => verb in fault);
+}
+
+/** An operator without informers has no queue, so only its silence shows that it is stuck. */
+function silentOperators(later: Outcome, earlier: Outcome): string[] {
+  const done = ({ point }: Outcome, name: string): number =>
+    point.work?.find(({ kind, load }) => kind === 'reconciles' && load === name)?.succeeded ?? 0;
+  return (later.scenario.kubernetes?.operators ?? [])
+    .filter(({ program }) => program.kind === 'declared' && program.requeueAfterNs < Infinity)
+    .filter(({ name }) => done(later, name) <= done(earlier, name))
+    .map(({ name }) => `operator ${name}`);
+}
+
+/** The signals that are ill at the end of a run, and the work that is overdue then. */
+function leftOver({ point, run }: Outcome): string[] {
+  const ill = point.diagnosis!.health.filter(({ recovered }) => !recovered);
+  const stuck = (run.metrics.work ?? []).filter(({ perSegment, deadlineNs }) =>
+    perSegment.at(-1)?.open.some(({ state, waits }) => {
+      const isDue = state === 'waiting' || state === 'blocked';
+      return isDue && countBelow(waits, deadlineNs) < waits.total;
+    }),
+  );
+  return [
+    ...ill.map(({ kind, subject }) => `health of ${kind} ${subject}`),
+    ...stuck.map(({ labels }) => `${labels.kind} ${labels.load}`),
+  ];
+}
+
+export function endingViolations(answered: Answered): Violation[] {
+  const { value, outcome, runs } = answered;
+  const faults = (value.faults ?? []) as Plain[];
+  if (faults.length === 0 || !faults.every(ends)) return [];
+  const hasOperators = (outcome.scenario.kubernetes?.operators ?? []).length > 0;
+  if (leftOver(outcome).length === 0 && !hasOperators) return [];
+  const suspects = outcome.scenario.faults.map(({ name }) => ({ kind: 'fault', name }) as const);
+  if (fails(runs.outcome(withoutSuspects(outcome.scenario, suspects)))) return [];
+  let left: string[] = [];
+  for (const times of RECOVERY_TIMES) {
+    const later = longer(answered, times);
+    left = [...leftOver(later), ...silentOperators(later, outcome)];
+    const namesLoop = later.point.diagnosis!.causes.some(({ kind }) => kind === 'loop');
+    if (left.length === 0 || namesLoop) return [];
+  }
+  const message = `after the faults, these do not recover: ${left.join(', ')}`;
+  return [{ law: 'ends', message, isFalsePass: passes(outcome) }];
+}
