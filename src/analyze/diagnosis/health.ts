@@ -20,10 +20,11 @@ const FELT: readonly HealthKind[] = ['pods', 'requests', 'nodes', 'endpoints'];
 /** Kubelets and components repeat a failed call about this often. A load has its own signal. */
 const ATTEMPTS = 10;
 
-/** One lost request counts as much as one second without a pod, a node or an endpoint. */
+/** One lost request counts as much as one second without a pod or a node. */
 export function harmOf(signal: HealthRecord): number {
   const { kind, subject, worst, wanted, durationNs, longestNs } = signal;
-  if (!FELT.includes(kind)) return 0;
+  // Routes to stopped pods would count those pods again, once for each node.
+  if (!FELT.includes(kind) || (kind === 'endpoints' && subject === '')) return 0;
   const countsRequests = longestNs !== undefined;
   const perRequest = subject === '' ? 1 / ATTEMPTS : 1;
   return (wanted - worst) * (countsRequests ? perRequest : durationNs / NS_PER_S);
