@@ -108,13 +108,19 @@ function kubernetesCluster(dice: Dice): Plain {
   return {
     horizon: dice.pick(['20s', '26s']),
     warmup: '3s',
-    etcd: { ...etcdOf(dice, replicas), ...(compacts && { compactionAt: '5s' }) },
+    etcd: { ...etcdOf(dice, replicas), ...(compacts && compactionOf(dice)) },
     kubernetes: features.map(([feature]) => feature(dice)).reduce(joined, base),
     thresholds: [
       { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: latency },
       { metric: 'wavetank_pod_startup_duration_seconds', expect: 'max < 8s' },
     ].filter(() => dice.chance(0.6)),
   };
+}
+
+/** A small cluster has little to compact. Small batches give it as many as a large one has. */
+function compactionOf(dice: Dice): Plain {
+  const extraArgs = { 'compaction-batch-limit': dice.pick(['20', '50', '1000']) };
+  return { version: '3.6', compactionAt: '5s', extraArgs };
 }
 
 function etcdOf(dice: Dice, members: number): Plain {
@@ -154,6 +160,12 @@ export function drawVerb(dice: Dice): FaultAction['kind'] {
   return dice.pick(dice.chance(0.4) ? COMMON_VERBS : VERBS);
 }
 
+/** Operators and agents are two classes of targets among many, but users write them. */
+function preferred(dice: Dice, names: readonly string[]): readonly string[] {
+  const addOns = names.filter((name) => /^(operator|agent)\//.test(name));
+  return addOns.length > 0 && dice.chance(0.3) ? addOns : names;
+}
+
 /** The cluster with one more fault; null if it has nothing that such a fault can hit. */
 export function withFault(dice: Dice, cluster: Plain, verb: FaultAction['kind']): Plain | null {
   const targets = new TargetNames(parsed(cluster)!);
@@ -166,7 +178,7 @@ export function withFault(dice: Dice, cluster: Plain, verb: FaultAction['kind'])
       name: `f${faults.length}`,
       at: dice.ms(4000, 9000),
       ...(ends && { for: `${dice.pick([2, 6, 12])}s` }),
-      [verb]: isByClass ? targetOf(dice, names) : givenTo(dice, verb, targets),
+      [verb]: isByClass ? targetOf(dice, preferred(dice, names)) : givenTo(dice, verb, targets),
       ...optionsOf(dice, verb, false),
       ...(verb === 'clockStep' && { by: dice.pick(['-4h', '-90s', '2s', '2h']) }),
     };

@@ -75,13 +75,17 @@ class Scaling {
     return atLarge + perNode * (this.#nodes - large.nodes);
   }
 
-  /** Means per write and per batch stay those of the nearer run. */
+  /** The same means per write and the larger batch at every size, so that the need never falls. */
   disk(): ClusterDemand['disk'] {
     const { small, large } = this.#model;
     const line = (of: (load: ClusterDemand['disk']) => number): number =>
       Math.max(0, this.line(of(small.disk), of(large.disk)));
     return {
-      ...(2 * this.#nodes < small.nodes + large.nodes ? small : large).disk,
+      ...large.disk,
+      batch: {
+        operations: Math.max(small.disk.batch.operations, large.disk.batch.operations),
+        bytes: Math.max(small.disk.batch.bytes, large.disk.batch.bytes),
+      },
       compaction: {
         operations: line(({ compaction }) => compaction.operations),
         bytes: line(({ compaction }) => compaction.bytes),
@@ -259,8 +263,11 @@ class Scaling {
 
 export function demandAt(model: ScaleModel, nodes: number): ClusterDemand {
   const { small, large } = model;
-  if (nodes === small.nodes || nodes === large.nodes) return nodes === large.nodes ? large : small;
   const scaling = new Scaling(model, nodes);
+  const measured = [large, small].find((one) => one.nodes === nodes);
+  if (measured !== undefined) {
+    return { ...measured, disk: { ...scaling.disk(), compaction: measured.disk.compaction } };
+  }
   return {
     nodes,
     pods: Math.round(scaling.line(small.pods, large.pods)),
