@@ -18,7 +18,7 @@ const SPANS_MAX = 4096;
 const EXACT_SPANS = 1024;
 const THINNED_SPANS_MAX = 2048;
 /** No usual timer is a multiple of this. The thinned spans reach back at least 60 s. */
-const GRID_NS = 29_700_001;
+const GRID_NS = 29_618_033;
 
 export class SpanHistory {
   #spans = new Float64Array(2 * FIELDS);

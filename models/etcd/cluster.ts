@@ -475,6 +475,7 @@ export class EtcdCluster {
   #onBooted(member: number): void {
     this.#bootedNs[member] = this.shared.sim.nowNs;
     this.#peers.onUp(member);
+    this.#electionWaits.onBooted(member);
     this.shared.metrics.health.check(this.shared.sim.nowNs);
   }
 

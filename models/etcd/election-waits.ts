@@ -20,6 +20,10 @@ export class ElectionWaits {
     this.#raft = raft;
   }
 
+  onBooted(member: number): void {
+    this.#silences.set(member, null);
+  }
+
   /** Called whenever a member's role changes and it knows no leader. */
   onLeaderLost(member: number, leader: EtcdMember): void {
     if (this.#silences.has(member)) return;
@@ -35,7 +39,6 @@ export class ElectionWaits {
       leader.isListening &&
       leader.inCluster &&
       leader.raft.transferee === 0 &&
-      !leader.process.outages.has(fromNs) &&
       this.#raft.reachesQuorum(member, leader.index);
     if (!couldLead) return null;
     const silence = new WaitTrail();

@@ -82,9 +82,12 @@ export class RaftWaits {
       this.#addStations(member, route, instantOf(fromNs, stayNs / instants, i), stayNs);
     const tripsNs = Math.min(waitNs, this.#tripsNs / instants);
     const stepsNs = Math.min(waitNs - tripsNs, (PASSES_MAX * this.#steps.totalNs) / instants);
-    into.add(this.#peerLatency, tripsNs);
+    // While all stations are idle, the request waits for the trips of other messages.
+    const restNs = waitNs - tripsNs - stepsNs;
+    const othersNs = Math.min(restNs, (PASSES_MAX - 1) * tripsNs);
+    into.add(this.#peerLatency, tripsNs + othersNs);
     into.addLike(this.#steps, stepsNs);
-    into.add(this.#shared.metrics.waits.unexplained, waitNs - tripsNs - stepsNs);
+    into.add(this.#shared.metrics.waits.unexplained, restNs - othersNs);
   }
 
   /** Whether a member can exchange messages with the leader now, and the leader with a quorum. */

@@ -115,9 +115,9 @@ export class Webhook {
 
   /** Returns the duration of one call (ns), or `-duration - 1` if it fails the request. */
   call(atNs: number): number {
-    if (this.currentOutage !== 'none') this.#waits.impair(this.place);
     const { timeoutNs } = this.options;
     const outage = this.currentOutage;
+    if (outage !== 'none') this.#waits.impair(this.place);
     let ns = outage === 'refused' ? 0 : this.#latency.next(atNs);
     if (outage === 'timeout') ns = timeoutNs;
     const failed = outage !== 'none' || ns > timeoutNs;

@@ -12,7 +12,7 @@ const PROVISION_NS = 900e9;
 
 function canRun(spec: PodSpec, group: NodeGroupScenario): boolean {
   for (let i = 0; i < Math.max(1, group.count); i++) {
-    if (fitsEmptyNode(spec, group, `${group.name}-${i}`)) return true;
+    if (fitsEmptyNode(spec, group, group.names[i] ?? `${group.name}-${i}`)) return true;
   }
   return false;
 }

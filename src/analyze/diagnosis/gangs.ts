@@ -4,7 +4,7 @@ import type { WorkOwner } from './owners.ts';
 
 function podsAtOnce({ set, replicas }: WorkOwner): number {
   if (set?.kind === 'Job' || set?.kind === 'CronJob')
-    return Math.min(set.parallelism, set.completions);
+    return (set.jobSet?.jobs ?? 1) * Math.min(set.parallelism, set.completions);
   if (set?.kind === 'DaemonSet') return Infinity;
   return set?.kind === 'Pod' ? set.copies : replicas;
 }

@@ -1,5 +1,6 @@
 /** Turns the evidence about work that missed into causes, each with its remedy. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { UNEXPLAINED } from '../../../engine/metrics/index.ts';
 import type { BindingLimit, Cause, Consumer, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import type { Evidence } from './evidence.ts';
@@ -12,8 +13,9 @@ import { largestFirst, totalNs, type Wait } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
 /** A limit with a smaller share of the time is not named. */
-const SHARE_MIN = 0.25;
-/** A limit with this share is the only cause. */
+const SHARE_MIN = 0.15;
+const CAUSES_MAX = 3;
+/** Limits with this share together are the only causes. */
 export const SHARE_ALONE = 0.65;
 /** Stages follow each other and the longest can have a floor, so a short one is named too. */
 const STAGE_SHARE_MIN = 0.1;
@@ -136,16 +138,23 @@ function refusalCause(tracer: WaitTracer, evidence: Evidence): LimitCause | null
   return causeOfPath([{ ...first, effect: 'refusal', count }, ...rest], work, 1);
 }
 
-/** Returns one cause, two if the evidence is mixed, or none if no limit explains the time. */
+/** The groups that together take most of the time. */
+function leading(groups: readonly Group[]): Group[] {
+  if (groups[0]?.stage !== undefined)
+    return groups.slice(0, 2).filter(({ share }) => share >= STAGE_SHARE_MIN);
+  if (groups[0]?.kind === UNEXPLAINED && groups[0].share > 0.5) return [];
+  const shareBefore = (i: number): number =>
+    groups.slice(0, i).reduce((sum, { share }) => sum + share, 0);
+  return groups
+    .slice(0, CAUSES_MAX)
+    .filter(({ share }, i) => share >= SHARE_MIN && shareBefore(i) < SHARE_ALONE);
+}
+
+/** Returns one cause, more if the evidence is mixed, or none if no limit explains the time. */
 export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[] {
   const refused = refusalCause(tracer, evidence);
   if (refused !== null) return [refused];
-  const groups = grouped(evidence.waits);
-  const hasStages = groups[0]?.stage !== undefined;
-  const leading = groups
-    .slice(0, groups[0]?.share >= SHARE_ALONE && !hasStages ? 1 : 2)
-    .filter(({ share }) => share >= (hasStages ? STAGE_SHARE_MIN : SHARE_MIN));
-  return leading.flatMap((group): Cause[] => {
+  return leading(grouped(evidence.waits)).flatMap((group): Cause[] => {
     if (group.kind === APPLICATION) {
       return [{ kind: APPLICATION, name: '', seconds: group.meanNs / NS_PER_S, remedy: null }];
     }
