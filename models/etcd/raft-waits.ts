@@ -2,7 +2,7 @@
  * Explains a wait for Raft from what its stations did at that time.
  *
  * A message passes each member's inbox and Raft loop, and the paths between the members. At each
- * station it waits for about one step, such as a WAL sync. So a wait is divided in proportion to the
+ * station it waits for about one step, such as a WAL sync. A wait is divided in proportion to the
  * steps that were in progress. What exceeds a few passes of all stations stays unexplained.
  */
 import { DOUBLE_ZERO } from '../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Checks causes and untried advice by brute force: with the cause relieved, the harm must halve. */
+/** Checks causes and untried advice by brute force: with the cause relieved, the harm halves. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {
@@ -39,7 +39,7 @@ const COMPACTION = [
 ];
 const READS = `thresholds.0.metric='wavetank_client_request_duration_seconds{op="range"}'`;
 
-/** The limit, what is slow, the cluster, its settings, and the field when slow and when relieved. */
+/** The limit, what is slow, the cluster, its settings, and the field when slow and relieved. */
 const SLOW_PARTS: readonly (readonly [string, string, string, string[], string, string, string])[] =
   [
     ['fsync', 'writes behind a compaction', CLUSTER, COMPACTION, 'etcd.disk.fsync', '40ms', '4ms'],
