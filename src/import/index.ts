@@ -9,7 +9,7 @@ export { calibrate } from './calibrate.ts';
 export type { Place } from './diagnostics.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
 export { growthLines } from './growth/trend.ts';
-export { harmlessFlag } from './kubernetes/allow-list.ts';
+export { harmlessFlag, isKnownFlag } from './kubernetes/allow-list.ts';
 export type { Hold } from './kubernetes/batch/collector.ts';
 export { batchKindOf, KUEUE_GROUP, PRESET_RESOURCES } from './kubernetes/batch/kinds.ts';
 export { Collector, NAMESPACED } from './kubernetes/collector.ts';

@@ -235,6 +235,7 @@ export {
   componentOfProcess,
 } from '../../spec/scenario/index.ts';
 export { formatUnit, parseUnit } from '../../spec/units/index.ts';
+export { isFieldName } from './api-rules/field-names.ts';
 export type { ApiRefusal } from './api-rules/manifest-field.ts';
 export { limitRangeDemand, quotaDemand } from './api-rules/namespace-policies.ts';
 export {

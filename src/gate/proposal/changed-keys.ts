@@ -1,14 +1,32 @@
-/** Names the keys in which two values differ. A string can be a secret, so none is shown. */
+/**
+ * Names the fields in which two values differ. A value or a key can be a credential, so only known
+ * fields are named, and only harmless ones have their values.
+ */
 
-import { at, isMap, type Json, keyOf, listed, listOf, mapOf } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import {
+  at,
+  isKnownFlag,
+  isMap,
+  type Json,
+  keyOf,
+  listed,
+  listOf,
+  mapOf,
+} from '../../import/index.ts';
+import { isFieldName, printable } from '../../scenario/index.ts';
+import { isHarmless } from './harmless-fields.ts';
 
 const STEPS_MAX = 4;
-/** Even a number below such a key is not shown. */
-const SECRET = /pass|secret|token|credential|\bpin\b|stringData/i;
+const OWN_KEY = '*';
 
-const isPublic = (value: Json | undefined): boolean =>
-  ['number', 'boolean', 'undefined'].includes(typeof value);
+/** The path ends at the user's first key, unless it leads to a value that is shown. */
+function describe(path: readonly string[], isSecret: boolean, before?: Json, after?: Json): string {
+  const steps = path.map((key) => (isFieldName(key) || isKnownFlag(key) ? key : OWN_KEY));
+  if (!isSecret && isHarmless(steps, before) && isHarmless(steps, after))
+    return `${steps.slice(-STEPS_MAX).join('.')} ${before ?? 'unset'} → ${after ?? 'unset'}`;
+  const known = steps.includes(OWN_KEY) ? steps.slice(0, steps.indexOf(OWN_KEY)) : steps;
+  return known.slice(-STEPS_MAX).join('.') || 'custom keys';
+}
 
 function keysAt(path: readonly string[], inSecret: boolean, before?: Json, after?: Json): string[] {
   if (keyOf(before) === keyOf(after)) return [];
@@ -24,9 +42,7 @@ function keysAt(path: readonly string[], inSecret: boolean, before?: Json, after
     inner = listOf(after).flatMap((item, i) => keysAt(path, isSecret, listOf(before)[i], item));
   }
   if (inner.length > 0 || path.length === 0) return inner;
-  const name = path.slice(-STEPS_MAX).join('.');
-  const isShown = !isSecret && isPublic(before) && isPublic(after) && !SECRET.test(path.join('.'));
-  return [isShown ? `${name} ${before ?? 'unset'} → ${after ?? 'unset'}` : name];
+  return [describe(path, isSecret, before, after)];
 }
 
 /**
@@ -38,6 +54,6 @@ export function changedKeys(
   after: Json | undefined,
   isSecret = false,
 ): string {
-  const keys = keysAt([], isSecret, before, after);
+  const keys = [...new Set(keysAt([], isSecret, before, after))];
   return keys.length === 0 ? '' : printable(`changes ${listed(keys, 6)}`);
 }

@@ -42,6 +42,9 @@ const FULLY_READ = `Secret ConfigMap Service ServiceAccount Ingress IngressClass
   RoleBinding ClusterRole ClusterRoleBinding Namespace CustomResourceDefinition Deployment
   StatefulSet DaemonSet Job CronJob Pod PersistentVolume PersistentVolumeClaim`.split(/\s+/);
 
+/** A larger number in a field that the import reads can be a misplaced password. */
+const SETTING_MAX = 99_999;
+
 const REASONS = {
   'not-modelled': 'this is not modelled. Review it yourself',
   'not-kubernetes': 'not a Kubernetes object, and nothing here deploys it. --exclude hides it',
@@ -105,6 +108,7 @@ export function unknownDeviceRemarks(
 /** Without the names of objects, which an import keeps. */
 function textsIn(value: Json | undefined): string[] {
   if (typeof value === 'string') return [value];
+  if (typeof value === 'number') return Math.abs(value) > SETTING_MAX ? [`${value}`] : [];
   return Object.entries(value ?? {}).flatMap(([key, one]) =>
     /^name$|Name$/.test(key) ? [] : textsIn(one),
   );

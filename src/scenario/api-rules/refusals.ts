@@ -5,10 +5,14 @@
  *
  * Evidence: the answers of kube-apiserver 1.34 in validation/api-server/refusals.md.
  */
+import { isFieldName } from './field-names.ts';
 import { KIND_RULES } from './kinds.ts';
 import { type ApiRefusal, type Inspection, ManifestField } from './manifest-field.ts';
 import { checkMetadata, checkName } from './metadata.ts';
 import { checkUpdate } from './updates.ts';
+
+/** The user chooses the keys of these maps, so one can be a credential. */
+const OWN_KEY = /(?<=(?:^(?:data|stringData|binaryData)|metadata\.annotations)\.).*/;
 
 export interface ApiWrite {
   /** A custom kind must differ from every built-in one. */
@@ -58,5 +62,8 @@ export function apiRefusals(write: ApiWrite): ApiRefusal[] {
 
 /** The first refusal as a clause; undefined if there is none. */
 export function refusalText([first]: readonly ApiRefusal[]): string | undefined {
-  return first && `${first.field} ${first.text}`;
+  return (
+    first &&
+    `${first.field.replace(OWN_KEY, (key) => (isFieldName(key) ? key : '*'))} ${first.text}`
+  );
 }
