@@ -6,6 +6,7 @@ import { parsePrinted } from '../../src/cli/load.ts';
 import { printConfig, Redaction } from '../../src/import/index.ts';
 import { benchmarkOf, type Scenario } from '../../src/scenario/index.ts';
 import { assertNames } from '../support/names.ts';
+import { assertShape } from '../support/shape.ts';
 import { parse } from './support.ts';
 
 const test = suite('benchmarks: redaction');
@@ -63,6 +64,41 @@ test('other variables can reach filler only through the logic of a template', ()
     [branching, plain].map((one) => new Redaction([one], { staysRunnable: true }).keptFiles),
     [['config.yml', 'p'], []],
   );
+});
+
+for (const count of [
+  'env "COUNT" | default 2',
+  '"COUNT" | env | default 2',
+  'expandenv "$COUNT" | default 2',
+  'index . "COUNT" | default 2',
+  'if env "COUNT" }}3, burst: 9{{ else }}2{{ end',
+]) {
+  test(`the stored form takes another value for {{ ${count} }}`, () => {
+    const config = `# hunter2c\n${CONFIG.replace('9', () => `{{ ${count} }}`)}`;
+    const { scenario } = parse(config, {
+      files: { p: pod('a') },
+      benchmark: { variables: { V: 'hunter2a' } },
+    });
+    assert.doesNotMatch(printConfig(scenario!), /hunter/);
+    assertShape(stored(scenario!, 'COUNT=3'), {
+      lacksValues: undefined,
+      plan: { jobs: [{ iterations: 3 }] },
+    });
+  });
+}
+
+test('other variables can reach a hidden variable through a condition', () => {
+  const config = CONFIG.replace('.V', 'if .N }}{{ .V }}{{ end');
+  const variables = { V: 'green-pool-2', N: 0 };
+  const { scenario } = parse(config, { files: { p: pod('{{ .v }}') }, benchmark: { variables } });
+  assert.equal(stored(scenario!, 'N=1').lacksValues, true);
+});
+
+test('hides the keys of a variable that is a map', () => {
+  const p = pod('a', 'echo {{ len .v }}');
+  const variables = { V: { hunter2a: 1 } };
+  const { scenario } = parse(CONFIG, { files: { p }, benchmark: { variables } });
+  assert.doesNotMatch(printConfig(scenario!), /hunter/);
 });
 
 test("a sweep's axes keep plain words, and hide others that the models do not get", () => {

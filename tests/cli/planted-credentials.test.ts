@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { parsePrinted } from '../../src/cli/load.ts';
+import { changedKeys } from '../../src/gate/index.ts';
 import { printConfig } from '../../src/import/index.ts';
-import { benchmarkOf } from '../../src/scenario/index.ts';
+import { apiRefusals, benchmarkOf, refusalText } from '../../src/scenario/index.ts';
 import { parse } from '../benchmark/support.ts';
 import { nodes, write } from '../gate/repository.ts';
 import { Planter } from '../support/planted-credentials.ts';
@@ -35,7 +36,7 @@ function benchmarkFiles(
   cpu: string,
   tool = 'kube-burner',
 ): Record<string, string> {
-  const values = { ...planter.map(), a: 'a{{ .A }}', b: 'b{{ .B }}' };
+  const values = { ...planter.settings(), a: 'a{{ .A }}', b: 'b{{ .B }}' };
   const paths = ['objects.yml', 'logic.yml'];
   const burner = {
     metricsEndpoints: [{ endpoint: `https://me:${planter.word()}@a.test`, token: planter.text() }],
@@ -92,7 +93,7 @@ test('the stored form of a benchmark has none, and gives the same objects', () =
   for (let i = 0; i < 20; i++) {
     const planter = new Planter(`${SEED} ${i}`);
     const files = benchmarkFiles(planter, '1', i % 2 === 0 ? 'kube-burner' : 'clusterloader2');
-    const variables = { A: planter.word(), B: planter.word() };
+    const variables = { A: planter.word(), B: planter.number() };
     const { scenario, problems } = parse(files['config.yml'], { files, benchmark: { variables } });
     assert.deepEqual(problems, []);
     assert.deepEqual(benchmarkOf(scenario!)?.given, variables);
@@ -104,6 +105,50 @@ test('the stored form of a benchmark has none, and gives the same objects', () =
       text,
     );
   }
+});
+
+test('the changed fields of an object that is not modelled have none', () => {
+  for (let i = 0; i < 200; i++) {
+    const planter = new Planter(`${SEED} fields ${i}`);
+    // One field at a time, because an answer names only the first few.
+    for (const [key, value] of Object.entries(planter.settings())) {
+      const text = changedKeys({ spec: {} }, { spec: { [key]: value } });
+      assert.match(text, /spec/);
+      assert.deepEqual(planter.foundIn(text), [], text);
+    }
+  }
+});
+
+test('a harmless field has its values, and another field only its path', () => {
+  const values = (n: number) => ({
+    shop: { replicas: n },
+    requests: { memory: `${n}Gi` },
+    extraArgs: { 'max-requests-inflight': n, 'oidc-client-id': n },
+    apiKey: n,
+    users: { alice: n, bob: n },
+  });
+  assert.deepEqual(
+    changedKeys(values(1), values(2))
+      .replace(/^\w+ /, '')
+      .split(/, | and /),
+    [
+      '*.replicas 1 → 2',
+      'requests.memory 1Gi → 2Gi',
+      'extraArgs.max-requests-inflight 1 → 2',
+      'extraArgs.oidc-client-id',
+      'apiKey',
+      'users',
+    ],
+  );
+});
+
+test('the reason why the API server refuses a value has none', () => {
+  const planter = new Planter(`${SEED} refusals`);
+  const map = () => ({ [planter.word()]: planter.number() });
+  const manifest = { metadata: { name: 'a', annotations: map() }, data: map(), stringData: map() };
+  const refusals = apiRefusals({ kind: 'Secret', manifest });
+  assert.equal(refusals.length, 3);
+  assert.deepEqual(planter.foundIn(refusals.map((one) => refusalText([one])).join()), []);
 });
 
 for (const { cpu, code } of VERDICTS) {
@@ -145,6 +190,7 @@ for (const { cpu, code } of VERDICTS) {
       write(join(folder, `gate-${cpu}-${i}`), {
         'nodes.yaml': nodes(1, 2),
         'a.yaml': planter.manifests(own),
+        'values.yaml': planter.yaml(planter.settings()),
       }),
     );
     const out = write(join(folder, `gate-${cpu}`), { 'summary.md': '' });

@@ -12,9 +12,11 @@ const STYLES: readonly Scalar.Type[] = [
 const ALPHABETS = ['abcdefghilmnoprstu', '23456789', 'ABCDEFabcdef23456789'];
 const SIGNS = ['', '-', ' ', ': ', ' #', '"', "'", '\\', '\n', '$', '=', '/', ',', '%', 'é', '@'];
 const KEYS = ['password', 'auth', 'color', 'value', 'name', 'image', 'dsn'];
+const NUMBER_KEYS = ['apiKey', 'code', 'id', 'port', 'replicas'];
 
 export class Planter {
   readonly #planted: string[] = [];
+  readonly #numbers: string[] = [];
   readonly #random: Stream;
 
   constructor(seed: string) {
@@ -41,15 +43,34 @@ export class Planter {
     return this.word() + this.#pick(SIGNS) + this.word();
   }
 
+  number(): number {
+    const digits = Array.from({ length: this.#pick([7, 8, 9]) }, () => this.#pick('23456789'));
+    this.#numbers.push(digits.join(''));
+    return Number(digits.join(''));
+  }
+
+  /** For a place without a schema, which also takes numbers and nested maps. */
+  settings(): object {
+    return {
+      ...this.map(),
+      [this.#pick(NUMBER_KEYS)]: this.number(),
+      env: [{ name: 'A', value: this.number() }],
+      [this.word()]: { [this.#pick(NUMBER_KEYS)]: this.number(), [this.number()]: true },
+    };
+  }
+
   map(): Record<string, string> {
-    return { [this.#pick(KEYS)]: this.text(), [this.#pick(KEYS)]: this.word() };
+    return { [this.#pick(KEYS)]: this.text(), [this.#pick(KEYS)]: this.word(), [this.word()]: 'a' };
   }
 
   /** The planted words that the text has, also as Base64. */
   foundIn(text: string): string[] {
-    return this.#planted.filter(
+    // A simulated figure can have the digits of a number in it by chance.
+    const whole = new Set(text.match(/(?<!\d\.?)\d{7,9}(?!\d)/g));
+    const words = this.#planted.filter(
       (word) => text.includes(word.slice(1)) || text.includes(btoa(word)),
     );
+    return [...words, ...this.#numbers.filter((one) => whole.has(one))];
   }
 
   #podSpec(cpu: string): object {
@@ -97,7 +118,7 @@ export class Planter {
       },
       { stringData: this.map(), data: { a: btoa(this.word()) }, ...head('v1', 'Secret') },
       { ...head('v1', 'ConfigMap'), data: { ...this.map(), file: JSON.stringify(this.map()) } },
-      { ...head('example.test/v1', 'Database'), spec: { users: [this.map()] } },
+      { ...head('example.test/v1', 'Database'), spec: { ...this.settings(), users: [this.map()] } },
     ];
   }
 
@@ -112,7 +133,8 @@ export class Planter {
         node.flow = isChosen();
       },
       Scalar: (key, node) => {
-        if (key === 'key' || this.foundIn(`${node.value}`).length === 0) return;
+        if (key === 'key' || typeof node.value !== 'string') return;
+        if (this.foundIn(node.value).length === 0) return;
         node.type = this.#pick(STYLES);
         if (isChosen()) node.comment = ` was ${this.word()}`;
         if (isChosen()) node.tag = 'tag:yaml.org,2002:str';

@@ -1,4 +1,4 @@
-/** Copies plain data, and changes each scalar. A path has the keys of maps, not list indexes. */
+/** Copies plain data with other scalars or keys. A path has the keys of maps, not list indexes. */
 
 type Leaf = string | number | boolean | null | undefined;
 
@@ -13,5 +13,12 @@ export function mapLeaves<T>(
     key,
     mapLeaves(item, change, [...path, key]),
   ]);
+  return Object.fromEntries(entries);
+}
+
+export function mapKeys<T>(value: T, change: (key: string) => string): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => mapKeys(item, change)) as T;
+  const entries = Object.entries(value).map(([key, item]) => [change(key), mapKeys(item, change)]);
   return Object.fromEntries(entries);
 }

@@ -6,16 +6,26 @@ import {
   type BenchmarkReading,
   benchmarkOf,
   documentsOf,
+  isFieldName,
   readAgain,
 } from '../../scenario/index.ts';
-import { fieldsIn, hasLogic, mapLiterals } from '../../template/index.ts';
+import {
+  fieldsIn,
+  hasLogic,
+  logicIn,
+  mapLiterals,
+  quotedVariablesIn,
+} from '../../template/index.ts';
 import { instancesOf, type SiteInstance } from './instances.ts';
-import { mapLeaves } from './map-leaves.ts';
+import { mapKeys, mapLeaves } from './map-leaves.ts';
 import { objectsOutline, planOutline } from './outline.ts';
 import { isSimpleWord, wordsOf } from './words.ts';
 
 /** The fields of a manifest that name something. The import resolves some, and drops the name. */
 const REFERENCE = /^(name|key|apiVersion)$|Name$/;
+
+/** Also finds the keys in a branch that these variables do not take. */
+const KEY = /(?<=^|[\s{,])[A-Za-z]+(?=:\s)/g;
 
 /** Words that readers turn into other values. The list only saves the search for them. */
 const KEYWORDS = `sh c sleep s m M Mi Gi None Cluster local podLatency add replace application
@@ -46,7 +56,7 @@ function leavesOf(value: unknown, field = /^/): string[] {
 export class OriginalBenchmark {
   /** The words of its files and variables, apart from the code of templates. */
   readonly words = new Set<string>();
-  /** The words of the outlines, and the names of fields. */
+  /** The words of the outlines, and the names of known fields and of variables. */
   readonly allowed: ReadonlySet<string>;
   readonly templates: readonly string[];
   /** Whether other variables can show text that these variables do not. */
@@ -56,6 +66,8 @@ export class OriginalBenchmark {
   readonly #instances: readonly SiteInstance[];
   readonly #plan: string;
   readonly #publicText: string;
+  /** The variables, and the documents that pass values to templates. */
+  readonly #data: unknown;
   #objects: string;
 
   constructor(scenario: Scenario) {
@@ -77,11 +89,17 @@ export class OriginalBenchmark {
     const documents = [...new Set(rendered.map(({ text }) => text))].map((text) =>
       documentsOf(text, ''),
     );
+    this.#data = [given, documents];
+    const outlines = [JSON.parse(this.#plan), JSON.parse(objects.text)];
+    const written = this.templates.flatMap((path) => files[path].match(KEY) ?? []);
     const allowed = [
       KEYWORDS,
-      ...leavesOf([JSON.parse(this.#plan), JSON.parse(objects.text)]),
+      ...leavesOf(outlines),
+      ...keysOf(outlines),
       ...leavesOf(manifests.map(({ apiVersion }) => apiVersion)),
-      ...keysOf([manifests, documents, given]),
+      ...[...keysOf([manifests, this.#data]), ...written].filter(isFieldName),
+      ...Object.keys(given),
+      ...this.templates.flatMap((path) => quotedVariablesIn(files[path])),
       ...this.templates.flatMap((path) => fieldsIn(files[path])),
     ];
     this.allowed = new Set([...new Set(allowed)].flatMap(wordsOf).flatMap(piecesOf));
@@ -93,13 +111,34 @@ export class OriginalBenchmark {
       if (!this.templates.includes(path)) return [path, change(text)];
       return [path, keepsTemplates ? text : mapLiterals(text, change)];
     });
-    const variables = mapLeaves(this.#inputs.variables, (leaf) => {
+    const variables = mapLeaves(mapKeys(this.#inputs.variables, change), (leaf) => {
       if (typeof leaf === 'string') return change(leaf);
       if (typeof leaf !== 'number') return leaf;
       const text = change(`${leaf}`);
       return Number.isNaN(Number(text)) ? text : Number(text);
     });
     return { files: Object.fromEntries(files), variables };
+  }
+
+  /** Whether other variables can bring a word that `change` hides into the plan or the objects. */
+  canReachFiller(change: TextChange): boolean {
+    const hasFiller = (text: string): boolean => change(text) !== text;
+    const holders = new Set<string>();
+    mapLeaves(this.#data, (leaf, path) => {
+      if ([`${leaf}`, ...path].some(hasFiller)) for (const key of path) holders.add(key);
+      return leaf;
+    });
+    return Object.entries(this.#inputs.files).some(([path, text]) => {
+      if (!this.templates.includes(path)) return hasFiller(text);
+      const { literals, fields, readsAny } = logicIn(text);
+      const quoted = quotedVariablesIn(text).filter((name) =>
+        literals.some((one) => one.includes(name)),
+      );
+      const reads = readsAny
+        ? holders.size > 0
+        : [...fields, ...quoted].some((name) => holders.has(name));
+      return reads || literals.some(hasFiller);
+    });
   }
 
   /** A password can change an object too, as through its checksum in a label. */

@@ -12,10 +12,10 @@ import { Redaction } from './redaction.ts';
 
 /** The fields of a `benchmark` load that replace the real ones. */
 function storedFields(scenario: Scenario): JsonMap {
-  const { inputs, isExact, hasLogic } = new Redaction([scenario]);
+  const { inputs, isExact, suitsAnyVariables } = new Redaction([scenario]);
   if (!isExact) return { ...inputs, redactedFor: NO_VARIABLES };
   const key = variablesKey(inputs.variables, benchmarkOf(scenario)!.plan);
-  return { ...inputs, redactedFor: hasLogic ? key : undefined };
+  return { ...inputs, redactedFor: suitsAnyVariables ? undefined : key };
 }
 
 /** One YAML document for each scenario. Points that share a benchmark share the work. */

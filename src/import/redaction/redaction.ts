@@ -21,7 +21,6 @@ export interface RedactionOptions {
 export class Redaction {
   /** False if a hidden word changes an object. */
   isExact: boolean;
-  readonly hasLogic: boolean;
   readonly #originals: readonly OriginalBenchmark[];
   readonly #staysRunnable: boolean;
   readonly #fillers: ReadonlyMap<string, string>;
@@ -37,7 +36,6 @@ export class Redaction {
       .map((one) => new OriginalBenchmark(one));
     this.#originals = originals;
     this.#staysRunnable = staysRunnable;
-    this.hasLogic = originals.some((one) => one.hasLogic);
     this.isExact = !scenarios.some((one) => benchmarkOf(one)?.lacksValues);
     const allowed = new Set([...labels, ...originals.flatMap((one) => [...one.allowed])]);
     this.#fillers = fillersOf(
@@ -53,6 +51,11 @@ export class Redaction {
       : [];
   }
 
+  /** Whether `inputs` gives the real plan and objects with other variables too. */
+  get suitsAnyVariables(): boolean {
+    return !this.#originals.some((one) => one.canReachFiller((text) => this.apply(text)));
+  }
+
   get inputs(): BenchmarkInputs {
     const all = this.#originals.map((one) => this.#inputsOf(one));
     return {
@@ -66,7 +69,7 @@ export class Redaction {
   }
 
   get #keepsTemplates(): boolean {
-    return this.#staysRunnable && this.hasLogic;
+    return this.#staysRunnable && this.#originals.some((one) => one.hasLogic);
   }
 
   #inputsOf(original: OriginalBenchmark): BenchmarkInputs {
