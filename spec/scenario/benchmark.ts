@@ -40,10 +40,18 @@ export interface BenchmarkScenario {
   readonly assumesNodeLabels?: true;
   readonly checks: readonly BenchmarkCheck[];
   readonly skipped: readonly SkippedPart[];
+  readonly warnings?: readonly BenchmarkWarning[];
   /** Whether the verdict leaves skipped checks out. */
   readonly allowsSkipped: boolean;
   /** The variables that took the default of a flag of kube-burner-ocp. */
   readonly defaulted: readonly string[];
+}
+
+/** A mistake that does not keep a benchmark from being simulated. */
+export interface BenchmarkWarning {
+  readonly code: 'refused-by-tool' | 'too-large';
+  readonly message: string;
+  readonly hint: string;
 }
 
 export interface SkippedPart {

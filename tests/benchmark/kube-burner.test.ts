@@ -3,6 +3,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasMisses } from '../../src/analyze/index.ts';
+import { benchmarkWarnings } from '../../src/run/warnings/benchmark-warnings.ts';
 import { assertShape } from '../support/shape.ts';
 import { assertNear, parse, run } from './support.ts';
 
@@ -229,7 +230,6 @@ test('a workload of kube-burner-ocp gets the defaults and types of its flags', (
 test("a job's name cannot choose the path of a result file", () => {
   const { names } = run(
     `${latency('9s')}jobs:\n${job('qps: 5', 'pod.yml').replace('make', '"../a\\"b"')}`,
-    { printed: true },
   );
   // The name is also a label of every object, so the API server refuses the pod.
   assert.equal(names, ['jobSummary.json', 'skipped.json']);
@@ -276,7 +276,7 @@ test('the result lists jobs, objects and measurements that do nothing', () => {
   ]);
 });
 
-test('refuses what the tool refuses or is too large, but opens its stored results', () => {
+test('warns of a benchmark that the tool refuses or that is too large', () => {
   const plain = `jobs:\n${job('qps: 5', 'pod.yml')}`;
   for (const [config, named] of [
     [plain + plain, 'jobs'],
@@ -286,8 +286,9 @@ test('refuses what the tool refuses or is too large, but opens its stored result
     // Each Deployment has 2 pods.
     [`jobs:\n${job('jobIterations: 6000000', WEB)}`, '12000000'],
   ]) {
-    assert.match(parse(config).problems[0].message, named);
-    assert.equal(parse(config, { printed: true }).problems, []);
+    const { scenario, problems } = parse(config);
+    assert.equal(problems, []);
+    assert.match(benchmarkWarnings(scenario!)[0].message, named);
   }
 });
 

@@ -39,10 +39,9 @@ interface Options {
   readonly benchmark?: object;
   readonly set?: string[];
   /** Reads it as the scenario of stored results. */
-  readonly printed?: boolean;
 }
 
-export function parse(config: string, { files, benchmark, set = [], printed }: Options = {}) {
+export function parse(config: string, { files, benchmark, set = [] }: Options = {}) {
   const all: Record<string, string> = { ...TEMPLATES, ...files, 'config.yml': config };
   const scenario = {
     apiVersion: 'wavetank/v1alpha1',
@@ -60,7 +59,6 @@ export function parse(config: string, { files, benchmark, set = [], printed }: O
     reader,
     profiles: profilesByName,
     overrides: set,
-    printed,
   });
 }
 

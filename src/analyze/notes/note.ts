@@ -36,6 +36,8 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 /** The codes of each scope, most important first. */
 const CODES = {
   file: [
+    'refused-by-tool',
+    'too-large',
     'skipped-checks',
     'assumed-labels',
     'skipped-parts',

@@ -30,7 +30,7 @@ export function benchmarkWarnings(
   { hasResults } = { hasResults: true },
 ): RunWarning[] {
   const { allowsSkipped, defaulted = [], unoperatedKinds = [] } = benchmarkOf(scenario) ?? {};
-  const warnings: RunWarning[] = [];
+  const warnings: RunWarning[] = [...(benchmarkOf(scenario)?.warnings ?? [])];
   const [checks, others] = [true, false].map((isCheck) =>
     skipped.filter((one) => one.isCheck === isCheck && one.part !== 'label'),
   );

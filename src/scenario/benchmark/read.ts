@@ -31,8 +31,6 @@ export interface BenchmarkContext {
   readonly customKinds?: readonly CustomKind[];
   /** The resources that a declared operator reconciles. */
   readonly operated?: readonly string[];
-  /** Stored results must open, even if their benchmark is now refused. */
-  readonly isStored?: boolean;
 }
 
 /** The run's UUID follows from the seed. */
@@ -109,7 +107,7 @@ export function readAgain(
   // The cast is safe: the fields of a benchmark are printed as they were read.
   const loads = scenario.kubernetes?.written.load as readonly { benchmark?: BenchmarkValue }[];
   const [value] = loads.flatMap(({ benchmark }) => benchmark ?? []);
-  const context = { nodes: 'nodes' in plan ? plan.nodes : 1, seed: scenario.seed, isStored: true };
+  const context = { nodes: 'nodes' in plan ? plan.nodes : 1, seed: scenario.seed };
   return readWith(variables, value, context, (path) =>
     Object.hasOwn(files, path) ? { text: files[path] } : { error: `there is no ${path}` },
   );

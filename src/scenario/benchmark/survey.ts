@@ -11,17 +11,19 @@ import type {
   BenchmarkCheck,
   BenchmarkFigure,
   BenchmarkScenario,
+  BenchmarkWarning,
   KindRef,
   SkippedPart,
   TemplateUse,
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
+import { isFieldName } from '../api-rules/field-names.ts';
 import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../kubernetes/limits.ts';
 import { repeatedKeyOf } from '../kubernetes/parse-manifest.ts';
 import { kindRefOf } from './kinds.ts';
 import { BenchmarkPopulation } from './population.ts';
 import type { BenchmarkContext } from './read.ts';
-import { BenchmarkError, Settings } from './settings.ts';
+import { Settings } from './settings.ts';
 import { documentsOf, type TemplateFiles } from './template-files.ts';
 
 export interface SampleObject {
@@ -36,6 +38,7 @@ type Findings =
   | 'clusterKinds'
   | 'operatorKinds'
   | 'unoperatedKinds'
+  | 'warnings'
   | 'checks'
   | 'skipped';
 
@@ -46,7 +49,6 @@ export class Survey {
   readonly files: TemplateFiles;
   readonly population: BenchmarkPopulation;
   readonly #context: BenchmarkContext;
-  readonly #isStored: boolean;
   readonly #stream: Stream;
   readonly #resources = new Set<ResourceName>();
   readonly #pauseImages = new Set<string>();
@@ -57,13 +59,13 @@ export class Survey {
   readonly #unoperated = new Map<string, string>();
   readonly #checks = new Map<string, BenchmarkCheck>();
   readonly #skipped = new Map<string, SkippedPart>();
+  readonly #warnings: BenchmarkWarning[] = [];
   #runsPrograms = false;
 
   constructor(files: TemplateFiles, context: BenchmarkContext) {
-    const { seed, nodes, isStored = false } = context;
+    const { seed, nodes } = context;
     this.#context = context;
     this.population = new BenchmarkPopulation(nodes);
-    this.#isStored = isStored;
     this.files = files;
     this.#stream = createStream(seed, 'benchmark/configuration');
   }
@@ -81,17 +83,16 @@ export class Survey {
     const text = this.#render(use);
     const documents = documentsOf(text, use.file);
     const repeated = hasUniqueKeys ? repeatedKeyOf(text) : undefined;
-    if (repeated !== undefined)
-      this.refuse(
-        `${use.file}: the key ${repeated} is repeated`,
-        'the tool refuses this too; keep one',
-      );
+    if (repeated !== undefined) {
+      const key = isFieldName(repeated) ? `the key ${repeated}` : 'a key';
+      const message = `kube-burner refuses ${use.file}, because ${key} is repeated.`;
+      this.warn({ code: 'refused-by-tool', message, hint: 'Keep one. The last one is simulated.' });
+    }
     return new Settings(this.#first(documents, use.file), use.file);
   }
 
-  /** For a mistake that does not keep the rest from being read. */
-  refuse(message: string, hint: string): void {
-    if (!this.#isStored) throw new BenchmarkError(message, hint);
+  warn(warning: BenchmarkWarning): void {
+    this.#warnings.push(warning);
   }
 
   checkSize(config: string): void {
@@ -99,8 +100,8 @@ export class Survey {
     for (const what of ['pods', 'objects'] as const) {
       const count = this.population.peak[what];
       if (count <= limits[what]) continue;
-      const message = `${config}: too many ${what} in total: ${count}; the limit is ${limits[what]}`;
-      this.refuse(message, 'lower its iterations or replicas');
+      const message = `${config} has ${count} ${what} at one time, and a run can hold ${limits[what]}.`;
+      this.warn({ code: 'too-large', message, hint: 'Lower its iterations or replicas.' });
     }
   }
 
@@ -190,6 +191,7 @@ export class Survey {
       ...(this.#unoperated.size > 0 && {
         unoperatedKinds: [...this.#unoperated].map(([kind, crd]) => ({ kind, crd })),
       }),
+      ...(this.#warnings.length > 0 && { warnings: this.#warnings }),
       checks: [...this.#checks.values()],
       skipped: [...this.#skipped.values()],
     };

@@ -162,7 +162,7 @@ export function benchmarkLoadOf(
     const { options } = checker.reader;
     const benchmark = readBenchmark(
       value.benchmark,
-      { ...context, customKinds: checker.customKinds, isStored: options.printed },
+      { ...context, customKinds: checker.customKinds },
       options,
     );
     const { plan } = benchmark;
