@@ -9,6 +9,9 @@ export { isHerd } from './informers/herd.ts';
 export { NO_SINK } from './informers/reflector.ts';
 export { ClientLibrary, type LibraryOptions } from './library.ts';
 export { clientLimits } from './limits.ts';
+export { MergedClient } from './merged/client.ts';
+export { type MergedKind, MergedKinds } from './merged/kinds.ts';
+export { mergingLibrary } from './merged/library.ts';
 export {
   electorTimeoutNs,
   LeaderElector,

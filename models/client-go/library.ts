@@ -29,6 +29,9 @@ import { Herd, isHerd } from './informers/herd.ts';
 import { Factory } from './informers/informer-factory.ts';
 import { type PreloadedList, PreloadIndex } from './informers/preload-index.ts';
 import { ListWatcher, type ReflectorParts } from './informers/reflector.ts';
+import { MergedClient } from './merged/client.ts';
+import type { MergedKinds } from './merged/kinds.ts';
+import { MergedReflector } from './merged/reflector.ts';
 import { keyOf } from './name-hash.ts';
 import { LeaderElector, type LeaderElectorOptions } from './runtime/leader-elector.ts';
 import { Leadership } from './runtime/leadership.ts';
@@ -103,6 +106,8 @@ export class ClientLibrary {
   readonly #minor: number;
   readonly #servesWatchLists: boolean;
   readonly tokens: TokenHolders;
+  /** What `customresources` means to a user's components. Null in a run without any. */
+  mergedKinds: MergedKinds | null = null;
   /** The processes created by `process`, by name. Faults use it to find their targets. */
   readonly processes = new Map<string, ComponentProcess>();
   /** @internal */
@@ -351,7 +356,13 @@ export class ClientLibrary {
 
   /** @internal */
   reflectorOf(parts: ReflectorParts): Reflector {
-    return isHerd(parts.options) ? new Herd(this, parts) : this.listWatcher(parts);
+    const { client } = parts;
+    if (!(client instanceof MergedClient))
+      return isHerd(parts.options) ? new Herd(this, parts) : this.listWatcher(parts);
+    const plain = (resource: ResourceName, sink: ReflectorSink): Reflector =>
+      this.reflectorOf({ ...parts, client: client.plain, resource, sink });
+    if (client.asksFor(parts.resource)) return new MergedReflector(client, parts.sink, plain);
+    return plain(parts.resource, parts.sink);
   }
 
   /** @internal */
@@ -430,6 +441,6 @@ function bucketOf(o: { readonly qps: number; readonly burst: number }) {
 }
 
 function clientOf(client: ApiClient): LibraryClient {
-  // The cast is safe: `Client` is the only implementation of ApiClient.
+  // The cast is safe: it is a `Client`, or a `MergedClient` that `reflectorOf` unwraps.
   return client as LibraryClient;
 }

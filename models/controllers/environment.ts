@@ -70,6 +70,8 @@ export interface ControllerEnvironment {
   informer<R extends ResourceName>(resource: R): Informer<R>;
   /** The resources that discovery lists now. */
   resources(): readonly ResourceName[];
+  /** A user's component can name any undeclared kind `customresources` in an owner reference. */
+  followingOwners(client: ApiClient): ApiClient;
   /** Returns the controller's own client. The factors scale the scenario's QPS and burst. */
   client(controller: string, qpsFactor?: number, burstFactor?: number): ApiClient;
   /** Returns an event recorder that uses `client`, and so shares its rate limit. */

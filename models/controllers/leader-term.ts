@@ -15,7 +15,13 @@ import {
   type Uids,
 } from '../../spec/objects/index.ts';
 import type { ControllerManagerScenario } from '../../spec/scenario/index.ts';
-import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type EventRecorder,
+  type Informer,
+  MergedClient,
+  type WorkQueue,
+} from '../client-go/index.ts';
 import type { Clock } from '../machine/index.ts';
 import {
   type ControllerEnvironment,
@@ -72,6 +78,11 @@ export class Term implements ControllerEnvironment {
 
   resources(): readonly ResourceName[] {
     return this.#runtime.options.library.resources();
+  }
+
+  followingOwners(client: ApiClient): ApiClient {
+    const { mergedKinds } = this.#runtime.options.library;
+    return mergedKinds === null ? client : new MergedClient(client, mergedKinds);
   }
 
   client(controller: string, qpsFactor = 1, burstFactor = 1): ApiClient {

@@ -58,6 +58,7 @@ import { WatchLoad } from './watch-load.ts';
 export const CHURNED_BYTES = 3000;
 
 export interface LoadWorld {
+  kubectlClient(options: ClientOptions): ApiClient;
   readonly uids: Uids;
   readonly timeline: Timeline;
   readonly work: ObjectWork;
@@ -227,7 +228,7 @@ export class RunningLoad {
       this.#other = new KubectlLoad(
         ctx,
         scenario,
-        world.library.client({ ...options, isPool: true }),
+        world.kubectlClient({ ...options, isPool: true }),
         world,
       );
     else if (scenario.kind !== 'requests' && scenario.kind !== 'watches') {

@@ -49,7 +49,7 @@ export function informersOf(
     };
   }
   const { name, resource, ratePerSecond, clients, selects, scope, encoding } = load;
-  const paths = world.pathsOf(resource);
+  const paths = [resource, ...(load.alsoOn ?? [])].flatMap((one) => world.pathsOf(one));
   const targets = sim.stream(`load/${name}/target`);
   const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
   const count = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));

@@ -100,7 +100,7 @@ export interface ApiCall {
   readonly consistency?: ReadConsistency;
   readonly labelSelector?: LabelSelector;
   readonly fieldSelector?: FieldSelector;
-  /** @deprecated Ignored. Name the custom kind in `resource`. */
+  /** list of `customresources`: only the objects of the sets with this name. */
   readonly only?: string;
   /** list: the fraction of objects that a selector matches, regardless of which; absent = all. */
   readonly selects?: number;

@@ -39,14 +39,18 @@ export function undeclaredKind(name: string): CustomResourceName {
   return `${name}${UNDECLARED}`;
 }
 
+export function isUndeclared(resource: string): resource is `${string}.customresources` {
+  return resource.endsWith(UNDECLARED);
+}
+
 /** The value of a metric's `resource` label. */
 export function reportedAs(resource: string): string {
-  return resource.endsWith(UNDECLARED) ? ANY : resource;
+  return isUndeclared(resource) ? ANY : resource;
 }
 
 /** The group is '' if it is not known. */
 export function pluralAndGroup(resource: string): readonly [plural: string, group: string] {
-  const name = resource.endsWith(UNDECLARED) ? resource.slice(0, -UNDECLARED.length) : resource;
+  const name = isUndeclared(resource) ? resource.slice(0, -UNDECLARED.length) : resource;
   const [plural, ...group] = name.split('.');
   return [plural, group.join('.')];
 }

@@ -21,6 +21,7 @@ import type { KubernetesScenario } from './kubernetes.ts';
 
 export type * from './availability.ts';
 export type * from './benchmark.ts';
+export * from './benchmark-kinds.ts';
 export * from './calibration.ts';
 export type * from './clients.ts';
 export type * from './faults.ts';

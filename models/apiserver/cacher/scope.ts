@@ -7,6 +7,8 @@ export interface Scope {
   readonly namespace: string;
   readonly labelSelector: LabelSelector | null;
   readonly fieldSelector: FieldSelector | null;
+  /** See `ApiCall.only`. */
+  readonly only?: string;
 }
 
 export const EVERYTHING_IN_SCOPE: Scope = {
@@ -16,8 +18,10 @@ export const EVERYTHING_IN_SCOPE: Scope = {
 };
 
 /** Whether the object is in the key range that etcd would read for the scope. */
-export function inRange({ namespace }: Scope, { meta }: KubeObject): boolean {
-  return namespace === '' || meta.namespace === namespace;
+export function inRange({ namespace, only }: Scope, { meta }: KubeObject): boolean {
+  if (namespace !== '' && meta.namespace !== namespace) return false;
+  if (only === undefined) return true;
+  return meta.name.startsWith(only) && (meta.name[only.length] ?? '-') === '-';
 }
 
 export function inScope(scope: Scope, object: KubeObject): boolean {
@@ -33,6 +37,6 @@ export function inScope(scope: Scope, object: KubeObject): boolean {
 }
 
 export function isEverything(scope: Scope): boolean {
-  const { namespace, labelSelector, fieldSelector } = scope;
-  return namespace === '' && labelSelector === null && fieldSelector === null;
+  const { namespace, labelSelector, fieldSelector, only } = scope;
+  return namespace === '' && labelSelector === null && fieldSelector === null && only === undefined;
 }

@@ -202,6 +202,7 @@ export class Removal {
     request.namespace = pod.meta.namespace;
     request.labelSelector = null;
     request.fieldSelector = null;
+    request.only = undefined;
     request.limit = 0;
     request.continueAt = 0;
     request.wantItems = true;

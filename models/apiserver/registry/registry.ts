@@ -186,6 +186,7 @@ export class ObjectRegistry {
     request.namespace = call.namespace ?? '';
     request.labelSelector = call.labelSelector ?? null;
     request.fieldSelector = call.fieldSelector ?? null;
+    request.only = call.only;
     request.limit = call.limit ?? 0;
     request.continueAt = call.continueAt ?? 0;
     request.wantItems = call.wantItems ?? true;

@@ -86,6 +86,7 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   namespace = '';
   labelSelector: LabelSelector | null = null;
   fieldSelector: FieldSelector | null = null;
+  only: string | undefined = undefined;
   limit = 0;
   continueAt = 0;
   wantItems = true;

@@ -46,8 +46,8 @@ export class ListOperation implements EtcdCall {
     this.#done = done;
     this.deadlineNs = options.deadlineNs;
     this.json = target.stored.json;
-    const { namespace, limit } = options;
-    const range = { ...EVERYTHING_IN_SCOPE, namespace };
+    const { namespace, only, limit } = options;
+    const range = { ...EVERYTHING_IN_SCOPE, namespace, only };
     const accepts = isEverything(range)
       ? null
       : (value: unknown) => inRange(range, value as KubeObject);

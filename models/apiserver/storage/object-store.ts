@@ -148,6 +148,13 @@ export class ObjectStore {
     return contents.acquire(group, name, sim.nowNs);
   }
 
+  has(name: ResourceName, path: string): boolean {
+    const { cluster, group } = this.resource(name);
+    const { contents } = cluster.shared;
+    const key = contents.find(group, path);
+    return key >= 0 && contents.value(key) !== null;
+  }
+
   /** Number of objects of a resource on the most up-to-date etcd member. */
   countOf(name: ResourceName): number {
     const { cluster, group, past } = this.resource(name);

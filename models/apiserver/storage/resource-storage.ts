@@ -102,9 +102,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   }
 
   has(path: string): boolean {
-    const { contents } = this.stored.cluster.shared;
-    const key = contents.find(this.stored.group, path);
-    return key >= 0 && contents.value(key) !== null;
+    return this.#links.store.has(this.resource, path);
   }
 
   recordEtcd(operation: EtcdOperation, durationNs: number, calls: number): void {
@@ -501,7 +499,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
 }
 
 function scopeOf(o: Scope): Scope {
-  const { namespace, labelSelector, fieldSelector } = o;
-  const scope = { namespace, labelSelector, fieldSelector };
+  const { namespace, labelSelector, fieldSelector, only } = o;
+  const scope = { namespace, labelSelector, fieldSelector, ...(only !== undefined && { only }) };
   return isEverything(scope) ? EVERYTHING_IN_SCOPE : scope;
 }

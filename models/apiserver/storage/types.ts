@@ -150,6 +150,8 @@ export interface ListOptions extends StoreOptions {
   readonly namespace: string;
   readonly labelSelector: LabelSelector | null;
   readonly fieldSelector: FieldSelector | null;
+  /** See `ApiCall.only`. */
+  readonly only?: string;
   /** 0 = everything. */
   readonly limit: number;
   /** 0 = from the beginning. */

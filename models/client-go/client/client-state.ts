@@ -60,6 +60,11 @@ export class ClientState {
     return readyNs;
   }
 
+  /** Undoes one `reserve`. */
+  returnToken(): void {
+    this.#fullNs -= this.kind.tokenNs;
+  }
+
   /** Stops the client. `silently` models a host failure: the server is not notified. */
   stop(silently = false): void {
     if (this.isStopped) return;

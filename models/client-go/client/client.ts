@@ -33,7 +33,7 @@ export interface LibraryClient extends ApiClient {
   replica(index: number): LibraryClient;
 }
 
-class Pending implements PendingCall {
+export class Pending implements PendingCall {
   result: ApiResult | null = null;
   #sim: Simulation | null = null;
   #type = 0;
@@ -123,6 +123,10 @@ export class Client implements LibraryClient {
     return preloaded
       ? this.#transport.preload(this.#state, call, to)
       : this.#transport.submit(this.#state, call, to);
+  }
+
+  returnToken(): void {
+    this.#state.returnToken();
   }
 
   closeConnections(): void {

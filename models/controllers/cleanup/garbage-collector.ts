@@ -60,7 +60,7 @@ export class GarbageCollector implements Controller {
   constructor(env: ControllerEnvironment) {
     this.#env = env;
     // QPS doubled, as each object takes two calls (kubernetes/cmd/kube-controller-manager core.go).
-    this.#client = env.client('generic-garbage-collector', 2);
+    this.#client = env.followingOwners(env.client('generic-garbage-collector', 2));
     this.#toDelete = this.#queue('garbage_collector_attempt_to_delete', (n) => this.#delete(n));
     this.#toOrphan = this.#queue('garbage_collector_attempt_to_orphan', (n) => this.#orphan(n));
     this.graph = new GcGraph({

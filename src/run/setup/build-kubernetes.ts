@@ -8,7 +8,11 @@ import {
   ObjectStore,
   WebhookServices,
 } from '../../../models/apiserver/index.ts';
-import { ClientLibrary, type LibraryOptions } from '../../../models/client-go/index.ts';
+import {
+  ClientLibrary,
+  type LibraryOptions,
+  mergingLibrary,
+} from '../../../models/client-go/index.ts';
 import {
   Cloud,
   CloudControllerManager,
@@ -93,6 +97,7 @@ import {
   type StartedComponent,
 } from './custom-components.ts';
 import { firstCompactionNs } from './interval-compaction.ts';
+import { kubectlOverKinds, undeclaredKinds } from './merged-kinds.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
 import { joinProcesses, type K3sCandidate, k3sCandidates } from './single-process.ts';
@@ -120,6 +125,7 @@ export function buildKubernetes(
   snapshots?: SnapshotCache,
 ): KubernetesCluster {
   const base = new Base(ctx, scenario, kubernetes);
+  if (own.length > 0) base.mergeKinds();
   const { servers, etcd, outages, timeline } = base;
   const nodes = base.createNodes((node) => base.sign(node, components));
   const cloud = createCloud(ctx, base, nodes);
@@ -172,7 +178,7 @@ export function buildKubernetes(
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
-        ...startWarnings(initial, kubernetes, own),
+        ...startWarnings(initial, kubernetes, base.library),
         ...nodeWarnings(nodes),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...ineffectiveSettings(kubernetes, scenario.horizonNs, nodes.missingOnKwok),
@@ -199,10 +205,10 @@ function initialState(
 function startWarnings(
   initial: Snapshot,
   { objects, customKinds }: KubernetesScenario,
-  own: readonly OwnComponent[],
+  { mergedKinds }: ClientLibrary,
 ): RunWarning[] {
   return [
-    ...(own.length > 0 ? kindsApartWarning(customKinds) : []),
+    ...(mergedKinds?.isUsed ? kindsApartWarning(customKinds) : []),
     ...unplacedWarning(initial.unplaced.length - initial.leftPending),
     ...overfullWarning(initial.overfull),
     ...startingJobsWarning(objects),
@@ -266,7 +272,7 @@ function createOwn(
   const access = clusterAccess({
     ...ctx,
     scenario,
-    library: base.library,
+    library: mergingLibrary(base.library),
     uids: base.uids,
     observer: base.timeline,
     servers: base.apiAddresses,
@@ -558,6 +564,12 @@ class Base {
     }
   }
 
+  /** Call it before the controllers are created. */
+  mergeKinds(): void {
+    if (this.kubernetes.customKinds === undefined) return;
+    this.library.mergedKinds = undeclaredKinds(this.kubernetes, this.#store);
+  }
+
   createLoads(agents: readonly Agent[], steps: LoadSteps, { hosts }: Scenario): RunningLoad[] {
     const { load, objects, apiServer, customKinds = [] } = this.kubernetes;
     const creates = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
@@ -576,6 +588,7 @@ class Base {
       pathsOf: (resource: ResourceName) => [...(this.#preloaded.get(resource)?.keys ?? [])],
       objectsOf: (resource: ResourceName) => this.#preloaded.get(resource)?.items ?? [],
       library: this.library,
+      kubectlClient: (o) => kubectlOverKinds(this.library.client(o), this.kubernetes, this.#store),
       manifestsOf: (benchmark) => new BenchmarkManifests(benchmark, this.kubernetes),
       driverCpuCapacity: cores * cpuSpeed,
     };

@@ -1,5 +1,5 @@
 /** Warns about anomalies in a cluster's initial pods. */
-import { type CustomKind, reportedAs } from '../../../spec/objects/index.ts';
+import { type CustomKind, isUndeclared } from '../../../spec/objects/index.ts';
 import { type ObjectSetScenario, podsPerCopy } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 
@@ -33,11 +33,11 @@ export function startingJobsWarning(objects: readonly ObjectSetScenario[]): RunW
   return [{ code: 'starting-jobs', message, hint }];
 }
 
-/** A component of the library watches one resource, and `only` or an agent can add others. */
+/** For a component of the library that uses `customresources`, which has no declared kind. */
 export function kindsApartWarning(kinds: readonly CustomKind[] = []): RunWarning[] {
-  const apart = kinds.map(({ resource }) => resource).filter((one) => reportedAs(one) !== one);
+  const apart = kinds.map(({ resource }) => resource).filter((one) => !isUndeclared(one));
   if (apart.length === 0) return [];
-  const message = `A component that watches customresources does not see ${apart.join(', ')}`;
+  const message = `A component that reads customresources does not see ${apart.join(', ')}`;
   return [
     { code: 'kinds-apart', message, hint: 'Give it an informer for each kind that it needs.' },
   ];

@@ -5,17 +5,19 @@
  */
 import {
   type CustomKind,
+  isUndeclared,
   LABEL_AGENT,
   namesResource,
   type ResourceName,
   undeclaredKind,
 } from '../../../spec/objects/index.ts';
-import type {
-  AgentScenario,
-  KubernetesScenario,
-  LoadScenario,
-  ObjectSetScenario,
-  RequestsScenario,
+import {
+  type AgentScenario,
+  benchmarkKinds,
+  type KubernetesScenario,
+  type LoadScenario,
+  type ObjectSetScenario,
+  type RequestsScenario,
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { setsOf } from './names.ts';
@@ -36,6 +38,10 @@ class Kinds {
   constructor({ load, agents, apiServer }: KubernetesScenario, declared: readonly CustomKind[]) {
     this.#declared = declared;
     for (const kind of declared) this.all.set(kind.resource, kind);
+    for (const { resource, isNamespaced: namespaced } of benchmarkKinds(load)) {
+      if (isUndeclared(resource))
+        this.all.set(resource, { resource, kind: 'CustomResource', namespaced });
+    }
     const requests = [
       ...load.flatMap((one) => (one.kind === 'requests' ? one : [])),
       ...agents.flatMap(({ calls = [] }) => calls),
@@ -113,12 +119,8 @@ class Kinds {
 function loadWith(load: LoadScenario, kinds: Kinds): LoadScenario {
   if (load.kind === 'requests') return kinds.requests(load);
   const alsoOn = [...kinds.all.keys()];
-  if (alsoOn.length === 0) return load;
-  if (load.kind === 'watches')
-    return load.resource === ANY && !load.idle ? { ...load, alsoOn } : load;
-  if (load.kind !== 'kubectl' || !load.command.includes('get')) return load;
-  const command = load.command.map((word) => (word === ANY ? [ANY, ...alsoOn].join() : word));
-  return { ...load, command };
+  const watchesAll = load.kind === 'watches' && load.resource === ANY && !load.idle;
+  return watchesAll && alsoOn.length > 0 ? { ...load, alsoOn } : load;
 }
 
 function agentWith(agent: AgentScenario, kinds: Kinds): AgentScenario {
