@@ -1,7 +1,7 @@
 /**
- * Builds released commits and records what tests/cli/releases.test.ts holds the current code to.
- * Usage: npx tsx scripts/record-release.ts [--ci] COMMIT...
- * With --ci, only the CI templates are recorded.
+ * Builds released commits and records what tests/cli/releases*.test.ts hold the current code to.
+ * Usage: npx tsx scripts/record-release.ts [--ci] [--behaviour] [--commands] COMMIT...
+ * The flags select parts of the record. The default is all three.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -29,6 +29,7 @@ import {
   type Release,
   type Run,
 } from './releases/outcome.ts';
+import { recordBehaviour } from './releases/record-behaviour.ts';
 import { templateFacts } from './releases/templates.ts';
 
 const OUTPUT_BYTES_MAX = 1 << 30;
@@ -148,15 +149,28 @@ async function record(temporary: string, source: string, commit: string): Promis
   };
 }
 
-for (const commit of process.argv.slice(2).filter((word) => word !== '--ci')) {
+function writePacked(name: string, value: object): void {
+  writeFileSync(join(ROOT, FIXTURES, name), gzipSync(JSON.stringify(value, null, 1), { level: 9 }));
+}
+
+const parts = process.argv.slice(2).filter((word) => word.startsWith('--'));
+const wants = (part: string): boolean => parts.length === 0 || parts.includes(part);
+
+for (const commit of process.argv.slice(2).filter((word) => !parts.includes(word))) {
   const temporary = mkdtempSync(join(tmpdir(), 'wavetank-release-'));
   try {
     const source = await buildIn(temporary, commit);
-    const facts = templateFacts(source, join(temporary, 'ci'), join(ROOT, FIXTURES, 'tiny.yaml'));
-    writeFileSync(join(ROOT, FIXTURES, `${commit}.ci.json`), `${JSON.stringify(facts, null, 2)}\n`);
-    if (process.argv.includes('--ci')) continue;
-    const text = JSON.stringify(await record(temporary, source, commit), null, 1);
-    writeFileSync(join(ROOT, FIXTURES, `${commit}.json.gz`), gzipSync(text, { level: 9 }));
+    if (wants('--ci')) {
+      const facts = templateFacts(source, join(temporary, 'ci'), join(ROOT, FIXTURES, 'tiny.yaml'));
+      writeFileSync(
+        join(ROOT, FIXTURES, `${commit}.ci.json`),
+        `${JSON.stringify(facts, null, 2)}\n`,
+      );
+    }
+    if (wants('--behaviour'))
+      writePacked(`${commit}.behaviour.json.gz`, await recordBehaviour(source, temporary));
+    if (wants('--commands'))
+      writePacked(`${commit}.json.gz`, await record(temporary, source, commit));
   } finally {
     rmSync(temporary, { recursive: true, force: true });
   }
