@@ -1,4 +1,4 @@
-// Keeps the members of model classes out of the published types, unless public-members.txt has them.
+// Keeps the members of classes out of the published types, unless public-members.txt has them.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -36,6 +36,13 @@ export function withPublicMembers(text, listed) {
     .reduceRight((rest, { pos, end }) => rest.slice(0, pos) + rest.slice(end), text);
 }
 
+/** A parameter's pattern, such as `{ waits }: Disk`, can name a member that is removed. */
+function withPlainParameters(text, listed) {
+  return text.replace(/(?<=\(|, )\{[^{}]*\}(?=\??: (\w+))/g, (pattern, type) =>
+    listed.has(type) ? type[0].toLowerCase() + type.slice(1) : pattern,
+  );
+}
+
 export function removeInternalMembers(directory, listFile) {
   const listed = parsePublicMembers(readFileSync(listFile, 'utf8'));
   for (const name of readdirSync(directory, { recursive: true })) {
@@ -43,7 +50,8 @@ export function removeInternalMembers(directory, listFile) {
     const path = join(directory, name);
     const text = readFileSync(path, 'utf8');
     const types = text.match(/(?<=\b(?:class|interface) )\w+/g) ?? [];
-    if (types.some((type) => listed.has(type)))
-      writeFileSync(path, withPublicMembers(text, listed));
+    const declaresListed = types.some((type) => listed.has(type));
+    const kept = declaresListed ? withPublicMembers(text, listed) : text;
+    writeFileSync(path, withPlainParameters(kept, listed));
   }
 }

@@ -104,8 +104,8 @@ export class MergedClient implements ApiClient {
   }
 
   /**
-   * Visits one kind after the other until the page is full. A `position` is the server's token times
-   * the number of kinds, plus the index of the kind.
+   * Visits one kind after the other until the page is full. A `position` is the server's token
+   * times the number of kinds, plus the index of the kind.
    */
   #collect(call: ApiCall, position: number, earlier: ApiResult | null, done: Done): void {
     const { resources } = this.kinds;

@@ -72,7 +72,7 @@ export class MergedReflector implements Reflector {
     };
   }
 
-  /** A sink drops what a list lacks, so the list of one kind comes with the objects of the others. */
+  /** A sink drops what a list lacks, so the list of one kind comes with all other objects. */
   #replace(preloaded: boolean): void {
     const contents = [...this.#contents.values()];
     const items = contents.flatMap(({ objects }) => [...objects.values()]);

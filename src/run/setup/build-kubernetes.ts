@@ -148,8 +148,7 @@ export function buildKubernetes(
   const replicas: FaultComponent[] = addOns.flatMap((one) => one.replicas);
   const added = createOwn(ctx, scenario, base, own, replicas);
   const targets = { nodes, components, addOns: replicas, cloud: cloud.cloud, steps };
-  const parts = base.faultParts(scenario, targets);
-  const faults = new FaultDriver(parts, base.faults);
+  const faults = new FaultDriver(base.faultParts(scenario, targets), base.faults);
   watchControlPlane(ctx.metrics, [etcd, base.eventsEtcd ?? []].flat(), servers, components);
   return {
     etcd,
