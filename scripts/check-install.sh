@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Installs the committed HEAD as a user would, from a tarball and from a git URL, in empty
-# directories. Then uses the command, the library, the types and the bundled files from there.
+# Installs the committed HEAD as a user would, from a tarball, in an empty directory. Then uses the
+# command, the library, the types and the bundled files from there. With --full, it also installs
+# globally and from a git URL.
 # The tarball takes build/ as `npm ci` or `npm run build` left it.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -61,6 +62,7 @@ echo "tarball: $bytes bytes"
 url="git+file://$root#$(git -C "$root" rev-parse HEAD)"
 
 project tarball "$tarball"
+[ "${1:-}" = --full ] || exit 0
 global tarball "$tarball"
 project git "$url"
 global git --install-links "$url"

@@ -53,7 +53,8 @@ function main(argv: readonly string[]): number {
     .filter(({ name }) => words.length === 0 || words.some((word) => name.startsWith(word)))
     .filter(({ isSlow }) => !(quick && isSlow));
   const env = { ...process.env, WAVETANK_UPDATE: '1' };
-  const stampFile = join(root, 'results/golden/fingerprints.json');
+  // Git ignores the stamps of --quick, which change with nearly every commit.
+  const stampFile = join(root, quick ? 'results' : 'results/golden', 'fingerprints.json');
   const failed = regenerate(steps, stampFile, force, ({ name, command }) => {
     console.log(`== ${name}`);
     const argv = [...(command[0].endsWith('.ts') ? ['--import', 'tsx'] : []), ...command];

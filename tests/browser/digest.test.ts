@@ -3,9 +3,9 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { suite } from 'uvu';
 import { build } from '../../scripts/build.mjs';
 import * as library from '../../src/index.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { ROOT } from '../tidy/sources.ts';
 import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch, openPage } from './chromium.ts';
 import { simulate } from './simulate.mjs';
@@ -15,7 +15,10 @@ interface Context {
   browser: Browser;
 }
 
-const test = suite<Context>('browser');
+const test = twoLevelSuite<Context>('browser', {
+  fullOnly: ['same bytes'],
+  except: ['kubernetes'],
+});
 const REFERENCES = ['everything', 'heavy', 'kubernetes', 'cohorts'];
 
 test.before(async (context) => {

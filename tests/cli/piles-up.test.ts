@@ -1,14 +1,23 @@
 /** `size`, `capacity` and `run` on clusters whose objects pile up or whose Jobs recur. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { suite } from 'uvu';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, notesText, openingText } from './answer-text.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 import { capacityOf, pointOf, sizeOf } from './typed-answers.ts';
 
-const test = suite('cli: what piles up');
+const test = twoLevelSuite('cli: what piles up', {
+  fullOnly: [
+    'retained Jobs fail',
+    '--provider aks',
+    'capacity names the load',
+    'the confirming run',
+  ],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const hours = (low: number, high: number) => between(3600 * low, 3600 * high);

@@ -2,17 +2,21 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { sizingAnswer } from '../../src/output/index.ts';
 import type { ManagedLimit, PlanLimit } from '../../src/plan/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, verdictText } from './answer-text.ts';
 import { call, type Printed, replyOf, temporaryFolder } from './support.ts';
 import { assertRefused, capacityOf, sizeOf, toneOf } from './typed-answers.ts';
 
-const test = suite('cli: plan screens');
+const test = twoLevelSuite('cli: plan screens', {
+  fullOnly: ['the pods of Jobs count', '--pods sets'],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const template = join(folder, 'plan.yaml');

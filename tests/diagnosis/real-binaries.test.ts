@@ -6,13 +6,15 @@ import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { hasFlag, type RealSetting } from '../../spec/limits/index.ts';
 import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
 import { temporaryFolder } from '../cli/support.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { allRemedies } from './all-remedies.ts';
 
-const test = suite('diagnosis: real binaries accept the remedies');
+const test = twoLevelSuite('diagnosis: real binaries accept the remedies', {
+  fullOnly: ['exactly the flags'],
+});
 const { path: folder, remove } = temporaryFolder();
 /** Directories of binaries. KUBERNETES_OLD_BIN can list several, as PATH does. */
 const BINS = [process.env.KUBERNETES_BIN, process.env.KUBERNETES_OLD_BIN].flatMap((list = '') =>

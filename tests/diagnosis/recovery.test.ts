@@ -1,15 +1,25 @@
 /** Whether a cluster comes back by itself, in `run`, `capacity` and `review`. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { type Diagnosis, isNearCollapse, type Summary } from '../../src/analyze/index.ts';
 import { openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { diagnosisOf, errorsOf, reviewOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 
-const test = suite('diagnosis: recovery');
+const test = twoLevelSuite('diagnosis: recovery', {
+  fullOnly: [
+    'a loop of retries',
+    'a loop of relists',
+    'a loop of redials',
+    'slower CPUs',
+    'the estimated peak',
+    'capacity finds',
+    'review tries',
+  ],
+});
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);

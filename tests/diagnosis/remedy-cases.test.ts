@@ -2,18 +2,20 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { podStages } from '../../spec/objects/index.ts';
 import { type Remedy, remediesOf } from '../../src/analyze/index.ts';
 import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
 import { verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { notesOf, sizeOf, warningsOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { simulate } from './clusters.ts';
 
-const test = suite('diagnosis: remedies that a user can follow');
+const test = twoLevelSuite('diagnosis: remedies that a user can follow', {
+  fullOnly: ['also in a plan', 'on EKS'],
+});
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const fileOf = (name: string): string => join(ROOT, 'tests/testdata/advice', `${name}.yaml`);

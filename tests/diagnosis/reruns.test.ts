@@ -2,7 +2,6 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { leadingMiss, type PointSummary, shrinkages } from '../../src/analyze/index.ts';
 import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
@@ -11,11 +10,19 @@ import { explain } from '../../src/trial/index.ts';
 import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, diagnosisOf, pointOf, reportOf, summaryOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { etcdCluster, picker, simulate } from './clusters.ts';
 
-const test = suite('diagnosis: reruns');
+const test = twoLevelSuite('diagnosis: reruns', {
+  fullOnly: [
+    'a harmless clock step',
+    'too short for a verdict',
+    'a ResourceQuota',
+    'the spread plugin',
+  ],
+});
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const fileOf = (name: string) => join(ROOT, 'tests/testdata/advice', `${name}.yaml`);

@@ -7,7 +7,6 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue } from 'bullmq';
-import { suite } from 'uvu';
 import { build } from '../../scripts/build.mjs';
 import { unpackBatch } from '../../src/executor/redis/messages.ts';
 import { encodePlain } from '../../src/executor/redis/plain-data.ts';
@@ -18,12 +17,15 @@ import { call, type Printed, ROOT, replyOf, temporaryFolder } from '../cli/suppo
 import { assertRefused } from '../cli/typed-answers.ts';
 import { commands } from '../docs/markdown.ts';
 import { makeScenario } from '../run/support.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape, between } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { hasRedis, makeCertificate, redisTests } from './redis-server.ts';
 
-const test = suite('executor: Redis');
+const test = twoLevelSuite('executor: Redis', {
+  fullOnly: ['Redis restart', 'Redis is lost', 'Ctrl-C', 'many-machines.md'],
+});
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const at = (...names: string[]) => join(folder, ...names);

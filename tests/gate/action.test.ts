@@ -4,14 +4,21 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { assertRefused, proposalOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { type Files, inStore, web, workload, write, yaml } from './repository.ts';
 
-const test = suite('gate: CI templates');
+const test = twoLevelSuite('gate: CI templates', {
+  fullOnly: [
+    'how to fetch a missing ref',
+    'passes a comment',
+    'replace their own files',
+    'everything in an overlay',
+  ],
+});
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);
 const at = (name: string) => join(folder, name);

@@ -2,19 +2,24 @@
 import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { manifestProposal, readManifests } from '../../src/gate/index.ts';
 import { at, type JsonMap, listOf } from '../../src/import/index.ts';
 import { parseScenarioData } from '../../src/scenario/index.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import * as make from '../import/batch-objects.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
 import { role, workload, yaml } from './repository.ts';
 
-const test = suite('gate: batch workloads');
+const test = twoLevelSuite('gate: batch workloads', {
+  fullOnly: ['exits '],
+  except: ['the GPUs in use', 'a JobSet that fits'],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { GPU, job, jobSpec, inQueue, object } = make;
 const NODES = [make.gpuNode('n0'), make.gpuNode('n1')];

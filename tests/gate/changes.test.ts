@@ -1,10 +1,11 @@
 /** Gates pull requests against the manifests of a small cluster. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { answerText, notesText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including, type Shape } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { fileNamed, findingsOf, type GateFindings } from './findings.ts';
 import {
@@ -22,7 +23,21 @@ import {
   yaml,
 } from './repository.ts';
 
-const test = suite('gate: pull requests');
+const test = twoLevelSuite('gate: pull requests', {
+  fullOnly: ['exits '],
+  except: [
+    'a new image',
+
+    'a low rate limit',
+    'fills after the run',
+    'a FlowSchema that rejects',
+    'a slow webhook',
+    'a DaemonSet that leaves no room',
+    'cannot be read',
+    'among four',
+  ],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);

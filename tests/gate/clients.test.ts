@@ -6,11 +6,13 @@ import { answerText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { proposalOf } from '../cli/typed-answers.ts';
 import { assertShape, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { fileNamed } from './findings.ts';
 import { collector, workload, write, yaml } from './repository.ts';
 
 const test = suite('gate: API clients');
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);

@@ -1,11 +1,17 @@
 /** The gate tries the failure that a change is about. */
-import { suite } from 'uvu';
+
+import { twoLevelSuite } from '../support/level.ts';
 import { including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
 import { kubeadm, nodes, webhook } from './repository.ts';
 
-const test = suite('gate: failures');
+const test = twoLevelSuite('gate: failures', {
+  fullOnly: ['exits '],
+  except: ['an election timeout of 30 s', 'an accepted step to one host', 'no exercise tries'],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const hook = (failurePolicy: string, timeoutSeconds = 10) => ({
   'hook.yaml': webhook({ failurePolicy, timeoutSeconds }, ['*']),

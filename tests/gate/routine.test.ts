@@ -1,11 +1,26 @@
 /** Harm that shows only at the next routine operation, and the evidence behind a tick. */
-import { suite } from 'uvu';
+
+import { twoLevelSuite } from '../support/level.ts';
 import { above, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
 import { inStore, nodes, web, webhook, workload, yaml } from './repository.ts';
 
-const test = suite('gate: the day after the merge');
+const test = twoLevelSuite('gate: the day after the merge', {
+  fullOnly: ['exits '],
+  except: [
+    'an unchanged budget',
+    'has always blocked',
+    'a single replica',
+    'a quota on limits',
+    'from v1 on',
+    'may now overlap',
+    'ReadWriteOnce',
+    'not modelled',
+  ],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 
 const SMALL = { 'nodes.yaml': nodes(1, 3), 'web.yaml': web({ replicas: 2 }) };

@@ -2,16 +2,18 @@
 import * as assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { answerText, verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
 import { errorsOf, proposalOf, reportOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { fileNamed, findingsOf, type GateFindings } from './findings.ts';
 import { BASE, collector, type Files, inStore, kubeadm, web, write, yaml } from './repository.ts';
 
-const test = suite('gate: sides');
+const test = twoLevelSuite('gate: sides', {
+  fullOnly: ['two imports without load', 'the cluster of stored results', 'whose size is assumed'],
+});
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 test.after(remove);

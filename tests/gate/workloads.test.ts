@@ -1,6 +1,8 @@
 /** Changes of workloads are decided in short runs, and slow workloads raise no false alarm. */
-import { suite } from 'uvu';
+
+import { twoLevelSuite } from '../support/level.ts';
 import { above, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { fileNamed } from './findings.ts';
 import { assertGate, type GateCase } from './gate-case.ts';
@@ -16,7 +18,17 @@ import {
   yaml,
 } from './repository.ts';
 
-const test = suite('gate: workloads');
+const test = twoLevelSuite('gate: workloads', {
+  fullOnly: ['exits '],
+  except: [
+    'a request of 400 cores',
+    'a new readiness delay',
+    'leaves none for the next',
+    'stuck with any image',
+    'a Job that fits on no node',
+  ],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const ASSUMED = { 'nodes.yaml': null, 'kubeadm.yaml': null };
 const pod = (tag: number, fields = {}, more = {}) => ({

@@ -1,9 +1,10 @@
 import * as assert from 'node:assert/strict';
-import { test } from 'uvu';
 import { simulateCluster, simulateEtcd } from '../../validation/disk/simulate.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
+import { casesOfLevel, twoLevelSuite } from '../support/level.ts';
 import { measuredRows, type Repeated, repeated } from '../support/measured.ts';
 
+const test = twoLevelSuite('observed: block writes', { fullOnly: ['a cluster makes'] });
 const WRITER = 'tests/observed/block-writes.test.ts';
 const PAGE = new URL('../../docs/accuracy.md', import.meta.url);
 /** The real client and machine add this much to a p99. */
@@ -22,9 +23,10 @@ function cell(simulated: number, real: number, factor: number, floor = 0): strin
 
 test('etcd alone makes the measured block writes, and stalls as long in a compaction', async () => {
   const key = ['etcd', 'freelist', 'leases', 'iops', 'rate', 'value_bytes', 'phase'];
-  const rows = rowsOf('block-writes').filter(
+  const all = rowsOf('block-writes').filter(
     ({ phase, iops }) => phase === 'aged-compacting' || (phase === 'aged' && iops === ''),
   );
+  const rows = casesOfLevel(all, ({ etcd, leases }) => etcd === '3.5.16' && leases !== '0');
   const table = [line('etcd', 'puts', 'IOPS', 'compaction', 'block writes', 'p99, ms')];
   for (const { first, of } of repeated(rows, (row) => key.map((name) => row[name]).join())) {
     const { block_writes, bytes_written, p99_ms } = await simulateEtcd(first);
@@ -49,7 +51,7 @@ test('etcd alone makes the measured block writes, and stalls as long in a compac
       ),
     );
   }
-  assertNoWorse(PAGE, 'block writes', WRITER, table);
+  assertNoWorse(PAGE, 'block writes', WRITER, table, 4);
 });
 
 test('a cluster makes the measured block writes, with and without a compaction', async () => {

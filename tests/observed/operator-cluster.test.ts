@@ -1,7 +1,6 @@
 /** Forecasts of real clusters with operators: validation/operators/README.md. */
 import * as assert from 'node:assert/strict';
 import { median } from 'simple-statistics';
-import { suite } from 'uvu';
 import { findPackageRoot } from '../../src/cli/io.ts';
 import { measuredFigures } from '../../validation/operators/measured.ts';
 import {
@@ -10,8 +9,9 @@ import {
   stormFigures,
   writeP99,
 } from '../../validation/operators/simulate.ts';
+import { twoLevelSuite } from '../support/level.ts';
 
-const test = suite('clusters with operators');
+const test = twoLevelSuite('clusters with operators', { fullOnly: ['the limit of', 'gitops:'] });
 const TOLERANCES: Record<string, [number, number]> = {
   'API server cores': [0.75, 1.33],
   'API server MiB': [0.85, 1.2],

@@ -9,6 +9,7 @@ import { suite } from 'uvu';
 import type { RunResult } from '../../src/run/index.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
 import { HOLLOW_NODES, hollowPod } from '../support/hollow-cluster.ts';
+import { casesOfLevel } from '../support/level.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 import { compareWithTrials } from '../support/trials.ts';
@@ -110,8 +111,9 @@ function simulated(row: MeasuredRow, trial: number): Record<Column, number | und
 test('the effects of each outage match real clusters', () => {
   const lines: string[] = [];
   const missed: string[] = [];
-  const rows = measuredRows(new URL('data/outages.csv', FOLDER));
+  const all = measuredRows(new URL('data/outages.csv', FOLDER));
   const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
+  const rows = casesOfLevel(all, (row) => nameOf(row) === 'host-cut, 1.34');
   for (const name of new Set(rows.map(nameOf))) {
     const runs = rows.filter((row) => nameOf(row) === name);
     const trials = Array.from({ length: TRIALS }, (_, trial) => simulated(runs[0], trial));
@@ -126,7 +128,7 @@ test('the effects of each outage match real clusters', () => {
   }
   const page = new URL('README.md', FOLDER);
   const heads = `| outage | ${Object.values(HEADS).join(' | ')} |`;
-  assertNoWorse(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines]);
+  assertNoWorse(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines], 1);
   assert.deepEqual(missed, []);
 });
 

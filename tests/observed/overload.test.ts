@@ -1,16 +1,17 @@
 /** Compares herds and retry storms with a real control plane: validation/overload. */
 import * as assert from 'node:assert/strict';
-import { suite } from 'uvu';
 import { isClose } from '../../src/analyze/index.ts';
 import { BLIND, KNOWN } from '../../validation/overload/cases.ts';
 import { outcomeOf } from '../../validation/overload/figures.ts';
 import { simulateCase } from '../../validation/overload/simulate.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
+import { casesOfLevel, twoLevelSuite } from '../support/level.ts';
 import { measuredRows } from '../support/measured.ts';
 
-const test = suite('a real control plane in overload');
+const test = twoLevelSuite('a real control plane in overload', { fullOnly: ['predicted rightly'] });
 const FOLDER = new URL('../../validation/overload/', import.meta.url);
 const WRITER = 'tests/observed/overload.test.ts';
+const SHORT_CASES = ['herd-fair', 'pause-patient-low'];
 const SEED = ['1'];
 
 function stored(file: string, name: string): Record<string, number> {
@@ -22,7 +23,8 @@ const shown = (value: number) => (value === Infinity ? 'never' : Number(value.to
 const marked = (text: string, isRight: boolean) => (isRight ? text : `**${text}**`);
 
 test('the known cases have the real outcome, and 80 % of their figures are within tolerance', () => {
-  const lines = Object.entries(KNOWN.cases).flatMap(([name, one]) => {
+  const cases = casesOfLevel(Object.entries(KNOWN.cases), ([name]) => SHORT_CASES.includes(name));
+  const lines = cases.flatMap(([name, one]) => {
     const [simulated, real] = [simulateCase(KNOWN, one, SEED), stored('known', name)];
     assert.equal(simulated.recovery_s === Infinity, real.recovery_s === Infinity, name);
     // The real herd-fair lost its lease in one run of two.
@@ -35,10 +37,13 @@ test('the known cases have the real outcome, and 80 % of their figures are withi
   });
   const misses = lines.filter((line) => line.includes('**'));
   assert.ok(misses.length <= 0.2 * lines.length, misses.join('\n'));
-  assertNoWorse(new URL('README.md', FOLDER), 'known', WRITER, [
-    '| case | figure | simulated / real |',
-    ...lines,
-  ]);
+  assertNoWorse(
+    new URL('README.md', FOLDER),
+    'known',
+    WRITER,
+    ['| case | figure | simulated / real |', ...lines],
+    1,
+  );
 });
 
 test('an outcome that was predicted rightly stays right', () => {

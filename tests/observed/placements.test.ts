@@ -11,6 +11,7 @@ import {
   drawCluster,
   type Manifest,
 } from '../../validation/control-plane/measure/clusters.ts';
+import { IS_FULL } from '../support/level.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 
@@ -73,8 +74,9 @@ function isRefused(attempt: SchedulingAttempt, real: MeasuredRow): void {
 
 test('feasible nodes, top scores, reasons and victims match a real kube-scheduler', () => {
   const differences: string[] = [];
-  const answers = measuredRows(new URL(DATA, import.meta.url)).filter((_, i) => i % STRIDE === 0);
-  assert.ok(answers.length >= 300);
+  const all = measuredRows(new URL(DATA, import.meta.url)).filter((_, i) => i % STRIDE === 0);
+  assert.ok(all.length >= 300);
+  const answers = IS_FULL ? all : all.slice(0, 50);
   for (const real of answers) {
     const { topic, objects, hash } = drawCluster(Number(real.cluster));
     assert.equal(hash, real.hash, 'the generated clusters changed: measure them again');

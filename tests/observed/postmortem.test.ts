@@ -1,6 +1,5 @@
 /** Tests postmortem on simulated incidents with a known fault and a different seed. */
 import * as assert from 'node:assert/strict';
-import { suite } from 'uvu';
 import { observe } from '../../src/import/index.ts';
 import {
   candidatesOf,
@@ -15,8 +14,12 @@ import {
 import { openMetrics } from '../../src/output/index.ts';
 import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { twoLevelSuite } from '../support/level.ts';
 
-const test = suite('postmortem');
+const test = twoLevelSuite('postmortem', {
+  fullOnly: ['identifies', 'distinguishes'],
+  except: ['slow leader disk', 'slow webhook'],
+});
 
 const CLUSTER = `apiVersion: wavetank/v1alpha1
 kind: Scenario

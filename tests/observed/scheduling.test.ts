@@ -9,6 +9,7 @@ import { isClose } from '../../src/analyze/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
 import { assertNoNewMiss } from '../support/known-misses.ts';
+import { casesOfLevel } from '../support/level.ts';
 import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 
@@ -164,7 +165,8 @@ test('scheduler CPU time per pod is within tolerance of the measurements', () =>
   const lines: string[] = [];
   const missed: string[] = [];
   const settingOf = ({ kind, nodes, rate }: MeasuredRow) => [kind, nodes, Number(rate) > 0].join();
-  for (const setting of settings('scheduling.csv', settingOf)) {
+  const all = settings('scheduling.csv', settingOf);
+  for (const setting of casesOfLevel(all, ({ nodes, rate }) => nodes === 100 && rate > 0)) {
     const { algorithmUs, cpuUs, kind, nodes, rate } = setting;
     const [cpu, algorithm] = figures(simulate(setting), setting.pods);
     const us = (value: number) => Math.round(value / 10) * 10;
@@ -179,7 +181,7 @@ test('scheduler CPU time per pod is within tolerance of the measurements', () =>
   const page = new URL('README.md', FOLDER);
   const heads =
     '| pods | nodes | load | CPU, predicted / measured | ratio | algorithm, predicted / measured |';
-  assertNoWorse(page, 'scheduling', 'tests/observed/scheduling.test.ts', [heads, ...lines]);
+  assertNoWorse(page, 'scheduling', 'tests/observed/scheduling.test.ts', [heads, ...lines], 3);
   assert.deepEqual(missed, []);
 });
 
@@ -192,11 +194,20 @@ const KNOWN_MISSES = [
   '1.34 | device | 1000 | 0 | 0',
 ];
 
+/** A small row for each costly mechanism. */
+const SHORT_ROWS = [
+  '1.34 | preempting | 1000 | 1000 | 0',
+  '1.34 | device | 200 | 0 | 0',
+  '1.34 | bound | 100 | 2000 | 0',
+  'preferred | 2000 | 20000 | other',
+];
+
 /** Checks the README table for NAME.csv, grouped by `keys`. Returns rows outside tolerance. */
 function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string): string[] {
   const settingOf = (row: Setting | MeasuredRow) => keys.map((key) => row[key]).join(' | ');
   const missed: string[] = [];
-  const lines = settings(`${name}.csv`, settingOf).map((setting) => {
+  const all = settings(`${name}.csv`, settingOf);
+  const lines = casesOfLevel(all, (one) => SHORT_ROWS.includes(settingOf(one))).map((setting) => {
     const [cpuUs] = figures(simulate(setting), setting.pods);
     const ratio = cpuUs / setting.cpuUs;
     if (!isClose(ratio)) missed.push(settingOf(setting));
@@ -204,7 +215,13 @@ function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string)
     return `| ${settingOf(setting)} | ${ms} ms | ${ratio.toFixed(2)} | ${setting.fitted} |`;
   });
   const table = [`| ${heads} | CPU, predicted / measured | ratio | fitted |`, ...lines];
-  assertNoWorse(new URL('README.md', FOLDER), name, 'tests/observed/scheduling.test.ts', table);
+  assertNoWorse(
+    new URL('README.md', FOLDER),
+    name,
+    'tests/observed/scheduling.test.ts',
+    table,
+    keys.length,
+  );
   return missed;
 }
 

@@ -8,6 +8,7 @@ import { suite } from 'uvu';
 import { compareText, groupsBy } from '../../engine/core/index.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
 import { assertNoNewMiss } from '../support/known-misses.ts';
+import { casesOfLevel } from '../support/level.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 import { compareWithTrials, type Values } from '../support/trials.ts';
@@ -108,14 +109,15 @@ function measured(rows: readonly MeasuredRow[], container: string): History[] {
 
 const all = measuredRows(new URL('data/static-pods.csv', FOLDER));
 const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
-const outages = groupsBy(all, nameOf).map((rows) => {
+const selected = casesOfLevel(all, (row) => nameOf(row) === 'etcd-frozen, 1.34');
+const outages = groupsBy(selected, nameOf).map((rows) => {
   const trials = Array.from({ length: TRIALS }, (_, trial) => simulate(rows[0], trial));
   return { name: nameOf(rows[0]), rows, trials };
 });
 outages.sort((a, b) => compareText(a.name, b.name));
 
 function isOnPage(part: string, table: readonly string[]): void {
-  assertNoWorse(new URL('README.md', FOLDER), part, 'tests/observed/static-pods.test.ts', table);
+  assertNoWorse(new URL('README.md', FOLDER), part, 'tests/observed/static-pods.test.ts', table, 1);
 }
 
 test('probe kills and container restarts happen at the measured times', () => {

@@ -4,7 +4,6 @@
  */
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { suite } from 'uvu';
 import {
   findCapacity,
   initTemplate,
@@ -13,8 +12,9 @@ import {
 } from '../../src/index.ts';
 import { PROFILES, profileSettings, type SizeAnswer } from '../../src/plan/index.ts';
 import { localStudy, type Study } from '../../src/study/index.ts';
+import { IS_FULL, twoLevelSuite } from '../support/level.ts';
 
-const test = suite('plan: size and capacity agree');
+const test = twoLevelSuite('plan: size and capacity agree', { fullOnly: ['a grown file'] });
 const TEMPLATE = initTemplate('capacity');
 const NODES = 'kubernetes.nodeGroups.worker.count';
 const NO_RUNS: Study = { simulate: () => assert.fail('a built-in profile needs no run') };
@@ -51,7 +51,7 @@ test('on own hosts and cloud instances, for every profile and headroom', async (
       assert.ok(Number(recommended) >= nodes, `plans for ${recommended}`);
       assert.deepEqual((await sizeOf(Number(recommended))).size, first.size);
     }),
-    { seed: 1, numRuns: 24, endOnFailure: true, includeErrorInReport: true },
+    { seed: 1, numRuns: IS_FULL ? 24 : 3, endOnFailure: true, includeErrorInReport: true },
   );
 });
 
@@ -71,7 +71,7 @@ test('on the tiers of managed control planes', async () => {
       if (fit === 'tight' || tier === 'Free') return;
       assert.equal((await sizeOf(Number(recommended))).managed!.tier, tier);
     }),
-    { seed: 1, numRuns: 8, endOnFailure: true, includeErrorInReport: true },
+    { seed: 1, numRuns: IS_FULL ? 8 : 2, endOnFailure: true, includeErrorInReport: true },
   );
 });
 

@@ -3,7 +3,6 @@ import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { suite } from 'uvu';
 import { profilesByName } from '../../src/import/index.ts';
 import { estimateSize } from '../../src/plan/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
@@ -11,10 +10,15 @@ import { explainFirstRun, localStudy, readScenario, type Study } from '../../src
 import { answerText, openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { sizeOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 
-const test = suite('plan: cases');
+const test = twoLevelSuite('plan: cases', {
+  fullOnly: ['a rollout that a rate limit', 'Job churn', 'advise tries', 'wide margin'],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: out, remove } = temporaryFolder();
 const fileOf = (name: string): string => join(ROOT, 'tests/plan/cases', `${name}.yaml`);

@@ -10,12 +10,14 @@ import { errorsOf } from '../cli/typed-answers.ts';
 import { fileNamed, findingsOf, type GateFindings } from '../gate/findings.ts';
 import { inStore, kubeadm, nodes, web, yaml } from '../gate/repository.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { LAYOUTS } from './layouts.ts';
 import { chart, deployment, object, release } from './objects.ts';
 import { gate, git, put, repositories, withPath } from './support.ts';
 
 const test = suite('repository: answers');
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { folder, repository, toolTest } = repositories(test);
 const SMALL = { 'nodes.yaml': nodes(1, 2), 'web.yaml': deployment() };

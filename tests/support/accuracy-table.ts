@@ -35,6 +35,12 @@ export function worseRows(stored: readonly string[], rows: readonly string[]): s
   });
 }
 
+/** The stored rows whose first cells are those of one of `rows`. */
+function rowsLike(stored: readonly string[], rows: readonly string[], columns: number): string[] {
+  const keyOf = (row: string): string => row.split('|', 1 + columns).join();
+  return stored.filter((row) => rows.map(keyOf).includes(keyOf(row)));
+}
+
 const isUpdate = (): boolean => IS_FULL && process.env.WAVETANK_UPDATE === '1';
 
 /** With WAVETANK_UPDATE=1 and --full, writes the table `name` of a page. It asserts nothing. */
@@ -53,18 +59,21 @@ export function publish(
  * Asserts that the stored table `name` has this header, as many rows, and no better predictions.
  * WAVETANK_UPDATE=1 with --full stores the table instead. `writer` is the path of the calling test.
  * The manual is only written: its predictions are stored in validation/predictions.md.
+ * If the short run simulates only some rows, the first `keyColumns` cells identify each.
  */
 export function assertNoWorse(
   page: URL,
   name: string,
   writer: string,
   table: readonly string[],
+  keyColumns?: number,
 ): void {
   const store = page.href.startsWith(MANUAL.href) ? PREDICTIONS : page;
   for (const one of new Set([page, store])) publish(one, name, writer, table);
   if (isUpdate()) return;
   const [heads, ...rows] = table;
-  const [storedHeads, , ...stored] = simulatedTable(readFileSync(store, 'utf8'), name).split('\n');
+  const [storedHeads, , ...all] = simulatedTable(readFileSync(store, 'utf8'), name).split('\n');
+  const stored = IS_FULL || keyColumns === undefined ? all : rowsLike(all, rows, keyColumns);
   const hint = `The table '${name}' changed. To store it: WAVETANK_UPDATE=1 npm test -- --full ${writer}`;
   assert.deepEqual([heads, rows.length], [storedHeads, stored.length], hint);
   const worse = worseRows(stored, rows);

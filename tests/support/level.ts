@@ -4,6 +4,13 @@ import { type Callback, type Context, suite, type Test } from 'uvu';
 
 export const IS_FULL = process.env.WAVETANK_FULL === '1';
 
+/** All cases with `--full`, and otherwise those that `isShort` selects. */
+export function casesOfLevel<T>(all: readonly T[], isShort: (one: T) => boolean): readonly T[] {
+  const short = all.filter(isShort);
+  assert.ok(short.length > 0, 'the short run has no case');
+  return IS_FULL ? all : short;
+}
+
 /** Both lists hold parts of test titles. */
 export interface Levels {
   readonly fullOnly: readonly string[];
@@ -31,6 +38,11 @@ export function twoLevelSuite<T = Context>(
     if (isFull || !fullOnly.some(isInTitle) || except.some(isInTitle)) inner(title, body);
     else leftOut.push(title);
   }
+  function skip(title = '', body?: Callback<T>): void {
+    titles.push(title);
+    leftOut.push(title);
+    inner.skip(title, body);
+  }
   function run(): void {
     for (const part of [...fullOnly, ...except]) {
       const isUsed = titles.some((title) => title.includes(part));
@@ -38,5 +50,5 @@ export function twoLevelSuite<T = Context>(
     }
     inner.run();
   }
-  return Object.assign(add, inner, { run, leftOut });
+  return Object.assign(add, inner, { skip, run, leftOut });
 }

@@ -47,13 +47,22 @@ export function parse(path: string, text: string): SourceFile {
   return { path, text, tree: ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true) };
 }
 
+/** Several test files of one process check the same sources. */
+const parsed = new Map<string, WeakRef<SourceFile>>();
+
+function sourceAt(path: string): SourceFile {
+  const file = parsed.get(path)?.deref() ?? parse(path, read(path));
+  parsed.set(path, new WeakRef(file));
+  return file;
+}
+
 /** Parses all source files in these directories, or in the whole project by default. */
 export function sources(...folders: string[]): SourceFile[] {
   return (folders.length > 0 ? folders : CODE_FOLDERS)
     .filter((folder) => existsSync(join(ROOT, folder)))
     .flatMap((folder) => paths(folder))
     .filter((path) => /\.(ts|mts|mjs)$/.test(path) && !path.startsWith('tests/testdata/'))
-    .map((path) => parse(path, read(path)));
+    .map(sourceAt);
 }
 
 export function finding(file: SourceFile, node: ts.Node, message: string): Finding {

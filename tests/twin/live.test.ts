@@ -4,16 +4,16 @@ import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { differences } from '../../validation/twin/compare.ts';
 import { until } from '../../validation/twin/processes/control-plane.ts';
 import { accepted, Refusal, trial } from '../../validation/twin/trial.ts';
 import { ROOT, temporaryFolder } from '../cli/support.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertNames } from '../support/names.ts';
 
 process.env.TWIN_ALLOW_BUSY = '1';
 
-const all = suite('twin: real programs');
+const all = twoLevelSuite('twin: real programs', { fullOnly: ['a replaced member', 'killed rig'] });
 const test = process.env.KUBERNETES_BIN === undefined ? all.skip : all;
 const HEAD = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'live' } };
 const ETCD = {

@@ -2,7 +2,6 @@
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import { lostWorkText, POD_STARTUP_METRIC } from '../../src/analyze/index.ts';
 import { thresholdLabel } from '../../src/output/diagnosis/threshold-label.ts';
 import { healthClause } from '../../src/output/index.ts';
@@ -10,11 +9,14 @@ import { initTemplate } from '../../src/scenario/index.ts';
 import { answerText, notesText, verdictText } from '../cli/answer-text.ts';
 import { call, type Printed, ROOT, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, diagnosisOf, harmsOf, pointOf, reportOf } from '../cli/typed-answers.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { HEAD, judged } from './support.ts';
 
-const test = suite('verdicts: commands');
+const test = twoLevelSuite('verdicts: commands', { fullOnly: ['one more node'] });
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);

@@ -2,7 +2,6 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suite } from 'uvu';
 import type { Change } from '../../src/analyze/index.ts';
 import { stepSelector } from '../../src/analyze/index.ts';
 import { profilesByName } from '../../src/import/index.ts';
@@ -21,11 +20,17 @@ import { verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, failuresOf } from '../cli/typed-answers.ts';
 import { kubeadm, write } from '../gate/repository.ts';
+import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
+import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
 import { HEAD } from './support.ts';
 
-const test = suite('verdicts: one judge of changes');
+const test = twoLevelSuite('verdicts: one judge of changes', {
+  fullOnly: ['every path finds harm', 'advise names'],
+  except: ['lost work', 'to health', 'room in etcd'],
+});
+shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder.path, name);
