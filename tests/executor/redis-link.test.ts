@@ -1,5 +1,6 @@
 /** Tests the Redis connection: memory, TLS server name and errors. */
 import * as assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Queue } from 'bullmq';
@@ -36,6 +37,22 @@ redisTest('a failed command inside a transaction is an error', ({ url }) =>
     await assert.rejects(link.transact(link.redis.multi().set('a', 1).rpush('a', 1)), /WRONGTYPE/);
   }),
 );
+
+// BullMQ makes such copies. One that reconnects for ever keeps a worker from exiting.
+redisTest('a copy of the connection reconnects only while the link is open', async ({ url }) => {
+  const link = await Link.open(parseAddress(url, {}));
+  async function statusAfterLoss(): Promise<string> {
+    const copy = link.redis.duplicate();
+    await copy.ping();
+    copy.stream.destroy();
+    await once(copy, 'close');
+    const { status } = copy;
+    copy.disconnect();
+    return status;
+  }
+  const whileOpen = await statusAfterLoss().finally(() => link.close());
+  assert.deepEqual([whileOpen, await statusAfterLoss()], ['reconnecting', 'end']);
+});
 
 redisTest('a worker reports a job that it cannot run', ({ url }) =>
   withLink(url, async ({ address, redis }) => {

@@ -36,7 +36,7 @@ export const failsHost = ({ kind }: Exercise): boolean => kind === 'crash' || ki
  * A large rollout makes all new pods queue for a while, so late pods are no harm there. One that
  * is stuck shows as a rollout without progress, or as pods that fit on no node.
  */
-function countsInRollout({ facts }: CheckedChange): boolean {
+export function countsInRollout({ facts }: CheckedChange): boolean {
   if (facts?.kind === 'health') {
     const { kind, reason, state } = facts.signal;
     return kind === 'pods' ? state === 'outage' || reason === 'stopped' : kind !== 'redundancy';

@@ -74,6 +74,16 @@ test('a single member needs one more Raft loop iteration per put in 3.6 than in 
   allTook(simulate({ ...one, version: '3.6' }), 11 + 500 + cpu + 7000 + 500 + 13);
 });
 
+// etcd#14370 was fixed in 3.4.21 and 3.5.5.
+test('an old single member responds before its fsync ends', () => {
+  const waitsForFsync = (version: string): boolean => {
+    const o = simulate({ ...calm, version, members: 1, workload: [oneClient] });
+    return o.tally('wavetank_client_request_duration_seconds').min > calm.fsync * MS;
+  };
+  const versions = ['3.4.20', '3.4.21', '3.5.4', '3.5.5'];
+  assert.deepEqual(versions.filter(waitsForFsync), ['3.4.21', '3.5.5']);
+});
+
 test('one slow follower does not delay puts to the leader', () => {
   const o = simulate({ ...calm, fsyncOf: { 'etcd/2': 60 }, workload: [oneClient] });
   allTook(o, IN + TURN + follower(7000) + EMPTY_TURN + APPLY + BACK);
