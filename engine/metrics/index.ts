@@ -85,7 +85,6 @@ export type {
   WaitsResult,
 } from './waits.ts';
 export {
-  type Backlog,
   LOST_SHARE_MAX,
   NO_SPARE_METRIC,
   READYZ_HANG_METRIC,
@@ -95,6 +94,7 @@ export {
   WORK_DEADLINE_NS,
   WORK_METRIC,
   type WorkAccount,
+  type WorkBacklog,
   type WorkGroup,
   type WorkIdentity,
   type WorkResult,

@@ -75,7 +75,7 @@ export interface WorkIdentity {
 }
 
 /** The work that waits at one time, without what waits by design. */
-export interface Backlog {
+export interface WorkBacklog {
   readonly count: number;
   /** The sum of its waits so far. */
   readonly waitedNs: number;
@@ -83,7 +83,7 @@ export interface Backlog {
 
 export interface WorkResult extends WorkIdentity {
   /** At the end of each quarter of the measured time; absent in results of earlier versions. */
-  readonly backlogs?: readonly Backlog[];
+  readonly backlogs?: readonly WorkBacklog[];
   readonly perSegment: readonly WorkSegment[];
 }
 
@@ -118,7 +118,7 @@ export class WorkAccount {
   longestNs = DOUBLE_ZERO;
   readonly #identity: WorkIdentity;
   readonly #perSegment: WorkSegment[];
-  readonly #backlogs: Backlog[] = [];
+  readonly #backlogs: WorkBacklog[] = [];
   #succeeded = 0;
   #succeededBefore = 0;
   #durationsNs = DOUBLE_ZERO;

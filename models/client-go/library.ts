@@ -182,6 +182,11 @@ export class ClientLibrary {
     return leadership;
   }
 
+  /** The client's name, if the network has a host for it alone. */
+  ownHost(client: string): string | undefined {
+    return this.transport.connections.hasHost(client) ? client : undefined;
+  }
+
   /** Creates a component's process on a host. */
   process(host: Host, o: ComponentProcessOptions): ComponentProcess {
     const process = new ComponentProcess(this.ctx, host, o, this.#minor);

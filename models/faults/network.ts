@@ -6,7 +6,7 @@ import { assert } from '../../engine/core/index.ts';
 import type { NetworkAction } from '../../spec/scenario/index.ts';
 import { clientNodeName } from '../etcd/index.ts';
 import type { HostId } from '../network/index.ts';
-import { loadHost } from '../workload/index.ts';
+import { ADD_ON_HOST, loadHost } from '../workload/index.ts';
 import type { FaultHandlers } from './handler.ts';
 import { resolveTargets, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
@@ -80,7 +80,8 @@ function networkEnd(name: string, world: FaultWorld, part = 1): HostId[] {
     case 'client':
     case 'clients': {
       const clients = world.clientHosts.map((host) => network.host(clientNodeName(host)));
-      return kubernetes === null ? clients : [...clients, network.host(loadHost)];
+      const addOns = idsOf(world, (host) => ADD_ON_HOST.test(host.name));
+      return kubernetes === null ? clients : [...clients, network.host(loadHost), ...addOns];
     }
     case 'nodes':
       return idsOf(world, (host) => host.name.startsWith('nodes@'));

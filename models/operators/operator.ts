@@ -47,7 +47,8 @@ export class OperatorModel {
     this.#scenario = scenario;
     this.#backlog = new OperatorBacklog(library.ctx.metrics, name);
     this.#restarts = program.kind === 'jobset' ? new Restarts(library.ctx) : null;
-    const own = { name: operatorClient(name), networkHost: loadHost, timeoutNs: Infinity };
+    const networkHost = library.ownHost(operatorClient(name)) ?? loadHost;
+    const own = { name: operatorClient(name), networkHost, timeoutNs: Infinity };
     const client = { ...own, user, qps, burst, servers };
     this.#process = new OperatorProcess(library, scenario.process, {
       // Leader election has a client of its own.

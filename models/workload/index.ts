@@ -14,7 +14,7 @@ export { LifecycleLog } from './lifecycle-log.ts';
 export { type LoadWorld, RunningLoad } from './loads.ts';
 export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './objects.ts';
 export { podFinalizers } from './pod-finalizer.ts';
-export { loadHost, PodWatcher } from './pod-watcher.ts';
+export { ADD_ON_HOST, loadHost, PodWatcher } from './pod-watcher.ts';
 export { startReadyzPoller } from './readyz-poller.ts';
 export { RequestLoad, type RequestSender } from './request-load.ts';
 export { REWRITE_S, type Requests } from './request-targets.ts';

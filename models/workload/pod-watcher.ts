@@ -10,6 +10,8 @@ import type { Timeline } from './timeline.ts';
 
 /** Network host of the clients outside the cluster. */
 export const loadHost = 'operators';
+/** The name of a network host that one operator or agent has to itself. */
+export const ADD_ON_HOST = /^(operator|agent)\/[^/]+/;
 
 /** A client without a rate limit that uses a service account of its own. */
 export function outsideClient(

@@ -1,5 +1,5 @@
 /** Takes the causes of a diagnosis away: without the faults, and with each limit lifted tenfold. */
-import { type Cause, remediesOf, restoring, withoutSuspects } from '../../src/analyze/index.ts';
+import { type Cause, remediesToTry, restoring, withoutSuspects } from '../../src/analyze/index.ts';
 import type { Scenario } from '../../src/scenario/index.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { numericFields } from './fields.ts';
@@ -27,7 +27,7 @@ export function reliefOf(cause: Cause, value: Plain): readonly string[] {
   const [pattern, factor = 1] = HARDWARE[cause.kind] ?? [];
   const hardware = fields.filter(({ path }) => pattern?.test(path));
   if (hardware.length > 0) return hardware.map(({ path, scaled }) => `${path}=${scaled(factor)}`);
-  const own = remediesOf(['path' in cause ? { ...cause, path: [] } : cause]);
+  const own = remediesToTry(['path' in cause ? { ...cause, path: [] } : cause]);
   const remedy = own.find(({ lowers }) => lowers === undefined) ?? own.at(0);
   if (remedy === undefined) return [];
   const ratio = Number(remedy.to) / Number(remedy.from);

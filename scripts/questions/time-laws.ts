@@ -1,8 +1,9 @@
 /** The laws on a longer run: a pass lasts, and work ends. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { countBelow } from '../../engine/metrics/index.ts';
-import { summarize, withoutSuspects } from '../../src/analyze/index.ts';
+import { summarize, type ThresholdResult, withoutSuspects } from '../../src/analyze/index.ts';
 import { lastingVerbs } from '../../src/scenario/fields/faults.ts';
+import { isHealthThreshold } from '../../src/scenario/index.ts';
 import { fails, type Outcome } from '../../src/trial/reruns.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { FOR_GOOD } from '../fuzz-recovery.ts';
@@ -28,8 +29,12 @@ export function passes({ point }: Outcome): boolean {
 }
 
 /** An inconclusive run refutes nothing, unless its work piles up. */
+function refutes({ verdict }: ThresholdResult): boolean {
+  return verdict === 'fail' || verdict === 'overloaded';
+}
+
 export function isRefuted({ point }: Outcome): boolean {
-  return point.thresholds.some(({ verdict }) => verdict === 'fail' || verdict === 'overloaded');
+  return point.thresholds.some(refutes);
 }
 
 export function lastingViolations(answered: Answered): Violation[] {
@@ -38,8 +43,11 @@ export function lastingViolations(answered: Answered): Violation[] {
   const { notes = [] } = summarize([run], [{ scenario }], { version: '', modelRevision: 0 });
   if (notes.some(({ code }) => GROWTH_NOTES.includes(code))) return [];
   const later = longer(answered, LONGER);
-  if (!isRefuted(later)) return [];
-  const missed = later.point.thresholds.find(({ verdict }) => verdict !== 'pass')!;
+  const namesMaximum = notes.some(({ code }) => code === 'rising-maximum');
+  const missed = later.point.thresholds
+    .filter(refutes)
+    .find((one) => !namesMaximum || one.statistic !== 'max' || isHealthThreshold(one));
+  if (missed === undefined) return [];
   const message = `at ${LONGER} times the horizon, ${missed.metric} misses ${missed.expect}`;
   return [{ law: 'lasts', message: `${message} ${missed.note}`, isFalsePass: true }];
 }

@@ -20,7 +20,7 @@
  * queue and never count as growing. For a capped queue, drops replace growth in rules 1 and 2.
  */
 
-import type { Backlog } from '../../engine/metrics/index.ts';
+import type { WorkBacklog } from '../../engine/metrics/index.ts';
 
 export const QUEUE_MIN = 30;
 const STANDARD_DEVIATIONS = 3;
@@ -79,12 +79,12 @@ function risesSteadily([first, second, third, last]: readonly number[]): boolean
  * wait too. Without growth, the size would vary like a Poisson count.
  */
 export function backlogGrowth(
-  ofRuns: readonly (readonly Backlog[])[],
+  ofRuns: readonly (readonly WorkBacklog[])[],
   deadlineNs: number,
   measuredNs: number,
 ): number {
   const runs = ofRuns.filter((quarters) => quarters.length === 4);
-  const sums = (of: keyof Backlog): number[] =>
+  const sums = (of: keyof WorkBacklog): number[] =>
     [0, 1, 2, 3].map((i) => runs.reduce((sum, quarters) => sum + quarters[i][of], 0));
   const counts = sums('count');
   const waitsNs = sums('waitedNs').map((ns, i) => ns / Math.max(1, counts[i]));

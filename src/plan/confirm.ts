@@ -16,6 +16,7 @@ import type { Scenario } from '../scenario/index.ts';
 import {
   improve,
   type Judged,
+  judgeLonger,
   judgeTrial,
   type Progress,
   type ReadScenario,
@@ -118,6 +119,9 @@ export async function simulatePlan(
   );
   if (steady.isBelowLimit ? judged.verdict === 'bad' : judged.verdict !== 'good')
     return { verdict: judged.verdict, judged, diagnosis: judged.summary.diagnosis };
+  const later = steady.isBelowLimit ? await judgeLonger(judged, options.study) : null;
+  if (later?.verdict === 'bad')
+    return { verdict: 'bad', judged: later, diagnosis: later.summary.diagnosis };
   const demand = demandOf(judged);
   const exceeds = ({ withMargin, value }: PlanLimit): boolean =>
     withMargin > steady.tolerance * value;

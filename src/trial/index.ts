@@ -25,6 +25,7 @@ export {
   eventsOf,
   isCheap,
   type Judged,
+  judgeLonger,
   judgeOnce,
   judgeRuns,
   judgeTrial,

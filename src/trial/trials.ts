@@ -21,6 +21,7 @@ import type { Study } from './study.ts';
 const GROWTH = 2;
 /** A run that lacks samples grows to at most this many times its measured time. */
 const LONGER_MAX = 8;
+const LASTING_TIMES = 5;
 const SEEDS_MIN = 3;
 /** A run of more events takes seconds, and has enough samples for an interval of its own. */
 const CHEAP_EVENTS = 500_000;
@@ -124,6 +125,16 @@ async function judgeFully(
     judged = await judgeOnce(next, label, study);
   }
   return judged;
+}
+
+/**
+ * Repeats a steady run at five times its length; null if that is not cheap. A short run can live on
+ * a client's burst, and misses rare events.
+ */
+export async function judgeLonger({ scenario, run }: Judged, study: Study): Promise<Judged | null> {
+  if (!isStationary(scenario) || LASTING_TIMES * run.eventCount > CHEAP_EVENTS) return null;
+  const longer = withTimes(scenario, scenario.warmupNs, LASTING_TIMES * scenario.horizonNs);
+  return judgeOnce({ ...longer, replications: 1 }, 'confirm, longer run', study);
 }
 
 /** A run can pass although its load fills etcd within the uptime. A plan cannot. */

@@ -72,6 +72,16 @@ test('an operator without an election works again after a restart', () => {
   assert.equal(point.diagnosis!.verdict, 'pass');
 });
 
+test('a partition of an operator stops its work, and not that of a load', () => {
+  const { point } = simulate(OPERATOR, [
+    'kubernetes.objects=[]',
+    'faults=[{at: 1s, partition: operator/database}]',
+    'kubernetes.load=[{name: new, start: 3s, create: {kind: Database, name: new}}]',
+  ]);
+  const done = (kind: string) => point.work!.find((one) => one.kind === kind)!.succeeded;
+  assert.deepEqual([done('requests'), done('reconciles')], [1, 0]);
+});
+
 const REPLICATED = [
   'horizon=12s',
   'kubernetes.controlPlane.replicas=3',

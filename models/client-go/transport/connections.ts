@@ -107,6 +107,10 @@ export class Connections implements DialerHost, TransportEvents {
     return dialer;
   }
 
+  hasHost(name: string): boolean {
+    return this.#network.hosts.some((host) => host.name === name);
+  }
+
   choose(dialer: Dialer): EndpointPort | null {
     // A cohort is already spread evenly, so its processes begin at its server.
     const { cohort } = dialer;

@@ -104,7 +104,7 @@ export class Agent {
     const options = (timeoutNs: number, to: readonly string[]) => ({
       name: `agent/${scenario.name}`,
       user: scenario.user,
-      networkHost: loadHost,
+      networkHost: library.ownHost(`agent/${scenario.name}`) ?? loadHost,
       qps: Infinity,
       burst: 1,
       timeoutNs,

@@ -214,13 +214,16 @@ export function shrinkages(
   control?: readonly [PointSummary, PointSummary],
 ): Shrinkage[] {
   const now = readingsOf(after);
+  const first = leadingId(before);
   const controls = control?.map(readingsOf);
   return [...readingsOf(before)].flatMap(([id, was]) => {
     const is = readingIn(now, id, was);
     const isGone = !is.isMissed;
     // Work that is done, but too late for its threshold, is no gain.
     if (was.whenDone !== undefined && now.get(was.whenDone)?.isMissed) return [];
-    if (!was.isMissed || !exceeds(was, is, isGone ? GONE_MOVE_MIN : MOVE_MIN, was.least)) return [];
+    // The first line's miss can be tiny, and still needs a cause.
+    const least = id === first && is.harm === 0 ? 0 : was.least;
+    if (!was.isMissed || !exceeds(was, is, isGone ? GONE_MOVE_MIN : MOVE_MIN, least)) return [];
     const [a, b] = controls?.map((one) => readingIn(one, id, was).harm) ?? [];
     const isLarge = isGone || exceeds(was, is, 0.5, 0);
     // No miss can move by twice its size, so one that halves needs only to move more.

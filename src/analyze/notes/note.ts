@@ -72,6 +72,7 @@ const CODES = {
     'breakdown',
     'overload',
     'before-reaction',
+    'rising-maximum',
     'missing-pods',
     'dropped',
     'coordinated-omission',

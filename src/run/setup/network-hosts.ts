@@ -1,7 +1,7 @@
 /** Creates a scenario's network hosts under the names that the models look up. */
 import { clientNodeName } from '../../../models/etcd/index.ts';
 import type { NetworkHost } from '../../../models/network/index.ts';
-import { loadHost } from '../../../models/workload/index.ts';
+import { ADD_ON_HOST, loadHost } from '../../../models/workload/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { NodeInterface } from './node-interfaces.ts';
 
@@ -94,8 +94,18 @@ function clientHosts(scenario: Scenario, nodes: readonly NodeInterface[]): Netwo
     client: true,
   }));
   if (scenario.kubernetes === null) return clients;
-  const crowds = [...nodes, { name: loadHost, zone: '' }];
+  const others = [loadHost, ...cutAddOns(scenario)].map((name) => ({ name, zone: '' }));
+  const crowds = [...nodes, ...others];
   return [...clients, ...crowds.map((host) => ({ ...host, client: true, isCrowd: true }))];
+}
+
+/** Operators and agents share the host of the loads, unless a network fault names them. */
+function cutAddOns({ faults, randomFaults = [] }: Scenario): string[] {
+  const ends = [...faults, ...randomFaults].flatMap(({ action }) => {
+    if ('groups' in action) return action.groups.flat();
+    return 'between' in action ? action.between : [];
+  });
+  return ends.flatMap((end) => ADD_ON_HOST.exec(end)?.[0] ?? []).filter(unique);
 }
 
 function unique<T>(value: T, index: number, all: readonly T[]): boolean {
