@@ -28,7 +28,8 @@ const PARTS =
 async function checkLaws(question: Question, runs: Runs, laws: readonly Law[]): Promise<Checked> {
   const { scenario: value, vary, need } = question;
   const violations: Violation[] = [];
-  const asks = (...some: Law[]): boolean => some.some((law) => laws.includes(law));
+  const asks = (...some: Law[]): boolean =>
+    laws.some((law) => law === 'answers' || some.includes(law));
   if (need)
     return { hasHarm: false, causes: [], violations: await needViolations(value, need, runs) };
   const answered = { value, runs, outcome: runs.outcome(read(value)!) };
@@ -65,8 +66,7 @@ export async function shrink(question: Question, law: Law): Promise<Question> {
   for (const path of eventPaths(question.scenario, PARTS)) {
     const candidate = { ...best, scenario: without(best.scenario, path) as Plain };
     if (read(candidate.scenario, range ? [`${range.path}=${range.low}`] : []) === null) continue;
-    const laws = law === 'answers' ? LAWS : [law];
-    const { violations } = await checkQuestion(candidate, new Runs(), laws);
+    const { violations } = await checkQuestion(candidate, new Runs(), [law]);
     if (violations.some((one) => one.law === law)) best = candidate;
   }
   return best;

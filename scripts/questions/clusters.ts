@@ -166,9 +166,16 @@ function preferred(dice: Dice, names: readonly string[]): readonly string[] {
   return addOns.length > 0 && dice.chance(0.3) ? addOns : names;
 }
 
+function withLearner(cluster: Plain): Plain {
+  return { ...cluster, etcd: { ...Object(cluster.etcd), learners: 1 } };
+}
+
 /** The cluster with one more fault; null if it has nothing that such a fault can hit. */
-export function withFault(dice: Dice, cluster: Plain, verb: FaultAction['kind']): Plain | null {
-  const targets = new TargetNames(parsed(cluster)!);
+export function withFault(dice: Dice, given: Plain, verb: FaultAction['kind']): Plain | null {
+  const cluster = verb === 'promoteMember' ? withLearner(given) : given;
+  const scenario = parsed(cluster);
+  if (scenario === null) return null;
+  const targets = new TargetNames(scenario);
   const names = targets.list(specOf(verb).targets);
   const faults = (cluster.faults ?? []) as Plain[];
   for (let i = 0; i < FAULT_TRIES_MAX; i++) {

@@ -15,6 +15,8 @@ export interface Question {
   readonly vary?: FieldRange;
   /** Asked of `size` at both ends. The high end needs more. */
   readonly need?: FieldRange;
+  /** In a stored question: the law that was violated. Its test checks only this one. */
+  readonly law?: Law;
 }
 
 /** `answers` is violated by a crash. docs/dev/questions.md states the others. */

@@ -31,8 +31,9 @@ async function ask(
   const [first] = checked.violations;
   if (first === undefined && !isUnexplained(checked)) return checked;
   const kept = first && shrinks ? await shrink(question, first.law) : question;
+  const text = questionText({ ...kept, law: first?.law ?? 'cause' });
   mkdirSync(out, { recursive: true });
-  writeFileSync(join(out, `${name.replace(/[^\w-]+/g, '-')}.yaml`), questionText(kept));
+  writeFileSync(join(out, `${name.replace(/[^\w-]+/g, '-')}.yaml`), text);
   return checked;
 }
 

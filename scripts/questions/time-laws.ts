@@ -64,7 +64,7 @@ function silentOperators(later: Outcome, earlier: Outcome): string[] {
     point.work?.find(({ kind, load }) => kind === 'reconciles' && load === name)?.succeeded ?? 0;
   return (later.scenario.kubernetes?.operators ?? [])
     .filter(({ program }) => program.kind === 'declared' && program.requeueAfterNs < Infinity)
-    .filter(({ name }) => done(later, name) <= done(earlier, name))
+    .filter(({ name }) => done(earlier, name) > 0 && done(later, name) <= done(earlier, name))
     .map(({ name }) => `operator ${name}`);
 }
 

@@ -27,6 +27,7 @@ const STANDARD_DEVIATIONS = 3;
 const SHARE_OF_A_QUARTER = 0.25;
 /** At this gain in half a run, as a share of the deadline, work is overdue within five runs. */
 const WAIT_GAIN_MIN = 0.05;
+const FULL_SHARE = 0.9;
 
 export interface Growth {
   readonly growing: boolean;
@@ -88,13 +89,18 @@ export function backlogGrowth(
     [0, 1, 2, 3].map((i) => runs.reduce((sum, quarters) => sum + quarters[i][of], 0));
   const counts = sums('count');
   const waitsNs = sums('waitedNs').map((ns, i) => ns / Math.max(1, counts[i]));
-  const gained = counts[3] - counts[1];
-  const grows =
-    risesSteadily(counts) &&
+  const rateSince = (quarter: number): number => {
+    const gained = counts[3] - counts[quarter];
+    if (gained <= STANDARD_DEVIATIONS * Math.sqrt(counts[quarter] + runs.length)) return 0;
+    return (4e9 * gained) / (runs.length * (3 - quarter) * measuredNs);
+  };
+  const waitsLonger =
     waitsNs[2] > waitsNs[0] &&
-    gained > STANDARD_DEVIATIONS * Math.sqrt(counts[1] + runs.length) &&
     waitsNs[3] - waitsNs[1] > Math.max(WAIT_GAIN_MIN * deadlineNs, waitsNs[1] / 4);
-  return grows ? (gained / runs.length) * (2e9 / measuredNs) : 0;
+  const steady = risesSteadily(counts) && waitsLonger ? rateSince(1) : 0;
+  // A work queue holds each key once, so its size stops growing when it has them all.
+  const staysFull = counts[1] > counts[0] && counts[3] >= FULL_SHARE * Math.max(...counts);
+  return steady || (staysFull && waitsNs[3] > deadlineNs ? rateSince(0) : 0);
 }
 
 /**

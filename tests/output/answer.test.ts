@@ -144,7 +144,7 @@ test('a sweep names the first point that fails, and an outage at any point', () 
   const text = screen({ ...parts[0], axes: ['n'], points }).replace(/\s+/g, ' ');
   assert.match(
     text,
-    /^Fail \(exit 99\) at 1 of 2 points: web has been down .* at n=1; p50 .* at n=2\./,
+    /^Fail \(exit 99\) at 1 of 2 points: p50 .* at n=2; web has been down .* at n=1\./,
   );
   assert.match(text, /1 1.36 s ✓ pass ✗ pods serving \(web\) 2 7.00 s ✗ fail/);
 });

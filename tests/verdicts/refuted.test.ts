@@ -41,9 +41,9 @@ test('a backlog that grows is no pass, even before any work is overdue', () => {
   assert.equal(simulate(OPERATOR).diagnosis.verdict, 'pass');
 });
 
-test('a backlog that drains, levels off or comes from one late stall does not grow', () => {
+test('a backlog that is not overdue grows only if it rises steadily', () => {
   const growth = (...counts: number[]) =>
-    backlogGrowth([counts.map((count) => ({ count, waitedNs: count * count * 1e8 }))], 5e9, 40e9);
+    backlogGrowth([counts.map((count) => ({ count, waitedNs: count * count * 5e7 }))], 5e9, 40e9);
   assert.equal(growth(20, 40, 60, 80), 2);
   assert.equal(growth(80, 60, 40, 20), 0);
   assert.equal(growth(20, 40, 78, 80), 0);

@@ -1,0 +1,54 @@
+import * as assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { suite } from 'uvu';
+import { Dice } from '../../scripts/fuzz-draw.ts';
+import { checkQuestion } from '../../scripts/questions/check.ts';
+import { drawCluster, withFault } from '../../scripts/questions/clusters.ts';
+import { adviceViolations, causeViolations } from '../../scripts/questions/diagnosis-laws.ts';
+import { drawQuestion } from '../../scripts/questions/draw.ts';
+import { parseQuestion } from '../../scripts/questions/question.ts';
+import { Runs, read } from '../../scripts/questions/runs.ts';
+import type { FaultAction } from '../../spec/scenario/index.ts';
+import type { LimitCause } from '../../src/analyze/index.ts';
+import { faultVerbs } from '../../src/scenario/fields/faults.ts';
+
+const test = suite('scripts: drawn questions');
+const STORED = new URL('../testdata/questions/', import.meta.url);
+const stored = (name: string) => parseQuestion(readFileSync(new URL(name, STORED), 'utf8'));
+
+for (const name of readdirSync(STORED)) {
+  test(`no run refutes the answer to ${name}`, async () => {
+    const question = stored(name);
+    const { violations, causes } = await checkQuestion(question, new Runs(), [question.law!]);
+    assert.deepEqual(violations, []);
+    if (question.law === 'cause') assert.notDeepEqual(causes, []);
+  });
+}
+
+test('no run refutes the answers to drawn questions', async () => {
+  for (const seed of ['ci-0', 'ci-1', 'ci-2']) {
+    const runs = new Runs();
+    assert.deepEqual((await checkQuestion(drawQuestion(seed, runs), runs)).violations, [], seed);
+  }
+});
+
+test('the laws refute more memory as the answer to a slow disk', () => {
+  const [{ scenario: value }, runs] = [stored('slow-disk-in-compaction.yaml'), new Runs()];
+  const answered = { value, runs, outcome: runs.outcome(read(value)!) };
+  const right = answered.outcome.point.diagnosis!;
+  const disk = right.causes[0] as LimitCause;
+  const remedy = { ...disk.remedy!, set: ['kubernetes.controlPlane.memory=80Gi'] };
+  const wrong = { ...right, causes: [{ ...disk, kind: 'host-memory' as const, remedy, path: [] }] };
+  const found = [...causeViolations(answered, wrong), ...adviceViolations(answered, wrong)];
+  assert.deepEqual([disk.kind, ...found.map(({ law }) => law)], ['fsync', 'cause', 'advice']);
+});
+
+test('every kind of fault fits some drawn cluster', () => {
+  const dice = new Dice('verbs');
+  const clusters = Array.from({ length: 40 }, () => drawCluster(dice, 'verbs'));
+  const verbs = Object.keys(faultVerbs) as FaultAction['kind'][];
+  const missing = verbs.filter((verb) => !clusters.some((one) => withFault(dice, one, verb)));
+  assert.deepEqual(missing, []);
+});
+
+test.run();
