@@ -1,8 +1,17 @@
-/** The experiments and examples that ship with wavetank, found by name from any directory. */
+/** The clusters, experiments and examples that ship with wavetank, found by name. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UserError } from '../host/index.ts';
+import type { Profile } from '../plan/index.ts';
 import { nearestName } from '../scenario/index.ts';
+
+export const CLUSTERS: Readonly<Record<Profile, string>> = {
+  light: 'A production cluster with about 50 CRDs and no sidecars.',
+  typical: 'A production cluster with 150 CRDs.',
+  heavy: 'A production cluster with 400 CRDs and a service mesh.',
+};
+/** The size of a bundled cluster without --nodes. */
+export const CLUSTER_NODES = 100;
 
 /** Names of the directories under experiments/ that hold an experiment.yaml, sorted. */
 export function experimentNames(packageRoot: string): string[] {
@@ -29,6 +38,30 @@ function isFile(path: string): boolean {
   return existsSync(path) && !statSync(path).isDirectory();
 }
 
+function withExtension(name: string): string | undefined {
+  return [`${name}.yaml`, `${name}.yml`].find(isFile);
+}
+
+/** Whether the argument names a bundled cluster, and no file of the user. */
+export function isBundledCluster(argument: string): argument is Profile {
+  return (
+    Object.hasOwn(CLUSTERS, argument) &&
+    ![argument, join(argument, 'experiment.yaml')].some(isFile) &&
+    withExtension(argument) === undefined
+  );
+}
+
+function ownCluster(name: string): string {
+  const own = withExtension(name);
+  if (own !== undefined) return own;
+  throw new UserError({
+    code: 'WT8001',
+    message: `'${name}' is a bundled cluster, but a file is needed here`,
+    path: name,
+    hint: `Write one: wavetank run ${name} --nodes ${CLUSTER_NODES} --print-config > cluster.yaml`,
+  });
+}
+
 /**
  * The file that a scenario argument means. The user's own file comes first, then a directory with
  * an experiment.yaml, then a bundled name (`fsync-sweep`) or path (`examples/tour.yaml`).
@@ -41,14 +74,15 @@ export function findScenario(argument: string, packageRoot: string): string {
     return [argument, inside].map((path) => join(packageRoot, path)).find(isFile) ?? argument;
   }
   if (!/^[\w-]+$/.test(argument)) return argument;
+  if (Object.hasOwn(CLUSTERS, argument)) return ownCluster(argument);
   const experiments = experimentNames(packageRoot);
   if (experiments.includes(argument)) return experimentFile(packageRoot, argument);
   const examples = exampleFiles(packageRoot);
   const example = examples.get(argument);
   if (example !== undefined) return example;
   if (existsSync(argument)) return argument;
-  const own = [`${argument}.yaml`, `${argument}.yml`].find(isFile);
-  const near = own ?? nearestName(argument, [...experiments, ...examples.keys()]);
+  const names = [...experiments, ...examples.keys(), ...Object.keys(CLUSTERS)];
+  const near = withExtension(argument) ?? nearestName(argument, names);
   throw new UserError({
     code: 'WT8001',
     message: `there is no file '${argument}', and no experiment or example of that name`,

@@ -28,6 +28,7 @@ import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';
 import { quoteCommand } from './errors.ts';
 import { findPackageRoot, type Io } from './io.ts';
+import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 import { inItsLayer, readerBeside, recording } from './scenario-file.ts';
 
 /** A scenario of this size takes seconds to read. */
@@ -55,6 +56,8 @@ export interface LoadedSource {
   readonly files: Readonly<Record<string, string>>;
   /** The scenario that was built, if the text is a benchmark's configuration. */
   readonly composed?: Composed;
+  /** The factor by which --nodes scales a user's scenario. */
+  readonly growth?: number;
 }
 
 export interface Loaded extends LoadedSource {
@@ -70,12 +73,12 @@ export interface Loaded extends LoadedSource {
   variant?(point: number, set: readonly string[]): Scenario | null;
 }
 
-/** `name` is a path, or the name of a bundled experiment or example. */
+/** `name` is a path, or the name of a bundled cluster, experiment or example. */
 export function parseFile(name: string, options: LoadOptions): ParseResult & LoadedSource {
   const { source, benchmarks } = options;
-  const file = source === undefined ? findScenario(name, findPackageRoot()) : name;
-  const text =
-    source?.text ?? readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });
+  const known = source?.text ?? benchmarks?.bundledText(name);
+  const file = known === undefined ? findScenario(name, findPackageRoot()) : name;
+  const text = known ?? readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });
   const own = { name: file, text, reader: readerBeside(file) };
   const isConfiguration = toolOf(text) !== null;
   if (!isConfiguration) benchmarks?.refuseFlags(name);
@@ -101,13 +104,16 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
     listsSettings: options.listsSettings,
     constants: knownConstants(),
   };
-  const parsed = parseScenario(composed?.text ?? text, parse);
+  const nodes = known === undefined && !isConfiguration ? benchmarks?.nodes : undefined;
+  if (nodes !== undefined) refuseOtherGrowth([...options.set, ...(options.sweep?.axes ?? [])]);
+  const growth = nodes === undefined ? source?.growth : growthFor(nodes, text, parse);
+  const parsed = parseScenario(composed?.text ?? text, withGrowth(parse, growth));
   if (benchmarks === undefined && parsed.scenario && isOpenEnded(parsed.scenario))
     refuseBenchmark(name);
   const problems = composed
     ? inTheirLayers(parsed.problems, composed, parse)
     : pointToImport(parsed.problems, text, name);
-  return { ...parsed, problems, text, files, composed };
+  return { ...parsed, problems, text, files, composed, growth };
 }
 
 function refuseBenchmark(file: string): never {
@@ -230,6 +236,8 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   const { scenario, experiment, problems, ...source } = parseFile(file, options);
   const { files } = source;
   if (source.composed) io.err(options.benchmarks?.takeAssumptions() ?? '');
+  const hosts = options.benchmarks?.takeHosts(file);
+  if (hosts) io.err(hosts);
   const variant: Loaded['variant'] = (point, more) => {
     const set = [...options.set, ...more];
     const changed = parseFile(file, { ...options, set, source, listsSettings: more.length === 0 });

@@ -13,9 +13,6 @@ export function withBenchmarks(command: Command, defaultNodes?: number): Command
     new Option(flags, `${help} (repeatable)`).argParser(collect).default([], 'none');
   const options = [
     list('--over <scenario>', 'the cluster that runs the benchmark'),
-    new Option('--nodes <n>', 'assume a cluster with this number of nodes').argParser(
-      integerBetween(1, NODES_MAX),
-    ),
     new Option('--profile <name>', 'add production pods and traffic').choices([
       'light',
       'typical',
@@ -26,14 +23,17 @@ export function withBenchmarks(command: Command, defaultNodes?: number): Command
     list('--testoverrides <file>', 'ClusterLoader2: variables, beside CL2_*'),
     new Option('--allow-skipped', 'leave skipped checks out of the verdict'),
   ];
+  if (!command.options.some(({ long }) => long === '--nodes')) {
+    const help = 'number of nodes of a bundled cluster, a scenario or a benchmark';
+    command.option('--nodes <n>', help, integerBetween(1, NODES_MAX));
+  }
   for (const option of options) {
     if (command.options.some(({ long }) => long === option.long)) continue;
     command.addOption(option.helpGroup('kube-burner and ClusterLoader2 files:'));
   }
-  return command.hook('preAction', () => {
-    command.setOptionValue(
-      'benchmarks',
-      new Benchmarks({ ...command.opts(), defaultNodes }, process.env),
-    );
+  return command.hook('preAction', async () => {
+    const benchmarks = new Benchmarks({ ...command.opts(), defaultNodes }, process.env);
+    await benchmarks.buildClusters(command.args);
+    command.setOptionValue('benchmarks', benchmarks);
   });
 }

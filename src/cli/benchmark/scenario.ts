@@ -12,7 +12,7 @@ import {
   toolOf,
   topLevelValues,
 } from '../../scenario/index.ts';
-import { findScenario } from '../bundled.ts';
+import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
 import { flagsOf } from '../errors.ts';
 import { findPackageRoot } from '../io.ts';
 import { readerBeside, readerOfLayers, type ScenarioFile } from '../scenario-file.ts';
@@ -65,12 +65,39 @@ export class Benchmarks {
   readonly #flags: BenchmarkFlags;
   readonly #env: NodeJS.ProcessEnv;
   readonly #variables: Partial<Record<BenchmarkTool, TemplateValues>> = {};
+  readonly #bundled = new Map<string, { text: string; description: string }>();
   #clusters: readonly ScenarioFile[] | undefined;
   #assumed: string | undefined;
 
   constructor(flags: BenchmarkFlags = {}, env: NodeJS.ProcessEnv = {}) {
     this.#flags = flags;
     this.#env = env;
+  }
+
+  get nodes(): number | undefined {
+    return this.#flags.nodes;
+  }
+
+  /** Builds the bundled clusters among a command's arguments. Only they load the planner. */
+  async buildClusters(words: readonly string[]): Promise<void> {
+    const names = words.map((word) => word.split('@')[0]).filter(isBundledCluster);
+    for (const name of new Set(names)) {
+      const { bundledCluster } = await import('../bundled-cluster.ts');
+      this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES));
+    }
+  }
+
+  /** The scenario of a cluster that `buildClusters` has built. */
+  bundledText(name: string): string | undefined {
+    return this.#bundled.get(name)?.text;
+  }
+
+  /** The hosts of such a cluster, as a line of text. Later calls return ''. */
+  takeHosts(name: string): string {
+    const cluster = this.#bundled.get(name);
+    if (!cluster?.description) return '';
+    this.#bundled.set(name, { ...cluster, description: '' });
+    return `wavetank: '${name}' is ${cluster.description}\n`;
   }
 
   /** The flags that are not about the cluster, for a command that repeats the run. */
@@ -98,7 +125,9 @@ export class Benchmarks {
   }
 
   /** Call it for a file that is not a configuration. */
-  refuseFlags(file: string, [flag] = this.words): void {
+  refuseFlags(file: string, words?: readonly string[]): void {
+    const { over, profile } = this.#flags;
+    const [flag] = words ?? [...flagsOf({ over, profile }), ...this.toolWords];
     if (flag === undefined) return;
     throw benchmarkError(
       `${flag} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,

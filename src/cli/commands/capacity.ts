@@ -28,6 +28,7 @@ import { flagsOf, quoteCommand } from '../errors.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
+import { refuseOtherGrowth } from '../node-count.ts';
 import {
   examples,
   type Finish,
@@ -102,6 +103,8 @@ function capacityCommand(
     const search = { ...planOptions(options, study), tier: options.tier };
     const read = scenarioReader('capacity', file, options, io);
     const vary = options.vary ?? growthRange(read);
+    if (options.benchmarks?.nodes !== undefined && read([]).kubernetes?.grow !== undefined)
+      refuseOtherGrowth([vary, options.varyAlso ?? '']);
     const questions = capacityQuestions({ ...options, vary }, read);
     const [{ range, scenarioAt }] = questions;
     const answers: CapacityAnswer[] = [];
@@ -176,6 +179,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
       'after',
       examples([
         ['capacity my.yaml', 'how far the cluster can grow'],
+        ['capacity typical --nodes 50 --vary etcd.disk.fsync=1ms..500ms', 'a bundled cluster'],
         ['capacity my.yaml --provider gke', 'when it reaches each limit of GKE'],
         ['capacity my.yaml --vary workload.writers.rate=100/s..20000/s', 'puts per second'],
         ['capacity my.yaml --vary kubernetes.nodeGroups.worker.count=100..5000', 'nodes'],

@@ -254,6 +254,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
           'compare before.yaml after.yaml --metric etcd_disk_wal_fsync_duration_seconds',
           'one metric',
         ],
+        ['compare typical typical@etcd.disk.fsync=10ms --nodes 50', 'a bundled cluster'],
         ['compare my.yaml --grow 3', 'today against three times the cluster'],
         ['compare results/a results/b', 'existing results'],
       ]),

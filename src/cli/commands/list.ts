@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { quantile } from '../../../engine/dist/index.ts';
 import { formatNs, namedProfiles } from '../../import/index.ts';
 import { section, span, table } from '../../output/index.ts';
-import { exampleFiles, experimentFile, experimentNames } from '../bundled.ts';
+import { CLUSTERS, exampleFiles, experimentFile, experimentNames } from '../bundled.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { faultKinds, type LibraryEntry, workloadKinds } from '../library.ts';
@@ -18,6 +18,10 @@ const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => Li
     entries: experiments,
   },
   examples: { title: 'Examples: wavetank run NAME', entries: exampleEntries },
+  clusters: {
+    title: 'Clusters: wavetank run NAME --nodes N',
+    entries: () => Object.entries(CLUSTERS).map(([name, text]) => ({ name, text })),
+  },
   profiles: { title: 'Disk profiles: disk: { fsync: { profile: NAME } }', entries: profiles },
   workloads: {
     title: 'Workloads: workload: [{ name: ..., op: NAME, ... }]',
@@ -84,9 +88,13 @@ function listCommand(what: string, io: Io): CommandOutcome {
 export function define(command: Command, io: Io, finish: Finish): void {
   command
     .description(
-      'Lists the bundled experiments, examples, disk profiles, workloads, faults and metrics.',
+      'Lists the bundled experiments, examples, clusters, disk profiles, workloads, faults and metrics.',
     )
-    .argument('[what]', 'experiments, examples, profiles, workloads, faults or metrics', '')
+    .argument(
+      '[what]',
+      'experiments, examples, clusters, profiles, workloads, faults or metrics',
+      '',
+    )
     .addHelpText(
       'after',
       examples([

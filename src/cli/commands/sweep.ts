@@ -130,9 +130,13 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOut
   const keys = keysOf(all);
   const dealt = assignShards(keys, shard.count);
   const plans = all.filter((_, i) => dealt.get(keys[i]) === shard.index);
-  const { set, seeds, seed, antithetic, sample, quick, jobs, executor } = options;
-  const source = { text: storedText(loaded, shown.redaction), files: loaded.files };
-  const plan = { set: shown.of(set), seeds, seed, antithetic, sample, quick };
+  const { set, seeds, seed, antithetic, sample, quick, nodes, jobs, executor } = options;
+  const source = {
+    text: storedText(loaded, shown.redaction),
+    files: loaded.files,
+    growth: loaded.growth,
+  };
+  const plan = { set: shown.of(set), seeds, seed, antithetic, sample, quick, nodes };
   writeShardFile(folder, { shard, runs: runsHash(keys), file, plan, source });
   const label = `${loaded.name} ${shard.index}/${shard.count}`;
   const store = new DirectoryStore(folder);
@@ -226,6 +230,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
       'after',
       examples([
         ['sweep my.yaml -s etcd.members=1,3,5 --seeds 5', 'three points, five runs each'],
+        ['sweep typical --nodes 50 -s network.peerRtt=1ms,20ms,100ms', 'a bundled cluster'],
         ["sweep my.yaml -s 'etcd.disk.fsync.constant=log(1ms,100ms,7)'", 'seven values'],
         [
           "sweep my.yaml -s 'zip(etcd.members=3,5,network.peerRtt=1ms,9ms)'",

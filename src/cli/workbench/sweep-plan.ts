@@ -18,6 +18,8 @@ export interface SweepPlan extends TakesBenchmarks {
   readonly seed?: string;
   readonly antithetic?: boolean;
   readonly sample?: Sample;
+  /** For the command line of a shard, which stores no `benchmarks`. */
+  readonly nodes?: number;
   readonly quick: boolean;
 }
 
@@ -65,5 +67,6 @@ export function sweepCommandLine(
   const { set, seeds, seed, antithetic, quick } = plan;
   const sample = plan.sample && `${plan.sample.kind}:${plan.sample.points}`;
   const flags = flagsOf({ s: set, seeds, seed, antithetic, sample, quick });
-  return quoteCommand(['sweep', file, ...(plan.benchmarks?.words ?? []), ...flags, ...more]);
+  const cluster = plan.benchmarks?.words ?? flagsOf({ nodes: plan.nodes });
+  return quoteCommand(['sweep', file, ...cluster, ...flags, ...more]);
 }

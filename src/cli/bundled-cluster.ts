@@ -1,0 +1,88 @@
+/** Builds a bundled cluster: a production profile on the hosts that `size --estimate` gives it. */
+import { assert } from '../../engine/core/index.ts';
+import { layered } from '../gate/index.ts';
+import { UserError } from '../host/index.ts';
+import { type JsonMap, profilesByName } from '../import/index.ts';
+import {
+  estimateSize,
+  HOST_SIZES,
+  type HostPlan,
+  isDecline,
+  type Profile,
+  profileSettings,
+} from '../plan/index.ts';
+import { knownConstants, planRuns, resultsByPoint, runToEnd, startRun } from '../run/index.ts';
+import { initTemplate, parseScenario, printYaml, readPlain } from '../scenario/index.ts';
+import { STUDY_DEFAULTS } from '../study/defaults.ts';
+import type { ReadScenario, Study } from '../study/index.ts';
+
+/** A plan names the slowest disk that is enough, which is a poor baseline for a what-if. */
+const USUAL_DISK = 'gp3';
+
+function plain(text: string): unknown {
+  return readPlain({ file: '', text }).value;
+}
+
+/** Turns `a.b=1` into `{ a: { b: 1 } }`. */
+function layerOf(setting: string): JsonMap {
+  const [path, value] = setting.split(/=(.*)/s);
+  return Object(path.split('.').reduceRight((inner, key) => ({ [key]: inner }), plain(value)));
+}
+
+async function planOf(profile: Profile, nodes: number): Promise<HostPlan> {
+  const read: ReadScenario = (set) => {
+    const { scenario, problems } = parseScenario(initTemplate('capacity'), {
+      file: profile,
+      profiles: profilesByName,
+      constants: knownConstants(),
+      overrides: [...profileSettings(nodes, profile), ...set],
+    });
+    if (scenario !== null) return scenario;
+    throw new UserError({
+      code: 'WT8041',
+      message: `--nodes: '${profile}' cannot have ${nodes} nodes: ${problems[0].message}`,
+      path: '',
+      hint: 'Use fewer nodes.',
+    });
+  };
+  // The scale models are shipped, so this runs only while they are older than the model.
+  const simulate: Study['simulate'] = async (scenarios) =>
+    resultsByPoint(
+      planRuns(scenarios).map((plan) => runToEnd(startRun(plan))),
+      scenarios.length,
+    );
+  const answer = await estimateSize(read, {
+    study: { simulate },
+    seedsMax: STUDY_DEFAULTS.seedsMax,
+    headroom: STUDY_DEFAULTS.headroom / 100,
+    isProfile: true,
+  });
+  assert(!isDecline(answer) && answer.plan !== undefined, `${profile} has no estimate`);
+  return answer.plan;
+}
+
+/** The scenario's text, and a sentence that states its hosts. */
+export async function bundledCluster(
+  profile: Profile,
+  nodes: number,
+): Promise<{ text: string; description: string }> {
+  const { size, fits, settings = [] } = await planOf(profile, nodes);
+  const { hosts, cores, memoryGiB } = size;
+  const { disks } = HOST_SIZES;
+  const disk = disks.indexOf(size.disk) > disks.indexOf(USUAL_DISK) ? size.disk : USUAL_DISK;
+  const description =
+    `${nodes} node${nodes === 1 ? '' : 's'} on ${hosts} hosts of ${cores} vCPUs and ` +
+    `${memoryGiB} GiB, with ${disk} disks.${fits ? '' : ' Even these largest hosts are too small.'}`;
+  const template = Object(plain(initTemplate('capacity')));
+  const sized: JsonMap = {
+    metadata: { name: profile, description },
+    etcd: { members: hosts, disk: { fsync: { profile: disk } } },
+    kubernetes: {
+      controlPlane: { replicas: hosts, cores, memory: `${memoryGiB}GiB` },
+      production: { profile },
+    },
+  };
+  template.kubernetes.nodeGroups[0].count = nodes;
+  const raised = settings.flatMap(({ set }) => set.map(layerOf));
+  return { text: printYaml([template, sized, ...raised].reduce(layered)), description };
+}
