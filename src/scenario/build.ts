@@ -71,7 +71,7 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
       },
     );
   }
-  const warmupNs = base.warmup ?? Math.min(WARMUP_NS, Math.floor(base.horizon / 6));
+  const warmupNs = base.warmup ?? defaultWarmupNs(base.horizon);
   // Treat an invalid horizon as infinite, to avoid follow-up "past the horizon" errors.
   const times = { horizonNs: checker.bad('horizon') ? HORIZON_UNKNOWN : base.horizon, warmupNs };
   checkTimes(base, warmupNs, checker);
@@ -488,4 +488,8 @@ function constantsOf(base: BaseValue, checker: Checker): Record<string, number> 
     checker.constant(name, kind, value);
   }
   return values;
+}
+
+export function defaultWarmupNs(horizonNs: number): number {
+  return Math.min(WARMUP_NS, Math.floor(horizonNs / 6));
 }

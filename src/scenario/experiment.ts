@@ -12,9 +12,10 @@ import { type ExperimentValue, experimentGroup } from './fields/experiment.ts';
 import { baseGroup } from './fields/scenario.ts';
 import type { ParseOptions } from './index.ts';
 import { nearestName } from './nearest.ts';
-import { type Override, setAtPath } from './path.ts';
+import type { Override } from './path.ts';
 import { type Problem, ProblemList, problemKey } from './problem.ts';
 import { Reader } from './read.ts';
+import { applySettings } from './shortcuts.ts';
 import {
   type Axis,
   type AxisStep,
@@ -320,12 +321,8 @@ function readPoint(
   reader: Reader,
   options: ParseOptions,
 ): Scenario | null {
-  let tree = plan.base;
-  for (const { path, value, span } of [...plan.before, ...step.settings, ...plan.after]) {
-    const result = setAtPath(tree, baseGroup, path, value, span);
-    if ('root' in result) tree = result.root;
-    else reader.problem('WT1502', path, span, result.error.message, result.error);
-  }
+  const settings = [...plan.before, ...step.settings, ...plan.after];
+  let tree = applySettings(plan.base, baseGroup, settings, reader);
   if (reader.options.problems.any) return null;
   tree = withThresholds(tree, plan.thresholds, step);
   const base = reader.group(baseGroup, tree, '');
@@ -337,7 +334,7 @@ function readPoint(
     { metadata, base: { ...base, seed }, named: false, node: tree },
     checker,
   );
-  checkShortNames(scenario, [...plan.before, ...step.settings, ...plan.after], reader);
+  checkShortNames(scenario, settings, reader);
   return {
     ...scenario,
     replications:

@@ -12,10 +12,11 @@ import { elsewhere } from './explain.ts';
 import { API_VERSION, scenarioGroup } from './fields/scenario.ts';
 import { withAddedNodes } from './kubernetes/added-nodes.ts';
 import { nearestName } from './nearest.ts';
-import { type Override, parseOverride, setAtPath } from './path.ts';
+import { type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList } from './problem.ts';
 import { parseDiskProfile } from './profile.ts';
 import { Reader } from './read.ts';
+import { applySettings } from './shortcuts.ts';
 import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
 export { type KindContext, kindRefOf } from './benchmark/kinds.ts';
@@ -187,13 +188,8 @@ export function applyOverrides(
   overrides: readonly Override[],
   reader: Reader,
 ): MapNode {
-  let tree = root;
-  for (const { path, value, pathSpan } of overrides) {
-    const result = setAtPath(tree, scenarioGroup, path, value, pathSpan);
-    if ('root' in result) tree = result.root;
-    else reader.problem('WT1502', path, pathSpan, result.error.message, result.error);
-  }
-  return tree;
+  const settings = overrides.map(({ path, value, pathSpan }) => ({ path, value, span: pathSpan }));
+  return applySettings(root, scenarioGroup, settings, reader);
 }
 
 function readScenario(

@@ -8,7 +8,7 @@ export function isShortName(path: string): boolean {
   return /^\w+$/.test(path) && !Object.hasOwn(scenarioGroup.fields, path);
 }
 
-function childOf(node: DocumentNode | undefined, key: string): DocumentNode | undefined {
+export function childOf(node: DocumentNode | undefined, key: string): DocumentNode | undefined {
   return node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
 }
 

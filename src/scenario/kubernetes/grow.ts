@@ -17,6 +17,8 @@ import { setsOf } from './names.ts';
 import { workloadsServed } from './sample-objects.ts';
 
 export const GROW_PATH = 'kubernetes.grow';
+/** The load that `-s burst=N` adds. It has N pods in a cluster of any size. */
+export const BURST_NAME = 'wavetank-burst';
 /** Maximum object sets. All are serialized into one string, whose length V8 limits. */
 const SETS_MAX = 200_000;
 
@@ -32,6 +34,15 @@ export function growthMax(cluster: KubernetesScenario): number {
       ),
     ),
   );
+}
+
+/** The loads that grow, and the others. */
+function splitLoad(
+  { load }: KubernetesScenario,
+  file: KubernetesValue,
+): KubernetesScenario['load'][] {
+  const grows = load.map(({ name }, i) => i < file.load.length && name !== BURST_NAME);
+  return [load.filter((_, i) => grows[i]), load.filter((_, i) => !grows[i])];
 }
 
 /** Applies `kubernetes.grow`. Entries from `production` come last and are already scaled. */
@@ -55,7 +66,7 @@ export function grown(
     return cluster;
   }
   const objects = cluster.objects.slice(0, file.objects.length);
-  const load = cluster.load.slice(0, file.load.length);
+  const [load, fixed] = splitLoad(cluster, file);
   const own = { ...cluster, objects, load };
   if (factor > growthMax(own)) {
     const expected = `at most ${growthMax(own)} for this cluster`;
@@ -96,7 +107,7 @@ export function grown(
       ...clones.flatMap((clone) => objects.flatMap((set) => clone.get(set) ?? [])),
       ...cluster.objects.slice(objects.length),
     ],
-    load: [...load.flatMap((one) => grownLoad(one, growth)), ...cluster.load.slice(load.length)],
+    load: [...load.flatMap((one) => grownLoad(one, growth)), ...fixed],
     agents: cluster.agents.map((agent, i) =>
       i < file.agents.length ? grownAgent(agent, factor) : agent,
     ),
