@@ -32,6 +32,7 @@ export {
   estimateAvailability,
 } from './availability-estimates.ts';
 export { evaluateAvailabilityThreshold } from './availability-thresholds.ts';
+export { BACKLOG_PODS_MIN, bindingRate } from './binding-rate.ts';
 export { type Bottlenecks, type ResourceRank, rankBottlenecks } from './bottlenecks.ts';
 export {
   type FailureRepair,

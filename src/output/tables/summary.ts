@@ -1,6 +1,11 @@
 /** summary.csv: one row per run with the headline figures, for spreadsheets. */
 
-import { componentCauses, figureValues } from '../../analyze/index.ts';
+import {
+  BACKLOG_PODS_MIN,
+  bindingRate,
+  componentCauses,
+  figureValues,
+} from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
 import { type CsvColumn, column, type ResultTable } from '../csv.ts';
@@ -80,6 +85,16 @@ const figureColumns: CsvColumn<RunResult>[] = [
   figure('etcd_db_size_max_mib', 'etcd_mvcc_db_total_size_in_bytes', 'max'),
   figure('etcd_leader_changes_seen', 'etcd_server_leader_changes_seen_total', 'count'),
   ...COMPONENTS.flatMap(useColumns),
+  column(
+    'pods_bound_per_second',
+    '1/s',
+    'Binding rate in the largest backlog of the scheduler, or in its second half if that is ' +
+      `lower. Empty without a backlog of ${BACKLOG_PODS_MIN} pods.`,
+    (run) => {
+      const rate = bindingRate(run);
+      return rate && Number(rate.toPrecision(6));
+    },
+  ),
 ];
 
 export const summaryTable: ResultTable<RunResult> = {

@@ -186,6 +186,14 @@ const FIGURES: readonly Figure[] = [
     of: (run) =>
       scaled(combined(run, ['etcd_mvcc_db_total_size_in_use_in_bytes'], 'value', 'max'), MIB),
   },
+  {
+    name: 'pods_bound_per_second',
+    unit: '1/s',
+    description: 'Pods that the scheduler bound to a node.',
+    of: (run) =>
+      combined(run, ['scheduler_schedule_attempts_total{result="scheduled"}'], 'rate', 'sum') ??
+      zerosOfCluster(run),
+  },
 ];
 
 const figureColumns: CsvColumn<Row>[] = [
