@@ -261,6 +261,8 @@ export { latinHypercube, SOBOL_DIMENSIONS_MAX, sobol } from './statistics/sampli
 export { type Interval, type Sensitivity, sensitivities } from './statistics/sensitivity.ts';
 export { runsToDecide } from './statistics/sparse-quantile.ts';
 export { type Unsettled, unsettledSeries } from './statistics/warm-up.ts';
+export { type FigureValue, SUBJECT_FIGURES, type SubjectFigure } from './subject-figures.ts';
+export { subjectsOf } from './subjects.ts';
 export {
   type Axes,
   axisNames,

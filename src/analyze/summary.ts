@@ -248,7 +248,7 @@ function summarizePoint(
   return { ...summary, diagnosis: diagnose(summary, point.scenario, runs) };
 }
 
-function electionsOf(runs: readonly RunResult[], fromNs: number): number {
+export function electionsOf(runs: readonly RunResult[], fromNs: number): number {
   let elections = 0;
   for (const { metrics } of runs) {
     for (const event of metrics.events) {

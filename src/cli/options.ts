@@ -9,7 +9,7 @@ import {
   type ExtraOutputs,
   exportOf,
 } from './export-kinds.ts';
-import type { CommandOutcome } from './reply.ts';
+import type { CommandOutcome, OutputFormat } from './reply.ts';
 import type { StoppingRule } from './workbench/stopping-rule.ts';
 
 const REDIS = /^rediss?:\/\/./;
@@ -140,11 +140,12 @@ export function withUntil(command: Command): Command {
     );
 }
 
+export const ALL_FORMATS: readonly OutputFormat[] = ['text', 'markdown', 'json', 'csv'];
+
 /** The --output option of commands that print a report. */
-export const formatOption = (): Option =>
-  new Option('-o, --output <format>', 'output format')
-    .choices(['text', 'markdown', 'json'])
-    .default('text');
+export const formatOption = (
+  formats: readonly OutputFormat[] = ['text', 'markdown', 'json'],
+): Option => new Option('-o, --output <format>', 'output format').choices(formats).default('text');
 
 export const detailsOption = (): Option =>
   new Option('--details', 'print all tables instead of a one-screen summary').default(false);

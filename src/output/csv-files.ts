@@ -13,6 +13,7 @@ import { histogramsRows, histogramsTable } from './tables/histograms.ts';
 import { metricsRows, metricsTable } from './tables/metrics.ts';
 import { outagesRows, outagesTable } from './tables/outages.ts';
 import { podsRows, podsTable } from './tables/pods.ts';
+import { PointRows, pointsTable } from './tables/points.ts';
 import { resourcesRows, resourcesTable } from './tables/resources.ts';
 import { runsTable, runsTableOf } from './tables/runs.ts';
 import type { OutputInput } from './tables/shared.ts';
@@ -52,6 +53,7 @@ export const tables: readonly TableShape[] = [
   workloadsTable,
   demandTable,
   timelineTable,
+  pointsTable,
   availabilityEstimatesTable,
   availabilityTable,
   windowsTable,
@@ -80,6 +82,7 @@ export function csvFiles(input: OutputInput): CsvFile[] {
     csvFile(workloadsTable, () => workloadsRows(input)),
     csvFile(demandTable, () => demandRows(input)),
     csvFile(timelineTableOf(input), () => timelineRows(input)),
+    pointsFile(input),
   ];
 }
 
@@ -91,17 +94,27 @@ export function csvFile<Row>(table: ResultTable<Row>, rows: () => Iterable<Row>)
   };
 }
 
-/** Builds runs.csv lazily, because its columns depend on the results. */
+/** For a file whose columns depend on the results. */
+function lazyFile(name: string, file: () => CsvFile): CsvFile {
+  return { name, chunks: () => file().chunks(), cells: () => file().cells() };
+}
+
 function runsFile(input: OutputInput): CsvFile {
-  const file = (): CsvFile => {
+  return lazyFile(runsTable.file, () => {
     const { table, rows } = runsTableOf(input);
     return csvFile(table, () => rows);
-  };
-  return {
-    name: runsTable.file,
-    chunks: () => file().chunks(),
-    cells: () => file().cells(),
-  };
+  });
+}
+
+function pointsFile({ summary, results, points }: OutputInput): CsvFile {
+  return lazyFile(pointsTable.file, () => {
+    const found = new PointRows(points);
+    for (const one of summary.points) {
+      const runs = results.filter(({ point }) => point === one.point);
+      found.add(one, runs);
+    }
+    return csvFile(found.table(), () => found.rows);
+  });
 }
 
 /** Returns runs.csv as one string, as `-o csv` prints it. */

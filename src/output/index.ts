@@ -106,6 +106,7 @@ export type {
 } from './tables/comparison.ts';
 export { type ObservedRow, observedCsv } from './tables/observed.ts';
 export { PART_SEPARATOR } from './tables/pods.ts';
+export { PointRows } from './tables/points.ts';
 export { streamedRuns } from './tables/runs.ts';
 export { type SensitivityRow, sensitivityCsv, sensitivityTable } from './tables/sensitivity.ts';
 export type { OutputInput } from './tables/shared.ts';

@@ -39,7 +39,8 @@ const TAIL =
   'by machine.\n\nA new run in the same directory deletes the listed files and `report.html`. ' +
   'It keeps files that you changed or added.\n\n## Standard output\n\n- `-o text`: a ' +
   'one-screen summary. Add `--details` for all tables.\n- `-o markdown`: all tables, for a ' +
-  'pull request.\n- `-o csv`: the contents of `runs.csv`.\n- `-o json`: means and 95 % ' +
+  'pull request.\n- `-o csv`: the contents of `runs.csv`. `sweep` and `compare` print the ' +
+  'table of `points.csv`, and `capacity` prints `capacity.csv`.\n- `-o json`: means and 95 % ' +
   'Student intervals over replications, pooled percentiles, verdicts, stages, utilization, ' +
   'outages, the `diagnosis` of each point, and `notes`. `warnings` and `conditions` list the ' +
   'same notes in an older form.\n';

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
+import { numericAxes } from '../../src/output/tables/numeric-axes.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('tables to plot');
@@ -44,6 +45,90 @@ test('the binding rate is the rate limit, without its burst and without idle tim
     .filter(({ point }) => point === 0)
     .map((row) => row.pods_bound_per_second);
   assert.deepEqual([rates[0], rates[3], rates.reduce((a, b) => a + b)], [0, 10, 60]);
+});
+
+const ETCD = scenarioFile(
+  'etcd',
+  `horizon: 2s
+etcd: { members: 1, disk: { fsync: 1ms } }
+workload: [{ name: writers, op: put, rate: 425/s }]
+thresholds: [{ metric: wavetank_client_request_duration_seconds, expect: p50 < 10ms }]`,
+);
+
+async function printedRows(...words: string[]): Promise<Record<string, number>[]> {
+  const { out, err } = await call([...words, '-o', 'csv', '--out', at(words[0])]);
+  assert.notEqual(out, '', err);
+  return rowsOf(out);
+}
+
+test('a curve has a numeric axis, a p99 of 850 samples with its interval, and no gap', async () => {
+  const rows = await printedRows('sweep', ETCD, '-s', 'etcd.disk.fsync=500us,20ms');
+  assert.deepEqual(rows, rowsOf(read('sweep/points.csv')));
+  assert.deepEqual(
+    rows.map((row) => [row.fsync_ms, row.verdict]),
+    [
+      [0.5, 'pass'],
+      [20, 'fail'],
+    ],
+  );
+  for (const row of rows) {
+    assertNear(row.writes, 850);
+    assert.ok(row.fsync_ms < row.write_p99_low_ms && row.write_p99_low_ms < row.write_p99_high_ms);
+    assert.ok(
+      row.write_p99_low_ms <= row.write_p99_ms && row.write_p99_ms <= row.write_p99_high_ms,
+    );
+    assert.ok(Object.values(row).every((cell) => String(cell) !== ''));
+  }
+});
+
+test('the first figure follows what was varied', async () => {
+  const firstTwo = ([row]: object[]): string[] => Object.keys(row).slice(0, 2);
+  assert.deepEqual(firstTwo(rowsOf(read('qps/points.csv'))), ['qps', 'pods_bound_per_second']);
+  const hosts = ['-s', 'kubernetes.controlPlane.replicas=3', '-s', 'horizon=4s'];
+  const clock = await printedRows('compare', CLUSTER, `${CLUSTER}@skew=90s`, ...hosts);
+  assert.deepEqual(firstTwo(clock), ['setting', 'rejected_401']);
+  assert.deepEqual(
+    clock.map((row) => [row.rejected_401 > 0, row.verdict]),
+    [
+      [false, 'untested'],
+      [true, 'fail'],
+    ],
+  );
+});
+
+test('an operator with fewer workers has the longer backlog', async () => {
+  const file = scenarioFile(
+    'operator',
+    `horizon: 3s
+kubernetes:
+  crds: [{ name: widgets.example.com, kind: Widget }]
+  operators: [{ name: own, for: Widget, reconcile: { time: 100ms } }]
+  load: [{ name: add, create: { kind: Widget, copies: 20 } }]`,
+  );
+  const [one, many] = await printedRows(
+    'sweep',
+    file,
+    '-s',
+    'kubernetes.operators.own.workers=1,20',
+  );
+  assert.ok(one.operator_backlog_max > many.operator_backlog_max);
+  assert.ok(one.operator_wait_p99_ms > many.operator_wait_p99_ms);
+});
+
+test('axes with the same last word keep their paths, and a name stays text', () => {
+  const row = { axes: { 'a.rate': '2/s', 'b.rate': '3/s', 'c.cpu': '500m', writes: 'many' } };
+  assert.deepEqual(
+    Object.fromEntries(numericAxes([row], ['writes']).map(({ name, cell }) => [name, cell(row)])),
+    { a_rate_per_second: 2, b_rate_per_second: 3, cpu_cores: 0.5, axis_writes: 'many' },
+  );
+});
+
+test('capacity prints its table', async () => {
+  const search = ['--vary', 'etcd.disk.fsync=1ms..2ms', '--uncertainty', '0'];
+  assert.deepEqual(
+    await printedRows('capacity', ETCD, ...search),
+    rowsOf(read('capacity/capacity.csv')),
+  );
 });
 
 test.run();

@@ -52,6 +52,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
     'manifest.json',
     'metrics.csv',
     'outages.csv',
+    'points.csv',
     'resources.csv',
     'runs',
     'runs.csv',
@@ -67,7 +68,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
   record(openingText(printed));
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.runs.length, 2);
-  assert.strictEqual(manifest.files.length, 15);
+  assert.strictEqual(manifest.files.length, 16);
   for (const { name, bytes, sha256 } of manifest.files) {
     const written = readFileSync(join(out, name));
     assert.strictEqual(bytes, written.length);

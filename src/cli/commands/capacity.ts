@@ -7,6 +7,7 @@ import {
   capacityFile,
   capacityJson,
   capacityVerdict,
+  csvText,
   frontierPicture,
   growthPictures,
 } from '../../output/index.ts';
@@ -30,6 +31,7 @@ import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import { refuseOtherGrowth } from '../node-count.ts';
 import {
+  ALL_FORMATS,
   examples,
   type Finish,
   integerBetween,
@@ -126,7 +128,12 @@ function capacityCommand(
     const findings = { name, command, answers, plot, constants: knownConstants(), briefFor: files };
     const whole = { answer: capacityAnswer(findings), pictures, tables: [csv] };
     const code = PLAN_EXITS[capacityVerdict(answers)];
-    const reply = { code, answers: [whole.answer], json: () => capacityJson(findings) };
+    const reply = {
+      code,
+      answers: [whole.answer],
+      json: () => capacityJson(findings),
+      csv: () => csvText(csv),
+    };
     return withExtras(reply, options, async ({ exportStudy }) => {
       const set = tried.length === 0 ? null : await resultsOf(tried, command, study);
       return exportStudy(whole, set, options, io);
@@ -174,7 +181,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
       integerBetween(0, 1000),
       STUDY_DEFAULTS.uncertainty,
     );
-  withExecutor(withPlaces(withPlanFlags(command), CAPACITY_FOLDER, STUDY_KINDS))
+  withExecutor(withPlaces(withPlanFlags(command, ALL_FORMATS), CAPACITY_FOLDER, STUDY_KINDS))
     .addHelpText(
       'after',
       examples([

@@ -4,7 +4,9 @@ import type { Command } from 'commander';
 import type { ScenarioPoint } from '../../analyze/index.ts';
 import {
   clusterSize,
+  evaluateThresholds,
   exitStatusOf,
+  findOverload,
   NODES_WITHOUT_LOAD,
   parseSelectorOrNull,
 } from '../../analyze/index.ts';
@@ -15,7 +17,9 @@ import {
   comparisonAnswer,
   comparisonFiles,
   comparisonJson,
+  PointRows,
 } from '../../output/index.ts';
+import { asRun } from '../../scenario/index.ts';
 import {
   type Compared,
   compareSets,
@@ -32,6 +36,7 @@ import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import {
+  ALL_FORMATS,
   antitheticOption,
   collect,
   detailsOption,
@@ -179,6 +184,15 @@ async function compareCommand(
   });
 }
 
+function pointsCsv({ points }: ResultSet): string {
+  const rows = new PointRows(points);
+  for (const { axes, scenario, runs } of points) {
+    const thresholds = evaluateThresholds(asRun(scenario, runs), runs, findOverload(runs));
+    rows.add({ axes, thresholds }, runs);
+  }
+  return rows.text();
+}
+
 async function tell(
   names: readonly string[],
   sets: readonly ResultSet[],
@@ -218,6 +232,7 @@ async function tell(
     isDetailed:
       options.details || options.all || options.metric.length > 0 || options.uncertainty > 0,
     json: () => comparisonJson(found),
+    csv: () => pointsCsv(allOf(sets)),
   };
   return withExtras(reply, options, ({ exportStudy }) => {
     const set = { ...allOf(sets), command: repeatOf(names, options) };
@@ -244,7 +259,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
     .addOption(antitheticOption())
     .option('--uncertainty <n>', 'samples of the model constants', integerBetween(0, 1000), 0)
     .option('--seed <text>', "override the scenario's random seed", seedText)
-    .addOption(formatOption());
+    .addOption(formatOption(ALL_FORMATS));
   withExecutor(withPlaces(command, COMPARE_FOLDER, STUDY_KINDS))
     .addHelpText(
       'after',

@@ -20,6 +20,7 @@ import {
   examples,
   type Finish,
   fileNames,
+  formatOption,
   integerBetween,
   placesOf,
   SEEDS_MAX,
@@ -217,13 +218,14 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
       'CSV files to write (default: runs, metrics and the small files)',
       fileNames,
     )
+    .addOption(formatOption(['text', 'markdown', 'csv']))
     .addOption(detailsOption())
     .addOption(tryOption())
     .option('--quick', "run the experiment's short version", false)
     .addOption(
       new Option('--shard <i/n>', 'run only shard i of n; `wavetank merge` joins the shards')
         .argParser(shardOf)
-        .conflicts(['until', 'files']),
+        .conflicts(['until', 'files', 'output']),
     );
   withExecutor(withPlaces(withUntil(command), 'results/<name>-sweep'))
     .addHelpText(

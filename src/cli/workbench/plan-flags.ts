@@ -20,6 +20,7 @@ import {
   seedText,
   setOption,
 } from '../options.ts';
+import type { OutputFormat } from '../reply.ts';
 
 export interface PlanFlags extends Omit<PlannerOptions, 'study' | 'eventsMax'> {
   /** In percent. */
@@ -44,7 +45,7 @@ function headroomPercent(text: string): number {
   );
 }
 
-export function withPlanFlags(command: Command): Command {
+export function withPlanFlags(command: Command, formats?: readonly OutputFormat[]): Command {
   const provider = new Option(
     '--provider <name>',
     "a cloud's instances, or a managed control plane (default: kubernetes.provider)",
@@ -73,7 +74,7 @@ export function withPlanFlags(command: Command): Command {
       STUDY_DEFAULTS.seedsMax,
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
-    .addOption(formatOption());
+    .addOption(formatOption(formats));
 }
 
 export function planOptions(flags: PlanFlags, study: Study): PlannerOptions {

@@ -15,6 +15,7 @@ import {
 import {
   csvFiles,
   formatValue,
+  PointRows,
   sensitivityCsv,
   streamedRuns,
   sweepAnswer,
@@ -58,6 +59,7 @@ const DEFAULT_FILES = [
   'resources',
   'summary',
   'timeline',
+  'points',
 ];
 
 /** Loads each sweep point's runs from the store, skipping missing runs. */
@@ -165,12 +167,14 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
   const points = new StoredPoints(given);
   const figures = figuresOf(loaded.points.map((point) => point.scenario));
   const digests: Digest[] = [];
+  const pointRows = new PointRows(loaded.points);
   const warmUps = new WarmUps();
   for (const index of loaded.points.keys()) {
     const runs = points.runs(index);
     if (runs.length === 0) continue;
     const whole = summaryOf(given, index, runs);
     const [summary] = whole.points;
+    pointRows.add(summary, runs);
     warmUps.add(loaded.points[index].scenario, runs);
     const values = figures.map((figure) => meanFigure(figure, runs));
     digests.push({
@@ -188,12 +192,15 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
     digests.map((digest) => digest.figures),
   );
   const summary = wholeSummary(given, axes, digests);
+  const chunksOf = (name: string): Iterable<string> => {
+    if (name === 'points') return [pointRows.text()];
+    return name === 'runs'
+      ? streamedRuns({ summary, points: loaded.points }, () => points.all())
+      : tableChunks(given, summary, points, name);
+  };
   const files: StreamedFile[] = (given.files ?? DEFAULT_FILES).map((name) => ({
     name: `${name}.csv`,
-    text:
-      name === 'runs'
-        ? streamedRuns({ summary, points: loaded.points }, () => points.all())
-        : tableChunks(given, summary, points, name),
+    text: chunksOf(name),
   }));
   files.push({ name: 'sensitivity.csv', text: sensitivityCsv(rows) });
   const volatile = { wallSeconds: given.wallMs / 1000 };
@@ -210,6 +217,7 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
     replyTo: (tried) => ({
       code: tried.exitStatus,
       summary: tried,
+      csv: () => pointRows.text(),
       answers: [sweepAnswer(tried, columns, rows, { folder, files: names })],
     }),
   };

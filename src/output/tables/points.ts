@@ -1,0 +1,96 @@
+/** points.csv: one row per point, with numeric axes and the figures that answer the question. */
+import {
+  type Axes,
+  type FigureValue,
+  type PointSummary,
+  SUBJECT_FIGURES,
+  type SubjectFigure,
+  subjectsOf,
+  type Verdict,
+  worstFirst,
+} from '../../analyze/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
+import { numericAxes } from './numeric-axes.ts';
+
+interface Row {
+  readonly axes: Axes;
+  readonly values: ReadonlyMap<SubjectFigure, FigureValue | null>;
+  readonly verdict: Verdict;
+}
+
+const UNITS = {
+  s: { unit: 'ms', suffix: '_ms', factor: 1e3 },
+  '1/s': { unit: '1/s', suffix: '_per_second', factor: 1 },
+  '1': { unit: '', suffix: '', factor: 1 },
+};
+const PARTS = ['value', 'low', 'high'] as const;
+
+function figureColumn(figure: SubjectFigure, part: keyof FigureValue): CsvColumn<Row> {
+  const { unit, suffix, factor } = UNITS[figure.unit];
+  const name = `${figure.name}${part === 'value' ? '' : `_${part}`}${suffix}`;
+  return column(name, unit, `${figure.title}.`, ({ values }) => {
+    const value = values.get(figure)?.[part] ?? null;
+    return value && Number((value * factor).toPrecision(6));
+  });
+}
+
+const verdictColumn = column<Row>(
+  'verdict',
+  '',
+  'The worst verdict of the thresholds; `untested` without any.',
+  ({ verdict }) => verdict,
+);
+
+/** Every figure that the file can have, for the reference. */
+export const pointsTable: ResultTable<Row> = {
+  file: 'points.csv',
+  description:
+    'One row per point, ready to plot. The axes come first, as numbers with their unit in the ' +
+    'name. [What was varied and the load](../guide/questions.md#plot-a-curve) select the ' +
+    'figures, and an empty column is left out. Writes are API calls, with their time in queues ' +
+    'and webhooks, or the requests of direct clients for etcd alone. A 95 % interval follows ' +
+    'its figure, as in `write_p99_low_ms` and `write_p99_high_ms`. It is computed over the ' +
+    'runs. With one run or few samples, a percentile and its interval come from the pooled ' +
+    'samples; that interval assumes independent samples, so it can be too narrow.',
+  order: 'point',
+  columns: [
+    ...Object.values(SUBJECT_FIGURES)
+      .flat()
+      .map((figure) => figureColumn(figure, 'value')),
+    verdictColumn,
+  ],
+};
+
+/** Collects the rows point by point, so that a sweep need not keep its runs in memory. */
+export class PointRows {
+  readonly rows: Row[] = [];
+  readonly #figures: readonly SubjectFigure[];
+
+  constructor(points: readonly { readonly scenario: Scenario }[]) {
+    const subjects = subjectsOf(points.map(({ scenario }) => scenario));
+    this.#figures = subjects.flatMap((subject) => SUBJECT_FIGURES[subject]);
+  }
+
+  add(
+    { axes, thresholds }: Pick<PointSummary, 'axes' | 'thresholds'>,
+    runs: readonly RunResult[],
+  ): void {
+    const values = new Map(this.#figures.map((figure) => [figure, figure.measure(runs)]));
+    this.rows.push({ axes, values, verdict: worstFirst(thresholds)[0]?.verdict ?? 'untested' });
+  }
+
+  table(): ResultTable<Row> {
+    const figures = this.#figures
+      .flatMap((figure) => PARTS.map((part) => figureColumn(figure, part)))
+      .filter(({ cell }) => this.rows.some((row) => cell(row) !== null));
+    const results = [...figures, verdictColumn];
+    const taken = results.map(({ name }) => name);
+    return { ...pointsTable, columns: [...numericAxes(this.rows, taken), ...results] };
+  }
+
+  text(): string {
+    return [...csvChunks(this.table(), this.rows)].join('');
+  }
+}
