@@ -262,7 +262,7 @@ export { type Interval, type Sensitivity, sensitivities } from './statistics/sen
 export { runsToDecide } from './statistics/sparse-quantile.ts';
 export { type Unsettled, unsettledSeries } from './statistics/warm-up.ts';
 export { type FigureValue, SUBJECT_FIGURES, type SubjectFigure } from './subject-figures.ts';
-export { subjectsOf } from './subjects.ts';
+export { subjectsOf, variedSubjects } from './subjects.ts';
 export {
   type Axes,
   axisNames,

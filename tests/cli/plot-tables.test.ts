@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
+import { SUBJECT_FIGURES } from '../../src/analyze/index.ts';
 import { numericAxes } from '../../src/output/tables/numeric-axes.ts';
 import { call, temporaryFolder } from './support.ts';
 
@@ -129,6 +130,12 @@ test('capacity prints its table', async () => {
     await printedRows('capacity', ETCD, ...search),
     rowsOf(read('capacity/capacity.csv')),
   );
+});
+
+test("a sweep's report opens with the curve of what was varied", async () => {
+  await call(['report', at('qps')]);
+  const first = /<figure.*?<\/figure>/s.exec(read('qps/report.html'))?.[0] ?? '';
+  assert.ok(first.includes(SUBJECT_FIGURES.scheduler[0].title), first.slice(0, 300));
 });
 
 test.run();

@@ -7,7 +7,9 @@ import {
   POD_STARTUP_METRIC,
   type PointSummary,
   REQUEST_METRIC,
+  SUBJECT_FIGURES,
   type ThresholdResult,
+  variedSubjects,
   WHOLE_RUN,
 } from '../../analyze/index.ts';
 import { type FormatUnit, formatValue } from '../format.ts';
@@ -41,11 +43,32 @@ interface FigureAt {
 
 const FIGURES_MAX = 8;
 
+function sweptAxes(points: readonly ReportPoint[], axes: readonly string[]): string[] {
+  return axes.filter((axis) => new Set(points.map(({ summary }) => summary.axes[axis])).size > 1);
+}
+
+/** The first figure of the varied subject that every point has, over the first axis. */
+export function subjectCurve(
+  points: readonly ReportPoint[],
+  axes: readonly string[],
+): Picture | undefined {
+  const [axis] = sweptAxes(points, axes);
+  if (axis === undefined) return undefined;
+  const subjects = variedSubjects(points.map(({ scenario }) => scenario));
+  for (const { title, unit, measure } of subjects.flatMap((one) => SUBJECT_FIGURES[one])) {
+    const all = points.flatMap((point) => {
+      const found = measure(point.runs);
+      return found === null ? [] : { ...found, point, unit, threshold: null };
+    });
+    if (all.length === points.length && all.some(({ value }) => value > 0))
+      return curve({ title, word: '' }, axis, axes, all);
+  }
+  return undefined;
+}
+
 /** Returns one chart per swept axis and statistic. */
 export function curves(points: readonly ReportPoint[], axes: readonly string[]): Picture[] {
-  const swept = axes.filter(
-    (axis) => new Set(points.map(({ summary }) => summary.axes[axis])).size > 1,
-  );
+  const swept = sweptAxes(points, axes);
   if (swept.length === 0) return [];
   const known = figuresOf(points)
     .slice(0, FIGURES_MAX)
@@ -101,7 +124,7 @@ function thresholdOf(figure: Figure, summary: PointSummary): ThresholdResult | n
 }
 
 function curve(
-  figure: Figure,
+  figure: Pick<Figure, 'title' | 'word'>,
   axis: string,
   axes: readonly string[],
   all: readonly FigureAt[],
@@ -153,7 +176,7 @@ function curve(
 function tableOfPoints(
   all: readonly FigureAt[],
   axes: readonly string[],
-  { title }: Figure,
+  { title }: Pick<Figure, 'title'>,
 ): Picture['table'] {
   const rows = all.map(({ point, value, unit }) => [
     ...axes.map((axis) => String(point.summary.axes[axis])),

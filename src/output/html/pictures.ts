@@ -5,7 +5,7 @@ import { leadingPoint } from '../diagnosis/headline.ts';
 import { busyBars } from './busy-bars.ts';
 import { course } from './course.ts';
 import { withWorstRunFirst } from './course-figure.ts';
-import { curves } from './curves.ts';
+import { curves, subjectCurve } from './curves.ts';
 import { type PageInput, type ReportPoint, reportPoints } from './inputs.ts';
 import type { Picture } from './picture.ts';
 import { restartBars } from './restart-bars.ts';
@@ -26,8 +26,9 @@ export interface PictureGroup {
 const DETAILED_MAX = 4;
 
 function pictureGroups(
-  { summary, findings }: PageInput,
+  { findings }: PageInput,
   points: readonly ReportPoint[],
+  byParameter: readonly Picture[],
 ): PictureGroup[] {
   const single = points.length === 1;
   const first = single ? withWorstRunFirst(points[0]) : points[0];
@@ -35,7 +36,7 @@ function pictureGroups(
     single && first.runs.length > 1 ? ` (replication ${first.runs[0].replication})` : '';
   const groups: PictureGroup[] = [
     { title: 'Restart', pictures: restartBars(points) },
-    { title: 'Results by parameter', pictures: curves(points, summary.axes) },
+    { title: 'Results by parameter', pictures: byParameter },
     { title: 'The cluster', pictures: single ? topology(first, '') : [] },
     { title: `Over time${replications}`, pictures: single ? timeLines(first, '') : [] },
     {
@@ -99,8 +100,14 @@ export function pictureLayout(input: PageInput): PictureLayout {
   };
   const renamed = <T extends { readonly pictures: readonly Picture[] }>(all: readonly T[]): T[] =>
     all.map((one) => ({ ...one, pictures: one.pictures.map(unique) }));
-  const groups = renamed(pictureGroups(input, points));
-  const opening = openingPictures(input, points);
+  const { axes } = input.summary;
+  const all = curves(points, axes);
+  const main = input.findings ? undefined : (subjectCurve(points, axes) ?? all.at(0));
+  const others = all.filter((one) => one !== main);
+  // Only one picture fits beside the answer.
+  const [first, ...rest] = [...(main ? [unique(main)] : []), ...openingPictures(input, points)];
+  const opening = first ? [first] : [];
+  const groups = renamed(pictureGroups(input, points, [...others, ...rest]));
   return { opening, groups, detailed: points.length > 1 ? renamed(detailedPoints(points)) : [] };
 }
 
