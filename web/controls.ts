@@ -185,6 +185,16 @@ export const CONTROLS: readonly Control[] = [
     only: 'cluster',
   },
   {
+    id: 'skew',
+    label: 'Clock skew of one host',
+    flag: 'faults.clockStep',
+    group: 'Control plane',
+    shape: 'slider',
+    options: numbers([-3600, -600, -90, -30, 0, 30, 90, 600, 3600], ' s'),
+    initial: '0',
+    only: 'cluster',
+  },
+  {
     id: 'seed',
     label: 'Random seed',
     flag: 'seed',

@@ -36,6 +36,7 @@ export type Content =
       readonly figures: readonly HeadFigure[];
       /** The baseline's results; empty if there is no separate baseline. */
       readonly before: readonly HeadFigure[];
+      readonly timelineCsv: string;
       readonly closer: readonly Drawing[];
     };
 

@@ -120,12 +120,23 @@ const THRESHOLDS: Readonly<Record<State['mode'], readonly string[]>> = {
   etcd: ['metric: wavetank_client_request_duration_seconds, expect: p99 < 100ms', WORK_DONE],
 };
 
+/** A settled cluster uses no new token, so clients that start after the step test the clock. */
+const NEW_CLIENTS: readonly string[] = [
+  '  agents:',
+  '    - { name: new-clients, kind: deployment, count: 9, start: 6s, lists: [storageclasses], watches: false, relist: 2s }',
+];
+const NONE_REJECTED = `metric: 'apiserver_request_total{code="401"}', expect: count <= 0`;
+
 /** The scenario, as `wavetank run` reads it. */
 export function scenarioText(state: State): string {
   const { mode, values, faults, own } = state;
   if (own !== null) return own;
   const cluster = mode === 'cluster';
   const chosen = FAULTS.filter((one) => faults.includes(one.id) && isShown(one, state));
+  const hasSkew = cluster && values.skew !== '0';
+  const skew = `{ name: skew, at: 5s, clockStep: control-plane/0, by: ${values.skew}s }`;
+  const faultTexts = [...chosen.map(({ yaml }) => yaml), ...(hasSkew ? [skew] : [])];
+  const thresholds = [...THRESHOLDS[mode], ...(hasSkew ? [NONE_REJECTED] : [])];
   const heartbeat = Number(values.election) / 10;
   return [
     'apiVersion: wavetank/v1alpha1',
@@ -143,10 +154,11 @@ export function scenarioText(state: State): string {
     `  disk: { fsync: ${fsync(values)} }`,
     `network: { peerRtt: ${values.rtt}ms, clientRtt: 0.2ms }`,
     ...(cluster ? controlPlane(values) : requests(values)),
-    ...(chosen.length > 0 ? ['faults:', ...chosen.map(({ yaml }) => `  - ${yaml}`)] : []),
+    ...(hasSkew ? NEW_CLIENTS : []),
+    ...(faultTexts.length > 0 ? ['faults:', ...faultTexts.map((yaml) => `  - ${yaml}`)] : []),
     'slos: [healthy]',
     'thresholds:',
-    ...THRESHOLDS[mode].map((threshold) => `  - { ${threshold} }`),
+    ...thresholds.map((threshold) => `  - { ${threshold} }`),
     '',
   ].join('\n');
 }

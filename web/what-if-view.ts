@@ -23,6 +23,7 @@ export class WhatIfView {
   #baseline: State;
   #worker: Worker | null = null;
   #timer = 0;
+  #timelineCsv = '';
   /** The latest request sent to the worker. */
   #asked = { id: 0, now: INITIAL, baseline: INITIAL };
   readonly #workerUrl: string;
@@ -79,6 +80,10 @@ export class WhatIfView {
     });
     byId('copy').addEventListener('click', () => this.#copy(scenarioText(this.#now)));
     byId('link').addEventListener('click', () => this.#copy(location.href));
+    byId('csv').addEventListener('click', () => {
+      const href = `data:text/csv;charset=utf-8,${encodeURIComponent(this.#timelineCsv)}`;
+      make('a', { href, download: 'timeline.csv' }).click();
+    });
     const yaml = byId<HTMLTextAreaElement>('yaml');
     yaml.addEventListener('input', () => {
       this.#set({ ...this.#now, own: yaml.value }, true);
@@ -124,6 +129,7 @@ export class WhatIfView {
     // Assign only on a change, so that the cursor does not move while typing.
     if (yaml.value !== scenarioText(state)) yaml.value = scenarioText(state);
     document.body.dataset.state = 'running';
+    byId<HTMLButtonElement>('csv').disabled = true;
     byId('curves').classList.add('stale');
   }
 
@@ -163,6 +169,8 @@ export class WhatIfView {
         draw(byId('closer'), message.closer);
         byId('digest').textContent = message.digest;
         byId('events').textContent = String(message.eventCount);
+        this.#timelineCsv = message.timelineCsv;
+        byId<HTMLButtonElement>('csv').disabled = this.#timer !== 0;
         if (this.#timer === 0) document.body.dataset.state = 'done';
     }
   }

@@ -22,7 +22,7 @@ import {
   svgOf,
   VERSION,
 } from '../src/index.ts';
-import { memoryFigures, type RunVerdict, runVerdict } from '../src/output/index.ts';
+import { memoryFigures, type RunVerdict, runVerdict, timelineCsv } from '../src/output/index.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import { advanceSlice } from './slices.ts';
 
@@ -35,6 +35,7 @@ interface Answer {
   readonly result: RunResult;
   readonly summary: PointSummary;
   readonly verdict: RunVerdict;
+  readonly timelineCsv: string;
 }
 
 const soFar = ({ result: { metrics } }: Answer): RunSoFar => metrics;
@@ -81,6 +82,7 @@ async function simulate(text: string, baseline: Answer | null): Promise<Answer |
     result,
     summary: summary.points[0],
     verdict: runVerdict(summary, scenario),
+    timelineCsv: timelineCsv({ summary, results: [result], points: [{ scenario }] }),
   };
   kept.set(text, answer);
   for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
@@ -124,7 +126,16 @@ async function answer({ text, baseline }: PageQuestion): Promise<void> {
   );
   const { digest, eventCount } = now.result;
   const closer = closerPictures(points).map(drawingOf);
-  send({ kind: 'done', verdict: now.verdict, digest, eventCount, figures, before: others, closer });
+  send({
+    kind: 'done',
+    verdict: now.verdict,
+    digest,
+    eventCount,
+    figures,
+    before: others,
+    closer,
+    timelineCsv: now.timelineCsv,
+  });
 }
 
 export function takeWhatIf(question: PageQuestion): void {

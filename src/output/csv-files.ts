@@ -81,7 +81,7 @@ export function csvFiles(input: OutputInput): CsvFile[] {
     csvFile(summaryTableOf(input), () => input.results),
     csvFile(workloadsTable, () => workloadsRows(input)),
     csvFile(demandTable, () => demandRows(input)),
-    csvFile(timelineTableOf(input), () => timelineRows(input)),
+    timelineFile(input),
     pointsFile(input),
   ];
 }
@@ -120,6 +120,14 @@ function pointsFile({ summary, results, points }: OutputInput): CsvFile {
 /** Returns runs.csv as one string, as `-o csv` prints it. */
 export function runsCsv(input: OutputInput): string {
   return csvText(runsFile(input));
+}
+
+function timelineFile(input: OutputInput): CsvFile {
+  return csvFile(timelineTableOf(input), () => timelineRows(input));
+}
+
+export function timelineCsv(input: OutputInput): string {
+  return csvText(timelineFile(input));
 }
 
 export function csvText(csv: CsvFile): string {

@@ -20,7 +20,7 @@ export {
 export type { StallCause, StallFacts } from './compare/stall-text.ts';
 export { stallClause, stallRemedy } from './compare/stall-text.ts';
 export { type CellTable, csvOf } from './csv.ts';
-export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
+export { type CsvFile, csvFiles, csvText, runsCsv, tables, timelineCsv } from './csv-files.ts';
 export { causeText, remedyText } from './diagnosis/cause-text.ts';
 export type { CheckRow } from './diagnosis/check-rows.ts';
 export { checkTable, isGood, markOf, thresholdRow, verdictTone } from './diagnosis/check-rows.ts';

@@ -1,5 +1,6 @@
 /** Tests the what-if page in Chromium: Node's digest, keyboard use, both widths, and as a file. */
 import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { suite } from 'uvu';
@@ -96,6 +97,12 @@ if (!hasChromium) {
     const outside = asked.filter((url) => url !== `file://${file}` && !url.startsWith('blob:'));
     assert.deepEqual(outside, []);
     assert.ok((await page.getByRole('img', { name: /\S/ }).count()) >= 8);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.click('#csv')]);
+    const lines = readFileSync(await download.path(), 'utf8')
+      .trimEnd()
+      .split('\n');
+    // The header, and one row for each of the 20 s.
+    assert.equal(lines.length, 21);
     await page.close();
   });
 

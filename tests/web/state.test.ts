@@ -14,6 +14,7 @@ import {
   turn,
   writeAddress,
 } from '../../web/state.ts';
+import { assertShape } from '../support/shape.ts';
 
 const test = suite('what-if page: state');
 
@@ -61,6 +62,12 @@ test('lists the changed settings, except those without effect in the current mod
     { what: 'fsync, p99', before: '5 ms', now: '50 ms' },
     { what: 'Kill the etcd leader', before: '', now: '' },
   ]);
+});
+
+test('a clock skew steps one clock, and then starts clients that need new tokens', () => {
+  const { scenario } = parseScenario(scenarioText(turn(INITIAL, 'skew', '-90')), { file: '' });
+  assertShape(scenario?.faults, [{ atNs: 5e9, action: { kind: 'clockStep', byNs: -90e9 } }]);
+  assertShape(scenario?.kubernetes?.agents, [{ name: 'new-clients' }]);
 });
 
 test.run();

@@ -131,6 +131,7 @@ function curves(): Markup {
       'baseline',
     ),
     el('div', { class: 'pictures', id: 'curves' }),
+    el('p', {}, button('csv', 'Download CSV')),
     el('h2', {}, 'Details'),
     el('div', { class: 'pictures', id: 'closer' }),
     source(),
