@@ -225,13 +225,13 @@ export class ClientLibrary {
   }
 
   /**
-   * Creates clients that together stand for up to `processes` connected ones, and divide the rate
-   * limit. They are spread evenly over the API servers, also after one server is lost.
+   * Creates clients that together stand for many connected processes, and divide the rate limit.
+   * They are spread evenly over the API servers, also after one server is lost.
    */
-  pool(o: ClientOptions, processes: number): ApiClient[] {
+  pool(o: ClientOptions): ApiClient[] {
     const servers = this.transport.connections.ports.length;
     const even = servers * Math.max(1, servers - 1);
-    const count = Math.max(1, Math.min(processes, even, o.qps < Infinity ? o.burst : even));
+    const count = Math.max(1, Math.min(even, o.qps < Infinity ? o.burst : even));
     const part = { ...o, qps: o.qps / count, burst: o.burst / count };
     return Array.from({ length: count }, (_, i) => {
       const dialer = this.#dialer(part);

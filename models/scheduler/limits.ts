@@ -15,7 +15,8 @@ function helpfulGroups({ scenario, names, groups }: Binding): NodeGroupScenario[
   if (groups !== undefined) return nodeGroups.filter(({ name }) => groups.includes(name));
   const short = names[0].split(' ').at(-1)!;
   const offering = nodeGroups.filter(({ allocatable }) => allocatable.extended[short] > 0);
-  return offering.length > 0 ? offering : [...nodeGroups];
+  const isExtended = short.includes('/');
+  return offering.length > 0 || isExtended ? offering : [...nodeGroups];
 }
 
 /** Null unless the autoscaler can have filled a group. `size` has the nodes that it added. */

@@ -16,10 +16,9 @@ const PERSISTENT: ApiClientScenario = {
   connections: Infinity,
 };
 
-/** The independent clients behind a load. The calls of a step depend on each other. */
-function sendersOf(load: LoadScenario): number {
-  if (load.kind !== 'requests') return 1;
-  return load.ratePerSecond > 0 ? Infinity : load.clients;
+/** Calls at a rate come from independent clients. A step or a closed loop shares a connection. */
+function isSpread(load: LoadScenario): boolean {
+  return load.kind === 'requests' && load.ratePerSecond > 0;
 }
 
 export class LoadClients implements RequestSender {
@@ -46,7 +45,7 @@ export class LoadClients implements RequestSender {
     this.#meter = meter;
     this.#library = library;
     const own = { ...options, timeoutNs, connectionsMax: connections, isPool, ignoresRetryAfter };
-    this.#pool = library.pool(own, isPool ? sendersOf(load) : 1);
+    this.#pool = isPool && isSpread(load) ? library.pool(own) : [library.client(own)];
     this.#count = count ?? this.#pool.length;
     this.#retries = client?.retries ? new RetryLoop(ctx, options.name, client) : null;
   }

@@ -20,6 +20,13 @@ const HARDWARE: Partial<Record<Cause['kind'], readonly [RegExp, number]>> = {
   webhook: [/\.webhooks\..*\.latency$/, 1 / TENFOLD],
 };
 
+/** For pods that are too large for any node. */
+function largerNodes(value: Plain): string[] {
+  return numericFields(value)
+    .filter(({ path }) => /\.nodeGroups\.[^.]+\.(cpu|memory)$/.test(path))
+    .map(({ path, scaled }) => `${path}=${scaled(TENFOLD)}`);
+}
+
 /** The assignments that lift a cause. Another limit names its fields through its remedy. */
 export function reliefOf(cause: Cause, value: Plain): readonly string[] {
   if (cause.kind === 'setting') return restoring(cause.settings);
@@ -29,7 +36,7 @@ export function reliefOf(cause: Cause, value: Plain): readonly string[] {
   if (hardware.length > 0) return hardware.map(({ path, scaled }) => `${path}=${scaled(factor)}`);
   const own = remediesToTry(['path' in cause ? { ...cause, path: [] } : cause]);
   const remedy = own.find(({ lowers }) => lowers === undefined) ?? own.at(0);
-  if (remedy === undefined) return [];
+  if (remedy === undefined) return cause.kind === 'node-capacity' ? largerNodes(value) : [];
   const ratio = Number(remedy.to) / Number(remedy.from);
   const field = fields.find(({ path }) => remedy.set[0].startsWith(`${path}=`));
   if (field === undefined || !(ratio < TENFOLD && ratio > 1 / TENFOLD)) return remedy.set;

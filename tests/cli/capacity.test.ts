@@ -280,8 +280,8 @@ kubernetes:
   ]);
   const { margins, oomKilled } = capacityOf(printed);
   assertShape([margins.length, oomKilled], [above(0), 'kube-apiserver/0']);
-  // Two more runs make the estimate.
-  assert.ok(readdirSync(join(out, 'runs')).length <= 3 + 2);
+  // Two more runs make the estimate, and one confirms the low end of the range.
+  assert.ok(readdirSync(join(out, 'runs')).length <= 3 + 2 + 1);
 });
 
 test('rejects missing thresholds, an experiment file and invalid ranges', async () => {

@@ -136,6 +136,7 @@ export class ObjectWork {
     const object = this.#sentWorkloads.get(uid);
     if (object === undefined) return;
     this.#sentWorkloads.delete(uid);
+    this.#workloads.get(uid)?.abandon(this.#ctx.sim.nowNs);
     this.#account(object, object, null);
   }
 

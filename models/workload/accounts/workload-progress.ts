@@ -189,6 +189,14 @@ export class WorkloadProgress implements PodOwner {
     if (object === null) this.#progressNs = nowNs;
   }
 
+  /** Counts the pods of a workload that etcd never had as lost for good. */
+  abandon(nowNs: number): void {
+    const { ended } = this.#accounts.pods(this.#object.spec.template.spec);
+    for (const { sinceNs, count } of this.#owed.splice(0))
+      ended.add('skipped', NEVER_CREATED, nowNs - sinceNs, count);
+    this.#owedCount = 0;
+  }
+
   /** Updates the pods to create. `isWithdrawn`: a decrease is a scale-down, not a new pod. */
   #reconcile(nowNs: number, isWithdrawn: boolean): void {
     const missing = Math.max(0, this.missing);

@@ -19,7 +19,9 @@ export function diagnose(
   const health = healthOf(runs);
   const recovery = recoveryOf(scenario, runs);
   const causes = causesOf(summary, health, scenario, runs, recovery);
-  const hasMissed = verdict === 'fail' || causes.length > 0;
+  // A pod that no node could run leaves the control plane's room as it is.
+  const hasLimit = causes.some(({ kind, remedy }) => kind !== 'node-capacity' || remedy !== null);
+  const hasMissed = verdict === 'fail' || hasLimit;
   const room = hasMissed ? null : roomOf(summary, scenario, runs);
   return { verdict, health, causes, room, ...(recovery && { recovery }) };
 }
