@@ -1,7 +1,7 @@
 /** Plants each limit in a seeded cluster. Set PLANTED_SEED to try other clusters. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { LIMITS } from '../../src/analyze/index.ts';
+import { LIMITS, remediesToTry } from '../../src/analyze/index.ts';
 import { causeText, remedyText } from '../../src/output/diagnosis/cause-text.ts';
 import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';
 import { PLANTED } from './planted.ts';
@@ -26,7 +26,9 @@ for (const row of PLANTED) {
     const causes = diagnosis.causes.filter(({ kind }) => kind !== 'fault');
     const [{ kind, name, remedy }] = causes;
     assert.deepEqual([kind, name], [row.kind, row.name ?? name], causeText(diagnosis));
-    assert.ok(remedyText(diagnosis).includes(remedy!.setting));
+    // After a fault, the reruns try the remedy before it is advised.
+    if (causes[0].needsRerun) assert.equal(remediesToTry(causes)[0], remedy);
+    else assert.ok(remedyText(diagnosis).includes(remedy!.setting));
     for (const { name, limit } of runs[0].metrics.resources) {
       assert.ok(Object.hasOwn(LIMITS, limit?.kind ?? ''), `the resource ${name} declares no limit`);
     }

@@ -19,7 +19,8 @@ const CLOUD = 'kubernetes.cloudControllerManager';
 const CHURN = 'kubernetes.load.churn.churn';
 const LOAD = 'kubernetes.load.2';
 const OBJECTS = 'kubernetes.objects.1';
-const WRITES = `${LOAD}={name: writes, user: tenant, requests: {verb: create, resource: configmaps, rate: 12/s}}`;
+/** One process, so that all calls meet the limits of one API server. */
+const WRITES = `${LOAD}={name: writes, user: tenant, client: {count: 1}, requests: {verb: create, resource: configmaps, rate: 12/s}}`;
 const LISTS = [
   `${OBJECTS}={kind: ConfigMap, name: big, copies: 1500, size: 20KB}`,
   `${LOAD}={name: lister, requests: {verb: list, resource: configmaps, scope: cluster, encoding: json, rate: 4/s}}`,

@@ -134,17 +134,17 @@ test('the data of a Secret is not shown, wherever a variable puts it', async () 
     ...flux({ postBuild: { substituteFrom: [{ kind: 'Secret', name: 'codes' }] } }),
     'nodes.yaml': nodes(1, 2),
     'codes.yaml': secret('86420135'),
-    'web/lock.yaml': object('locks.test/v1', 'Lock', 'a', { spec: { digits: variable('CODE') } }),
+    'web/lock.yaml': object('locks.test/v1', 'Lock', 'a', { spec: { code: variable('CODE') } }),
     'web/web.yaml': deployment().replace('web:1', `web:${variable('CODE')}`),
   };
   const { text } = await gate(repository(base, { 'codes.yaml': secret('86420246') }), '--details');
-  assert.match(text, /spec\.digits/);
+  assert.match(text, /spec\.code/);
   assert.doesNotMatch(text, /86,?420/);
 });
 
 test('the values that a Secret gives to a remote chart are not shown', () => {
-  const secret = (digits: number) =>
-    object('v1', 'Secret', 'codes', { stringData: { 'values.yaml': `digits: ${digits}` } });
+  const secret = (code: number) =>
+    object('v1', 'Secret', 'codes', { stringData: { 'values.yaml': `code: ${code}` } });
   const sourceRef = { kind: 'HelmRepository', name: 'fleet' };
   const base = {
     'source.yaml': source('HelmRepository', { url: 'https://charts.test' }),
@@ -152,7 +152,7 @@ test('the values that a Secret gives to a remote chart are not shown', () => {
     'codes.yaml': secret(86420135),
   };
   const { remarks } = changed(base, { 'codes.yaml': secret(86420246) });
-  assert.match(remarks, /values\.digits/);
+  assert.match(remarks, /values\.code/);
   assert.doesNotMatch(remarks, /86420/);
 });
 
