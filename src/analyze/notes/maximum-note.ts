@@ -8,7 +8,7 @@ import type { Finding } from './note.ts';
 /** With an exponential tail, the maximum of n samples grows like ln n. */
 const NARROW_SHARE = 0.5;
 
-/** Unless the load is steady, a fault or a single step decides the maximum, however long the run is. */
+/** Without a steady load, a fault or a single step decides the maximum. */
 export function maximumFindings(
   { point, thresholds }: PointSummary,
   scenario: Scenario,
