@@ -7,8 +7,8 @@ import { read } from './runs.ts';
 
 const TENFOLD = 10;
 
-/** Hardware is relieved without the diagnosis's help: by the fields that it is made of. */
-const HARDWARE: Partial<Record<Cause['kind'], readonly [RegExp, number]>> = {
+/** These causes are relieved without the diagnosis's help, by their own fields. */
+const OWN_FIELDS: Partial<Record<Cause['kind'], readonly [RegExp, number]>> = {
   fsync: [/^etcd\.disk\.fsync$/, 1 / TENFOLD],
   'disk-iops': [/^etcd\.disk\.iops$/, TENFOLD],
   'disk-bandwidth': [/^etcd\.disk\.bandwidth$/, TENFOLD],
@@ -17,6 +17,7 @@ const HARDWARE: Partial<Record<Cause['kind'], readonly [RegExp, number]>> = {
   cpu: [/\.controlPlane\.cores$/, TENFOLD],
   'cpu-speed': [/\.controlPlane\.cpuSpeed$/, TENFOLD],
   'host-memory': [/\.controlPlane\.memory$/, TENFOLD],
+  gang: [/\.gang$/, 1 / TENFOLD],
   webhook: [/\.webhooks\..*\.latency$/, 1 / TENFOLD],
 };
 
@@ -31,7 +32,7 @@ function largerNodes(value: Plain): string[] {
 export function reliefOf(cause: Cause, value: Plain): readonly string[] {
   if (cause.kind === 'setting') return restoring(cause.settings);
   const fields = numericFields(value).filter(({ isWritten }) => isWritten);
-  const [pattern, factor = 1] = HARDWARE[cause.kind] ?? [];
+  const [pattern, factor = 1] = OWN_FIELDS[cause.kind] ?? [];
   const hardware = fields.filter(({ path }) => pattern?.test(path));
   if (hardware.length > 0) return hardware.map(({ path, scaled }) => `${path}=${scaled(factor)}`);
   const own = remediesToTry(['path' in cause ? { ...cause, path: [] } : cause]);

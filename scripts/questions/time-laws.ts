@@ -17,7 +17,7 @@ const RECOVERY_TIMES = [3, 8, 25];
 /** The faults without a duration that leave the cluster as it was. */
 const PASSING = 'restart oomKill compact defrag snapshotSave moveLeader upgradeEtcd'.split(' ');
 /** The notes that say what grows, or what the run was too short for. */
-const GROWTH_NOTES = ['overload', 'burst-credits', 'before-reaction'];
+const GROWTH_NOTES = ['overload', 'burst-credits', 'spent-burst', 'before-reaction'];
 
 function longer({ value, outcome, runs }: Answered, times: number): Outcome {
   const seconds = Math.ceil((times * outcome.scenario.horizonNs) / NS_PER_S);

@@ -6,6 +6,7 @@ import {
   clockCauses,
   faultCauses,
   isSameCause,
+  leadingId,
   type Suspect,
   shrinkages,
   uniqueCauses,
@@ -45,7 +46,26 @@ export class EventSuspects {
     if (hasCollapsed(original)) return this.#testTrigger();
     this.verdicts = await this.#blame(original, all);
     const calm = this.blamed().length > 0 ? await this.#without(original, all) : null;
+    if (calm !== null) await this.#findHidden(calm);
     this.independent = calm && this.#limitsOf(calm);
+  }
+
+  /** One fault can hide another that does the same harm. `calm` is the run without any. */
+  async #findHidden(calm: Outcome): Promise<void> {
+    const { original } = this.#reruns;
+    const { guilty, harmless, undecided } = this.verdicts;
+    const first = leadingId(original.point);
+    const halves = ({ point }: Outcome): boolean =>
+      shrinkages(original.point, point).some(({ id, isLarge }) => id === first && isLarge);
+    if (guilty.length === 0 || harmless.length === 0 || !halves(calm)) return;
+    const rest = await this.#without(original, guilty);
+    if (rest === null || halves(rest)) return;
+    const found = await this.#blame(rest, harmless);
+    this.verdicts = {
+      guilty: [...guilty, ...found.guilty],
+      harmless: found.harmless,
+      undecided: [...undecided, ...found.undecided],
+    };
   }
 
   async #testTrigger(): Promise<void> {

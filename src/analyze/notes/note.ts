@@ -72,6 +72,7 @@ const CODES = {
     'breakdown',
     'overload',
     'before-reaction',
+    'spent-burst',
     'rising-maximum',
     'missing-pods',
     'dropped',

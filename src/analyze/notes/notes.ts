@@ -2,7 +2,7 @@
 import type { RunResult } from '../../run/index.ts';
 import type { DiskProfile } from '../../scenario/index.ts';
 import type { PointSummary, ScenarioPoint, Summary } from '../summary.ts';
-import { maximumFindings } from './maximum-note.ts';
+import { lastingFindings } from './lasting-notes.ts';
 import { modelFindings } from './model-notes.ts';
 import { type Finding, type Note, placeOfCode, rankedNotes } from './note.ts';
 import { runFindings } from './run-notes.ts';
@@ -50,7 +50,7 @@ export function noteLists(
     const own = runs.filter((run) => run.point === summary.point);
     return [
       ...unusedSettings(summary, scenario, own),
-      ...maximumFindings(summary, scenario),
+      ...lastingFindings(summary, scenario),
       ...runFindings(summary, scenario, own, profiles),
     ];
   });
