@@ -42,6 +42,8 @@ const OTHERS_MAX = 3;
 const MISSES_MAX = 4;
 /** A pod takes about this long to start on an idle cluster. */
 const LONG_WAIT_SECONDS = 2;
+/** Ill health dates from the first request that hung, which can be sent just before the fault. */
+const IN_FLIGHT_NS = 100e6;
 
 interface Miss {
   readonly measure: MissMeasure;
@@ -114,7 +116,7 @@ function causesOfMiss(miss: Miss, runs: readonly RunResult[], scenario: Scenario
   const evidence = miss.evidence(tracer);
   const isStopped = stop !== null && isFinal(stop);
   const sinceNs = (isStopped ? stop.atNs : miss.sinceNs) ?? null;
-  const whenNs = sinceNs === null ? (evidence?.whenNs ?? []) : [sinceNs];
+  const whenNs = sinceNs === null ? (evidence?.whenNs ?? []) : [sinceNs + IN_FLIGHT_NS];
   const untilNs = whenNs.length === 0 ? tracer.reader.window.toNs - 1 : Math.max(...whenNs);
   const faults = faultCauses(runs, scenario, untilNs);
   const waits = isStopped || evidence === null ? [] : causesOfEvidence(tracer, evidence);

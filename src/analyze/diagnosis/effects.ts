@@ -7,8 +7,8 @@
  */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { LOST_SHARE_MAX, WORK_METRIC } from '../../../engine/metrics/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+import { LOST_SHARE_MAX, STEP_WORK, WORK_METRIC } from '../../../engine/metrics/index.ts';
+import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/index.ts';
 import { UTILIZATION_HIGH } from '../notes/run-notes.ts';
 import type { PointSummary } from '../summary.ts';
 import { isUpper } from '../verdicts/expectation.ts';
@@ -104,6 +104,9 @@ export function leadingId(point: PointSummary): string {
   const [worst] = point.diagnosis?.health ?? [];
   if (worst?.state === 'outage') return signalId('outage', worst);
   const miss = leadingMiss(point);
+  // Without its fault, a step is gone, and its threshold has no value to compare.
+  const step = point.work?.find((one) => one.kind === STEP_WORK && isWorkMissed(one));
+  if (step && miss?.metric === ALL_STEPS_DONE.metric) return `lost ${workName(step)}`;
   const isOwn = miss && !isHealthThreshold(miss) && miss.metric !== WORK_METRIC;
   const ids = isOwn ? thresholdIds(point.thresholds.indexOf(miss)) : undefined;
   const readings = readingsOf(point);
