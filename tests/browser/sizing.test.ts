@@ -3,13 +3,13 @@ import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { suite } from 'uvu';
 import { sizingAnswer } from '../../src/output/index.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
-import { twoLevelSuite } from '../support/level.ts';
 import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from './chromium.ts';
 import { writePage } from './web-page.ts';
 
-const test = twoLevelSuite('browser: sizing', { fullOnly: ['a dropped scenario'] });
+const test = suite('browser: sizing');
 const folder = temporaryFolder();
 const file = join(folder.path, 'page.html');
 const errors: string[] = [];

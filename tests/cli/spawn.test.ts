@@ -72,7 +72,7 @@ test('worker threads and a single job write identical CSV files', ({ cli, folder
     return names.map((file) => [file, readFileSync(join(out, file), 'utf8')]);
   };
   const alone = csv('alone', '--jobs', '1');
-  assert.strictEqual(alone.length, 15);
+  assert.strictEqual(alone.length, 16);
   assert.deepStrictEqual(csv('threads', '--executor', 'threads', '--jobs', '2'), alone);
 });
 
