@@ -27,6 +27,7 @@ export type * from './clients.ts';
 export type * from './faults.ts';
 export * from './gaps.ts';
 export type * from './kubernetes.ts';
+export * from './omission.ts';
 export * from './operators.ts';
 export * from './providers.ts';
 

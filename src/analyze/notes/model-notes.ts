@@ -3,13 +3,14 @@
  * note names the direction in which a real cluster will differ.
  */
 import { quantile } from '../../../engine/dist/index.ts';
+import type { Bias } from '../../scenario/index.ts';
 import { hasProduction, type Scenario } from '../../scenario/index.ts';
 import { timesObservedSize } from '../planning/forecast.ts';
 import { isNodeCount } from '../planning/scale-load.ts';
 import type { ScenarioPoint } from '../summary.ts';
 import { gapTexts } from './gap-notes.ts';
 import { kubernetesConditions } from './kubernetes-notes.ts';
-import type { Bias, Finding, NoteCode } from './note.ts';
+import type { Finding, NoteCode } from './note.ts';
 
 /** Printed in every summary. */
 export const VALIDATED_CONDITIONS =

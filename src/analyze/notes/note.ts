@@ -1,11 +1,9 @@
 /** A note is what a reader should know besides the diagnosis. This file types and ranks them. */
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
+import type { Bias } from '../../scenario/index.ts';
 
 /** What a note is about: the user's file, this run, or the model. They are ranked in this order. */
 export type NoteScope = 'file' | 'run' | 'model';
-
-/** `optimistic`: a real cluster does worse than the result. */
-export type Bias = 'optimistic' | 'pessimistic' | 'unknown';
 
 export interface Note {
   /** A `NoteCode`, or the code of a custom component's warning. */

@@ -8,14 +8,14 @@ import { setNameOf } from './other-objects.ts';
 import type { ImportTally } from './tally.ts';
 
 /** A part of the cluster that the scenario lacks. */
-export interface Omission {
+export interface ImportOmission {
   readonly kind: 'unread-settings' | 'not-modelled' | 'skipped-objects' | 'partial-input';
   /** A noun phrase. */
   readonly what: string;
   readonly affects: readonly ControlPlaneComponent[];
 }
 
-const LEADS: Readonly<Record<Omission['kind'], string>> = {
+const LEADS: Readonly<Record<ImportOmission['kind'], string>> = {
   'partial-input': 'Some input could not be read to its end',
   'skipped-objects': 'Some objects could not be imported',
   'unread-settings': 'Some settings were not read',
@@ -37,21 +37,21 @@ const affectedBy = (program: string): ControlPlaneComponent[] => [
   COMPONENTS.find((name) => name === program) ?? 'kube-apiserver',
 ];
 
-export function unread(what: string, program: string): Omission {
+export function unread(what: string, program: string): ImportOmission {
   return { kind: 'unread-settings', what: `${what} of ${program}`, affects: affectedBy(program) };
 }
 
-export function unmodelled(what: string, program: string): Omission {
+export function unmodelled(what: string, program: string): ImportOmission {
   return { kind: 'not-modelled', what, affects: affectedBy(program) };
 }
 
-export function partlyRead(what: string): Omission {
+export function partlyRead(what: string): ImportOmission {
   return { kind: 'partial-input', what, affects: COMPONENTS };
 }
 
-function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): Omission[] {
+function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): ImportOmission[] {
   const counts = kinds.map((one) => ({ refused: 0, unstored: 0, ...one, ...lost.get(one.kind) }));
-  const omissions = counts.flatMap(({ kind, read, refused }): Omission[] => {
+  const omissions = counts.flatMap(({ kind, read, refused }): ImportOmission[] => {
     const matters = OF_THE_SIZE.includes(kind) && refused >= REFUSED_SHARE_MIN * read;
     const what = `${refused} of ${read} ${kind}`;
     return refused > 0

@@ -12,7 +12,7 @@ import {
 } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
-import type { Omission } from './omissions.ts';
+import type { ImportOmission } from './omissions.ts';
 import type { ImportTally } from './tally.ts';
 import { pathKey } from './workloads.ts';
 
@@ -77,7 +77,7 @@ export function repaired(
   return null;
 }
 
-function omissionOf(part: string, what: string): Omission {
+function omissionOf(part: string, what: string): ImportOmission {
   return /^kubernetes\.(objects|nodeGroups|agents)\[\d+\]$/.test(part)
     ? { kind: 'skipped-objects', what, affects: COMPONENTS }
     : { kind: 'unread-settings', what, affects: COMPONENTS };

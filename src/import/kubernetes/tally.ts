@@ -2,7 +2,7 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { Diagnostics, type Place } from '../diagnostics.ts';
-import type { Omission } from './omissions.ts';
+import type { ImportOmission } from './omissions.ts';
 
 export interface KindCount {
   readonly kind: string;
@@ -19,7 +19,7 @@ export interface KindCount {
 export type NoteTaker = (
   reason: string,
   detail: string,
-  omission?: Omission,
+  omission?: ImportOmission,
   isInvalid?: boolean,
 ) => void;
 
@@ -43,7 +43,7 @@ export class ImportTally extends Diagnostics {
   readonly customKinds = new Set<string>();
   /** By kind: objects that are invalid, and valid ones that the scenario does not store. */
   readonly lost = new Map<string, { refused: number; unstored: number }>();
-  readonly omissions: Omission[] = [];
+  readonly omissions: ImportOmission[] = [];
   readonly rejections: Rejection[] = [];
   /** The comments of the scenario's assumed values, by path. */
   readonly assumptions = new Map<string, string>();

@@ -2,7 +2,7 @@
 import { COMPONENTS, parseManifest } from '../../../scenario/index.ts';
 import type { Configuration } from '../configuration.ts';
 import { compact, type Json, type JsonMap, mapOf, numberOf, textOf } from '../json.ts';
-import { type Omission, unmodelled } from '../omissions.ts';
+import { type ImportOmission, unmodelled } from '../omissions.ts';
 import type { NoteTaker } from '../tally.ts';
 
 /** An object of a provisioning tool. */
@@ -16,7 +16,7 @@ export interface Declared {
 /** A key of another form is not repeated in a message, as it may be a misplaced secret. */
 const FIELD_NAME = /^[A-Za-z][A-Za-z]{0,50}\d?[A-Za-z]{0,20}$/;
 
-export function unreadPart(what: string): Omission {
+export function unreadPart(what: string): ImportOmission {
   return { kind: 'unread-settings', what, affects: COMPONENTS };
 }
 
