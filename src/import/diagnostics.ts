@@ -1,9 +1,12 @@
 /** The diagnostic type and the collector of all importers. */
+
+import type { Omission, OmissionObject } from '../../spec/scenario/index.ts';
 import { type CaptureGap, COMPONENTS, printable } from '../scenario/index.ts';
 import type { CalibrateCode } from './problems.ts';
+import { objectText } from './reader/paths.ts';
 import { withoutUserInfo } from './user-info.ts';
 
-export interface Diagnostic {
+export interface Diagnostic extends Pick<Omission, 'object' | 'field'> {
   /** An error makes the import fail. An info needs no action. */
   readonly level: 'info' | 'warning' | 'error';
   readonly file: string;
@@ -48,6 +51,15 @@ interface Group {
 }
 
 const shown = (text: string): string => printable(withoutUserInfo(text));
+
+/** An object or its field, or the name of something that is no object. */
+export type NoteSubject = string | { readonly object: OmissionObject; readonly field?: string };
+
+function typed(subject: NoteSubject): Pick<Omission, 'object' | 'field'> {
+  if (typeof subject === 'string') return {};
+  const { object, field } = subject;
+  return { object, ...(field && { field }) };
+}
 
 /** Drops repeats, limits floods, and removes control characters and the passwords of URLs. */
 export class Diagnostics {
@@ -104,7 +116,7 @@ export class Diagnostics {
   note(
     level: Diagnostic['level'],
     place: Place,
-    object: string,
+    subject: NoteSubject,
     reason: string,
     detail = '',
     hint = '',
@@ -117,12 +129,13 @@ export class Diagnostics {
       hint: '',
     });
     if (!this.#admits(`reason ${reason}`, this.#notesPerReasonMax, rest)) return;
+    const object = typeof subject === 'string' ? subject : objectText(subject.object);
     const line = place.line > 0 ? `line ${place.line}` : '';
     const index = place.index > 0 ? `object ${place.index}` : '';
     const at = [line, index].filter((text) => text !== '').join(', ');
     const where = shown(object === '' ? at : at === '' ? object : `${at} (${object})`);
     const message = detail === '' ? reason : `${reason}: ${detail}`;
-    this.#add({ level, file: place.file, where, message, hint });
+    this.#add({ level, file: place.file, where, message, hint, ...typed(subject) });
   }
 
   /** Warns about a file-wide issue only at its first occurrence. */

@@ -90,6 +90,8 @@ export {
   type Use,
   withoutTarget,
 } from './prometheus/index.ts';
+export { type FieldPath, fieldText } from './reader/paths.ts';
+export type { FieldState, ObjectReading } from './reader/reading.ts';
 export { printConfig, printConfigs } from './redaction/print.ts';
 export { Redaction } from './redaction/redaction.ts';
 export { isSimpleWord, wordsOf } from './redaction/words.ts';

@@ -409,8 +409,10 @@ function packageOf(specifier: string): string {
   return specifier.startsWith('@') ? parts.slice(0, 2).join('/') : parts[0];
 }
 
-function checkPackage(file: SourceFile, { node, specifier }: Import): Finding[] {
+function checkPackage(file: SourceFile, { node, specifier, typeOnly }: Import): Finding[] {
   const name = packageOf(specifier);
+  // Its types only check the importer's field tables, so the package does not depend on it.
+  if (name === 'kubernetes-types' && typeOnly && file.path.startsWith('src/import/')) return [];
   const wrappers = PACKAGES[name];
   if (wrappers === undefined)
     return [finding(file, node, `'${specifier}' is not in PACKAGES of tests/tidy/modules.ts`)];

@@ -146,12 +146,12 @@ export function rejectionsOf(
   base: Layer,
   head: Layer,
 ): { unread: Remark[]; unsupported: Remark[] } {
-  const earlier = new Set(base.rejections.map((one) => keyOf({ ...one })));
+  const earlier = new Set(base.rejections.map((one) => keyOf([one.what, one.reason])));
   const [unread, unsupported]: Remark[][] = [[], []];
   for (const rejection of head.rejections) {
     const { kind, what, reason } = rejection;
     const own = all.find(({ object }) => [what, what.replace(' ', ' default/')].includes(object));
-    if (own === undefined && earlier.has(keyOf({ ...rejection }))) continue;
+    if (own === undefined && earlier.has(keyOf([what, reason]))) continue;
     const why = own
       ? withoutValues(kind === '' ? `it is invalid: ${reason}` : reason, own)
       : reason;

@@ -4,6 +4,7 @@ import { hashText } from '../../../engine/core/index.ts';
 import { isCustomResource, isPauseImage, JOB_SET, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
 import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
+import { NOWHERE } from '../diagnostics.ts';
 import { jobSetParts } from '../kubernetes/batch/job-sets.ts';
 import { LINK_FIELDS } from '../kubernetes/batch/links.ts';
 import {
@@ -16,6 +17,7 @@ import {
   textOf,
   textsOf,
 } from '../kubernetes/json.ts';
+import { SERVICE, serviceFields } from '../kubernetes/manifests/service.ts';
 import { immutableOf, otherFieldsOf } from '../kubernetes/other-objects.ts';
 import { cleanSpec } from '../kubernetes/pod-spec.ts';
 import { PriorityClasses } from '../kubernetes/priority-classes.ts';
@@ -24,6 +26,8 @@ import { StorageCollector } from '../kubernetes/storage.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
 import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
 import { podTemplateOf } from '../kubernetes/workloads.ts';
+import { readFields } from '../reader/read-fields.ts';
+import { Reading } from '../reader/reading.ts';
 import type { AssumedLabels } from './assumed-labels.ts';
 import { type BatchCluster, BenchmarkBatch } from './batch.ts';
 import { podBytes } from './sizes.ts';
@@ -66,6 +70,11 @@ export class ObjectSets {
     if (kind === 'PriorityClass' || kind === 'StorageClass') this.#workloads = new WeakMap();
     const name = textOf(at(manifest, 'metadata', 'name'));
     if (kind === 'PriorityClass') this.#priorities.add(name, manifest);
+    if (kind === 'Service') {
+      const origin = { object: { kind, namespace: '', name }, place: NOWHERE, bytes: 0 };
+      const service = new Reading(SERVICE, readFields(SERVICE, manifest), origin, { omit() {} });
+      return this.#read({ kind, ...serviceFields(service) });
+    }
     const all =
       this.#storage.add(kind, name, manifest) ?? otherFieldsOf(kind, manifest, this.#note(kind));
     const { volumeName, usedPercent: _, labels: __, targetKind, ...fields } = all ?? {};

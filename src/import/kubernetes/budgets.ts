@@ -9,7 +9,8 @@ import {
   selectorOf,
 } from '../../../spec/objects/index.ts';
 import { at, type Json, listOf, textOf, textsOf } from './json.ts';
-import { type OtherObject, SELECTS_NOTHING } from './other-objects.ts';
+import { SELECTS_NOTHING } from './manifests/label-selector.ts';
+import type { OtherObject } from './other-objects.ts';
 import type { ImportTally } from './tally.ts';
 import type { WorkloadIndex } from './workload-index.ts';
 import type { ImportedWorkload } from './workloads.ts';
@@ -65,7 +66,7 @@ function labelsFor(
   return having(common).length === covered.length ? common : null;
 }
 
-export function requirementOf(value: Json): SelectorRequirement {
+function requirementOf(value: Json): SelectorRequirement {
   const operator = OPERATORS.find((known) => known === at(value, 'operator')) ?? 'In';
   const values = listOf(at(value, 'values')).map((text) => textOf(text));
   return { key: textOf(at(value, 'key')), operator, values };

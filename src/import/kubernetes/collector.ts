@@ -4,6 +4,10 @@ import { kindIs, resourceInfos } from '../../../spec/objects/index.ts';
 import { parseManifest } from '../../scenario/index.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
+import { fieldText } from '../reader/paths.ts';
+import { readFields } from '../reader/read-fields.ts';
+import { type ObjectReading, Reading } from '../reader/reading.ts';
+import type { FieldTable, Read } from '../reader/rules.ts';
 import { BatchCollector } from './batch/collector.ts';
 import { batchKindOf, KUEUE_GROUP } from './batch/kinds.ts';
 import { BATCH_ANNOTATIONS } from './batch/links.ts';
@@ -20,6 +24,8 @@ import type { KnownCluster } from './known-cluster.ts';
 import { LeaseCollector } from './leases.ts';
 import { LimitRanges } from './limit-ranges.ts';
 import { itemsOf, withKindOfShape } from './list-items.ts';
+import { SERVICE, serviceFields } from './manifests/service.ts';
+import { WEBHOOK_CONFIGURATION } from './manifests/webhook-configuration.ts';
 import { isKwokSetting, NodeCollector } from './nodes.ts';
 import { partlyRead, unmodelled } from './omissions.ts';
 import { type OtherObject, otherOf } from './other-objects.ts';
@@ -95,6 +101,7 @@ export class Collector implements DumpSink {
   readonly #seen = new Map<string, string>();
   /** By the kind of a list: whether its last page is missing. */
   readonly #isCut = new Map<string, boolean>();
+  readonly #readings = new Map<Json, ObjectReading>();
   broke = false;
 
   constructor(cluster?: KnownCluster) {
@@ -133,6 +140,38 @@ export class Collector implements DumpSink {
       const omission = { ...partlyRead(baseName(place)), affects: [] };
       this.tally.noteAt(place, '')('an object is nested too deeply and is skipped', '', omission);
     }
+  }
+
+  /** For a manifest on top of a cluster, by the value that `object` got. */
+  readingOf(value: Json): ObjectReading | undefined {
+    return this.#readings.get(value);
+  }
+
+  #read<Table extends FieldTable>(
+    table: Table,
+    kind: string,
+    { value, name, namespace, place, bytes }: NamedObject,
+  ): Reading<Read<Table>> | undefined {
+    const fields = readFields(table, value);
+    const reading = new Reading(
+      table,
+      fields,
+      { object: { kind, namespace, name }, place, bytes },
+      this.tally,
+    );
+    if (this.cluster) this.#readings.set(value, reading);
+    const [bad] = fields.malformed;
+    if (bad === undefined) return reading;
+    const full = namespace === '' ? name : `${namespace}/${name}`;
+    this.tally.refuse(
+      kind,
+      'a malformed value',
+      place,
+      full,
+      `${fieldText(bad.path)}: ${bad.text}`,
+    );
+    reading.leaveOut('a malformed value');
+    return undefined;
   }
 
   /** Processes the deferred inputs. Call after the last object. */
@@ -297,9 +336,25 @@ export class Collector implements DumpSink {
   }
 
   #configure(kind: string, value: JsonMap, place: Place): void {
-    this.tally.used(kind);
     const { configuration } = this;
     const name = textOf(at(value, 'metadata', 'name'));
+    if (kind.endsWith('WebhookConfiguration')) {
+      const reading = this.#read(WEBHOOK_CONFIGURATION, kind, {
+        value,
+        name,
+        namespace: '',
+        place,
+        bytes: 0,
+      });
+      if (reading === undefined) return;
+      this.tally.used(kind);
+      configuration.webhookConfiguration(
+        kind.startsWith('Mutating') ? 'mutating' : 'validating',
+        reading,
+      );
+      return;
+    }
+    this.tally.used(kind);
     const note = this.tally.noteAt(place, `${kind} ${name}`.trim());
     switch (kind) {
       case ETCD_MEMBERS:
@@ -321,12 +376,6 @@ export class Collector implements DumpSink {
       case 'KubeProxyConfiguration':
         configuration.kubeProxyConfiguration(value, note);
         break;
-      case 'MutatingWebhookConfiguration':
-        configuration.webhookConfiguration('mutating', value, note);
-        break;
-      case 'ValidatingWebhookConfiguration':
-        configuration.webhookConfiguration('validating', value, note);
-        break;
       default:
         this.#hostFiles.add(kind, value, note);
     }
@@ -343,6 +392,11 @@ export class Collector implements DumpSink {
       this.tally.omissions.push(unmodelled('admission policies', 'kube-apiserver'));
     }
     const other = otherOf(kind, object, note);
+    if (kind === 'Service') {
+      const service = this.#read(SERVICE, kind, object);
+      if (service) this.others.push({ ...other, fields: serviceFields(service) });
+      return;
+    }
     this.others.push({ ...other, fields: this.storage.add(kind, name, value) ?? other.fields });
   }
 

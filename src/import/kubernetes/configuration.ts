@@ -8,6 +8,7 @@ import { minorVersion } from '../../../spec/objects/index.ts';
 import type { ManagedProvider } from '../../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../../spec/units/index.ts';
 import { COMPONENTS, UNLIMITED_QPS } from '../../scenario/index.ts';
+import type { Reading } from '../reader/reading.ts';
 import { ETCD_URLS, harmlessFlag, isKnownFlag, isSetting } from './allow-list.ts';
 import {
   extraArgsOf,
@@ -31,6 +32,7 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
+import type { WebhookConfiguration } from './manifests/webhook-configuration.ts';
 import { unmodelled, unread } from './omissions.ts';
 import { textList } from './resource-rules.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
@@ -340,8 +342,11 @@ export class Configuration {
     });
   }
 
-  webhookConfiguration(kind: 'mutating' | 'validating', value: JsonMap, note: NoteTaker): void {
-    for (const webhook of webhooksOf(kind, value, note)) {
+  webhookConfiguration(
+    kind: 'mutating' | 'validating',
+    reading: Reading<WebhookConfiguration>,
+  ): void {
+    for (const webhook of webhooksOf(kind, reading)) {
       const name = this.#freeName(textOf(webhook.fields.name));
       this.webhooks.push({ ...webhook, fields: { ...webhook.fields, name } });
     }

@@ -23,6 +23,7 @@ import {
   textsOf,
 } from './json.ts';
 import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
+import { SELECTS_NOTHING } from './manifests/label-selector.ts';
 import { quotaFields } from './quotas.ts';
 import type { ImportTally, NoteTaker } from './tally.ts';
 import { type ImportedWorkload, type NamedObject, pathKey } from './workloads.ts';
@@ -50,14 +51,12 @@ const BY_SIZE: readonly string[] = kindsWith('declarable').filter(
 type ReadElsewhere =
   | KindWith<'workload'>
   | 'Pod'
+  | 'Service'
   | 'PersistentVolume'
   | 'PersistentVolumeClaim'
   | 'StorageClass';
 /** Default CPU utilization target of a HorizontalPodAutoscaler without metrics. */
 const TARGET_PERCENT = 80;
-/** A label that no pod has. It makes a Service without a selector match no pods. */
-export const SELECTS_NOTHING_LABEL = 'wavetank/none';
-export const SELECTS_NOTHING = { [SELECTS_NOTHING_LABEL]: 'none' };
 
 export function otherOf(kind: string, object: NamedObject, note: NoteTaker): OtherObject {
   const { value, name, namespace, bytes, place } = object;
@@ -85,15 +84,6 @@ export function otherFieldsOf(kind: string, value: JsonMap, note: NoteTaker): Js
   if (!kindIs(kind, 'declarable')) return null;
   const spec = value.spec;
   switch (kind) {
-    case 'Service': {
-      const type = textOf(at(spec, 'type'), 'ClusterIP');
-      const headless = at(spec, 'clusterIP') === 'None';
-      const selector = textsOf(at(spec, 'selector'));
-      return {
-        service: headless ? 'Headless' : type === 'ExternalName' ? 'ClusterIP' : type,
-        selector: Object.keys(selector).length > 0 ? selector : SELECTS_NOTHING,
-      };
-    }
     case 'PodDisruptionBudget':
       // Keep the raw selector. budgets.ts converts it to labels once all pods are known.
       return compact({

@@ -20,9 +20,10 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
+import { SELECTS_NOTHING_LABEL } from './manifests/label-selector.ts';
 import { auditOf, noteUnreadFiles, schedulerFlagsOf } from './named-files.ts';
 import { unmodelled } from './omissions.ts';
-import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './other-objects.ts';
+import { type OtherObject, otherSets } from './other-objects.ts';
 import { withNodeNames } from './pod-spec.ts';
 import { repaired, type ValidScenario } from './repair.ts';
 import type { ImportTally } from './tally.ts';

@@ -1,6 +1,7 @@
 /** Counts what an import read, what it converted, and why it skipped the rest. */
 
 import { compareText } from '../../../engine/core/index.ts';
+import type { Omission } from '../../../spec/scenario/index.ts';
 import { Diagnostics, type Place } from '../diagnostics.ts';
 import type { ImportOmission } from './omissions.ts';
 
@@ -24,7 +25,7 @@ export type NoteTaker = (
 ) => void;
 
 /** An object or a setting that is invalid, or that a scenario cannot hold. */
-export interface Rejection {
+export interface Rejection extends Pick<Omission, 'object' | 'field'> {
   /** The kind of an object; '' for a part of the scenario. */
   readonly kind: string;
   readonly what: string;
@@ -92,6 +93,11 @@ export class ImportTally extends Diagnostics {
       this.note('warning', place, object, reason, detail, hint);
       if (omission !== undefined) this.omissions.push(omission);
     };
+  }
+
+  omit({ kind, text, object, field, hint }: Omission, place: Place, detail = ''): void {
+    if (kind !== 'unread-field')
+      this.note('warning', place, object ? { object, field } : '', text, detail, hint);
   }
 
   #lose(kind: string, how: 'refused' | 'unstored'): void {

@@ -1,6 +1,6 @@
 /** Connects webhooks to the workloads of the input that serve them. */
 
-import { at, isMap, type Json, type JsonMap, textOf, textsOf } from './json.ts';
+import { type Json, type JsonMap, textOf, textsOf } from './json.ts';
 import type { OtherObject } from './other-objects.ts';
 import { textList } from './resource-rules.ts';
 import { coversPod, type ImportedWebhook } from './webhooks.ts';
@@ -8,9 +8,9 @@ import type { WorkloadIndex } from './workload-index.ts';
 
 /** The namespace and name of a webhook's Service; '' for a webhook with a URL. */
 export function servicePathOf({ source }: ImportedWebhook): string {
-  const service = at(source, 'clientConfig', 'service');
-  if (!isMap(service)) return '';
-  return `${textOf(service.namespace, 'default')}/${textOf(service.name)}`;
+  const service = source.clientConfig?.service;
+  if (service === undefined) return '';
+  return `${service.namespace ?? 'default'}/${service.name ?? ''}`;
 }
 
 function allows(list: Json | undefined, wanted: string): boolean {
@@ -47,7 +47,7 @@ export function withServer(
   others: readonly OtherObject[],
   index: WorkloadIndex,
 ): JsonMap {
-  const { fields, source, note } = webhook;
+  const { fields, source, reading } = webhook;
   const path = servicePathOf(webhook);
   const service = others.find(
     (one) => one.kind === 'Service' && `${one.namespace}/${one.name}` === path,
@@ -62,9 +62,11 @@ export function withServer(
   const isCovered = coversPod(source, server.labels, home && textsOf(home.fields?.labels));
   if (isCovered) return served;
   if (isCovered === undefined) {
-    note(
+    reading.omit(
+      source,
+      source.matchConditions ? 'matchConditions' : 'namespaceSelector',
       "its selectors or conditions are assumed to spare its own server's pods",
-      textOf(fields.name),
+      { detail: textOf(fields.name) },
     );
   }
   return { ...served, exceptNamespaces: [...textList(fields.exceptNamespaces), namespace] };

@@ -1,11 +1,18 @@
 /** Imports webhook configurations: which webhook is called for which operations and resources. */
 
-import type { Labels } from '../../../spec/objects/index.ts';
+import type { Labels, SelectorRequirement } from '../../../spec/objects/index.ts';
 import { LABEL_NAME, namesResource, requirementHolds } from '../../../spec/objects/index.ts';
-import { requirementOf } from './budgets.ts';
-import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf, textsOf } from './json.ts';
-import { simulatedResources, textList } from './resource-rules.ts';
-import type { NoteTaker } from './tally.ts';
+import { readFields } from '../reader/read-fields.ts';
+import type { Reading } from '../reader/reading.ts';
+import { compact, type Json, type JsonMap } from './json.ts';
+import { requirementsOf } from './manifests/label-selector.ts';
+import {
+  WEBHOOK,
+  type WebhookConfiguration,
+  type WebhookManifest,
+  type WebhookRule,
+} from './manifests/webhook-configuration.ts';
+import { simulatedResources } from './resource-rules.ts';
 
 /** Modelled admission operations. CONNECT, which opens a stream to a pod, is not modelled. */
 const OPERATIONS = ['create', 'update', 'delete'];
@@ -18,90 +25,75 @@ export interface ImportedWebhook {
   /** Its entry in a scenario, still without a Service. */
   readonly fields: JsonMap;
   /** Its entry in the configuration. */
-  readonly source: Json;
-  readonly note: NoteTaker;
+  readonly source: WebhookManifest;
+  readonly reading: Reading;
 }
 
 /** Converts each webhook to one scenario entry per set of operations, all with the same name. */
 export function webhooksOf(
   kind: 'mutating' | 'validating',
-  value: JsonMap,
-  note: NoteTaker,
+  reading: Reading<WebhookConfiguration>,
 ): readonly ImportedWebhook[] {
+  const { value } = reading;
   // v1beta1 has other defaults, so a move to v1 makes a webhook fail closed.
-  const isBeta = textOf(value.apiVersion).endsWith('/v1beta1');
-  return listOf(value.webhooks).flatMap((webhook) => {
-    const name = textOf(at(webhook, 'name'));
-    const rules = listOf(at(webhook, 'rules'));
+  const isBeta = value.apiVersion?.endsWith('/v1beta1');
+  return (value.webhooks ?? []).flatMap((webhook, i) => {
+    const { name = '', rules = [] } = webhook;
     const calls = callsOf(rules);
     const whole = rules.flatMap((rule) => resourcesOf(rule, ''));
     if (calls.length === 0) {
-      note('a webhook that matches nothing simulated is skipped', name);
+      const reason = 'a webhook that matches nothing simulated is skipped';
+      reading.omit(value.webhooks, i, reason, { detail: name });
     } else if (isSelective(webhook)) {
-      note(
-        'label selectors and conditions are not evaluated: the webhook may be called less',
-        name,
-      );
+      const reason =
+        'label selectors and conditions are not evaluated: the webhook may be called less';
+      for (const key of ['namespaceSelector', 'objectSelector', 'matchConditions'] as const)
+        if (webhook[key]) reading.omit(webhook, key, reason, { detail: name });
     }
-    const timeout = numberOf(at(webhook, 'timeoutSeconds'), isBeta ? 30 : 10);
+    const timeout = webhook.timeoutSeconds ?? (isBeta ? 30 : 10);
     return calls.map((call) => ({
       source: webhook,
-      note,
+      reading,
       fields: compact({
         name,
         kind,
         ...call,
         subresources: call.resources.every((one) => whole.includes(one)) || undefined,
         ...namespacesOf(webhook),
-        latency: at(value, 'metadata', 'annotations', LATENCY_ANNOTATION),
+        latency: value.metadata?.annotations?.[LATENCY_ANNOTATION],
         timeout: `${Math.min(30, Math.max(1, timeout))}s`,
-        failurePolicy: at(webhook, 'failurePolicy') ?? (isBeta ? 'Ignore' : undefined),
-        reinvocation: at(webhook, 'reinvocationPolicy') === 'IfNeeded' ? true : undefined,
+        failurePolicy: webhook.failurePolicy ?? (isBeta ? 'Ignore' : undefined),
+        reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? true : undefined,
       }),
     }));
   });
 }
 
-interface Term {
-  readonly key: string;
-  readonly operator: string;
-  readonly values: readonly string[];
-}
-
-function termsOf(selector: Json | undefined): Term[] {
-  const labels = Object.entries(textsOf(at(selector, 'matchLabels')));
-  return [
-    ...labels.map(([key, value]) => ({ key, operator: 'In', values: [value] })),
-    ...listOf(at(selector, 'matchExpressions')).map((term) => ({
-      key: textOf(at(term, 'key')),
-      operator: textOf(at(term, 'operator')),
-      values: textList(at(term, 'values')),
-    })),
-  ];
-}
-
 /** The terms that need labels of namespaces or objects, which a scenario does not have. */
-function labelTermsOf(webhook: Json): Term[] {
-  const ofNamespaces = termsOf(at(webhook, 'namespaceSelector'));
-  const ofObjects = termsOf(at(webhook, 'objectSelector'));
+function labelTermsOf(webhook: WebhookManifest): SelectorRequirement[] {
+  const ofNamespaces = requirementsOf(webhook.namespaceSelector);
+  const ofObjects = requirementsOf(webhook.objectSelector);
   return [...ofNamespaces.filter(({ key }) => key !== LABEL_NAME), ...ofObjects];
 }
 
-const isOptIn = ({ operator }: Term): boolean => operator === 'In' || operator === 'Exists';
-const hasConditions = (webhook: Json): boolean => listOf(at(webhook, 'matchConditions')).length > 0;
+const isOptIn = ({ operator }: SelectorRequirement): boolean =>
+  operator === 'In' || operator === 'Exists';
+const hasConditions = (webhook: WebhookManifest): boolean =>
+  Boolean(webhook.matchConditions?.length);
 
 /** Whether a webhook matches only some objects. NotIn and DoesNotExist count as matching all. */
-function isSelective(webhook: Json): boolean {
+function isSelective(webhook: WebhookManifest): boolean {
   return labelTermsOf(webhook).some(isOptIn) || hasConditions(webhook);
 }
 
 /** Whether a real cluster may skip the webhook for calls that the scenario sends to it. */
-export function maySkipMore(webhook: Json): boolean {
+export function maySkipMore(given: Json): boolean {
+  const webhook = readFields(WEBHOOK, given).value;
   return labelTermsOf(webhook).length > 0 || hasConditions(webhook);
 }
 
-function selects(terms: readonly Term[], labels: Labels): boolean {
-  return terms.every((term) => requirementHolds(requirementOf({ ...term }), labels[term.key]));
+function selects(terms: readonly SelectorRequirement[], labels: Labels): boolean {
+  return terms.every((term) => requirementHolds(term, labels[term.key]));
 }
 
 /**
@@ -109,22 +101,22 @@ function selects(terms: readonly Term[], labels: Labels): boolean {
  * show it. Without its Namespace object, a namespace is assumed not to have opted in.
  */
 export function coversPod(
-  webhook: Json,
+  webhook: WebhookManifest,
   pod: Labels,
   namespace: Labels | undefined,
 ): boolean | undefined {
-  const ofNamespace = termsOf(at(webhook, 'namespaceSelector')).filter(
+  const ofNamespace = requirementsOf(webhook.namespaceSelector).filter(
     ({ key }) => key !== LABEL_NAME,
   );
-  if (!selects(termsOf(at(webhook, 'objectSelector')), pod)) return false;
+  if (!selects(requirementsOf(webhook.objectSelector), pod)) return false;
   if (!selects(ofNamespace, namespace ?? {})) return false;
   const mayOptOut = namespace === undefined && ofNamespace.length > 0;
   return mayOptOut || hasConditions(webhook) ? undefined : true;
 }
 
-function namespacesOf(webhook: Json): JsonMap {
+function namespacesOf(webhook: WebhookManifest): JsonMap {
   const named = (wanted: string): string[] =>
-    termsOf(at(webhook, 'namespaceSelector'))
+    requirementsOf(webhook.namespaceSelector)
       .filter(({ key, operator }) => key === LABEL_NAME && operator === wanted)
       .flatMap(({ values }) => values);
   const unlabelled = labelTermsOf(webhook).some(isOptIn) ? SYSTEM_NAMESPACES : [];
@@ -140,7 +132,7 @@ interface Calls {
 /**
  * Groups resources by operations. Groups must not overlap, or the webhook would be called twice.
  */
-function callsOf(rules: readonly Json[]): readonly Calls[] {
+function callsOf(rules: readonly WebhookRule[]): readonly Calls[] {
   const operations = new Map<string, Set<string>>();
   for (const rule of rules) {
     for (const resource of resourcesOf(rule)) {
@@ -166,14 +158,14 @@ function callsOf(rules: readonly Json[]): readonly Calls[] {
  * Returns a rule's resources. `pods` and `pods/*` match pods; `pods/status` does not. With `plain`
  * set to '', only those count whose subresources match too.
  */
-function resourcesOf(rule: Json, plain = '*'): readonly string[] {
-  return textList(at(rule, 'resources')).flatMap((text) => {
+function resourcesOf(rule: WebhookRule, plain = '*'): readonly string[] {
+  return (rule.resources ?? []).flatMap((text) => {
     const [name, subresource = plain] = text.split('/');
     return subresource === '*' ? simulatedResources(rule, name) : [];
   });
 }
 
-function verbsOf(rule: Json): readonly string[] {
-  const verbs = textList(at(rule, 'operations')).map((operation) => operation.toLowerCase());
+function verbsOf(rule: WebhookRule): readonly string[] {
+  const verbs = (rule.operations ?? []).map((operation) => operation.toLowerCase());
   return verbs.includes('*') ? OPERATIONS : OPERATIONS.filter((verb) => verbs.includes(verb));
 }

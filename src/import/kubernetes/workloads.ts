@@ -7,6 +7,7 @@ import { hashText } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
 import { readPodSpec } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
+import { pathKey } from '../reader/paths.ts';
 import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';
 import { jobSetParts } from './batch/job-sets.ts';
 import { LINK_FIELDS, linksOf, type WorkloadLinks } from './batch/links.ts';
@@ -30,9 +31,7 @@ import { daemonSpecOf, manifestNameOf } from './static-pods.ts';
 import type { ImportTally, NoteTaker } from './tally.ts';
 import { fieldsLeftOut, fieldsOf } from './workload-fields.ts';
 
-/** Builds an object's key from its kind, namespace and name. */
-export const pathKey = (kind: string, namespace: string, name: string) =>
-  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
+export { pathKey };
 
 export interface NamedObject {
   readonly value: JsonMap;

@@ -1,0 +1,36 @@
+/** Reads a Service. */
+import type { Service } from 'kubernetes-types/core/v1.js';
+import type { Reading } from '../../reader/reading.ts';
+import { inert, type Read, type TableFor, unread } from '../../reader/rules.ts';
+import { choice, text, texts } from '../../reader/values.ts';
+import type { JsonMap } from '../json.ts';
+import { SELECTS_NOTHING } from './label-selector.ts';
+import { ANY_OBJECT } from './metadata.ts';
+
+export const SERVICE = {
+  ...ANY_OBJECT,
+  spec: {
+    type: choice('ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'),
+    clusterIP: text,
+    selector: texts,
+    clusterIPs: inert,
+    externalTrafficPolicy: unread('Cluster'),
+    internalTrafficPolicy: unread('Cluster'),
+    ipFamilies: unread(['IPv4'], ['IPv6']),
+    ipFamilyPolicy: unread('SingleStack'),
+    publishNotReadyAddresses: unread(false),
+    sessionAffinity: unread('None'),
+  },
+} satisfies TableFor<Service>;
+
+export function serviceFields(service: Reading<Read<typeof SERVICE>>): JsonMap {
+  const { spec } = service.value;
+  const { type = 'ClusterIP', clusterIP, selector = {} } = spec ?? {};
+  const isHeadless = clusterIP === 'None';
+  if (clusterIP && !isHeadless) service.ignore(spec, 'clusterIP');
+  if (type === 'ExternalName' || (isHeadless && type !== 'ClusterIP')) service.ignore(spec, 'type');
+  return {
+    service: isHeadless ? 'Headless' : type === 'ExternalName' ? 'ClusterIP' : type,
+    selector: Object.keys(selector).length > 0 ? selector : SELECTS_NOTHING,
+  };
+}
