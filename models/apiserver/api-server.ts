@@ -11,7 +11,7 @@ import type {
   ApiCall,
   ApiEndpoint,
   CustomResourceDefinition,
-  PodSpec,
+  PodTemplate,
   ServedWatch,
   ServerRequest,
 } from '../../spec/objects/index.ts';
@@ -154,7 +154,13 @@ export class ApiServer implements ApiEndpoint {
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
-    this.webhooks = new WebhookTable(ctx, name, calledWebhooks(scenario), options.webhookServices);
+    this.webhooks = new WebhookTable(
+      ctx,
+      name,
+      calledWebhooks(scenario),
+      this.storage,
+      options.webhookServices,
+    );
     this.metricsServer = new MetricsServer(constants, this.storage);
     this.#identity = new IdentityLease(sim, this, options.uids);
     const streamEnded = (connection: number) => this.#streamEnded(connection);
@@ -451,8 +457,8 @@ export class ApiServer implements ApiEndpoint {
   }
 
   /** What would refuse this pod now. It sends no request. */
-  obstacleTo(namespace: string, spec: PodSpec): AdmissionObstacle | null {
-    const webhook = this.webhooks.refusingPodsIn(namespace);
+  obstacleTo(namespace: string, { labels, spec }: PodTemplate): AdmissionObstacle | null {
+    const webhook = this.webhooks.refusingPodsIn(namespace, labels);
     if (webhook !== undefined) return { kind: 'webhook', name: webhook };
     const quota = this.#links.quota.exceededBy(namespace, spec);
     return quota === undefined ? null : { kind: 'ResourceQuota', name: quota };

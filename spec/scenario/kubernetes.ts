@@ -10,6 +10,7 @@ import type {
   Encoding,
   IntOrFraction,
   KindWith,
+  LabelSelector,
   Labels,
   PersistentVolume,
   PersistentVolumeClaim,
@@ -193,6 +194,11 @@ export interface WebhookScenario {
   readonly exceptNamespaces?: readonly string[];
   /** Whether writes to subresources, such as `status`, call it too. */
   readonly subresources?: true;
+  /** Writes to this subresource call it, in place of those to the object. */
+  readonly subresource?: 'status' | 'binding' | 'eviction' | 'scale' | 'token';
+  readonly scope?: 'Namespaced' | 'Cluster';
+  readonly namespaceSelector?: LabelSelector;
+  readonly objectSelector?: LabelSelector;
   /** The namespace and name of its Service. Absent: it runs outside the cluster. */
   readonly service?: string;
   /** The operator that serves it. Calls are refused while none of its replicas runs. */

@@ -29,7 +29,8 @@ const NO_SETTINGS = anyOf(String.raw`
   kubernetes.(provider|grow|uptime|heartbeatCohort|initialPlacement|clusterAutoscaler.groups)
   kubernetes.controlPlane.(distribution|topology|supervisor)
   kubernetes.kubeAPIServer.(metricsLines|flowSchemas)
-  kubernetes.kubeAPIServer.webhooks.(kind|resources|verbs|subresources|\w*[nN]amespaces)
+  kubernetes.kubeAPIServer.webhooks.(kind|resources|verbs|subresources?|\w*[nN]amespaces)
+  kubernetes.kubeAPIServer.webhooks.(scope|\w+Selector)
   kubernetes.nodeGroups.(count|emulator|join\w+|extended|labels|names|objectSize|taints|images)
   kubernetes.operators.(for|watches|owns|queues|user|reconcile.(calls|requeueAfter))
   kubernetes.agents.(?!memoryLimit|leaderElection)\w+`);

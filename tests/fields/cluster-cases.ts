@@ -125,6 +125,8 @@ export const CLUSTER_CASES: Table = {
     'webhooks.resources': '[secrets]',
     'webhooks.verbs': '[delete]',
     'webhooks.subresources': '; .resources=[pods]; .verbs=[update]',
+    'webhooks.subresource': 'binding',
+    'webhooks.scope': 'Cluster; .resources=[pods,nodes]; .subresources=true',
     'webhooks.namespaces': '[other]',
     'webhooks.exceptNamespaces': '[default]',
     'webhooks.service': 'default/missing',

@@ -20,7 +20,10 @@ function webAfter(load: object[], fields = {}, faults: object[] = []) {
   const kubernetes = {
     nodeGroups: [{ name: 'worker', count: 2 }],
     kubeAPIServer: { webhooks: [webhook] },
-    objects: [{ name: 'server', namespace: 'policy', service: 'ClusterIP', nodes: ['worker-0'] }],
+    objects: [
+      { name: 'server', namespace: 'policy', service: 'ClusterIP', nodes: ['worker-0'] },
+      { kind: 'Namespace', name: 'default', labels: { guarded: 'yes' } },
+    ],
     load: [...load, { name: 'web', start: '3s', create: { name: 'web', replicas: 2 } }],
   };
   const { result } = simulate(clusterOf(kubernetes, { horizon: '20s', faults }));
@@ -40,6 +43,25 @@ test('pods are refused once the server is gone, unless the webhook fails open', 
 test('the server comes back only if the webhook leaves out its namespace', () => {
   assert.deepEqual(webAfter([STOP, RESUME]), REFUSED);
   assert.deepEqual(webAfter([STOP, RESUME], { exceptNamespaces: ['policy'] }), RUNS);
+});
+
+test('selectors and the scope decide which pods are refused', () => {
+  for (const [fields, expected] of [
+    [{ namespaceSelector: 'guarded=yes' }, REFUSED],
+    [{ namespaceSelector: '!guarded' }, RUNS],
+    [{ objectSelector: 'app in (web)' }, REFUSED],
+    [{ objectSelector: 'app!=web' }, RUNS],
+    [{ scope: 'Cluster' }, RUNS],
+  ] as const)
+    assert.deepEqual(webAfter([STOP], fields), expected, JSON.stringify(fields));
+});
+
+test('a binding has no labels, so an object selector does not spare its pod', () => {
+  assert.deepEqual(
+    webAfter([STOP], { subresource: 'binding', objectSelector: 'app!=web' }),
+    REFUSED,
+  );
+  assert.deepEqual(webAfter([STOP], { subresource: 'eviction' }), RUNS);
 });
 
 test('a server on a dead node does not respond, although its pod is still Ready', () => {

@@ -159,6 +159,10 @@ class MemoryResource implements ResourceStorage {
     return this.#objects.has(path);
   }
 
+  peek(path: string): KubeObject | null {
+    return this.#objects.get(path) ?? null;
+  }
+
   get objectCount(): number {
     return this.#objects.size;
   }

@@ -9,7 +9,7 @@
  * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
  * etcd, but not for objects from the watch cache.
  *
- * Not modelled: match conditions, selectors other than on a namespace's name, side effects, the
+ * Not modelled: match conditions, the labels that a patch adds, side effects, the
  * mutations themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost);
  * conversions that fill and update a watch cache; counting the conversion of writes in the SLI.
  */
@@ -17,11 +17,20 @@ import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
 import { type Counter, NO_PLACE, type Tally, type Waits } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { namesResource, resourceInfo } from '../../../spec/objects/index.ts';
+import { type Labels, namesResource, resourceInfo } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 import { namespaceOf } from '../flow-control/bootstrap.ts';
 import type { Request } from '../request/request.ts';
 import type { RequestKind } from '../request/request-kinds.ts';
+import type { ReplicaStorage } from '../storage/types.ts';
+import {
+  hasSelectors,
+  labelsOfWrite,
+  matchesLabels,
+  matchesRule,
+  namespaceLabels,
+  type WriteKind,
+} from './webhook-matching.ts';
 import type { WebhookServices } from './webhook-services.ts';
 
 export const WEBHOOK_BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
@@ -95,18 +104,6 @@ export class Webhook {
     this.#latency = createSampler(latency ?? this.options.latency, this.#stream);
   }
 
-  /** `namespace` is '' for a cluster-scoped object, which a namespace selector never skips. */
-  matches(kind: Pick<RequestKind, 'verb' | 'info' | 'subresource'>, namespace: string): boolean {
-    const { resources, verbs, subresources, namespaces, exceptNamespaces } = this.options;
-    if (kind.subresource !== '' && !subresources) return false;
-    if (exceptNamespaces?.includes(namespace)) return false;
-    if (namespace !== '' && namespaces?.includes(namespace) === false) return false;
-    // `*` also matches node leases (plugin/webhook/predicates/rules/rules.go).
-    if (!resources.some((entry) => namesResource(entry, kind.info.name))) return false;
-    const operation = operationOf(kind.verb);
-    return operation !== null && verbs.some((v) => v === '*' || v === operation);
-  }
-
   get currentOutage(): WebhookOutage {
     const { service } = this.options;
     if (this.outage !== 'none' || service === undefined) return this.outage;
@@ -133,21 +130,6 @@ export class Webhook {
   }
 }
 
-function operationOf(verb: RequestKind['verb']): 'create' | 'update' | 'delete' | null {
-  switch (verb) {
-    case 'create':
-      return 'create';
-    case 'update':
-    case 'patch':
-    case 'apply':
-      return 'update';
-    case 'delete':
-      return 'delete';
-    default:
-      return null;
-  }
-}
-
 interface Matching {
   readonly mutating: readonly Webhook[];
   readonly validating: readonly Webhook[];
@@ -155,9 +137,35 @@ interface Matching {
   readonly again: readonly Webhook[];
   /** The webhook that converts to the storage version, if any. */
   readonly converting: readonly Webhook[];
+  /** The labels of each write must still be checked. */
+  readonly isSelective: boolean;
 }
 
-const NONE: Matching = { mutating: [], validating: [], again: [], converting: [] };
+const NONE: Matching = {
+  mutating: [],
+  validating: [],
+  again: [],
+  converting: [],
+  isSelective: false,
+};
+
+function inOrder(webhooks: readonly Webhook[], converting: readonly Webhook[]): Matching {
+  const mutating = webhooks.filter((w) => w.options.kind === 'mutating');
+  return {
+    mutating,
+    validating: webhooks.filter((w) => w.options.kind === 'validating'),
+    again: mutating.filter((w, i) => w.options.reinvocation && i < mutating.length - 1),
+    converting,
+    isSelective: webhooks.some((w) => hasSelectors(w.options)),
+  };
+}
+
+/** The writes without which a new pod does not become ready. */
+const POD_START: readonly WriteKind[] = [
+  { verb: 'create', info: resourceInfo('pods'), subresource: '' },
+  { verb: 'create', info: resourceInfo('pods'), subresource: 'binding' },
+  { verb: 'patch', info: resourceInfo('pods'), subresource: 'status' },
+];
 
 /** No namespace can have this name. */
 const OTHER_NAMESPACES = '/';
@@ -174,6 +182,7 @@ export interface WebhookOutcome {
 /** The webhooks of one server. */
 export class WebhookTable {
   readonly all: readonly Webhook[];
+  readonly #storage: ReplicaStorage;
   readonly #conversions: number;
   /** By namespace. The namespaces that no webhook names share one entry. */
   readonly #known = new Map<string, Map<RequestKind, Matching>>();
@@ -183,8 +192,10 @@ export class WebhookTable {
     ctx: ModelContext,
     instance: string,
     scenarios: readonly WebhookScenario[],
+    storage: ReplicaStorage,
     services?: WebhookServices,
   ) {
+    this.#storage = storage;
     const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
     this.all = sorted.map((scenario) => new Webhook(ctx, instance, scenario, services));
     this.#conversions = this.all.filter((w) => w.options.kind === 'conversion').length;
@@ -205,13 +216,15 @@ export class WebhookTable {
   }
 
   /** The name of a webhook that is down, and would therefore refuse a new pod now. */
-  refusingPodsIn(namespace: string): string | undefined {
-    const creation = { verb: 'create', info: resourceInfo('pods'), subresource: '' } as const;
+  refusingPodsIn(namespace: string, pod: Labels): string | undefined {
+    const labels = { ofNamespace: namespaceLabels(this.#storage, namespace), ofObject: [pod] };
     return this.all.find(
-      (webhook) =>
-        webhook.options.failurePolicy === 'Fail' &&
-        webhook.matches(creation, namespace) &&
-        webhook.currentOutage !== 'none',
+      ({ options, currentOutage }) =>
+        options.failurePolicy === 'Fail' &&
+        currentOutage !== 'none' &&
+        POD_START.some(
+          (kind) => matchesRule(options, kind, namespace) && matchesLabels(options, kind, labels),
+        ),
     )?.options.name;
   }
 
@@ -267,19 +280,18 @@ export class WebhookTable {
     const byKind = this.#known.get(namespace) ?? this.#known.get(OTHER_NAMESPACES);
     let found = byKind?.get(kind);
     if (found === undefined) {
-      const matching = this.all.filter((webhook) => webhook.matches(kind, namespace));
-      const mutating = matching.filter((w) => w.options.kind === 'mutating');
+      const matching = this.all.filter((webhook) => matchesRule(webhook.options, kind, namespace));
       const isDelete = kind.verb === 'delete' || kind.verb === 'deletecollection';
       const conversion = isDelete ? null : this.conversionOf(kind);
-      found = {
-        mutating,
-        validating: matching.filter((w) => w.options.kind === 'validating'),
-        again: mutating.filter((w, i) => w.options.reinvocation && i < mutating.length - 1),
-        converting: conversion === null ? [] : [conversion],
-      };
+      found = inOrder(matching, conversion === null ? [] : [conversion]);
       byKind?.set(kind, found);
     }
-    return found;
+    if (!found.isSelective) return found;
+    const labels = labelsOfWrite(this.#storage, call, namespace);
+    const selected = [...found.mutating, ...found.validating].filter(({ options }) =>
+      matchesLabels(options, kind, labels),
+    );
+    return inOrder(selected, found.converting);
   }
 }
 

@@ -106,6 +106,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly #terminated: Counter;
   readonly #events: Counter;
   readonly #sent: Counter;
+  readonly #sentBytes: Counter;
 
   constructor(
     shared: Cachers,
@@ -146,6 +147,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#terminated = metrics.counter('apiserver_terminated_watchers_total', labels);
     this.#events = metrics.counter('apiserver_watch_cache_events_received_total', labels);
     this.#sent = metrics.counter('apiserver_watch_events_total', labels);
+    this.#sentBytes = metrics.counter('wavetank_apiserver_watch_bytes_total', labels);
     const waited = seconds('apiserver_watch_cache_read_wait_seconds', BUCKETS_WAIT);
     this.#watcherHost = this.#createWatcherHost();
     const host = this.#host();
@@ -445,8 +447,9 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
         this.dispatcher.onRoom(watcher);
       },
       lastBookmark: (watcher) => this.#bookmarks.lastOf(watcher, this.#shared.ctx.sim.nowNs),
-      count: (events) => {
+      count: (events, bytes) => {
         this.#sent.add(events);
+        this.#sentBytes.add(bytes);
         delivery?.add(0, events);
       },
     };

@@ -149,10 +149,15 @@ export class ObjectStore {
   }
 
   has(name: ResourceName, path: string): boolean {
+    return this.peek(name, path) !== null;
+  }
+
+  peek(name: ResourceName, path: string): KubeObject | null {
     const { cluster, group } = this.resource(name);
     const { contents } = cluster.shared;
     const key = contents.find(group, path);
-    return key >= 0 && contents.value(key) !== null;
+    // The keys of a resource hold only its objects.
+    return key < 0 ? null : (contents.value(key) as KubeObject | null);
   }
 
   /** Number of objects of a resource on the most up-to-date etcd member. */

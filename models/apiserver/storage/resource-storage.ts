@@ -105,6 +105,10 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     return this.#links.store.has(this.resource, path);
   }
 
+  peek(path: string): KubeObject | null {
+    return this.#links.store.peek(this.resource, path);
+  }
+
   recordEtcd(operation: EtcdOperation, durationNs: number, calls: number): void {
     let tally = this.#tallies.get(operation);
     if (tally === undefined) {

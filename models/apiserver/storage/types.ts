@@ -207,6 +207,8 @@ export interface ResourceStorage {
 
   /** Whether etcd has the object now. It takes no simulated time. */
   has(path: string): boolean;
+  /** That object, or null. */
+  peek(path: string): KubeObject | null;
   create(object: KubeObject, options: CreateOptions, done: StoreDone): void;
   /** `GuaranteedUpdate`: from the cached version, retried with the current one on a conflict. */
   update(

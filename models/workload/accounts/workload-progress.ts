@@ -8,7 +8,7 @@ import {
   isTerminal,
   LABEL_QUEUE,
   type Pod,
-  type PodSpec,
+  type PodTemplate,
   resourceInfo,
   resourceIs,
 } from '../../../spec/objects/index.ts';
@@ -105,8 +105,8 @@ export class WorkloadProgress implements PodOwner {
     return this.#object.resource === 'jobs';
   }
 
-  get podSpec(): PodSpec {
-    return this.#object.spec.template.spec;
+  get template(): PodTemplate {
+    return this.#object.spec.template;
   }
 
   /** Whether it had its pods from the start, and kept them. */

@@ -480,7 +480,7 @@ class Base {
     const [server] = this.servers.replicas;
     const workloads = this.#work.touchedWorkloads.map((workload) => ({
       ...workload.outcome(this.#ctx.sim.nowNs),
-      obstacle: server.obstacleTo(workload.namespace, workload.podSpec),
+      obstacle: server.obstacleTo(workload.namespace, workload.template),
     }));
     return { workloads, decisions: this.servers.decisions() };
   }

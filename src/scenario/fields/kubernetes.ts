@@ -99,6 +99,25 @@ const webhookFields = {
     default: 'false',
     flag: 'resources: ["*/*"]',
   }),
+  subresource: field.choice(['status', 'binding', 'eviction', 'scale', 'token'], {
+    description: 'Writes to this subresource trigger it, in place of those to the object.',
+    example: 'binding',
+    flag: 'resources: [pods/binding]',
+  }),
+  scope: field.choice(['Namespaced', 'Cluster'], {
+    description: 'Only resources of this scope trigger it.',
+    defaultNote: 'both',
+    example: 'Cluster',
+  }),
+  namespaceSelector: field.string({
+    description:
+      'Only namespaces with these labels trigger it. The syntax is that of `kubectl -l`.',
+    example: 'injection=enabled',
+  }),
+  objectSelector: field.string({
+    description: 'Only objects with these labels trigger it. A binding or an eviction has none.',
+    example: 'tier=batch',
+  }),
   namespaces: texts('Only these namespaces trigger it, and cluster-scoped objects.', 'shop'),
   exceptNamespaces: texts('Namespaces that do not trigger it.', 'kube-system'),
   service: field.string({
