@@ -74,6 +74,8 @@ export class Metrics {
   /** The current width of a row. It doubles at `rowsKept` rows. */
   seriesIntervalNs: number;
   readonly waits = new Waits();
+  /** The kinds of omission that the run has met, each with the object that it concerns. */
+  readonly omissions = new Map<string, Record<'kind' | 'namespace' | 'name', string> | undefined>();
   readonly health: HealthLog;
   readonly intervals: Intervals;
   readonly #samples = new SampleBuffer();

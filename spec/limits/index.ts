@@ -2,5 +2,6 @@
 export * from './client-rate.ts';
 export * from './config-fields.ts';
 export * from './limit.ts';
+export * from './omissions.ts';
 export * from './sync-flags.ts';
 export * from './versions.ts';

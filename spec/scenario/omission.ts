@@ -11,6 +11,24 @@ export interface OmissionObject {
   readonly name: string;
 }
 
+/** What can limit a cluster, then kinds of work. `storage` is etcd with its disks and network. */
+export type OmissionTopic =
+  | 'storage'
+  | 'clock'
+  | 'cpu'
+  | 'memory'
+  | 'seats'
+  | 'go-runtime'
+  | 'webhooks'
+  | 'controllers'
+  | 'scheduler'
+  | 'operator'
+  | 'nodes'
+  | 'cloud'
+  | 'requests'
+  | 'pods'
+  | 'services';
+
 export interface Omission<Kind extends string = string> {
   /** Why it is left out. Code decides on this, and never on the text. */
   readonly kind: Kind;
@@ -23,6 +41,8 @@ export interface Omission<Kind extends string = string> {
   readonly bias?: Bias;
   /** The components whose use may be too low because of it. */
   readonly affects?: readonly ControlPlaneComponent[];
+  /** What it can change. By default, this follows from `affects`. */
+  readonly topics?: readonly OmissionTopic[];
   /** What the user can do about it. */
   readonly hint?: string;
 }

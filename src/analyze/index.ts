@@ -133,10 +133,12 @@ export {
   scaleOf,
   unitOfName,
 } from './metric-row.ts';
+export { type AnswerFacts, answerFacts, nearlyFull, variedTopics } from './notes/answer-facts.ts';
+export { type DecisiveNote, decisiveNotes } from './notes/decisive-notes.ts';
 export { gapWarnings, hasObservedHosts, importGaps } from './notes/gap-notes.ts';
 export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/model-notes.ts';
 export { hasCode, type Note, type NoteCode } from './notes/note.ts';
-export { joinedNoteLists, notesOf, type SummaryWarning } from './notes/notes.ts';
+export { joinedNoteLists, notesOf, type SummaryWarning, variedIn } from './notes/notes.ts';
 export { patientLoads } from './notes/patient-clients.ts';
 export { reactionFindings } from './notes/reaction-notes.ts';
 export {
@@ -144,11 +146,12 @@ export {
   QUEUE_MEAN_MIN,
   UTILIZATION_HIGH,
 } from './notes/run-notes.ts';
+export { type SideNotes, sideNotesOf } from './notes/side-notes.ts';
 export { settingWarnings } from './notes/unused-settings.ts';
 export { isAvailable, isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
 export { findOverload, NO_OVERLOAD, type Overload, overloadedSince } from './overload.ts';
 export { type ComponentCauses, componentCauses, type RankedCauses } from './planning/causes.ts';
-export { cautionsOf, cautionsWithout } from './planning/cautions.ts';
+export { cautionsOf, notesOfPlan } from './planning/cautions.ts';
 export { type ClusterSize, clusterSize } from './planning/cluster-size.ts';
 export { type ComponentUse, componentUse, type ReplicaUse } from './planning/component-use.ts';
 export {

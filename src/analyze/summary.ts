@@ -2,6 +2,7 @@
 
 import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, type Labels, mergeHistograms } from '../../engine/metrics/index.ts';
+import type { OmissionTopic } from '../../spec/scenario/index.ts';
 import type { OutageResult, RunResult } from '../run/index.ts';
 import { asRun, type DiskProfile, type Scenario } from '../scenario/index.ts';
 import { partTimeRates } from './active-rate.ts';
@@ -23,7 +24,7 @@ import {
   scaleOf,
 } from './metric-row.ts';
 import type { Note } from './notes/note.ts';
-import { noteLists, type SummaryWarning } from './notes/notes.ts';
+import { noteLists, type SummaryWarning, variedIn } from './notes/notes.ts';
 import { REQUEST_METRIC } from './outcome.ts';
 import { findOverload, type Overload } from './overload.ts';
 import { type ComponentCauses, componentCauses } from './planning/causes.ts';
@@ -152,6 +153,8 @@ export interface Summary {
   readonly conditions: readonly string[];
   /** All warnings and conditions, typed and ranked; absent in summaries of earlier versions. */
   readonly notes?: readonly Note[];
+  /** What the points differ in; absent if that is no single subject, such as `storage`. */
+  readonly varied?: readonly OmissionTopic[];
   readonly exitStatus: ExitStatus;
 }
 
@@ -190,6 +193,7 @@ export function summarize(
     axes: axisNames(points),
     points: summaries,
     ...noteLists(summaries, points, ordered, options.profiles ?? []),
+    ...variedIn(points),
     exitStatus: exitStatusOf(verdicts),
   };
 }

@@ -67,6 +67,8 @@ export interface AnswerNote {
   readonly text: string;
   /** Whether it competes for a place on the screen. */
   readonly isProminent: boolean;
+  /** It stands directly below the diagnosis. */
+  readonly qualifiesAdvice?: boolean;
   /** The section of the details that lists it. Without one, it follows the blocks. */
   readonly heading?: string;
 }
@@ -79,6 +81,8 @@ export interface Answer {
   readonly blocks?: readonly Part[];
   /** The most important first. */
   readonly notes?: readonly AnswerNote[];
+  /** The most notes on the screen. The last line counts the other prominent ones. */
+  readonly notesMax?: number;
   /** The last line. On a screen, the pointer to --details follows it. */
   readonly footer?: string;
   /** What --details adds, for that pointer; 'More' by default. */

@@ -14,7 +14,7 @@ import { benchmarkDurations } from './benchmark/durations.ts';
 import { checkRows } from './diagnosis/check-rows.ts';
 import { diagnosisOf } from './diagnosis/headline.ts';
 import { measuredRows } from './diagnosis/measured-rows.ts';
-import { answerNotes, prominentNotes } from './diagnosis/note-text.ts';
+import { answerNotes, prominentNotes, SCREEN_NOTES } from './diagnosis/note-text.ts';
 import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
 import { COLUMNS_MAX, type PointColumn, sweepTable } from './diagnosis/sweep-table.ts';
 import { breakerSection } from './diagnosis/trial-text.ts';
@@ -79,6 +79,7 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
       paragraphs('Leader', leaders, 'warn'),
     ],
     notes: answerNotes(summary, prominent),
+    notesMax: SCREEN_NOTES,
     footer: `${hint} ${folder && `Results: ${folder}.`}`.trim(),
     details: () => ({
       title: name,

@@ -1,7 +1,19 @@
 /** What a reader must know besides the plan: what it assumed, replaced or left out. */
-import { cautionsWithout, hasFaults, type NoteCode, reactionFindings } from '../analyze/index.ts';
+import {
+  type AnswerFacts,
+  answerFacts,
+  decisiveNotes,
+  type Headroom,
+  hasCode,
+  hasFaults,
+  type Note,
+  type NoteCode,
+  nearlyFull,
+  notesOfPlan,
+  reactionFindings,
+} from '../analyze/index.ts';
 import { hasProduction, type Scenario } from '../scenario/index.ts';
-import { startupCautions } from '../trial/index.ts';
+import { type Judged, startupCautions } from '../trial/index.ts';
 import type { HostPlan } from './hosts.ts';
 import { OS_GIB } from './margin.ts';
 import type { SizeQuestion } from './size-question.ts';
@@ -9,29 +21,48 @@ import type { SizeQuestion } from './size-question.ts';
 export const MANAGED_NOTE =
   "The provider's hosts and flags are not published, so they are not checked.";
 
-/** These apply to nearly every production cluster, so they stay out of the first screen. */
-const ROUTINE: readonly NoteCode<'model'>[] = ['crd-costs', 'agent-rates', 'scheduler-throughput'];
-
 export interface Notes {
   readonly cautions: readonly string[];
   /** The cautions that are about this scenario, most important first. */
   readonly warnings: readonly string[];
 }
 
-/** Where the result is optimistic. `own` has the warnings of the planner itself. */
+/** What a plan rests on. */
+export interface PlanGrounds {
+  /** The runs that decide it. */
+  readonly judged?: readonly Judged[];
+  /** The use of resources, if it is an estimate. */
+  readonly headroom?: readonly Headroom[];
+  readonly varied?: AnswerFacts['varied'];
+}
+
+function textOf({ message, hint }: Pick<Note, 'message' | 'hint'>): string {
+  return `${message} ${hint}`.trim();
+}
+
+/** Where the result can be wrong. `own` has the warnings of the planner itself. */
 export function notesOn(
   scenario: Scenario,
   own: readonly string[],
+  { judged = [], headroom = [], varied }: PlanGrounds = {},
   omitted: readonly NoteCode<'model'>[] = [],
 ): Notes {
-  const early = reactionFindings(0, scenario, false).map((one) => `${one.message} ${one.hint}`);
+  const runs = judged.map(({ run }) => run);
+  const notes = notesOfPlan(scenario, runs).filter((note) => !hasCode(note, ...omitted));
+  const points = judged.map(({ summary }) => summary);
+  const facts = answerFacts(points, varied);
+  const limiting = [...facts.limiting, ...nearlyFull(headroom)];
+  const decisive = decisiveNotes(notes, { ...facts, limiting, passes: true });
   const warnings = [
-    ...early.slice(0, 1),
+    ...reactionFindings(0, scenario, false).slice(0, 1).map(textOf),
     ...own,
-    ...cautionsWithout(scenario, [...omitted, ...ROUTINE]),
+    ...decisive.map(textOf),
   ];
-  const all = [...warnings, ...cautionsWithout(scenario, omitted), ...startupCautions(scenario)];
-  return { warnings, cautions: [...new Set(all)] };
+  const others = notes.filter(({ bias, isMet }) => isMet || bias === 'optimistic').map(textOf);
+  return {
+    warnings,
+    cautions: [...new Set([...warnings, ...others, ...startupCautions(scenario)])],
+  };
 }
 
 export const when = (applies: unknown, text: string): string[] => (applies ? [text] : []);
@@ -39,6 +70,7 @@ export const when = (applies: unknown, text: string): string[] => (applies ? [te
 export function sizeNotes(
   { goal, managed }: SizeQuestion,
   { size }: HostPlan,
+  judged: readonly Judged[],
 ): Notes & { readonly profile?: string } {
   const { etcd, kubernetes } = goal;
   const isOwn = managed === undefined;
@@ -61,6 +93,8 @@ export function sizeNotes(
     `${omitted} are not simulated; \`wavetank review\` covers them.`,
   ];
   const { profile } = Object(hasProduction(kubernetes) && kubernetes?.written.production);
-  const { cautions, warnings } = notesOn({ ...goal, faults: [], randomFaults: [] }, own);
+  const { cautions, warnings } = notesOn({ ...goal, faults: [], randomFaults: [] }, own, {
+    judged,
+  });
   return { cautions: [...cautions, ...(isOwn ? ofHosts : [MANAGED_NOTE])], warnings, profile };
 }

@@ -13,6 +13,7 @@ import {
 } from '../../engine/core/index.ts';
 import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
 import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
+import { raisedOmissions } from '../../spec/limits/index.ts';
 import {
   canonicalScenario,
   isOpenEnded,
@@ -209,6 +210,7 @@ class ClusterRun implements Run {
     const endNs = interrupted ? sim.nowNs : sim.horizonNs;
     const endedEarly = !interrupted && endNs < this.#scenario.horizonNs;
     const end = this.#cluster.finish();
+    const omissions = raisedOmissions(this.#metrics);
     this.#result = {
       point: this.#options.point ?? 0,
       replication: this.#options.replication ?? 0,
@@ -236,6 +238,7 @@ class ClusterRun implements Run {
         ...leaderWarnings(this.#scenario),
         ...clockWarnings(this.#scenario),
       ],
+      ...(omissions.length > 0 && { omissions }),
     };
     return this.#result;
   }

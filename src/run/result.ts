@@ -11,6 +11,7 @@ import type {
   TimelineReport,
   WorkloadOutcome,
 } from '../../models/workload/index.ts';
+import type { Omission } from '../../spec/scenario/index.ts';
 
 export type { OutageResult } from '../../models/faults/index.ts';
 export type { CauseDemand, ReplicaDemand } from '../../models/machine/index.ts';
@@ -73,4 +74,6 @@ export interface RunResult {
   readonly benchmark?: BenchmarkReport;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
+  /** What the run met and the models leave out. Absent if empty, and in earlier versions. */
+  readonly omissions?: readonly Omission[];
 }

@@ -13,8 +13,11 @@ import {
   LOST_SHARE_MAX,
   logfmt,
   type MetricComparison,
+  notesOf,
   pairBySeed,
   type RunPair,
+  type SideNotes,
+  sideNotesOf,
   summarize,
   WORK_METRIC,
   type WorkChange,
@@ -39,6 +42,7 @@ export interface Compared {
   readonly gates: GateResult[];
   /** Explanations that apply to the whole comparison. */
   readonly notes?: string[];
+  readonly sideNotes?: SideNotes[];
   readonly diagnosis?: ComparedDiagnosis[];
   readonly steps?: StepRow[];
   /** What got better or worse, by the checks and default limits of `gate`. */
@@ -117,17 +121,26 @@ function notesOn(points: readonly CommonPoint[], repeated: boolean): string[] {
 function judged(
   { pairs, sides }: CommonPoint,
   metrics: readonly MetricComparison[],
-): { changes: Change[]; diagnosis?: ChangeDiagnosis } {
+): { changes: Change[]; diagnosis?: ChangeDiagnosis; sideNotes?: SideNotes } {
   if (pairs.length === 0) return { changes: [] };
   const [before, after] = (['before', 'after'] as const).map((side, i) => {
     const { scenario } = sides[i];
     const runs = pairs.map((pair) => ({ ...pair[side], point: 0 }));
     // A point does not depend on the version.
-    const [point] = summarize(runs, [{ scenario }], { version: '', modelRevision: 0 }).points;
-    return { scenario, runs, point: withTried(point, sides[i]) };
+    const summary = summarize(runs, [{ scenario }], { version: '', modelRevision: 0 });
+    return {
+      scenario,
+      runs,
+      point: withTried(summary.points[0], sides[i]),
+      notes: notesOf(summary),
+    };
   });
   const changes = judgeSides(before, after, changeLimits(), { metrics });
-  return { changes, diagnosis: diagnoseChange(before, after, changes) };
+  return {
+    changes,
+    diagnosis: diagnoseChange(before, after, changes),
+    sideNotes: sideNotesOf([before, after]),
+  };
 }
 
 /** Lost work has no latency, so it fails beside the gates that the user wrote. */
@@ -158,6 +171,7 @@ export async function compareSets(
     stages: [],
     gates: [],
     notes,
+    sideNotes: [],
     diagnosis: [],
     steps: [],
     changes: [],
@@ -174,7 +188,8 @@ export async function compareSets(
       compared.metrics.push({ ...row, ...of, underConstants });
     }
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
-    const { changes, diagnosis } = judged(point, metrics);
+    const { changes, diagnosis, sideNotes } = judged(point, metrics);
+    if (sideNotes) compared.sideNotes?.push(sideNotes);
     if (diagnosis) compared.diagnosis?.push({ ...of, ...diagnosis, runs: point.pairs.length });
     for (const change of changes) {
       if (change.kind === 'step') compared.steps?.push({ ...change, ...of });

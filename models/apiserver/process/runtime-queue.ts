@@ -14,8 +14,9 @@
  * Evidence: validation/load-test/README.md.
  */
 import { type Constants, DOUBLE_ZERO, type Simulation } from '../../../engine/core/index.ts';
-import type { ResourceProbe } from '../../../engine/metrics/index.ts';
+import type { Metrics, ResourceProbe } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 
 /** A shorter wait is left out, which saves an event for nearly every request. */
 export const WAIT_NS_MIN = 500_000;
@@ -49,6 +50,8 @@ export function serialChainNs(
 export class RuntimeQueue {
   readonly after: Delay;
   readonly #sim: Simulation;
+  readonly #metrics: Metrics;
+  readonly #isProfiled: boolean;
   readonly #probe: ResourceProbe;
   /** The serial time of one chain of wake-ups. */
   readonly #chainNs: number;
@@ -63,6 +66,8 @@ export class RuntimeQueue {
   private constructor(ctx: ModelContext, o: RuntimeQueueOptions, chainNs: number, after: Delay) {
     this.after = after;
     this.#sim = ctx.sim;
+    this.#metrics = ctx.metrics;
+    this.#isProfiled = o.isProfiled;
     this.#chainNs = chainNs;
     this.#threads = o.threads;
     const limit = { kind: 'go-runtime', name: o.name };
@@ -95,6 +100,7 @@ export class RuntimeQueue {
       then();
       return;
     }
+    if (this.#isProfiled) raiseOmission(this.#metrics, 'contention-profiling');
     const share = Math.min(1, chains);
     this.after(share * this.pass(share), () => this.wake(chains - 1, then));
   }

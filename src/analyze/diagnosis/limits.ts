@@ -17,6 +17,7 @@ import {
   nextSize,
   type Remedy,
 } from '../../../spec/limits/index.ts';
+import type { OmissionTopic } from '../../../spec/scenario/index.ts';
 import { canFollow, installed } from '../remedies/installation.ts';
 import { clientRemedies, pacedLoads } from '../remedies/less-load.ts';
 import { tierRemedies } from '../remedies/managed.ts';
@@ -46,6 +47,36 @@ const DISK_RATES: Partial<Record<LimitKind, 'iops' | 'bandwidth'>> = {
 
 export function isLimitKind(kind: string): kind is LimitKind {
   return Object.hasOwn(LIMITS, kind);
+}
+
+/** The limits whose topic is not that of their model. */
+const TOPICS: Partial<Record<LimitKind, OmissionTopic>> = {
+  cpu: 'cpu',
+  'cpu-quota': 'cpu',
+  'cpu-speed': 'cpu',
+  'host-memory': 'memory',
+  'memory-limit': 'memory',
+  probe: 'requests',
+  'go-runtime': 'go-runtime',
+  'priority-level': 'seats',
+  'max-in-flight': 'seats',
+  webhook: 'webhooks',
+  'resource-quota': 'pods',
+  'node-capacity': 'pods',
+  'proxy-sync': 'services',
+};
+
+export function topicOfLimit(kind: LimitKind): OmissionTopic {
+  const models: readonly (readonly [object, OmissionTopic])[] = [
+    [apiServerLimits, 'requests'],
+    [clientLimits, 'controllers'],
+    [controllerLimits, 'controllers'],
+    [schedulerLimits, 'scheduler'],
+    [nodeLimits, 'nodes'],
+    [cloudLimits, 'cloud'],
+    [operatorLimits, 'operator'],
+  ];
+  return TOPICS[kind] ?? models.find(([limits]) => kind in limits)?.[1] ?? 'storage';
 }
 
 /** What an owner can do instead of a setting that the version or the provider does not offer. */

@@ -6,9 +6,8 @@ export function importGaps({ kubernetes, etcd }: Scenario): CaptureGap[] {
   return [...(kubernetes?.gaps ?? []), ...(etcd.gaps ?? [])];
 }
 
-/** One sentence for each gap. */
-export function gapTexts(scenario: Scenario): string[] {
-  return importGaps(scenario).map(({ text }) => `Import gap: ${printable(text)}`);
+export function gapText({ text }: Pick<CaptureGap, 'text'>): string {
+  return `Import gap: ${printable(text)}`;
 }
 
 /** Whether the number of control-plane hosts is that of an imported cluster, and no default. */
@@ -19,7 +18,7 @@ export function hasObservedHosts({ kubernetes }: Scenario): boolean {
 
 /** The gaps as `validate` reports them. */
 export function gapWarnings(scenario: Scenario): RunWarning[] {
-  const texts = gapTexts(scenario);
+  const texts = importGaps(scenario).map(gapText);
   const clause = `the import has ${texts.length === 1 ? 'a gap' : `${texts.length} gaps`}`;
   return texts.map((message) => ({ code: 'import-gap', message, hint: '', clause }));
 }

@@ -1,7 +1,9 @@
 /** Lists what a Kubernetes scenario depends on that is not modelled or not validated. */
+import { MODEL_OMISSIONS } from '../../../spec/limits/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import { callGroupSize, hasProduction, isOpenEnded, type Scenario } from '../../scenario/index.ts';
 import { nodeCount } from '../planning/scale-load.ts';
+import { subjectsOf } from '../subjects.ts';
 import { LIMITS } from '../supported-limits.ts';
 import type { Condition, ScenarioUse } from './model-notes.ts';
 
@@ -32,13 +34,13 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
   return [
     kwokCondition(kubernetes),
     {
-      code: 'large-benchmark',
+      kind: 'large-benchmark',
       applies: isOpenEnded(scenario) && nodeCount(scenario) >= LARGE_BENCHMARK_NODES,
       bias: 'optimistic',
       text: 'In a real benchmark of 5,000 nodes, more requests were rejected and more watchers terminated than simulated. A pass here does not show that a real run passes.',
     },
     ...clusterConditions(kubernetes, nodeCount(scenario), use),
-    ...componentConditions(kubernetes, nodeCount(scenario)),
+    ...componentConditions(kubernetes, scenario),
     callGroupCondition(callGroupSize(scenario)),
     ...distributionConditions(kubernetes),
     ...addOnConditions(kubernetes),
@@ -58,7 +60,7 @@ function planningCondition(
   );
   const paths = provider === undefined ? observed : ['kubernetes.provider', ...observed];
   return {
-    code: 'planning-fields',
+    kind: 'planning-fields',
     applies: !isPlan && paths.length > 0,
     bias: 'unknown',
     text: `These fields are for \`size\` and \`capacity\`, and change no simulated figure: ${paths.join(', ')}.`,
@@ -67,7 +69,7 @@ function planningCondition(
 
 function kwokCondition({ nodeGroups }: KubernetesScenario): Condition {
   return {
-    code: 'kwok-nodes',
+    kind: 'kwok-nodes',
     applies: nodeGroups.some(({ emulator }) => emulator === 'kwok'),
     bias: 'optimistic',
     text: 'KWOK nodes run no kubelet, kube-proxy or agent, and start pods at once. Real nodes can double API server CPU time: compare with `emulator: none`.',
@@ -80,7 +82,7 @@ function hasKubelets({ nodeGroups }: KubernetesScenario): boolean {
 
 function callGroupCondition(size: number): Condition {
   return {
-    code: 'call-groups',
+    kind: 'call-groups',
     applies: size > 1,
     bias: 'pessimistic',
     text: `Frequent Events, token requests and kubelets' reads of pods are simulated in groups of up to ${size}, and all are charged. \`--fidelity exact\` simulates each.`,
@@ -106,44 +108,44 @@ function clusterConditions(
   const { version, heartbeatCohort } = kubernetes;
   return [
     {
-      code: 'bare-nodes',
+      kind: 'bare-nodes',
       applies:
         (isPlan || nodes >= PLANNED_NODES) && hasKubelets(kubernetes) && hasBareNodes(kubernetes),
       bias: 'optimistic',
       text: BARE_NODES,
     },
     {
-      code: 'no-margin',
+      kind: 'no-margin',
       applies: hasProduction(kubernetes) && kubernetes.calibration === undefined,
       bias: 'optimistic',
       text: NO_MARGIN,
     },
     {
-      code: 'kubernetes-costs',
+      kind: 'kubernetes-costs',
       applies: true,
       bias: 'unknown',
       text: `Kubernetes ${version}: CPU costs were measured on 1.34, or are estimates (constants.csv). Real costs can be higher or lower.`,
     },
     {
-      code: 'runtime-times',
+      kind: 'runtime-times',
       applies: nodes > 0 && hasKubelets(kubernetes),
       bias: 'unknown',
       text: 'Container runtime times are inputs, and decide most of pod startup. A busy real node is slower.',
     },
     {
-      code: 'merged-updates',
+      kind: 'merged-updates',
       applies: kubernetes.load.some(({ kind }) => kind === 'churn' || kind === 'rollouts'),
       bias: 'pessimistic',
       text: 'On a busy control plane, real controllers merge more updates of a status or of endpoints, and send fewer of these writes.',
     },
     {
-      code: 'many-nodes',
+      kind: 'many-nodes',
       applies: nodes > LIMITS.nodes,
       bias: 'optimistic',
       text: 'Kubernetes supports up to 5,000 nodes. A larger real cluster can hit limits that are not modelled.',
     },
     {
-      code: 'heartbeat-cohorts',
+      kind: 'heartbeat-cohorts',
       applies: heartbeatCohort !== undefined && hasKubelets(kubernetes),
       bias: 'pessimistic',
       text: `Heartbeats are simulated in groups of ${heartbeatCohort} nodes (kubernetes.heartbeatCohort). Real heartbeat latency is lower, most of all below 8 cores.`,
@@ -151,36 +153,38 @@ function clusterConditions(
   ];
 }
 
-function componentConditions(kubernetes: KubernetesScenario, nodes: number): Condition[] {
+function componentConditions(kubernetes: KubernetesScenario, scenario: Scenario): Condition[] {
   const { apiServer, scheduler } = kubernetes;
+  const nodes = nodeCount(scenario);
   return [
     {
-      code: 'api-without-tls',
+      kind: 'api-without-tls',
       applies: !apiServer.tls,
       bias: 'optimistic',
       text: 'TLS is off. Real CPU use will be higher.',
     },
     {
-      code: 'go-memory',
+      kind: 'go-memory',
       applies: apiServer.gc !== undefined,
       bias: 'optimistic',
       text: "The CPU cost of gogc and goMemLimit follows Go's rules, and was not measured. Real CPU use can be higher.",
     },
     {
-      code: 'contention-profiling',
+      kind: 'contention-profiling',
       applies: apiServer.profilesContention === true,
       bias: 'unknown',
-      text: 'The cost of --contention-profiling is fitted to one cluster with 96 cores. It can be higher or lower on yours.',
+      text: MODEL_OMISSIONS['contention-profiling'].text,
     },
     {
-      code: 'large-lists',
+      kind: 'large-lists',
       applies: hasFrequentLists(kubernetes),
       bias: 'optimistic',
       text: 'Large LISTs delay writes more than simulated. One real core held about two thirds of the simulated LIST rate.',
     },
     {
-      code: 'scheduler-throughput',
+      kind: 'scheduler-throughput',
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
+      isMet: subjectsOf([scenario]).includes('scheduler'),
       bias: 'optimistic',
       text: 'Peak scheduler throughput can be too high. On scheduler_perf, real schedulers reached 35 to 120 % of it.',
     },
@@ -191,19 +195,19 @@ function distributionConditions({ distribution, written }: KubernetesScenario): 
   const hasExternalEtcd = Object(written.controlPlane).topology === 'external';
   return [
     {
-      code: 'kine',
+      kind: 'kine',
       applies: distribution !== undefined && !hasExternalEtcd,
       bias: 'optimistic',
       text: `${distribution} is simulated on etcd. kine (SQLite, MySQL, PostgreSQL) is not modelled: expect it to be slower under load.`,
     },
     {
-      code: 'distribution-processes',
+      kind: 'distribution-processes',
       applies: distribution !== undefined,
       bias: 'optimistic',
       text: `The supervisor, tunnels and packaged controllers of ${distribution} are not modelled. Real CPU and memory use will be higher.`,
     },
     {
-      code: 'k3s-defrag',
+      kind: 'k3s-defrag',
       applies: distribution === 'k3s',
       bias: 'optimistic',
       text: 'k3s defragments etcd when it starts. Real restarts take longer.',
@@ -215,19 +219,19 @@ function addOnConditions(kubernetes: KubernetesScenario): Condition[] {
   const { apiServer, nodeGroups, agents, cloud } = kubernetes;
   return [
     {
-      code: 'crd-costs',
+      kind: 'crd-costs',
       applies: apiServer.crds !== undefined,
       bias: 'optimistic',
       text: 'CRD costs were measured at rest. Real memory peaks higher while CRDs are installed.',
     },
     {
-      code: 'agent-rates',
+      kind: 'agent-rates',
       applies: agents.length > 0,
       bias: 'optimistic',
       text: 'Agents were not measured; their request rates are inputs. A real agent in a reconcile loop sends more.',
     },
     {
-      code: 'agent-storm',
+      kind: 'agent-storm',
       applies: agents.some(
         ({ kind, lists, ownNodeOnly, start, process }) =>
           start === undefined &&
@@ -240,25 +244,25 @@ function addOnConditions(kubernetes: KubernetesScenario): Condition[] {
       text: 'An agent on each node lists all pods. They are already running here, and can overload the control plane when they start together: set `restartAt`.',
     },
     {
-      code: 'agent-memory',
+      kind: 'agent-memory',
       applies: agents.some(({ process }) => (process?.memoryLimitBytes ?? Infinity) < Infinity),
       bias: 'optimistic',
       text: "An agent's memory counts only its caches. A real agent peaks higher while it lists.",
     },
     {
-      code: 'network-plugin',
+      kind: 'network-plugin',
       applies: nodeGroups.some(({ networkPlugin }) => networkPlugin !== undefined),
       bias: 'optimistic',
       text: 'Network plugin times are inputs and do not grow with load. A real burst of pods can take longer.',
     },
     {
-      code: 'webhook-latency',
+      kind: 'webhook-latency',
       applies: apiServer.webhooks.length > 0,
       bias: 'optimistic',
       text: 'Webhook latency is an input and does not grow with load. A real webhook slows down in a burst.',
     },
     {
-      code: 'cloud-times',
+      kind: 'cloud-times',
       applies: cloud !== null,
       bias: 'unknown',
       text: 'Cloud API times are inputs. A real provider can be slower, most of all during an outage.',

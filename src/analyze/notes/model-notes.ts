@@ -3,24 +3,24 @@
  * note names the direction in which a real cluster will differ.
  */
 import { quantile } from '../../../engine/dist/index.ts';
-import type { Bias } from '../../scenario/index.ts';
+import type { Omission } from '../../../spec/scenario/index.ts';
 import { hasProduction, type Scenario } from '../../scenario/index.ts';
 import { timesObservedSize } from '../planning/forecast.ts';
 import { isNodeCount } from '../planning/scale-load.ts';
 import type { ScenarioPoint } from '../summary.ts';
-import { gapTexts } from './gap-notes.ts';
+import { gapText, importGaps } from './gap-notes.ts';
 import { kubernetesConditions } from './kubernetes-notes.ts';
 import type { Finding, NoteCode } from './note.ts';
+import { omissionFinding } from './omission-notes.ts';
 
 /** Printed in every summary. */
 export const VALIDATED_CONDITIONS =
   'etcd 3.4.23 (puts and reads also 3.5.21 and 3.6.4), 1 or 3 members, constant fsync delays up to 20 ms, round trips up to 20 ms, 2 shared cores';
 
-export interface Condition {
-  readonly code: NoteCode<'model'>;
+export interface Condition extends Omission<NoteCode<'model'>> {
   readonly applies: boolean;
-  readonly bias: Bias;
-  readonly text: string;
+  /** The scenario's load does what it is about. */
+  readonly isMet?: boolean;
   /** Orders the notes of one code; default: the text. */
   readonly subject?: string;
 }
@@ -60,12 +60,13 @@ const MEMBER_LEAVES: readonly string[] = ['removeMember', 'replaceMember'];
 
 export function conditionsFor(scenario: Scenario, use: ScenarioUse = {}): Condition[] {
   return [
-    ...gapTexts(scenario).map(
-      (text, i): Condition => ({
-        code: 'import-gap',
+    ...importGaps(scenario).map(
+      (gap: Omission, i): Condition => ({
+        ...gap,
+        kind: 'import-gap',
         applies: true,
-        bias: 'optimistic',
-        text,
+        bias: gap.bias ?? 'optimistic',
+        text: gapText(gap),
         subject: `${scenario.kubernetes === null ? 'etcd' : 'kubernetes'}.gaps[${i}]`,
       }),
     ),
@@ -82,11 +83,16 @@ export function conditionsOf(scenarios: readonly Scenario[]): string[] {
   return [...new Set(scenarios.flatMap((one) => conditionsFor(one)).map(({ text }) => text))];
 }
 
+export function conditionFindings(scenario: Scenario, use: ScenarioUse, point = 0): Finding[] {
+  return conditionsFor(scenario, use).map((one) => ({
+    ...omissionFinding(one, point),
+    subject: one.subject ?? one.text,
+    ...(one.isMet && { isMet: true }),
+  }));
+}
+
 export function modelFindings({ scenario, axes = {} }: ScenarioPoint, point: number): Finding[] {
-  const variesNodes = Object.keys(axes).some(isNodeCount);
-  return conditionsFor(scenario, { variesNodes }).map(({ code, bias, text, subject = text }) => {
-    return { code, subject, message: text, hint: '', bias, point, weight: 0 };
-  });
+  return conditionFindings(scenario, { variesNodes: Object.keys(axes).some(isNodeCount) }, point);
 }
 
 function scaleConditions(
@@ -98,7 +104,7 @@ function scaleConditions(
   const times = timesObservedSize(scenario);
   return [
     {
-      code: 'nodes-without-load',
+      kind: 'nodes-without-load',
       applies: Boolean(
         kubernetes.hasNodesWithoutLoad || (variesNodes && !hasProduction(kubernetes)),
       ),
@@ -106,13 +112,13 @@ function scaleConditions(
       text: NODES_WITHOUT_LOAD,
     },
     {
-      code: 'extrapolation',
+      kind: 'extrapolation',
       applies: times > EXTRAPOLATION_MAX,
       bias: 'optimistic',
       text: `At ${times.toFixed(1)}x the observed size, real use can exceed the forecast. Import again as you grow.`,
     },
     {
-      code: 'idle-cluster',
+      kind: 'idle-cluster',
       applies:
         isPlan &&
         kubernetes.load.length === 0 &&
@@ -133,32 +139,32 @@ function etcdConditions(scenario: Scenario): Condition[] {
   const voters = votersOf(scenario);
   return [
     {
-      code: 'etcd-version',
+      kind: 'etcd-version',
       applies: !VALIDATED.version.test(version),
       bias: 'unknown',
       text: `etcd ${version} was not measured (3.4 to 3.6 were). Real CPU use can be higher or lower.`,
     },
     {
-      code: 'etcd-members',
+      kind: 'etcd-members',
       applies: !VALIDATED.members.some((members) => members === voters),
       bias: 'unknown',
       text: `${voters} voting members: most validation used 1 or 3. Real latency can be higher or lower.`,
     },
     {
-      code: 'etcd-timers',
+      kind: 'etcd-timers',
       applies:
         heartbeatIntervalNs !== VALIDATED.heartbeatNs || electionTimeoutNs !== VALIDATED.electionNs,
       bias: 'unknown',
       text: 'Validation used a 100 ms heartbeat and a 1 s election timeout. Real failovers can be longer or shorter.',
     },
     {
-      code: 'member-clients',
+      kind: 'member-clients',
       applies: scenario.faults.some(({ action }) => MEMBER_LEAVES.includes(action.kind)),
       bias: 'optimistic',
       text: 'Real clients of an etcd member that is removed or replaced got up to four times the simulated errors.',
     },
     {
-      code: 'etcd-pre-vote',
+      kind: 'etcd-pre-vote',
       applies: preVote && version.startsWith('3.4'),
       bias: 'unknown',
       text: 'etcd 3.4 was validated without pre-vote. Real elections can be longer or shorter.',
@@ -172,50 +178,50 @@ function hardwareConditions(scenario: Scenario): Condition[] {
   const rtts = [network.peerRtt, ...network.pairs.map((pair) => pair.rtt)];
   return [
     {
-      code: 'cpu-speed',
+      kind: 'cpu-speed',
       applies: hosts.some(({ cpuSpeed = 1 }) => cpuSpeed !== 1),
       bias: 'unknown',
       text: 'cpuSpeed scales all CPU costs by one estimated factor. Real costs can be higher or lower.',
     },
     {
-      code: 'etcd-without-tls',
+      kind: 'etcd-without-tls',
       applies: scenario.etcd.tls === false,
       bias: 'optimistic',
       text: 'etcd.tls is off. With TLS, real etcd needs up to twice the CPU time per request.',
     },
     {
-      code: 'slow-fsync',
+      kind: 'slow-fsync',
       applies: disks.some((disk) => quantile(disk.fsync, 0.5) > VALIDATED.fsyncNs),
       bias: 'optimistic',
       text: 'The median fsync is above the validated 20 ms. Real tail latency can be higher.',
     },
     {
-      code: 'variable-fsync',
+      kind: 'variable-fsync',
       applies: disks.some((disk) => disk.fsync.kind !== 'constant'),
       bias: 'unknown',
       text: 'Validation used constant fsync delays. Real slow fsyncs come in bursts, so the tail can be higher.',
     },
     {
-      code: 'disk-queue',
+      kind: 'disk-queue',
       applies: disks.some((disk) => disk.queueDepth !== Infinity),
       bias: 'unknown',
       text: 'A disk with a limited queue depth was not validated. Real latency can be higher or lower.',
     },
     {
-      code: 'full-credits',
+      kind: 'full-credits',
       applies: disks.some((disk) => disk.iopsPeak !== undefined),
       bias: 'optimistic',
       text: 'The disk starts with full burst credits. A real disk that has spent them is slower.',
     },
     {
-      code: 'distant-members',
+      kind: 'distant-members',
       applies:
         votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),
       bias: 'optimistic',
       text: 'A round trip between members is above the validated 20 ms. Real large transfers can be slower.',
     },
     {
-      code: 'peer-bytes',
+      kind: 'peer-bytes',
       applies:
         votersOf(scenario) > 1 &&
         [network, ...network.pairs].some((link) => link.bandwidthBytesPerSecond < NARROW_LINK),
@@ -223,7 +229,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       text: 'Real etcd members sent 0.7 to 1.6 times the simulated bytes to their peers. That matters on a narrow link.',
     },
     {
-      code: 'packet-loss',
+      kind: 'packet-loss',
       applies: [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0),
       bias: 'optimistic',
       text: 'Packet loss was not validated. Real losses come in bursts, so stalls can be longer.',
@@ -237,25 +243,25 @@ function loadConditions({ workload, etcd }: Scenario): Condition[] {
     const most = op === 'watch' ? VALIDATED.watchers : VALIDATED.clients;
     return [
       {
-        code: 'large-values',
+        kind: 'large-values',
         applies: op === 'put' && quantile(valueSize, 0.5) > VALIDATED.valueBytes,
         bias: 'optimistic',
         text: 'Most validation used values of up to 1 KiB. Real latency of larger values can be higher.',
       },
       {
-        code: 'busy-tls',
+        kind: 'busy-tls',
         applies: op === 'put' && isBusy && etcd.tls !== false,
         bias: 'optimistic',
         text: 'With TLS, a busy real etcd needed about 1.6 times the simulated CPU time per small put.',
       },
       {
-        code: 'many-clients',
+        kind: 'many-clients',
         applies: clients > most,
         bias: 'optimistic',
         text: `Validation used up to ${most} ${op} clients. Real CPU use of more clients can be higher.`,
       },
       {
-        code: 'etcd-operation',
+        kind: 'etcd-operation',
         applies: op === 'txn' || op === 'delete',
         bias: 'unknown',
         text: `${op} requests were not validated. Their real CPU time can be higher or lower.`,

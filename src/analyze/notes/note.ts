@@ -1,12 +1,12 @@
 /** A note is what a reader should know besides the diagnosis. This file types and ranks them. */
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
-import type { Bias } from '../../scenario/index.ts';
+import type { Bias, Omission } from '../../../spec/scenario/index.ts';
 
 /** What a note is about: the user's file, this run, or the model. They are ranked in this order. */
 export type NoteScope = 'file' | 'run' | 'model';
 
-export interface Note {
-  /** A `NoteCode`, or the code of a custom component's warning. */
+export interface Note extends Pick<Omission, 'object' | 'field' | 'topics'> {
+  /** A `NoteCode`, the kind of a model's omission, or the code of a custom component's warning. */
   readonly code: string;
   /** The affected resource or workload. Together with `code`, it identifies the note. */
   readonly subject: string;
@@ -18,6 +18,8 @@ export interface Note {
   readonly hint: string;
   /** The direction of the model's error, in a note about the model. */
   readonly bias?: Bias;
+  /** Set if a run met what the model leaves out. */
+  readonly isMet?: boolean;
   /** A short form, if the note belongs in the first line of an answer. */
   readonly clause?: string;
   /** The affected points, ascending. The message describes the worst one. */
@@ -89,6 +91,8 @@ const CODES = {
     'stalls-assumed',
   ],
   model: [
+    // Every omission of a model that is not listed.
+    'omission',
     'import-gap',
     'snapshot-loss',
     'maintenance-disk',
@@ -154,9 +158,9 @@ const RANKED = (['file', 'run', 'model'] as const).flatMap((scope) =>
   CODES[scope].map((code: string) => ({ code, scope })),
 );
 
-export function placeOfCode(code: string): Pick<Note, 'scope' | 'rank'> {
+export function placeOfCode(code: string, isMet = false): Pick<Note, 'scope' | 'rank'> {
   const rank = RANKED.findIndex((known) => known.code === code);
-  return rank < 0 ? placeOfCode('other') : { scope: RANKED[rank].scope, rank };
+  return rank < 0 ? placeOfCode(isMet ? 'omission' : 'other') : { scope: RANKED[rank].scope, rank };
 }
 
 export function hasCode(note: Pick<Note, 'code'>, ...codes: readonly NoteCode[]): boolean {
@@ -173,7 +177,7 @@ export function rankedNotes(findings: readonly Finding[]): Note[] {
         ...worst
       } = group.reduce((a, b) => (b.weight > a.weight ? b : a));
       const points = [...new Set(group.map(({ point }) => point))].sort((a, b) => a - b);
-      return { ...worst, ...placeOfCode(worst.code), points };
+      return { ...worst, ...placeOfCode(worst.code, worst.isMet), points };
     })
     .sort(
       (a, b) => a.rank - b.rank || compareText(a.code, b.code) || compareText(a.subject, b.subject),

@@ -2,9 +2,11 @@
 import type { RunResult } from '../../run/index.ts';
 import type { DiskProfile } from '../../scenario/index.ts';
 import type { PointSummary, ScenarioPoint, Summary } from '../summary.ts';
+import { variedTopics } from './answer-facts.ts';
 import { lastingFindings } from './lasting-notes.ts';
 import { modelFindings } from './model-notes.ts';
 import { type Finding, type Note, placeOfCode, rankedNotes } from './note.ts';
+import { metFindings } from './omission-notes.ts';
 import { runFindings } from './run-notes.ts';
 import { unusedSettings } from './unused-settings.ts';
 
@@ -52,18 +54,26 @@ export function noteLists(
       ...unusedSettings(summary, scenario, own),
       ...lastingFindings(summary, scenario),
       ...runFindings(summary, scenario, own, profiles),
+      ...metFindings(own, summary.point),
     ];
   });
   return listsOf([...ofRuns, ...points.flatMap(modelFindings)]);
 }
 
-/** Joins the notes of points that were summarized one by one. The first message of each is kept. */
+/** Joins the notes of points that were summarized one by one. A met one, or the first, is kept. */
 export function joinedNoteLists(
   parts: readonly { readonly point: number; readonly notes: readonly Note[] }[],
 ): NoteLists {
   return listsOf(
-    parts.flatMap(({ point, notes }) => notes.map((note) => ({ ...note, point, weight: 0 }))),
+    parts.flatMap(({ point, notes }) =>
+      notes.map((note) => ({ ...note, point, weight: note.isMet ? 1 : 0 })),
+    ),
   );
+}
+
+export function variedIn(points: readonly ScenarioPoint[]): Pick<Summary, 'varied'> {
+  const varied = variedTopics(points.map(({ scenario }) => scenario));
+  return varied.length > 0 ? { varied } : {};
 }
 
 /** The notes by rank. A summary of an earlier version has only warnings and conditions. */

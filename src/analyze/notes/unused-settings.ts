@@ -117,15 +117,19 @@ function unreached(
   ];
 }
 
+function findingsOf(warnings: readonly RunWarning[], point: number): Finding[] {
+  return warnings.map((warning) => ({ subject: warning.message, ...warning, point, weight: 0 }));
+}
+
+export function settingFindings(scenario: Scenario, point: number): Finding[] {
+  return findingsOf(settingWarnings(scenario), point);
+}
+
 export function unusedSettings(
   summary: PointSummary,
   scenario: Scenario,
   runs: readonly RunResult[],
 ): Finding[] {
-  return [...settingWarnings(scenario), ...unreached(summary, scenario, runs)].map((warning) => ({
-    subject: warning.message,
-    ...warning,
-    point: summary.point,
-    weight: 0,
-  }));
+  const warnings = [...settingWarnings(scenario), ...unreached(summary, scenario, runs)];
+  return findingsOf(warnings, summary.point);
 }

@@ -1,19 +1,22 @@
-/** Lists the omissions that make a plan optimistic. */
+/** Lists the omissions of a plan. */
+import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { conditionsFor } from '../notes/model-notes.ts';
-import type { NoteCode } from '../notes/note.ts';
+import { conditionFindings } from '../notes/model-notes.ts';
+import { hasCode, type Note, rankedNotes } from '../notes/note.ts';
+import { metFindings } from '../notes/omission-notes.ts';
+import { settingFindings } from '../notes/unused-settings.ts';
 
-/** The cautions of `size` and `capacity`, which add a margin. */
-export function cautionsOf(scenario: Scenario): string[] {
-  return cautionsWithout(scenario, []);
+/** The notes of `size` and `capacity`, which add a margin. */
+export function notesOfPlan(scenario: Scenario, runs: readonly RunResult[] = []): Note[] {
+  return rankedNotes([
+    ...settingFindings(scenario, 0),
+    ...conditionFindings(scenario, { isPlan: true }),
+    ...metFindings(runs, 0),
+  ]).filter((note) => !hasCode(note, 'no-margin'));
 }
 
-export function cautionsWithout(
-  scenario: Scenario,
-  omitted: readonly NoteCode<'model'>[],
-): string[] {
-  const cautions = conditionsFor(scenario, { isPlan: true }).filter(
-    ({ code, bias }) => bias === 'optimistic' && code !== 'no-margin' && !omitted.includes(code),
-  );
-  return [...new Set(cautions.map(({ text }) => text))];
+/** What makes a plan optimistic. */
+export function cautionsOf(scenario: Scenario): string[] {
+  const optimistic = notesOfPlan(scenario).filter(({ bias }) => bias === 'optimistic');
+  return [...new Set(optimistic.map(({ message }) => message))];
 }

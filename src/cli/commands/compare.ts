@@ -213,6 +213,7 @@ async function tell(
     stages: compared.flatMap((c) => c.stages),
     gates: compared.flatMap((c) => c.gates),
     notes: [...new Set(compared.flatMap((c) => c.notes ?? []))],
+    sideNotes: compared.flatMap((c) => c.sideNotes ?? []),
     diagnosis: compared.flatMap((c) => c.diagnosis ?? []),
     steps: compared.flatMap((c) => c.steps ?? []),
     changes: compared.flatMap((c) => c.changes ?? []),

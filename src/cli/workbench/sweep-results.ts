@@ -11,6 +11,7 @@ import {
   type PointSummary,
   type Summary,
   summarize,
+  variedIn,
 } from '../../analyze/index.ts';
 import {
   csvFiles,
@@ -248,6 +249,7 @@ function wholeSummary(
     axes,
     points,
     ...joinedNoteLists(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
+    ...variedIn(loaded.points),
     exitStatus: exitStatusOf(verdicts),
   };
 }

@@ -41,6 +41,7 @@ import {
   comparisonSections,
   intervalText,
 } from './comparison-details.ts';
+import { comparisonNotes } from './comparison-notes.ts';
 
 type Place = Pick<MetricComparisonRow, 'against' | 'axes'>;
 
@@ -312,11 +313,8 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
   return {
     verdict: found.gates.length > 0 ? gateHeadline(found) : effectHeadline(found, effects),
     diagnosis: diagnosisParts(found, effects),
-    blocks: [
-      valuesTable,
-      paragraphs('Note', found.notes ?? []),
-      paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),
-    ],
+    blocks: [valuesTable, paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : [])],
+    ...comparisonNotes(found),
     footer: `${names}: ${changed}; ~ is within noise.`,
     details: () => ({
       title: 'Effect of the change',

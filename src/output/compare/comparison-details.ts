@@ -8,6 +8,7 @@ import {
   type GateResult,
   type PairedComparison,
   parseSelectorOrNull,
+  type SideNotes,
   type StepChange,
 } from '../../analyze/index.ts';
 import {
@@ -43,6 +44,8 @@ export interface ComparisonFindings {
   readonly gates: readonly GateResult[];
   /** Explanations that apply to the whole comparison. */
   readonly notes?: readonly string[];
+  /** The notes of both sides, for each setting and point. */
+  readonly sideNotes?: readonly SideNotes[];
   /** One for each setting and point; absent in results of earlier versions. */
   readonly diagnosis?: readonly ComparedDiagnosis[];
   readonly steps?: readonly StepRow[];

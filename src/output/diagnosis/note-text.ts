@@ -1,21 +1,20 @@
-/** Decides which notes an answer shows, and turns notes into text for every format. */
+/** Turns notes into text for every format. */
 import {
+  answerFacts,
+  type DecisiveNote,
+  decisiveNotes,
   hasCode,
   logfmt,
   type Note,
-  type NoteCode,
   notesOf,
   type PointSummary,
   type Summary,
 } from '../../analyze/index.ts';
 import type { RunWarning } from '../../run/index.ts';
 import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';
-import { diagnosisOf } from './headline.ts';
 
-/** Notes that most files have, or that the first line covers. */
-const ROUTINE: readonly NoteCode[] = ['interrupted', 'few-samples', 'stalls-assumed'];
-/** Symptoms, which add nothing to a diagnosis that has found their cause. */
-const SYMPTOMS: readonly NoteCode[] = ['no-space', 'breakdown', 'utilization', 'missing-pods'];
+/** The most notes on the first screen of `run`, `compare`, `sweep` and `capacity`. */
+export const SCREEN_NOTES = 2;
 
 const NOTE_TITLES = {
   file: 'Notes on your file',
@@ -23,13 +22,9 @@ const NOTE_TITLES = {
   model: 'Outside the validated range',
 } as const;
 
-/** The notes that belong on the first screen, by rank. */
-export function prominentNotes(summary: Summary): Note[] {
-  const isExplained = summary.points.some((point) => diagnosisOf(point).causes.length > 0);
-  return notesOf(summary).filter((note) => {
-    if (note.scope === 'model') return note.bias === 'optimistic';
-    return !hasCode(note, ...ROUTINE, ...(isExplained ? SYMPTOMS : []));
-  });
+/** The notes that compete for the first screen, most important first. */
+export function prominentNotes(summary: Summary): DecisiveNote[] {
+  return decisiveNotes(notesOf(summary), answerFacts(summary.points, summary.varied));
 }
 
 /** The part of the user's file that had no effect, for the first line; absent if there is none. */
@@ -46,16 +41,29 @@ function noteMessage(summary: Summary, { message, points }: Note): string {
   return `${message.replace(/\.$/, '')}${isLocal ? ` (${placesText(summary, here)})` : ''}.`;
 }
 
-/** Every note of a summary, as an answer shows it. */
-export function answerNotes(summary: Summary, prominent = prominentNotes(summary)): AnswerNote[] {
-  const keyOf = ({ code, subject, message }: Note): string => `${code} ${subject} ${message}`;
-  const keys = new Set(prominent.map(keyOf));
-  return notesOf(summary).map((note) => ({
+/** All notes as an answer has them, the decisive ones first. */
+export function notesInAnswer(
+  all: readonly Note[],
+  decisive: readonly DecisiveNote[],
+  messageOf: (note: Note) => string = ({ message }) => message,
+): AnswerNote[] {
+  const keyOf = ({ code, subject }: Note): string => `${code} ${subject}`;
+  const keys = new Set(decisive.map(keyOf));
+  const shown = (note: Note): AnswerNote => ({
     label: note.scope === 'model' ? 'Caution' : 'Note',
-    text: `${noteMessage(summary, note)} ${note.hint}`.trim(),
+    text: `${messageOf(note)} ${note.hint}`.trim(),
     isProminent: keys.has(keyOf(note)),
     heading: NOTE_TITLES[note.scope],
-  }));
+  });
+  return [
+    ...decisive.map((note) => ({ ...shown(note), qualifiesAdvice: note.qualifiesAdvice })),
+    ...all.filter((note) => !keys.has(keyOf(note))).map(shown),
+  ];
+}
+
+/** Every note of a summary, as an answer shows it. */
+export function answerNotes(summary: Summary, prominent = prominentNotes(summary)): AnswerNote[] {
+  return notesInAnswer(notesOf(summary), prominent, (note) => noteMessage(summary, note));
 }
 
 const VALUES_LISTED = 4;

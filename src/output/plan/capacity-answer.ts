@@ -6,6 +6,7 @@ import { GROW_PATH } from '../../scenario/index.ts';
 import { type Answer, paragraphs, screenOnly, span, textPlot } from '../answer.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { grouped } from '../cluster-lines.ts';
+import { SCREEN_NOTES } from '../diagnosis/note-text.ts';
 import { assignmentsText } from '../diagnosis/remedy-text.ts';
 import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
@@ -150,6 +151,7 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
       paragraphs('', [margin || '']),
     ],
     notes,
+    notesMax: SCREEN_NOTES,
     footer: evidenceText(answer),
   };
 }
@@ -198,6 +200,7 @@ function frontierAnswer({ answers, plot }: CapacityFindings): Answer {
       answers.flatMap(warningsOf),
       answers.flatMap(({ cautions = [] }) => cautions),
     ),
+    notesMax: SCREEN_NOTES,
     screenLines: Infinity,
   };
 }

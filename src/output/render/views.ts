@@ -40,11 +40,12 @@ export function blocksOf(parts: readonly Part[], items = Infinity): Block[] {
     .filter(hasContent);
 }
 
-/** The first prominent notes. The first caution is always among them. */
-function firstNotes(notes: readonly AnswerNote[], count: number): AnswerNote[] {
+/** The first prominent notes. The first of each label is always among them. */
+function firstNotes(notes: readonly AnswerNote[], count: number, most = Infinity): AnswerNote[] {
   const prominent = notes.filter(({ isProminent }) => isProminent);
-  const caution = prominent.find(({ label }) => label === 'Caution');
-  return prominent.filter((note, i) => i < count || note === caution);
+  const firsts = [...groupBy(prominent, ({ label }) => label).values()].map(([first]) => first);
+  const chosen = [...new Set([...firsts, ...prominent.slice(0, count)])].slice(0, most);
+  return prominent.filter((note) => chosen.includes(note));
 }
 
 /** Adjacent cautions share their label. */
@@ -57,17 +58,29 @@ export function noteBlocks(notes: readonly AnswerNote[]): Paragraphs[] {
   ];
 }
 
+function partsWithNotes(
+  { diagnosis = [], blocks = [] }: Answer,
+  notes: readonly AnswerNote[],
+): Part[] {
+  return [
+    ...diagnosis,
+    ...noteBlocks(notes.filter(({ qualifiesAdvice }) => qualifiesAdvice)),
+    ...blocks,
+    ...noteBlocks(notes.filter(({ qualifiesAdvice }) => !qualifiesAdvice)),
+  ];
+}
+
 /** What follows the verdict on a screen. */
 export function screenBlocks(answer: Answer, items: number): Block[] {
-  const { diagnosis = [], blocks = [], notes = [], footer = '', more = 'More', details } = answer;
-  const shown = firstNotes(notes, Math.ceil(items / ITEMS_PER_NOTE));
+  const { notes = [], notesMax, footer = '', more = 'More', details } = answer;
+  const shown = firstNotes(notes, Math.ceil(items / ITEMS_PER_NOTE), notesMax);
   const hidden = notes.length - shown.length;
+  const decisive = notes.filter(({ isProminent }) => isProminent).length - shown.length;
+  const weight = notesMax && decisive > 0 ? ` (${decisive} could change the answer)` : '';
   const rest = hidden === 0 ? more : counted(hidden, shown.length > 0 ? 'more note' : 'note');
-  const last = details === undefined && hidden === 0 ? footer : `${footer} ${rest}: --details`;
-  return blocksOf(
-    [...diagnosis, ...blocks, ...noteBlocks(shown), paragraphs('', [last], 'dim')],
-    items,
-  );
+  const last =
+    details === undefined && hidden === 0 ? footer : `${footer} ${rest}${weight}: --details`;
+  return blocksOf([...partsWithNotes(answer, shown), paragraphs('', [last], 'dim')], items);
 }
 
 export function noteSections(notes: readonly AnswerNote[]): Section[] {
@@ -79,14 +92,14 @@ export function noteSections(notes: readonly AnswerNote[]): Section[] {
 
 /** The whole answer, with no list shortened. */
 export function fullView(answer: Answer): View {
-  const { verdict, diagnosis = [], blocks = [], notes = [], footer = '' } = answer;
+  const { verdict, notes = [], footer = '' } = answer;
   const details = answer.details?.() ?? { title: '', sections: [] };
-  const parts = [...diagnosis, ...blocks].filter(
+  const first = firstNotes(notes, LEAD_NOTES, answer.notesMax);
+  const shown = notes.filter((note) => note.heading === undefined || first.includes(note));
+  const parts = partsWithNotes(answer, shown).filter(
     (part) => part.kind !== 'fitted' || !part.isScreenOnly,
   );
-  const first = firstNotes(notes, LEAD_NOTES);
-  const shown = notes.filter((note) => note.heading === undefined || first.includes(note));
-  const lead = blocksOf([...parts, ...noteBlocks(shown), paragraphs('', [footer], 'dim')]);
+  const lead = blocksOf([...parts, paragraphs('', [footer], 'dim')]);
   const sections = [...details.sections, ...noteSections(notes)]
     .map(({ title, blocks }) => section(title, ...blocksOf(blocks)))
     .filter(({ blocks }) => blocks.length > 0);

@@ -11,6 +11,7 @@ import {
   isMiss,
   isNodeCount,
   missingPods,
+  variedTopics,
 } from '../../analyze/index.ts';
 import { hasProduction, type Scenario, valueText } from '../../scenario/index.ts';
 import type { Judged } from '../../trial/index.ts';
@@ -18,7 +19,7 @@ import type { CapacityAnswer, CapacityRow } from '../answers.ts';
 import type { ConstantsInterval, Searched } from '../capacity-interval.ts';
 import type { Question } from '../capacity-questions.ts';
 import { undecidedOf } from '../capacity-search.ts';
-import { type Notes, notesOn, when } from '../notes.ts';
+import { type Notes, notesOn, type PlanGrounds, when } from '../notes.ts';
 import { limitingCause, rankedLimits } from './capacity-cause.ts';
 
 const FIXED_LOAD = 'Pods and load do not grow with the nodes. Omit --vary to grow them together.';
@@ -62,24 +63,36 @@ const CLOCK_SCOPE =
 /** No resource decides how much clock error a cluster tolerates. */
 const CLOCK_LIMIT = { bottleneck: 'cluster (clock)', next: '', bottlenecks: [] };
 
-export function notesAt(question: Question, scenario: Scenario, own: readonly string[]): Notes {
-  if (!isNodeCount(question.path)) return notesOn(scenario, own);
+export function notesAt(
+  question: Question,
+  scenario: Scenario,
+  own: readonly string[],
+  grounds: PlanGrounds,
+): Notes {
+  if (!isNodeCount(question.path)) return notesOn(scenario, own, grounds);
   const grows = question.scaleWorkload || hasProduction(scenario.kubernetes);
-  return notesOn(scenario, [...when(!grows, FIXED_LOAD), ...own], ['nodes-without-load']);
+  return notesOn(scenario, [...when(!grows, FIXED_LOAD), ...own], grounds, ['nodes-without-load']);
 }
 
 function searchNotes(question: Question, searched: Searched, sampled: boolean): Notes {
   const { path, range, uncertainty, tolerance, scenarioAt } = question;
   const { good, bad, descending } = searched.capacity;
   const atGood = searched.judged.get(good ?? Number.NaN);
-  if (good === null || atGood === undefined) return notesAt(question, scenarioAt(range.low), []);
+  const grounds = {
+    judged: [good, bad].flatMap((at) => searched.judged.get(at ?? Number.NaN) ?? []),
+    varied: variedTopics(
+      [range.low, bad ?? good ?? range.low, good ?? range.low].map((at) => scenarioAt(at)),
+    ),
+  };
+  if (good === null || atGood === undefined)
+    return notesAt(question, scenarioAt(range.low), [], grounds);
   const end = bad ?? range.high;
   const rest = (range.isNegated ? [end, good] : [good, end])
     .map((value) => valueText(range, value))
     .join('..');
   const [lower] =
     [...searched.judged].findLast(([at, { verdict }]) => at < good && verdict === 'bad') ?? [];
-  const { cautions, warnings } = notesAt(question, atGood.scenario, [
+  const own = [
     ...when(
       !descending && end > good * (1 + 2 * tolerance) + (range.whole ? 1 : 0),
       `The limit may be higher. To search on, add --vary ${path}=${rest}`,
@@ -89,7 +102,8 @@ function searchNotes(question: Question, searched: Searched, sampled: boolean): 
     ...(descending || lower === undefined
       ? []
       : [`A smaller value fails too: ${valueText(range, lower)}.`]),
-  ]);
+  ];
+  const { cautions, warnings } = notesAt(question, atGood.scenario, own, grounds);
   const noInterval =
     'No interval over the model constants was computed; --search bisect does that.';
   return { warnings, cautions: [...cautions, ...when(uncertainty > 0 && !sampled, noInterval)] };

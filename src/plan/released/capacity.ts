@@ -82,6 +82,7 @@ function estimatedAnswer(
     question,
     scenario,
     when(unthrottled < value && !supply.managed, THROTTLED),
+    { headroom },
   );
   const assumed = when(isTierAssumed, TIER_ASSUMED);
   return {

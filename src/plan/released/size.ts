@@ -138,7 +138,9 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
   const fits = (managed ?? plan).fits && !store?.full?.isPiledUp;
   const verdict = verdictOf(sized, fits);
   const declined = basis.source === 'model' ? undefined : declineText(basis.decline);
-  const { warnings, ...notes } = sizeNotes(basis, plan);
+  const judged =
+    sized.kind === 'simulated' ? sized.attempts.slice(-1).map((one) => one.judged) : [];
+  const { warnings, ...notes } = sizeNotes(basis, plan, judged);
   const asked = when(options.estimate && sized.kind === 'simulated', `No estimate: ${declined}.`);
   return {
     name: goal.name,

@@ -84,7 +84,7 @@ test('a fan-out at which real servers slowed gets a note', () => {
 
 test('a result with contention profiling says that its cost is fitted', () => {
   const { scenario } = parseScenario(SERVICES, { file: 'test', overrides: [PROFILED] });
-  assert.ok(conditionsFor(scenario!).some(({ code }) => code === 'contention-profiling'));
+  assert.ok(conditionsFor(scenario!).some(({ kind }) => kind === 'contention-profiling'));
 });
 
 function levelLocks(runtime: { isBusy: boolean; stallNs: number }): LevelLocks {

@@ -1,0 +1,19 @@
+/** The notes of a comparison: its own, then those of its sides. */
+import { decisiveNotes, type Note } from '../../analyze/index.ts';
+import type { Answer, AnswerNote } from '../answer.ts';
+import { notesInAnswer, SCREEN_NOTES } from '../diagnosis/note-text.ts';
+import type { ComparisonFindings } from './comparison-details.ts';
+
+function distinct<T extends Note>(notes: readonly T[]): T[] {
+  return [...new Map(notes.map((note) => [`${note.code} ${note.subject}`, note])).values()];
+}
+
+export function comparisonNotes({
+  notes = [],
+  sideNotes = [],
+}: ComparisonFindings): Pick<Answer, 'notes' | 'notesMax'> {
+  const own = notes.map((text): AnswerNote => ({ label: 'Note', text, isProminent: true }));
+  const all = distinct(sideNotes.flatMap((one) => one.notes));
+  const decisive = distinct(sideNotes.flatMap((one) => decisiveNotes(one.notes, one.facts)));
+  return { notes: [...own, ...notesInAnswer(all, decisive)], notesMax: SCREEN_NOTES };
+}
