@@ -1,5 +1,6 @@
 /** What an import skipped, assumed or saw only in part. No simulated event depends on it. */
 import type { ControlPlaneComponent } from './calibration.ts';
+import type { Omission } from './omission.ts';
 
 export const GAP_KINDS = [
   'unread-kind',
@@ -21,10 +22,26 @@ export const GAP_KINDS = [
 
 export type GapKind = (typeof GAP_KINDS)[number];
 
-export interface CaptureGap {
+/** An omission as a scenario stores it. */
+export interface CaptureGap extends Pick<Omission, 'object' | 'field' | 'bias'> {
   readonly kind: GapKind;
   /** One sentence. */
   readonly text: string;
   /** The components whose use may be too low because of the gap. */
   readonly affects: readonly ControlPlaneComponent[];
+}
+
+type WrittenGap = Record<string, string | readonly string[] | Record<string, string>>;
+
+/** A gap as plain data, without its absent members. */
+export function writtenGap({ kind, text, object, field, bias, affects }: CaptureGap): WrittenGap {
+  const named = Object.fromEntries(Object.entries(object ?? {}).filter(([, part]) => part !== ''));
+  return {
+    kind,
+    text,
+    ...(object && { object: named }),
+    ...(field && { field }),
+    ...(bias && { bias }),
+    affects,
+  };
 }

@@ -52,8 +52,13 @@ interface Group {
 
 const shown = (text: string): string => printable(withoutUserInfo(text));
 
+export interface ObjectField {
+  readonly object: OmissionObject;
+  readonly field?: string;
+}
+
 /** An object or its field, or the name of something that is no object. */
-export type NoteSubject = string | { readonly object: OmissionObject; readonly field?: string };
+export type NoteSubject = string | ObjectField;
 
 function typed(subject: NoteSubject): Pick<Omission, 'object' | 'field'> {
   if (typeof subject === 'string') return {};
@@ -147,7 +152,11 @@ export class Diagnostics {
 
   /** Records what was skipped, assumed or seen only in part, for the scenario's `gaps`. */
   gap(kind: CaptureGap['kind'], text: string, affects = COMPONENTS): void {
-    this.#gaps.set(text, { kind, text: shown(text), affects });
+    this.addGap({ kind, text, affects });
+  }
+
+  addGap(gap: CaptureGap): void {
+    this.#gaps.set(gap.text, { ...gap, text: shown(gap.text) });
   }
 
   #admits(key: string, max: number, rest: Group['rest']): boolean {

@@ -10,10 +10,9 @@ export type { Place } from './diagnostics.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
 export { growthLines } from './growth/trend.ts';
 export { harmlessFlag, isKnownFlag } from './kubernetes/allow-list.ts';
-export type { Hold } from './kubernetes/batch/collector.ts';
 export { batchKindOf, KUEUE_GROUP, PRESET_RESOURCES } from './kubernetes/batch/kinds.ts';
-export { Collector, NAMESPACED } from './kubernetes/collector.ts';
-export { customResourceOf } from './kubernetes/crds.ts';
+export type { Hold } from './kubernetes/batch/queues.ts';
+export { Collector } from './kubernetes/collector.ts';
 export { provisioningToolOf } from './kubernetes/declared/declared-clusters.ts';
 export type { ParseFailure } from './kubernetes/documents.ts';
 export { readObjects } from './kubernetes/documents.ts';
@@ -39,20 +38,21 @@ export {
   textOf,
   textsOf,
 } from './kubernetes/json.ts';
-export { groupOf, isBuiltInGroup, kindOf } from './kubernetes/kinds.ts';
+export { groupOf, isBuiltInGroup, kindOf, NAMESPACED } from './kubernetes/kinds.ts';
 export { type KnownCluster, knownClusterOf } from './kubernetes/known-cluster.ts';
-export { LimitRanges } from './kubernetes/limit-ranges.ts';
 export { itemsOf } from './kubernetes/list-items.ts';
+export { customResourceOf } from './kubernetes/manifests/custom-resource-definition.ts';
+export { withLimitRanges } from './kubernetes/manifests/limit-range.ts';
+export { nodeLabelsAskedFor } from './kubernetes/manifests/placement.ts';
+export { podTemplateOf } from './kubernetes/manifests/pod-template.ts';
 export { setNameOf } from './kubernetes/other-objects.ts';
 export { otherToolOfObject } from './kubernetes/other-tools.ts';
 export { RENDER_HINT } from './kubernetes/parse-errors.ts';
-export { nodeLabelsAskedFor } from './kubernetes/pod-spec.ts';
 export { publicList } from './kubernetes/public-objects.ts';
 export { simulatedResources, textList } from './kubernetes/resource-rules.ts';
 export type { Rejection } from './kubernetes/tally.ts';
 export { admitsPods, admitsPodsOf, servicePathOf } from './kubernetes/webhook-servers.ts';
 export { maySkipMore } from './kubernetes/webhooks.ts';
-export { pathKey, podTemplateOf } from './kubernetes/workloads.ts';
 export { listed } from './listed.ts';
 export { type CalibrateCode, calibrateCodes } from './problems.ts';
 export { profileYaml } from './profile-yaml.ts';
@@ -90,8 +90,18 @@ export {
   type Use,
   withoutTarget,
 } from './prometheus/index.ts';
-export { type FieldPath, fieldText } from './reader/paths.ts';
+export { type FieldPath, fieldText, pathKey, withoutIndices } from './reader/paths.ts';
+export { readFields } from './reader/read-fields.ts';
 export type { FieldState, ObjectReading } from './reader/reading.ts';
+export {
+  EitherRule,
+  type FieldRule,
+  type FieldTable,
+  inert,
+  OmittedRule,
+  unread,
+} from './reader/rules.ts';
+export { anyValue } from './reader/values.ts';
 export { printConfig, printConfigs } from './redaction/print.ts';
 export { Redaction } from './redaction/redaction.ts';
 export { isSimpleWord, wordsOf } from './redaction/words.ts';

@@ -1,6 +1,7 @@
 /**
  * Prints a resolved scenario with its defaults filled in. The output parses to the same scenario.
  */
+
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {
   ClockScenario,
@@ -13,6 +14,7 @@ import type {
   Scenario,
   WorkloadScenario,
 } from '../../spec/scenario/index.ts';
+import { writtenGap } from '../../spec/scenario/index.ts';
 import { formatUnit, type UnitKind } from '../../spec/units/index.ts';
 import type { KnownConstants } from './checker.ts';
 import { minorOf } from './extra-args.ts';
@@ -92,7 +94,7 @@ function etcdNode(etcd: EtcdScenario): Mapping {
       valueSize: formatUnit('bytes', etcd.preloadValueBytes),
     },
     overrides,
-    ...(etcd.gaps && { gaps: etcd.gaps.map((gap) => ({ ...gap })) }),
+    ...(etcd.gaps && { gaps: etcd.gaps.map(writtenGap) }),
   };
 }
 

@@ -91,7 +91,7 @@ test('zero and empty fields get the Kubernetes API defaults', () => {
 
 test('warns about non-numeric replicas and about nodeName in a pod template', () => {
   const messageOf = (object: object) => importText(list([object])).notes[0]?.message ?? '';
-  assert.is(messageOf(withSpec({}, { replicas: '$N' })), 'replicas is not a number: $N');
+  assert.match(messageOf(withSpec({}, { replicas: '$N' })), /spec\.replicas: `\$N`/);
   assert.match(messageOf(withSpec({ nodeName: 'n' })), /\bnodeName\b/);
 });
 

@@ -172,12 +172,12 @@ test('reports invalid objects with their location and imports the rest', () => {
   );
   const expected = [
     ['object 1 (Node empty)'],
-    ['object 2 (Node bad)', 'cpu', 'four'],
+    ['object 2 (Node bad)', 'status.allocatable.cpu'],
     ['object 8 (Deployment a/twice)', 'dump', '7'],
     ['object 9 ((no kind) nothing)', 'kind'],
     ['object 10 (Deployment)', 'name'],
-    ['object 4 (Deployment a/broken)', 'spec.containers[0].resources.requests.cpu', '1x'],
-    ['object 5', 'a/one', 'a/two'],
+    ['object 4 (Deployment a/broken)', 'spec.template.spec.containers[0].resources.requests.cpu', '1x'],
+    ['object 5 (Deployment a/one)', 'a/one', 'a/two'],
   ];
   assert.is(imported.notes.length, expected.length);
   for (const [place, ...names] of expected) {

@@ -35,8 +35,8 @@ test('a v1beta1 CRD has one schema for all its versions', () => {
   assert.deepEqual(crdsOf(old), { count: 1, versions: 2, schemaBytes: 2 * BYTES, schemaFields: 8 });
 });
 
-test('a malformed CRD still counts, and a dump without CRDs has none', () => {
-  assert.equal(crdsOf(crd('A', '', { versions: 'v1' }))?.versions, 1);
+test('a malformed CRD is refused, and a dump without CRDs has none', () => {
+  assert.equal(crdsOf(crd('A', '', { versions: 'v1' })), undefined);
   assert.equal(crdsOf(), undefined);
 });
 

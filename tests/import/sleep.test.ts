@@ -8,7 +8,7 @@ const test = suite('import: sleep');
 
 const shell = (script: string): string[] => ['/bin/sh', '-ec', script];
 const specOf = (...containers: object[]) => ({
-  restartPolicy: 'Never',
+  restartPolicy: 'Never' as const,
   containers: containers.map((one, i) => ({ name: `c${i}`, image: 'tool:1', ...one })),
 });
 

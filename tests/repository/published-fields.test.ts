@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
-import type { FieldClass, FieldTable } from '../../src/repository/fields/field-table.ts';
+import { ruleAt, UNDECLARED } from '../../src/import/reader/read-fields.ts';
 import { OBJECT_FIELDS } from '../../src/repository/fields/object-fields.ts';
 
 const test = suite('repository: the published fields of Flux and Argo CD');
@@ -12,9 +12,7 @@ const published = readdirSync(directory).flatMap((name) =>
 );
 
 function isClassified(path: string): boolean {
-  let rule: FieldClass | FieldTable | undefined = OBJECT_FIELDS;
-  for (const key of path.split('.')) if (typeof rule === 'object') rule = rule.get(key);
-  return rule !== undefined;
+  return ruleAt(Object.fromEntries(OBJECT_FIELDS), path.split('.')) !== UNDECLARED;
 }
 
 test('every field has a class', () => {

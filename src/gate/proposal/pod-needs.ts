@@ -9,7 +9,6 @@ import {
   at,
   type Json,
   type JsonMap,
-  LimitRanges,
   listOf,
   mapOf,
   NAMESPACED,
@@ -17,6 +16,7 @@ import {
   podTemplateOf,
   textOf,
   textsOf,
+  withLimitRanges,
 } from '../../import/index.ts';
 import {
   limitRangeDemand,
@@ -68,12 +68,9 @@ function demandOf({ kind, value }: Manifest, container: Json): string | undefine
 function refusalsBy(policies: readonly Manifest[], workload: Manifest, spec: JsonMap): UnmetNeed[] {
   // With resources for the whole pod, its containers need none.
   if (spec.resources) return [];
-  const { namespace } = workload;
-  const ranges = new LimitRanges();
-  for (const { kind, value } of policies)
-    if (kind === 'LimitRange') ranges.add(namespace, mapOf(value));
+  const ranges = policies.filter(({ kind }) => kind === 'LimitRange').map(({ value }) => value);
   return policies.flatMap((policy) =>
-    containersOf(ranges.applied(namespace, spec)).flatMap((container) => {
+    containersOf(withLimitRanges(spec, ranges)).flatMap((container) => {
       const demand = demandOf(policy, container);
       const refusal = `the container ${textOf(at(container, 'name'))} ${demand}`;
       return demand ? [{ workload, kind: policy.kind, object: objectOf(policy), refusal }] : [];

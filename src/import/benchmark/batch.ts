@@ -1,9 +1,13 @@
 /** Gives a benchmark's workloads their queue and their devices. */
+
+import { LABEL_QUEUE } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import { Devices } from '../kubernetes/batch/devices.ts';
-import { batchKindOf } from '../kubernetes/batch/kinds.ts';
-import { linksOf } from '../kubernetes/batch/links.ts';
-import { at, compact, type JsonMap, mapOf, numberOf, textOf } from '../kubernetes/json.ts';
+import type { BatchKind } from '../kubernetes/batch/kinds.ts';
+import { podGroupOf } from '../kubernetes/batch/links.ts';
+import { compact, type JsonMap, numberOf } from '../kubernetes/json.ts';
+import { LABEL_QUEUE_PRIORITY, type WorkloadManifest } from '../kubernetes/manifests/workload.ts';
+import type { ManifestSource } from '../reader/source.ts';
 
 export type BatchCluster = Pick<KubernetesScenario, 'nodeGroups' | 'operators'>;
 
@@ -29,34 +33,30 @@ export class BenchmarkBatch {
   }
 
   /** Returns true if later workloads can refer to this object. */
-  add(manifest: JsonMap): boolean {
-    const kind = batchKindOf(manifest);
+  add(kind: BatchKind | undefined, source: ManifestSource): boolean {
     if (kind === 'ClusterQueue' || kind === 'LocalQueue')
       this.#skip(`the spec of a ${kind}`, "a Job's label names a queue of kubernetes.operators");
     if (kind !== 'ResourceClaim' && kind !== 'ResourceClaimTemplate') return false;
-    this.#devices.addClaim(kind, '', textOf(at(manifest, 'metadata', 'name')), manifest);
+    this.#devices.addClaim(source);
     return true;
   }
 
   /** The set's `suspend` and `queue`, and its template's `devices`. */
-  fieldsOf(kind: string, manifest: JsonMap, template: JsonMap): JsonMap {
-    const { queue, queuePriority, isSuspended, group, claims, annotations } = linksOf(
-      kind,
-      manifest,
-      template,
-    );
+  fieldsOf(kind: string, { labels, isSuspended, template, fields }: WorkloadManifest): JsonMap {
+    const { [LABEL_QUEUE]: queue = '', [LABEL_QUEUE_PRIORITY]: queuePriority = '' } = labels;
     const skip = (what: string, reason = 'not modelled'): void =>
       this.#skip(`${what} of a ${kind}`, reason);
     const isQueued = kind === 'Job' && this.#queues.includes(queue);
     if (queue !== '' && !isQueued)
       skip(`the queue ${queue}`, 'it is not declared, so the pods start at once');
     if (queuePriority !== '') skip('the WorkloadPriorityClass');
-    if (group !== '') skip('the pod group', 'its pods are placed one by one');
+    if (podGroupOf(template) !== '') skip('the pod group', 'its pods are placed one by one');
     if (isSuspended && kind !== 'Job') skip('suspend of the Jobs');
-    for (const key of annotations) skip(key);
-    const { replicas, parallelism } = mapOf(manifest.spec);
+    const { replicas, parallelism } = fields;
     const pods = numberOf(replicas ?? parallelism, 1);
-    const claimed = this.#devices.claimedBy(claims, '', pods, (reason) => skip('a claim', reason));
+    const claimed = this.#devices.claimedBy(template, '', pods, (reason) =>
+      skip('a claim', reason),
+    );
     const devices = Object.entries(claimed).filter(([name]) => {
       const isKnown = this.#nodeGroups.some(({ allocatable }) => name in allocatable.extended);
       if (!isKnown) skip(`the claim for ${name}`, 'no node has that class under `extended`');

@@ -26,7 +26,6 @@ import {
   refusalText,
   TemplateFiles,
 } from '../../scenario/index.ts';
-import { crdSchemaOf } from '../kubernetes/crds.ts';
 import {
   at,
   type Json,
@@ -37,6 +36,9 @@ import {
   textsOf,
 } from '../kubernetes/json.ts';
 import { kindOf } from '../kubernetes/kinds.ts';
+import { CRD, crdSchemaOf } from '../kubernetes/manifests/custom-resource-definition.ts';
+import { readFields } from '../reader/read-fields.ts';
+import { MalformedManifest } from '../reader/source.ts';
 import { AssumedLabels } from './assumed-labels.ts';
 import { ObjectSets } from './object-sets.ts';
 import { operationsWithoutTarget, patched } from './patches.ts';
@@ -61,7 +63,7 @@ function attempt<T>(prefix: string, act: () => T): T | { readonly error: string 
   try {
     return act();
   } catch (error) {
-    if (!(error instanceof BenchmarkError)) throw error;
+    if (!(error instanceof BenchmarkError || error instanceof MalformedManifest)) throw error;
     return {
       error: error.message.startsWith(prefix) ? error.message : `${prefix}: ${error.message}`,
     };
@@ -141,7 +143,12 @@ export class BenchmarkManifests implements ManifestSource {
         const kind = kindRefOf(textOf(manifest.apiVersion), textOf(manifest.kind), this.#kinds);
         const refusal = this.#refusalOf(manifest);
         const again = this.#again(rendering, labels, i);
-        return { ...this.#draft(kind, manifest, again, refusal === undefined), refusal };
+        try {
+          return { ...this.#draft(kind, manifest, again, refusal === undefined), refusal };
+        } catch (error) {
+          if (!(error instanceof MalformedManifest)) throw error;
+          return { ...this.#draft(kind, manifest, again, false), refusal: error.message };
+        }
       });
       return { items: drafts, draws };
     });
@@ -191,7 +198,9 @@ export class BenchmarkManifests implements ManifestSource {
       labels: textsOf(labels),
       bytes,
       set: hasSet ? this.#sets.of(kind, value) : null,
-      ...(kind.resource === 'customresourcedefinitions' && { schema: crdSchemaOf(value) }),
+      ...(kind.resource === 'customresourcedefinitions' && {
+        schema: crdSchemaOf(readFields(CRD, value).value),
+      }),
       manifest,
     };
   }

@@ -2,37 +2,27 @@
 
 import { hashText } from '../../../engine/core/index.ts';
 import { isCustomResource, isPauseImage, JOB_SET, kindIs } from '../../../spec/objects/index.ts';
-import type { KindRef, ObjectSetScenario } from '../../../spec/scenario/index.ts';
+import type { KindRef, ObjectSetScenario, Omission } from '../../../spec/scenario/index.ts';
 import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
-import { jobSetParts } from '../kubernetes/batch/job-sets.ts';
-import { LINK_FIELDS } from '../kubernetes/batch/links.ts';
-import {
-  at,
-  compact,
-  type JsonMap,
-  keyOf,
-  listOf,
-  mapOf,
-  textOf,
-  textsOf,
-} from '../kubernetes/json.ts';
-import { SERVICE, serviceFields } from '../kubernetes/manifests/service.ts';
-import { immutableOf, otherFieldsOf } from '../kubernetes/other-objects.ts';
-import { cleanSpec } from '../kubernetes/pod-spec.ts';
-import { PriorityClasses } from '../kubernetes/priority-classes.ts';
+import { batchKindOf } from '../kubernetes/batch/kinds.ts';
+import { at, compact, type JsonMap, keyOf, listOf, mapOf, textOf } from '../kubernetes/json.ts';
+import { readJobSet } from '../kubernetes/manifests/job-set.ts';
+import { type PodManifest, readPod } from '../kubernetes/manifests/pod.ts';
+import { type PodSpecManifest, podTemplateOf } from '../kubernetes/manifests/pod-template.ts';
+import { PriorityClasses } from '../kubernetes/manifests/priority-class.ts';
+import { readContent, WORKLOAD_READERS } from '../kubernetes/manifests/readers.ts';
+import type { WorkloadManifest } from '../kubernetes/manifests/workload.ts';
+import { podSpecOf } from '../kubernetes/pod-spec.ts';
 import { runTimeOf, UNREAD_SLEEP } from '../kubernetes/run-time.ts';
 import { StorageCollector } from '../kubernetes/storage.ts';
-import type { NoteTaker } from '../kubernetes/tally.ts';
-import { fieldsLeftOut, fieldsOf } from '../kubernetes/workload-fields.ts';
-import { podTemplateOf } from '../kubernetes/workloads.ts';
-import { readFields } from '../reader/read-fields.ts';
-import { Reading } from '../reader/reading.ts';
+import type { OmissionSink } from '../reader/reading.ts';
+import { ManifestSource } from '../reader/source.ts';
 import type { AssumedLabels } from './assumed-labels.ts';
 import { type BatchCluster, BenchmarkBatch } from './batch.ts';
 import { podBytes } from './sizes.ts';
 
-export class ObjectSets {
+export class ObjectSets implements OmissionSink {
   readonly #skip: (field: string, reason: string) => void;
   readonly #labels: AssumedLabels | undefined;
   readonly #priorities = new PriorityClasses();
@@ -56,70 +46,88 @@ export class ObjectSets {
     this.#defaultClass = cluster.objects.find(({ kind }) => kind === 'StorageClass')?.name;
   }
 
-  /** Null for a kind that has no object set. The set has no name, and the labels of its pods. */
+  /**
+   * Null for a kind that has no object set. The set has no name, and the labels of its pods. Throws
+   * `MalformedManifest`.
+   */
   of(ref: KindRef, manifest: JsonMap): ObjectSetScenario | null {
-    const kind = ref.resource === 'replicasets' ? 'ReplicaSet' : ref.kind;
-    if (ref.resource === JOB_SET.resource && this.#batch.hasJobSets) return this.#jobSet(manifest);
-    if (this.#batch.add(manifest)) this.#workloads = new WeakMap();
-    if (isCustomResource(ref.resource) || !kindIs(kind, 'declarable')) return null;
-    if (kind === 'Pod' || kindIs(kind, 'workload')) {
-      const set = this.#workloads.get(manifest) ?? this.#workload(kind, manifest);
-      this.#workloads.set(manifest, set);
-      return set;
-    }
+    const known = this.#workloads.get(manifest);
+    if (known !== undefined) return known;
+    const { kind } = ref;
+    const object = { kind, namespace: '', name: textOf(at(manifest, 'metadata', 'name')) };
+    const source = new ManifestSource(manifest, { object, place: NOWHERE, bytes: 0 }, this);
+    if (ref.resource === JOB_SET.resource && this.#batch.hasJobSets)
+      return this.#jobSet(source, manifest);
+    if (this.#batch.add(batchKindOf(manifest), source)) this.#workloads = new WeakMap();
+    if (isCustomResource(ref.resource)) return null;
+    if (kind !== 'Pod' && !kindIs(kind, 'workload'))
+      return kindIs(kind, 'declarable') ? this.#other(source) : null;
+    const workload = kind === 'Pod' ? this.#pod(source) : WORKLOAD_READERS[kind](source);
+    const simulated = ref.resource === 'replicasets' ? 'ReplicaSet' : kind;
+    const set = this.#workload(simulated, workload, mapOf(podTemplateOf(kind, manifest)));
+    this.#workloads.set(manifest, set);
+    return set;
+  }
+
+  /** Lists the omissions for which an import warns. */
+  omit({ kind, text, object, field = 'a setting' }: Omission): void {
+    if (kind !== 'unread-field') this.#skip(`${field} of a ${object?.kind}`, text);
+  }
+
+  #pod(source: ManifestSource): PodManifest {
+    const pod = readPod(source);
+    if (pod.node !== '') this.#skip('nodeName of a Pod', 'not modelled');
+    return pod;
+  }
+
+  #other(source: ManifestSource): ObjectSetScenario | null {
+    const { kind } = source.object;
     if (kind === 'PriorityClass' || kind === 'StorageClass') this.#workloads = new WeakMap();
-    const name = textOf(at(manifest, 'metadata', 'name'));
-    if (kind === 'PriorityClass') this.#priorities.add(name, manifest);
-    if (kind === 'Service') {
-      const origin = { object: { kind, namespace: '', name }, place: NOWHERE, bytes: 0 };
-      const service = new Reading(SERVICE, readFields(SERVICE, manifest), origin, { omit() {} });
-      return this.#read({ kind, ...serviceFields(service) });
-    }
-    const all =
-      this.#storage.add(kind, name, manifest) ?? otherFieldsOf(kind, manifest, this.#note(kind));
-    const { volumeName, usedPercent: _, labels: __, targetKind, ...fields } = all ?? {};
+    const content = kind === 'PriorityClass' ? this.#priorities.add(source) : readContent(source);
+    const { reading, volumeName, selector, scales, immutable } = content;
+    const { labels: _, ...fields } = content.fields ?? {};
+    this.#storage.add(content);
+    reading.report();
     if (volumeName) this.#skip(`volumeName of a ${kind}`, 'it binds to any volume of its class');
     if (kind === 'PersistentVolumeClaim') return this.#read({ kind, ...this.#withClass(fields) });
-    if (kind === 'PodDisruptionBudget') {
-      return this.#read({ kind, ...fields, selector: textsOf(at(fields.selector, 'matchLabels')) });
-    }
-    if (kind === 'HorizontalPodAutoscaler' && targetKind !== 'Deployment') {
+    if (selector?.matchExpressions?.length)
+      this.#skip(`matchExpressions of a ${kind}`, 'not modelled');
+    if (selector) return this.#read({ kind, ...fields, selector: selector.matchLabels ?? {} });
+    if (kind === 'HorizontalPodAutoscaler' && scales?.kind !== 'Deployment') {
       this.#skip(`the target of a ${kind}`, 'only a Deployment is scaled, and only by CPU');
       return null;
     }
-    const immutable = immutableOf(kind, manifest);
     return this.#read({ kind, ...fields, ...(immutable && { immutable }) });
-  }
-
-  #note(kind: string): NoteTaker {
-    return (reason) => this.#skip(`a setting of a ${kind}`, reason);
   }
 
   #withClass(claim: JsonMap): JsonMap {
     return compact({ storageClass: this.#defaultClass, ...this.#storage.withClass(claim) });
   }
 
-  #jobSet(manifest: JsonMap): ObjectSetScenario {
-    const [first, ...others] = jobSetParts(manifest, this.#note('JobSet'));
+  #jobSet(source: ManifestSource, manifest: JsonMap): ObjectSetScenario {
+    const [first, ...others] = readJobSet(source).parts;
     if (first === undefined) throw new BenchmarkError('spec.replicatedJobs has no Jobs');
     for (const name of others.flatMap(({ names }) => names))
       this.#skip(`the Jobs ${name} of a JobSet`, 'only the Jobs with the most pods are simulated');
-    return this.#workload('Job', first.job, { kind: 'JobSet', ...first.fields });
+    const job = listOf(at(manifest, 'spec', 'replicatedJobs')).find(
+      (one) => textOf(at(one, 'name')) === first.names[0],
+    );
+    const written = mapOf(at(job, 'template', 'spec', 'template'));
+    const spec = { restartPolicy: first.restartPolicy, ...mapOf(written.spec) };
+    return this.#workload(
+      'Job',
+      { ...first, fields: { kind: 'JobSet', ...first.fields } },
+      { ...written, spec },
+    );
   }
 
-  #workload(kind: string, manifest: JsonMap, ofJobSet: JsonMap = {}): ObjectSetScenario {
-    const written = mapOf(podTemplateOf(kind, manifest));
-    const { spec, leftOut } = cleanSpec(written.spec, 'Always');
-    const { devices, ...batch } = this.#batch.fieldsOf(kind, manifest, written);
-    for (const field of [
-      ...leftOut.filter((name) => !LINK_FIELDS.includes(name)),
-      ...fieldsLeftOut(kind, manifest),
-    ]) {
-      this.#skip(`${field} of a ${kind}`, 'not modelled');
-    }
-    const fields = fieldsOf(kind, manifest);
-    if (fields === null) throw new BenchmarkError('spec.schedule is not a cron schedule');
-    const labels = textsOf(at(written, 'metadata', 'labels'));
+  /** `written` is the whole pod template, which gives the pods their size and their hash. */
+  #workload(kind: string, workload: WorkloadManifest, written: JsonMap): ObjectSetScenario {
+    const { reading, fields, selector = {} } = workload;
+    const spec = podSpecOf(workload);
+    const { devices, ...batch } = this.#batch.fieldsOf(kind, workload);
+    const labels = workload.template.metadata?.labels ?? {};
+    reading.report();
     const template = compact({
       spec: this.#priorities.applied(spec, () =>
         this.#skip(
@@ -130,27 +138,26 @@ export class ObjectSets {
       // Only these two fields of a spec depend on the labels.
       labels: /(mis)?matchLabelKeys/.test(JSON.stringify(spec)) ? labels : undefined,
       devices,
-      ...this.#behaviourOf(kind, mapOf(written.spec)),
+      ...this.#behaviourOf(kind, workload.template.spec ?? {}),
     });
-    const claims = listOf(fields.claims).map((claim) => this.#withClass(mapOf(claim)));
-    const set = this.#read(compact({ kind, ...fields, ...batch, ...ofJobSet, claims, template }));
-    const selector = at(manifest, 'spec', 'selector');
+    const claims = workload.claims?.map((claim) => this.#withClass(claim));
+    const set = this.#read(compact({ kind, ...fields, ...batch, claims, template }));
     const hash = kind === 'Pod' ? undefined : hashText(keyOf(written)).slice(0, 10);
     return {
       ...set,
       labels,
-      selector: textsOf(at(selector, 'matchLabels') ?? selector),
+      selector,
       template: { ...set.template!, labels, hash, bytes: podBytes(written) },
     };
   }
 
-  #behaviourOf(kind: string, spec: JsonMap): JsonMap {
-    const containers = listOf(spec.containers).map(mapOf);
+  #behaviourOf(kind: string, spec: PodSpecManifest): JsonMap {
+    const { containers = [] } = spec;
     const { runsFor, hasUnreadSleep } = runTimeOf(kind, spec);
     if (runsFor === undefined && kindIs(kind, 'batch'))
       this.#skip(`the command of a ${kind}`, 'its pods run for 10 s');
     if (hasUnreadSleep) this.#skip(`a sleep of a ${kind}`, UNREAD_SLEEP);
-    const stopsAtOnce = containers.every(({ image }) => isPauseImage(textOf(image)));
+    const stopsAtOnce = containers.every(({ image = '' }) => isPauseImage(image));
     return { runsFor, stopsAfter: stopsAtOnce ? '0s' : undefined };
   }
 

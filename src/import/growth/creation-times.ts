@@ -1,10 +1,17 @@
 /** Collects when the objects of a dump were created, and derives the growth of each kind. */
+
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { resourceInfos } from '../../../spec/objects/index.ts';
-import { at, type Json, numberOf, textOf } from '../kubernetes/json.ts';
-import { groupOf, isBuiltInGroup, kindInGroup } from '../kubernetes/kinds.ts';
+import { type Json, textOf } from '../kubernetes/json.ts';
+import { isBuiltInGroup, kindInGroup } from '../kubernetes/kinds.ts';
+import { hasJobEnded, JOB_STATUS } from '../kubernetes/manifests/job.ts';
+import { controllerOf, OWNERS } from '../kubernetes/manifests/owners.ts';
+import { hasPodEnded } from '../kubernetes/manifests/pod.ts';
 import { setNameOf } from '../kubernetes/other-objects.ts';
-import { controllerOf, hasEnded, type NamedObject, pathKey } from '../kubernetes/workloads.ts';
+import { pathKey } from '../reader/paths.ts';
+import { inert, OTHER_FIELDS } from '../reader/rules.ts';
+import type { ManifestSource } from '../reader/source.ts';
+import { count, text } from '../reader/values.ts';
 import { timestampNs } from '../timestamp.ts';
 import { ageTrend, OBJECTS_MIN } from './age-trend.ts';
 import { FOLLOWS_CLUSTER, type GrowthTrend, type KindGrowth, spanText } from './trend.ts';
@@ -15,6 +22,19 @@ const REPLACED_OWNERS = ['Pod', 'Node', 'ReplicaSet', 'CronJob'];
 const FIRST_KINDS = ['Namespace', 'Node', 'Service', 'ClusterRole', 'FlowSchema', 'DaemonSet'];
 const SETTLED_SHARE = 0.9;
 const RESOURCES = new Map<string, string>(resourceInfos.map(({ kind, name }) => [kind, name]));
+
+const LIFETIME_FIELDS = {
+  metadata: { ...OWNERS, [OTHER_FIELDS]: inert },
+  spec: {
+    renewTime: text,
+    group: text,
+    names: { kind: text },
+    ttlSecondsAfterFinished: count,
+    [OTHER_FIELDS]: inert,
+  },
+  status: { ...JOB_STATUS, phase: text },
+  [OTHER_FIELDS]: inert,
+};
 
 interface Created {
   readonly kind: string;
@@ -39,26 +59,33 @@ export class CreationTimes {
   /** A dump does not say when it was taken. Its latest time stands for that. */
   #now = 0;
 
-  add(kind: string, { value, name, namespace, bytes }: NamedObject): void {
-    const time = timeOf(at(value, 'metadata', 'creationTimestamp'));
+  add(source: ManifestSource): void {
+    const time = timeOf(source.created);
     if (!(time > 0)) return;
-    const renewed = kind === 'Lease' ? timeOf(at(value, 'spec', 'renewTime')) : 0;
+    const {
+      object: { kind, name, namespace },
+      group,
+      bytes,
+    } = source;
+    const { metadata, spec, status } = source.peek(LIFETIME_FIELDS);
+    const renewed = kind === 'Lease' ? timeOf(spec?.renewTime) : 0;
     this.#now = Math.max(this.#now, time, renewed || 0);
     if (FIRST_KINDS.includes(kind)) this.#first = Math.min(this.#first, time);
-    const owner = controllerOf(value);
-    const resource = isBuiltInGroup(groupOf(value)) ? RESOURCES.get(kind) : 'customresources';
+    const owner = controllerOf(metadata);
+    const resource = isBuiltInGroup(group) ? RESOURCES.get(kind) : 'customresources';
     if (kind === 'CustomResourceDefinition') {
-      const defined = textOf(at(value, 'spec', 'names', 'kind'));
-      this.#crdTimes.set(kindInGroup(defined, textOf(at(value, 'spec', 'group'))), time);
+      const defined = spec?.names?.kind ?? '';
+      this.#crdTimes.set(kindInGroup(defined, spec?.group ?? ''), time);
     } else if (resource === 'jobs' || resource === 'pods') {
       const of = kind === 'Job' ? { kind, name } : owner;
       const job = of?.kind === 'Job' ? pathKey('Job', namespace, of.name) : '';
       if (kind === 'Job') {
-        const ttl = numberOf(at(value, 'spec', 'ttlSecondsAfterFinished'), Infinity);
+        const ttl = spec?.ttlSecondsAfterFinished ?? Infinity;
         this.#ttls.set(job, owner?.kind === 'CronJob' ? null : ttl);
         if (owner !== null) this.#owned.add(job);
       }
-      if (hasEnded(kind, value)) this.#objects.push({ kind, resource, time, bytes, job });
+      if (kind === 'Pod' ? hasPodEnded(status?.phase) : hasJobEnded(status))
+        this.#objects.push({ kind, resource, time, bytes, job });
     } else if (resource !== undefined && !FOLLOWS_CLUSTER.includes(resource)) {
       if (!REPLACED_OWNERS.includes(owner?.kind ?? ''))
         this.#objects.push({ kind, resource, time, bytes });

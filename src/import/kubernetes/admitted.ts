@@ -2,8 +2,10 @@
  * Recovers what admission added to pods: sidecars that a mesh injects, requests that a vertical
  * autoscaler sets, and RuntimeClass overhead. None of it is in the workload's template.
  */
+
 import { readPodSpec } from '../../scenario/index.ts';
-import { at, compact, type Json, type JsonMap, keyOf, listOf } from './json.ts';
+import { keyOf, trimmed } from './json.ts';
+import type { PodSpecManifest } from './manifests/pod-template.ts';
 import { cleanSpec } from './pod-spec.ts';
 
 /** Describes the pods that have the same owner and the same resource requests. */
@@ -11,15 +13,15 @@ export interface Admitted {
   /** The serialized container requests. Equal requests give equal keys, regardless of owner. */
   readonly shape: string;
   /** The PodSpec fields that determine resource requests. */
-  readonly fields: JsonMap;
+  readonly fields: PodSpecManifest;
 }
 
 export class AdmittedPods {
   readonly #known = new Map<string, Admitted>();
 
-  of(owner: string, spec: Json | undefined): Admitted {
-    const containers = [...listOf(at(spec, 'initContainers')), ...listOf(at(spec, 'containers'))];
-    const shape = JSON.stringify(containers.map((one) => at(one, 'resources', 'requests')));
+  of(owner: string, spec: PodSpecManifest): Admitted {
+    const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
+    const shape = JSON.stringify(containers.map((one) => one.resources?.requests));
     const key = `${owner} ${shape}`;
     const admitted = this.#known.get(key) ?? { shape, fields: fieldsOf(spec) };
     this.#known.set(key, admitted);
@@ -27,13 +29,16 @@ export class AdmittedPods {
   }
 }
 
-function fieldsOf(spec: Json | undefined): JsonMap {
-  const { containers, initContainers, overhead } = cleanSpec(spec, 'Always').spec;
+function fieldsOf(spec: PodSpecManifest): PodSpecManifest {
+  const { containers, initContainers, overhead } = cleanSpec(spec);
   return { containers, initContainers, overhead };
 }
 
 /** Gives a template its pods' most common containers. Null if that does not change its requests. */
-export function asAdmitted(template: JsonMap, pods: readonly Admitted[]): JsonMap | null {
+export function asAdmitted(
+  template: PodSpecManifest,
+  pods: readonly Admitted[],
+): PodSpecManifest | null {
   const counts = new Map<string, number>();
   let most: Admitted | undefined;
   for (const pod of pods) {
@@ -42,7 +47,7 @@ export function asAdmitted(template: JsonMap, pods: readonly Admitted[]): JsonMa
     if (most === undefined || count > (counts.get(most.shape) ?? 0)) most = pod;
   }
   if (most === undefined) return null;
-  const admitted = compact({ ...template, ...most.fields });
+  const admitted = trimmed({ ...template, ...most.fields });
   const [before, after] = [template, admitted].map((spec) => readPodSpec(spec, {}));
   const isSame = keyOf({ ...before.spec.requests }) === keyOf({ ...after.spec.requests });
   return isSame || after.problems.length > 0 ? null : admitted;

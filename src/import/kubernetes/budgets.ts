@@ -2,20 +2,17 @@
  * Converts the selectors of disruption budgets. A scenario selects only by labels, so
  * `matchExpressions` become labels that select the same pods in the dump, if such labels exist.
  */
+
+import { type Labels, matches, selectorOf } from '../../../spec/objects/index.ts';
 import {
-  type Labels,
-  matches,
-  type SelectorRequirement,
-  selectorOf,
-} from '../../../spec/objects/index.ts';
-import { at, type Json, listOf, textOf, textsOf } from './json.ts';
-import { SELECTS_NOTHING } from './manifests/label-selector.ts';
+  requirementsOf,
+  SELECTS_NOTHING,
+  type SelectorManifest,
+} from './manifests/label-selector.ts';
 import type { OtherObject } from './other-objects.ts';
 import type { ImportTally } from './tally.ts';
 import type { WorkloadIndex } from './workload-index.ts';
 import type { ImportedWorkload } from './workloads.ts';
-
-const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
 
 export function withLabelsAsSelectors(
   others: readonly OtherObject[],
@@ -24,28 +21,28 @@ export function withLabelsAsSelectors(
 ): readonly OtherObject[] {
   return others.flatMap((other) => {
     if (other.kind !== 'PodDisruptionBudget') return [other];
-    const { kind, name, namespace, place, fields } = other;
+    const { name, namespace, reading, fields } = other;
     const having = (labels: Labels): ImportedWorkload[] => [...index.having(namespace, labels)];
-    const selector = labelsFor(fields?.selector, having);
+    const selector = labelsFor(other.selector ?? {}, having);
     // In a scenario, an empty selector would select the workload with the budget's name.
     const isAnother =
       selector !== null &&
       Object.keys(selector).length === 0 &&
       having({}).some((root) => root.name === name);
-    if (selector !== null && !isAnother) return [{ ...other, fields: { ...fields, selector } }];
+    if (selector !== null && !isAnother) return [{ ...other, fields: { selector, ...fields } }];
     const reason = 'a budget whose pods cannot be distinguished by labels';
-    tally.refuse(kind, reason, place, `${namespace}/${name}`);
+    tally.reject(reading, reason);
     return [];
   });
 }
 
 /** Returns matchLabels that select the same pods as the selector, or null if none do. */
 function labelsFor(
-  selector: Json | undefined,
+  { matchLabels, matchExpressions }: SelectorManifest,
   having: (labels: Labels) => ImportedWorkload[],
 ): Labels | null {
-  const wanted = textsOf(at(selector, 'matchLabels'));
-  const requirements = listOf(at(selector, 'matchExpressions')).map(requirementOf);
+  const wanted = { ...matchLabels };
+  const requirements = requirementsOf({ matchExpressions });
   const others = requirements.filter(({ key, operator, values }) => {
     const isLabel =
       operator === 'In' && values.length === 1 && (wanted[key] ?? values[0]) === values[0];
@@ -64,10 +61,4 @@ function labelsFor(
     ),
   );
   return having(common).length === covered.length ? common : null;
-}
-
-function requirementOf(value: Json): SelectorRequirement {
-  const operator = OPERATORS.find((known) => known === at(value, 'operator')) ?? 'In';
-  const values = listOf(at(value, 'values')).map((text) => textOf(text));
-  return { key: textOf(at(value, 'key')), operator, values };
 }

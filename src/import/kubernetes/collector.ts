@@ -1,47 +1,50 @@
 /** Consumes the objects of dumps one at a time and keeps what a scenario needs. */
 
-import { kindIs, resourceInfos } from '../../../spec/objects/index.ts';
+import { kindIs } from '../../../spec/objects/index.ts';
+import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import { parseManifest } from '../../scenario/index.ts';
-import { NOWHERE, type Place } from '../diagnostics.ts';
+import { NOWHERE, type ObjectField, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
-import { fieldText } from '../reader/paths.ts';
-import { readFields } from '../reader/read-fields.ts';
-import { type ObjectReading, Reading } from '../reader/reading.ts';
-import type { FieldTable, Read } from '../reader/rules.ts';
+import { objectText } from '../reader/paths.ts';
+import type { ObjectOrigin, ObjectReading } from '../reader/reading.ts';
+import { MalformedManifest, ManifestSource } from '../reader/source.ts';
 import { BatchCollector } from './batch/collector.ts';
-import { batchKindOf, KUEUE_GROUP } from './batch/kinds.ts';
-import { BATCH_ANNOTATIONS } from './batch/links.ts';
+import { type BatchKind, batchKindOf, KUEUE_GROUP, NAMESPACED_BATCH_KINDS } from './batch/kinds.ts';
 import { Configuration } from './configuration.ts';
-import { CrdCollector } from './crds.ts';
+import { CONFIGURATION_KINDS, readConfiguration } from './configuration-kinds.ts';
 import { DeclaredClusters } from './declared/declared-clusters.ts';
 import type { DumpSink, ParseFailure } from './documents.ts';
 import { ETCD_MEMBERS } from './etcd-settings.ts';
 import { HOST_KINDS, HostFiles, hostObjectOfMap } from './host-files.ts';
 import { installerObjectOf } from './installers.ts';
 import { at, isMap, type Json, type JsonMap, mapOf, textOf } from './json.ts';
-import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
+import { isBuiltInGroup, kindOf, NAMESPACED } from './kinds.ts';
 import type { KnownCluster } from './known-cluster.ts';
-import { LeaseCollector } from './leases.ts';
-import { LimitRanges } from './limit-ranges.ts';
 import { itemsOf, withKindOfShape } from './list-items.ts';
-import { SERVICE, serviceFields } from './manifests/service.ts';
+import { isComponentPod, readComponentPod } from './manifests/component-pod.ts';
+import { CrdCollector } from './manifests/custom-resource-definition.ts';
+import { FLOW_SCHEMA, type SchemaReading } from './manifests/flow-schema.ts';
+import { readJobSet } from './manifests/job-set.ts';
+import { LeaseCollector } from './manifests/lease.ts';
+import { LimitRanges } from './manifests/limit-range.ts';
+import { ANY_OBJECT } from './manifests/metadata.ts';
+import { NODE } from './manifests/node.ts';
+import { controllerOf, OWNERS } from './manifests/owners.ts';
+import { readPod } from './manifests/pod.ts';
+import { PriorityClasses } from './manifests/priority-class.ts';
+import { type LevelReading, PRIORITY_LEVEL } from './manifests/priority-level.ts';
+import { type ObjectContent, readContent, WORKLOAD_READERS } from './manifests/readers.ts';
 import { WEBHOOK_CONFIGURATION } from './manifests/webhook-configuration.ts';
+import type { WorkloadManifest } from './manifests/workload.ts';
 import { isKwokSetting, NodeCollector } from './nodes.ts';
-import { partlyRead, unmodelled } from './omissions.ts';
-import { type OtherObject, otherOf } from './other-objects.ts';
+import { partlyRead, unmodelled, unreadPart } from './omissions.ts';
+import type { OtherObject } from './other-objects.ts';
 import { otherToolOfObject } from './other-tools.ts';
-import { PriorityClasses } from './priority-classes.ts';
 import { ProviderEvidence } from './provider.ts';
 import { StorageCollector } from './storage.ts';
 import { storedBytes } from './stored-size.ts';
 import { ImportTally } from './tally.ts';
-import {
-  controllerOf,
-  type NamedObject,
-  pathKey,
-  SAFE_TO_EVICT,
-  WorkloadCollector,
-} from './workloads.ts';
+import { WorkloadCollector } from './workloads.ts';
 
 /** Kinds that are not imported, because components create them at run time. */
 const MADE = [
@@ -54,27 +57,8 @@ const MADE = [
   'NodeMetrics',
   'ComponentStatus',
 ];
-const CONFIGURATIONS = [
-  ETCD_MEMBERS,
-  ...HOST_KINDS,
-  'ClusterConfiguration',
-  'InitConfiguration',
-  'JoinConfiguration',
-  'KubeletConfiguration',
-  'KubeSchedulerConfiguration',
-  'KubeProxyConfiguration',
-  'MutatingWebhookConfiguration',
-  'ValidatingWebhookConfiguration',
-];
-export const NAMESPACED: ReadonlySet<string> = new Set(
-  resourceInfos.filter(({ namespaced }) => namespaced).map(({ kind }) => kind),
-);
-/** kubeadm's configuration ConfigMaps, each with the data key that holds the configuration. */
-export const CONFIG_MAPS: Readonly<Record<string, string>> = {
-  'kubeadm-config': 'ClusterConfiguration',
-  'kubelet-config': 'kubelet',
-  'kube-proxy': 'config.conf',
-};
+const CREATED = 'the simulated components create it';
+const OWNED = { metadata: OWNERS };
 
 export class Collector implements DumpSink {
   /** The cluster below, if the input is manifests that go on top of one. */
@@ -91,8 +75,8 @@ export class Collector implements DumpSink {
   readonly batch: BatchCollector;
   readonly storage = new StorageCollector();
   readonly others: OtherObject[] = [];
-  readonly flowSchemas: JsonMap[] = [];
-  readonly priorityLevels: JsonMap[] = [];
+  readonly flowSchemas: SchemaReading[] = [];
+  readonly priorityLevels: LevelReading[] = [];
   readonly leases: LeaseCollector;
   readonly crds: CrdCollector;
   readonly creationTimes = new CreationTimes();
@@ -101,7 +85,7 @@ export class Collector implements DumpSink {
   readonly #seen = new Map<string, string>();
   /** By the kind of a list: whether its last page is missing. */
   readonly #isCut = new Map<string, boolean>();
-  readonly #readings = new Map<Json, ObjectReading>();
+  readonly #sources = new Map<Json, ManifestSource>();
   broke = false;
 
   constructor(cluster?: KnownCluster) {
@@ -120,7 +104,7 @@ export class Collector implements DumpSink {
   broken({ place, message, hint }: ParseFailure): void {
     this.broke = true;
     this.tally.note('error', place, '', message, '', hint);
-    this.tally.omissions.push(partlyRead(baseName(place)));
+    this.tally.missingParts.push(partlyRead(baseName(place)));
   }
 
   skipped({ place, message, hint }: ParseFailure, hadObjects = false): void {
@@ -144,39 +128,14 @@ export class Collector implements DumpSink {
 
   /** For a manifest on top of a cluster, by the value that `object` got. */
   readingOf(value: Json): ObjectReading | undefined {
-    return this.#readings.get(value);
-  }
-
-  #read<Table extends FieldTable>(
-    table: Table,
-    kind: string,
-    { value, name, namespace, place, bytes }: NamedObject,
-  ): Reading<Read<Table>> | undefined {
-    const fields = readFields(table, value);
-    const reading = new Reading(
-      table,
-      fields,
-      { object: { kind, namespace, name }, place, bytes },
-      this.tally,
-    );
-    if (this.cluster) this.#readings.set(value, reading);
-    const [bad] = fields.malformed;
-    if (bad === undefined) return reading;
-    const full = namespace === '' ? name : `${namespace}/${name}`;
-    this.tally.refuse(
-      kind,
-      'a malformed value',
-      place,
-      full,
-      `${fieldText(bad.path)}: ${bad.text}`,
-    );
-    reading.leaveOut('a malformed value');
-    return undefined;
+    const source = this.#sources.get(value);
+    return source?.reading ?? source?.read(ANY_OBJECT, () => undefined);
   }
 
   /** Processes the deferred inputs. Call after the last object. */
   finish(): void {
-    for (const held of this.declared.finish(this.nodes.names.size > 0)) this.#named(...held);
+    for (const held of this.declared.finish(this.nodes.names.size > 0))
+      this.#orRefuse(() => this.#named(held));
     this.#hostFiles.finish(this.tally);
     for (const add of this.#waiting) add();
     this.#waiting.length = 0;
@@ -189,7 +148,7 @@ export class Collector implements DumpSink {
   #object(value: Json, place: Place): void {
     if (!isMap(value)) {
       this.tally.read('(no object)', 0);
-      this.tally.discard('(no object)', 'it is not a mapping', place, '');
+      this.tally.discard(unnamed('(no object)'), 'it is not a mapping', place);
       return;
     }
     const tool = otherToolOfObject(value);
@@ -207,36 +166,56 @@ export class Collector implements DumpSink {
       this.tally.read('(no kind)', 0);
       const name = textOf(at(value, 'metadata', 'name'));
       // Without a name, it is a file such as a chart's values.
-      this.tally[name === '' ? 'discard' : 'refuse']('(no kind)', 'it has no kind', place, name);
+      if (name === '') this.tally.discard(unnamed('(no kind)'), 'it has no kind', place);
+      else this.tally.refuse('(no kind)', 'it has no kind', place, name);
       return;
     }
     const bytes = storedBytes(value);
     this.tally.read(kind, bytes);
-    const name = nameOf(value, place);
+    const source = new ManifestSource(
+      value,
+      { object: identityOf(value, place), place, bytes },
+      this.tally,
+    );
+    if (kind === ETCD_MEMBERS || HOST_KINDS.includes(kind)) {
+      this.tally.used(kind);
+      if (kind === ETCD_MEMBERS) this.configuration.etcdMemberList(value);
+      else this.#hostFiles.add(kind, value, this.tally.noteAt(place, source));
+      return;
+    }
+    if (this.cluster) this.#sources.set(value, source);
+    this.#orRefuse(() => this.#manifest(source, value));
+  }
+
+  #orRefuse(read: () => void): void {
+    try {
+      read();
+    } catch (error) {
+      if (!(error instanceof MalformedManifest)) throw error;
+      this.tally.reject(error.reading, 'a malformed value', error.message, error.field);
+    }
+  }
+
+  /** `value` only decides which importer gets the source. */
+  #manifest(source: ManifestSource, value: JsonMap): void {
+    const {
+      object: { kind, name },
+      place,
+    } = source;
     if (isKwokSetting(value)) {
       const omission = { ...unmodelled("KWOK's stages and settings", ''), affects: [] };
-      this.tally.noteAt(place, kind)("not read: the model has KWOK's defaults", '', omission);
+      this.tally.noteAt(place, source)("not read: the model has KWOK's defaults", '', omission);
     }
-    if (CONFIGURATIONS.includes(kind)) {
-      // Webhooks add up, whereas other configurations replace each other.
-      const isObject = kind.endsWith('WebhookConfiguration') && name !== '';
-      if (!isObject || !this.#isTwice(kind, '', name, value, place))
-        this.#configure(kind, value, place);
-      return;
-    }
-    const given = textOf(at(value, 'metadata', 'namespace'));
-    const namespace = given === '' && NAMESPACED.has(kind) ? 'default' : given;
-    if (name === '') {
-      this.tally[value.spec ? 'refuse' : 'discard'](kind, 'it has no name', place, '');
-      return;
-    }
-    if (MADE.includes(kind)) {
-      this.tally.skipped(kind, 'the simulated components create it');
-      return;
-    }
-    if (this.#isTwice(kind, namespace, name, value, place)) return;
-    const object = { value, name, namespace, place, bytes };
-    if (!this.declared.add(kind, object)) this.#named(kind, object);
+    // Configurations replace each other, so they are never repeats.
+    if (CONFIGURATION_KINDS.includes(kind)) this.#configure(source);
+    else if (/^(Mutating|Validating)WebhookConfiguration$/.test(kind)) {
+      if (name === '' || !this.#isTwice(source)) this.#webhooks(source);
+    } else if (name === '') {
+      if (value.spec) this.tally.refuse(kind, 'it has no name', place, '');
+      else this.tally.discard(unnamed(kind), 'it has no name', place);
+    } else if (MADE.includes(kind)) this.tally.skipped(kind, CREATED);
+    else if (!this.#isTwice(source) && !this.declared.add(source, value))
+      this.#named(source, batchKindOf(value));
   }
 
   /** The objects that a value stands for, if it is a list or has no Kubernetes kind. Else null. */
@@ -254,187 +233,149 @@ export class Collector implements DumpSink {
     return other === null ? null : [other];
   }
 
-  #isTwice(kind: string, namespace: string, name: string, value: JsonMap, place: Place): boolean {
+  #isTwice(source: ManifestSource): boolean {
+    const { object, group, place } = source;
     // Built-in kinds have moved between groups.
-    const group = groupOf(value);
-    const key = `${isBuiltInGroup(group) ? '' : group} ${pathKey(kind, namespace, name)}`;
-    const here = `${place.file}, object ${place.index}`;
+    const key = `${isBuiltInGroup(group) ? '' : group} ${objectText(object)}`;
     const first = this.#seen.get(key);
-    if (first === undefined) {
-      this.#seen.set(key, here);
-      return false;
-    }
-    const full = namespace === '' ? name : `${namespace}/${name}`;
-    this.tally.discard(kind, 'a duplicate name', place, full, `first in ${first}`);
-    return true;
+    if (first === undefined) this.#seen.set(key, `${place.file}, object ${place.index}`);
+    else this.tally.discard(source, 'a duplicate name', place, `first in ${first}`);
+    return first !== undefined;
   }
 
-  #named(kind: string, object: NamedObject): void {
-    const { value, name, place } = object;
-    this.creationTimes.add(kind, object);
-    if (kind === 'Node') this.provider.addNode(value);
-    const batchKind = batchKindOf(value);
+  #named(source: ManifestSource, batchKind?: BatchKind): void {
+    const {
+      object: { kind },
+      group,
+    } = source;
+    this.creationTimes.add(source);
+    if (batchKind !== undefined) this.#batchObject(source, batchKind);
+    else if (kind === 'Workload' && group === KUEUE_GROUP) this.#queuedWorkload(source);
+    else if (kind === 'Node') {
+      const node = source.read(NODE);
+      this.provider.addNode(node.value);
+      this.nodes.add(node);
+    } else if (kind === 'CSINode') {
+      this.nodes.addDrivers(source);
+      this.#accept(source);
+    } else if (kind === 'Lease' && isBuiltInGroup(group)) this.leases.add(source);
+    else if (kind === 'Pod') this.#pod(source);
+    else if (kindIs(kind, 'workload')) this.#later(WORKLOAD_READERS[kind](source));
+    else if (kind === 'PriorityClass') this.#other(this.priorities.add(source), group);
+    else if (kind === 'LimitRange') this.#other(this.limitRanges.add(source), group);
+    else if (kind === 'FlowSchema') this.flowSchemas.push(source.read(FLOW_SCHEMA));
+    else if (kind === 'PriorityLevelConfiguration')
+      this.priorityLevels.push(source.read(PRIORITY_LEVEL));
+    else if (kind === 'CustomResourceDefinition') {
+      this.crds.add(source);
+      this.#accept(source);
+    } else this.#other(readContent(source), group);
+  }
+
+  #accept({ reading }: ManifestSource): void {
+    this.tally.accept(reading!);
+  }
+
+  #later(workload: WorkloadManifest): void {
+    this.#waiting.push(() => this.workloads.add(workload));
+  }
+
+  #batchObject(source: ManifestSource, kind: BatchKind): void {
     // A cluster that manifests go on top of has these CRDs with and without them.
-    if (batchKind && !this.cluster && !isBuiltInGroup(groupOf(value))) this.crds.see(value);
-    if (batchKind === 'JobSet') this.#waiting.push(() => this.workloads.addJobSet(object));
-    else if (batchKind !== undefined) this.batch.add(batchKind, object);
-    else if (kind === 'Workload' && groupOf(value) === KUEUE_GROUP) this.#queuedWorkload(object);
-    else if (kind === 'Node') this.nodes.add(value, name, place);
-    else if (kind === 'CSINode') this.nodes.addDrivers(value, name);
-    else if (kind === 'Lease' && isBuiltInGroup(groupOf(value))) this.leases.add(object);
-    else if (kind === 'Pod') this.#pod(object);
-    else if (kindIs(kind, 'workload')) {
-      const kept = small(object);
-      this.#waiting.push(() => this.workloads.add(kind, kept));
-    } else if (kind === 'PriorityClass') {
-      this.priorities.add(name, value);
-      this.#other(kind, object);
-    } else if (kind === 'LimitRange') {
-      this.limitRanges.add(object.namespace, value);
-      this.#other(kind, object);
-    } else if (kind === 'FlowSchema' || kind === 'PriorityLevelConfiguration') {
-      (kind === 'FlowSchema' ? this.flowSchemas : this.priorityLevels).push(value);
-    } else if (kind === 'CustomResourceDefinition') {
-      this.crds.add(value);
-      this.tally.used(kind);
-      if (at(value, 'spec', 'conversion', 'strategy') === 'Webhook') {
-        const reason = 'a conversion webhook is not modelled and is skipped';
-        const omission = unmodelled('conversion webhooks', 'kube-apiserver');
-        this.tally.noteAt(place, `${kind} ${name}`)(reason, '', omission);
-      }
-    } else this.#other(kind, object);
+    if (!this.cluster && !isBuiltInGroup(source.group)) this.crds.see(kind, source.group);
+    if (kind === 'JobSet') {
+      const jobSet = readJobSet(source);
+      this.#waiting.push(() => this.workloads.addJobSet(jobSet));
+    } else if (kind === 'ResourceClaim' && ownerKindOf(source) === 'Pod') {
+      this.tally.skipped(kind, CREATED);
+    } else {
+      this.batch.add(kind, source);
+      this.#accept(source);
+    }
   }
 
   /** The simulated Kueue creates the Workloads of the Jobs in its queues. */
-  #queuedWorkload(object: NamedObject): void {
-    const isOfJob = ['Job', 'JobSet'].includes(controllerOf(object.value)?.kind ?? '');
-    const kept = small({ ...object, value: { ...object.value, spec: null } });
+  #queuedWorkload(source: ManifestSource): void {
+    const isOfJob = ['Job', 'JobSet'].includes(ownerKindOf(source));
+    const content = readContent(source);
     this.#waiting.push(() => {
-      if (!isOfJob || !this.batch.hasQueues) this.#other('Workload', kept);
-      else this.tally.skipped('Workload', 'the simulated components create it');
+      if (isOfJob && this.batch.hasQueues) this.tally.skip(content.reading, CREATED);
+      else this.#other(content, KUEUE_GROUP);
     });
   }
 
-  #pod(object: NamedObject): void {
-    const { value } = object;
-    const owner = controllerOf(value);
-    const labelled = at(value, 'metadata', 'labels', 'tier') === 'control-plane';
-    // Outside kube-system, such pods belong to an application or to a hosted control plane.
-    const isSystem = ['', 'kube-system'].includes(textOf(at(value, 'metadata', 'namespace')));
-    const isStatic = owner?.kind === 'Node' || (isSystem && (owner === null || labelled));
-    const note = this.tally.noteAt(object.place, `Pod ${object.name}`);
-    if (isStatic && this.configuration.component(value, note)) {
-      this.tally.used('Pod');
+  #pod(source: ManifestSource): void {
+    if (isComponentPod(source)) {
+      const note = this.tally.noteAt(source.place, source);
+      this.configuration.component(readComponentPod(source, note), note);
+      this.#accept(source);
       return;
     }
+    const pod = readPod(source);
     // Only bare pods need their PriorityClass, so only they wait until all input is read.
-    if (owner !== null) this.workloads.addPod(object);
-    else {
-      const kept = small(object);
-      this.#waiting.push(() => this.workloads.addPod(kept));
-    }
+    if (pod.owner !== null) this.workloads.addPod(pod);
+    else this.#waiting.push(() => this.workloads.addPod(pod));
   }
 
-  #configure(kind: string, value: JsonMap, place: Place): void {
-    const { configuration } = this;
-    const name = textOf(at(value, 'metadata', 'name'));
-    if (kind.endsWith('WebhookConfiguration')) {
-      const reading = this.#read(WEBHOOK_CONFIGURATION, kind, {
-        value,
-        name,
-        namespace: '',
-        place,
-        bytes: 0,
-      });
-      if (reading === undefined) return;
-      this.tally.used(kind);
-      configuration.webhookConfiguration(
-        kind.startsWith('Mutating') ? 'mutating' : 'validating',
-        reading,
-      );
-      return;
-    }
-    this.tally.used(kind);
-    const note = this.tally.noteAt(place, `${kind} ${name}`.trim());
-    switch (kind) {
-      case ETCD_MEMBERS:
-        configuration.etcdMemberList(value);
-        break;
-      case 'ClusterConfiguration':
-        configuration.cluster(value, note);
-        break;
-      case 'InitConfiguration':
-      case 'JoinConfiguration':
-        configuration.registration(value, note);
-        break;
-      case 'KubeletConfiguration':
-        configuration.kubeletConfiguration(value);
-        break;
-      case 'KubeSchedulerConfiguration':
-        configuration.schedulerConfiguration(value, note);
-        break;
-      case 'KubeProxyConfiguration':
-        configuration.kubeProxyConfiguration(value, note);
-        break;
-      default:
-        this.#hostFiles.add(kind, value, note);
-    }
+  #configure(source: ManifestSource): void {
+    readConfiguration(source, this.configuration, this.tally.noteAt(source.place, source));
+    this.#accept(source);
   }
 
-  #other(kind: string, object: NamedObject): void {
-    const { value, name, namespace } = object;
-    if (kind === 'ConfigMap' && namespace === 'kube-system' && Object.hasOwn(CONFIG_MAPS, name)) {
-      this.#embedded(textOf(at(value, 'data', CONFIG_MAPS[name])), object);
-    }
-    const note = this.tally.noteAt(object.place, pathKey(kind, namespace, name));
-    if (!isBuiltInGroup(groupOf(value))) this.crds.see(value);
+  #webhooks(source: ManifestSource): void {
+    const kind = source.object.kind.startsWith('Mutating') ? 'mutating' : 'validating';
+    this.configuration.webhookConfiguration(kind, source.read(WEBHOOK_CONFIGURATION));
+    this.#accept(source);
+  }
+
+  #other(content: ObjectContent, group: string): void {
+    const { reading, configuration } = content;
+    const { kind } = reading.object;
+    const isCustom = !isBuiltInGroup(group);
+    if (configuration !== undefined) this.#embedded(configuration, reading);
+    if (isCustom) this.crds.see(kind, group);
     if (kind.endsWith('AdmissionPolicyBinding')) {
-      this.tally.omissions.push(unmodelled('admission policies', 'kube-apiserver'));
+      this.tally.missingParts.push(unmodelled('admission policies', 'kube-apiserver'));
     }
-    const other = otherOf(kind, object, note);
-    if (kind === 'Service') {
-      const service = this.#read(SERVICE, kind, object);
-      if (service) this.others.push({ ...other, fields: serviceFields(service) });
-      return;
-    }
-    this.others.push({ ...other, fields: this.storage.add(kind, name, value) ?? other.fields });
+    this.storage.add(content);
+    this.others.push({ ...content, ...reading.object, group: isCustom ? group : '' });
   }
 
   /** Imports a component configuration that is embedded in a ConfigMap. */
-  #embedded(text: string, { name, place }: NamedObject): void {
-    const { value: parsed, error } = parseManifest(text);
+  #embedded(yaml: string, holder: ObjectOrigin): void {
+    const { value, error } = parseManifest(yaml);
+    const note = this.tally.noteAt(holder.place, holder);
     if (error !== undefined) {
-      const reason = 'the configuration inside a ConfigMap cannot be read';
-      const omission = { kind: 'unread-settings', what: `ConfigMap ${name}`, affects: [] } as const;
-      this.tally.noteAt(place, '')(reason, error.message, omission);
+      const omission = { ...unreadPart(`ConfigMap ${holder.object.name}`), affects: [] };
+      note('the configuration inside a ConfigMap cannot be read', error.message, omission);
     }
-    const value = mapOf(parsed);
-    const kind = textOf(value.kind);
-    if (CONFIGURATIONS.includes(kind)) this.#configure(kind, value, place);
+    const kind = kindOf(value);
+    if (!CONFIGURATION_KINDS.includes(kind)) return;
+    const source = new ManifestSource(mapOf(value), { ...holder, ...unnamed(kind) }, this.tally);
+    readConfiguration(source, this.configuration, note);
+    this.#accept(source);
   }
 }
 
+const unnamed = (kind: string): ObjectField => ({ object: { kind, namespace: '', name: '' } });
+const ownerKindOf = (source: ManifestSource): string =>
+  controllerOf(source.peek(OWNED).metadata)?.kind ?? '';
 const baseName = ({ file }: Place): string => file.replace(/^.*[\\/]/, '');
 
-/**
- * Returns an object's name. With generateName, its index in the file replaces the random suffix.
- */
-function nameOf({ metadata }: JsonMap, place: Place): string {
-  const stem = textOf(at(metadata, 'generateName'));
-  return textOf(at(metadata, 'name')) || (stem === '' ? '' : `${stem}${place.index}`);
-}
-
-/** Saves memory by dropping managedFields, most annotations and most of the status. */
-function small(object: NamedObject): NamedObject {
-  const { status, ...value } = object.value;
-  const { managedFields: _, annotations, ...rest } = mapOf(value.metadata);
-  const read = [SAFE_TO_EVICT, ...BATCH_ANNOTATIONS].filter(
-    (key) => at(annotations, key) !== undefined,
+/** With generateName, the object's index in the file replaces the random suffix. */
+function identityOf(value: JsonMap, place: Place): OmissionObject {
+  const kind = kindOf(value);
+  const [name, stem, namespace] = ['name', 'generateName', 'namespace'].map((key) =>
+    textOf(at(value, 'metadata', key)),
   );
-  const kept = Object.fromEntries(read.map((key) => [key, at(annotations, key)]));
-  const metadata = { ...rest, annotations: kept };
-  const phase = at(status, 'phase') ?? null;
-  const conditions = value.kind === 'Job' ? (at(status, 'conditions') ?? null) : null;
-  const succeeded = at(status, 'succeeded') ?? null;
-  return { ...object, value: { ...value, metadata, status: { phase, conditions, succeeded } } };
+  const isNamespaced = (): boolean =>
+    NAMESPACED.has(kind) || NAMESPACED_BATCH_KINDS.has(batchKindOf(value));
+  return {
+    kind,
+    // Charts often give a webhook configuration a namespace, which the API server drops.
+    namespace: kind.endsWith('WebhookConfiguration')
+      ? ''
+      : namespace || (isNamespaced() ? 'default' : ''),
+    name: name || (stem && `${stem}${place.index}`),
+  };
 }

@@ -6,8 +6,6 @@
 
 import { minorVersion } from '../../../spec/objects/index.ts';
 import type { ManagedProvider } from '../../../spec/scenario/index.ts';
-import { parseGoDuration } from '../../../spec/units/index.ts';
-import { COMPONENTS, UNLIMITED_QPS } from '../../scenario/index.ts';
 import type { Reading } from '../reader/reading.ts';
 import { ETCD_URLS, harmlessFlag, isKnownFlag, isSetting } from './allow-list.ts';
 import {
@@ -18,59 +16,43 @@ import {
   kubeletFieldsOf,
   kubeProxyFieldsOf,
 } from './command-flags.ts';
-import { commandOf, environmentOf, managedEtcdOf } from './container-command.ts';
+import {
+  type ComponentKey,
+  commandOf,
+  environmentOf,
+  managedEtcdOf,
+  PROGRAMS,
+  programOf,
+} from './container-command.ts';
 import { flagsOfEnv, membersOfInitialCluster } from './etcd-settings.ts';
 import { goFieldsOf } from './go-runtime.ts';
+import { at, compact, type Json, type JsonMap, listOf, mapOf, textOf, textsOf } from './json.ts';
+import type { ComponentPod } from './manifests/component-pod.ts';
+import type { ResourcesManifest, VariableManifest } from './manifests/container.ts';
 import {
-  at,
-  compact,
-  type Json,
-  type JsonMap,
-  listOf,
-  mapOf,
-  numberOf,
-  textOf,
-  textsOf,
-} from './json.ts';
+  kubeProxyOf,
+  PROXY_CONFIGURATION,
+  type ProxyManifest,
+} from './manifests/kube-proxy-configuration.ts';
+import { type KubeadmCluster, type KubeadmRegistration, programsOf } from './manifests/kubeadm.ts';
+import {
+  KUBELET_CONFIGURATION,
+  type KubeletManifest,
+  kubeletOf,
+} from './manifests/kubelet-configuration.ts';
+import { type ClientConnection, rateLimitOf, settingsOf } from './manifests/program-settings.ts';
+import { electionFlagsOf, type SchedulerManifest } from './manifests/scheduler-configuration.ts';
 import type { WebhookConfiguration } from './manifests/webhook-configuration.ts';
-import { unmodelled, unread } from './omissions.ts';
-import { textList } from './resource-rules.ts';
+import { unmodelled, unreadOf } from './omissions.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
 import type { NoteTaker } from './tally.ts';
 import { type ImportedWebhook, webhooksOf } from './webhooks.ts';
-
-export const PROGRAMS = [...COMPONENTS, 'cloud-controller-manager'] as const;
-export type ComponentKey = (typeof PROGRAMS)[number];
 
 /** Only such an unknown flag is named in a message. Another word can be a password. */
 const FLAG_LIKE = /^[a-z]+[a-z\d]?(-[a-z]+\d?)*$/;
 /** Kubelet flags that have an equivalent scenario field. */
 const KUBELET_FLAGS =
   /^(max-pods|(kube-api|event|registry)-(qps|burst)|serialize-.*|.*-frequency)$/;
-
-const KUBELET_FIELDS = [
-  'kubeAPIQPS',
-  'eventRecordQPS',
-  'serializeImagePulls',
-  'maxParallelImagePulls',
-  'registryPullQPS',
-  'configMapAndSecretChangeDetectionStrategy',
-];
-/** Integer kubelet settings, where 0 selects the default. */
-const KUBELET_COUNTS = [
-  'kubeAPIBurst',
-  'eventBurst',
-  'maxPods',
-  'nodeLeaseDurationSeconds',
-  'registryBurst',
-];
-/** Kubelet duration settings, where 0s selects the default. */
-const KUBELET_DURATIONS = [
-  'nodeStatusUpdateFrequency',
-  'nodeStatusReportFrequency',
-  'syncFrequency',
-  'runtimeRequestTimeout',
-];
 
 const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
@@ -104,7 +86,8 @@ export class Configuration {
   supervisor: 'systemd' | undefined;
   /** The managed control plane that a provisioning tool asks for. */
   provider: ManagedProvider | undefined;
-  #kubeletFile: JsonMap = {};
+  #kubeletFile: KubeletManifest | undefined;
+  readonly #kubeletFlags: KubeletManifest = {};
   #hasProxyFile = false;
   kubelet: JsonMap = {};
   kubeProxy: JsonMap = {};
@@ -122,33 +105,33 @@ export class Configuration {
     return this.#given.has(`${key} ${flag}`);
   }
 
-  /** Imports flags and version from a control-plane pod. Returns false for any other pod. */
-  component(pod: JsonMap, note: NoteTaker): boolean {
-    let found = false;
-    for (const container of listOf(at(pod, 'spec', 'containers'))) {
+  /** Imports flags and version from a control-plane pod. */
+  component(pod: ComponentPod, note: NoteTaker): void {
+    for (const container of pod.spec?.containers ?? []) {
       const words = commandOf(container);
-      const program = words[0]?.split('/').at(-1) ?? '';
       const managed = managedEtcdOf(container);
       if (managed === 'events') this.otherEtcd(managed, environmentOf(container), note);
-      found ||= managed === 'events';
-      const key = PROGRAMS.find((name) => name === program);
+      const key = programOf(container);
       if (key === undefined) continue;
-      found = true;
-      const seen = at(pod, 'spec', 'nodeName') === undefined ? this.#manifests : this.#pods;
+      const seen = pod.spec?.nodeName === undefined ? this.#manifests : this.#pods;
       seen.set(key, (seen.get(key) ?? 0) + 1);
-      this.environment(key, environmentOf(container), note, at(container, 'resources'));
-      if (at(container, 'envFrom') !== undefined) {
-        note(`${key}'s variables from envFrom are not read`, '', unread('envFrom', key));
+      this.environment(key, environmentOf(container), note, container.resources);
+      if (container.envFrom !== undefined) {
+        note(`${key}'s variables from envFrom are not read`, '', unreadOf('envFrom', key));
       }
       this.#merge(key, flagsOf(flagEntries(words.slice(1))), note);
       // The image of etcd-manager has a version of its own.
-      if (managed === undefined) this.seeImage(key, textOf(at(container, 'image')));
+      if (managed === undefined) this.seeImage(key, container.image ?? '');
     }
-    return found;
   }
 
   /** Imports a program's variables. Call it before its flags, which override them. */
-  environment(program: string, env: readonly Json[], note: NoteTaker, resources?: Json): void {
+  environment(
+    program: string,
+    env: readonly VariableManifest[],
+    note: NoteTaker,
+    resources?: ResourcesManifest,
+  ): void {
     if (program === 'etcd') this.#merge(program, flagsOfEnv(env, note), note);
     if (!PROGRAMS.some((name) => name === program)) return;
     Object.assign(this.goRuntime, goFieldsOf(program, env, resources, note));
@@ -173,14 +156,21 @@ export class Configuration {
   /** Flags of a systemd service, or those that k3s passes on. They override configuration files. */
   programFlags(program: string, flags: Flags, note: NoteTaker): void {
     const key = PROGRAMS.find((name) => name === program);
-    const missing = unread('the file of --config', program);
+    const missing = unreadOf('the file of --config', program);
     if (key !== undefined) this.#merge(key, flags, note);
     else if (program === 'kubelet') {
-      if (flags.config !== undefined && this.#kubeletFile.kind === undefined)
+      if (flags.config !== undefined && this.#kubeletFile === undefined)
         note('the file of --config of kubelet is not read; also import it', '', missing);
-      this.kubeletConfiguration({ ...this.#kubeletFile, ...kubeletFieldsOf(flags) });
+      Object.assign(
+        this.#kubeletFlags,
+        settingsOf(KUBELET_CONFIGURATION, kubeletFieldsOf(flags), note),
+      );
+      this.kubelet = kubeletOf({ ...this.#kubeletFile, ...this.#kubeletFlags });
     } else if (flags.config === undefined)
-      this.kubeProxyConfiguration(kubeProxyFieldsOf(flags), note);
+      this.kubeProxyConfiguration(
+        settingsOf(PROXY_CONFIGURATION, kubeProxyFieldsOf(flags), note),
+        note,
+      );
     // kube-proxy ignores its other flags when it has --config.
     else if (!this.#hasProxyFile)
       note('the file of --config of kube-proxy is not read; also import it', '', missing);
@@ -201,10 +191,10 @@ export class Configuration {
   }
 
   /** Takes an etcd cluster of kOps other than `main`. */
-  otherEtcd(name: string, env: readonly Json[], note: NoteTaker): void {
+  otherEtcd(name: string, env: readonly VariableManifest[], note: NoteTaker): void {
     this.storedApart = [...new Set([...this.storedApart, name === 'events' ? '/events' : name])];
     if (name !== 'events' || !Object.keys(flagsOfEnv(env, note)).some(isSetting)) return;
-    const omission = unread('the settings for events', 'etcd');
+    const omission = unreadOf('the settings for events', 'etcd');
     note('the etcd for events gets the settings of the main etcd', '', omission);
   }
 
@@ -214,9 +204,9 @@ export class Configuration {
   }
 
   /** Sets the scheduler's rate limit, as a configuration file does. */
-  schedulerConnection(connection: JsonMap, note: NoteTaker): void {
+  schedulerConnection(connection: ClientConnection, note: NoteTaker): void {
     this.hasSchedulerFile = true;
-    const given = compact({ qps: qpsOf(connection, note), burst: positive(connection.burst) });
+    const given = rateLimitOf(connection, note);
     const clientConnection = { ...mapOf(this.scheduler.clientConnection), ...given };
     this.scheduler = compact({ ...this.scheduler, clientConnection });
   }
@@ -264,13 +254,11 @@ export class Configuration {
   }
 
   /** Imports a kubeadm InitConfiguration or JoinConfiguration, which describes one node. */
-  registration(value: JsonMap, note: NoteTaker): void {
-    if (listOf(value.skipPhases).includes('addon/kube-proxy')) this.replaceProxy(note);
-    for (const name of Object.keys(
-      extraArgsOf(at(value, 'nodeRegistration', 'kubeletExtraArgs')),
-    )) {
+  registration(value: KubeadmRegistration, note: NoteTaker): void {
+    if ((value.skipPhases ?? []).includes('addon/kube-proxy')) this.replaceProxy(note);
+    for (const name of Object.keys(extraArgsOf(value.nodeRegistration?.kubeletExtraArgs))) {
       if (KUBELET_FLAGS.test(name)) {
-        note('per-node kubelet flags are skipped', name, unread('per-node flags', 'kubelet'));
+        note('per-node kubelet flags are skipped', name, unreadOf('per-node flags', 'kubelet'));
       }
     }
   }
@@ -281,22 +269,16 @@ export class Configuration {
   }
 
   /** Imports a kubeadm ClusterConfiguration: v1beta3 (extraArgs as maps) or v1beta4 (as lists). */
-  cluster(value: JsonMap, note: NoteTaker): void {
-    if (at(value, 'proxy', 'disabled') === true) this.replaceProxy(note);
-    const version = textOf(value.kubernetesVersion);
+  cluster(value: KubeadmCluster, note: NoteTaker): void {
+    if (value.proxy?.disabled === true) this.replaceProxy(note);
+    const version = value.kubernetesVersion ?? '';
     this.seeVersion('kube-apiserver', version);
-    const parts: readonly (readonly [ComponentKey, Json | undefined])[] = [
-      ['kube-apiserver', value.apiServer],
-      ['kube-controller-manager', value.controllerManager],
-      ['kube-scheduler', value.scheduler],
-      ['etcd', at(value, 'etcd', 'local')],
-    ];
-    for (const [key, part] of parts) {
-      this.environment(key, listOf(at(part, 'extraEnvs')), note);
-      this.#merge(key, extraArgsOf(at(part, 'extraArgs')), note);
+    for (const [key, part] of programsOf(value)) {
+      this.environment(key, part.extraEnvs ?? [], note);
+      this.#merge(key, extraArgsOf(part.extraArgs), note);
     }
-    this.seeVersion('etcd', textOf(at(value, 'etcd', 'local', 'imageTag')));
-    this.externalEndpoints(textList(at(value, 'etcd', 'external', 'endpoints')));
+    this.seeVersion('etcd', value.etcd?.local?.imageTag ?? '');
+    this.externalEndpoints(value.etcd?.external?.endpoints ?? []);
     if (this.externalEtcd > 0) return;
     // Set by kubeadm (app/phases/etcd/local.go `getEtcdCommand`). Before 3.6, etcd's default is ten
     // times higher.
@@ -304,41 +286,31 @@ export class Configuration {
     if (/^v?1\.\d+/.test(version)) this.useUsualEtcd();
   }
 
-  kubeletConfiguration(value: JsonMap): void {
+  kubeletConfiguration(value: KubeletManifest): void {
     this.#kubeletFile = value;
     this.kubelet = kubeletOf(value);
   }
 
-  kubeProxyConfiguration(value: JsonMap, note: NoteTaker): void {
+  kubeProxyConfiguration(value: ProxyManifest, note: NoteTaker): void {
     this.#hasProxyFile = true;
-    if (this.kubeProxy === REPLACED_PROXY) return;
-    const mode = textOf(value.mode, 'iptables') || 'iptables';
-    const part = at(value, mode);
-    this.kubeProxy = compact({
-      mode: mode === 'iptables' ? undefined : mode,
-      // The default of 1 s does not apply to ipvs (pkg/proxy/apis/config/v1alpha1/defaults.go).
-      minSyncPeriod: durationOf(at(part, 'minSyncPeriod')) ?? (mode === 'ipvs' ? '0s' : undefined),
-      syncPeriod: durationOf(at(part, 'syncPeriod')),
-      qps: qpsOf(at(value, 'clientConnection'), note),
-      burst: positive(at(value, 'clientConnection', 'burst')),
-    });
+    if (this.kubeProxy !== REPLACED_PROXY) this.kubeProxy = kubeProxyOf(value, note);
   }
 
-  schedulerConfiguration(value: JsonMap, note: NoteTaker): void {
-    if (listOf(value.extenders).length > 0) {
+  schedulerConfiguration(value: SchedulerManifest, note: NoteTaker): void {
+    if ((value.extenders ?? []).length > 0) {
       note(NO_FIELD, 'extenders', unmodelled('scheduler extenders', 'kube-scheduler'));
     }
-    const flags = { ...electionFlagsOf(value.leaderElection), ...this.flags.get('kube-scheduler') };
+    const flags = { ...electionFlagsOf(value), ...this.flags.get('kube-scheduler') };
     this.flags.set('kube-scheduler', flags);
     this.scheduler = {};
-    this.schedulerConnection(mapOf(value.clientConnection), note);
+    this.schedulerConnection(value.clientConnection ?? {}, note);
     this.scheduler = compact({
       ...this.scheduler,
       percentageOfNodesToScore: value.percentageOfNodesToScore,
       parallelism: value.parallelism,
       podInitialBackoffSeconds: value.podInitialBackoffSeconds,
       podMaxBackoffSeconds: value.podMaxBackoffSeconds,
-      profiles: listOf(value.profiles).map((profile) => profileOf(profile, note)),
+      profiles: (value.profiles ?? []).map((profile) => profileOf(profile, note)),
     });
   }
 
@@ -361,23 +333,11 @@ export class Configuration {
   }
 }
 
-/** The fields of a KubeletConfiguration. Defaults: pkg/kubelet/apis/config/v1beta1/defaults.go. */
-export function kubeletOf(value: JsonMap): JsonMap {
-  const kept: Record<string, Json | undefined> = {};
-  for (const name of KUBELET_FIELDS) kept[name] = value[name];
-  for (const name of KUBELET_COUNTS) kept[name] = value[name] || undefined;
-  for (const name of KUBELET_DURATIONS) kept[name] = durationOf(value[name]);
-  kept.nodeStatusReportFrequency ??= kept.nodeStatusUpdateFrequency;
-  if (numberOf(value.maxParallelImagePulls, 0) > 1) kept.serializeImagePulls ??= false;
-  if (at(value, 'featureGates', 'EventedPLEG') === true) kept.eventedPLEG = true;
-  return compact(kept);
-}
-
 /** Known flags outside the allow list name files, addresses and identities, and get no message. */
 function noteDropped(key: ComponentKey, name: string, note: NoteTaker): void {
   if (isSetting(name)) {
     const reason = 'a flag with an invalid value is skipped';
-    note(reason, `${key} --${name}`, unread(`--${name}`, key), true);
+    note(reason, `${key} --${name}`, unreadOf(`--${name}`, key), true);
   } else if (!isKnownFlag(name)) {
     note(
       'an unknown flag is skipped',
@@ -395,33 +355,4 @@ export function minorOf(version: string): string {
 /** Returns kubeadm's default etcd version (app/constants/constants.go `DefaultEtcdVersion`). */
 function etcdOfKubeadm(minor: number): string {
   return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
-}
-
-/** Converts the scheduler's leaderElection block to flags, the only form that scenarios accept. */
-function electionFlagsOf(election: Json | undefined): Record<string, string> {
-  return textsOf({
-    'leader-elect': at(election, 'leaderElect') === false ? 'false' : undefined,
-    'leader-elect-lease-duration': durationOf(at(election, 'leaseDuration')),
-    'leader-elect-renew-deadline': durationOf(at(election, 'renewDeadline')),
-    'leader-elect-retry-period': durationOf(at(election, 'retryPeriod')),
-  });
-}
-
-/** Returns a Go duration, or undefined if it is empty or zero, which selects the default. */
-function durationOf(value: Json | undefined): string | undefined {
-  const text = textOf(value);
-  return text === '' || parseGoDuration(text) === 0 ? undefined : text;
-}
-
-/** A negative QPS means no limit (client-go rest/config.go `RESTClientForConfigAndClient`). */
-function qpsOf(connection: Json | undefined, note: NoteTaker): number | undefined {
-  const qps = at(connection, 'qps');
-  if (typeof qps !== 'number' || qps >= 0) return positive(qps);
-  note('a negative qps means no limit', `${UNLIMITED_QPS} is used instead`);
-  return UNLIMITED_QPS;
-}
-
-function positive(value: Json | undefined): number | undefined {
-  const number = numberOf(value, 0);
-  return number > 0 ? number : undefined;
 }

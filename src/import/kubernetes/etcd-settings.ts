@@ -5,8 +5,9 @@
 
 import { isEtcdFlag } from '../../scenario/index.ts';
 import { flagOfVariable, isSetting } from './allow-list.ts';
-import { at, type Json, type JsonMap, listOf, textOf, textsOf } from './json.ts';
-import { unread } from './omissions.ts';
+import { at, type JsonMap, listOf, textsOf } from './json.ts';
+import type { VariableManifest } from './manifests/container.ts';
+import { unreadOf } from './omissions.ts';
 import type { NoteTaker } from './tally.ts';
 
 /** Kinds under which the summary counts inputs that are not Kubernetes objects. */
@@ -14,15 +15,16 @@ export const ETCD_SETTINGS = 'etcd settings';
 export const ETCD_MEMBERS = 'etcd member list';
 
 /** Flags from the `env` of a container, or from kubeadm's `extraEnvs`. */
-export function flagsOfEnv(env: Json | undefined, note: NoteTaker): Record<string, string> {
+export function flagsOfEnv(
+  env: readonly VariableManifest[],
+  note: NoteTaker,
+): Record<string, string> {
   const flags: Record<string, string> = {};
-  for (const entry of listOf(env)) {
-    const name = textOf(at(entry, 'name'));
+  for (const { name = '', value = '', valueFrom } of env) {
     const flag = flagOfVariable(name);
-    const value = textOf(at(entry, 'value'));
     if (flag === null) continue;
-    if (at(entry, 'valueFrom') !== undefined || value.includes('$(')) {
-      const omission = isSetting(flag) ? unread(name, 'etcd') : undefined;
+    if (valueFrom !== undefined || value.includes('$(')) {
+      const omission = isSetting(flag) ? unreadOf(name, 'etcd') : undefined;
       note('an etcd variable uses valueFrom and is not read', name, omission);
     } else if (value !== '') flags[flag] = value;
   }

@@ -1,37 +1,40 @@
 /** Converts GOGC and GOMEMLIMIT to the API server's fields `gogc` and `goMemLimit`. */
-import { formatUnit, parseQuantity, unitsOf } from '../../scenario/index.ts';
+
+import { formatUnit, unitsOf } from '../../scenario/index.ts';
+import { nanoOf, type QuantityValue } from '../reader/values.ts';
 import { harmlessVariable, isGoVariable } from './allow-list.ts';
-import { at, type Json, textOf } from './json.ts';
-import { unmodelled, unread } from './omissions.ts';
+import type { Json } from './json.ts';
+import type { ResourcesManifest, VariableManifest } from './manifests/container.ts';
+import { unmodelled, unreadOf } from './omissions.ts';
 import type { NoteTaker } from './tally.ts';
 
 /** The largest `gogc`. It stands for GOGC=off, where only the memory limit starts a collection. */
 const GOGC_MAX = 10_000;
 
-const bytesOf = (quantity: string): number => unitsOf(parseQuantity(quantity) ?? 0n);
+const bytesOf = (amount?: QuantityValue): number => unitsOf(nanoOf(amount));
 
 /** Resolves a variable that the downward API sets to the container's memory limit or request. */
-function givenValue(entry: Json, resources: Json | undefined): string {
-  const field = at(entry, 'valueFrom', 'resourceFieldRef');
-  const [part, resource] = textOf(at(field, 'resource')).split('.');
-  if (resource !== 'memory') return textOf(at(entry, 'value'));
-  const bytes = bytesOf(textOf(at(resources, part, resource)));
-  const divisor = bytesOf(textOf(at(field, 'divisor'), '1')) || 1;
+function givenValue(entry: VariableManifest, resources: ResourcesManifest | undefined): string {
+  const field = entry.valueFrom?.resourceFieldRef;
+  const [part, resource] = (field?.resource ?? '').split('.');
+  if (resource !== 'memory') return entry.value ?? '';
+  const bytes = bytesOf((part === 'limits' ? resources?.limits : resources?.requests)?.memory);
+  const divisor = bytesOf(field?.divisor) || 1;
   return bytes > 0 ? `${Math.ceil(bytes / divisor)}` : '';
 }
 
 /** `resources` are those of the program's container, if it has one. */
 export function goFieldsOf(
   program: string,
-  env: readonly Json[],
-  resources: Json | undefined,
+  env: readonly VariableManifest[],
+  resources: ResourcesManifest | undefined,
   note: NoteTaker,
 ): Record<string, Json> {
   const fields: Record<string, Json> = {};
   for (const entry of env) {
-    const name = textOf(at(entry, 'name'));
+    const name = entry.name ?? '';
     // Go ignores an empty variable.
-    const isEmpty = textOf(at(entry, 'value')) === '' && at(entry, 'valueFrom') === undefined;
+    const isEmpty = (entry.value ?? '') === '' && entry.valueFrom === undefined;
     if (!isGoVariable(name) || isEmpty) continue;
     const value = harmlessVariable(name, givenValue(entry, resources));
     const variable = `${name} of ${program}`;
@@ -39,7 +42,7 @@ export function goFieldsOf(
       const reason = "only the API server's Go settings are modelled";
       note(reason, variable, unmodelled(variable, program));
     } else if (value === null) {
-      note('a Go variable has no readable value and is skipped', variable, unread(name, program));
+      note('a Go variable has no readable value and is skipped', variable, unreadOf(name, program));
     } else if (name === 'GOMEMLIMIT') {
       fields.goMemLimit =
         value === 'off' ? 'unlimited' : formatUnit('bytes', bytesOf(value.replace(/B$/, '')));

@@ -8,7 +8,6 @@ import { NOWHERE } from '../diagnostics.ts';
 import { flagEntries, flagsOf } from './command-flags.ts';
 import type { Configuration } from './configuration.ts';
 import { asEnvironment } from './container-command.ts';
-import { encryptionOf } from './encryption.ts';
 import { ETCD_SETTINGS, etcdObjectOfMap, membersOfText } from './etcd-settings.ts';
 import { applyInstaller, INSTALLER_KINDS } from './installers.ts';
 import { type JsonMap, listOf, mapOf, textOf } from './json.ts';
@@ -18,14 +17,7 @@ import type { ImportTally, NoteTaker } from './tally.ts';
 
 const UNIT = 'systemd unit';
 const K3S = 'k3s or RKE2 configuration';
-const ENCRYPTION = 'EncryptionConfiguration';
-export const HOST_KINDS: readonly string[] = [
-  ETCD_SETTINGS,
-  UNIT,
-  K3S,
-  ENCRYPTION,
-  ...INSTALLER_KINDS,
-];
+export const HOST_KINDS: readonly string[] = [ETCD_SETTINGS, UNIT, K3S, ...INSTALLER_KINDS];
 
 /** The options of k3s that its install script writes as variables. */
 const K3S_VARIABLES: Readonly<Record<string, string>> = {
@@ -60,8 +52,7 @@ export class HostFiles {
   }
 
   add(kind: string, value: JsonMap, note: NoteTaker): void {
-    if (kind === ENCRYPTION) this.#configuration.encryption = encryptionOf(value, note);
-    else if (INSTALLER_KINDS.includes(kind))
+    if (INSTALLER_KINDS.includes(kind))
       applyInstaller(kind, mapOf(value.file), this.#configuration, note);
     else if (kind === K3S) this.#k3sFiles.push(value);
     else if (value.units === undefined) this.#etcdFiles.push(value);

@@ -8,7 +8,7 @@ import { type ImportInput, readObjects } from './documents.ts';
 import type { Json } from './json.ts';
 import { recordOmissions } from './omissions.ts';
 import { type ScenarioOptions, scenarioOf } from './scenario.ts';
-import type { KindCount } from './tally.ts';
+import type { CountedOmission, KindCount } from './tally.ts';
 
 export type { ImportInput } from './documents.ts';
 export type { KindCount } from './tally.ts';
@@ -26,6 +26,8 @@ export interface ClusterImport {
   readonly growth?: readonly KindGrowth[];
   readonly notes: readonly Diagnostic[];
   readonly gaps: readonly CaptureGap[];
+  /** The fields of imported objects that the scenario does not follow. */
+  readonly omissions: readonly CountedOmission[];
   /** The comments of the assumed values, by path. */
   readonly assumptions: ReadonlyMap<string, string>;
 }
@@ -53,7 +55,7 @@ export function importCollected(
   const { yaml = null, value = null } = scenarioOf(collector, options) ?? {};
   const growth = collector.creationTimes.finish();
   recordOmissions(collector.tally, growth);
-  const { kinds, customKinds, list: notes, gaps, assumptions } = collector.tally;
+  const { kinds, customKinds, list: notes, gaps, omissions, assumptions } = collector.tally;
   const used = kinds.some((kind) => kind.used > 0);
   const { hasOwnControlPlane } = collector.provider;
   return {
@@ -65,6 +67,7 @@ export function importCollected(
     growth,
     notes,
     gaps,
+    omissions,
     assumptions,
   };
 }

@@ -6,6 +6,9 @@ import type { Configuration } from './configuration.ts';
 import { asEnvironment } from './container-command.ts';
 import { at, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import { groupOf } from './kinds.ts';
+import { KUBELET_CONFIGURATION } from './manifests/kubelet-configuration.ts';
+import { settingsOf } from './manifests/program-settings.ts';
+import { SCHEDULER_CONFIGURATION } from './manifests/scheduler-configuration.ts';
 import type { NoteTaker } from './tally.ts';
 
 const TALOS = 'Talos configuration';
@@ -121,9 +124,14 @@ function restOfTalos(
   note: NoteTaker,
 ): void {
   const kubelet = at(machine, 'kubelet', 'extraConfig');
-  if (isMap(kubelet)) configuration.kubeletConfiguration(kubelet);
+  if (isMap(kubelet))
+    configuration.kubeletConfiguration(settingsOf(KUBELET_CONFIGURATION, kubelet, note));
   const scheduler = at(cluster, 'scheduler', 'config');
-  if (isMap(scheduler)) configuration.schedulerConfiguration(scheduler, note);
+  if (isMap(scheduler))
+    configuration.schedulerConfiguration(
+      settingsOf(SCHEDULER_CONFIGURATION, scheduler, note),
+      note,
+    );
   if (isMap(at(cluster, 'apiServer', 'auditPolicy'))) {
     const files = { 'audit-policy-file': 'file', 'audit-log-path': 'file' };
     configuration.programFlags('kube-apiserver', files, note);

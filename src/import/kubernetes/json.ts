@@ -12,6 +12,9 @@ export function isMap(value: Json | undefined): value is JsonMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Unlike `Array.isArray`, it narrows to a read-only list. */
+export const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+
 /** Returns the value if it is a mapping, otherwise an empty mapping. */
 export function mapOf(value: Json | undefined): JsonMap {
   return isMap(value) ? value : NOTHING;
@@ -61,6 +64,17 @@ export function compact(value: Record<string, Json | undefined>): JsonMap {
     kept[key] = inner;
   }
   return kept;
+}
+
+/** `compact` for a value whose fields are all optional. */
+export function trimmed<T extends JsonMap>(value: T): T {
+  // The cast is safe, because `compact` only removes entries.
+  return compact(value) as T;
+}
+
+/** Omits a value that equals the Kubernetes default, which is also the scenario default. */
+export function unless<T>(standard: NoInfer<T>, value: T): T | undefined {
+  return value === standard ? undefined : value;
 }
 
 /** Serializes a value with sorted keys, so that equal values give equal strings. */

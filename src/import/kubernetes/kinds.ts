@@ -26,3 +26,7 @@ export function kindInGroup(kind: string, group: string): string {
 export function kindOf(value: Json | undefined): string {
   return kindInGroup(textOf(at(value, 'kind')), groupOf(value));
 }
+
+export const NAMESPACED: ReadonlySet<string> = new Set(
+  resourceInfos.filter(({ namespaced }) => namespaced).map(({ kind }) => kind),
+);

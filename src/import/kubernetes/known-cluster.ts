@@ -11,6 +11,8 @@ export interface KnownCluster {
   readonly kinds: readonly CustomKind[];
   /** The custom resources that have a declared operator. */
   readonly operated: readonly ResourceName[];
+  /** The extended resources of its nodes, which include their devices. */
+  readonly extended: readonly string[];
   /** The entries of Kueue's `queues`. */
   readonly queues: readonly JsonMap[];
 }
@@ -31,6 +33,7 @@ export function knownClusterOf(scenario: JsonMap): KnownCluster {
   return {
     kinds,
     operated: operators.flatMap((one) => findKind(kinds, textOf(one.for))?.resource ?? []),
+    extended: items('nodeGroups').flatMap((group) => Object.keys(mapOf(at(group, 'extended')))),
     queues: operators.flatMap(({ queues }) => listOf(queues).map(mapOf)),
   };
 }

@@ -1,8 +1,9 @@
 /** Infers settings from flags that name files whose contents the import does not have. */
 
 import { NOWHERE } from '../diagnostics.ts';
-import type { ComponentKey, Configuration } from './configuration.ts';
-import { unread } from './omissions.ts';
+import type { Configuration } from './configuration.ts';
+import type { ComponentKey } from './container-command.ts';
+import { unreadOf } from './omissions.ts';
 import type { ImportTally } from './tally.ts';
 
 /** Flags that kube-scheduler ignores with --config (its app/options/options.go `ApplyTo`). */
@@ -37,8 +38,8 @@ export function schedulerFlagsOf(
 export function noteUnreadFiles(configuration: Configuration, tally: ImportTally): void {
   const miss = (key: ComponentKey, flag: string, hint: string) => {
     if (!configuration.isGiven(key, flag)) return;
-    const omission = unread(`the file of --${flag}`, key);
-    tally.noteAt(NOWHERE, '', hint)(`${omission.what} is not read`, '', omission);
+    const omission = unreadOf(`the file of --${flag}`, key);
+    tally.noteAt(NOWHERE, '', hint)(`${omission.text} is not read`, '', omission);
   };
   if (configuration.encryption === undefined)
     miss(

@@ -1,21 +1,16 @@
-/** Turns what the import of a dump left out into gaps, with one sentence for each kind of gap. */
+/** Turns what the import of a dump left out into gaps, so that every answer repeats it. */
 
+import { groupBy, groupsBy } from '../../../engine/core/index.ts';
 import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
+import type { CaptureGap, GapKind, Omission } from '../../../spec/scenario/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import { listed } from '../listed.ts';
+import { objectText } from '../reader/paths.ts';
 import { setNameOf } from './other-objects.ts';
 import type { ImportTally } from './tally.ts';
 
-/** A part of the cluster that the scenario lacks. */
-export interface ImportOmission {
-  readonly kind: 'unread-settings' | 'not-modelled' | 'skipped-objects' | 'partial-input';
-  /** A noun phrase. */
-  readonly what: string;
-  readonly affects: readonly ControlPlaneComponent[];
-}
-
-const LEADS: Readonly<Record<ImportOmission['kind'], string>> = {
+const LEADS: Readonly<Partial<Record<GapKind, string>>> = {
   'partial-input': 'Some input could not be read to its end',
   'skipped-objects': 'Some objects could not be imported',
   'unread-settings': 'Some settings were not read',
@@ -37,25 +32,32 @@ const affectedBy = (program: string): ControlPlaneComponent[] => [
   COMPONENTS.find((name) => name === program) ?? 'kube-apiserver',
 ];
 
-export function unread(what: string, program: string): ImportOmission {
-  return { kind: 'unread-settings', what: `${what} of ${program}`, affects: affectedBy(program) };
+export function unreadOf(what: string, program: string): Omission<GapKind> {
+  return { kind: 'unread-settings', text: `${what} of ${program}`, affects: affectedBy(program) };
 }
 
-export function unmodelled(what: string, program: string): ImportOmission {
-  return { kind: 'not-modelled', what, affects: affectedBy(program) };
+export function unreadPart(what: string): Omission<GapKind> {
+  return { kind: 'unread-settings', text: what, affects: COMPONENTS };
 }
 
-export function partlyRead(what: string): ImportOmission {
-  return { kind: 'partial-input', what, affects: COMPONENTS };
+export function unmodelled(what: string, program: string): Omission<GapKind> {
+  return { kind: 'not-modelled', text: what, affects: affectedBy(program) };
 }
 
-function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): ImportOmission[] {
+export function partlyRead(what: string): Omission<GapKind> {
+  return { kind: 'partial-input', text: what, affects: COMPONENTS };
+}
+
+function ofCounts(
+  { kinds, lost }: ImportTally,
+  growth: readonly KindGrowth[],
+): Omission<GapKind>[] {
   const counts = kinds.map((one) => ({ refused: 0, unstored: 0, ...one, ...lost.get(one.kind) }));
-  const omissions = counts.flatMap(({ kind, read, refused }): ImportOmission[] => {
+  const omissions = counts.flatMap(({ kind, read, refused }): Omission<GapKind>[] => {
     const matters = OF_THE_SIZE.includes(kind) && refused >= REFUSED_SHARE_MIN * read;
     const what = `${refused} of ${read} ${kind}`;
     return refused > 0
-      ? [{ kind: 'skipped-objects', what, affects: matters ? COMPONENTS : [] }]
+      ? [{ kind: 'skipped-objects', text: what, affects: matters ? COMPONENTS : [] }]
       : [];
   });
   const accumulated = (kind: string): number =>
@@ -74,15 +76,33 @@ function ofCounts({ kinds, lost }: ImportTally, growth: readonly KindGrowth[]): 
   const share = sum(unstored) / sum(kinds);
   if (!(share >= UNSTORED_SHARE_MIN)) return omissions;
   const what = `${Math.round(100 * share)} % of the stored bytes (most are ${unstored[0].kind})`;
-  return [...omissions, { kind: 'not-modelled', what, affects: ['kube-apiserver', 'etcd'] }];
+  return [...omissions, { kind: 'not-modelled', text: what, affects: ['kube-apiserver', 'etcd'] }];
+}
+
+/** One gap for several omissions. It has the object, field and bias that they share. */
+function merged(all: readonly Omission[], kind: GapKind, text: string): CaptureGap {
+  const [{ object, field, bias }] = all;
+  const isShared = (key: keyof Omission): boolean =>
+    all.every((one) => JSON.stringify(one[key]) === JSON.stringify(all[0][key]));
+  return {
+    kind,
+    text,
+    ...(object && isShared('object') && { object }),
+    ...(field && isShared('field') && { field }),
+    ...(bias && isShared('bias') && { bias }),
+    affects: COMPONENTS.filter((name) => all.some(({ affects }) => affects?.includes(name))),
+  };
 }
 
 /** Call it after the last object has been counted. */
 export function recordOmissions(tally: ImportTally, growth: readonly KindGrowth[]): void {
-  const all = [...tally.omissions, ...ofCounts(tally, growth)];
-  for (const kind of new Set(all.map((one) => one.kind))) {
-    const own = all.filter((one) => one.kind === kind);
-    const affects = COMPONENTS.filter((name) => own.some((one) => one.affects.includes(name)));
-    tally.gap(kind, `${LEADS[kind]}: ${listed(own.map(({ what }) => what))}.`, affects);
+  const parts = [...tally.missingParts, ...ofCounts(tally, growth)];
+  for (const own of groupsBy(parts, (one) => one.kind)) {
+    const [{ kind }] = own;
+    tally.addGap(merged(own, kind, `${LEADS[kind]}: ${listed(own.map(({ text }) => text))}.`));
+  }
+  for (const [text, own] of groupBy(tally.biased, (one) => one.text)) {
+    const objects = own.flatMap(({ object }) => (object ? objectText(object) : []));
+    tally.addGap(merged(own, 'not-modelled', `${listed(objects, 2)}: ${text}.`));
   }
 }

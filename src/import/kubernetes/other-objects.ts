@@ -1,44 +1,19 @@
 /** Imports objects without pods: services, policy, storage, and objects modelled only by size. */
 
-import {
-  type KindWith,
-  type KindWithout,
-  kindIs,
-  kindsWith,
-  LABEL_NAME,
-} from '../../../spec/objects/index.ts';
+import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
+import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import { formatUnit, readPodSpec } from '../../scenario/index.ts';
-import type { Place } from '../diagnostics.ts';
+import { pathKey } from '../reader/paths.ts';
 import { PRESET_RESOURCES } from './batch/kinds.ts';
-import type { CrdCollector } from './crds.ts';
-import {
-  at,
-  compact,
-  type Json,
-  type JsonMap,
-  keyOf,
-  listOf,
-  numberOf,
-  textOf,
-  textsOf,
-} from './json.ts';
-import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
-import { SELECTS_NOTHING } from './manifests/label-selector.ts';
-import { quotaFields } from './quotas.ts';
-import type { ImportTally, NoteTaker } from './tally.ts';
-import { type ImportedWorkload, type NamedObject, pathKey } from './workloads.ts';
+import { compact, type Json, type JsonMap, keyOf, numberOf } from './json.ts';
+import type { CrdCollector } from './manifests/custom-resource-definition.ts';
+import type { ObjectContent } from './manifests/readers.ts';
+import type { ImportTally } from './tally.ts';
+import type { ImportedWorkload } from './workloads.ts';
 
-export interface OtherObject {
-  readonly kind: string;
-  readonly name: string;
-  readonly namespace: string;
-  readonly bytes: number;
-  readonly place: Place;
-  /** Scenario fields of the object, or null if only its size and count are imported. */
-  readonly fields: JsonMap | null;
+export interface OtherObject extends ObjectContent, OmissionObject {
   /** The API group of a custom resource, or '' for built-in groups. */
   readonly group: string;
-  readonly immutable?: true;
 }
 
 /** These are read elsewhere, or the model's components create them. */
@@ -47,91 +22,6 @@ const NOT_BY_SIZE = ['CustomResource', 'CustomResourceDefinition', 'ServiceAccou
 const BY_SIZE: readonly string[] = kindsWith('declarable').filter(
   (kind) => !kindIs(kind, 'actedOn') && !NOT_BY_SIZE.includes(kind),
 );
-/** Read by `workload-fields.ts` and `storage.ts`. */
-type ReadElsewhere =
-  | KindWith<'workload'>
-  | 'Pod'
-  | 'Service'
-  | 'PersistentVolume'
-  | 'PersistentVolumeClaim'
-  | 'StorageClass';
-/** Default CPU utilization target of a HorizontalPodAutoscaler without metrics. */
-const TARGET_PERCENT = 80;
-
-export function otherOf(kind: string, object: NamedObject, note: NoteTaker): OtherObject {
-  const { value, name, namespace, bytes, place } = object;
-  const group = groupOf(value);
-  return {
-    kind,
-    name,
-    namespace,
-    bytes,
-    place,
-    fields: otherFieldsOf(kind, value, note),
-    group: isBuiltInGroup(group) ? '' : group,
-    immutable: immutableOf(kind, value),
-  };
-}
-
-export function immutableOf(kind: string, { immutable }: JsonMap): true | undefined {
-  return ((kind === 'ConfigMap' || kind === 'Secret') && immutable === true) || undefined;
-}
-
-const quantityText = (value: Json | undefined): string | undefined =>
-  typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
-
-export function otherFieldsOf(kind: string, value: JsonMap, note: NoteTaker): JsonMap | null {
-  if (!kindIs(kind, 'declarable')) return null;
-  const spec = value.spec;
-  switch (kind) {
-    case 'PodDisruptionBudget':
-      // Keep the raw selector. budgets.ts converts it to labels once all pods are known.
-      return compact({
-        selector: at(spec, 'selector') ?? { matchLabels: SELECTS_NOTHING },
-        minAvailable: quantityText(at(spec, 'minAvailable')),
-        maxUnavailable: quantityText(at(spec, 'maxUnavailable')),
-      });
-    case 'HorizontalPodAutoscaler':
-      if (at(spec, 'behavior')) note('behavior is not modelled and is skipped', '');
-      return autoscalerFields(value);
-    case 'PriorityClass':
-      return { value: typeof value.value === 'number' ? value.value : 0 };
-    case 'ResourceQuota':
-      return quotaFields(spec, note);
-    case 'Namespace': {
-      const { [LABEL_NAME]: _, ...labels } = textsOf(at(value, 'metadata', 'labels'));
-      return { labels };
-    }
-    default:
-      kind satisfies KindWithout<'actedOn'> | ReadElsewhere;
-      return null;
-  }
-}
-
-function autoscalerFields({ spec, status }: JsonMap): JsonMap {
-  const cpuOf = (metrics: Json | undefined) =>
-    listOf(metrics).find((metric) => at(metric, 'resource', 'name') === 'cpu');
-  const cpu = cpuOf(at(spec, 'metrics'));
-  const percent =
-    at(cpu, 'resource', 'target', 'averageUtilization') ??
-    at(cpu, 'resource', 'targetAverageUtilization') ??
-    at(spec, 'targetCPUUtilizationPercentage');
-  // Only autoscalers with a CPU utilization target are modelled.
-  if (percent === undefined && listOf(at(spec, 'metrics')).length > 0) return {};
-  const current =
-    at(cpuOf(at(status, 'currentMetrics')), 'resource', 'current', 'averageUtilization') ??
-    at(status, 'currentCPUUtilizationPercentage');
-  const target = numberOf(percent, TARGET_PERCENT);
-  return compact({
-    // With several metrics, another one may set the replica count. Assume CPU is on target.
-    usedPercent: listOf(at(spec, 'metrics')).length > 1 ? target : numberOf(current, target),
-    target: textOf(at(spec, 'scaleTargetRef', 'name')),
-    targetKind: kindOf(at(spec, 'scaleTargetRef')),
-    replicas: Math.max(1, numberOf(at(spec, 'minReplicas'), 1)),
-    maxReplicas: Math.max(1, numberOf(at(spec, 'maxReplicas'), 10)),
-    targetCpuUtilization: percent === undefined ? undefined : `${target}%`,
-  });
-}
 
 /** Returns the total CPU use of an autoscaled workload, which its replicas share. */
 function demandOf({ spec, fields }: ImportedWorkload, usedPercent: number): string {
@@ -140,8 +30,9 @@ function demandOf({ spec, fields }: ImportedWorkload, usedPercent: number): stri
   return formatUnit('cpu', Math.floor((numberOf(fields.replicas, 1) * milli * usedPercent) / 100));
 }
 
-function targetOf({ namespace, fields }: OtherObject): string {
-  return pathKey(textOf(fields?.targetKind), namespace, textOf(fields?.target));
+/** The key of the workload that an autoscaler scales, or ''. */
+export function scaleTargetOf({ namespace, scales }: OtherObject): string {
+  return scales ? pathKey(scales.kind, namespace, scales.name) : '';
 }
 
 /** If a kind spans more namespaces than this, its objects form one set, not one per namespace. */
@@ -161,10 +52,10 @@ const MOUNTED_MAX = 20_000;
 function mountedKeys(workloads: Iterable<ImportedWorkload>): Set<string> {
   const keys = new Set<string>();
   for (const { namespace, spec } of workloads) {
-    for (const volume of listOf(spec.volumes)) {
-      const [secret, map] = [at(volume, 'secret', 'secretName'), at(volume, 'configMap', 'name')];
-      if (secret) keys.add(pathKey('Secret', namespace, textOf(secret)));
-      if (map) keys.add(pathKey('ConfigMap', namespace, textOf(map)));
+    for (const volume of spec.volumes ?? []) {
+      const [secret, map] = [volume.secret?.secretName, volume.configMap?.name];
+      if (secret) keys.add(pathKey('Secret', namespace, secret));
+      if (map) keys.add(pathKey('ConfigMap', namespace, map));
     }
     if (keys.size >= MOUNTED_MAX) break;
   }
@@ -219,11 +110,11 @@ export function otherSets(
     const kind = setKindOf(other, crds.kinds, tally, operated.includes(resource));
     if (kind === '') continue;
     if (isLeftOut(other, workloads, tally)) continue;
-    tally.used(other.kind);
+    tally.accept(other.reading);
     const many = (apart.get(other.kind)?.size ?? 0) > NAMESPACES_APART_MAX;
-    const { targetKind: _, usedPercent, ...fields } = other.fields ?? {};
-    const scaled = workloads.get(targetOf(other));
-    const cpuDemand = scaled && demandOf(scaled, numberOf(usedPercent, 0));
+    const fields = other.fields ?? {};
+    const scaled = workloads.get(scaleTargetOf(other));
+    const cpuDemand = scaled && demandOf(scaled, other.scales?.usedPercent ?? 0);
     // Avoid a name clash with the merged sets, which are named `secrets` and `configmaps`.
     const isMounted =
       mounted.has(pathKey(kind, other.namespace, other.name)) &&
@@ -232,7 +123,8 @@ export function otherSets(
     const name = named ? other.name : merged;
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, resource, namespace, named ? name : '', fields]);
-    const immutable = isMounted ? other.immutable : undefined;
+    const immutable = (isMounted && other.immutable) || undefined;
+    if (other.immutable && !isMounted) other.reading.ignoreAt(['immutable']);
     const bucket: Bucket = buckets.get(key) ?? {
       set: compact({ kind, resource, name, namespace, ...fields, cpuDemand, immutable }) as Record<
         string,
@@ -243,7 +135,7 @@ export function otherSets(
       bytes: 0,
     };
     bucket.copies++;
-    bucket.bytes += other.bytes;
+    bucket.bytes += other.reading.bytes;
     bucket.namespaces.add(other.namespace);
     buckets.set(key, bucket);
   }
@@ -266,12 +158,12 @@ function setKindOf(
 ): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
   if (other.group === '' && !crds.has(other.kind)) {
-    tally.unstored(other.kind, 'no modelled component reads this kind');
+    tally.countUnstored(other.kind, 'no modelled component reads this kind');
     return '';
   }
   if (!crds.has(other.kind) && !isKnown) {
     const reason = 'unknown kind: treated as a custom resource of the same size';
-    tally.note('warning', other.place, other.kind, reason);
+    tally.warnAbout(other.reading, reason);
   }
   tally.customKinds.add(other.kind);
   return 'CustomResource';
@@ -283,21 +175,20 @@ function isLeftOut(
   tally: ImportTally,
 ): boolean {
   if (other.kind === 'PriorityClass' && other.name.startsWith('system-')) {
-    tally.skipped(other.kind, 'every cluster has it');
+    tally.skip(other.reading, 'every cluster has it');
     return true;
   }
   if (other.kind === 'ConfigMap' && other.name === 'kube-root-ca.crt') {
-    tally.skipped(other.kind, 'the simulated components create it');
+    tally.skip(other.reading, 'the simulated components create it');
     return true;
   }
   if (other.kind !== 'HorizontalPodAutoscaler') return false;
-  const name = `${other.namespace}/${other.name}`;
   if (other.fields?.target === undefined) {
-    tally.refuse(other.kind, 'it does not scale on CPU utilization', other.place, name);
+    tally.reject(other.reading, 'it does not scale on CPU utilization');
     return true;
   }
-  const target = targetOf(other);
+  const target = scaleTargetOf(other);
   if (workloads.has(target)) return false;
-  tally.refuse(other.kind, 'its scale target is not in the dump', other.place, name, target);
+  tally.reject(other.reading, 'its scale target is not in the dump', target);
   return true;
 }

@@ -2,9 +2,10 @@
  * Recognizes EKS, GKE and AKS by their builds and node labels. A providerID is no evidence, because
  * a cluster with its own control plane has one too.
  */
+
 import { MANAGED_PROVIDERS, type ManagedProvider } from '../../../spec/scenario/index.ts';
 import type { Configuration } from './configuration.ts';
-import { at, type JsonMap, mapOf, textOf } from './json.ts';
+import type { NodeManifest } from './manifests/node.ts';
 
 /** AKS runs builds without a suffix. */
 const BUILDS: Readonly<Partial<Record<ManagedProvider, RegExp>>> = {
@@ -40,13 +41,13 @@ export class ProviderEvidence {
     return this.#hasControlPlaneNode || this.#configuration.replicasOf('kube-apiserver') > 0;
   }
 
-  addNode(node: JsonMap): void {
-    const keys = Object.keys(mapOf(at(node, 'metadata', 'labels')));
+  addNode(node: NodeManifest): void {
+    const keys = Object.keys(node.metadata?.labels ?? {});
     this.#hasControlPlaneNode ||= keys.some((key) => CONTROL_PLANE.test(key));
     const isLabelled = (provider: ManagedProvider) =>
       keys.some((key) => key.startsWith(LABEL_PREFIXES[provider]));
     // The build comes first: people copy labels, so that one manifest fits several clusters.
-    const built = providerOfBuild(textOf(at(node, 'status', 'nodeInfo', 'kubeletVersion')));
+    const built = providerOfBuild(node.status?.nodeInfo?.kubeletVersion ?? '');
     for (const provider of built === undefined ? MANAGED_PROVIDERS.filter(isLabelled) : [built]) {
       this.#nodes[provider]++;
     }

@@ -6,16 +6,17 @@
 
 import type { KindWith } from '../../../spec/objects/index.ts';
 import { podFields } from '../../scenario/index.ts';
+import { readFields } from '../reader/read-fields.ts';
 import { withoutUserInfo } from '../user-info.ts';
 import { type BatchKind, batchKindOf } from './batch/kinds.ts';
-import { BATCH_ANNOTATIONS, BATCH_LABELS } from './batch/links.ts';
-import { at, isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
+import { isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
 import { groupOf, isBuiltInGroup } from './kinds.ts';
+import { BATCH_ANNOTATIONS, POD_SPEC, SAFE_TO_EVICT } from './manifests/pod-template.ts';
+import { BATCH_LABELS } from './manifests/workload.ts';
 import { cleanSpec } from './pod-spec.ts';
 import { publicConfigMap, publicProgram } from './public-settings.ts';
 import { publicSleepCommand } from './run-time.ts';
 import { STORED_BYTES, storedBytes } from './stored-size.ts';
-import { SAFE_TO_EVICT } from './workloads.ts';
 
 /** The keys to keep. `true` keeps the whole value, and a function converts it. */
 type Shape = true | ((value: Json) => Json) | { readonly [key: string]: Shape };
@@ -46,11 +47,12 @@ function blanked(value: Json): Json {
 const NOT_MODELLED = keys(Object.keys(podFields.missing).join(' '));
 
 function podSpec(value: Json): JsonMap {
-  const { spec } = cleanSpec(value, 'Always');
-  const containers = listOf(at(value, 'containers')).map((container, i) => ({
-    ...mapOf(listOf(spec.containers)[i]),
-    ...publicSleepCommand(container, value),
-    ...publicProgram(container, listOf(spec.containers)[i]),
+  const given = readFields(POD_SPEC, value).value;
+  const spec = cleanSpec(given);
+  const containers = (spec.containers ?? []).map((clean, i) => ({
+    ...clean,
+    ...publicSleepCommand(given.containers![i], given),
+    ...publicProgram(given.containers![i], clean),
   }));
   return { ...spec, ...mapOf(picked(value, NOT_MODELLED)), containers };
 }
@@ -60,10 +62,10 @@ const METADATA = {
   ownerReferences: keys('apiVersion kind name controller'),
   annotations: keys(`${SAFE_TO_EVICT} apf.kubernetes.io/autoupdate-spec
     storageclass.kubernetes.io/is-default-class storageclass.beta.kubernetes.io/is-default-class
-    volume.beta.kubernetes.io/storage-class kwok.x-k8s.io/node ${BATCH_ANNOTATIONS.join(' ')}`),
+    volume.beta.kubernetes.io/storage-class kwok.x-k8s.io/node ${Object.keys(BATCH_ANNOTATIONS).join(' ')}`),
 };
 const LABELLED = { ...METADATA, labels: true } as const;
-const QUEUED = { ...METADATA, labels: keys(BATCH_LABELS.join(' ')) };
+const QUEUED = { ...METADATA, labels: keys(Object.keys(BATCH_LABELS).join(' ')) };
 const CLAIM = {
   metadata: METADATA,
   spec: keys('accessModes resources storageClassName volumeName'),
@@ -179,6 +181,7 @@ const BATCH_SHAPES: Shapes<BatchKind> = {
       ...keys('suspend successPolicy startupPolicy managedBy ttlSecondsAfterFinished'),
       failurePolicy: { ...keys('maxRestarts restartStrategy'), rules: keys('action') },
       volumeClaimPolicies: {},
+      network: keys('enableDNSHostnames'),
       replicatedJobs: {
         ...keys('name replicas dependsOn'),
         template: { metadata: METADATA, spec: JOB_SPEC },

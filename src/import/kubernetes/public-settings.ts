@@ -9,11 +9,11 @@ import {
   isGoVariable,
   isKnownFlag,
 } from './allow-list.ts';
-import { CONFIG_MAPS } from './collector.ts';
 import { extraArgsOf, flagEntries } from './command-flags.ts';
-import { PROGRAMS } from './configuration.ts';
-import { commandOf, environmentOf, managedEtcdOf } from './container-command.ts';
+import { commandOf, environmentOf, managedEtcdOf, PROGRAMS } from './container-command.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
+import { CONFIG_MAPS } from './manifests/config-map.ts';
+import type { ContainerManifest } from './manifests/container.ts';
 
 /** No flag or variable accepts this value, so the import drops it as it would drop the original. */
 const REMOVED = '<removed>';
@@ -50,13 +50,13 @@ function publicVariables(env: Json | undefined): Json[] {
 }
 
 /** The command and variables of a control-plane container. `clean` is the rest of it. */
-export function publicProgram(container: Json, clean: Json): JsonMap {
+export function publicProgram(container: ContainerManifest, clean: ContainerManifest): JsonMap {
   const [path = '', ...words] = commandOf(container);
   const program = path.slice(path.lastIndexOf('/') + 1);
   const managed = managedEtcdOf(container);
   if (managed === undefined && !PROGRAMS.some((name) => name === program)) return {};
   const flags = publicFlags(flagEntries(words)).map(([name, value]) => `--${name}=${value}`);
-  const env = [...listOf(at(clean, 'env')), ...publicVariables(environmentOf(container))];
+  const env = [...(clean.env ?? []), ...publicVariables(environmentOf(container))];
   if (managed === undefined) return { command: [program, ...flags], env };
   const name = managed === 'main' ? 'etcd' : 'etcd-events';
   return { command: ['etcd-manager', `--cluster-name=${name}`], env };

@@ -3,6 +3,7 @@
  * or out-of-range quantities, are removed and reported.
  */
 
+import type { GapKind, Omission, OmissionObject } from '../../../spec/scenario/index.ts';
 import {
   COMPONENTS,
   parseScenario,
@@ -11,10 +12,10 @@ import {
   type YamlValue,
 } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
+import { objectText } from '../reader/paths.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
-import type { ImportOmission } from './omissions.ts';
+import { NAMESPACED } from './kinds.ts';
 import type { ImportTally } from './tally.ts';
-import { pathKey } from './workloads.ts';
 
 const REPAIRS_MAX = 20;
 /** The error code for a scenario file that exceeds the size limit. */
@@ -61,9 +62,13 @@ export function repaired(
       const part = partOf(path).replace(OF_ALL_GROUPS, '*');
       if (part === '' || paths.has(part)) continue;
       paths.add(part);
-      const name = part.startsWith('kubernetes.objects') ? nameOf(objects[indexOf(part)]) : part;
-      tally.noteAt(NOWHERE, name)('left out of the scenario', message, omissionOf(part, name));
-      tally.rejections.push({ kind: '', what: name, reason: message });
+      const object = part.startsWith('kubernetes.objects')
+        ? objectOf(objects[indexOf(part)])
+        : undefined;
+      const name = object ? objectText(object) : part;
+      const note = tally.noteAt(NOWHERE, object ? { object } : part);
+      note('left out of the scenario', message, omissionOf(part, name));
+      tally.rejections.push({ object, kind: '', what: name, reason: message });
     }
     if (paths.size === 0) {
       for (const { message } of problems) tally.note('error', NOWHERE, '', message);
@@ -77,15 +82,15 @@ export function repaired(
   return null;
 }
 
-function omissionOf(part: string, what: string): ImportOmission {
+function omissionOf(part: string, what: string): Omission<GapKind> {
   return /^kubernetes\.(objects|nodeGroups|agents)\[\d+\]$/.test(part)
-    ? { kind: 'skipped-objects', what, affects: COMPONENTS }
-    : { kind: 'unread-settings', what, affects: COMPONENTS };
+    ? { kind: 'skipped-objects', text: what, affects: COMPONENTS }
+    : { kind: 'unread-settings', text: what, affects: COMPONENTS };
 }
 
-function nameOf(set: Json): string {
+function objectOf(set: Json): OmissionObject {
   const [kind, namespace, name] = ['kind', 'namespace', 'name'].map((key) => textOf(at(set, key)));
-  return pathKey(kind, namespace, name);
+  return { kind, namespace: namespace || (NAMESPACED.has(kind) ? 'default' : ''), name };
 }
 
 /**

@@ -1,10 +1,13 @@
 /** Reads from the images and commands of a pod how long it runs. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
 import { formatUnit, parseGoDuration } from '../../../spec/units/index.ts';
 import { JOB_RUNS_NS, type Sleep, sleepOf } from '../../scenario/index.ts';
+import type { Reading } from '../reader/reading.ts';
 import { wordsOf } from './container-command.ts';
-import { at, type Json, listOf, textOf } from './json.ts';
+import type { ContainerManifest } from './manifests/container.ts';
+import type { PodSpecManifest } from './manifests/pod-template.ts';
 
 export const UNREAD_SLEEP =
   'a sleep is not simulated as written if it depends on a variable or a condition, or is in an ' +
@@ -16,8 +19,8 @@ export interface RunTime {
   readonly hasUnreadSleep: boolean;
 }
 
-function containerSleep(container: Json): Sleep {
-  const image = textOf(at(container, 'image'));
+function containerSleep(container: ContainerManifest): Sleep {
+  const image = container.image ?? '';
   if (isPauseImage(image)) return sleepOf(['pause']);
   const words = wordsOf(container);
   // The sleep image of Kubernetes' performance tests takes a Go duration.
@@ -26,24 +29,24 @@ function containerSleep(container: Json): Sleep {
   return words.length > 0 ? sleepOf(words) : { ns: 0, isUncertain: false, runsProgram: true };
 }
 
-export function preStopSleep(container: Json): Sleep {
-  return sleepOf(wordsOf(at(container, 'lifecycle', 'preStop', 'exec') ?? null));
+export function preStopSleep(container: ContainerManifest): Sleep {
+  return sleepOf(wordsOf(container.lifecycle?.preStop?.exec ?? {}));
 }
 
-function canEnd(spec: Json | undefined): boolean {
-  return (at(spec, 'restartPolicy') ?? 'Always') !== 'Always';
+function canEnd(spec: PodSpecManifest): boolean {
+  return (spec.restartPolicy ?? 'Always') !== 'Always';
 }
 
 /**
  * A pod runs until its last container ends. A container that does more than sleep runs at least
  * for the default time. An uncertain sleep is left out, because it often follows only a failure.
  */
-export function runTimeOf(kind: string, spec: Json | undefined): RunTime {
+export function runTimeOf(kind: string, spec: PodSpecManifest): RunTime {
   const isJob = kindIs(kind, 'batch');
   const defaultNs = isJob ? JOB_RUNS_NS : Infinity;
-  const containers = listOf(at(spec, 'containers'));
+  const containers = spec.containers ?? [];
   const sleeps = isJob || canEnd(spec) ? containers.map(containerSleep) : [];
-  const inits = listOf(at(spec, 'initContainers')).map(containerSleep);
+  const inits = (spec.initContainers ?? []).map(containerSleep);
   const hasUnreadSleep =
     [...sleeps, ...containers.map(preStopSleep)].some(({ isUncertain }) => isUncertain) ||
     inits.some(({ ns, isUncertain }) => ns > 0 && ns < Infinity && !isUncertain);
@@ -53,8 +56,23 @@ export function runTimeOf(kind: string, spec: Json | undefined): RunTime {
   return { runsFor: ns === Infinity ? 'forever' : formatUnit('duration', ns), hasUnreadSleep };
 }
 
+/** Records the commands that only sleep, since the scenario follows those. */
+export function useSleeps(reading: Reading, spec: PodSpecManifest): void {
+  const isExact = ({ ns, isUncertain, runsProgram }: Sleep): boolean =>
+    ns > 0 && !isUncertain && !runsProgram;
+  for (const container of spec.containers ?? []) {
+    if (canEnd(spec) && isExact(containerSleep(container)))
+      reading.use(container, 'command', 'args');
+    if (isExact(preStopSleep(container)))
+      reading.use(container.lifecycle?.preStop?.exec, 'command');
+  }
+}
+
 /** A command that gives the same run time, and has none of the container's own words. */
-export function publicSleepCommand(container: Json, spec: Json): { command?: string[] } {
+export function publicSleepCommand(
+  container: ContainerManifest,
+  spec: PodSpecManifest,
+): { command?: string[] } {
   if (!canEnd(spec) || wordsOf(container).length === 0) return {};
   const { ns, isUncertain, runsProgram } = containerSleep(container);
   if (ns === 0 && runsProgram && !isUncertain) return {};

@@ -2,11 +2,12 @@
 
 import { formatUnit } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
+import { pathKey } from '../reader/paths.ts';
 import { nearestVersion } from '../versions.ts';
+import { podGroupOf } from './batch/links.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';
 import { withMachines } from './declared/machines.ts';
-import { flowSchemasOf, priorityLevelsOf } from './flow-control.ts';
 import {
   at,
   compact,
@@ -15,21 +16,23 @@ import {
   type JsonMap,
   keyOf,
   listOf,
-  mapOf,
   numberOf,
   textOf,
   textsOf,
 } from './json.ts';
+import { flowSchemasOf } from './manifests/flow-schema.ts';
 import { SELECTS_NOTHING_LABEL } from './manifests/label-selector.ts';
+import { withNodeNames } from './manifests/placement.ts';
+import { priorityLevelsOf } from './manifests/priority-level.ts';
+import { withDeviceResources } from './manifests/resource-quota.ts';
 import { auditOf, noteUnreadFiles, schedulerFlagsOf } from './named-files.ts';
 import { unmodelled } from './omissions.ts';
-import { type OtherObject, otherSets } from './other-objects.ts';
-import { withNodeNames } from './pod-spec.ts';
+import { type OtherObject, otherSets, scaleTargetOf } from './other-objects.ts';
 import { repaired, type ValidScenario } from './repair.ts';
 import type { ImportTally } from './tally.ts';
 import { withServer } from './webhook-servers.ts';
 import { WorkloadIndex } from './workload-index.ts';
-import { type ImportedWorkload, pathKey } from './workloads.ts';
+import type { ImportedWorkload } from './workloads.ts';
 
 export interface ScenarioOptions {
   /** The caller needs no YAML, which takes longer than the rest of an import. */
@@ -61,7 +64,9 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
   const byKey = new Map(roots.map((root) => [root.key, root]));
   const stored = storage.finish(collector.others, collector.nodes.nameOfHost, tally);
   const index = new WorkloadIndex(roots);
-  const others = withLabelsAsSelectors(stored, index, tally);
+  const others = withLabelsAsSelectors(stored, index, tally).map((one) =>
+    withDeviceResources(one, collector.batch.devices),
+  );
   noteIdleSelectors(index, others, tally);
   noteIdleSettings(collector, nodes.groups.length);
   noteMissingSchedulers(roots, collector);
@@ -115,7 +120,7 @@ function rootsOf({ workloads, batch, nodes, storage }: Collector): ImportedWorkl
     spec: withNodeNames(root.spec, nodes.nameOfHost),
     fields: compact({
       ...root.fields,
-      claims: listOf(root.fields.claims).map((claim) => storage.withClass(mapOf(claim))),
+      claims: root.manifest.claims?.map((claim) => storage.withClass(claim)),
     }),
   }));
 }
@@ -162,13 +167,12 @@ function noteIdleSelectors(
   others: readonly OtherObject[],
   tally: ImportTally,
 ): void {
-  for (const { kind, name, namespace, fields, place } of others) {
+  for (const { kind, namespace, fields, reading } of others) {
     const labels = textsOf(fields?.selector);
     const [first] = Object.keys(labels);
     if (first === undefined || (kind === 'Service' && first === SELECTS_NOTHING_LABEL)) continue;
     if (!index.having(namespace, labels).next().done) continue;
-    const object = `${kind} ${namespace}/${name}`;
-    tally.note('warning', place, object, `a ${kind} that selects no pods of the dump`);
+    tally.warnAbout(reading, `a ${kind} that selects no pods of the dump`);
   }
 }
 
@@ -188,7 +192,7 @@ function noteIdleSettings({ configuration, tally }: Collector, nodes: number): v
   if (configuration.replicasOf('cloud-controller-manager') > 0) {
     const hint = 'Describe the cloud in kubernetes.cloudControllerManager.';
     const omission = unmodelled('the cloud-controller-manager', 'kube-apiserver');
-    tally.noteAt(NOWHERE, '', hint)(`${omission.what} is skipped`, '', omission);
+    tally.noteAt(NOWHERE, '', hint)(`${omission.text} is skipped`, '', omission);
   }
   for (const resource of storedApart.filter((name) => name !== EVENTS)) {
     tally.note('warning', NOWHERE, '', 'a separate etcd is modelled only for events', resource);
@@ -198,11 +202,11 @@ function noteIdleSettings({ configuration, tally }: Collector, nodes: number): v
 function noteMissingSchedulers(roots: readonly ImportedWorkload[], collector: Collector): void {
   const nameIn = (value: Json) => textOf(at(value, 'schedulerName'), 'default-scheduler');
   const known = listOf(collector.configuration.scheduler.profiles ?? [{}]).map(nameIn);
-  for (const { spec, place, key } of roots) {
+  for (const { spec, manifest } of roots) {
     if (known.includes(nameIn(spec))) continue;
     const reason = 'new pods stay Pending because their scheduler is missing';
     const hint = 'Add a profile with that name to kubernetes.kubeScheduler.config.';
-    collector.tally.note('warning', place, key, reason, nameIn(spec), hint);
+    collector.tally.warnAbout(manifest.reading, reason, nameIn(spec), hint);
   }
 }
 
@@ -258,17 +262,13 @@ function workloadSets(
   { keepsNames }: ScenarioOptions,
 ): readonly JsonMap[] {
   // Autoscalers refer to their targets by name, so those workloads are not merged.
-  const referred = new Set<string>();
-  for (const { kind, namespace, fields } of others) {
-    if (kind === 'HorizontalPodAutoscaler' && isMap(fields ?? undefined)) {
-      referred.add(pathKey(String(fields?.targetKind), namespace, String(fields?.target)));
-    }
-  }
+  const referred = new Set(others.map(scaleTargetOf));
   const merged = new Map<string, Merged>();
   for (const root of roots) {
     // Owned pods and static pods are already counted in the import summary.
     const isOfPods = root.kind === 'Pod' ? root.owner !== null : root.owner?.kind === 'Node';
     if (!isOfPods && root.partOf === undefined) tally.used(root.kind);
+    root.manifest.reading.report();
     const own = root.kind === 'Pod' ? root.pods : 1;
     const set = compact({
       kind: root.kind,
@@ -282,7 +282,7 @@ function workloadSets(
       root.fields.claims !== undefined ||
       (root.kind === 'Pod' ? own > 1 : keepsNames);
     const apart = isNamed ? root.key : apartAs(root);
-    const key = keyOf([set, apart, root.kind === 'Pod' ? root.links.group : '']);
+    const key = keyOf([set, apart, root.kind === 'Pod' ? podGroupOf(root.manifest.template) : '']);
     const known = merged.get(key);
     if (known !== undefined) known.all.push(root);
     else merged.set(key, { first: root, set, replicas: own, all: [root] });
@@ -340,7 +340,7 @@ function placements(
     if (root.nodes.length === 0) return false;
     if (root.nodes.every((name) => name === '' || nodes.has(name))) return true;
     const reason = 'pods on nodes that are not in the dump are placed again';
-    tally.note('warning', root.place, root.key, reason);
+    tally.warnAbout(root.manifest.reading, reason);
     return false;
   };
 }
@@ -352,7 +352,7 @@ function setOf(
   const copies = first.kind === 'Pod' ? replicas * all.length : all.length;
   const pods = all.reduce((sum, { pods }) => sum + pods, 0);
   const podBytes = all.reduce((sum, { podBytes }) => sum + podBytes, 0);
-  const bytes = all.reduce((sum, { bytes }) => sum + bytes, 0);
+  const bytes = all.reduce((sum, { manifest }) => sum + manifest.reading.bytes, 0);
   const size = pods === 0 ? POD_BYTES : Math.max(500, Math.round(podBytes / pods));
   // `nodes` is one flat list, so it works for several copies only if their pod counts are equal.
   const isWhole = ({ pending, nodes }: ImportedWorkload) =>

@@ -3,7 +3,13 @@
  * extension point. A scenario can only disable a whole plugin or set its score weight (0 = none).
  * Source: kubernetes/pkg/scheduler/framework/runtime/framework.go `expandMultiPointPlugins`.
  */
-import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
+
+import { compact, type JsonMap } from './json.ts';
+import {
+  EXTENSION_POINTS,
+  type NamedWeights,
+  type ProfileManifest,
+} from './manifests/scheduler-configuration.ts';
 import type { NoteTaker } from './tally.ts';
 
 /** The modelled scheduler plugins, each with its extension points. */
@@ -26,7 +32,6 @@ const PLUGINS: Readonly<Record<string, readonly string[]>> = {
   NodeResourcesBalancedAllocation: ['score'],
   ImageLocality: ['score'],
 };
-const POINTS = ['preEnqueue', 'filter', 'postFilter', 'score', 'multiPoint'];
 const EMPTY_BY_DEFAULT = [
   'addedAffinity',
   'defaultConstraints',
@@ -36,8 +41,10 @@ const EMPTY_BY_DEFAULT = [
 const ALWAYS_ON = ['PrioritySort', 'DefaultBinder'];
 export const NO_FIELD = 'scheduler settings that are not modelled are skipped';
 
-export function profileOf(profile: Json, note: NoteTaker): JsonMap {
-  const plugins = mapOf(at(profile, 'plugins'));
+type PluginSets = NonNullable<ProfileManifest['plugins']>;
+
+export function profileOf(profile: ProfileManifest, note: NoteTaker): JsonMap {
+  const plugins = profile.plugins ?? {};
   noteUnknown(plugins, note);
   noteArguments(profile, note);
   const weights: Record<string, number> = {};
@@ -57,15 +64,13 @@ export function profileOf(profile: Json, note: NoteTaker): JsonMap {
       );
     }
   }
-  const fit = listOf(at(profile, 'pluginConfig')).find(
-    (item) => at(item, 'name') === 'NodeResourcesFit',
-  );
-  const strategy = textOf(at(fit, 'args', 'scoringStrategy', 'type'), 'LeastAllocated');
+  const fit = (profile.pluginConfig ?? []).find((item) => item.name === 'NodeResourcesFit');
+  const strategy = fit?.args?.scoringStrategy?.type ?? 'LeastAllocated';
   if (strategy !== 'LeastAllocated' && strategy !== 'MostAllocated') {
     note('this scoring strategy is not modelled: using LeastAllocated instead', strategy);
   }
   return compact({
-    schedulerName: at(profile, 'schedulerName'),
+    schedulerName: profile.schedulerName,
     weights,
     disabled,
     scoringStrategy: strategy === 'MostAllocated' ? strategy : undefined,
@@ -73,52 +78,51 @@ export function profileOf(profile: Json, note: NoteTaker): JsonMap {
 }
 
 /** Returns a plugin's weight at an extension point: 0 if disabled, undefined if not configured. */
-function settingOf(plugins: JsonMap, point: string, name: string): number | undefined {
+function settingOf(plugins: PluginSets, point: string, name: string): number | undefined {
   for (const place of [point, 'multiPoint']) {
-    const enabled = listOf(at(plugins, place, 'enabled')).find((p) => at(p, 'name') === name);
-    if (enabled !== undefined) return numberOf(at(enabled, 'weight'), 0) || 1;
-    const names = listOf(at(plugins, place, 'disabled')).map((p) => textOf(at(p, 'name')));
+    const enabled = (plugins[place]?.enabled ?? []).find((p) => p.name === name);
+    if (enabled !== undefined) return enabled.weight || 1;
+    const names = (plugins[place]?.disabled ?? []).map((p) => p.name ?? '');
     if (names.includes('*') || names.includes(name)) return 0;
   }
   return undefined;
 }
 
 /** Warns about unmodelled placement settings that differ from the `--write-config-to` defaults. */
-function noteArguments(profile: Json, note: NoteTaker): void {
-  if (numberOf(at(profile, 'percentageOfNodesToScore'), 0) > 0) {
+function noteArguments(profile: ProfileManifest, note: NoteTaker): void {
+  if ((profile.percentageOfNodesToScore ?? 0) > 0) {
     note(NO_FIELD, 'percentageOfNodesToScore of a profile');
   }
-  for (const config of listOf(at(profile, 'pluginConfig'))) {
-    const args = at(config, 'args');
-    const leaveOut = (field: string) => note(NO_FIELD, `${textOf(at(config, 'name'))} ${field}`);
-    if (!isCpuAndMemory(at(args, 'scoringStrategy', 'resources'))) {
+  for (const config of profile.pluginConfig ?? []) {
+    const args = config.args;
+    const leaveOut = (field: string) => note(NO_FIELD, `${config.name ?? ''} ${field}`);
+    if (!isCpuAndMemory(args?.scoringStrategy?.resources)) {
       leaveOut('scoringStrategy.resources');
     }
-    if (!isCpuAndMemory(at(args, 'resources'))) leaveOut('resources');
-    for (const field of Object.keys(compact({ ...mapOf(args) }))) {
+    if (!isCpuAndMemory(args?.resources)) leaveOut('resources');
+    for (const field of Object.keys(compact({ ...args }))) {
       if (EMPTY_BY_DEFAULT.includes(field)) leaveOut(field);
     }
   }
 }
 
 /** Whether a scoring resource list is the default: empty, or cpu and memory with equal weights. */
-function isCpuAndMemory(value: Json | undefined): boolean {
-  const resources = listOf(value);
-  const names = resources.map((resource) => textOf(at(resource, 'name')));
-  const weights = new Set(resources.map((resource) => numberOf(at(resource, 'weight'), 1)));
+function isCpuAndMemory(resources: NamedWeights = []): boolean {
+  const names = resources.map((resource) => resource.name ?? '');
+  const weights = new Set(resources.map((resource) => resource.weight ?? 1));
   return ['', 'cpu,memory', 'memory,cpu'].includes(names.join()) && weights.size <= 1;
 }
 
-function noteUnknown(plugins: JsonMap, note: NoteTaker): void {
+function noteUnknown(plugins: PluginSets, note: NoteTaker): void {
   for (const [point, set] of Object.entries(plugins)) {
-    const enabled = listOf(at(set, 'enabled'));
-    if (!POINTS.includes(point)) {
-      if (enabled.length + listOf(at(set, 'disabled')).length === 0) continue;
+    const enabled = set.enabled ?? [];
+    if (!EXTENSION_POINTS.includes(point)) {
+      if (enabled.length + (set.disabled ?? []).length === 0) continue;
       note('scheduler plugin settings that are not modelled are skipped', `plugins.${point}`);
       continue;
     }
     for (const plugin of enabled) {
-      const name = textOf(at(plugin, 'name'));
+      const name = plugin.name ?? '';
       if (Object.hasOwn(PLUGINS, name) || ALWAYS_ON.includes(name)) continue;
       note('a scheduler plugin that is not modelled is skipped', name);
     }

@@ -3,8 +3,10 @@
  * nodes. Like DaemonSet pods, they use node resources, return with their node, and block neither a
  * drain nor an autoscaler.
  */
+
 import { LABEL_HOSTNAME } from '../../../spec/objects/index.ts';
-import { compact, type JsonMap } from './json.ts';
+import { trimmed } from './json.ts';
+import type { PodSpecManifest } from './manifests/pod-template.ts';
 
 /** Strips the `-NODE` suffix from a mirror pod's name. */
 export function manifestNameOf(pod: string, node: string): string {
@@ -13,16 +15,17 @@ export function manifestNameOf(pod: string, node: string): string {
 
 /** Builds a DaemonSet PodSpec for the nodes `own`. If they are a majority, new nodes match too. */
 export function daemonSpecOf(
-  spec: JsonMap,
+  spec: PodSpecManifest,
   own: readonly string[],
   all: ReadonlySet<string>,
-): JsonMap {
+): PodSpecManifest {
   const having = new Set(own);
   const others = [...all].filter((name) => !having.has(name));
-  const [operator, values] = others.length < own.length ? ['NotIn', others] : ['In', own];
+  const [operator, values] =
+    others.length < own.length ? (['NotIn', others] as const) : (['In', own] as const);
   const nodeSelectorTerms = [{ matchExpressions: [{ key: LABEL_HOSTNAME, operator, values }] }];
   const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
-  return compact({
+  return trimmed<PodSpecManifest>({
     ...spec,
     restartPolicy: undefined,
     tolerations: [{ operator: 'Exists' }],

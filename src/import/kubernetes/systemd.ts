@@ -5,7 +5,7 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { harmlessFlag, isGoVariable } from './allow-list.ts';
-import { unread } from './omissions.ts';
+import { unreadOf } from './omissions.ts';
 import type { NoteTaker } from './tally.ts';
 
 type Variables = Readonly<Record<string, string>>;
@@ -161,7 +161,7 @@ function serviceOf(program: string, layers: readonly UnitFile[], note: NoteTaker
   const unset = [...missing].filter((reference) => isOwnWord(reference, written));
   if (unset.length > 0) {
     const reason = `variables of ${program} have no value; also import the file that sets them`;
-    note(reason, unset.join(', '), unread('variables', program));
+    note(reason, unset.join(', '), unreadOf('variables', program));
   }
   const files = layers.flatMap(({ environmentFiles }) => environmentFiles);
   const hasEnvironment = layers.some(
@@ -171,13 +171,13 @@ function serviceOf(program: string, layers: readonly UnitFile[], note: NoteTaker
     note(
       `the EnvironmentFile of ${program} is not read; also import it`,
       files.join(', '),
-      unread('the EnvironmentFile', program),
+      unreadOf('the EnvironmentFile', program),
     );
   if (command.program === '')
     note(
       `the unit of ${program} runs a script, whose flags are not read`,
       '',
-      unread('the flags', program),
+      unreadOf('the flags', program),
     );
   return {
     program,

@@ -1,9 +1,11 @@
 /** Counts what an import read, what it converted, and why it skipped the rest. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import type { Omission } from '../../../spec/scenario/index.ts';
-import { Diagnostics, type Place } from '../diagnostics.ts';
-import type { ImportOmission } from './omissions.ts';
+import type { GapKind, Omission } from '../../../spec/scenario/index.ts';
+import { COMPONENTS } from '../../scenario/index.ts';
+import { Diagnostics, type NoteSubject, type ObjectField, type Place } from '../diagnostics.ts';
+import { objectText, withoutIndices } from '../reader/paths.ts';
+import type { ObjectOrigin, Reading } from '../reader/reading.ts';
 
 export interface KindCount {
   readonly kind: string;
@@ -20,7 +22,7 @@ export interface KindCount {
 export type NoteTaker = (
   reason: string,
   detail: string,
-  omission?: ImportOmission,
+  omission?: Omission<GapKind>,
   isInvalid?: boolean,
 ) => void;
 
@@ -30,6 +32,11 @@ export interface Rejection extends Pick<Omission, 'object' | 'field'> {
   readonly kind: string;
   readonly what: string;
   readonly reason: string;
+}
+
+/** One field that objects of one kind omit. `object` and `field` are those of the first. */
+export interface CountedOmission extends Omission {
+  readonly objects: number;
 }
 
 interface Counting {
@@ -44,7 +51,12 @@ export class ImportTally extends Diagnostics {
   readonly customKinds = new Set<string>();
   /** By kind: objects that are invalid, and valid ones that the scenario does not store. */
   readonly lost = new Map<string, { refused: number; unstored: number }>();
-  readonly omissions: ImportOmission[] = [];
+  /** Parts of the cluster that the scenario lacks. Each text is a noun phrase. */
+  readonly missingParts: Omission<GapKind>[] = [];
+  /** The omitted fields that are known to change a result. Each text is a clause. */
+  readonly biased: Omission[] = [];
+  /** By kind and by field without its indices. */
+  readonly #fields = new Map<string, { first: Omission; objects: Set<Omission['object']> }>();
   readonly rejections: Rejection[] = [];
   /** The comments of the scenario's assumed values, by path. */
   readonly assumptions = new Map<string, string>();
@@ -65,39 +77,97 @@ export class ImportTally extends Diagnostics {
     skipped.set(reason, (skipped.get(reason) ?? 0) + count);
   }
 
-  /** Counts an object as skipped that the real cluster stores and the simulated one does not. */
-  unstored(kind: string, reason: string): void {
+  /** Counts an object as imported, and reports the fields that it loses. */
+  accept(reading: Reading): void {
+    this.used(reading.object.kind);
+    reading.report();
+  }
+
+  skip(reading: Reading, reason: string): void {
+    this.skipped(reading.object.kind, reason);
+    reading.leaveOut(reason);
+  }
+
+  /** Skips an object that the real cluster stores and the simulated one does not. */
+  unstored(reading: Reading, reason: string): void {
+    this.countUnstored(reading.object.kind, reason);
+    reading.leaveOut(reason);
+  }
+
+  countUnstored(kind: string, reason: string): void {
     this.skipped(kind, reason);
     this.#lose(kind, 'unstored');
   }
 
-  /** Counts an invalid or unsupported object as skipped, and warns about it. */
+  /** Skips an invalid or unsupported object, and warns about it. */
+  reject(reading: Reading, reason: string, detail = '', field?: string): void {
+    this.#refuse({ object: reading.object, field }, reading.place, reason, detail);
+    reading.leaveOut(reason);
+  }
+
+  /** Like `reject`, for a row or a document that has not been read as an object. */
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
-    this.discard(kind, reason, place, name, detail);
+    this.#refuse({ object: { kind, namespace: '', name } }, place, reason, detail);
+  }
+
+  #refuse(subject: ObjectField, place: Place, reason: string, detail: string): void {
+    const { kind } = subject.object;
+    this.discard(subject, reason, place, detail);
     this.#lose(kind, 'refused');
     const why = [reason, detail].filter(Boolean).join(': ');
-    this.rejections.push({ kind, what: `${kind} ${name}`.trim(), reason: why });
+    this.rejections.push({ ...subject, kind, what: objectText(subject.object), reason: why });
   }
 
   /** Like `refuse`, for a repeat or for a document that is no object of a cluster. */
-  discard(kind: string, reason: string, place: Place, name: string, detail = ''): void {
-    this.skipped(kind, reason);
-    const object = `${kind} ${name}`.trim();
-    this.note('warning', place, object, reason, detail, 'The object is skipped.');
+  discard(subject: ObjectField, reason: string, place: Place, detail = ''): void {
+    this.skipped(subject.object.kind, reason);
+    this.note('warning', place, subject, reason, detail, 'The object is skipped.');
   }
 
-  /** Returns the function that warns about the parts of one object. */
-  noteAt(place: Place, object: string, hint = ''): NoteTaker {
+  /** Returns the function that warns about the parts of one object or file. */
+  noteAt(place: Place, subject: NoteSubject, hint = ''): NoteTaker {
     return (reason, detail, omission, isInvalid) => {
-      if (isInvalid) this.rejections.push({ kind: '', what: detail, reason });
-      this.note('warning', place, object, reason, detail, hint);
-      if (omission !== undefined) this.omissions.push(omission);
+      const own =
+        typeof subject === 'string'
+          ? undefined
+          : { object: subject.object, field: omission?.field };
+      if (isInvalid) this.rejections.push({ ...own, kind: '', what: detail, reason });
+      this.note('warning', place, own ?? subject, reason, detail, hint);
+      if (omission !== undefined) this.missingParts.push({ ...omission, ...own });
     };
   }
 
-  omit({ kind, text, object, field, hint }: Omission, place: Place, detail = ''): void {
-    if (kind !== 'unread-field')
-      this.note('warning', place, object ? { object, field } : '', text, detail, hint);
+  warnAbout(origin: ObjectOrigin, reason: string, detail = '', hint = ''): void {
+    this.note('warning', origin.place, origin, reason, detail, hint);
+  }
+
+  /** Every real object has fields that are not read, so those are only counted. */
+  omit(omission: Omission, place: Place, detail = ''): void {
+    const { kind, text, object, field = '', bias, hint } = omission;
+    const key = `${object?.kind} ${withoutIndices(field)} ${text}`;
+    const counted = this.#fields.get(key) ?? { first: omission, objects: new Set() };
+    this.#fields.set(key, counted);
+    counted.objects.add(object);
+    if (kind === 'unread-field') return;
+    const isSetting = kind === 'unread-settings';
+    this.note(
+      'warning',
+      place,
+      object ? { object, field } : '',
+      text,
+      isSetting ? field : detail,
+      hint,
+    );
+    if (isSetting)
+      this.missingParts.push({ kind, text: field, object, field, affects: COMPONENTS });
+    else if (bias !== undefined) this.biased.push(omission);
+  }
+
+  /** Those of most objects come first. */
+  get omissions(): CountedOmission[] {
+    return [...this.#fields.values()]
+      .map(({ first, objects }) => ({ ...first, objects: objects.size }))
+      .sort((a, b) => b.objects - a.objects);
   }
 
   #lose(kind: string, how: 'refused' | 'unstored'): void {

@@ -3,6 +3,7 @@
  * components is fitted in steps, each after one run of the draft so far.
  */
 
+import { writtenGap } from '../../../spec/scenario/index.ts';
 import { type CaptureGap, COMPONENTS, type YamlValue } from '../../scenario/index.ts';
 import { type Diagnostic, Diagnostics } from '../diagnostics.ts';
 import { putGrowth } from '../growth/accumulation.ts';
@@ -156,14 +157,16 @@ export class ClusterDraft {
     return gaps.sort((a, b) => b.affects.length - a.affects.length);
   }
 
-  addGap({ kind, text, affects }: CaptureGap): void {
-    this.#notes.gap(kind, text, affects);
+  addGap(gap: CaptureGap): void {
+    this.#notes.addGap(gap);
   }
 
   text(): string {
-    const gaps = this.gaps.map(({ affects, ...gap }) =>
-      affects.length === COMPONENTS.length ? gap : { ...gap, affects },
-    );
+    const gaps = this.gaps
+      .map(writtenGap)
+      .map(({ affects, ...gap }) =>
+        affects.length === COMPONENTS.length ? gap : { ...gap, affects },
+      );
     const text = 'What the import skipped, assumed or saw in part. Every answer repeats it.';
     const path = this.#isKubernetes ? 'kubernetes.gaps' : 'etcd.gaps';
     if (gaps.length > 0) this.#draft.put(path, gaps, text);

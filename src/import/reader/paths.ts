@@ -23,6 +23,8 @@ export function fieldText(path: FieldPath): string {
   return steps.join('').replace(/^\./, '');
 }
 
+export const withoutIndices = (field: string): string => field.replace(/\[\d+\]/g, '[]');
+
 export function isWithin(path: FieldPath, outer: FieldPath): boolean {
   return outer.every((step, i) => step === path[i]);
 }

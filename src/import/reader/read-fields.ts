@@ -1,6 +1,7 @@
 /** Applies a field table to a value: copies what is read, and lists what is omitted or malformed. */
+
 import type { Omission } from '../../../spec/scenario/index.ts';
-import { isMap, type Json, keyOf } from '../kubernetes/json.ts';
+import { isList, isMap, type Json, keyOf } from '../kubernetes/json.ts';
 import type { FieldPath } from './paths.ts';
 import {
   EitherRule,
@@ -34,11 +35,10 @@ export interface FieldsRead<T> {
   readonly malformed: readonly MalformedField[];
 }
 
-const UNDECLARED = unread();
+/** The rule of a field that its table does not name. */
+export const UNDECLARED = unread();
 /** A short number with a unit, or the name of a variable that nothing has replaced. */
-const QUOTABLE = /^([+-]?\d{1,5}([.,_ ]\d{1,3}){0,2} ?[a-zA-Z%]{0,5}|\$\{\w+\})$/;
-
-const isList = (rule: FieldRule): rule is readonly FieldRule[] => Array.isArray(rule);
+const QUOTABLE = /^([+-]?\d{1,5}([.,_ ]\d{1,3}){0,2} ?[a-zA-Z%]{0,5}|\$\{\w+\}|\$[A-Z_]+)$/;
 
 /** Templates write any of these for a list or a mapping without content. */
 const isEmpty = (value: Json): boolean =>
@@ -103,9 +103,8 @@ class Walk {
   /** An unset item becomes an empty one, as in Go, so that the others keep their indices. */
   #list(rule: FieldRule, value: Json): unknown {
     if (!Array.isArray(value)) return isEmpty(value) ? undefined : this.#wrong(value, 'a list');
-    return value.map(
-      (item, i) => this.#below(i, rule, item) ?? (rule instanceof ValueRule ? '' : {}),
-    );
+    const isScalar = (rule instanceof OmittedRule ? rule.inner : rule) instanceof ValueRule;
+    return value.map((item, i) => this.#below(i, rule, item) ?? (isScalar ? '' : {}));
   }
 
   #mapping(rule: FieldTable | KeyedRule<FieldRule>, value: Json): unknown {

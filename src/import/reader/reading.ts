@@ -33,6 +33,9 @@ export interface OmissionDetails extends Pick<Omission, 'bias' | 'affects' | 'hi
   readonly detail?: string;
 }
 
+/** `omit` for one field. */
+export type OmitField = (text: string, details?: OmissionDetails) => void;
+
 /** In its methods, `part` is a mapping or a list inside `value`. */
 export class Reading<T = unknown> implements ObjectReading, ObjectOrigin {
   readonly value: T;
@@ -68,22 +71,31 @@ export class Reading<T = unknown> implements ObjectReading, ObjectOrigin {
     part: Part | undefined,
     key: keyof Part,
     text: string,
-    { detail, ...more }: OmissionDetails = {},
+    details?: OmissionDetails,
   ): void {
-    this.#add(this.#pathOf(part, key), { kind: 'not-modelled', text, ...more }, detail);
+    this.omitAt(this.pathOf(part, key), text, details);
+  }
+
+  /** For a field whose parent can be absent. */
+  omitAt(path: FieldPath, text: string, { detail, ...more }: OmissionDetails = {}): void {
+    this.#add(path, { kind: 'not-modelled', text, ...more }, detail);
+  }
+
+  ignoreAt(path: FieldPath): void {
+    this.#add(path, NOT_READ);
   }
 
   /** Like `omit`, without a warning, for those of the fields that are set. */
   ignore<Part extends object>(part: Part | undefined, ...keys: (keyof Part)[]): void {
     for (const key of keys) {
-      if (part?.[key] !== undefined) this.#add(this.#pathOf(part, key), NOT_READ);
+      if (part?.[key] !== undefined) this.ignoreAt(this.pathOf(part, key));
     }
   }
 
   /** Records that the scenario follows fields whose rule is `seen`. Call it before `report`. */
   use<Part extends object>(part: Part | undefined, ...keys: (keyof Part)[]): void {
     for (const key of keys) {
-      const path = part?.[key] === undefined ? [] : this.#pathOf(part, key);
+      const path = part?.[key] === undefined ? [] : this.pathOf(part, key);
       if (path.length === 0) continue;
       const isOther = (one: OmittedField): boolean => !isWithin(one.path, path);
       this.#used.push(path);
@@ -114,7 +126,7 @@ export class Reading<T = unknown> implements ObjectReading, ObjectOrigin {
   }
 
   /** An absent part stands for the whole object. */
-  #pathOf(part: object | undefined, key: PropertyKey): FieldPath {
+  pathOf(part: object | undefined, key: PropertyKey): FieldPath {
     const path = part && pathTo(part, this.value);
     return path === undefined ? [] : [...path, typeof key === 'number' ? key : String(key)];
   }

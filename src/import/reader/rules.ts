@@ -81,6 +81,24 @@ export const sizeOnly = new OmittedRule(
   undefined,
 );
 
+/** A setting of a cluster that can matter to any component. It gets a warning and a gap. */
+export const unreadSetting = new OmittedRule(
+  { kind: 'unread-settings', text: 'a field is not read' },
+  ['', {}],
+  undefined,
+);
+
+export function sameRule<Name extends string, Rule>(
+  names: readonly Name[],
+  rule: Rule,
+): Record<Name, Rule> {
+  // The cast is safe: each name gets an entry.
+  return Object.fromEntries(names.map((name) => [name, rule])) as Record<Name, Rule>;
+}
+
+/** For a table whose other fields get a warning. White space separates the names. */
+export const unreadFields = (names: string): object => sameRule(names.split(/\s+/), unread());
+
 /** An omission with a warning. */
 export function notModelled(
   what: string,
@@ -114,7 +132,7 @@ type RuleFor<T> = Hidden | ShapeOf<T> | OmittedRule<ShapeOf<T>>;
 /** With `satisfies`, a field that the published type `T` does not have is a compile error. */
 export type TableFor<T> = {
   readonly [Field in keyof T]?: RuleFor<NonNullable<T[Field]>>;
-} & { readonly [OTHER_FIELDS]?: Hidden };
+} & { readonly [OTHER_FIELDS]?: Hidden | OmittedRule<FieldRule> };
 
 /** What an importer gets for a rule. Access to an undeclared field is a compile error. */
 export type Read<Rule> = Rule extends Hidden
@@ -129,4 +147,8 @@ export type Read<Rule> = Rule extends Hidden
           ? Read<Single> | readonly Read<Item>[]
           : Rule extends readonly (infer Item)[]
             ? readonly Read<Item>[]
-            : { readonly [F in keyof Rule as Rule[F] extends Hidden ? never : F]?: Read<Rule[F]> };
+            : {
+                readonly [F in keyof Rule as Rule[F] extends Hidden
+                  ? never
+                  : Exclude<F, typeof OTHER_FIELDS>]?: Read<Rule[F]>;
+              };

@@ -21,6 +21,17 @@ export const decimal = numeric('a number', Number.isFinite);
 export const integer = numeric('a whole number', Number.isInteger);
 export const count = numeric('a whole number of at least 0', (n) => Number.isInteger(n) && n >= 0);
 
+/** For the fields in which 0 selects the default. */
+export const countOrDefault = new ValueRule<number>(count.expected, (value) => {
+  const number = count.parse(value);
+  return number === 0 ? null : number;
+});
+
+/** Without quotes, YAML reads 1.30 as 1.3. */
+export const versionText = new ValueRule<string>('a version', (value) =>
+  typeof value === 'number' ? value.toFixed(2) : text.parse(value),
+);
+
 export const countOrPercent = new ValueRule<string>('a count or a percentage', (value) =>
   typeof value !== 'object' && /^\d+%?$/.test(`${value}`) ? `${value}` : undefined,
 );

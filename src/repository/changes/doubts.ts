@@ -1,6 +1,7 @@
 /** Finds why the real tools may deploy something else than a root's rendering shows. */
 import { changedKeys } from '../../gate/index.ts';
 import { at, isMap, type Json, keyOf, listed, mapOf } from '../../import/index.ts';
+import { unsupportedOf, valuesByField } from '../fields/field-table.ts';
 import { unreadAnnotations } from '../fields/object-fields.ts';
 import { baseOf } from '../files/paths.ts';
 import { mappingAt, VALUES_SCHEMA } from '../render/chart-files.ts';
@@ -37,8 +38,9 @@ function ofFields(reach: Reach, causes: Causes, pair: Pair): RenderingDoubt[] {
 function ofAnnotations(causes: Causes, pair: Pair): RenderingDoubt[] {
   return pair.differences.flatMap(({ before, after, object }) => {
     if (after === undefined) return [];
-    const { values, unsupported } = unreadAnnotations(after);
-    const keys = before ? changedKeys(unreadAnnotations(before).values, values, true) : '';
+    const [earlier, now] = [before, after].map(unreadAnnotations);
+    const unsupported = unsupportedOf(now);
+    const keys = before ? changedKeys(valuesByField(earlier), valuesByField(now), true) : '';
     if (keys === '' && unsupported.length === 0) return [];
     const text = unsupported.length > 0 ? notFollowed(unsupported) : `${keys}; ${UNKNOWN}`;
     return { files: causes.ofObject(pair, after), object, text };

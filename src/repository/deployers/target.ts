@@ -1,8 +1,7 @@
 /** What an object of Flux or Argo CD deploys. */
 
 import type { Manifest } from '../../gate/index.ts';
-import type { Json, JsonMap } from '../../import/index.ts';
-import type { FieldTable } from '../fields/field-table.ts';
+import type { FieldTable, Json, JsonMap } from '../../import/index.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
 export interface DeployContext extends Workspace {

@@ -1,5 +1,6 @@
 /** The `spec` of Argo CD's kinds. A reader that refuses a field, such as a plugin, has read it. */
-import { type FieldTable, fields } from './field-table.ts';
+import type { FieldTable } from '../../import/index.ts';
+import { fields } from './field-table.ts';
 
 export const ARGO_SOURCE = fields(
   { read: 'chart path plugin ref repoURL targetRevision', inert: 'name', unsupported: 'tagPrefix' },
@@ -62,8 +63,8 @@ function generatorFields(): FieldTable {
       ),
     },
   );
-  generators.set('matrix', fields({ read: 'template' }, { generators }));
-  generators.set('merge', fields({ read: 'mergeKeys template' }, { generators }));
+  generators.matrix = fields({ read: 'template' }, { generators });
+  generators.merge = fields({ read: 'mergeKeys template' }, { generators });
   return generators;
 }
 

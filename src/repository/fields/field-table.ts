@@ -1,59 +1,74 @@
-/** Sorts the fields of an object of Flux or Argo CD by what wavetank knows about them. */
-import { isMap, type Json, type JsonMap } from '../../import/index.ts';
+/** Builds the field tables of Flux and Argo CD, and applies them with the importer's reader. */
+import { groupBy } from '../../../engine/core/index.ts';
+import type { Omission } from '../../../spec/scenario/index.ts';
+import {
+  anyValue,
+  EitherRule,
+  type FieldRule,
+  type FieldTable,
+  inert,
+  type Json,
+  type JsonMap,
+  OmittedRule,
+  readFields,
+  unread,
+} from '../../import/index.ts';
 
 /**
  * - read: the rendering follows it.
  * - inert: it does not decide which objects a cluster gets.
  * - opaque: the rendering is right with it, but does not show what a change to it does.
- * - unsupported: the rendering can be wrong wherever it is set.
+ * - unsupported: the rendering can be wrong wherever it is set. This is the default.
  */
-export type FieldClass = 'read' | 'inert' | 'opaque' | 'unsupported';
+const CLASSES = ['read', 'inert', 'opaque', 'unsupported'] as const;
+type FieldClass = (typeof CLASSES)[number];
 
-/** A class covers all that is below its field. The table of a list describes each item. */
-export type FieldTable = ReadonlyMap<string, FieldClass | FieldTable>;
+const OPAQUE: Omission = { kind: 'not-modelled', text: 'its effect is not rendered' };
+const RULES: Readonly<Record<FieldClass, FieldRule>> = {
+  read: anyValue,
+  inert,
+  opaque: new OmittedRule(OPAQUE, [], undefined),
+  unsupported: unread(false),
+};
 
-const CLASSES: readonly FieldClass[] = ['read', 'inert', 'opaque', 'unsupported'];
-
-/** The names of one class are separated by white space. */
+/** White space separates the names of one class. A nested table also describes a list's items. */
 export function fields(
   names: Partial<Record<FieldClass, string>>,
   nested: Readonly<Record<string, FieldTable>> = {},
-): Map<string, FieldClass | FieldTable> {
-  const table = new Map<string, FieldClass | FieldTable>(Object.entries(nested));
+): Record<string, FieldRule> {
+  const table: Record<string, FieldRule> = {};
+  for (const [name, inner] of Object.entries(nested)) table[name] = new EitherRule(inner, inner);
   for (const fieldClass of CLASSES) {
-    for (const name of names[fieldClass]?.split(/\s+/) ?? []) table.set(name, fieldClass);
+    for (const name of names[fieldClass]?.split(/\s+/) ?? []) table[name] = RULES[fieldClass];
   }
   return table;
 }
 
-export interface UnreadFields {
-  /** The values of the opaque and unsupported fields, by path. */
-  readonly values: JsonMap;
-  /** The paths of the fields that are unsupported, or in no class. */
-  readonly unsupported: readonly string[];
+/** It keeps the value, so that two sides can be compared. Its `field` has no list indices. */
+export interface DeployerOmission extends Omission {
+  readonly field: string;
+  readonly value: Json;
 }
 
-export function unreadFields(table: FieldTable, object: Json | undefined): UnreadFields {
-  const values = new Map<string, Json[]>();
-  const unsupported = new Set<string>();
-  const visit = (rule: FieldClass | FieldTable | undefined, value: Json, path: string): void => {
-    if (value === null || rule === 'read' || rule === 'inert') return;
-    if (typeof rule !== 'object') {
-      if (rule === 'unsupported' && value === false) return;
-      values.set(path, [...(values.get(path) ?? []), value]);
-      if (rule !== 'opaque') unsupported.add(path);
-    } else if (Array.isArray(value)) {
-      for (const item of value) visit(rule, item, path);
-    } else if (isMap(value)) {
-      for (const [key, inner = null] of Object.entries(value))
-        visit(rule.get(key), inner, path ? `${path}.${key}` : key);
-    }
-  };
-  visit(table, object ?? null, '');
-  return {
-    values: Object.fromEntries(
-      [...values].map(([path, all]) => [path, all.length > 1 ? all : all[0]]),
-    ),
-    unsupported: [...unsupported],
-  };
+export function omittedFields(table: FieldTable, object: Json | undefined): DeployerOmission[] {
+  return readFields(table, object).omitted.map(({ path, omission }) => ({
+    ...omission,
+    field: path.filter((step) => typeof step === 'string').join('.'),
+    // The cast is safe, because the reader has followed this path.
+    value: path.reduce<Json>((part, step) => (part as JsonMap)[step]!, object!),
+  }));
+}
+
+export function unsupportedOf(omissions: readonly DeployerOmission[]): string[] {
+  return omissions.filter(({ kind }) => kind !== OPAQUE.kind).map(({ field }) => field);
+}
+
+export function valuesByField(omissions: readonly DeployerOmission[]): JsonMap {
+  const groups = [...groupBy(omissions, ({ field }) => field)];
+  return Object.fromEntries(
+    groups.map(([field, all]) => [
+      field,
+      all.length > 1 ? all.map(({ value }) => value) : all[0].value,
+    ]),
+  );
 }

@@ -1,5 +1,6 @@
 /** The `spec` of Flux's kinds, with the fields of its beta versions. */
-import { type FieldTable, fields } from './field-table.ts';
+import type { FieldTable } from '../../import/index.ts';
+import { fields } from './field-table.ts';
 
 const reference = fields({ read: 'kind name namespace', inert: 'apiVersion' });
 const patches = fields({ read: 'patch target' });

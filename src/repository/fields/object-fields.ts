@@ -1,8 +1,8 @@
 /** Finds the fields, annotations and labels of Flux, Argo CD and Helm that no reader follows. */
 import type { Manifest } from '../../gate/index.ts';
-import { at, mapOf, textOf } from '../../import/index.ts';
+import { at, type FieldTable, mapOf, textOf } from '../../import/index.ts';
 import { ARGO_SPECS } from './argo-fields.ts';
-import { type FieldTable, fields, type UnreadFields, unreadFields } from './field-table.ts';
+import { type DeployerOmission, fields, omittedFields } from './field-table.ts';
 import { FLUX_SPECS } from './flux-fields.ts';
 
 const GROUPS = /^([\w.]+\.fluxcd\.io|argoproj\.io)\//;
@@ -59,9 +59,9 @@ const ANNOTATIONS = fields({
 });
 
 /** The tools take most of their annotations as labels too. */
-export function unreadAnnotations(object: Manifest | undefined): UnreadFields {
+export function unreadAnnotations(object: Manifest | undefined): DeployerOmission[] {
   const own = ['labels', 'annotations']
     .flatMap((key) => Object.entries(mapOf(at(object?.value, 'metadata', key))))
     .filter(([name]) => OF_A_TOOL.test(name) && !FOR_DISPLAY.test(name));
-  return unreadFields(ANNOTATIONS, Object.fromEntries(own));
+  return omittedFields(ANNOTATIONS, Object.fromEntries(own));
 }

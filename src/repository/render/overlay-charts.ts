@@ -1,7 +1,7 @@
 /** Reads an entry of a kustomization's `helmCharts`. kustomize itself must not call helm. */
 
 import { at, type Json, type JsonMap, mapOf, textList, textOf } from '../../import/index.ts';
-import { fields as fieldTable, unreadFields } from '../fields/field-table.ts';
+import { fields as fieldTable, omittedFields, unsupportedOf } from '../fields/field-table.ts';
 import { resolved } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import type { Obstacle } from '../obstacle.ts';
@@ -17,7 +17,7 @@ const CHART_FIELDS = fieldTable({
 });
 
 export function unsupportedInChart(entry: Json): Obstacle | undefined {
-  const [name] = unreadFields(CHART_FIELDS, entry).unsupported;
+  const [name] = unsupportedOf(omittedFields(CHART_FIELDS, entry));
   return name ? unsupported(`the field ${name} of helmCharts is not supported`) : undefined;
 }
 

@@ -5,7 +5,7 @@ import { at, compact, type JsonMap, keyOf, mapOf, pathKey } from '../../import/i
 import { cached } from '../cached.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { DeployContext, DeployTarget } from '../deployers/target.ts';
-import { unreadFields } from '../fields/field-table.ts';
+import { omittedFields, unsupportedOf, valuesByField } from '../fields/field-table.ts';
 import { fieldsOfKind, unreadAnnotations } from '../fields/object-fields.ts';
 import { NODES } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
@@ -177,9 +177,9 @@ export class Root {
         if (assumption !== undefined) this.assumptions.add(assumption);
       },
       classify: (owner, table, value) => {
-        const { values, unsupported } = unreadFields(table, value);
-        this.unknown = merged(this.unknown, compact({ [owner]: values }));
-        for (const path of unsupported) this.unsupported.add(`${owner}.${path}`);
+        const omitted = omittedFields(table, value);
+        this.unknown = merged(this.unknown, compact({ [owner]: valuesByField(omitted) }));
+        for (const path of unsupportedOf(omitted)) this.unsupported.add(`${owner}.${path}`);
       },
     };
   }
@@ -190,7 +190,7 @@ export class Root {
       const table = fieldsOfKind(object);
       if (table === undefined) continue;
       context.classify(object.kind, table, object.value);
-      for (const name of unreadAnnotations(object).unsupported) this.unsupported.add(name);
+      for (const name of unsupportedOf(unreadAnnotations(object))) this.unsupported.add(name);
     }
   }
 

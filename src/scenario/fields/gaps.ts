@@ -2,12 +2,29 @@
 import { COMPONENTS, GAP_KINDS } from '../../../spec/scenario/index.ts';
 import * as field from '../field.ts';
 
+const objectGroup = {
+  name: 'gapObject',
+  description: 'A Kubernetes object.',
+  fields: {
+    kind: field.string({ description: 'Its kind.', required: true, example: 'ClusterQueue' }),
+    namespace: field.string({ description: 'Its namespace.', default: '', example: 'shop' }),
+    name: field.string({ description: 'Its name.', default: '', example: 'team' }),
+  },
+};
+
 const fields = {
   kind: field.choice(GAP_KINDS, { description: 'The kind of gap.', default: 'other' }),
   text: field.string({
     description: 'One sentence: what was skipped, assumed or seen only in part.',
     required: true,
     example: 'Secrets could not be listed.',
+  }),
+  object: field.optionalGroup(() => objectGroup, { description: 'The object that has the gap.' }),
+  field: field.string({ description: 'The field that was left out.', example: 'spec.cohortName' }),
+  bias: field.choice(['optimistic', 'pessimistic', 'unknown'], {
+    description: 'How results err. `optimistic`: the real cluster does worse.',
+    defaultNote: 'unknown',
+    example: 'optimistic',
   }),
   affects: field.list(field.choice(COMPONENTS, { description: 'A component.' }), {
     description: 'The components whose CPU and memory use may be too low because of the gap.',

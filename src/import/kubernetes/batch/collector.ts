@@ -1,24 +1,22 @@
 /** Collects the queues, pod groups and devices of an input, and applies them to its workloads. */
+
 import { groupBy } from '../../../../engine/core/index.ts';
+import { LABEL_QUEUE } from '../../../../spec/objects/index.ts';
 import { readPodSpec } from '../../../scenario/index.ts';
-import type { Place } from '../../diagnostics.ts';
 import { listed } from '../../listed.ts';
+import type { OmitField } from '../../reader/reading.ts';
+import type { ManifestSource } from '../../reader/source.ts';
 import { compact, type JsonMap, keyOf, numberOf } from '../json.ts';
 import type { KnownCluster } from '../known-cluster.ts';
-import { unmodelled } from '../omissions.ts';
-import type { ImportTally, NoteTaker } from '../tally.ts';
-import { controllerOf, type ImportedWorkload, type NamedObject, pathKey } from '../workloads.ts';
+import { ImportedGangs } from '../manifests/pod-group.ts';
+import type { PodSpecManifest } from '../manifests/pod-template.ts';
+import { LABEL_QUEUE_PRIORITY } from '../manifests/workload.ts';
+import type { ImportTally } from '../tally.ts';
+import type { ImportedWorkload } from '../workloads.ts';
 import { Devices } from './devices.ts';
-import { ImportedGangs } from './gangs.ts';
 import type { BatchKind } from './kinds.ts';
-import { Queues } from './queues.ts';
-
-/** Why a workload of manifests creates no pods in the simulation. */
-export interface Hold {
-  readonly reason: string;
-  /** The queue that it names, if that is not known. */
-  readonly queue?: string;
-}
+import { omittingGroup, omittingLabel, podGroupOf } from './links.ts';
+import { type Hold, needsBorrowing, Queues } from './queues.ts';
 
 const isJob = (kind: string): boolean => kind === 'Job' || kind === 'JobSet';
 
@@ -30,7 +28,8 @@ function podsOf({ kind, fields, pods }: ImportedWorkload): number {
   return numberOf(fields.jobs, 1) * Math.min(each, numberOf(fields.completions, each));
 }
 
-const groupKey = ({ namespace, links }: ImportedWorkload): string => `${namespace}/${links.group}`;
+const groupKey = ({ namespace, manifest }: ImportedWorkload): string =>
+  `${namespace}/${podGroupOf(manifest.template)}`;
 /** Equal bare pods become one object set. */
 const memberKey = (one: ImportedWorkload): string =>
   one.kind === 'Pod' && one.pods === 1 ? keyOf([groupKey(one), one.labels, one.spec]) : one.key;
@@ -48,68 +47,48 @@ function podCounts(
 }
 
 export class BatchCollector {
-  readonly devices = new Devices();
+  readonly devices: Devices;
+  hasQueues = false;
   /** By the key of the workload. Only manifests on top of a cluster are held. */
   readonly held = new Map<string, Hold>();
   readonly #gangs = new ImportedGangs();
   readonly #queues: Queues;
   readonly #tally: ImportTally;
   readonly #isLayer: boolean;
-  readonly #clusterQueues: { readonly name: string; readonly place: Place }[] = [];
 
   constructor(tally: ImportTally, cluster: KnownCluster | undefined) {
     this.#tally = tally;
     this.#queues = new Queues(cluster?.queues ?? []);
+    this.devices = new Devices(cluster?.extended);
     this.#isLayer = cluster !== undefined;
   }
 
-  get hasQueues(): boolean {
-    return this.#clusterQueues.length > 0;
-  }
-
-  add(kind: Exclude<BatchKind, 'JobSet'>, object: NamedObject): void {
-    const { value, name, place } = object;
-    const namespace = object.namespace || 'default';
-    if (kind === 'ResourceClaim' && controllerOf(value)?.kind === 'Pod') {
-      this.#tally.skipped(kind, 'the simulated components create it');
-      return;
-    }
-    this.#tally.used(kind);
-    if (kind === 'PodGroup') this.#gangs.addGroup(namespace, name, value);
-    else if (kind === 'Workload') this.#gangs.addWorkload(namespace, name, value);
-    else if (kind === 'DeviceClass') this.devices.addClass(name, value);
-    else if (kind === 'ResourceSlice')
-      this.devices.addSlice(value, this.#tally.noteAt(place, `${kind} ${name}`));
+  add(kind: Exclude<BatchKind, 'JobSet'>, source: ManifestSource): void {
+    if (kind === 'PodGroup') this.#gangs.addGroup(source);
+    else if (kind === 'Workload') this.#gangs.addWorkload(source);
+    else if (kind === 'DeviceClass') this.devices.addClass(source);
+    else if (kind === 'ResourceSlice') this.devices.addSlice(source);
     else if (kind === 'ResourceClaim' || kind === 'ResourceClaimTemplate')
-      this.devices.addClaim(kind, namespace, name, value);
-    else this.#queues.add(kind, namespace, name, value);
-    if (kind === 'ClusterQueue') this.#clusterQueues.push({ name, place });
+      this.devices.addClaim(source);
+    else this.#queues.add(source);
+    this.hasQueues ||= kind === 'ClusterQueue';
   }
 
   /** Returns the workloads with their queues, gangs and devices, without those that are held. */
   finish(roots: readonly ImportedWorkload[]): ImportedWorkload[] {
-    for (const { name, place } of this.#clusterQueues) {
-      const queue = this.#queues.find('', name);
-      const note = this.#tally.noteAt(place, pathKey('ClusterQueue', '', name));
-      for (const what of typeof queue === 'string' ? [] : this.#queues.unmodelled(queue)) {
-        const omission = { ...unmodelled(`${what} in Kueue`, ''), affects: [] };
-        note(`${what} is not modelled and is skipped`, '', omission);
-      }
-    }
-    const members = roots.filter(({ links }) => links.group !== '');
+    const members = roots.filter(({ manifest }) => podGroupOf(manifest.template) !== '');
     const [ofGroup, ofSet] = [groupKey, memberKey].map((key) => podCounts(members, key));
     return roots.flatMap((root) => {
-      const { namespace, links, place } = root;
-      const note = this.#tally.noteAt(place, root.partOf ?? root.key);
-      for (const key of links.annotations) note(`the annotation ${key} is not modelled`, '');
-      const queued = this.#queued(root, note);
+      const { namespace, manifest } = root;
+      const queued = this.#queued(root);
       if (queued === null) return [];
       const pods = () => ({
         own: ofSet.get(memberKey(root)) ?? 0,
         all: ofGroup.get(groupKey(root)) ?? 0,
       });
-      const gang = links.group && this.#gangs.sizeOf(namespace, links.group, pods(), note);
-      const devices = this.#devicesOf(root, note);
+      const group = podGroupOf(manifest.template);
+      const gang = group && this.#gangs.sizeOf(namespace, group, pods(), omittingGroup(manifest));
+      const devices = this.#devicesOf(root);
       return { ...queued, behaviour: compact({ ...root.behaviour, gang, devices }) };
     });
   }
@@ -124,63 +103,78 @@ export class BatchCollector {
   }
 
   /** The nodes of a cluster below the manifests can have devices that no ResourceSlice shows. */
-  #devicesOf(root: ImportedWorkload, note: NoteTaker): JsonMap {
-    const { links, namespace } = root;
-    const all = this.devices.claimedBy(links.claims, namespace, podsOf(root), note);
+  #devicesOf(root: ImportedWorkload): JsonMap {
+    const { reading, template } = root.manifest;
+    const omit: OmitField = (reason, details) =>
+      reading.omit(template.spec, 'resourceClaims', reason, details);
+    const all = this.devices.claimedBy(template, root.namespace, podsOf(root), omit);
     const known = Object.entries(all).filter(([name]) => {
       if (this.#isLayer || this.devices.mostOf(name) > 0) return true;
-      const omission = unmodelled('device claims', 'kube-scheduler');
-      note('a claim is skipped, because no ResourceSlice has its devices', name, omission);
+      const reason = 'a claim is skipped, because no ResourceSlice has its devices';
+      omit(reason, { detail: name, bias: 'optimistic', affects: ['kube-scheduler'] });
       return false;
     });
     return Object.fromEntries(known);
   }
 
   /** A dump's Job that is not suspended runs today, so it is imported without its queue. */
-  #withoutQueue(root: ImportedWorkload, hold: Hold, note: NoteTaker): ImportedWorkload | null {
-    if (!this.#isLayer && !(root.links.isSuspended && isJob(root.kind))) {
-      note('a workload is imported to start at once', hold.reason);
+  #withoutQueue(root: ImportedWorkload, hold: Hold): ImportedWorkload | null {
+    const { reading, isSuspended, labels } = root.manifest;
+    if (!this.#isLayer && !(isSuspended && isJob(root.kind))) {
+      const omit = omittingLabel(root.manifest, LABEL_QUEUE);
+      omit('a workload is imported to start at once', { detail: hold.reason, bias: 'optimistic' });
       return root;
     }
     if (this.#isLayer) this.held.set(root.partOf ?? root.key, hold);
-    else if (root.links.queue !== '') note('a suspended Job is skipped', hold.reason);
-    if (root.partOf === undefined) this.#tally.unstored(root.kind, 'it is suspended');
+    else if (labels[LABEL_QUEUE])
+      this.#tally.warnAbout(reading, 'a suspended Job is skipped', hold.reason);
+    if (root.partOf === undefined) this.#tally.unstored(reading, 'it is suspended');
     return null;
   }
 
-  #queued(root: ImportedWorkload, note: NoteTaker): ImportedWorkload | null {
-    const { kind, namespace, links } = root;
-    const without = (reason: string, queue?: string) =>
-      this.#withoutQueue(root, { reason, queue }, note);
-    if (links.queue === '')
-      return links.isSuspended ? without('it is suspended, and nothing here resumes it') : root;
+  #queued(root: ImportedWorkload): ImportedWorkload | null {
+    const { kind, namespace } = root;
+    const without = (reason: string) => this.#withoutQueue(root, { reason });
+    const omit = omittingLabel(root.manifest, LABEL_QUEUE);
+    const label = this.#queues.localQueueOf(root.manifest);
+    if (label === '')
+      return root.manifest.isSuspended
+        ? without('it is suspended, and nothing here resumes it')
+        : root;
     if (kind === 'CronJob') return without("Kueue's admission of a CronJob's Jobs is not modelled");
     if (!isJob(kind)) {
-      note(`Kueue's admission of a ${kind} is not modelled: its pods start at once`, '');
+      omit(`Kueue's admission of a ${kind} is not modelled: its pods start at once`, {
+        bias: 'optimistic',
+      });
       return root;
     }
-    const queue = this.#queues.find(namespace || 'default', links.queue);
-    if (typeof queue === 'string') return without(`it waits for Kueue, and ${queue}`, links.queue);
+    const queue = this.#queues.find(namespace, label, omit);
+    if ('reason' in queue) return this.#withoutQueue(root, queue);
+    const { manifest } = queue;
+    const fields = { ...root.fields, queue: queue.fields.name };
+    if (manifest === undefined) return { ...root, spec: this.#withPriority(root), fields };
     const { requests } = readPodSpec(root.spec, root.labels).spec;
-    if (this.#queues.needsBorrowing(queue, requests, podsOf(root)))
+    if (needsBorrowing(manifest, requests, podsOf(root)))
       return without('it needs quota from its cohort, and borrowing is not modelled');
-    const features = this.#isLayer ? this.#queues.unmodelled(queue) : [];
-    if (features.length > 0) note(`its ClusterQueue is simulated without ${listed(features)}`, '');
-    const spec = this.#queues.admitted(queue, this.#withPriority(root, note), requests, note);
-    return { ...root, spec, fields: { ...root.fields, queue: queue.fields.name } };
+    const lacked = this.#isLayer ? this.#queues.lackedBy(manifest) : [];
+    if (lacked.length > 0) omit(`its ClusterQueue is simulated without ${listed(lacked)}`);
+    const spec = this.#queues.admitted(manifest, this.#withPriority(root), requests, omit);
+    return { ...root, spec, fields };
   }
 
   /** The model's Kueue orders Jobs by the priority of their pods. */
-  #withPriority({ spec, links }: ImportedWorkload, note: NoteTaker): JsonMap {
-    const name = links.queuePriority;
-    if (name === '') return spec;
+  #withPriority({ spec, manifest }: ImportedWorkload): PodSpecManifest {
+    const name = manifest.labels[LABEL_QUEUE_PRIORITY];
+    if (!name) return spec;
+    const omit = (reason: string): void =>
+      omittingLabel(manifest, LABEL_QUEUE_PRIORITY)(reason, { detail: name });
     const priority = this.#queues.priorityOf(name);
     if (priority === undefined) {
-      note('a WorkloadPriorityClass that is not in the input is skipped', name);
+      omit('a WorkloadPriorityClass that is not in the input is skipped');
     } else if (spec.priority ?? spec.priorityClassName) {
-      note("a WorkloadPriorityClass is skipped: the pods' own priority orders the queue", name);
+      omit("a WorkloadPriorityClass is skipped: the pods' own priority orders the queue");
     } else {
-      note('a WorkloadPriorityClass also orders its pods in the scheduler', name);
+      omit('a WorkloadPriorityClass also orders its pods in the scheduler');
       return { ...spec, priority, preemptionPolicy: 'Never' };
     }
     return spec;

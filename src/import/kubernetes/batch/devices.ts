@@ -1,136 +1,168 @@
-/** Imports dynamic resource allocation: claims become `devices`, and slices those of nodes. */
-import { groupBy } from '../../../../engine/core/index.ts';
-import { at, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from '../json.ts';
-import type { NoteTaker } from '../tally.ts';
+/**
+ * Imports dynamic resource allocation: claims become `devices`, and slices those of nodes. All
+ * classes of a driver select from the same devices, so they become one resource.
+ */
 
-const DRIVER = /device\.driver\s*==\s*["']([^"']+)["']/;
-
-interface DeviceClass {
-  readonly driver: string;
-  /** Whether it selects only some of its driver's devices. */
-  readonly isSelective: boolean;
-  /** Pods can also request its devices under this name. */
-  readonly extendedName: string;
-}
-
-interface Slice {
-  readonly node: string;
-  readonly driver: string;
-  readonly pool: string;
-  readonly generation: number;
-  readonly devices: number;
-}
+import { compareText, groupBy, groupsBy } from '../../../../engine/core/index.ts';
+import type { Bias } from '../../../../spec/scenario/index.ts';
+import { objectText, pathKey } from '../../reader/paths.ts';
+import type { OmitField } from '../../reader/reading.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { type DeviceClassManifest, readDeviceClass } from '../manifests/device-class.ts';
+import type { PodTemplateManifest } from '../manifests/pod-template.ts';
+import {
+  type DeviceClaim,
+  type DeviceRequest,
+  readDeviceClaim,
+} from '../manifests/resource-claim.ts';
+import { type DeviceSlice, readSlice } from '../manifests/resource-slice.ts';
 
 export class Devices {
-  readonly #classes = new Map<string, DeviceClass>();
-  /** The `devices` field of each claim and claim template, by kind, namespace and name. */
-  readonly #claims = new Map<string, JsonMap>();
-  readonly #slices: Slice[] = [];
+  readonly #classes = new Map<string, DeviceClassManifest>();
+  /** By kind, namespace and name. */
+  readonly #claims = new Map<string, DeviceClaim>();
+  readonly #slices: DeviceSlice[] = [];
+  /** The classes that workloads claim, by namespace. */
+  readonly #claimed = new Map<string, Set<string>>();
+  readonly #ofCluster: readonly string[];
   #ofNodes: ReadonlyMap<string, Readonly<Record<string, number>>> | undefined;
 
-  addClass(name: string, { spec }: JsonMap): void {
-    const rules = listOf(at(spec, 'selectors')).map((one) => textOf(at(one, 'cel', 'expression')));
-    this.#classes.set(name, {
-      driver: DRIVER.exec(rules.join())?.[1] ?? name,
-      isSelective: rules.some((rule) => rule.replace(DRIVER, '').trim() !== ''),
-      extendedName: textOf(at(spec, 'extendedResourceName')),
-    });
+  /** `ofCluster`: the extended resources of the nodes below the manifests. */
+  constructor(ofCluster: readonly string[] = []) {
+    this.#ofCluster = ofCluster;
   }
 
-  addClaim(kind: string, namespace: string, name: string, { spec }: JsonMap): void {
-    const claim = kind === 'ResourceClaim' ? spec : at(spec, 'spec');
-    this.#claims.set(`${kind} ${namespace}/${name}`, mapOf(at(claim, 'devices')));
+  addClass(source: ManifestSource): void {
+    this.#classes.set(source.object.name, readDeviceClass(source));
   }
 
-  addSlice({ spec }: JsonMap, note: NoteTaker): void {
-    const node = textOf(at(spec, 'nodeName'));
-    const devices = listOf(at(spec, 'devices'));
-    if (node === '') {
-      note('devices that belong to no single node are not modelled and are skipped', '');
-      return;
-    }
-    const has = (key: string): boolean =>
-      devices.some((one) => at(one, key) ?? at(one, 'basic', key));
-    for (const key of ['consumesCounters', 'allowMultipleAllocations', 'taints'].filter(has))
-      note(`${key} of devices is not modelled: each device serves one pod`, '');
-    this.#slices.push({
-      node,
-      driver: textOf(at(spec, 'driver')),
-      pool: textOf(at(spec, 'pool', 'name')),
-      generation: numberOf(at(spec, 'pool', 'generation'), 0),
-      devices: devices.length,
-    });
+  addClaim(source: ManifestSource): void {
+    this.#claims.set(objectText(source.object), readDeviceClaim(source));
   }
 
-  /** By node, and then by class. A driver also counts as the class of its name. */
+  addSlice(source: ManifestSource): void {
+    const slice = readSlice(source);
+    if (slice !== undefined) this.#slices.push(slice);
+  }
+
+  /** By node, and then by resource. */
   get ofNodes(): ReadonlyMap<string, Readonly<Record<string, number>>> {
     if (this.#ofNodes !== undefined) return this.#ofNodes;
     const nodes = new Map<string, Record<string, number>>();
-    for (const slices of groupBy(this.#slices, (one) => `${one.driver} ${one.pool}`).values()) {
-      const latest = slices.reduce((most, { generation }) => Math.max(most, generation), 0);
-      for (const { node, driver, devices } of slices.filter((one) => one.generation === latest)) {
-        const counts = nodes.get(node) ?? {};
-        for (const name of this.#namesOf(driver)) counts[name] = (counts[name] ?? 0) + devices;
-        nodes.set(node, counts);
+    for (const [driver, own] of groupBy(this.#slices, (one) => one.driver)) {
+      const names = this.#resourcesOf(driver);
+      for (const slices of groupsBy(own, ({ pool }) => pool)) {
+        const latest = slices.reduce((most, { generation }) => Math.max(most, generation), 0);
+        for (const { node, devices } of slices.filter((one) => one.generation === latest)) {
+          const counts = nodes.get(node) ?? {};
+          for (const name of names) counts[name] = (counts[name] ?? 0) + devices;
+          nodes.set(node, counts);
+        }
       }
     }
     this.#ofNodes = nodes;
     return nodes;
   }
 
-  #namesOf(driver: string): Set<string> {
-    const names = [...this.#classes].flatMap(([name, one]) =>
-      one.driver === driver ? [name, one.extendedName] : [],
-    );
-    return new Set((names.length > 0 ? names : [driver]).filter(Boolean));
+  #classesOf(driver: string): DeviceClassManifest[] {
+    return [...this.#classes.values()]
+      .filter((one) => one.driver === driver)
+      .sort((a, b) => compareText(a.name, b.name));
   }
 
-  /** The most devices of a class that one node has. */
+  /** An extended resource comes first, because containers request the devices under that name. */
+  #sharedName(driver: string): string {
+    const classes = this.#classesOf(driver);
+    const own = classes.map(({ name }) => name);
+    const names = [
+      ...classes.flatMap(({ extendedName }) => extendedName || []),
+      ...(own.length === 1 ? [...own, driver] : [driver, ...own]),
+    ];
+    return names.find((name) => this.#ofCluster.includes(name)) ?? names[0];
+  }
+
+  #resourcesOf(driver: string): Set<string> {
+    const names = new Set([this.#sharedName(driver)]);
+    for (const { reading, extendedName } of this.#classesOf(driver)) {
+      if (!extendedName || names.has(extendedName)) continue;
+      names.add(extendedName);
+      const reason = 'a second extended resource of a driver gets devices of its own';
+      reading.omit(reading.value.spec, 'extendedResourceName', reason, { bias: 'optimistic' });
+    }
+    return names;
+  }
+
+  /** The resource that stands for a class. It is the class's name if no node has its devices. */
+  resourceOf(name: string): string {
+    const driver = this.#classes.get(name)?.driver ?? name;
+    const shared = this.#sharedName(driver);
+    const isKnown =
+      this.#ofCluster.includes(shared) || this.#slices.some((one) => one.driver === driver);
+    return isKnown ? shared : name;
+  }
+
+  /** Whether a namespace claims the devices of this class through another class too. */
+  isShared(namespace: string, name: string): boolean {
+    // The quota of an extended resource also counts the claims for its devices.
+    if (name.includes('/')) return false;
+    return [...(this.#claimed.get(namespace) ?? [])].some(
+      (other) => other !== name && this.resourceOf(other) === this.resourceOf(name),
+    );
+  }
+
+  /** The most devices of a resource that one node has. */
   mostOf(name: string): number {
     return [...this.ofNodes.values()].reduce((most, one) => Math.max(most, one[name] ?? 0), 0);
   }
 
-  /** The devices of one pod, by class. `pods` is the number of pods with these claims. */
+  /** The devices of one pod, by resource. `pods` is the number of pods with this template. */
   claimedBy(
-    claims: readonly Json[],
+    { spec }: PodTemplateManifest,
     namespace: string,
     pods: number,
-    note: NoteTaker,
+    omit: OmitField,
   ): Record<string, number> {
     const devices: Record<string, number> = {};
-    for (const claim of claims) {
-      const { resourceClaimName, resourceClaimTemplateName } = mapOf(at(claim, 'source') ?? claim);
+    for (const claim of spec?.resourceClaims ?? []) {
+      const { resourceClaimName, resourceClaimTemplateName = '' } = claim.source ?? claim;
       const kind = resourceClaimName ? 'ResourceClaim' : 'ResourceClaimTemplate';
-      const name = textOf(resourceClaimName || resourceClaimTemplateName);
-      const found = this.#claims.get(`${kind} ${namespace}/${name}`);
-      if (found === undefined) note(`a ${kind} that is not in the input is skipped`, name);
+      const name = resourceClaimName || resourceClaimTemplateName;
+      const found = this.#claims.get(pathKey(kind, namespace, name));
+      const skip = (reason: string): void => omit(reason, { detail: name, bias: 'optimistic' });
+      if (found === undefined) skip(`a ${kind} that is not in the input is skipped`);
       else if (resourceClaimName && pods > 1)
-        note('a ResourceClaim that several pods share is not modelled and is skipped', name);
+        skip('a ResourceClaim that several pods share is not modelled and is skipped');
       else {
-        if (listOf(found.constraints).length > 0)
-          note('constraints of a device claim are not modelled and are skipped', name);
-        for (const request of listOf(found.requests)) this.#request(request, devices, note);
+        if (found.constraints?.length)
+          skip('constraints of a device claim are not modelled and are skipped');
+        for (const request of found.requests ?? [])
+          this.#request(request, namespace, devices, omit);
       }
     }
     return devices;
   }
 
-  #request(request: Json, into: Record<string, number>, note: NoteTaker): void {
-    const choices = listOf(at(request, 'firstAvailable'));
-    const wanted = mapOf(choices.at(0) ?? at(request, 'exactly') ?? request);
-    const name = textOf(wanted.deviceClassName);
+  #request(
+    request: DeviceRequest,
+    namespace: string,
+    into: Record<string, number>,
+    omit: OmitField,
+  ): void {
+    const choices = request.firstAvailable ?? [];
+    const wanted = choices.at(0) ?? request.exactly ?? request;
+    const name = wanted.deviceClassName;
     // Administrative access leaves the device free for other pods.
-    if (name === '' || wanted.adminAccess === true) return;
-    if (choices.length > 1) note('only the first choice of firstAvailable is modelled', name);
-    if (
-      listOf(wanted.selectors).length > 0 ||
-      wanted.capacity ||
-      this.#classes.get(name)?.isSelective
-    )
-      note('device selectors are not evaluated: every device of the driver matches', name);
+    if (!name || wanted.adminAccess) return;
+    const note = (reason: string, bias: Bias): void => omit(reason, { detail: name, bias });
+    if (choices.length > 1)
+      note('only the first choice of firstAvailable is modelled', 'pessimistic');
+    if (wanted.selectors?.length || wanted.capacity || this.#classes.get(name)?.isSelective)
+      note('device selectors are not evaluated: every device of the driver matches', 'optimistic');
+    this.#claimed.set(namespace, (this.#claimed.get(namespace) ?? new Set<string>()).add(name));
+    const resource = this.resourceOf(name);
     const isAll = wanted.allocationMode === 'All';
-    if (isAll && this.mostOf(name) === 0) note('allocationMode All counts as one device', name);
-    const count = isAll ? this.mostOf(name) : numberOf(wanted.count, 1);
-    into[name] = (into[name] ?? 0) + Math.max(1, count);
+    const amount = isAll ? this.mostOf(resource) : wanted.count;
+    if (isAll && amount === 0) note('allocationMode All counts as one device', 'optimistic');
+    into[resource] = (into[resource] ?? 0) + (amount || 1);
   }
 }

@@ -1,6 +1,7 @@
 /** The kinds of Kueue, JobSet, pod groups and device claims whose content the import reads. */
+
 import { JOB_SET, KUEUE_KINDS } from '../../../../spec/objects/index.ts';
-import { at, type Json, listOf, textOf } from '../json.ts';
+import { at, type Json, keyOf, textOf } from '../json.ts';
 import { groupOf } from '../kinds.ts';
 
 export const KUEUE_GROUP = 'kueue.x-k8s.io';
@@ -12,6 +13,15 @@ const KINDS = {
   'resource.k8s.io': ['DeviceClass', 'ResourceClaim', 'ResourceClaimTemplate', 'ResourceSlice'],
 } as const;
 export type BatchKind = (typeof KINDS)[keyof typeof KINDS][number];
+
+export const NAMESPACED_BATCH_KINDS: ReadonlySet<BatchKind | undefined> = new Set([
+  'JobSet',
+  'LocalQueue',
+  'PodGroup',
+  'ResourceClaim',
+  'ResourceClaimTemplate',
+  'Workload',
+]);
 
 /** The presets store these themselves, with a content that an object set cannot give them. */
 export const PRESET_RESOURCES: readonly string[] = [JOB_SET, ...Object.values(KUEUE_KINDS)].map(
@@ -26,7 +36,7 @@ export function batchKindOf(value: Json | undefined): BatchKind | undefined {
   );
   const isEmpty =
     kind === 'JobSet'
-      ? listOf(at(value, 'spec', 'replicatedJobs')).length === 0
+      ? keyOf(at(value, 'spec', 'replicatedJobs') ?? []) === '[]'
       : kind.endsWith('Queue') && at(value, 'spec') === undefined;
   return isEmpty ? undefined : kinds.find((one) => one === kind);
 }

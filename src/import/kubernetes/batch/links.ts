@@ -1,56 +1,30 @@
-/** Reads the names by which a workload refers to a queue, a pod group and device claims. */
-import { LABEL_QUEUE } from '../../../../spec/objects/index.ts';
-import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
+/** Finds the names by which a workload refers to a queue and a pod group, and their fields. */
 
-const LABEL_PRIORITY = 'kueue.x-k8s.io/priority-class';
-const LABEL_COSCHEDULING = 'scheduling.x-k8s.io/pod-group';
-/** The labels of a workload itself that the import reads. */
-export const BATCH_LABELS: readonly string[] = [LABEL_QUEUE, LABEL_PRIORITY];
-/** Annotations that change how Kueue or JobSet places or admits a workload. */
-export const BATCH_ANNOTATIONS: readonly string[] = [
-  ...['required', 'preferred', 'unconstrained', 'slice-required'].map(
-    (level) => `kueue.x-k8s.io/podset-${level}-topology`,
-  ),
-  'kueue.x-k8s.io/job-min-parallelism',
-  'kueue.x-k8s.io/elastic-job',
-  'alpha.jobset.sigs.k8s.io/exclusive-topology',
-];
-/** The PodSpec fields that `linksOf` reads. */
-export const LINK_FIELDS: readonly string[] = ['resourceClaims', 'schedulingGroup', 'workloadRef'];
+import type { OmitField } from '../../reader/reading.ts';
+import { LABEL_COSCHEDULING, type PodTemplateManifest } from '../manifests/pod-template.ts';
+import type { WorkloadManifest } from '../manifests/workload.ts';
 
-export interface WorkloadLinks {
-  /** The name of a LocalQueue, or ''. */
-  readonly queue: string;
-  /** The name of a WorkloadPriorityClass, or ''. */
-  readonly queuePriority: string;
-  /** Whether it is a suspended Job, or creates such Jobs. */
-  readonly isSuspended: boolean;
-  /** The name of a PodGroup, or WORKLOAD/GROUP, or ''. */
-  readonly group: string;
-  readonly claims: readonly Json[];
-  /** Those of `BATCH_ANNOTATIONS` that it has. */
-  readonly annotations: readonly string[];
+/** The name of a PodGroup, or WORKLOAD/GROUP, or ''. */
+export function podGroupOf({ metadata, spec }: PodTemplateManifest): string {
+  const { schedulingGroup, workloadRef } = spec ?? {};
+  if (workloadRef) return `${workloadRef.name}/${workloadRef.podGroup}`;
+  return schedulingGroup?.podGroupName ?? metadata?.labels?.[LABEL_COSCHEDULING] ?? '';
 }
 
-function groupOf(template: Json | undefined): string {
-  const { schedulingGroup, workloadRef } = mapOf(at(template, 'spec'));
-  if (workloadRef) return ['name', 'podGroup'].map((key) => textOf(at(workloadRef, key))).join('/');
-  return textOf(
-    at(schedulingGroup, 'podGroupName') ?? at(template, 'metadata', 'labels', LABEL_COSCHEDULING),
-  );
+export function omittingGroup({
+  reading,
+  template: { metadata, spec },
+}: WorkloadManifest): OmitField {
+  const key = (['workloadRef', 'schedulingGroup'] as const).find((one) => spec?.[one]);
+  return (reason, details) =>
+    key === undefined
+      ? reading.omit(metadata?.labels, LABEL_COSCHEDULING, reason, details)
+      : reading.omit(spec, key, reason, details);
 }
 
-export function linksOf(kind: string, value: JsonMap, template: Json | undefined): WorkloadLinks {
-  const job = kind === 'CronJob' ? at(value, 'spec', 'jobTemplate') : value;
-  const label = (key: string): string => textOf(at(job, 'metadata', 'labels', key));
-  return {
-    queue: label(LABEL_QUEUE),
-    queuePriority: label(LABEL_PRIORITY),
-    isSuspended: at(job, 'spec', 'suspend') === true,
-    group: groupOf(template),
-    claims: listOf(at(template, 'spec', 'resourceClaims')),
-    annotations: BATCH_ANNOTATIONS.filter((key) =>
-      [job, template].some((one) => at(one, 'metadata', 'annotations', key) !== undefined),
-    ),
-  };
+/** The label can be absent, since a workload joins the default queue without one. */
+export function omittingLabel({ reading }: WorkloadManifest, label: string): OmitField {
+  const job = reading.object.kind === 'CronJob' ? ['spec', 'jobTemplate'] : [];
+  return (reason, details) =>
+    reading.omitAt([...job, 'metadata', 'labels', label], reason, details);
 }

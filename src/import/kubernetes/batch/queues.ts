@@ -1,59 +1,67 @@
-/** Imports Kueue's queues, and finds the ClusterQueue of a Job. */
-import type { ResourceList } from '../../../../spec/objects/index.ts';
-import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../../scenario/index.ts';
+/** Collects Kueue's queues, and finds the ClusterQueue of a workload. */
+
+import { LABEL_QUEUE, type ResourceList } from '../../../../spec/objects/index.ts';
 import { listed } from '../../listed.ts';
-import { at, compact, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
-import type { NoteTaker } from '../tally.ts';
+import type { OmitField } from '../../reader/reading.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { type JsonMap, trimmed } from '../json.ts';
+import {
+  type ClusterQueueManifest,
+  queueFields,
+  readClusterQueue,
+} from '../manifests/cluster-queue.ts';
+import { LOCAL_QUEUE, type LocalQueueSpec } from '../manifests/local-queue.ts';
+import type { PodSpecManifest } from '../manifests/pod-template.ts';
+import { type FlavorReading, RESOURCE_FLAVOR } from '../manifests/resource-flavor.ts';
+import type { WorkloadManifest } from '../manifests/workload.ts';
+import { WORKLOAD_PRIORITY_CLASS } from '../manifests/workload-priority-class.ts';
 
 export interface ImportedQueue {
   /** Its entry in the preset's `queues`. */
   readonly fields: JsonMap;
-  /** Its manifest's spec. Absent for a queue of the cluster's scenario. */
-  readonly spec?: JsonMap;
+  /** Absent for a queue of the cluster's scenario. */
+  readonly manifest?: ClusterQueueManifest;
 }
 
-const resourcesOf = (flavor: Json): readonly Json[] => listOf(at(flavor, 'resources'));
-const flavorsOf = (group: Json): readonly Json[] => listOf(at(group, 'flavors'));
-const canBorrow = ({ cohort, cohortName }: JsonMap = {}): boolean => Boolean(cohort || cohortName);
-const isStopped = (spec: Json | undefined): boolean =>
-  textOf(at(spec, 'stopPolicy'), 'None') !== 'None';
-
-/** In billionths, summed over the flavors. */
-function nominalQuotas(spec: JsonMap): Map<string, bigint> {
-  const quotas = new Map<string, bigint>();
-  for (const resource of listOf(spec.resourceGroups).flatMap(flavorsOf).flatMap(resourcesOf)) {
-    const name = textOf(at(resource, 'name'));
-    const nano = parseQuantity(textOf(at(resource, 'nominalQuota'))) ?? 0n;
-    quotas.set(name, (quotas.get(name) ?? 0n) + nano);
-  }
-  return quotas;
+/** Why a workload of manifests creates no pods in the simulation. */
+export interface Hold {
+  readonly reason: string;
+  /** The queue that it names, if a declaration of that queue would admit it. */
+  readonly queue?: string;
 }
 
-function queueFields(name: string, spec: JsonMap): JsonMap {
-  const quotas = Object.fromEntries(nominalQuotas(spec));
-  const { cpu, memory, pods: _, 'ephemeral-storage': __, ...others } = quotas;
-  return compact({
-    name,
-    cpu: cpu === undefined ? undefined : formatUnit('cpu', milliOf(cpu)),
-    memory: memory === undefined ? undefined : formatUnit('bytes', unitsOf(memory)),
-    extended: Object.fromEntries(Object.entries(others).map(([key, nano]) => [key, unitsOf(nano)])),
-    strategy: spec.queueingStrategy === 'StrictFIFO' ? 'StrictFIFO' : undefined,
-  });
-}
+const DEFAULT_QUEUE = 'default';
+/** Kueue's default managedJobsNamespaceSelector leaves these out. */
+const UNMANAGED = ['kube-system', 'kueue-system'];
 
-/** What one pod requests, in the units of `nominalQuotas`. */
+const isStopped = ({ stopPolicy = 'None' }: LocalQueueSpec = {}): boolean => stopPolicy !== 'None';
+
+/** What one pod requests, in billionths. */
 function requestedNanos({ cpuMilli, memoryBytes, extended }: ResourceList): [string, number][] {
   return Object.entries({ cpu: cpuMilli / 1000, memory: memoryBytes, ...extended })
     .filter(([, amount]) => amount > 0)
     .map(([name, amount]) => [name, Math.round(amount * 1e9)]);
 }
 
+/** Whether only borrowed quota can hold so many pods. */
+export function needsBorrowing(
+  { reading, quotas }: ClusterQueueManifest,
+  requests: ResourceList,
+  pods: number,
+): boolean {
+  const { cohort, cohortName } = reading.value.spec ?? {};
+  if (!cohort && !cohortName) return false;
+  return requestedNanos(requests).some(
+    ([name, nano]) => pods * nano > (quotas.get(name) ?? Infinity),
+  );
+}
+
 export class Queues {
   readonly #queues = new Map<string, ImportedQueue>();
   readonly #ofCluster: readonly JsonMap[];
-  /** The specs of LocalQueues, by namespace and name. */
-  readonly #local = new Map<string, JsonMap>();
-  readonly #flavors = new Map<string, JsonMap>();
+  /** By namespace, and then by name. */
+  readonly #local = new Map<string, Map<string, LocalQueueSpec>>();
+  readonly #flavors = new Map<string, FlavorReading>();
   readonly #priorities = new Map<string, number>();
 
   constructor(ofCluster: readonly JsonMap[]) {
@@ -65,94 +73,99 @@ export class Queues {
     return [...this.#queues.values()].map(({ fields }) => fields);
   }
 
-  add(kind: string, namespace: string, name: string, value: JsonMap): void {
-    const spec = mapOf(value.spec);
-    if (kind === 'ClusterQueue') this.#queues.set(name, { fields: queueFields(name, spec), spec });
-    else if (kind === 'LocalQueue') this.#local.set(`${namespace}/${name}`, spec);
-    else if (kind === 'ResourceFlavor') this.#flavors.set(name, spec);
-    else if (typeof value.value === 'number') this.#priorities.set(name, value.value);
+  add(source: ManifestSource): void {
+    const { kind, namespace, name } = source.object;
+    if (kind === 'ClusterQueue') {
+      const manifest = readClusterQueue(source);
+      this.#queues.set(name, { fields: queueFields(manifest), manifest });
+    } else if (kind === 'LocalQueue') {
+      const { spec = {} } = source.read(LOCAL_QUEUE).value;
+      this.#local.set(namespace, (this.#local.get(namespace) ?? new Map()).set(name, spec));
+    } else if (kind === 'ResourceFlavor') this.#flavors.set(name, source.read(RESOURCE_FLAVOR));
+    else this.#priorities.set(name, source.read(WORKLOAD_PRIORITY_CLASS).value.value ?? 0);
   }
 
   priorityOf(name: string): number | undefined {
     return this.#priorities.get(name);
   }
 
-  /** The queue, or why it admits nothing. Without a LocalQueue, the label is its name. */
-  find(namespace: string, label: string): ImportedQueue | string {
-    const local = this.#local.get(`${namespace}/${label}`);
-    const name = textOf(local?.clusterQueue, label);
+  /**
+   * The LocalQueue of a workload, or ''. At creation, Kueue's webhook labels a workload with the
+   * default queue of its namespace (kueue pkg/controller/jobframework/defaults.go).
+   */
+  localQueueOf({ labels, isAdmitted, reading }: WorkloadManifest): string {
+    const { namespace } = reading.object;
+    const hasDefault =
+      this.#local.get(namespace)?.has(DEFAULT_QUEUE) && !UNMANAGED.includes(namespace);
+    return labels[LABEL_QUEUE] || (hasDefault && !isAdmitted ? DEFAULT_QUEUE : '');
+  }
+
+  /**
+   * The ClusterQueue behind a LocalQueue, or why it admits nothing. A scenario has no LocalQueues,
+   * so the label can name one of its queues, unless the input shows those of the namespace.
+   */
+  find(namespace: string, label: string, omit: OmitField): ImportedQueue | Hold {
+    const waits = (why: string, queue?: string): Hold => ({
+      reason: `it waits for Kueue, and ${why}`,
+      queue,
+    });
+    const local = this.#local.get(namespace)?.get(label);
+    if (local === undefined && this.#local.has(namespace))
+      return waits(`its namespace has no LocalQueue ${label}`);
+    const name = local === undefined ? label : (local.clusterQueue ?? '');
     const fields = this.#ofCluster.find((one) => one.name === name);
     if (fields !== undefined && !this.#queues.has(name)) this.#queues.set(name, { fields });
     const queue = this.#queues.get(name);
-    if (queue === undefined)
-      return `${local ? 'ClusterQueue' : 'LocalQueue'} ${name} is not in the input`;
-    return isStopped(local) || isStopped(queue.spec) ? `the queue ${label} is stopped` : queue;
+    const isGuess = local === undefined && fields === undefined;
+    if (queue === undefined || (isGuess && this.#local.size > 0))
+      return waits(`${local ? 'ClusterQueue' : 'LocalQueue'} ${name} is not in the input`, name);
+    if (isStopped(local) || isStopped(queue.manifest?.reading.value.spec))
+      return waits(`the queue ${label} is stopped`);
+    if (isGuess) {
+      const reason = 'the input has no LocalQueue, so the ClusterQueue of that name is assumed';
+      omit(reason, { detail: label, bias: 'optimistic' });
+    }
+    return queue;
   }
 
-  /** The features of a ClusterQueue that the model lacks. */
-  unmodelled({ spec }: ImportedQueue): string[] {
-    if (spec === undefined) return [];
-    const { preemption, resourceGroups, namespaceSelector } = spec;
-    const policies = ['withinClusterQueue', 'reclaimWithinCohort'].map((key) =>
-      at(preemption, key),
-    );
-    const flavors = listOf(resourceGroups).flatMap(flavorsOf);
-    const quotas = nominalQuotas(spec);
-    const used = {
-      'borrowing in a cohort': canBorrow(spec),
-      preemption: policies.some((policy) => textOf(policy, 'Never') !== 'Never'),
-      'fair sharing': spec.fairSharing ?? spec.admissionScope,
-      'admission checks': listOf(spec.admissionChecks).length > 0 || spec.admissionChecksStrategy,
-      'a choice of flavors': listOf(resourceGroups).some((one) => flavorsOf(one).length > 1),
-      topology: flavors.some((one) => this.#flavorOf(one).topologyName),
-      'a namespace selector': Object.keys(mapOf(namespaceSelector)).length > 0,
-      'a quota of pods or ephemeral storage': quotas.has('pods') || quotas.has('ephemeral-storage'),
-    };
-    return Object.entries(used).flatMap(([feature, isUsed]) => (isUsed ? feature : []));
-  }
-
-  #flavorOf(quota: Json): JsonMap {
-    return this.#flavors.get(textOf(at(quota, 'name'))) ?? {};
-  }
-
-  /** Whether only borrowed quota can hold so many pods. */
-  needsBorrowing({ spec }: ImportedQueue, requests: ResourceList, pods: number): boolean {
-    const quotas = nominalQuotas(spec ?? {});
-    return (
-      canBorrow(spec) &&
-      requestedNanos(requests).some(([name, nano]) => pods * nano > (quotas.get(name) ?? Infinity))
-    );
+  /** The fields of a ClusterQueue and of its flavors that the model lacks. */
+  lackedBy({ reading }: ClusterQueueManifest): string[] {
+    const flavors = (reading.value.spec?.resourceGroups ?? [])
+      .flatMap((group) => group.flavors ?? [])
+      .flatMap(({ name = '' }) => this.#flavors.get(name) ?? []);
+    return [reading, ...flavors]
+      .flatMap((one) => one.omissionsAt([]))
+      .flatMap(({ kind, field = [] }) => (kind === 'not-modelled' ? field : []));
   }
 
   /** The PodSpec with the node labels and tolerations of its flavors, which Kueue adds. */
   admitted(
-    { spec }: ImportedQueue,
-    pod: JsonMap,
+    { reading, quotas }: ClusterQueueManifest,
+    pod: PodSpecManifest,
     requests: ResourceList,
-    note: NoteTaker,
-  ): JsonMap {
-    if (spec === undefined) return pod;
+    omit: OmitField,
+  ): PodSpecManifest {
+    const { namespaceSelector, resourceGroups = [] } = reading.value.spec ?? {};
     const names = requestedNanos(requests).map(([name]) => name);
-    const quotas = nominalQuotas(spec);
     const uncovered = names.filter((name) => !quotas.has(name));
-    if (uncovered.length > 0)
-      note(
-        'by default, Kueue admits nothing that requests a resource without quota',
-        listed(uncovered),
-      );
-    if (!spec.namespaceSelector)
-      note('its ClusterQueue has no namespaceSelector, so the real one admits nothing', '');
-    const choices = listOf(spec.resourceGroups)
-      .map(flavorsOf)
+    const bias = 'optimistic';
+    if (uncovered.length > 0) {
+      const reason = 'by default, Kueue admits nothing that requests a resource without quota';
+      omit(reason, { detail: listed(uncovered), bias });
+    }
+    if (!namespaceSelector)
+      omit('its ClusterQueue has no namespaceSelector, so the real one admits nothing', { bias });
+    const choices = resourceGroups
+      .map(({ flavors = [] }) => flavors)
       .filter((all) =>
-        all.flatMap(resourcesOf).some((one) => names.includes(textOf(at(one, 'name')))),
+        all.some(({ resources }) => resources?.some(({ name = '' }) => names.includes(name))),
       )
-      .map((all) => all.map((one) => this.#flavorOf(one)));
-    const labels = choices.flatMap((all) => (all.length === 1 ? [mapOf(all[0].nodeLabels)] : []));
-    return compact({
+      .map((all) => all.map(({ name = '' }) => this.#flavors.get(name)?.value.spec ?? {}));
+    const labels = choices.map((all) => (all.length === 1 ? all[0].nodeLabels : {}));
+    return trimmed({
       ...pod,
       nodeSelector: Object.assign({}, ...labels, pod.nodeSelector),
-      tolerations: [pod, ...choices.flat()].flatMap(({ tolerations }) => listOf(tolerations)),
+      tolerations: [pod, ...choices.flat()].flatMap(({ tolerations = [] }) => tolerations),
     });
   }
 }

@@ -1,14 +1,22 @@
 /** Applies the inline patches of a Cluster API ClusterClass to one of its templates. */
 
 import { parseManifest } from '../../../scenario/index.ts';
-import { at, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
-import { textList } from '../resource-rules.ts';
-import { type Declared, unreadPart } from './settings.ts';
+import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
+import {
+  CAPI_OBJECT,
+  type CapiClass,
+  type CapiManifest,
+  type ClassPatchOperation,
+  type ClassPatchSelector,
+} from '../manifests/cluster-api-objects.ts';
+import { settingsOf } from '../manifests/program-settings.ts';
+import { unreadPart } from '../omissions.ts';
+import type { NoteTaker } from '../tally.ts';
 
 /** The part of a topology that a template is for. */
 export interface PatchTarget {
-  /** The key in `matchResources`: controlPlane, machineDeploymentClass or machinePoolClass. */
-  readonly part: string;
+  /** The key in `matchResources`. */
+  readonly part: 'controlPlane' | 'machineDeploymentClass' | 'machinePoolClass';
   readonly className: string;
   readonly variables: JsonMap;
 }
@@ -36,11 +44,11 @@ function rendered(template: string, variables: JsonMap): string | undefined {
   return text.includes('{{') ? undefined : text;
 }
 
-function patchValue(patch: JsonMap, variables: JsonMap): Json | undefined {
-  const { variable, template } = mapOf(patch.valueFrom);
-  if (variable !== undefined) return at(variables, ...textOf(variable).split('.'));
+function patchValue(patch: ClassPatchOperation, variables: JsonMap): Json | undefined {
+  const { variable, template } = patch.valueFrom ?? {};
+  if (variable !== undefined) return at(variables, ...variable.split('.'));
   if (template === undefined) return patch.value;
-  const text = rendered(textOf(template), variables);
+  const text = rendered(template, variables);
   return text === undefined ? undefined : parseManifest(text).value;
 }
 
@@ -60,37 +68,46 @@ function patched(into: Json | undefined, steps: string[], op: string, value?: Js
   return { ...mapOf(into), [step]: inner };
 }
 
-function selects(selector: Json | undefined, template: JsonMap, target: PatchTarget): boolean {
-  const match = at(selector, 'matchResources', target.part);
+function selects(
+  selector: ClassPatchSelector | undefined,
+  template: CapiManifest,
+  target: PatchTarget,
+): boolean {
+  const match = selector?.matchResources?.[target.part];
   const isNamed = (name: string): boolean =>
     name === target.className ||
     (name.endsWith('*') && target.className.startsWith(name.slice(0, -1))) ||
     (name.startsWith('*') && target.className.endsWith(name.slice(1)));
-  if (at(selector, 'kind') !== template.kind) return false;
-  return isMap(match) ? textList(match.names).some(isNamed) : match === true;
+  if (selector?.kind !== template.kind) return false;
+  return typeof match === 'object' ? (match.names ?? []).some(isNamed) : match === true;
 }
 
-export function withPatches(template: JsonMap, owner: Declared, target: PatchTarget): JsonMap {
-  let result = template;
-  for (const patch of listOf(at(owner.value, 'spec', 'patches')).map(mapOf)) {
+export function withPatches(
+  template: CapiManifest,
+  { patches = [] }: CapiClass,
+  target: PatchTarget,
+  note: NoteTaker,
+): CapiManifest {
+  let result: Json = template;
+  for (const patch of patches) {
     const skip = (): void => {
-      const what = `the patch ${textOf(patch.name)}`;
-      owner.note('a patch needs a template function or an extension', what, unreadPart(what));
+      const what = `the patch ${patch.name ?? ''}`;
+      note('a patch needs a template function or an extension', what, unreadPart(what));
     };
     if (patch.external !== undefined) skip();
-    const enabled = rendered(textOf(patch.enabledIf, 'true'), target.variables)?.trim();
+    const enabled = rendered(patch.enabledIf ?? 'true', target.variables)?.trim();
     if (enabled !== undefined && enabled !== 'true') continue;
-    const operations = listOf(patch.definitions)
-      .filter((definition) => selects(at(definition, 'selector'), template, target))
-      .flatMap((definition) => listOf(at(definition, 'jsonPatches')).map(mapOf))
-      .filter(({ path }) => READ_PATH.test(textOf(path)));
+    const operations = (patch.definitions ?? [])
+      .filter((definition) => selects(definition.selector, template, target))
+      .flatMap((definition) => definition.jsonPatches ?? [])
+      .filter(({ path = '' }) => READ_PATH.test(path));
     for (const operation of operations) {
-      const op = textOf(operation.op);
-      const steps = textOf(operation.path).split('/').slice(1, PATH_STEPS_MAX);
+      const { op = '', path = '' } = operation;
+      const steps = path.split('/').slice(1, PATH_STEPS_MAX);
       const value = op === 'remove' ? undefined : patchValue(operation, target.variables);
       if (enabled === undefined || (value === undefined && op !== 'remove')) skip();
-      else result = mapOf(patched(result, steps, op, value));
+      else result = patched(result, steps, op, value);
     }
   }
-  return result;
+  return settingsOf(CAPI_OBJECT, result, note);
 }

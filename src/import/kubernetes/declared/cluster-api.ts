@@ -2,75 +2,112 @@
  * Imports one cluster of Cluster API, v1beta1 or v1beta2: its control plane, its MachineDeployments
  * and MachinePools, and the templates that they or its ClusterClass refer to.
  */
+
 import type { ManagedProvider } from '../../../../spec/scenario/index.ts';
 import { extraArgsOf, kubeletFieldsOf } from '../command-flags.ts';
 import type { Configuration } from '../configuration.ts';
-import { encryptionOf } from '../encryption.ts';
-import { at, type Json, type JsonMap, listOf, mapOf, numberOf, textOf, textsOf } from '../json.ts';
-import { textList } from '../resource-rules.ts';
+import { type JsonMap, textOf, textsOf } from '../json.ts';
+import {
+  CAPI_OBJECT,
+  type CapiClass,
+  type CapiManifest,
+  type CapiReference,
+  type CapiSpec,
+  type CapiTopology,
+  GROUP_SIZE,
+  SKIP_PROXY,
+  type TemplateHolder,
+  type TopologyPart,
+} from '../manifests/cluster-api-objects.ts';
+import { ENCRYPTION_CONFIGURATION, encryptionOf } from '../manifests/encryption-configuration.ts';
+import { PROXY_CONFIGURATION } from '../manifests/kube-proxy-configuration.ts';
+import { useSettings } from '../manifests/kubeadm.ts';
+import { KUBELET_CONFIGURATION } from '../manifests/kubelet-configuration.ts';
+import { settingsOf, skipping, useExtraArgs } from '../manifests/program-settings.ts';
+import { SCHEDULER_CONFIGURATION } from '../manifests/scheduler-configuration.ts';
+import { unreadPart } from '../omissions.ts';
 import type { NoteTaker } from '../tally.ts';
 import { type PatchTarget, withPatches } from './class-patches.ts';
 import { type MachineGroup, taintsOf } from './machines.ts';
-import {
-  countOf,
-  type Declared,
-  embeddedFiles,
-  noteAddOns,
-  readVersion,
-  unreadPart,
-} from './settings.ts';
+import { countOf, type Declared, embeddedFiles, noteAddOns, readVersion } from './settings.ts';
 
 const PROVIDERS: readonly (readonly [RegExp, ManagedProvider])[] = [
   [/^AWSManagedControlPlane/, 'eks'],
   [/^GCPManagedControlPlane/, 'gke'],
   [/^Azure(ASO)?ManagedControlPlane/, 'aks'],
 ];
-const AUTOSCALER = 'cluster.x-k8s.io/cluster-api-autoscaler-node-group-';
 const WORKER_KINDS = ['MachineDeployment', 'MachinePool'];
 
 export const isControlPlane = ({ kind }: Declared): boolean => /ControlPlane$/.test(kind);
 
 /** The spec of an object, or the spec that a template gives to its objects. */
-function specOf(object: JsonMap): JsonMap {
-  const isTemplate = textOf(object.kind).endsWith('Template');
-  return mapOf(isTemplate ? at(object, 'spec', 'template', 'spec') : object.spec);
+function specOf({ kind, spec }: CapiManifest): CapiSpec {
+  return (kind?.endsWith('Template') ? spec?.template?.spec : spec) ?? {};
+}
+
+interface CapiObject extends Declared {
+  readonly value: CapiManifest;
+}
+
+const isKubeletSetting = (name: string): boolean =>
+  ['node-labels', 'register-with-taints'].includes(name) ||
+  Object.keys(kubeletFieldsOf({ [name]: '1' })).length > 0;
+
+function readObject(object: Declared): CapiObject {
+  const reading = object.source.read(CAPI_OBJECT, skipping(object.note));
+  const { kubeadmConfigSpec, joinConfiguration, kubeletExtraArgs } = specOf(reading.value);
+  useSettings(reading, kubeadmConfigSpec?.clusterConfiguration);
+  useExtraArgs(
+    reading,
+    joinConfiguration?.nodeRegistration?.kubeletExtraArgs ?? kubeletExtraArgs,
+    isKubeletSetting,
+  );
+  return { ...object, value: reading.value };
 }
 
 /** Reads the field that each infrastructure provider has for the machine's size. */
-function machineOf(spec: JsonMap): MachineGroup['machine'] {
-  const cores = numberOf(spec.numCPUs, 0);
-  const memoryGiB = numberOf(spec.memoryMiB, 0) / 1024;
+function machineOf(spec: CapiSpec): MachineGroup['machine'] {
+  const cores = Number(spec.numCPUs);
+  const memoryGiB = Number(spec.memoryMiB) / 1024;
   if (cores > 0 && memoryGiB > 0) return { cores, memoryGiB };
-  const nested = at(spec, 'awsLaunchTemplate', 'instanceType') ?? at(spec, 'template', 'vmSize');
+  const nested = spec.awsLaunchTemplate?.instanceType ?? spec.template?.vmSize;
   return textOf(spec.instanceType ?? spec.vmSize ?? spec.machineType ?? spec.sku ?? nested);
 }
 
 /** What a KubeadmConfig sets on its node: kubelet flags and files, labels and taints. */
-function nodeOf(config: JsonMap): Pick<MachineGroup, 'kubelet' | 'labels' | 'taints'> {
-  const registration = at(config, 'joinConfiguration', 'nodeRegistration');
-  const flags = extraArgsOf(at(registration, 'kubeletExtraArgs') ?? config.kubeletExtraArgs);
+function nodeOf(
+  config: CapiSpec,
+  note: NoteTaker,
+): Pick<MachineGroup, 'kubelet' | 'labels' | 'taints'> {
+  const registration = config.joinConfiguration?.nodeRegistration;
+  const flags = extraArgsOf(registration?.kubeletExtraArgs ?? config.kubeletExtraArgs);
   const items = (flag: string): string[] => (flags[flag] ?? '').split(',').filter(Boolean);
-  const files = embeddedFiles(listOf(config.files));
+  const files = embeddedFiles(config.files);
   const file = files.find(({ kind }) => kind === 'KubeletConfiguration');
   return {
-    kubelet: { ...file, ...kubeletFieldsOf(flags) },
+    kubelet: settingsOf(KUBELET_CONFIGURATION, { ...file, ...kubeletFieldsOf(flags) }, note),
     labels: textsOf(Object.fromEntries(items('node-labels').map((item) => item.split('=')))),
-    taints: taintsOf([...listOf(at(registration, 'taints')), ...items('register-with-taints')]),
+    taints: taintsOf([...(registration?.taints ?? []), ...items('register-with-taints')]),
   };
 }
 
-function readKubeadm(config: JsonMap, configuration: Configuration, note: NoteTaker): void {
+function readKubeadm(config: CapiSpec, configuration: Configuration, note: NoteTaker): void {
   const kubernetesVersion = configuration.version;
-  configuration.cluster({ ...mapOf(config.clusterConfiguration), kubernetesVersion }, note);
-  configuration.registration({ skipPhases: at(config, 'initConfiguration', 'skipPhases') }, note);
-  for (const file of embeddedFiles(listOf(config.files))) {
+  configuration.cluster({ ...config.clusterConfiguration, kubernetesVersion }, note);
+  configuration.registration({ skipPhases: config.initConfiguration?.skipPhases }, note);
+  for (const file of embeddedFiles(config.files)) {
     const { kind } = file;
-    if (kind === 'KubeSchedulerConfiguration') configuration.schedulerConfiguration(file, note);
-    else if (kind === 'KubeProxyConfiguration') configuration.kubeProxyConfiguration(file, note);
+    if (kind === 'KubeSchedulerConfiguration')
+      configuration.schedulerConfiguration(settingsOf(SCHEDULER_CONFIGURATION, file, note), note);
+    else if (kind === 'KubeProxyConfiguration')
+      configuration.kubeProxyConfiguration(settingsOf(PROXY_CONFIGURATION, file, note), note);
     else if (kind === 'EncryptionConfiguration')
-      configuration.encryption = encryptionOf(file, note);
+      configuration.encryption = encryptionOf(
+        settingsOf(ENCRYPTION_CONFIGURATION, file, note),
+        note,
+      );
   }
-  if (at(config, 'initConfiguration', 'patches') ?? at(config, 'joinConfiguration', 'patches')) {
+  if (config.initConfiguration?.patches ?? config.joinConfiguration?.patches) {
     note("kubeadm's patches of the static pods are not read", '', unreadPart("kubeadm's patches"));
   }
 }
@@ -89,13 +126,13 @@ export class ClusterApi {
 
   read(): MachineGroup[] {
     const cluster = this.#first(({ kind }) => kind === 'Cluster');
-    const topology = at(cluster?.value, 'spec', 'topology');
+    const topology = cluster?.value.spec?.topology;
     const addOns = ['ClusterResourceSet', 'HelmChartProxy'];
     for (const { kind, note } of this.#objects) if (addOns.includes(kind)) noteAddOns([kind], note);
     const plane = this.#first(isControlPlane);
     const workers = this.#objects.filter(({ kind }) => WORKER_KINDS.includes(kind));
     // A management cluster also holds the objects that a topology has resulted in.
-    if (plane === undefined && workers.length === 0) return this.#class(cluster, mapOf(topology));
+    if (plane === undefined && workers.length === 0) return this.#class(cluster, topology ?? {});
     if (plane === undefined && cluster !== undefined) this.#missing('the control plane', cluster);
     return [
       ...(plane === undefined ? [] : this.#ownControlPlane(plane)),
@@ -103,46 +140,51 @@ export class ClusterApi {
     ];
   }
 
-  #first(matches: (object: Declared) => boolean): Declared | undefined {
+  #first(matches: (object: Declared) => boolean): CapiObject | undefined {
     const found = this.#objects.find(matches);
     if (found !== undefined) this.used.add(found);
-    return found;
+    return found && readObject(found);
   }
 
   #missing(what: string, { note }: Declared): void {
     note('an object that it refers to is not in the input', what, unreadPart(what));
   }
 
-  #referred(reference: Json | undefined, from: Declared): JsonMap {
-    const [kind, name] = ['kind', 'name'].map((key) => textOf(at(reference, key)));
+  #referred(reference: CapiReference | undefined, from: Declared): CapiManifest {
+    const { kind = '', name = '' } = reference ?? {};
     const found = this.#first((one) => one.kind === kind && one.name === name);
     if (found === undefined && name !== '') this.#missing(`${kind} ${name}`, from);
     return found?.value ?? {};
   }
 
-  #ownControlPlane(plane: Declared): MachineGroup[] {
+  #ownControlPlane(plane: CapiObject): MachineGroup[] {
     const spec = specOf(plane.value);
-    const template = at(spec, 'machineTemplate', 'spec') ?? spec.machineTemplate;
-    const reference = at(template, 'infrastructureRef') ?? spec.infrastructureTemplate;
-    const annotations = mapOf(at(plane.value, 'metadata', 'annotations'));
-    if ('controlplane.cluster.x-k8s.io/skip-kube-proxy' in annotations) {
+    const template = spec.machineTemplate?.spec ?? spec.machineTemplate;
+    const reference = template?.infrastructureRef ?? spec.infrastructureTemplate;
+    const annotations = plane.value.metadata?.annotations ?? {};
+    if (SKIP_PROXY in annotations) {
       this.#configuration.replaceProxy(plane.note);
     }
     return this.#controlPlane(plane.kind, spec, this.#referred(reference, plane), plane.note);
   }
 
-  #controlPlane(kind: string, spec: JsonMap, machine: JsonMap, note: NoteTaker): MachineGroup[] {
+  #controlPlane(
+    kind: string,
+    spec: CapiSpec,
+    machine: CapiManifest,
+    note: NoteTaker,
+  ): MachineGroup[] {
     const configuration = this.#configuration;
     readVersion(spec.version ?? spec.controlPlaneVersion, configuration, note);
     const [, provider] = PROVIDERS.find(([pattern]) => pattern.test(kind)) ?? [];
     if (provider !== undefined) {
       configuration.provider = provider;
-      if (at(spec, 'encryptionConfig', 'provider')) configuration.encryption ??= 'kmsv2';
-      if (at(spec, 'kubeProxy', 'disable') === true) configuration.replaceProxy(note);
+      if (spec.encryptionConfig?.provider) configuration.encryption ??= 'kmsv2';
+      if (spec.kubeProxy?.disable === true) configuration.replaceProxy(note);
       noteAddOns(spec.addons ? ['addons'] : [], note);
       return [];
     }
-    if (kind.startsWith('Kubeadm')) readKubeadm(mapOf(spec.kubeadmConfigSpec), configuration, note);
+    if (kind.startsWith('Kubeadm')) readKubeadm(spec.kubeadmConfigSpec ?? {}, configuration, note);
     else if (kind !== '') {
       if (kind.startsWith('RKE2')) configuration.distribution = 'rke2';
       if (kind.startsWith('KThrees')) configuration.distribution = 'k3s';
@@ -159,20 +201,20 @@ export class ClusterApi {
 
   #ownWorkers(worker: Declared): MachineGroup {
     this.used.add(worker);
-    const { metadata, spec } = worker.value;
-    const machine = mapOf(at(spec, 'template', 'spec'));
+    const { metadata, spec } = readObject(worker).value;
+    const machine = spec?.template?.spec ?? {};
     if (this.#configuration.version === '') {
-      this.#configuration.seeVersion('kube-apiserver', textOf(machine.version));
+      this.#configuration.seeVersion('kube-apiserver', machine.version ?? '');
     }
     const infrastructure = this.#referred(machine.infrastructureRef, worker);
-    const bootstrap = this.#referred(at(machine, 'bootstrap', 'configRef'), worker);
-    const own = { ...machine, ...mapOf(spec), name: worker.name, metadata };
+    const bootstrap = this.#referred(machine.bootstrap?.configRef, worker);
+    const own = { ...machine, ...spec, name: worker.name, metadata, variables: {} };
     return workersOf(own, specOf(infrastructure), specOf(bootstrap), worker.note);
   }
 
   /** Reads a topology with its class. A class alone gives the settings of the control plane. */
-  #class(cluster: Declared | undefined, topology: JsonMap): MachineGroup[] {
-    const name = textOf(topology.class ?? at(topology, 'classRef', 'name'));
+  #class(cluster: CapiObject | undefined, topology: CapiTopology): MachineGroup[] {
+    const name = topology.class ?? topology.classRef?.name ?? '';
     const owner = this.#first(
       (one) => one.kind === 'ClusterClass' && (cluster === undefined || one.name === name),
     );
@@ -182,29 +224,33 @@ export class ClusterApi {
       this.#missing(name === '' ? 'the control plane' : `ClusterClass ${name}`, cluster);
       if (name === '') return [];
     }
-    const spec = mapOf(owner?.value.spec);
-    const template = (holder: Json | undefined, own: JsonMap, part: string): JsonMap => {
+    const spec = owner?.value.spec ?? {};
+    const template = (
+      holder: TemplateHolder | undefined,
+      own: TopologyPart,
+      part: PatchTarget['part'],
+    ): CapiManifest => {
       if (owner === undefined) return from === cluster ? {} : from.value;
-      const found = this.#referred(at(holder, 'templateRef') ?? at(holder, 'ref'), owner);
+      const found = this.#referred(holder?.templateRef ?? holder?.ref, owner);
       const variables = variablesOf(spec, topology, own);
-      const target: PatchTarget = { part, className: textOf(own.class), variables };
-      return withPatches(found, owner, target);
+      const target: PatchTarget = { part, className: own.class ?? '', variables };
+      return withPatches(found, spec, target, owner.note);
     };
-    const own = mapOf(topology.controlPlane);
+    const own = topology.controlPlane ?? {};
     const plane = template(spec.controlPlane, own, 'controlPlane');
-    const hosts = owner && at(spec, 'controlPlane', 'machineInfrastructure');
+    const hosts = owner && spec.controlPlane?.machineInfrastructure;
     const groups = this.#controlPlane(
-      textOf(plane.kind),
+      plane.kind ?? '',
       { ...specOf(plane), version: topology.version, replicas: own.replicas },
       hosts ? template(hosts, own, 'controlPlane') : {},
       from.note,
     );
-    for (const list of ['machineDeployments', 'machinePools']) {
-      for (const worker of listOf(at(topology, 'workers', list)).map(mapOf)) {
-        const kind = listOf(at(spec, 'workers', list)).find((c) => at(c, 'class') === worker.class);
-        const [machine, bootstrap] = ['infrastructure', 'bootstrap'].map((key) => {
-          const holder = at(kind, 'template', key) ?? at(kind, key);
-          return specOf(template(holder, worker, `${list.slice(0, -1)}Class`));
+    for (const part of ['machineDeployment', 'machinePool'] as const) {
+      for (const worker of topology.workers?.[`${part}s`] ?? []) {
+        const kind = spec.workers?.[`${part}s`]?.find((one) => one.class === worker.class);
+        const [machine, bootstrap] = (['infrastructure', 'bootstrap'] as const).map((key) => {
+          const holder = kind?.template?.[key] ?? kind?.[key];
+          return specOf(template(holder, worker, `${part}Class`));
         });
         groups.push(workersOf(worker, machine, bootstrap, from.note));
       }
@@ -214,29 +260,31 @@ export class ClusterApi {
 }
 
 /** The class's defaults, the cluster's values, and the overrides of one part. */
-function variablesOf(spec: JsonMap, topology: JsonMap, own: JsonMap): JsonMap {
-  const named = (list: Json | undefined, value: (one: Json) => Json | undefined) =>
-    listOf(list).map((one) => [textOf(at(one, 'name')), value(one)] as const);
+function variablesOf(
+  { variables = [] }: CapiClass,
+  topology: CapiTopology,
+  own: TopologyPart,
+): JsonMap {
+  const given = [...(topology.variables ?? []), ...(own.variables?.overrides ?? [])];
   return Object.fromEntries([
-    ...named(spec.variables, (one) => at(one, 'schema', 'openAPIV3Schema', 'default')),
-    ...named(topology.variables, (one) => at(one, 'value')),
-    ...named(at(own, 'variables', 'overrides'), (one) => at(one, 'value')),
+    ...variables.map(({ name, schema }) => [name, schema?.openAPIV3Schema?.default]),
+    ...given.map(({ name, value }) => [name, value]),
   ]);
 }
 
 function workersOf(
-  own: JsonMap,
-  machine: JsonMap,
-  bootstrap: JsonMap,
+  own: TopologyPart,
+  machine: CapiSpec,
+  bootstrap: CapiSpec,
   note: NoteTaker,
 ): MachineGroup {
-  const name = textOf(own.name);
-  const limit = (end: string): number | undefined => {
-    const annotation = at(own, 'metadata', 'annotations', `${AUTOSCALER}${end}-size`);
-    const given = annotation ?? at(machine, 'scaling', `${end}Size`) ?? machine[`${end}Size`];
+  const name = own.name ?? '';
+  const limit = (end: 'min' | 'max'): number | undefined => {
+    const annotation = own.metadata?.annotations?.[`${GROUP_SIZE}${end}-size`];
+    const given = annotation ?? machine.scaling?.[`${end}Size`] ?? machine[`${end}Size`];
     return countOf(given, `the ${end}imum size of ${name}`, note);
   };
-  const { kubelet, labels, taints = [] } = nodeOf(bootstrap);
+  const { kubelet, labels, taints = [] } = nodeOf(bootstrap, note);
   const zones = [own.failureDomain ?? [], own.failureDomains ?? machine.availabilityZones ?? []];
   return {
     name,
@@ -244,8 +292,8 @@ function workersOf(
     count: countOf(own.replicas, `the replicas of ${name}`, note) ?? limit('min') ?? 1,
     countMax: limit('max'),
     machine: machineOf(machine),
-    zones: textList(zones.flat()),
-    labels: { ...labels, ...textsOf(machine.labels ?? machine.nodeLabels) },
+    zones: zones.flat(),
+    labels: { ...labels, ...(machine.labels ?? machine.nodeLabels) },
     taints: [...taints, ...taintsOf(machine.taints)],
     kubelet,
     note,

@@ -1,23 +1,33 @@
 /** Collects the objects of Cluster API, kOps and eksctl, and reads one cluster of them. */
+
 import { compareText } from '../../../../engine/core/index.ts';
 import { listed } from '../../listed.ts';
+import type { Read } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { text, texts } from '../../reader/values.ts';
 import type { Configuration } from '../configuration.ts';
-import { at, type JsonMap, textOf } from '../json.ts';
+import { type JsonMap, textOf } from '../json.ts';
 import { groupOf } from '../kinds.ts';
+import { unreadPart } from '../omissions.ts';
 import { STORED_BYTES } from '../stored-size.ts';
 import type { ImportTally } from '../tally.ts';
-import type { NamedObject } from '../workloads.ts';
 import { ClusterApi, isControlPlane } from './cluster-api.ts';
 import { readEksctl } from './eksctl.ts';
 import { readKops } from './kops.ts';
 import type { MachineGroup } from './machines.ts';
-import { type Declared, unreadPart } from './settings.ts';
+import type { Declared } from './settings.ts';
 
 type Tool = 'Cluster API' | 'kOps' | 'eksctl';
 
+/** The fields that show to which cluster an object belongs. */
+const MEMBERSHIP = {
+  metadata: { labels: texts, uid: text, resourceVersion: text },
+  spec: { clusterName: text, controlPlaneRef: { name: text } },
+};
+
 interface Held extends Declared {
   readonly tool: Tool;
-  readonly object: NamedObject;
+  readonly value: Read<typeof MEMBERSHIP>;
 }
 
 export function provisioningToolOf(value: JsonMap): Tool | null {
@@ -32,16 +42,16 @@ export function provisioningToolOf(value: JsonMap): Tool | null {
 function clusterOf(object: Held, all: readonly Held[]): string {
   const { kind, name, value } = object;
   if (kind === 'Cluster' || kind === 'ClusterConfig') return name;
-  const label = (key: string) => at(value, 'metadata', 'labels', key);
-  if (object.tool === 'kOps') return textOf(label('kops.k8s.io/cluster'));
-  if (/^Machine(Deployment|Pool)$/.test(kind)) return textOf(at(value, 'spec', 'clusterName'));
+  const label = (key: string) => value.metadata?.labels?.[key] ?? '';
+  if (object.tool === 'kOps') return label('kops.k8s.io/cluster');
+  if (/^Machine(Deployment|Pool)$/.test(kind)) return value.spec?.clusterName ?? '';
   if (!isControlPlane(object)) return '';
-  const owner = all.find((one) => at(one.value, 'spec', 'controlPlaneRef', 'name') === name);
-  return owner?.name ?? textOf(label('cluster.x-k8s.io/cluster-name'));
+  const owner = all.find((one) => one.value.spec?.controlPlaneRef?.name === name);
+  return owner?.name ?? label('cluster.x-k8s.io/cluster-name');
 }
 
 function isFromServer({ value }: Held): boolean {
-  return (at(value, 'metadata', 'uid') ?? at(value, 'metadata', 'resourceVersion')) !== undefined;
+  return (value.metadata?.uid ?? value.metadata?.resourceVersion) !== undefined;
 }
 
 export class DeclaredClusters {
@@ -56,12 +66,12 @@ export class DeclaredClusters {
   }
 
   /** Returns whether the object is of such a tool. A capture has only its name and size. */
-  add(kind: string, object: NamedObject): boolean {
-    const { value, name, place } = object;
+  add(source: ManifestSource, value: JsonMap): boolean {
+    const { kind, name } = source.object;
     const tool = value[STORED_BYTES] === undefined ? provisioningToolOf(value) : null;
     if (tool === null) return false;
-    const note = this.#tally.noteAt(place, `${kind} ${name}`);
-    this.#held.push({ tool, kind, name, value, note, object });
+    const note = this.#tally.noteAt(source.place, source);
+    this.#held.push({ tool, kind, name, value: source.peek(MEMBERSHIP), note, source });
     return true;
   }
 
@@ -69,13 +79,13 @@ export class DeclaredClusters {
    * Reads the cluster, and returns the objects that are ordinary custom resources. Beside Nodes,
    * those from a server are the contents of a management cluster, and describe other clusters.
    */
-  finish(hasNodes: boolean): (readonly [kind: string, object: NamedObject])[] {
+  finish(hasNodes: boolean): ManifestSource[] {
     const held = this.#held.splice(0).sort((a, b) => compareText(a.name, b.name));
     const own = held.filter((one) => !(hasNodes && isFromServer(one)));
     const isDescribed = own.length > 0 && this.#read(own);
     const stored = new Set(held);
     if (isDescribed) for (const one of own) stored.delete(one);
-    return [...stored].map(({ kind, object }) => [kind, object]);
+    return [...stored].map(({ source }) => source);
   }
 
   /** Returns false if the objects describe no cluster. */
@@ -101,6 +111,7 @@ export class DeclaredClusters {
     for (const one of all) {
       if (used.has(one)) this.#tally.used(one.kind);
       else this.#tally.skipped(one.kind, 'it sets nothing of the imported cluster');
+      one.source.reading?.report();
       const isCluster = isControlPlane(one) && clusters.get(one) === '';
       if (isCluster && !used.has(one)) others.push(one.name);
     }

@@ -1,30 +1,16 @@
 /** Imports eksctl's ClusterConfig (eksctl pkg/apis/eksctl.io/v1alpha5/types.go). */
+
 import type { Configuration } from '../configuration.ts';
-import { at, compact, type JsonMap, listOf, mapOf, numberOf, textOf, textsOf } from '../json.ts';
-import { textList } from '../resource-rules.ts';
+import { textsOf } from '../json.ts';
+import { EKSCTL_ADD_ONS, EKSCTL_CLUSTER, type EksctlGroup } from '../manifests/eksctl-cluster.ts';
+import { skipping } from '../manifests/program-settings.ts';
 import type { NoteTaker } from '../tally.ts';
 import { type MachineGroup, taintsOf } from './machines.ts';
-import {
-  countOf,
-  type Declared,
-  fieldNames,
-  noteAddOns,
-  noteOtherFields,
-  readVersion,
-  unreadPart,
-} from './settings.ts';
+import { countOf, type Declared, noteAddOns, readVersion } from './settings.ts';
 
 /** eksctl's DefaultNodeType and DefaultNodeCount. */
 const NODE_TYPE = 'm5.large';
 const NODE_COUNT = 2;
-
-const ADD_ONS = ['addons', 'karpenter', 'gitops', 'capabilities'];
-/** The fields that are read, and then those of networks, identities and billing. */
-const CLUSTER_FIELDS = fieldNames(`apiVersion kind metadata nodeGroups managedNodeGroups
-  availabilityZones secretsEncryption kubeAPIServerConfig ${ADD_ONS.join(' ')}
-  accessConfig addonsConfig cloudWatch iam iamIdentityMappings identityProviders
-  kubernetesNetworkConfig localZones privateCluster remoteNetworkConfig status upgradePolicy vpc
-  zonalShiftConfig`);
 
 const GIB_PER_UNIT: Readonly<Record<string, number>> = { m: 1 / 1024, g: 1, t: 1024 };
 
@@ -37,25 +23,27 @@ function selectorGiB(text: string): number {
   return Number(amount) * GIB_PER_UNIT[unit];
 }
 
-function groupOf(group: JsonMap, zones: string[], label: string, note: NoteTaker): MachineGroup {
-  const name = textOf(group.name);
-  const count = (field: string) => countOf(group[field], `${field} of ${name}`, note);
+function groupOf(
+  group: EksctlGroup,
+  zones: string[],
+  label: string,
+  note: NoteTaker,
+): MachineGroup {
+  const name = group.name ?? '';
+  const count = (field: 'desiredCapacity' | 'minSize' | 'maxSize') =>
+    countOf(group[field], `${field} of ${name}`, note);
   const types = [
-    ...textList(group.instanceTypes),
-    ...textList(at(group, 'instancesDistribution', 'instanceTypes')),
+    ...(group.instanceTypes ?? []),
+    ...(group.instancesDistribution?.instanceTypes ?? []),
   ];
   if (types.length > 1) note('of several machine types, the first is used', name);
-  const selector = mapOf(group.instanceSelector);
-  const cores = numberOf(selector.vCPUs, 0);
-  const memoryGiB = selectorGiB(textOf(selector.memory));
+  const selector = group.instanceSelector ?? {};
+  const cores = selector.vCPUs ?? 0;
+  const memoryGiB = selectorGiB(selector.memory ?? '');
   // A launch template or a partial selector can choose any type.
   const usual = (group.launchTemplate ?? group.instanceSelector) ? '' : NODE_TYPE;
-  const type = types[0] ?? textOf(group.instanceType, usual);
-  if (group.overrideBootstrapCommand !== undefined) {
-    const what = `overrideBootstrapCommand of ${name}`;
-    note('a field is not read', what, unreadPart(what));
-  }
-  const own = textList(group.availabilityZones);
+  const type = types[0] ?? group.instanceType ?? usual;
+  const own = group.availabilityZones ?? [];
   return {
     name,
     isControlPlane: false,
@@ -63,33 +51,32 @@ function groupOf(group: JsonMap, zones: string[], label: string, note: NoteTaker
     countMax: count('maxSize'),
     machine: type === '' && cores > 0 && memoryGiB > 0 ? { cores, memoryGiB } : type,
     zones: own.length > 0 ? own : zones,
-    labels: { [label]: name, ...textsOf(group.labels) },
+    labels: { [label]: name, ...group.labels },
     taints: taintsOf(group.taints),
-    kubelet: compact({ maxPods: group.maxPodsPerNode, ...mapOf(group.kubeletExtraConfig) }),
+    kubelet: { maxPods: group.maxPodsPerNode, ...group.kubeletExtraConfig },
     note,
   };
 }
 
 export function readEksctl(
-  { value, note }: Declared,
+  { source, note }: Declared,
   configuration: Configuration,
 ): MachineGroup[] {
+  const { value } = source.read(EKSCTL_CLUSTER, skipping(note));
   configuration.provider = 'eks';
-  readVersion(at(value, 'metadata', 'version'), configuration, note);
-  if (at(value, 'secretsEncryption', 'keyARN')) configuration.encryption ??= 'kmsv2';
-  const { eventTTL, serviceNodePortRange: _, ...others } = mapOf(value.kubeAPIServerConfig);
+  readVersion(value.metadata?.version, configuration, note);
+  if (value.secretsEncryption?.keyARN) configuration.encryption ??= 'kmsv2';
+  const { eventTTL } = value.kubeAPIServerConfig ?? {};
   configuration.programFlags('kube-apiserver', textsOf({ 'event-ttl': eventTTL }), note);
-  noteOtherFields(others, new Set(), 'kubeAPIServerConfig.', note);
-  noteOtherFields(value, CLUSTER_FIELDS, '', note);
   noteAddOns(
-    ADD_ONS.filter((name) => value[name]),
+    EKSCTL_ADD_ONS.filter((name) => value[name]),
     note,
   );
-  const subnets = at(value, 'vpc', 'subnets', 'private') ?? at(value, 'vpc', 'subnets', 'public');
-  const ofSubnets = Object.entries(mapOf(subnets)).map(([key, one]) => textOf(at(one, 'az'), key));
-  const zones = [...new Set([...textList(value.availabilityZones), ...ofSubnets])];
-  const groups = (field: string, label: string): MachineGroup[] =>
-    listOf(value[field]).map((group) => groupOf(mapOf(group), zones, label, note));
+  const subnets = value.vpc?.subnets?.private ?? value.vpc?.subnets?.public;
+  const ofSubnets = Object.entries(subnets ?? {}).map(([key, one]) => one.az ?? key);
+  const zones = [...new Set([...(value.availabilityZones ?? []), ...ofSubnets])];
+  const groups = (field: 'nodeGroups' | 'managedNodeGroups', label: string): MachineGroup[] =>
+    (value[field] ?? []).map((group) => groupOf(group, zones, label, note));
   return [
     ...groups('nodeGroups', 'alpha.eksctl.io/nodegroup-name'),
     ...groups('managedNodeGroups', 'eks.amazonaws.com/nodegroup'),

@@ -1,12 +1,12 @@
 /** Converts the machine groups that a provisioning tool declares to node groups and hosts. */
+
 import { formatUnit } from '../../../scenario/index.ts';
-import { kubeletOf } from '../configuration.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, textOf } from '../json.ts';
+import { type KubeletManifest, kubeletOf } from '../manifests/kubelet-configuration.ts';
 import type { NodesFound } from '../nodes.ts';
-import { unmodelled } from '../omissions.ts';
+import { unmodelled, unreadPart } from '../omissions.ts';
 import type { ImportTally, NoteTaker } from '../tally.ts';
 import { type MachineSize, sizeOfMachineType } from './machine-types.ts';
-import { unreadPart } from './settings.ts';
 
 export interface MachineGroup {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface MachineGroup {
   readonly labels?: Readonly<Record<string, string>>;
   readonly taints?: readonly JsonMap[];
   /** Fields of a KubeletConfiguration that override those of the cluster. */
-  readonly kubelet?: JsonMap;
+  readonly kubelet?: KubeletManifest;
   readonly note: NoteTaker;
 }
 

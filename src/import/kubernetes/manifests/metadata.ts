@@ -1,10 +1,13 @@
 /** The fields that all kinds share. Most labels and annotations have no effect. */
+
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import {
   inert,
   type KeyedRule,
   keyed,
   type OmittedRule,
+  OTHER_FIELDS,
+  seen,
   type TableFor,
   unread,
   type ValueRule,
@@ -17,7 +20,7 @@ const ACTING =
   /^([\w-]+\.)*(kubernetes\.io|(x-)?k8s\.io|istio\.io|linkerd\.io|dapr\.io|karpenter\.sh|keda\.sh|volcano\.sh|cni\.cncf\.io)\/|inject/;
 /** Those of them that only describe an object, or record what a controller has done. */
 const DESCRIPTIVE =
-  /^(app|kubectl|deployment|batch|pv|(internal\.)?config)\.kubernetes\.io\/|^kubernetes\.io\/(description|change-cause|name|metadata\.name|cluster-service|bootstrapping|config\.\w+)$|^api-approved\./;
+  /^(app|kubectl|deployment|batch|pv|volumes|node\.alpha|(internal\.)?config)\.kubernetes\.io\/|^kubernetes\.io\/(description|change-cause|name|metadata\.name|cluster-service|bootstrapping|config\.\w+)$|^api-approved\./;
 
 export type MetadataRule =
   | typeof inert
@@ -25,7 +28,7 @@ export type MetadataRule =
   | OmittedRule<ValueRule<string>>
   | OmittedRule;
 
-export const isActingKey = (key: string): boolean => ACTING.test(key) && !DESCRIPTIVE.test(key);
+const isActingKey = (key: string): boolean => ACTING.test(key) && !DESCRIPTIVE.test(key);
 
 /** Labels or annotations, with the rules of a kind's own keys. */
 export function metadataKeys(
@@ -37,6 +40,13 @@ export function metadataKeys(
     return isActingKey(key) ? unread() : inert;
   });
 }
+
+/** Labels that selectors see. Any other effect is omitted, except for the `own` labels. */
+export function selectedLabels(...own: string[]): KeyedRule<MetadataRule> {
+  return keyed((key) => (isActingKey(key) && !own.includes(key) ? seen(text) : text));
+}
+
+export const CONDITIONS = [{ type: text, status: text, [OTHER_FIELDS]: inert }];
 
 export const METADATA = {
   name: text,

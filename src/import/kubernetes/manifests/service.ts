@@ -1,13 +1,14 @@
 /** Reads a Service. */
+
 import type { Service } from 'kubernetes-types/core/v1.js';
-import type { Reading } from '../../reader/reading.ts';
-import { inert, type Read, type TableFor, unread } from '../../reader/rules.ts';
+import { inert, type TableFor, unread } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
 import { choice, text, texts } from '../../reader/values.ts';
-import type { JsonMap } from '../json.ts';
 import { SELECTS_NOTHING } from './label-selector.ts';
 import { ANY_OBJECT } from './metadata.ts';
+import type { ObjectContent } from './readers.ts';
 
-export const SERVICE = {
+const SERVICE = {
   ...ANY_OBJECT,
   spec: {
     type: choice('ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'),
@@ -23,14 +24,16 @@ export const SERVICE = {
   },
 } satisfies TableFor<Service>;
 
-export function serviceFields(service: Reading<Read<typeof SERVICE>>): JsonMap {
+export function readService(source: ManifestSource): ObjectContent {
+  const service = source.read(SERVICE);
   const { spec } = service.value;
   const { type = 'ClusterIP', clusterIP, selector = {} } = spec ?? {};
   const isHeadless = clusterIP === 'None';
   if (clusterIP && !isHeadless) service.ignore(spec, 'clusterIP');
   if (type === 'ExternalName' || (isHeadless && type !== 'ClusterIP')) service.ignore(spec, 'type');
-  return {
+  const fields = {
     service: isHeadless ? 'Headless' : type === 'ExternalName' ? 'ClusterIP' : type,
     selector: Object.keys(selector).length > 0 ? selector : SELECTS_NOTHING,
   };
+  return { reading: service, fields };
 }

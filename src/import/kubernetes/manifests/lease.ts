@@ -1,10 +1,26 @@
 /** Imports each Lease that is being renewed as an operator with leader election. */
-import { NS_PER_S } from '../../../engine/core/index.ts';
-import { formatUnit } from '../../scenario/index.ts';
-import { timestampNs } from '../timestamp.ts';
-import { at, compact, type JsonMap, numberOf, textOf } from './json.ts';
-import type { ImportTally } from './tally.ts';
-import type { NamedObject } from './workloads.ts';
+
+import type { Lease } from 'kubernetes-types/coordination/v1.js';
+import { NS_PER_S } from '../../../../engine/core/index.ts';
+import { formatUnit } from '../../../scenario/index.ts';
+import { inert, type TableFor } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { countOrDefault, text } from '../../reader/values.ts';
+import { timestampNs } from '../../timestamp.ts';
+import { compact, type JsonMap } from '../json.ts';
+import type { ImportTally } from '../tally.ts';
+import { ANY_OBJECT } from './metadata.ts';
+
+const LEASE = {
+  ...ANY_OBJECT,
+  spec: {
+    holderIdentity: text,
+    leaseDurationSeconds: countOrDefault,
+    renewTime: text,
+    acquireTime: inert,
+    leaseTransitions: inert,
+  },
+} satisfies TableFor<Lease>;
 
 const KIND = 'Lease';
 const OF_COMPONENTS = /^(kube-controller-manager|kube-scheduler|(kube-)?apiserver-[a-z\d]{26})$/;
@@ -34,19 +50,23 @@ export class LeaseCollector {
     this.#tally = tally;
   }
 
-  add({ value: { spec }, name, namespace }: NamedObject): void {
-    const renewedS = timestampNs(textOf(at(spec, 'renewTime'))) / NS_PER_S;
+  add(source: ManifestSource): void {
+    const reading = source.read(LEASE);
+    const { spec } = reading.value;
+    const { name, namespace } = source.object;
+    const renewedS = timestampNs(spec?.renewTime ?? '') / NS_PER_S;
     if (renewedS > this.#latestS) this.#latestS = renewedS;
     if (
       namespace === 'kube-node-lease' ||
       (namespace === 'kube-system' && OF_COMPONENTS.test(name))
     ) {
-      this.#tally.skipped(KIND, 'the simulated components create it');
-    } else if (textOf(at(spec, 'holderIdentity')) === '') {
-      this.#tally.skipped(KIND, 'nobody holds it');
+      this.#tally.skip(reading, 'the simulated components create it');
+    } else if (!spec?.holderIdentity) {
+      this.#tally.skip(reading, 'nobody holds it');
     } else {
-      const given = numberOf(at(spec, 'leaseDurationSeconds'), 0) || USUAL.leaseDuration;
+      const given = spec.leaseDurationSeconds ?? USUAL.leaseDuration;
       const seconds = Math.min(DURATION_S.max, Math.max(DURATION_S.min, given));
+      if (seconds !== given) reading.ignore(spec, 'leaseDurationSeconds');
       this.#held.push({ name, namespace, seconds, renewedS });
     }
   }

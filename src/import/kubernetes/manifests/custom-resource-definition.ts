@@ -2,7 +2,12 @@
  * Reads a dump's CustomResourceDefinitions. A kind with objects is declared. Of the others, only
  * the number and the schema size are summed, by API group.
  */
-import { compareText, groupBy } from '../../../engine/core/index.ts';
+
+import type {
+  CustomResourceDefinition,
+  CustomResourceValidation,
+} from 'kubernetes-types/apiextensions/v1.js';
+import { compareText, groupBy } from '../../../../engine/core/index.ts';
 import {
   type CrdSchema,
   type CustomKind,
@@ -10,20 +15,60 @@ import {
   guessedPlural,
   isCrdName,
   resourceInfos,
-} from '../../../spec/objects/index.ts';
-import { formatUnit } from '../../scenario/index.ts';
+} from '../../../../spec/objects/index.ts';
+import { formatUnit } from '../../../scenario/index.ts';
 import {
-  at,
-  compact,
-  isMap,
-  type Json,
-  type JsonMap,
-  jsonBytes,
-  listOf,
-  mapOf,
-  textOf,
-} from './json.ts';
-import { groupOf, kindInGroup } from './kinds.ts';
+  inert,
+  notModelled,
+  type Read,
+  seen,
+  sizeOnly,
+  type TableFor,
+  unread,
+} from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { anyMapping, choice, text } from '../../reader/values.ts';
+import { at, compact, isMap, type Json, type JsonMap, jsonBytes, mapOf } from '../json.ts';
+import { kindInGroup } from '../kinds.ts';
+import { ANY_OBJECT } from './metadata.ts';
+
+const SCHEMA = seen(anyMapping, sizeOnly);
+
+export const CRD = {
+  ...ANY_OBJECT,
+  spec: {
+    group: text,
+    scope: choice('Namespaced', 'Cluster'),
+    names: {
+      kind: text,
+      plural: text,
+      singular: inert,
+      listKind: inert,
+      shortNames: inert,
+      categories: inert,
+    },
+    versions: [
+      {
+        schema: SCHEMA,
+        served: unread(true),
+        additionalPrinterColumns: inert,
+        deprecated: inert,
+        deprecationWarning: inert,
+      },
+    ],
+    validation: SCHEMA,
+    conversion: {
+      strategy: notModelled('a conversion webhook', {
+        standard: ['None'],
+        bias: 'optimistic',
+        affects: ['kube-apiserver'],
+      }),
+    },
+    preserveUnknownFields: unread(false),
+  },
+} satisfies TableFor<
+  CustomResourceDefinition & { spec: { validation?: CustomResourceValidation } }
+>;
 
 interface Crd extends CrdSchema {
   readonly kind: string;
@@ -65,8 +110,8 @@ export class CrdCollector {
   }
 
   /** Records the kind of a custom resource. */
-  see(resource: JsonMap): void {
-    this.#seen.add(`${textOf(resource.kind)}.${groupOf(resource)}`);
+  see(kind: string, group: string): void {
+    this.#seen.add(`${kind.split('.')[0]}.${group}`);
   }
 
   /** The kinds of custom resources whose CRDs are not in the input. */
@@ -74,10 +119,10 @@ export class CrdCollector {
     return [...this.#seen].filter((kind) => !this.#defined.has(kind));
   }
 
-  add(crd: JsonMap): void {
-    const { group: given, names, scope } = mapOf(crd.spec);
-    const [group, kind] = [textOf(given), textOf(at(names, 'kind'))];
-    const resource = `${textOf(at(names, 'plural'))}.${group}`;
+  add(source: ManifestSource): void {
+    const crd = source.read(CRD).value;
+    const { group = '', names: { kind = '', plural = '' } = {}, scope } = crd.spec ?? {};
+    const resource = `${plural}.${group}`;
     const added = { kind, group, resource, isOfCluster: scope === 'Cluster', ...crdSchemaOf(crd) };
     this.kinds.add(kindInGroup(kind, group));
     this.#defined.set(`${kind}.${group}`, added);
@@ -115,10 +160,9 @@ export class CrdCollector {
   }
 }
 
-export function crdSchemaOf(crd: JsonMap): CrdSchema {
-  const spec = mapOf(crd.spec);
+export function crdSchemaOf({ spec = {} }: Read<typeof CRD>): CrdSchema {
   // apiextensions.k8s.io/v1beta1 has one schema for all versions.
-  const listed = listOf(spec.versions).map((version) => at(version, 'schema') ?? spec.validation);
+  const listed = (spec.versions ?? []).map(({ schema }) => schema ?? spec.validation);
   const schemas = listed.length > 0 ? listed : [spec.validation];
   const sum = { versions: schemas.length, schemaBytes: 0, schemaFields: 0 };
   for (const schema of schemas) {

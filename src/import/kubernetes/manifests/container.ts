@@ -1,0 +1,74 @@
+/** The fields of a container. What its program does is not simulated. */
+
+import type {
+  Container,
+  EnvFromSource,
+  EnvVar,
+  Probe,
+  ResourceRequirements,
+} from 'kubernetes-types/core/v1.js';
+import { inert, type Read, seen, type TableFor, unread } from '../../reader/rules.ts';
+import { choice, count, countOrDefault, quantities, quantity, text } from '../../reader/values.ts';
+
+export const RESOURCES = {
+  requests: quantities,
+  limits: quantities,
+  claims: inert,
+} satisfies TableFor<ResourceRequirements>;
+
+export const VARIABLE = {
+  name: text,
+  value: text,
+  valueFrom: {
+    secretKeyRef: { name: text },
+    configMapKeyRef: { name: text },
+    resourceFieldRef: { resource: text, divisor: quantity },
+  },
+} satisfies TableFor<EnvVar>;
+
+const VARIABLE_SOURCE = {
+  secretRef: { name: text },
+  configMapRef: { name: text },
+} satisfies TableFor<EnvFromSource>;
+
+const PROBE = {
+  initialDelaySeconds: countOrDefault,
+  timeoutSeconds: countOrDefault,
+  periodSeconds: countOrDefault,
+  successThreshold: countOrDefault,
+  failureThreshold: countOrDefault,
+} satisfies TableFor<Probe>;
+
+export const CONTAINER = {
+  name: text,
+  image: text,
+  imagePullPolicy: choice('Always', 'IfNotPresent', 'Never'),
+  resources: RESOURCES,
+  restartPolicy: choice('Always', 'OnFailure', 'Never'),
+  ports: [
+    {
+      hostPort: count,
+      containerPort: seen(count),
+      hostIP: seen(text),
+      protocol: seen(choice('TCP', 'UDP', 'SCTP'), unread('TCP')),
+    },
+  ],
+  readinessProbe: PROBE,
+  livenessProbe: PROBE,
+  startupProbe: PROBE,
+  lifecycle: { preStop: { sleep: { seconds: count }, exec: { command: seen([text]) } } },
+  command: seen([text]),
+  args: seen([text]),
+  env: seen([VARIABLE]),
+  envFrom: seen([VARIABLE_SOURCE]),
+  securityContext: unread({}),
+  stdin: inert,
+  stdinOnce: inert,
+  terminationMessagePath: inert,
+  terminationMessagePolicy: inert,
+  tty: inert,
+} satisfies TableFor<Container>;
+
+export type ContainerManifest = Read<typeof CONTAINER>;
+export type ResourcesManifest = Read<typeof RESOURCES>;
+export type VariableManifest = Read<typeof VARIABLE>;

@@ -1,0 +1,21 @@
+/** Reads a CSINode. */
+
+import type { CSINode } from 'kubernetes-types/storage/v1.js';
+import { inert, type TableFor } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { count, text } from '../../reader/values.ts';
+import { compact, type JsonMap } from '../json.ts';
+import { ANY_OBJECT } from './metadata.ts';
+
+const CSI_NODE = {
+  ...ANY_OBJECT,
+  spec: { drivers: [{ name: text, allocatable: { count }, nodeID: inert }] },
+} satisfies TableFor<CSINode>;
+
+/** The limits on attached volumes, by driver. */
+export function readVolumeLimits(source: ManifestSource): JsonMap {
+  const drivers = source.read(CSI_NODE).value.spec?.drivers ?? [];
+  return compact(
+    Object.fromEntries(drivers.map(({ name = '', allocatable }) => [name, allocatable?.count])),
+  );
+}

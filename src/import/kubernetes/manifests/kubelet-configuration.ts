@@ -1,0 +1,44 @@
+/** Reads a KubeletConfiguration. Defaults: pkg/kubelet/apis/config/v1beta1/defaults.go. */
+
+import { inert, type Read } from '../../reader/rules.ts';
+import { choice, count, countOrDefault, decimal, duration, flag } from '../../reader/values.ts';
+import { compact, type JsonMap, unless } from '../json.ts';
+
+/** Each becomes the scenario field of the same name. */
+export const KUBELET_SETTINGS = {
+  kubeAPIQPS: decimal,
+  eventRecordQPS: decimal,
+  serializeImagePulls: flag,
+  maxParallelImagePulls: count,
+  registryPullQPS: decimal,
+  configMapAndSecretChangeDetectionStrategy: choice('Get', 'Cache', 'Watch'),
+  kubeAPIBurst: countOrDefault,
+  eventBurst: countOrDefault,
+  maxPods: countOrDefault,
+  nodeLeaseDurationSeconds: countOrDefault,
+  registryBurst: countOrDefault,
+  nodeStatusUpdateFrequency: duration,
+  nodeStatusReportFrequency: duration,
+  syncFrequency: duration,
+  runtimeRequestTimeout: duration,
+};
+
+export const KUBELET_CONFIGURATION = {
+  ...KUBELET_SETTINGS,
+  apiVersion: inert,
+  kind: inert,
+  featureGates: { EventedPLEG: flag },
+};
+
+export type KubeletManifest = Read<typeof KUBELET_CONFIGURATION>;
+
+export function kubeletOf({ featureGates, ...settings }: KubeletManifest): JsonMap {
+  const isParallel = (settings.maxParallelImagePulls ?? 0) > 1;
+  return compact({
+    ...settings,
+    nodeStatusReportFrequency:
+      settings.nodeStatusReportFrequency ?? settings.nodeStatusUpdateFrequency,
+    serializeImagePulls: settings.serializeImagePulls ?? (isParallel ? false : undefined),
+    eventedPLEG: unless(false, featureGates?.EventedPLEG),
+  });
+}

@@ -1,0 +1,81 @@
+/** Reads a Node. */
+
+import type { Node } from 'kubernetes-types/core/v1.js';
+import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
+import { inert, OTHER_FIELDS, type Read, type TableFor } from '../../reader/rules.ts';
+import { flag, nanoOf, quantities, text, texts } from '../../reader/values.ts';
+import { compact, type JsonMap } from '../json.ts';
+import { ANY_OBJECT, CONDITIONS, METADATA, metadataKeys } from './metadata.ts';
+import { taintEffect } from './placement.ts';
+
+const KWOK_NODE = 'kwok.x-k8s.io/node';
+/** Taints that are not imported, because the node lifecycle controller manages them. */
+const CONDITION_TAINTS =
+  /^node\.kubernetes\.io\/(not-ready|unreachable|.*-pressure|network-unavailable)$/;
+const CORDONED = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+
+export const NODE = {
+  ...ANY_OBJECT,
+  metadata: { ...METADATA, labels: texts, annotations: metadataKeys({ [KWOK_NODE]: text }) },
+  spec: {
+    taints: [{ key: text, value: text, effect: taintEffect, timeAdded: inert }],
+    unschedulable: flag,
+    podCIDR: inert,
+    podCIDRs: inert,
+    providerID: inert,
+  },
+  status: {
+    capacity: quantities,
+    allocatable: quantities,
+    conditions: CONDITIONS,
+    nodeInfo: { kubeletVersion: text, containerRuntimeVersion: text, [OTHER_FIELDS]: inert },
+    [OTHER_FIELDS]: inert,
+  },
+} satisfies TableFor<Node>;
+
+export type NodeManifest = Read<typeof NODE>;
+
+export function capacityOf({ status }: NodeManifest): { cpuMilli: number; memoryBytes: number } {
+  const { cpu, memory } = status?.capacity ?? status?.allocatable ?? {};
+  return { cpuMilli: milliOf(nanoOf(cpu)), memoryBytes: unitsOf(nanoOf(memory)) };
+}
+
+/** A controller that manages all nodes needs no annotation, but it still sets the versions. */
+function isKwok({ metadata, status }: NodeManifest): boolean {
+  const runtime = status?.nodeInfo?.containerRuntimeVersion ?? '';
+  return metadata?.annotations?.[KWOK_NODE] === 'fake' || runtime.startsWith('kwok-');
+}
+
+/** Adds the cordon taint if the controller had not yet set it. */
+function nodeTaints({ spec }: NodeManifest): readonly JsonMap[] {
+  const taints = (spec?.taints ?? [])
+    .filter(({ key = '' }) => !CONDITION_TAINTS.test(key))
+    .map(({ key, value, effect }) => compact({ key, value, effect }));
+  const lacksCordon = spec?.unschedulable && !taints.some(({ key }) => key === CORDONED.key);
+  return lacksCordon ? [...taints, CORDONED] : taints;
+}
+
+/** The capacity, reservations and taints of its node group. */
+export function nodeFields(node: NodeManifest): JsonMap {
+  const { allocatable = {}, capacity = allocatable } = node.status ?? {};
+  const { cpuMilli, memoryBytes } = capacityOf(node);
+  const usable = { ...capacity, ...allocatable };
+  const extended: Record<string, number> = {};
+  for (const name of Object.keys(Object.keys(allocatable).length > 0 ? allocatable : capacity)) {
+    if (['cpu', 'memory', 'ephemeral-storage', 'pods'].includes(name)) continue;
+    const amount = unitsOf(nanoOf(usable[name]));
+    if (amount > 0 || !name.startsWith('hugepages-')) extended[name] = amount;
+  }
+  const ephemeral = usable['ephemeral-storage'];
+  return compact({
+    emulator: isKwok(node) ? 'kwok' : undefined,
+    cpu: formatUnit('cpu', cpuMilli),
+    memory: formatUnit('bytes', memoryBytes),
+    ephemeralStorage:
+      ephemeral === undefined ? undefined : formatUnit('bytes', unitsOf(nanoOf(ephemeral))),
+    reservedCpu: formatUnit('cpu', Math.max(0, cpuMilli - milliOf(nanoOf(usable.cpu)))),
+    reservedMemory: formatUnit('bytes', Math.max(0, memoryBytes - unitsOf(nanoOf(usable.memory)))),
+    extended,
+    taints: nodeTaints(node),
+  });
+}

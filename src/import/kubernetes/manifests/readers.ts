@@ -1,0 +1,85 @@
+/** Chooses the reader of a kind. The compiler asks for one for each kind that a controller reads. */
+
+import type { KindWith } from '../../../../spec/objects/index.ts';
+import type { Reading } from '../../reader/reading.ts';
+import { OTHER_FIELDS, unread } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import type { JsonMap } from '../json.ts';
+import { readConfigMap } from './config-map.ts';
+import { readCronJob } from './cron-job.ts';
+import { readDaemonSet } from './daemon-set.ts';
+import { readDeployment } from './deployment.ts';
+import { readAutoscaler } from './horizontal-pod-autoscaler.ts';
+import { readJob } from './job.ts';
+import type { SelectorManifest } from './label-selector.ts';
+import { ANY_OBJECT } from './metadata.ts';
+import { readNamespace } from './namespace.ts';
+import { readVolume } from './persistent-volume.ts';
+import { readClaim } from './persistent-volume-claim.ts';
+import type { NodeTermManifest } from './placement.ts';
+import { readBudget } from './pod-disruption-budget.ts';
+import { readReplicaSet } from './replica-set.ts';
+import { readReplicationController } from './replication-controller.ts';
+import { readQuota } from './resource-quota.ts';
+import { readSecret } from './secret.ts';
+import { readService } from './service.ts';
+import { readStatefulSet } from './stateful-set.ts';
+import { readStorageClass } from './storage-class.ts';
+import type { WorkloadManifest } from './workload.ts';
+
+/** What an object without pods gives to the scenario. The optional parts are of one kind each. */
+export interface ObjectContent {
+  readonly reading: Reading;
+  /** The fields of its object set, or null if only its size and count are imported. */
+  readonly fields: JsonMap | null;
+  readonly immutable?: boolean;
+  /** The configuration of a component that a ConfigMap holds. */
+  readonly configuration?: string;
+  /** A budget's selector. It becomes labels once all pods are known. */
+  readonly selector?: SelectorManifest;
+  readonly scales?: { readonly kind: string; readonly name: string; readonly usedPercent: number };
+  /** A quota's limits on extended resources and on classes of devices. */
+  readonly extended?: Readonly<Record<string, number>>;
+  /** The volume that a claim is bound to. */
+  readonly volumeName?: string;
+  readonly volume?: { readonly terms: readonly NodeTermManifest[]; readonly isTaken: boolean };
+  /** The creation time of a default StorageClass. */
+  readonly defaultSince?: string;
+}
+
+type Readers<Kind extends string, Result> = Readonly<
+  Record<Kind, (source: ManifestSource) => Result>
+>;
+
+export const WORKLOAD_READERS: Readers<KindWith<'workload'>, WorkloadManifest> = {
+  CronJob: readCronJob,
+  DaemonSet: readDaemonSet,
+  Deployment: readDeployment,
+  Job: readJob,
+  ReplicaSet: readReplicaSet,
+  ReplicationController: readReplicationController,
+  StatefulSet: readStatefulSet,
+};
+
+type WithoutPods = Exclude<KindWith<'declarable' | 'actedOn'>, KindWith<'workload'> | 'Pod'>;
+
+const CONTENT_READERS: Readers<string, ObjectContent> & Readers<WithoutPods, ObjectContent> = {
+  ConfigMap: readConfigMap,
+  HorizontalPodAutoscaler: readAutoscaler,
+  Namespace: readNamespace,
+  PersistentVolume: readVolume,
+  PersistentVolumeClaim: readClaim,
+  PodDisruptionBudget: readBudget,
+  ResourceQuota: readQuota,
+  Secret: readSecret,
+  Service: readService,
+  StorageClass: readStorageClass,
+};
+
+const OF_ITS_SIZE = { ...ANY_OBJECT, [OTHER_FIELDS]: unread({}) };
+
+export function readContent(source: ManifestSource): ObjectContent {
+  const { kind } = source.object;
+  if (Object.hasOwn(CONTENT_READERS, kind)) return CONTENT_READERS[kind](source);
+  return { reading: source.read(OF_ITS_SIZE), fields: null };
+}

@@ -1,0 +1,22 @@
+/** Reads a ReplicaSet. */
+
+import type { ReplicaSet } from 'kubernetes-types/apps/v1.js';
+import type { TableFor } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { count } from '../../reader/values.ts';
+import { unless } from '../json.ts';
+import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
+
+const REPLICA_SET = {
+  ...WORKLOAD,
+  spec: { ...SELECTED_PODS, replicas: count, minReadySeconds: count },
+} satisfies TableFor<ReplicaSet>;
+
+export function readReplicaSet(source: ManifestSource): WorkloadManifest {
+  const reading = source.read(REPLICA_SET);
+  const { replicas = 1, minReadySeconds, ...pods } = reading.value.spec ?? {};
+  return workloadOf(source, reading, pods, {
+    replicas,
+    minReadySeconds: unless(0, minReadySeconds),
+  });
+}

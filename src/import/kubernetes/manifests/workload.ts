@@ -1,0 +1,65 @@
+/** What the kinds with pods have in common. */
+
+import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
+import { LABEL_QUEUE, type Labels } from '../../../../spec/objects/index.ts';
+import type { Reading } from '../../reader/reading.ts';
+import type { Read, TableFor } from '../../reader/rules.ts';
+import type { ManifestSource } from '../../reader/source.ts';
+import { text, texts } from '../../reader/values.ts';
+import { compact, type JsonMap } from '../json.ts';
+import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
+import { controllerOf, OWNERS, type Owner } from './owners.ts';
+import type { ClaimTemplate } from './persistent-volume-claim.ts';
+import { BATCH_ANNOTATIONS, POD_TEMPLATE, type PodTemplateManifest } from './pod-template.ts';
+
+export const LABEL_QUEUE_PRIORITY = 'kueue.x-k8s.io/priority-class';
+/** The labels of a workload itself that the import reads. */
+export const BATCH_LABELS = { [LABEL_QUEUE]: text, [LABEL_QUEUE_PRIORITY]: text };
+
+export const WORKLOAD_METADATA = {
+  ...METADATA,
+  ...OWNERS,
+  labels: metadataKeys(BATCH_LABELS),
+  annotations: metadataKeys(BATCH_ANNOTATIONS),
+} satisfies TableFor<ObjectMeta>;
+
+export const WORKLOAD = { ...ANY_OBJECT, metadata: WORKLOAD_METADATA };
+export const SELECTED_PODS = { selector: { matchLabels: texts }, template: POD_TEMPLATE };
+
+export interface WorkloadManifest {
+  readonly reading: Reading;
+  readonly owner: Owner | null;
+  readonly template: PodTemplateManifest;
+  /** The default of its pods, if that is not `Always`. */
+  readonly restartPolicy?: 'OnFailure';
+  readonly selector?: Labels;
+  /** The fields of its object set, except for names, the template and nodes. */
+  readonly fields: JsonMap;
+  readonly claims?: readonly ClaimTemplate[];
+  /** The labels that Kueue reads. For a CronJob, they are those of its Jobs. */
+  readonly labels: Labels;
+  /** Whether the object with those labels has passed admission already. */
+  readonly isAdmitted: boolean;
+  /** Whether it is a suspended Job, or creates such Jobs. */
+  readonly isSuspended?: boolean;
+  /** Why it will create no pods. */
+  readonly idle?: string;
+}
+
+export function workloadOf(
+  source: ManifestSource,
+  reading: Reading<Read<typeof WORKLOAD>>,
+  pods: Read<typeof SELECTED_PODS>,
+  fields: JsonMap,
+): WorkloadManifest {
+  const { metadata } = reading.value;
+  return {
+    reading,
+    owner: controllerOf(metadata),
+    template: pods.template ?? {},
+    selector: pods.selector?.matchLabels,
+    fields: compact(fields),
+    labels: metadata?.labels ?? {},
+    isAdmitted: source.created !== '',
+  };
+}

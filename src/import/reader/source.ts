@@ -1,0 +1,74 @@
+/** A manifest before it is read. An importer reaches its content only through a field table. */
+
+import type { OmissionObject } from '../../../spec/scenario/index.ts';
+import type { Place } from '../diagnostics.ts';
+import { at, type JsonMap, textOf } from '../kubernetes/json.ts';
+import { groupOf } from '../kubernetes/kinds.ts';
+import { type FieldPath, fieldText } from './paths.ts';
+import { type FieldsRead, type MalformedField, readFields } from './read-fields.ts';
+import { type ObjectOrigin, type OmissionSink, Reading } from './reading.ts';
+import type { FieldTable, Read } from './rules.ts';
+
+export const malformedText = ({ path, text }: MalformedField): string =>
+  path.length === 0 ? text : `${fieldText(path)}: ${text}`;
+
+export class MalformedManifest extends Error {
+  readonly reading: Reading;
+  readonly field: string;
+
+  constructor(reading: Reading, [first, ...others]: readonly MalformedField[]) {
+    const rest = others.length === 0 ? '' : ` (and ${others.length} more)`;
+    super(`${malformedText(first)}${rest}`);
+    this.reading = reading;
+    this.field = fieldText(first.path);
+  }
+}
+
+export function missingField(reading: Reading, path: FieldPath): MalformedManifest {
+  return new MalformedManifest(reading, [{ path, text: 'it is missing' }]);
+}
+
+export class ManifestSource implements ObjectOrigin {
+  readonly object: OmissionObject;
+  readonly place: Place;
+  readonly bytes: number;
+  /** Its API group; '' is the core group. */
+  readonly group: string;
+  /** Its creationTimestamp; '' if no cluster has stored it yet. */
+  readonly created: string;
+  /** The result of the latest read. */
+  reading: Reading | undefined;
+  readonly #value: JsonMap;
+  readonly #sink: OmissionSink;
+
+  constructor(value: JsonMap, { object, place, bytes }: ObjectOrigin, sink: OmissionSink) {
+    this.object = object;
+    this.place = place;
+    this.bytes = bytes;
+    this.group = groupOf(value);
+    this.created = textOf(at(value, 'metadata', 'creationTimestamp'));
+    this.#value = value;
+    this.#sink = sink;
+  }
+
+  /** Throws `MalformedManifest`, unless `skip` takes the malformed fields. */
+  read<Table extends FieldTable>(
+    table: Table,
+    skip?: (field: MalformedField) => void,
+  ): Reading<Read<Table>> {
+    const fields: FieldsRead<Read<Table>> = readFields(table, this.#value);
+    const reading = new Reading(table, fields, this, this.#sink);
+    this.reading = reading;
+    for (const field of fields.malformed) {
+      if (skip === undefined) throw new MalformedManifest(reading, fields.malformed);
+      reading.ignoreAt(field.path);
+      skip(field);
+    }
+    return reading;
+  }
+
+  /** Returns fields for a statistic, or for the choice of a table. They do not count as read. */
+  peek<Table extends FieldTable>(table: Table): Read<Table> {
+    return readFields(table, this.#value).value;
+  }
+}
