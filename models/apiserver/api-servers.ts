@@ -50,6 +50,13 @@ export class ApiServers {
     for (const webhook of this.#webhooks(name)) webhook.outage = outage;
   }
 
+  /** The webhooks of two operators can have the same name. */
+  setOperatorServing(operator: string, isServing: boolean): void {
+    for (const webhook of this.replicas.flatMap(({ webhooks }) => webhooks.all)) {
+      if (webhook.options.operator === operator) webhook.outage = isServing ? 'none' : 'refused';
+    }
+  }
+
   /** Overrides a webhook's latency; null restores the configured latency. */
   setWebhookLatency(name: string, latency: DistributionSpec | null): void {
     for (const webhook of this.#webhooks(name)) webhook.setLatency(latency);

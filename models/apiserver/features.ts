@@ -1,7 +1,7 @@
 /** Lists how kube-apiserver differs between minor versions, with default feature gates. */
 
 import { minorVersion } from '../../spec/objects/index.ts';
-import type { ApiServerGate } from '../../spec/scenario/index.ts';
+import type { ApiServerGate, ApiServerScenario } from '../../spec/scenario/index.ts';
 
 export interface ApiServerFeatures {
   /** Flow control adapts Retry-After to the rate of dropped requests (1.27). */
@@ -33,10 +33,33 @@ const gated: Readonly<Record<ApiServerGate, keyof ApiServerFeatures>> = {
   WatchList: 'wideWatchLists',
 };
 
+/** By etcd's minor version (storage/feature/feature_support_checker.go). */
+const WATCH_PROGRESS_SINCE_PATCH: Readonly<Record<number, number>> = { 4: 31, 5: 13 };
+
+/**
+ * Turns off what needs etcd's progress notifications, if these are unreliable in its version. A
+ * version without a patch number is the latest of its series.
+ */
+export function apiServerOnEtcd(
+  apiServer: ApiServerScenario,
+  etcdVersion: string,
+): ApiServerScenario {
+  const [, minor, patch = Infinity] = etcdVersion
+    .split('.')
+    .map((part) => Number.parseInt(part, 10));
+  if (patch >= (WATCH_PROGRESS_SINCE_PATCH[minor] ?? 0)) return apiServer;
+  const featureGates = {
+    ...apiServer.featureGates,
+    ConsistentListFromCache: false,
+    WatchList: false,
+  };
+  return { ...apiServer, featureGates };
+}
+
 /** Returns the features of a version such as '1.34' or '1.34.2'. `gates` override the defaults. */
 export function featuresOf(
   version: string,
-  gates: Readonly<Partial<Record<ApiServerGate, boolean>>> = {},
+  gates: ApiServerScenario['featureGates'] = {},
 ): ApiServerFeatures {
   const minor = minorVersion(version);
   const features = {
@@ -45,7 +68,7 @@ export function featuresOf(
     wideWatchLists: minor === 32 || minor >= 34,
     wideWatchesFromZero: minor >= 35,
     locksAreLeases: minor >= 34,
-    consistentListFromCache: minor >= 31,
+    consistentListFromCache: gates.ConsistentListFromCache ?? minor >= 31,
     streamingLists: minor >= 33,
     readyWaitsForCaches: minor >= 36,
     mutatingSeatsByWatchers: minor >= 23,

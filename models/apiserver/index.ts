@@ -13,7 +13,7 @@ export { checkedPageBytes } from './cacher/consistency-check.ts';
 export { steadyHistorySize } from './cacher/event-ring.ts';
 export { apiServerConstants } from './constants.ts';
 export { storageConstants } from './constants-storage.ts';
-export { featuresOf } from './features.ts';
+export { apiServerOnEtcd, featuresOf } from './features.ts';
 export { priorityLevels } from './flow-control/bootstrap.ts';
 export { cachedListsAtOnce } from './flow-control/level-seats.ts';
 export { apiServerLimits } from './limits.ts';

@@ -2,10 +2,9 @@
  * Models controller-runtime's manager in one process: API clients, a cache, and controllers with a
  * work queue and workers each. A failed reconcile backs off from 5 ms to 1,000 s.
  *
- * Follows controller-runtime 0.24 (pkg/manager, pkg/internal/controller). Its priority queue has no
- * limit on the rate of retries, and each kind has a REST client with its own rate limit.
- *
- * Not modelled: the resync every 10 h, and the low priority of the objects of an initial list.
+ * Follows controller-runtime 0.24 (pkg/manager, pkg/internal/controller). Each kind has a REST
+ * client with its own rate limit. From 0.23, unchanged objects of a list wait behind all others.
+ * Earlier versions keep the order, and limit retries to 10 per second.
  */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { ApiCall, ApiResult, KubeObject, ResourceName } from '../../spec/objects/index.ts';
@@ -28,6 +27,8 @@ export type ReconcileSteps<T> = Generator<number | Waitable, T, void>;
 export type Reconcile = (key: string) => ReconcileSteps<boolean>;
 
 const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
+/** pkg/controller/controller.go `CacheSyncTimeout`. */
+const CACHE_SYNC_NS = 120e9;
 
 export interface ManagerParts {
   readonly process: ComponentProcess;
@@ -55,6 +56,8 @@ export class Manager {
   readonly events: EventRecorder;
   /** True while handlers receive the objects that existed before the run. */
   isPreloading = false;
+  /** True while a handler receives an object that is only listed, and has not changed. */
+  #isUnchanged = false;
   readonly #options: ClientOptions;
   readonly #parts: ManagerParts;
   readonly #clients = new Map<ResourceName, ApiClient>();
@@ -86,6 +89,11 @@ export class Manager {
   start(preloaded: boolean): void {
     this.isPreloading = preloaded;
     this.#parts.informers.start(preloaded);
+    if (!preloaded) this.process.spawn(pause(CACHE_SYNC_NS), () => this.#checkCaches());
+  }
+
+  #checkCaches(): void {
+    if (!this.#parts.informers.hasSynced) this.process.exit('caches not synced');
   }
 
   onSynced(listener: () => void): void {
@@ -100,12 +108,20 @@ export class Manager {
   watch(
     resource: ResourceName,
     changed: (object: KubeObject, old: KubeObject | null, isDeleted: boolean) => void,
+    { withPreloaded = false } = {},
   ): void {
-    this.informer(resource).addHandlers({
+    const informer = this.informer(resource);
+    const tell = (object: KubeObject, old: KubeObject | null, isUnchanged: boolean): void => {
+      this.#isUnchanged = isUnchanged;
+      changed(object, old, false);
+      this.#isUnchanged = false;
+    };
+    informer.addHandlers({
       onAdd: (object) => {
-        if (!this.isPreloading) changed(object, null, false);
+        if (!this.isPreloading) tell(object, null, !informer.hasSynced);
+        else if (withPreloaded) tell(object, null, false);
       },
-      onUpdate: (object, old) => changed(object, old, false),
+      onUpdate: (object, old) => tell(object, old, object.resourceVersion === old.resourceVersion),
       onDelete: (object) => changed(object, object, true),
     });
   }
@@ -113,7 +129,8 @@ export class Manager {
   controller(name: string, workers: number, reconcile: Reconcile): WorkQueue {
     const { library, process } = this;
     const { metrics } = library.ctx;
-    const queue = library.queue({ name, process, ratePerSecond: Infinity });
+    const byPriority = { ratePerSecond: Infinity, isLowPriority: () => this.#isUnchanged };
+    const queue = library.queue({ name, process, ...(!this.scenario.hasFifoQueues && byPriority) });
     const labels = { controller: name };
     const times = metrics.tally('controller_runtime_reconcile_time_seconds', labels, {
       buckets: BUCKETS,
@@ -167,6 +184,10 @@ export class Manager {
     this.#clients.set(resource, client);
     return client;
   }
+}
+
+export function* pause(ns: number): ReconcileSteps<void> {
+  yield ns;
 }
 
 export function createCall(object: KubeObject): ApiCall {

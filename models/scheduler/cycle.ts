@@ -15,6 +15,8 @@ export interface CycleOutcome {
   readonly rejectors: number;
   readonly messageHash: number;
   readonly outcome: PreemptionOutcome | null;
+  /** In a gang that is not placed: the row that the pod is nominated to, or -1 for none. */
+  readonly nominatedRow?: number;
   /** Null if nothing observes the run. */
   readonly attempt: SchedulingAttempt | null;
 }
@@ -74,27 +76,54 @@ export function gangOf(first: QueuedPod, { gangs, queue, cache }: SchedulerState
   return { needed, pods: [first, ...others.filter(({ pod }) => !isBeingDeleted(pod))] };
 }
 
-/** Each pod sees those before it on their nodes. The cache is left as it was. */
+/** The node that the pod has, or will have when its victims are gone; -1 if there is none. */
+function claimedRow({ row, outcome }: CycleOutcome): number {
+  return outcome?.kind === 'nominated' ? outcome.candidate.row : row;
+}
+
+function placeMember(queued: QueuedPod, context: CycleContext): CycleOutcome {
+  if (!queued.isPreempting) return placePod(queued, context, context.algorithm.profile.preempts);
+  const placement = placePod(queued, context, false);
+  return placement.row < 0
+    ? { ...placement, outcome: { kind: 'waits', why: 'underWay' } }
+    : placement;
+}
+
+function isNominated({ pod, isPreempting }: QueuedPod): boolean {
+  return isPreempting || pod.status.nominatedNodeName !== '';
+}
+
+/** Each pod sees those before it on the nodes that they claim. The cache is left as it was. */
 export function placeGang(
   { needed, pods }: NonNullable<ReturnType<typeof gangOf>>,
   context: CycleContext,
 ): { readonly placements: CycleOutcome[]; readonly cost: CycleCost } {
-  const { cache } = context.state;
+  const { cache, nominator } = context.state;
   const { work } = context.algorithm;
   const cost = { serialNs: 0, parallelNs: 0, steadyNs: 0, longestNs: 0 };
   let unfit: CycleOutcome | undefined;
   const placements = pods.map((queued): CycleOutcome => {
     // Nothing has changed since an equal pod did not fit, so its result and its cost repeat.
-    const isHopeless = unfit?.queued.pod.spec === queued.pod.spec;
-    const placement = isHopeless ? { ...unfit!, queued } : placePod(queued, context, false);
+    const isHopeless = unfit?.queued.pod.spec === queued.pod.spec && !isNominated(queued);
+    const placement = isHopeless ? { ...unfit!, queued } : placeMember(queued, context);
     for (const part of Object.keys(cost) as (keyof CycleCost)[]) cost[part] += work[part];
-    if (placement.row >= 0) cache.assume(queued.pod, placement.row);
-    unfit = placement.row < 0 ? placement : undefined;
+    const row = claimedRow(placement);
+    if (row >= 0) {
+      nominator.delete(queued.pod.meta.uid);
+      cache.assume(queued.pod, row);
+    }
+    unfit = row < 0 && !isNominated(queued) ? placement : undefined;
     return placement;
   });
-  const fitting = placements.filter(({ row }) => row >= 0);
-  for (const { queued } of fitting) cache.forget(queued.pod.meta.uid);
-  if (fitting.length >= needed) return { placements, cost };
+  const claiming = placements.filter((one) => claimedRow(one) >= 0);
+  for (const { queued } of claiming) cache.forget(queued.pod.meta.uid);
+  const isFeasible = claiming.length >= needed;
+  const isPlaced = isFeasible && claiming.every(({ row }) => row >= 0);
+  return { placements: isPlaced ? placements : unplaced(placements, isFeasible), cost };
+}
+
+/** Fails all pods. Only a gang that will fit after its preemptions keeps its claims. */
+function unplaced(placements: readonly CycleOutcome[], isFeasible: boolean): CycleOutcome[] {
   // If pods of the gang have been deleted, all the others can fit. Any event then retries them.
   const failure = placements.find(({ row }) => row < 0) ?? {
     ...placements[0],
@@ -103,5 +132,10 @@ export function placeGang(
     messageHash: 1,
     attempt: null,
   };
-  return { placements: pods.map((queued) => ({ ...failure, queued })), cost };
+  return placements.map((one) => {
+    const row = claimedRow(one);
+    if (row < 0) return one;
+    const failed = one.row < 0 ? one : { ...failure, queued: one.queued, outcome: null };
+    return { ...failed, nominatedRow: isFeasible ? row : -1 };
+  });
 }

@@ -3,7 +3,11 @@
  * queue until `minCount` of them exist. One cycle then tries all of them against one view of the
  * cluster. If fewer than `minCount` have a node, none is placed. Each pod still needs its binding.
  *
- * Not modelled: the PodGroup object and its condition, preemption by a gang, and topology.
+ * Each pod that does not fit preempts by itself, even if the gang then does not fit. If it will,
+ * all its pods are nominated, and a later cycle places them.
+ *
+ * Not modelled: the PodGroup object and its condition, workload-aware preemption (alpha), and
+ * topology.
  *
  * Source: kubernetes/pkg/scheduler/schedule_one_podgroup.go, plugins/gangscheduling.
  */

@@ -163,8 +163,8 @@ export class SchedulingLoop implements BinderOwner {
       gang === null
         ? { placements: [placePod(queued, context, preempts)], cost: algorithm.work }
         : placeGang(gang, context);
-    if (gang === null && preempts && placements[0].row < 0) metrics.preemptionAttempts.add();
-    for (const { queued: one, attempt } of placements) {
+    for (const { queued: one, attempt, outcome } of placements) {
+      if (outcome !== null) metrics.preemptionAttempts.add();
       observer.podStage(one.pod.meta.uid, 'popped', nowNs);
       if (attempt !== null) observer.schedulingAttempt(one.pod.meta.uid, attempt);
     }
@@ -288,26 +288,26 @@ export class SchedulingLoop implements BinderOwner {
       return;
     }
     queued.pod = pod;
-    if (outcome?.kind !== 'nominated') {
-      if (outcome?.kind === 'none') state.nominator.delete(pod.meta.uid);
-      state.queue.fail(queued, rejectors, false, nowNs);
-      const keeps = outcome?.kind === 'waits' ? pod.status.nominatedNodeName : '';
-      this.#failures.report(pod, 'Unschedulable', messageHash, keeps, then);
+    const candidate = outcome?.kind === 'nominated' ? outcome.candidate : null;
+    const row = placement.nominatedRow ?? candidate?.row ?? -1;
+    const requeue = (): void => {
+      if (row >= 0) state.nominator.set(pod, row);
+      else if (outcome?.kind === 'none') state.nominator.delete(pod.meta.uid);
+      state.queue.fail(queued, rejectors, false, this.#ctx.sim.nowNs);
+      const kept = outcome?.kind === 'waits' ? pod.status.nominatedNodeName : '';
+      const nodeName = row >= 0 ? state.cache.table.names[row] : kept;
+      this.#failures.report(pod, 'Unschedulable', messageHash, nodeName, then);
+    };
+    if (candidate === null) {
+      requeue();
       return;
     }
-    const { candidate } = outcome;
-    const nodeName = state.cache.table.names[candidate.row];
     this.#o.metrics.preemptionVictims.record(candidate.victims.length);
     const { asyncPreemption } = this.#o.features;
     queued.isPreempting = asyncPreemption;
     const evict = (done: (failed: boolean) => void) => {
       const lower = state.nominator.below(candidate.row, pod.spec.priority);
       this.#failures.evict(candidate.victims, lower, done);
-    };
-    const requeue = () => {
-      state.nominator.set(pod, candidate.row);
-      state.queue.fail(queued, rejectors, false, this.#ctx.sim.nowNs);
-      this.#failures.report(pod, 'Unschedulable', messageHash, nodeName, then);
     };
     if (!asyncPreemption) {
       evict(() => requeue());

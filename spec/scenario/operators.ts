@@ -21,6 +21,8 @@ export interface OperatorScenario {
   readonly burst: number;
   /** Whether all kinds share one rate limit. Otherwise each has its own. */
   readonly sharesRateLimit: boolean;
+  /** Set before controller-runtime 0.23, whose work queues have priorities. */
+  readonly hasFifoQueues?: true;
   readonly program: ReconcileProgram | { readonly kind: 'jobset' } | KueueProgram;
 }
 
@@ -52,6 +54,8 @@ export interface KueueProgram {
   readonly queues: readonly QueueScenario[];
   /** Whether it also admits JobSets. */
   readonly hasJobSets: boolean;
+  /** The workers for each kind of queue, if they are not those of the latest version. */
+  readonly queueWorkers?: number;
 }
 
 /** A ClusterQueue, and its LocalQueue of the same name. */

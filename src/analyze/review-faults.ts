@@ -53,7 +53,7 @@ function clusterFaults({ kubernetes }: Scenario): ReviewFault[] {
     gone(name, name),
     gone('the active scheduler', 'kube-scheduler/leader'),
     gone('the active controller manager', 'kube-controller-manager/leader'),
-    ...apiServer.webhooks.map(({ name }) => ({
+    ...[...new Set(apiServer.webhooks.map(({ name }) => name))].map((name) => ({
       name: `webhook ${name} times out`,
       fault: `webhook: ${name}, outage: timeout`,
       single: true,

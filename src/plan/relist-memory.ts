@@ -1,6 +1,11 @@
 /** Estimates the memory of the lists that one API server serves at once after a restart. */
 
-import { cachedListsAtOnce, featuresOf, priorityLevels } from '../../models/apiserver/index.ts';
+import {
+  apiServerOnEtcd,
+  cachedListsAtOnce,
+  featuresOf,
+  priorityLevels,
+} from '../../models/apiserver/index.ts';
 import { minorVersion, WATCH_LIST_SINCE } from '../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../spec/scenario/index.ts';
 import type { CauseDemand, ReplicaDemand } from '../run/index.ts';
@@ -12,10 +17,11 @@ const LEVEL = 'workload-low';
 /** The live bytes if every informer listed. One that lists through a watch holds no copies. */
 export function relistMemoryOf(
   demand: readonly ReplicaDemand[],
-  { kubernetes }: Scenario,
+  { kubernetes, etcd }: Scenario,
 ): CauseDemand[] {
   if (kubernetes === null) return [];
-  const { version, apiServer } = kubernetes;
+  const { version } = kubernetes;
+  const apiServer = apiServerOnEtcd(kubernetes.apiServer, etcd.version);
   const { streamingLists, wideWatchLists } = featuresOf(version, apiServer.featureGates);
   if (wideWatchLists && minorVersion(version) >= WATCH_LIST_SINCE) return [];
   return demand

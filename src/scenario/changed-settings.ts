@@ -32,7 +32,7 @@ const NO_SETTINGS = anyOf(String.raw`
   kubernetes.kubeAPIServer.webhooks.(kind|resources|verbs|subresources?|\w*[nN]amespaces)
   kubernetes.kubeAPIServer.webhooks.(scope|\w+Selector)
   kubernetes.nodeGroups.(count|emulator|join\w+|extended|labels|names|objectSize|taints|images)
-  kubernetes.operators.(for|watches|owns|queues|user|reconcile.(calls|requeueAfter))
+  kubernetes.operators.(for|controllerRuntime|watches|owns|queues|user|reconcile.(calls|requeueAfter))
   kubernetes.agents.(?!memoryLimit|leaderElection)\w+`);
 
 /** What an operator buys or is given. Every latency and bandwidth is of this kind too. */

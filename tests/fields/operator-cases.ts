@@ -36,6 +36,8 @@ export const OPERATOR_CASES: Table = {
   ...under(OPERATORS, {
     preset: `kueue; .={preset: jobset}`,
     for: 'Test',
+    version: `"0.18"; ${QUEUED}; ${LOAD}[0].create.copies=30`,
+    controllerRuntime: '"0.20"; .reconcile.calls=[{verb: get, resource: secrets, count: 40}]',
     name: 'other',
     qps: '1',
     burst: `3; ${LIMITED}`,
@@ -63,6 +65,7 @@ const PRESET = '.={preset: jobset}';
 export const OPERATOR_IDLE = {
   'kubernetes.crds.scope': [`.={name: runs.example.com}; ${LOAD}=[]`],
   ...under(OPERATORS, {
+    version: [PRESET],
     watches: [PRESET],
     triggers: [PRESET],
     reconcile: [PRESET],

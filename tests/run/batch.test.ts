@@ -142,6 +142,32 @@ test('two gangs that each need most nodes run one after the other', () => {
   assert.deepEqual(finished, ['Complete', 'Complete']);
 });
 
+/** The running pods of a gang and of `filler`, on four nodes. */
+function afterGang(filler: Value, gang: number, gpus = 8): number[] {
+  const urgent = { runsFor: 'forever', extended: { [GPU]: gpus }, gang, priority: 1000 };
+  const create = { kind: 'Job', name: 'urgent', replicas: gang, template: urgent };
+  const objects = [{ kind: 'Pod', name: 'filler', template, ...filler }];
+  const run = ran({
+    version: '1.36',
+    nodeGroups: gpuNodes(4),
+    objects,
+    load: [{ name: 'job', create }],
+  });
+  return [running(run, 'urgent'), running(run, 'filler')];
+}
+
+test('a gang preempts as many pods as it needs', () => {
+  assert.deepEqual(afterGang({ copies: 4 }, 2), [2, 2]);
+  assert.deepEqual(afterGang({ copies: 3 }, 2), [2, 2]);
+  assert.deepEqual(afterGang({ copies: 4 }, 8, 4), [8, 0]);
+  assert.deepEqual(afterGang({ kind: 'Deployment', replicas: 4 }, 3), [3, 1]);
+});
+
+test('a gang spares pods of its priority, but preempts others even if it can never fit', () => {
+  assert.deepEqual(afterGang({ copies: 4, template: { ...template, priority: 1000 } }, 2), [0, 4]);
+  assert.deepEqual(afterGang({ copies: 4 }, 5), [0, 0]);
+});
+
 test('a quota on GPUs refuses their pods, and lets others pass', () => {
   const objects = [{ kind: 'ResourceQuota', hard: { extended: { [GPU]: 16 } } }];
   const load = [

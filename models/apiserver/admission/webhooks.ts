@@ -94,7 +94,8 @@ export class Webhook {
       type,
       error_type: 'calling_webhook_error',
     });
-    this.#stream = ctx.sim.stream(`${instance}/webhook/${options.name}`);
+    const owner = options.operator === undefined ? '' : `${options.operator}/`;
+    this.#stream = ctx.sim.stream(`${instance}/webhook/${owner}${name}`);
     this.#latency = createSampler(options.latency, this.#stream);
   }
 

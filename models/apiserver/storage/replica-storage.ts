@@ -25,6 +25,7 @@ import type { ProcessDemand } from '../../machine/index.ts';
 import { WatchCache } from '../cacher/cacher.ts';
 import { Cachers } from '../cacher/cachers.ts';
 import { checkedPageBytes } from '../cacher/consistency-check.ts';
+import { featuresOf } from '../features.ts';
 import { etcdIdleBytes } from '../process/idle-resources.ts';
 import { Compactor } from './compactor.ts';
 import { CpuTasks } from './cpu-tasks.ts';
@@ -43,8 +44,7 @@ const BUCKETS_ETCD = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
   60,
 ];
-/** First minor versions with ConsistentListFromCache and with DetectCacheInconsistency. */
-const CONSISTENT_LIST_MINOR = 31;
+/** First minor version with DetectCacheInconsistency. */
 export const CONSISTENCY_CHECK_MINOR = 34;
 /** From 1.37 on events and pages are decoded by ten goroutines. */
 const CONCURRENT_DECODE_MINOR = 37;
@@ -69,7 +69,8 @@ export interface EtcdReplicaStorageOptions {
   readonly scenario: Pick<
     ApiServerScenario,
     'watchCache' | 'eventTtlNs' | 'etcdCompactionIntervalNs'
-  >;
+  > &
+    Partial<Pick<ApiServerScenario, 'featureGates'>>;
   readonly transformer: Transformer | null;
   readonly firstCompactionNs?: number;
 }
@@ -150,9 +151,10 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     const backend = this.#backends.find((b) => b.cluster === stored.cluster);
     assert(backend !== undefined, 'the resource has no etcd cluster');
     const { client, feeds, leases } = backend;
+    const { consistentListFromCache } = featuresOf(this.#options.version, scenario.featureGates);
     const isCache = scenario.watchCache && !ON_DEMAND.includes(resource);
     const cacher = new WatchCache(this.#cachers, feeds, stored, {
-      asksForProgress: this.#minor >= CONSISTENT_LIST_MINOR,
+      asksForProgress: consistentListFromCache,
       isCache,
       isChecked: isCache && this.#minor >= CONSISTENCY_CHECK_MINOR,
       onReady: () => this.#onChange(),
@@ -164,6 +166,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       leases,
       costs: this.#cachers.costs,
       minor: this.#minor,
+      consistentListFromCache,
       eventTtlNs: resource === 'events' ? scenario.eventTtlNs : 0,
       etcdTally: (operation: EtcdOperation, of: ResourceName) => this.#etcdTally(operation, of),
     };

@@ -60,16 +60,16 @@ export interface ResourceLinks {
   readonly leases: LeaseManager;
   readonly costs: { readonly getNs: number; readonly listItemNs: number; readonly openNs: number };
   readonly minor: number;
+  readonly consistentListFromCache: boolean;
   /** --event-ttl for events; 0 for other resources. */
   readonly eventTtlNs: number;
   etcdTally(operation: EtcdOperation, resource: ResourceName): Tally;
 }
 
 /**
- * First minor versions with the feature gates ConsistentListFromCache, ListFromCacheSnapshot and
+ * First minor versions with the feature gates ListFromCacheSnapshot and
  * ResilientWatchCacheInitialization.
  */
-const CONSISTENT_MINOR = 31;
 const SNAPSHOT_MINOR = 34;
 const RESILIENT_MINOR = 31;
 
@@ -256,7 +256,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   #isForEtcd(o: ListOptions): boolean {
     const { minor } = this.#links;
     if (o.consistency === 'exact') return true;
-    if (o.consistency === 'consistent') return minor < CONSISTENT_MINOR;
+    if (o.consistency === 'consistent') return !this.#links.consistentListFromCache;
     return o.limit > 0 && o.consistency !== 'any' && minor < SNAPSHOT_MINOR;
   }
 

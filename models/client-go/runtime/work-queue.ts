@@ -19,6 +19,7 @@ import {
 } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { WorkQueue } from '../types.ts';
+import { LowPriorityKeys } from './low-priority-keys.ts';
 import type { ComponentProcess } from './process.ts';
 
 export interface ItemQueueOptions {
@@ -32,6 +33,8 @@ export interface ItemQueueOptions {
   /** Overall limit on rate-limited additions. Default 10 per second. */
   readonly ratePerSecond?: number;
   readonly burst?: number;
+  /** Whether a key that is added now waits behind all other keys. */
+  readonly isLowPriority?: () => boolean;
 }
 
 /** prometheus.ExponentialBuckets(10e-9, 10, 10). */
@@ -50,6 +53,7 @@ export class ItemQueue implements WorkQueue {
   /** Keys in order; the first `#head` have been taken. */
   #queue: string[] = [];
   #head = 0;
+  #low: LowPriorityKeys | null = null;
   readonly #failures = new Map<string, number>();
   /** The first failure of each key that backs off. It is kept only with `onSuccess`. */
   #failingSinceNs: Map<string, number> | null = null;
@@ -101,6 +105,7 @@ export class ItemQueue implements WorkQueue {
       // The queue of a standby replica has never had a worker.
       if (!this.#isRead) return;
       for (const key of this.#queue.slice(this.#head)) this.#waitedForWorker(key, nowNs);
+      for (const key of this.#low?.ready ?? []) this.#waitedForWorker(key, nowNs);
       for (const sinceNs of this.#processing.values()) this.#waited('syncing', nowNs - sinceNs);
     });
   }
@@ -124,7 +129,7 @@ export class ItemQueue implements WorkQueue {
   }
 
   get length(): number {
-    return this.#queue.length - this.#head;
+    return this.#queue.length - this.#head + (this.#low?.ready.size ?? 0);
   }
 
   /** @internal The keys that wait, are in a sync or back off, each with the time since when. */
@@ -143,6 +148,14 @@ export class ItemQueue implements WorkQueue {
   }
 
   add(key: string): void {
+    if (this.#options.isLowPriority?.()) {
+      this.#low ??= new LowPriorityKeys();
+      if (!this.#dirty.has(key) && !this.#waiting.has(key)) this.#low.all.add(key);
+    } else if (this.#low?.all.delete(key) && this.#low.ready.delete(key)) this.#queue.push(key);
+    this.#enqueue(key);
+  }
+
+  #enqueue(key: string): void {
     if (this.#dirty.has(key)) return;
     this.#adds.add(1);
     this.#dirty.set(key, this.#sim.nowNs);
@@ -191,9 +204,8 @@ export class ItemQueue implements WorkQueue {
     return this.#failures.get(key) ?? 0;
   }
 
-  /** Takes the next key for a worker. Returns null if there is none. */
-  take(): string | null {
-    if (this.#head === this.#queue.length) return null;
+  #shift(): string {
+    if (this.#low !== null && this.#head === this.#queue.length) return this.#low.take();
     const key = this.#queue[this.#head++];
     if (this.#head === this.#queue.length) {
       this.#queue = [];
@@ -202,6 +214,13 @@ export class ItemQueue implements WorkQueue {
       this.#queue = this.#queue.slice(this.#head);
       this.#head = 0;
     }
+    return key;
+  }
+
+  /** Takes the next key for a worker. Returns null if there is none. */
+  take(): string | null {
+    if (this.length === 0) return null;
+    const key = this.#shift();
     const { nowNs } = this.#sim;
     this.#queued.record(nowNs - (this.#dirty.get(key) ?? nowNs));
     this.#waitedForWorker(key, nowNs);
@@ -259,12 +278,14 @@ export class ItemQueue implements WorkQueue {
     this.#waiting.clear();
     this.#queue = [];
     this.#head = 0;
+    this.#low = null;
     this.#fullNs = 0;
     this.#depth.set(this.#sim.nowNs, 0);
   }
 
   #push(key: string): void {
-    this.#queue.push(key);
+    if (this.#low?.all.has(key)) this.#low.ready.add(key);
+    else this.#queue.push(key);
     this.#depth.set(this.#sim.nowNs, this.length);
     this.#onItem();
   }
@@ -274,7 +295,7 @@ export class ItemQueue implements WorkQueue {
     const key = this.#slots[slot];
     this.#waiting.delete(key);
     this.#release(slot);
-    this.add(key);
+    this.#enqueue(key);
   }
 
   #release(slot: number): void {

@@ -196,7 +196,7 @@ export class DisasterRecovery {
     for (const member of this.#members) {
       const copyNs = hasSpeed
         ? (snapshot.bytes * 1e9) / o.bytesPerSecond
-        : this.#copyNs(member, snapshot);
+        : this.#copyNs(member, snapshot, o.bumpRevision > 0);
       const delayNs = Math.max(RESTORE_NS_MIN, Math.round(copyNs));
       const step = hasSpeed ? Step.synced : Step.copied;
       this.#shared.sim.schedule(delayNs, this.#restoredType, member.index, step);
@@ -204,10 +204,16 @@ export class DisasterRecovery {
   }
 
   /** The tool uses one core. The restores on one host share its cores. */
-  #copyNs({ host, name, features }: EtcdMember, { bytes, keySpace }: StoreSnapshot): number {
+  #copyNs(
+    { host, name, features }: EtcdMember,
+    { bytes, keySpace }: StoreSnapshot,
+    bumps: boolean,
+  ): number {
     const { constants } = this.#shared;
     const indexNs = features.minor <= 4 ? indexBuildNs(constants, keySpace) : 0;
-    const workNs = bytes * constants.get('etcd.restoreByteNs') + indexNs;
+    // `unsafeGetLatestRevision` reads every revision. A boot's cost for that is an upper bound.
+    const bumpNs = bumps ? keySpace.revisions * constants.get('etcd.bootRevisionNs') : 0;
+    const workNs = bytes * constants.get('etcd.restoreByteNs') + indexNs + bumpNs;
     const tools = this.#members.filter((member) => member.host === host).length;
     return (workNs / host.cpu.speedOf(name)) * Math.max(1, tools / host.cpu.cores);
   }

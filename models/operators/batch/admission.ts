@@ -16,10 +16,10 @@ import {
   pathOf,
   type QueuedWorkload,
 } from '../../../spec/objects/index.ts';
-import type { QueueScenario } from '../../../spec/scenario/index.ts';
+import type { KueueProgram } from '../../../spec/scenario/index.ts';
 import { isSuccess, type WorkQueue } from '../../client-go/index.ts';
 import type { Excuse } from '../backlog.ts';
-import { type Manager, type ReconcileSteps, updateCall } from '../manager.ts';
+import { type Manager, pause, type ReconcileSteps, updateCall } from '../manager.ts';
 import { ClusterQueue } from './cluster-queue.ts';
 import { QUEUE_PLACES } from './queued-jobs.ts';
 
@@ -44,6 +44,9 @@ export function statusPatch(
   return { verb: 'apply', resource, subresource: 'status', path, uid, mutate, bodyBytes };
 }
 
+/** config/components/manager/controller_manager_config.yaml, from 0.19. */
+const QUEUE_WORKERS = 5;
+
 export class KueueAdmission {
   readonly #manager: Manager;
   readonly #queues = new Map<string, ClusterQueue>();
@@ -54,7 +57,7 @@ export class KueueAdmission {
   readonly #fullNs = new Map<ClusterQueue, number>();
   #state: 'stopped' | 'idle' | 'running' = 'stopped';
 
-  constructor(manager: Manager, queues: readonly QueueScenario[]) {
+  constructor(manager: Manager, { queues, queueWorkers = QUEUE_WORKERS }: KueueProgram) {
     this.#manager = manager;
     const reset = (): void => {
       this.#state = 'stopped';
@@ -72,7 +75,7 @@ export class KueueAdmission {
     this.#statuses = QUEUE_PLACES.map(([resource, namespace]) => {
       const cache = manager.informer(resource);
       const name = `${manager.scenario.name}-${resource.split('.')[0].slice(0, -1)}`;
-      const statuses = manager.controller(name, 1, (queue) =>
+      const statuses = manager.controller(name, queueWorkers, (queue) =>
         this.#writeStatus(cache.get(pathOf(namespace, queue)), queue),
       );
       // Its own write starts a reconcile at once, which writes what has changed meanwhile.
@@ -179,8 +182,4 @@ export class KueueAdmission {
     if (object === undefined || object.summary === summary) return true;
     return isSuccess(yield* this.#manager.send(updateCall(object, { summary }, 'status')));
   }
-}
-
-function* pause(ns: number): ReconcileSteps<void> {
-  yield ns;
 }

@@ -36,32 +36,30 @@ export class Kueue {
   /** The Job or JobSet of each key. */
   readonly #jobs = new Map<string, { readonly resource: ResourceName; readonly path: string }>();
 
-  constructor(manager: Manager, { queues, hasJobSets }: KueueProgram) {
+  constructor(manager: Manager, program: KueueProgram) {
     this.#manager = manager;
     const { scenario } = manager;
-    const queue = manager.controller(mainQueueOf(scenario), scenario.workers, (key) =>
-      this.#reconcile(key),
-    );
+    this.#control('jobs', mainQueueOf(scenario), scenario.workers);
+    if (program.hasJobSets) this.#control(JOB_SET.resource, `${scenario.name}-jobset`, 1);
+    // It caches all pods, for the plain pods that it can manage.
+    manager.informer('pods');
+    new KueueAdmission(manager, program);
+  }
+
+  #control(resource: ResourceName, name: string, workers: number): void {
+    const manager = this.#manager;
+    const queue = manager.controller(name, workers, (key) => this.#reconcile(key));
     const changed = (job: KubeObject): void => {
       const key = queuedKeyOf(job);
       if (key === '') return;
-      this.#jobs.set(key, { resource: job.resource, path: job.meta.path });
+      this.#jobs.set(key, { resource, path: job.meta.path });
       queue.add(key);
     };
-    for (const resource of hasJobSets
-      ? (['jobs', JOB_SET.resource] as const)
-      : (['jobs'] as const)) {
-      // The Jobs from before the run wait for their Workloads too.
-      manager
-        .informer(resource)
-        .addHandlers({ onAdd: changed, onUpdate: changed, onDelete: changed });
-    }
+    // The Jobs from before the run wait for their Workloads too.
+    manager.watch(resource, changed, { withPreloaded: true });
     manager.watch(WORKLOADS, (workload) => {
-      if (controllerOf(workload) !== null) queue.add(workload.meta.path);
+      if (controllerOf(workload)?.resource === resource) queue.add(workload.meta.path);
     });
-    // It caches all pods, for the plain pods that it can manage.
-    manager.informer('pods');
-    new KueueAdmission(manager, queues);
   }
 
   *#reconcile(key: string): ReconcileSteps<boolean> {

@@ -48,14 +48,11 @@ export function createAgents(place: AddOnPlace, nodes: Nodes): Agent[] {
 
 export function createOperators(place: AddOnPlace): OperatorModel[] {
   const { kubernetes, library, servers, apiAddresses } = place;
-  const { operators = [], apiServer } = kubernetes;
+  const { operators = [] } = kubernetes;
   const operated = operatedResources(operators);
   return operators.map((scenario) => {
-    const webhooks = apiServer.webhooks.filter(({ operator }) => operator === scenario.name);
-    const onServing = (isServing: boolean): void => {
-      for (const { name } of webhooks)
-        servers.setWebhookOutage(name, isServing ? 'none' : 'refused');
-    };
+    const onServing = (isServing: boolean): void =>
+      servers.setOperatorServing(scenario.name, isServing);
     const own = { servers: apiAddresses, clock: IDEAL_CLOCK, operated, onServing };
     return new OperatorModel(library, scenario, own);
   });

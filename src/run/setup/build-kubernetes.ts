@@ -3,6 +3,7 @@
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
   ApiServers,
+  apiServerOnEtcd,
   etcdStorage,
   featuresOf,
   ObjectStore,
@@ -373,7 +374,8 @@ class Base {
   #preloaded = new Map<ResourceName, ObjectTable>();
 
   constructor(ctx: ModelContext, scenario: Scenario, kubernetes: KubernetesScenario) {
-    const { apiServer, version, calibration } = kubernetes;
+    const { version, calibration } = kubernetes;
+    const apiServer = apiServerOnEtcd(kubernetes.apiServer, scenario.etcd.version);
     this.#ctx = ctx;
     this.kubernetes = kubernetes;
     this.hosts = new Map(

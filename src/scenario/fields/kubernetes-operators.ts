@@ -82,6 +82,19 @@ export const operatorFields = {
     defaultNote: 'the preset, or `for` in lower case',
     example: 'trainer',
   }),
+  version: field.string({
+    description: "Kueue's version. Up to 0.18, it ships with a `qps` of 50 and a `burst` of 100.",
+    defaultNote: '0.19',
+    example: '"0.18"',
+    needs: need.is('preset', 'kueue'),
+  }),
+  controllerRuntime: field.string({
+    description:
+      'Its version of controller-runtime. Before 0.23, new objects wait behind the initial list, ' +
+      'and retries are limited to 10 per second.',
+    defaultNote: '0.24; for kueue that of its `version`',
+    example: '"0.20"',
+  }),
   watches: field.list(field.string({ description: 'A kind or resource.', example: 'secrets' }), {
     description:
       'What it caches besides `for` and `owns`. A change reconciles the object of the same name.',
@@ -103,7 +116,7 @@ export const operatorFields = {
     flag: 'MaxConcurrentReconciles',
   }),
   qps: field.number({
-    description: 'Rate limit of its API client. Before controller-runtime 0.21 it was 20.',
+    description: 'Rate limit of its API client. With a `controllerRuntime` before 0.21, 20.',
     defaultNote: 'unlimited; for jobset 500, for kueue 300',
     infinite: 'unlimited',
     min: '0.01',

@@ -325,7 +325,11 @@ class Parts {
       ...(v.auditLevel === 'RequestResponse' && { auditsBodies: true }),
       ...(v.metricsLines !== undefined && { metricsLines: v.metricsLines }),
       tls: v.tls,
-      webhooks: withOperatorWebhooks(webhooksOf(v.webhooks, this.#checker), operators),
+      webhooks: withOperatorWebhooks(
+        webhooksOf(v.webhooks, this.#checker),
+        operators,
+        this.#checker.customKinds,
+      ),
       priorityLevels: v.priorityLevels,
       flowSchemas: v.flowSchemas.map((schema) => ({
         ...schema,

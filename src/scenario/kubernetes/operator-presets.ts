@@ -1,5 +1,10 @@
 /** The defaults, kinds and webhooks of JobSet and Kueue (docs/models/operators.md). */
-import { type CustomKind, JOB_SET, KUEUE_KINDS } from '../../../spec/objects/index.ts';
+import {
+  type CustomKind,
+  JOB_SET,
+  KUEUE_KINDS,
+  LABEL_JOB_SET,
+} from '../../../spec/objects/index.ts';
 import type { OperatorScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 
 export type OperatorPreset = 'jobset' | 'kueue';
@@ -11,14 +16,36 @@ interface Preset extends Pick<OperatorScenario, 'workers' | 'qps' | 'burst' | 's
 
 const WORKLOADS = KUEUE_KINDS.workload.resource;
 const OUTSIDE_SYSTEM = { exceptNamespaces: ['kube-system', 'kueue-system'] };
+const ALSO_UPDATES = { ...OUTSIDE_SYSTEM, verbs: ['create', 'update'] } as const;
+const NEW_IN_JOB_SET = {
+  verbs: ['create'],
+  objectSelector: { requirements: [{ key: LABEL_JOB_SET, operator: 'Exists', values: [] }] },
+} as const;
+
+/** The custom kinds of work that Kueue can queue. A scenario gets the webhooks of its own kinds. */
+const QUEUED_KINDS = [
+  JOB_SET.resource,
+  'appwrappers.workload.codeflare.dev',
+  'jaxjobs.kubeflow.org',
+  'mpijobs.kubeflow.org',
+  'paddlejobs.kubeflow.org',
+  'pytorchjobs.kubeflow.org',
+  'tfjobs.kubeflow.org',
+  'xgboostjobs.kubeflow.org',
+  'trainjobs.trainer.kubeflow.org',
+  'rayclusters.ray.io',
+  'rayjobs.ray.io',
+  'rayservices.ray.io',
+  'sparkapplications.sparkoperator.k8s.io',
+] as const;
 
 /** A webhook that sets defaults on a create, and one that validates creates and updates. */
 function webhooksOn(
   resource: WebhookScenario['resources'][number],
-  name: string,
   ofBoth: Partial<WebhookScenario> = {},
   ofValidating: Partial<WebhookScenario> = {},
 ): WebhookScenario[] {
+  const name = resource.split('.')[0].slice(0, -1);
   const common = {
     resources: [resource],
     // Assumed: a webhook in the cluster that makes no calls itself.
@@ -26,15 +53,15 @@ function webhooksOn(
     timeoutNs: 10e9,
     failurePolicy: 'Fail',
     reinvocation: false,
-    ...ofBoth,
   } as const;
   return [
-    { ...common, name: `m${name}.kb.io`, kind: 'mutating', verbs: ['create'] },
+    { ...common, name: `m${name}.kb.io`, kind: 'mutating', verbs: ['create'], ...ofBoth },
     {
       ...common,
       name: `v${name}.kb.io`,
       kind: 'validating',
       verbs: ['create', 'update'],
+      ...ofBoth,
       ...ofValidating,
     },
   ];
@@ -47,7 +74,7 @@ export const OPERATOR_PRESETS: Readonly<Record<OperatorPreset, Preset>> = {
     burst: 500,
     sharesRateLimit: false,
     kinds: [JOB_SET],
-    webhooks: webhooksOn(JOB_SET.resource, 'jobset'),
+    webhooks: [...webhooksOn(JOB_SET.resource), ...webhooksOn('pods', NEW_IN_JOB_SET)],
   },
   kueue: {
     workers: 5,
@@ -56,9 +83,16 @@ export const OPERATOR_PRESETS: Readonly<Record<OperatorPreset, Preset>> = {
     sharesRateLimit: true,
     kinds: Object.values(KUEUE_KINDS),
     webhooks: [
-      ...webhooksOn('jobs', 'job', OUTSIDE_SYSTEM),
-      ...webhooksOn('pods', 'pod', OUTSIDE_SYSTEM),
-      ...webhooksOn(WORKLOADS, 'workload', {}, { subresources: true }),
+      ...webhooksOn('jobs', OUTSIDE_SYSTEM),
+      ...webhooksOn('pods', OUTSIDE_SYSTEM),
+      ...webhooksOn(WORKLOADS, {}, { subresources: true }),
+      ...webhooksOn('deployments', ALSO_UPDATES),
+      ...webhooksOn('statefulsets', ALSO_UPDATES),
+      ...webhooksOn('leaderworkersets.leaderworkerset.x-k8s.io', ALSO_UPDATES),
+      ...QUEUED_KINDS.flatMap((resource) => webhooksOn(resource, OUTSIDE_SYSTEM)),
+      ...webhooksOn(KUEUE_KINDS.clusterQueue.resource),
+      ...webhooksOn('resourceflavors.kueue.x-k8s.io'),
+      ...webhooksOn('cohorts.kueue.x-k8s.io').filter(({ kind }) => kind === 'validating'),
     ],
   },
 };

@@ -1,6 +1,11 @@
 /** Resolves and checks the operators of a scenario. */
 
-import { isCrdName, isCustomResource, type ResourceName } from '../../../spec/objects/index.ts';
+import {
+  type CustomKind,
+  isCrdName,
+  isCustomResource,
+  type ResourceName,
+} from '../../../spec/objects/index.ts';
 import {
   type KubernetesScenario,
   type ObjectSetScenario,
@@ -18,6 +23,7 @@ import { electionOf } from './agents.ts';
 import { declaredResourceOf, resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';
 import { OPERATOR_PRESETS } from './operator-presets.ts';
+import { versionDefaults } from './operator-versions.ts';
 import { objectSetOf } from './pods.ts';
 
 const PATH = 'kubernetes.operators';
@@ -149,7 +155,8 @@ export function operatorsOf(
     const path = `${PATH}[${i}]`;
     const name = nameOf(value, path, checker);
     const preset = value.preset && OPERATOR_PRESETS[value.preset];
-    const qps = value.qps ?? preset?.qps ?? Infinity;
+    const { hasFifoQueues, queueWorkers, ...limit } = versionDefaults(value, path, checker);
+    const qps = value.qps ?? limit.qps ?? preset?.qps ?? Infinity;
     const isElected = preset !== undefined || value.replicas > 1;
     const leaderElection = value.leaderElection ?? (isElected ? ELECTION : undefined);
     const candidates = { leaderElection, kind: 'deployment', count: value.replicas } as const;
@@ -165,11 +172,21 @@ export function operatorsOf(
       },
       workers: value.workers ?? preset?.workers ?? 1,
       qps,
-      burst: value.burst ?? preset?.burst ?? (qps < Infinity ? Math.ceil(BURST_PER_QPS * qps) : 1),
+      burst:
+        value.burst ??
+        limit.burst ??
+        preset?.burst ??
+        (qps < Infinity ? Math.ceil(BURST_PER_QPS * qps) : 1),
       sharesRateLimit: value.sharedRateLimit ?? preset?.sharesRateLimit ?? false,
+      ...(hasFifoQueues && { hasFifoQueues }),
       program:
         value.preset === 'kueue'
-          ? { kind: 'kueue', queues: queuesOf(value, path, checker), hasJobSets }
+          ? {
+              kind: 'kueue',
+              queues: queuesOf(value, path, checker),
+              hasJobSets,
+              ...(queueWorkers && { queueWorkers }),
+            }
           : value.preset === 'jobset'
             ? { kind: 'jobset' }
             : declaredOf(value, path, checker, priorities),
@@ -186,11 +203,17 @@ export function operatorsOf(
 export function withOperatorWebhooks(
   listed: readonly WebhookScenario[],
   operators: readonly OperatorScenario[],
+  kinds: readonly CustomKind[],
 ): WebhookScenario[] {
+  const exists = (resource: string): boolean =>
+    !isCrdName(resource) || kinds.some((kind) => kind.resource === resource);
   const added = operators.flatMap(({ name: operator, program: { kind } }) =>
     kind === 'declared' ? [] : OPERATOR_PRESETS[kind].webhooks.map((one) => ({ ...one, operator })),
   );
-  return [...listed, ...added.filter(({ name }) => !listed.some((one) => one.name === name))];
+  const needed = added.filter(
+    ({ name, resources }) => resources.some(exists) && !listed.some((one) => one.name === name),
+  );
+  return [...listed, ...needed];
 }
 
 export function checkBatchSets(scenario: KubernetesScenario, checker: Checker): void {
