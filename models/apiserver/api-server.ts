@@ -7,6 +7,7 @@
  * reset and no request gets a response.
  */
 import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import type {
   ApiCall,
   ApiEndpoint,
@@ -210,6 +211,8 @@ export class ApiServer implements ApiEndpoint {
     if (this.state !== 'down') return;
     const { sim, constants } = this.#shared;
     this.process.start();
+    if (!preloaded && this.webhooks.all.some(({ options }) => options.kind === 'conversion'))
+      raiseOmission(this.#shared.metrics, 'cache-conversion');
     const { life } = this.process;
     this.#stopping = false;
     this.#path.reset(life);
@@ -421,6 +424,8 @@ export class ApiServer implements ApiEndpoint {
       goAway: () => this.#tell('goaway', -1),
       exit: () => this.#end(true),
     });
+    if (this.#shared.scenario.shutdownWatchGraceNs > 0 && this.#watches.count > 0)
+      raiseOmission(this.#shared.metrics, 'draining-watches');
     this.#drain.start();
   }
 
@@ -502,7 +507,7 @@ export class ApiServer implements ApiEndpoint {
           eventTtlNs: scenario.eventTtlNs,
           ...links,
           budgetDecisions: this.#shared.budgetDecisions,
-          services: new ServiceAllocator(constants, storage, timers, options.version),
+          services: new ServiceAllocator({ constants, metrics }, storage, timers, options.version),
           collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
         },
         {

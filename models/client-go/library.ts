@@ -103,7 +103,7 @@ export class ClientLibrary {
   readonly resetsBackoff: boolean;
   /** Whether a leader reads its lease before it releases it. */
   readonly readsBeforeRelease: boolean;
-  readonly #minor: number;
+  readonly minor: number;
   readonly #servesWatchLists: boolean;
   readonly tokens: TokenHolders;
   /** What `customresources` means to a user's components. Null in a run without any. */
@@ -133,10 +133,10 @@ export class ClientLibrary {
     this.resources = o.resources ?? (() => resourceNames);
     const nothing = () => ({ items: [], resourceVersion: 0 });
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
-    this.#minor = minorVersion(o.version);
+    this.minor = minorVersion(o.version);
     this.#servesWatchLists = o.servesWatchLists ?? true;
-    this.resetsBackoff = this.#minor >= RESETS_BACKOFF_SINCE;
-    this.readsBeforeRelease = this.#minor >= READS_BEFORE_RELEASE_SINCE;
+    this.resetsBackoff = this.minor >= RESETS_BACKOFF_SINCE;
+    this.readsBeforeRelease = this.minor >= READS_BEFORE_RELEASE_SINCE;
     this.#draws = ctx.sim.stream('client-go/reflectors').u32();
     this.reflectorType = ctx.sim.eventType('client-go/reflector', (index, life) => {
       this.#reflectors[index]?.wake(life);
@@ -169,8 +169,8 @@ export class ClientLibrary {
   /** Whether this program's informers use streaming lists (WatchList). */
   usesWatchList({ agent }: User): boolean {
     if (!this.#servesWatchLists) return false;
-    if (this.#minor >= WATCH_LIST_SINCE) return true;
-    return agent === 'kube-controller-manager' && WATCH_LIST_OF_CONTROLLERS.includes(this.#minor);
+    if (this.minor >= WATCH_LIST_SINCE) return true;
+    return agent === 'kube-controller-manager' && WATCH_LIST_OF_CONTROLLERS.includes(this.minor);
   }
 
   /** Returns the leadership record shared by all candidates for a lease in kube-system. */
@@ -189,7 +189,7 @@ export class ClientLibrary {
 
   /** Creates a component's process on a host. */
   process(host: Host, o: ComponentProcessOptions): ComponentProcess {
-    const process = new ComponentProcess(this.ctx, host, o, this.#minor);
+    const process = new ComponentProcess(this.ctx, host, o, this.minor);
     this.processes.set(o.name, process);
     return process;
   }
@@ -343,7 +343,7 @@ export class ClientLibrary {
       sleep: (delayNs, life) => {
         this.ctx.sim.schedule(delayNs, this.#recorderType, index, life);
       },
-      budgetsByType: this.#minor >= BUDGETS_BY_TYPE_SINCE,
+      budgetsByType: this.minor >= BUDGETS_BY_TYPE_SINCE,
     });
     this.#recorders.push(recorder);
     return recorder;

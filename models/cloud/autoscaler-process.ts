@@ -5,10 +5,11 @@
  * Follows kubernetes/autoscaler cluster-autoscaler: main.go, clusterstate/utils/status.go,
  * utils/kubernetes/factory.go.
  *
- * Not modelled: a second replica, a replacement pod when its host is lost, its liveness probe.
+ * Not modelled: its liveness probe.
  */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type Lease,
   metaOf,
@@ -83,6 +84,9 @@ export class AutoscalerProcess {
     this.client = this.#client(NAME, Infinity);
     this.#recorder = o.library.recorder(this.client, this.process);
     this.process.onStop(() => this.#quietNs.clear());
+    o.host.onState((state) => {
+      if (state === 'down') raiseOmission(ctx.metrics, 'autoscaler-replacement');
+    });
     this.#elector = new LeaderElector(o.library, {
       process: this.process,
       client: this.#client(`${NAME}/leader-election`, electorTimeoutNs(ELECTION)),

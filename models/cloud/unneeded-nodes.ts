@@ -5,11 +5,12 @@
  * Follows kubernetes/autoscaler cluster-autoscaler: core/scaledown/planner/planner.go,
  * eligibility/eligibility.go, unneeded/nodes.go; FAQ.md "How does scale-down work?".
  *
- * Not modelled: GPUs (their own threshold), the node annotation `scale-down-disabled`, recently
- * evicted pods that are not recreated yet, `scale-down-simulation-timeout`.
+ * Not modelled: the node annotation `scale-down-disabled`, recently evicted pods that are not
+ * recreated yet, `scale-down-simulation-timeout`.
  */
 import type { Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import { isBeingDeleted, type Node } from '../../spec/objects/index.ts';
 import type { AutoscalerScenario } from '../../spec/scenario/index.ts';
 import type { ComponentProcess, Informer } from '../client-go/index.ts';
@@ -20,6 +21,7 @@ import { afterEvicting, type DrainRules, isOfDaemonSet, podsToMove } from './dra
 const RECHECK_NS = 300e9;
 /** --scale-down-unready-time. */
 const UNREADY_NS = 1200e9;
+const GPU = 'nvidia.com/gpu';
 
 /** The modelled subset of simulator/cluster.go `UnremovableReason`. */
 type Reason =
@@ -147,6 +149,7 @@ export class UnneededNodes {
     const ranks: RemovalCandidate[][] = [[], [], []];
     for (const candidate of candidates) {
       const { name } = candidate.node.meta;
+      if (this.#isBusyGpuNode(candidate.node)) raiseOmission(this.#ctx.metrics, 'gpu-scale-down');
       if (nowNs < (this.#recheckNs.get(name) ?? 0)) this.#count('RecentlyUnremovable');
       else if (this.#simulation.utilization(name) >= this.#scenario.scaleDownUtilization) {
         this.#count('NotUnderutilized');
@@ -156,6 +159,13 @@ export class UnneededNodes {
       }
     }
     return ranks.flat();
+  }
+
+  #isBusyGpuNode({ meta, status }: Node): boolean {
+    return (
+      status.allocatable.extended[GPU] > 0 &&
+      !this.#simulation.podsOn(meta.name).every(isOfDaemonSet)
+    );
   }
 
   #categorize(candidates: readonly RemovalCandidate[], found: Map<string, UnneededNode>): void {

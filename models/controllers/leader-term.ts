@@ -76,6 +76,10 @@ export class Term implements ControllerEnvironment {
     return this.#runtime.informer(resource);
   }
 
+  get crds(): number | undefined {
+    return this.#runtime.options.crds;
+  }
+
   resources(): readonly ResourceName[] {
     return this.#runtime.options.library.resources();
   }

@@ -9,9 +9,10 @@
  * in-tree `VolumeProvisioner`. Asking for a volume takes a claim update and an event, so a new
  * claim costs five requests of one rate-limited client (validation/own-cluster/claims.md).
  *
- * Not modelled: recycling, claim label selectors, expansion, protection finalizers.
+ * Not modelled: recycling, claim label selectors, expansion, the protection finalizer of volumes.
  */
 
+import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -32,6 +33,7 @@ import {
   createCall,
   deleteCall,
   errorOf,
+  INDEX_NAMESPACE,
   perform,
   type Steps,
   send,
@@ -84,6 +86,7 @@ export class PersistentVolumeController implements Controller {
       onAdd: ofClaim,
       onUpdate: ofClaim,
       onDelete: (claim) => {
+        this.#checkUnused(claim.meta);
         this.#provisioning.delete(claim.meta.path);
         this.#written.delete(claim.meta.path);
         if (claim.spec.volumeName !== '') this.#volumeQueue.add(claim.spec.volumeName);
@@ -96,6 +99,20 @@ export class PersistentVolumeController implements Controller {
     };
     this.#volumes.addHandlers({ onAdd: ofVolume, onUpdate: ofVolume });
     env.every('persistentvolume/resync', RESYNC_NS, () => this.#resync());
+  }
+
+  #checkUnused({ namespace, name }: PersistentVolumeClaim['meta']): void {
+    for (const pod of this.#env.pods.byIndex(INDEX_NAMESPACE, namespace)) {
+      const mounts = pod.spec.volumes.some(
+        (one) => one.kind === 'persistentVolumeClaim' && one.claimName === name,
+      );
+      if (!mounts || pod.nodeName === '' || isBeingDeleted(pod)) continue;
+      raiseOmission(this.#env.metrics, 'claim-protection', {
+        kind: 'PersistentVolumeClaim',
+        namespace,
+        name,
+      });
+    }
   }
 
   /** Requeues all pending claims. */

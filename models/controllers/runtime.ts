@@ -31,6 +31,8 @@ export interface ManagerRuntimeOptions {
   /** Kubernetes version, such as '1.35'. */
   readonly version: string;
   readonly servers: readonly string[];
+  /** Installed CRDs; absent: none. */
+  readonly crds?: number;
 }
 
 const USER: User = {

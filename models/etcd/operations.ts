@@ -9,11 +9,12 @@
  * every second whether the member is serving and has applied the committed entries. Meanwhile each
  * member behaves as its own version (docs upgrades/upgrade_3_6.md).
  *
- * Not modelled: the time to provide a machine; etcdctl's `--command-timeout`; features that wait
- * for the cluster version; downgrades.
+ * Not modelled: the time to provide a machine; features that wait for the cluster version;
+ * downgrades.
  */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import type { MemberCommand } from './lifecycle/membership.ts';
 import type { EtcdMember } from './member.ts';
 import type { EtcdShared } from './shared.ts';
@@ -26,6 +27,8 @@ const RETRY_NS = NS_PER_S;
 const PROCEDURE_NS_MAX = 6 * 3600 * NS_PER_S;
 /** Maximum lag of a healthy member in entries, which allows for those in flight. */
 const LAG_MAX = 1000;
+/** etcdctl's default --command-timeout. */
+const COMMAND_TIMEOUT_NS = 5e9;
 const NO_LEADER = 'etcd has no leader';
 
 export interface OperationsLinks {
@@ -173,13 +176,17 @@ export class Operations {
 
   *#defragment(members: readonly EtcdMember[]): Script {
     const leaderLast = [...members].sort((a, b) => Number(a.isLeader) - Number(b.isLeader));
+    const { sim, metrics } = this.#shared;
     for (const member of leaderLast) {
       const { name, process, maintenance } = member;
       const { incarnation } = process;
       if (!member.isListening) return `${name} is down`;
+      const timeoutNs = sim.nowNs + COMMAND_TIMEOUT_NS;
       maintenance.defrag();
       while (process.isCurrent(incarnation) && maintenance.isDefragmenting)
         yield `${name} is defragmenting`;
+      if (sim.nowNs > timeoutNs && member !== leaderLast.at(-1))
+        raiseOmission(metrics, 'defrag-timeout');
       if (!process.isCurrent(incarnation)) return `${name} exited`;
       if (maintenance.hasDefragFailed) return `the disk of ${name} has no room for a copy`;
       while (member.applyGap > LAG_MAX) yield this.#obstacleOf(member);

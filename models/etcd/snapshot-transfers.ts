@@ -9,8 +9,10 @@
  *
  * Sources: etcd snapshot_merge.go, rafthttp/snapshot_sender.go, rafthttp/http.go, snap/db.go.
  *
- * Not modelled: TCP's congestion window; the timeout while the sender is paused.
+ * Not modelled: the timeout while the sender is paused.
  */
+
+import { raiseOmission } from '../../spec/limits/index.ts';
 import type { Connection } from '../network/index.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message, MessagePool } from './raft/index.ts';
@@ -158,6 +160,7 @@ export class SnapshotTransfers {
     transfer.isReading = false;
     transfer.read++;
     if (transfer.read === transfer.chunks) sender.backend.unpin();
+    if (connection.path.lossProbability > 0) raiseOmission(this.#shared.metrics, 'snapshot-loss');
     const isSent = connection.send(bytesOf(transfer, 1), this.#chunkType, id, ChunkStep.arrived);
     if (isSent) this.#read(transfer);
     else this.#fail(transfer);

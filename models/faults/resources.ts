@@ -6,10 +6,10 @@
  * leaking process is killed when it reaches its limit or the host is full, and restarts without the
  * leaked memory.
  *
- * Not modelled: a neighbour's use of caches and memory bandwidth; memory pressure before a kill
- * (reclaim); pods scheduled on control plane hosts, which are neighbours of a known size here.
+ * Not modelled: pods scheduled on control plane hosts, which are neighbours of a known size here.
  */
 import { log, NS_PER_S } from '../../engine/core/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import type { DisasterAction } from '../../spec/scenario/index.ts';
 import type { Disk, Host } from '../machine/index.ts';
 import { type FaultHandlers, type Undo, undoAll } from './handler.ts';
@@ -78,6 +78,7 @@ function neighbour(host: Host, action: Neighbour, world: FaultWorld): Undo[] {
 /** Runs always-busy threads on the host. A CFS quota enforces a fractional core count. */
 function burn(host: Host, name: string, { cores, weight }: Neighbour, world: FaultWorld): Undo {
   const { sim } = world.ctx;
+  raiseOmission(world.ctx.metrics, 'neighbour-caches');
   const id = host.cpu.process(`${host.name}/${name}`, { weight, quotaCores: cores });
   let isOver = false;
   let isRunning = false;

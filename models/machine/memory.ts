@@ -7,8 +7,8 @@
  * BestEffort). All control plane processes have the same adjustment, so the largest of them is
  * killed. Non-critical processes are killed before any of them.
  *
- * Not modelled: swap (Kubernetes runs without it), NUMA, fragmentation, kernel memory, reclaim
- * cost, memory.high throttling.
+ * Not modelled: swap (Kubernetes runs without it), NUMA, fragmentation, kernel memory, memory.high
+ * throttling.
  *
  * Source: worked examples in tests/models/machine/memory-host.test.ts.
  */
@@ -16,6 +16,7 @@
 import { assert, DOUBLE_ZERO, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type CalibrationScenario,
   calibrationOfProcess,
@@ -124,7 +125,10 @@ export class Memory {
     for (;;) {
       const freeBytes = this.availableBytes + process.residentBytes;
       const mostBytes = Math.min(process.limitBytes, freeBytes);
-      if (this.hold(process, bytes, fileBytes, mostBytes)) return;
+      if (this.hold(process, bytes, fileBytes, mostBytes)) {
+        if (this.pressure) raiseOmission(this.ctx.metrics, 'memory-reclaim');
+        return;
+      }
       const isAtLimit = process.limitBytes <= freeBytes;
       const victim = isAtLimit ? process : this.largest();
       this.kill(victim, isAtLimit ? 'memory-limit' : 'host-memory');

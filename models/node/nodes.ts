@@ -5,6 +5,7 @@
 import { assert } from '../../engine/core/index.ts';
 import { CardinalityLimit, OTHERS } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type ClusterWitness,
   type KubeObject,
@@ -181,6 +182,7 @@ export class Nodes {
   pause(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
     pool.setPaused(member, true);
+    if (subject === node) raiseOmission(this.#ctx.metrics, 'paused-node');
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodePaused', subject, '');
   }
 

@@ -6,7 +6,7 @@
  * Each write carries the number of reconciles in a row that only writes of operators have started.
  * If that number keeps growing, the operator triggers itself, alone or with others.
  *
- * Not modelled: finalizers, and updates of children after a change of their owner.
+ * Not modelled: finalizers.
  */
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import {
@@ -45,6 +45,12 @@ const PATCH_BYTES = 300;
 /** A new `chain` object marks a version that a reconcile has written. */
 type Written = KubeObject & { readonly chain?: { readonly length: number } };
 
+/** Whether a client other than an operator has changed more than the status. */
+function isEdit(object: Written & OperatedObject, old: (Written & OperatedObject) | null): boolean {
+  if (old === null || old.resourceVersion === object.resourceVersion) return false;
+  return object.status === old.status && object.chain === old.chain && !isBeingDeleted(object);
+}
+
 export class DeclaredController {
   readonly #manager: Manager;
   readonly #program: ReconcileProgram;
@@ -65,6 +71,7 @@ export class DeclaredController {
     this.#queue = manager.controller(name, workers, (key) => this.#reconcile(key));
     manager.watch(program.resource, (object, old, isDeleted) => {
       const isStatusOnly = !isDeleted && old?.meta.generation === object.meta.generation;
+      if (program.owns.length > 0 && isEdit(object, old)) manager.raise('child-updates');
       if (!(program.ignoresStatus && isStatusOnly)) this.#trigger(object.meta.path, object, old);
     });
     for (const resource of new Set(program.owns.map((set) => resourceOf(set).name))) {

@@ -7,6 +7,7 @@
  * Earlier versions keep the order, and limit retries to 10 per second.
  */
 import type { Waitable } from '../../engine/core/index.ts';
+import { type ModelOmissionKind, raiseOmission } from '../../spec/limits/index.ts';
 import type { ApiCall, ApiResult, KubeObject, ResourceName } from '../../spec/objects/index.ts';
 import type { OperatorScenario } from '../../spec/scenario/index.ts';
 import {
@@ -29,6 +30,8 @@ export type Reconcile = (key: string) => ReconcileSteps<boolean>;
 const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 /** pkg/controller/controller.go `CacheSyncTimeout`. */
 const CACHE_SYNC_NS = 120e9;
+/** pkg/cache `SyncPeriod`. */
+const RESYNC_NS = 36_000e9;
 
 export interface ManagerParts {
   readonly process: ComponentProcess;
@@ -77,8 +80,18 @@ export class Manager {
     this.#parts = managerParts(library, process, options, () => backlog);
     this.events = library.recorder(this.#clientFor('events'), process);
     this.onSynced(() => {
+      if (!this.isPreloading && 2 * process.residentBytes > scenario.process.memoryLimitBytes)
+        this.raise('operator-list-memory');
       this.isPreloading = false;
     });
+    library.ctx.metrics.health.onRow((nowNs) => {
+      if (nowNs >= RESYNC_NS) this.raise('operator-resync');
+    });
+  }
+
+  raise(omission: ModelOmissionKind): void {
+    const object = { kind: 'Operator', namespace: '', name: this.scenario.name };
+    raiseOmission(this.library.ctx.metrics, omission, object);
   }
 
   get nowNs(): number {

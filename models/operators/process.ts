@@ -5,7 +5,7 @@
  * Without an election the replicas are identical, and one process represents all of them. With one,
  * each replica is a process, and only the leader has caches.
  *
- * Not modelled: an agent's CPU time, and the response buffers that it holds while it lists.
+ * Not modelled: an agent's CPU time.
  */
 import { HealthTrack } from '../../engine/metrics/index.ts';
 import {

@@ -7,8 +7,7 @@
  * same owner is Ready.
  *
  * Not modelled: exact pairing. Replacements are paired with their owner's lost pods in deletion
- * order; pods without an owner, and pods lost while starting, get none. A pod on a paused node
- * counts as serving.
+ * order; pods without an owner, and pods lost while starting, get none.
  */
 import {
   CardinalityLimit,

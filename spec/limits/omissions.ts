@@ -3,12 +3,146 @@ import type { Omission, OmissionObject } from '../scenario/index.ts';
 
 type Declared = Required<Pick<Omission, 'text' | 'bias' | 'topics'>> & Pick<Omission, 'hint'>;
 
+/** By kind, which is also the code of the note. */
 export const MODEL_OMISSIONS = {
   'contention-profiling': {
     text: 'The cost of --contention-profiling is fitted to one cluster with 96 cores. In other real runs, waits were far shorter than simulated.',
     hint: 'Compare with the flag off.',
     bias: 'unknown',
     topics: ['go-runtime', 'seats', 'requests', 'pods'],
+  },
+  'quota-without-values': {
+    text: 'A container lacks a request or limit that this quota counts. A real API server refuses its pod, unless a LimitRange adds the value.',
+    bias: 'optimistic',
+    topics: ['pods'],
+  },
+  'dead-webhook-pod': {
+    text: "One of this webhook's pods is dead but still Ready. Real calls to it time out; simulated calls reach only living pods.",
+    bias: 'optimistic',
+    topics: ['webhooks', 'requests', 'pods'],
+  },
+  'cache-conversion': {
+    text: 'A real API server that starts can call the conversion webhook for every object, to fill its watch cache. The model does not.',
+    bias: 'optimistic',
+    topics: ['webhooks', 'requests'],
+  },
+  'crd-installation': {
+    text: 'A new CRD makes a real API server rebuild its OpenAPI documents. Its CPU and memory peak higher than simulated.',
+    bias: 'optimistic',
+    topics: ['cpu', 'memory'],
+  },
+  'crd-deletion': {
+    text: 'Deleting a real CRD first deletes all its objects. The model leaves them.',
+    bias: 'optimistic',
+    topics: ['storage'],
+  },
+  'node-ports': {
+    text: 'The Services need more than the 2,768 node ports of the default range. A real API server refuses the rest.',
+    bias: 'optimistic',
+    topics: ['services'],
+  },
+  'uncached-watches': {
+    text: 'Without the watch cache, each real watch has its own watch in etcd. The model shares one, so real etcd does far more work.',
+    bias: 'optimistic',
+    topics: ['storage', 'cpu', 'memory'],
+  },
+  'draining-watches': {
+    text: 'A real API server sends no events during its watch termination grace period. The model does, so real caches lag longer.',
+    bias: 'optimistic',
+    topics: ['requests'],
+  },
+  'namespace-crds': {
+    text: 'Deleting a real namespace takes two more requests for each namespaced CRD. The model leaves out CRDs without a `kind`.',
+    bias: 'optimistic',
+    topics: ['controllers'],
+  },
+  'claim-protection': {
+    text: 'It was deleted while a pod used it. A real claim stays until the pod is gone.',
+    bias: 'unknown',
+    topics: ['pods'],
+  },
+  'autoscaler-replacement': {
+    text: 'The cluster autoscaler is down for as long as its host. A real one can have a second replica, or get a new pod.',
+    bias: 'pessimistic',
+    topics: ['pods', 'cloud'],
+  },
+  'gpu-scale-down': {
+    text: 'The autoscaler judged a GPU node by CPU and memory. A real one judges it by its GPUs, and can remove other nodes.',
+    bias: 'unknown',
+    topics: ['pods'],
+  },
+  'snapshot-loss': {
+    text: 'TCP slows down after a lost packet, and the model does not. A real snapshot can take many times longer.',
+    bias: 'optimistic',
+    topics: ['storage'],
+  },
+  'defrag-timeout': {
+    text: "A defragmentation took longer than etcdctl's default timeout of 5 s. A real script can then block the next member too.",
+    hint: 'Raise --command-timeout.',
+    bias: 'optimistic',
+    topics: ['storage'],
+  },
+  'array-freelist': {
+    text: "etcd's array freelist is large. Searching it slows real commits, and takes no time in the model.",
+    hint: 'Defragment, or use the freelist type map.',
+    bias: 'optimistic',
+    topics: ['storage'],
+  },
+  'memory-reclaim': {
+    text: 'A host ran with almost no free memory. A real kernel then reclaims pages, and stalls processes before it kills one.',
+    bias: 'optimistic',
+    topics: ['memory'],
+  },
+  'neighbour-caches': {
+    text: 'The neighbour takes only CPU time. A real one also slows others through the CPU caches and memory bandwidth.',
+    bias: 'optimistic',
+    topics: ['cpu'],
+  },
+  'deleted-mount': {
+    text: 'A pod mounted a ConfigMap or Secret that was deleted. A real pod does not start, unless the volume is optional.',
+    bias: 'optimistic',
+    topics: ['pods'],
+  },
+  'paused-node': {
+    text: 'Pods on a paused node count as serving. Real ones stop answering at once.',
+    bias: 'optimistic',
+    topics: ['pods', 'services'],
+  },
+  'nftables-full-syncs': {
+    text: 'Before 1.31, kube-proxy rewrites all nftables rules in each sync. The model writes only the changes.',
+    bias: 'optimistic',
+    topics: ['services'],
+  },
+  'child-updates': {
+    text: 'An object with children changed. A real operator updates the children, which can roll out their pods. The model does not.',
+    bias: 'optimistic',
+    topics: ['operator'],
+  },
+  'operator-resync': {
+    text: 'A real operator reconciles all its objects every 10 h. The model does not.',
+    bias: 'optimistic',
+    topics: ['operator'],
+  },
+  'operator-list-memory': {
+    text: 'Its caches take over half of its memory limit. A real operator peaks higher while it lists, and can be OOM-killed.',
+    bias: 'optimistic',
+    topics: ['memory'],
+  },
+  'kueue-memory': {
+    text: 'Kueue needs more than the 512 MiB that it ships with, and has no limit here. A real one would be OOM-killed.',
+    hint: 'Set `memoryLimit` to yours.',
+    bias: 'optimistic',
+    topics: ['memory'],
+  },
+  'kueue-preemption': {
+    text: 'A Workload waited while one of lower priority held quota. With a preemption policy, real Kueue evicts that one.',
+    bias: 'pessimistic',
+    topics: ['pods', 'operator'],
+  },
+  'kueue-borrowing': {
+    text: 'A Workload waited while another queue had room for it. In a cohort, a real queue borrows that quota.',
+    bias: 'pessimistic',
+    topics: ['pods', 'operator'],
   },
 } as const satisfies Record<string, Declared>;
 

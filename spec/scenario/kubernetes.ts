@@ -171,7 +171,9 @@ export interface ApiServerScenario {
   readonly flowSchemas: readonly FlowSchemaScenario[];
   readonly admissionPlugins: readonly string[];
   /** Explicit --feature-gates. Other gates have the version's default. */
-  readonly featureGates: Readonly<Partial<Record<ApiServerGate | 'ConsistentListFromCache', boolean>>>;
+  readonly featureGates: Readonly<
+    Partial<Record<ApiServerGate | 'ConsistentListFromCache', boolean>>
+  >;
   /** GOGC and GOMEMLIMIT; absent at Go's defaults. */
   readonly gc?: { readonly percent: number; readonly limitBytes: number };
   /** Sums over all installed CRDs; absent where there are none. */

@@ -210,6 +210,7 @@ class ClusterRun implements Run {
     const endNs = interrupted ? sim.nowNs : sim.horizonNs;
     const endedEarly = !interrupted && endNs < this.#scenario.horizonNs;
     const end = this.#cluster.finish();
+    const metrics = withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds);
     const omissions = raisedOmissions(this.#metrics);
     this.#result = {
       point: this.#options.point ?? 0,
@@ -222,7 +223,7 @@ class ClusterRun implements Run {
       simulatedNs: endNs,
       interrupted,
       ...(endedEarly && { endedEarly }),
-      metrics: withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds),
+      metrics,
       health: this.#metrics.health.records({ fromNs: this.#scenario.warmupNs, toNs: endNs }),
       outages: end.outages,
       timeline: end.timeline ?? null,

@@ -35,7 +35,7 @@ test('from controller-runtime 0.23, a new object overtakes the initial list', ()
 
 test('an operator exits if its caches have not synced after 2 minutes', () => {
   const exits = (lasts: string): number => {
-    const faults = [RESTART, { at: '1s', pause: 'kube-apiserver/all', for: lasts }];
+    const faults = [RESTART, { at: '1s', kill: 'kube-apiserver/all', restartAfter: lasts }];
     const { result } = ran({ crds, operators: [{ for: 'Widget' }] }, { faults, horizon: '130s' });
     return result.metrics.events.filter(({ detail }) => detail === 'caches not synced').length;
   };
@@ -70,9 +70,7 @@ test('a preset that is down refuses only what its own webhooks match', () => {
     const faults = [{ at: down ? '1s' : '19s', kill: `operator/${down || 'kueue'}`, for: '1m' }];
     const run = ran({ operators: ['jobset', kueue], objects, load }, { faults });
     const replaced = pods(run, 'train').filter(({ meta }) => meta.createdNs > 0);
-    return [replaced, run.objects('statefulsets'), pods(run, 'web')].map(
-      ({ length }) => length,
-    );
+    return [replaced, run.objects('statefulsets'), pods(run, 'web')].map(({ length }) => length);
   };
   assert.deepEqual(created(''), [1, 1, 1]);
   assert.deepEqual(created('jobset'), [0, 1, 1]);

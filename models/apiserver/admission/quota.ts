@@ -4,11 +4,11 @@
  * each in turn. Objects that arrive during these writes are batched into the next ones
  * (`quotaEvaluator.checkQuotas`).
  *
- * Not modelled: quotas on storage, scopes, and the refusal of a container
- * that lacks a value which the quota counts.
+ * Not modelled: quotas on storage, and scopes.
  */
 
 import type { Counter, Metrics } from '../../../engine/metrics/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import type { KubeObject } from '../../../spec/objects/index.ts';
 import {
   NO_RESOURCES,
@@ -93,6 +93,7 @@ export class QuotaAdmission {
     if ((this.#cacher?.size ?? 0) === 0) return false;
     const scope = scopeOf(call.resource, call.object.meta.namespace);
     if (this.#quotasOf(scope) === undefined) return false;
+    if (call.resource === 'pods') this.#checkValues(scope, (call.object as Pod).spec);
     let evaluation = this.#evaluations.get(scope);
     if (evaluation === undefined) {
       evaluation = { checking: [], waiting: [] };
@@ -106,6 +107,19 @@ export class QuotaAdmission {
     }
     if (evaluation.checking.length === 0) this.#evaluate(scope, evaluation);
     return true;
+  }
+
+  #checkValues(scope: string, spec: PodSpec): void {
+    for (const path of this.#quotasOf(scope) ?? []) {
+      const quota = this.#cacher?.get(path) as ResourceQuota | undefined;
+      if (quota === undefined || !lacksCountedValue(spec, quota)) continue;
+      const { namespace, name } = quota.meta;
+      raiseOmission(this.#o.metrics, 'quota-without-values', {
+        kind: 'ResourceQuota',
+        namespace,
+        name,
+      });
+    }
   }
 
   /** The path of a quota that has no room for this pod now. */
@@ -284,6 +298,21 @@ function isExceeded(quota: ResourceQuota, resource: string, extended: ResourceLi
       (name) => used.requests.extended[name] > (hardRequests?.extended[name] ?? Infinity),
     )
   );
+}
+
+function lacks(given: ResourceList | null, hard: ResourceList | null | undefined): boolean {
+  if (!hard) return false;
+  return (
+    (hard.cpuMilli < Infinity && !given?.cpuMilli) ||
+    (hard.memoryBytes < Infinity && !given?.memoryBytes)
+  );
+}
+
+/** pkg/quota/v1/evaluator/core/pods.go `Constraints`. */
+function lacksCountedValue(spec: PodSpec, { hardRequests, hardLimits }: ResourceQuota): boolean {
+  const isLacking = ({ requests, limits }: PodSpec['containers'][number]): boolean =>
+    lacks(requests, hardRequests) || lacks(limits, hardLimits);
+  return spec.containers.some(isLacking) || spec.initContainers.some(isLacking);
 }
 
 function countedBy(quota: ResourceQuota): string[] {

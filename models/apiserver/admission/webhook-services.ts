@@ -3,8 +3,11 @@
  * ("no endpoints available for service"). If the ready pods have stopped and the API does not know
  * yet, as on a dead node, the call times out.
  *
- * Not modelled: the delay of EndpointSlices, and calls to a dead pod while another pod serves.
+ * Not modelled: the delay of EndpointSlices.
  */
+
+import type { Metrics } from '../../../engine/metrics/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   isBeingDeleted,
   type KubeObject,
@@ -26,9 +29,12 @@ export class WebhookServices {
   /** The ready pods in the namespaces of these Services, by namespace and uid. */
   readonly #ready = new Map<string, Map<number, Pod>>();
   readonly #actual: ActualState;
+  /** The Services that have answered since the last row of the time series. */
+  readonly #called = new Set<Service>();
 
-  constructor(webhooks: readonly WebhookScenario[], actual: ActualState) {
+  constructor(webhooks: readonly WebhookScenario[], actual: ActualState, metrics: Metrics) {
     this.#actual = actual;
+    metrics.health.onRow(() => this.#findDeadPods(metrics));
     for (const { service } of webhooks) {
       if (service === undefined) continue;
       this.#services.set(service, null);
@@ -58,9 +64,27 @@ export class WebhookServices {
     let outage: WebhookOutage = 'refused';
     for (const pod of this.#ready.get(service.meta.namespace)?.values() ?? []) {
       if (!matches(service.spec.selector, pod.meta.labels)) continue;
-      if (this.#actual.isServing(pod)) return 'none';
+      if (this.#actual.isServing(pod)) {
+        this.#called.add(service);
+        return 'none';
+      }
       outage = 'timeout';
     }
     return outage;
+  }
+
+  #findDeadPods(metrics: Metrics): void {
+    for (const { meta, spec } of this.#called) {
+      const { namespace, name } = meta;
+      for (const pod of this.#ready.get(namespace)?.values() ?? []) {
+        if (
+          spec.selector &&
+          matches(spec.selector, pod.meta.labels) &&
+          !this.#actual.isServing(pod)
+        )
+          raiseOmission(metrics, 'dead-webhook-pod', { kind: 'Service', namespace, name });
+      }
+    }
+    this.#called.clear();
   }
 }

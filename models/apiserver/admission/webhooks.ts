@@ -9,9 +9,9 @@
  * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
  * etcd, but not for objects from the watch cache.
  *
- * Not modelled: match conditions, the labels that a patch adds, side effects, the
- * mutations themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost);
- * conversions that fill and update a watch cache; counting the conversion of writes in the SLI.
+ * Not modelled: match conditions, the labels that a patch adds, side effects, the mutations
+ * themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost); conversions that
+ * update a watch cache; counting the conversion of writes in the SLI.
  */
 import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';

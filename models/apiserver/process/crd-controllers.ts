@@ -3,12 +3,13 @@
  * the status once, and the finalizer twice. The servers race for these writes. An established CRD
  * then costs every server what an installed one does (installed-crds.ts).
  *
- * Not modelled: conflicts of names; the deletion of a CRD's custom resources; the later creation of
- * its storage, at the first request; the wait of /readyz for these CRDs after a restart.
+ * Not modelled: conflicts of names; the later creation of a CRD's storage, at the first request;
+ * the wait of /readyz for these CRDs after a restart.
  *
  * Source: kubernetes/apiextensions-apiserver pkg/controller.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type CustomResourceDefinition as Crd,
   changed,
@@ -73,6 +74,7 @@ interface CrdLinks {
 /** The controllers of one process. They end with its watches, tasks and requests. */
 export class CrdControllers {
   readonly #constants: ModelContext['constants'];
+  readonly #metrics: ModelContext['metrics'];
   readonly #links: CrdLinks;
   readonly #cache = new Map<string, Crd>();
   readonly #naming = new Lane(1);
@@ -81,8 +83,9 @@ export class CrdControllers {
   /** Discovery, OpenAPI and storage. */
   readonly #publishing = new Lane(1);
 
-  constructor({ constants }: ModelContext, links: CrdLinks) {
+  constructor({ constants, metrics }: ModelContext, links: CrdLinks) {
     this.#constants = constants;
+    this.#metrics = metrics;
     this.#links = links;
   }
 
@@ -117,11 +120,14 @@ export class CrdControllers {
       this.#write(lane, crd, changed(crd, { resourceVersion: 0, condition: next }));
     if (isBeingDeleted(crd)) {
       if (!meta.finalizers.includes(CRD_FINALIZER)) return;
+      raiseOmission(this.#metrics, 'crd-deletion');
       const finalizers = meta.finalizers.filter((name) => name !== CRD_FINALIZER);
       if (condition !== 'Terminating') write(this.#finalizing, 'Terminating');
       else this.#write(this.#finalizing, crd, withMeta(crd, { finalizers }));
-    } else if (condition === undefined) write(this.#naming, 'NamesAccepted');
-    else if (condition === 'NamesAccepted') write(this.#establishing, 'Established');
+    } else if (condition === undefined) {
+      raiseOmission(this.#metrics, 'crd-installation');
+      write(this.#naming, 'NamesAccepted');
+    } else if (condition === 'NamesAccepted') write(this.#establishing, 'Established');
     else this.#publish(crd);
   }
 

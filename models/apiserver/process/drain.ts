@@ -7,8 +7,6 @@
  * by one. With --shutdown-send-retry-after it keeps listening and rejects requests until none is in
  * flight; watches then have 2 s more.
  *
- * Not modelled: a real server sends no more events to a watch that is waiting to be closed.
- *
  * Source: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
  * keeps sending events, and exits after 60 s.
  */

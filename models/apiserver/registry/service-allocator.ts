@@ -7,10 +7,11 @@
  * replace (allocator/storage/storage.go `tryUpdate`). From 1.33, a server creates an IPAddress by a
  * request to itself (ipallocator/cidrallocator.go `AllocateNextService`).
  *
- * Not modelled: full ranges, dual stack, changes of a Service's type, undoing a failed create, and
- * the watchers and request metrics of IPAddresses.
+ * Not modelled: a full range of addresses, dual stack, changes of a Service's type, undoing a
+ * failed create, and the watchers and request metrics of IPAddresses.
  */
-import type { Constants } from '../../../engine/core/index.ts';
+import type { ModelContext } from '../../../engine/resource/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import { minorVersion, type Service } from '../../../spec/objects/index.ts';
 import type { Request } from '../request/request.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
@@ -27,6 +28,8 @@ const PORT_BITMAP = {
   name: '/registry/ranges/servicenodeports',
   bytes: 346,
 } as const;
+/** The default --service-node-port-range is 30000-32767. */
+const NODE_PORTS = 2768;
 const IP_ADDRESS_BYTES = 550;
 /** The delay of a loopback socket. The goroutine that it wakes joins the run queue. */
 const LOOPBACK_NS = 20_000;
@@ -52,8 +55,13 @@ function locked(queue: (() => void)[], step: Step): Step {
   };
 }
 
+function nodePortsOf({ type, ports }: Service['spec']): number {
+  return type === 'NodePort' || type === 'LoadBalancer' ? ports : 0;
+}
+
 export class ServiceAllocator {
   readonly #storage: ReplicaStorage;
+  readonly #metrics: ModelContext['metrics'];
   readonly #tasks: CpuTasks;
   readonly #minor: number;
   /** CPU time of a loopback request: the client sends, the server reads, the handler runs. */
@@ -63,8 +71,14 @@ export class ServiceAllocator {
   readonly #ipLock: (() => void)[] = [];
   readonly #portLock: (() => void)[] = [];
 
-  constructor(constants: Constants, storage: ReplicaStorage, tasks: CpuTasks, version: string) {
+  constructor(
+    { constants, metrics }: Pick<ModelContext, 'constants' | 'metrics'>,
+    storage: ReplicaStorage,
+    tasks: CpuTasks,
+    version: string,
+  ) {
     this.#storage = storage;
+    this.#metrics = metrics;
     this.#tasks = tasks;
     this.#minor = minorVersion(version);
     const get = (name: string): number => constants.get(`apiserver.${name}`);
@@ -98,10 +112,18 @@ export class ServiceAllocator {
       }
       if (this.#minor < NO_BITMAP_MINOR) steps.push(locked(this.#ipLock, write(IP_BITMAP)));
     }
-    if (spec.type === 'NodePort' || spec.type === 'LoadBalancer') {
-      for (let i = 0; i < spec.ports; i++) steps.push(locked(this.#portLock, write(PORT_BITMAP)));
-    }
+    const ports = nodePortsOf(spec);
+    if (ports > 0 && verb === 'create') this.#checkRange(ports);
+    for (let i = 0; i < ports; i++) steps.push(locked(this.#portLock, write(PORT_BITMAP)));
     inOrder(steps)(done);
+  }
+
+  #checkRange(added: number): void {
+    const { cacher } = this.#storage.of('services');
+    if (cacher === null || this.#metrics.omissions.has('node-ports')) return;
+    let ports = added;
+    for (const service of cacher.values()) ports += nodePortsOf((service as Service).spec);
+    if (ports > NODE_PORTS) raiseOmission(this.#metrics, 'node-ports');
   }
 
   #overLoopback(write: Step, account: Request['account']): Step {

@@ -4,8 +4,8 @@
  *
  * Source: validation/operators/calls.md.
  *
- * Not modelled: ETags, with which a client skips an unchanged document; rebuilding OpenAPI after a
- * CRD changes; requests that wait while another one builds OpenAPI v2.
+ * Not modelled: ETags, with which a client skips an unchanged document; requests that wait while
+ * another one builds OpenAPI v2.
  */
 import type { ApiCall } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';

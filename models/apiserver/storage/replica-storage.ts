@@ -5,12 +5,13 @@
  * watches share one change feed, which starts with the first list or watch.
  *
  * Not modelled: etcd reads by the size estimator and the object counter; a separate etcd watch for
- * each watch of an uncached resource, and the initial state sent to such a watch.
+ * each watch of Events, and the initial state sent to such a watch.
  */
 
 import { assert, type Stream } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   decodedBytes,
   minorVersion,
@@ -106,6 +107,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     this.#phase = ctx.sim.stream(`${name}/compact/phase`);
     const costs = new StorageCosts(ctx.constants, tlsCostsOf(store.clusters[0].shared));
     this.#backends = store.clusters.map((cluster, i) => this.#createBackend(cluster, costs, i));
+    if (!o.scenario.watchCache) raiseOmission(ctx.metrics, 'uncached-watches');
     store.forEachResource((resource) => this.#addResource(resource));
   }
 

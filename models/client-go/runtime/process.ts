@@ -186,6 +186,10 @@ export class ComponentProcess {
     this.#runner.spawn(process, done);
   }
 
+  get residentBytes(): number {
+    return this.host.memory.residentBytes(this.#memory);
+  }
+
   /** Returns a gauge of in-memory state, which resets to 0 when the process exits. */
   gauge(name: string, labels: Labels = {}): Level {
     const gauge = this.#ctx.metrics.level(name, labels);

@@ -12,11 +12,11 @@
  * writes the namespace's conditions, which triggers the next pass after 5 s, sooner than the
  * estimate.
  *
- * Not modelled: the rest of discovery (it is cached); CRDs that nothing uses, for each of which a
- * real pass makes two more requests.
+ * Not modelled: the rest of discovery (it is cached).
  */
 
 import { permutation } from '../../../engine/core/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type ApiCall,
   isBeingDeleted,
@@ -52,6 +52,8 @@ const BACKOFF = { first: 5e6, max: 60e9 };
 const FINALIZERS_NS = 15e9;
 /** OrderedNamespaceDeletion (KEP-5080): the rest is deleted when the pods are gone. */
 const PODS_FIRST_SINCE = 33;
+/** Fewer CRDs, as a share of the simulated types, hardly lengthen a pass. */
+const SKIPPED_SHARE_MAX = 0.25;
 const FINALIZER = 'kubernetes';
 /**
  * A real pass has 31 built-in types. Two API groups serve Events. LimitRanges and custom resources
@@ -143,7 +145,11 @@ export class NamespaceController implements Controller {
       // In this case the conditions omit the number of pods.
       return { error, waitNs, remaining: 'pods' };
     }
-    for (const name of this.#inMapOrder()) {
+    const resources = this.#inMapOrder();
+    const skipped = OTHER_RESOURCES.length + (this.#env.crds ?? 0) - resources.length;
+    if (skipped > SKIPPED_SHARE_MAX * resources.length)
+      raiseOmission(this.#env.metrics, 'namespace-crds');
+    for (const name of resources) {
       const left = yield* this.#deleteAll(namespace, name);
       error ||= left.error;
       waitNs = Math.max(waitNs, left.waitNs);

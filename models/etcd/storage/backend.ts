@@ -6,7 +6,7 @@
  * backend/backend.go `run`, batch_tx.go `commit`; bbolt tx.go `Commit`). The timer restarts after
  * the commit, so the period is interval + commit.
  *
- * Not modelled: contents; the CPU time of searching a large array freelist.
+ * Not modelled: contents.
  */
 import { DOUBLE_ZERO } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
@@ -29,6 +29,11 @@ import type { Batch } from './compaction-batches.ts';
 import { newLeaves, PAGE_BYTES } from './pages.ts';
 import { ReadBuffer } from './read-buffer.ts';
 import { type StorageSettings, storageSettings } from './settings.ts';
+
+/** Assumed: from 250,000 free pages on, a pass over them takes about as long as a fast fsync. */
+const LARGE_FREELIST_BYTES = 1e9;
+
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import { type DatabaseFile, EMPTY_FILE, StoredData } from './stored-data.ts';
 
 /**
@@ -472,6 +477,8 @@ export class Backend {
    * Takes the dirty pages from the freelist, then from the end of the file; true when it must grow.
    */
   #allocate(): boolean {
+    if (this.freeBytes > LARGE_FREELIST_BYTES && this.#settings.hasArrayFreelist)
+      raiseOmission(this.#shared.metrics, 'array-freelist');
     this.#dirty = this.#dirtyPages();
     const fromFree = Math.min(this.freeBytes, this.#pendingBytes);
     this.freeBytes -= fromFree;

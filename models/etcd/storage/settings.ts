@@ -12,6 +12,7 @@ export interface StorageSettings {
   readonly mergeBytes: number;
   /** The chance that the freelist continues in the free run that it used last. */
   readonly adjacency: number;
+  readonly hasArrayFreelist: boolean;
   /** Whether a batch commits its deletes as it unlocks, and then the consistent index alone. */
   readonly commitsTwice: boolean;
   /** Puts that are applied before a waiter gets the backend's lock. */
@@ -48,6 +49,7 @@ export function storageSettings(
     // bbolt 1.4 merges below half the fill percent, which a put in the same commit sets to 0.9.
     mergeBytes: (minor < 6 ? 0.25 : 0.45) * PAGE_BYTES,
     // The array takes the lowest free pages. The map takes a run of the exact size, or any other.
+    hasArrayFreelist: freelist === 'array',
     adjacency: freelist === 'array' ? 1 : constants.get('etcd.mapFreelistAdjacency'),
     commitsTwice: revokeCommits && minor >= 5,
     appliesPerTurn: constants.get('etcd.appliesPerLockTurn'),

@@ -8,7 +8,7 @@
  * The volume manager polls every 100 ms and the pod worker every 300 ms, so a few milliseconds of
  * work take 300 ms.
  *
- * Not modelled: missing objects (they are treated as present), device paths, resizing, the disk
+ * Not modelled: undeclared objects (treated as present), device paths, resizing, the disk
  * cost of mounting, the back-off shared by token and CA, the event for an unreadable claim. Mounts
  * that timed out waiting for a list are recorded when it arrives. The initial nodes share one watch
  * per object, on the first node's connection. It ends with that kubelet and is charged for the
@@ -16,6 +16,7 @@
  */
 import { mixUniform, type Stream } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -87,6 +88,7 @@ export class PodVolumes {
   readonly #rereads: ClaimRereads;
   readonly #o: VolumesOptions;
   readonly #sim: ModelContext['sim'];
+  readonly #metrics: ModelContext['metrics'];
   readonly #stream: number;
   /** By member, then `resource/path`. */
   readonly #watched = new Map<number, Map<string, Watched>>();
@@ -109,6 +111,7 @@ export class PodVolumes {
     const { sim, constants } = ctx;
     this.#o = options;
     this.#sim = sim;
+    this.#metrics = ctx.metrics;
     this.#stream = stream.u32();
     this.#rereads = new ClaimRereads(ctx, stream.u32(), options);
     this.#mountNs = constants.get('kubelet.mountNs');
@@ -251,6 +254,9 @@ export class PodVolumes {
     } else if (op.kind === 'config' && !ok && result.code !== 404) {
       this.#notGot(worker, op);
     } else {
+      const { pod } = worker;
+      if (op.kind === 'config' && !ok)
+        this.#notFound(pod.meta.namespace, objectsOf(pod)[op.detail % getsOf(pod).length]);
       this.#here(worker);
     }
   }
@@ -299,13 +305,22 @@ export class PodVolumes {
     if (object === undefined) {
       object = { users: 0, ready: false, waiting: [], reflector: null };
       watched.set(key, object);
-      const sink = new FirstList(object, (first) => this.#listed(first, path));
+      const sink = new FirstList(object, (first, exists) => {
+        if (!exists) this.#notFound(namespace, { resource, name });
+        this.#listed(first, path);
+      });
       object.reflector = this.#o.watch(member, resource, namespace, name, 1, sink);
       object.reflector.start(false);
     }
     object.users++;
     if (!object.ready) object.waiting.push(slot, serial);
     return object.ready;
+  }
+
+  /** A scenario need not declare what its pods mount, so only a deleted object is missing. */
+  #notFound(namespace: string, object: ObjectName | undefined): void {
+    if (object && this.#o.initial?.(object.resource, namespace, object.name))
+      raiseOmission(this.#metrics, 'deleted-mount');
   }
 
   #listed(object: Watched, path: string): void {
@@ -420,9 +435,9 @@ function isImmutable(object: KubeObject | undefined): boolean {
 
 class FirstList implements ReflectorSink {
   readonly #object: Watched;
-  readonly #listed: (object: Watched) => void;
+  readonly #listed: (object: Watched, exists: boolean) => void;
 
-  constructor(object: Watched, listed: (object: Watched) => void) {
+  constructor(object: Watched, listed: (object: Watched, exists: boolean) => void) {
     this.#object = object;
     this.#listed = listed;
   }
@@ -434,7 +449,7 @@ class FirstList implements ReflectorSink {
     }
     if (this.#object.ready) return;
     this.#object.ready = true;
-    this.#listed(this.#object);
+    this.#listed(this.#object, found !== undefined);
   }
 
   events(): void {}

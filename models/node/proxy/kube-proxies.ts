@@ -17,6 +17,7 @@
 import { exp, mixUniform, normalQuantile, type Stream } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { NFTABLES_SINCE, raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type EndpointSlice,
   type Service,
@@ -423,6 +424,8 @@ export class KubeProxies {
     stratum.until = this.table.next;
     const scope = this.#scopeOf(stratum);
     if (typeof scope === 'string') stratum.lastFullNs = nowNs;
+    else if (this.#o.scenario.mode === 'nftables' && this.#o.library.minor < NFTABLES_SINCE.beta)
+      raiseOmission(this.#ctx.metrics, 'nftables-full-syncs');
     const usualNs = this.#costs.syncNs(this.table.size, scope);
     const noise = this.#spread * normalQuantile(this.#draw(index, stratum.syncs));
     const durationNs = Math.round(usualNs * exp(stratum.slowness + noise));

@@ -10,7 +10,7 @@
  * Sources: pkg/proxy/{iptables,nftables}/proxier.go, KEP-3453, validation/node.
  *
  * Not modelled: xtables lock contention, conntrack cleanup, the `iptables-save` of each syncPeriod
- * in large clusters, nftables before its partial syncs (1.31), session affinity.
+ * in large clusters, session affinity.
  */
 import type { Constants } from '../../../engine/core/index.ts';
 import type { KubeProxyScenario } from '../../../spec/scenario/index.ts';

@@ -5,8 +5,8 @@
  *
  * Follows kueue pkg/scheduler/scheduler.go and pkg/controller/core.
  *
- * Not modelled: cohorts and borrowing, preemption, fair sharing, topology, several flavors,
- * admission checks, and the eviction of a Workload whose pods are not ready in time.
+ * Not modelled: fair sharing, topology, several flavors, admission checks, and the eviction of a
+ * Workload whose pods are not ready in time.
  */
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import {
@@ -172,6 +172,9 @@ export class KueueAdmission {
 
   *#reject(queue: ClusterQueue, workload: QueuedWorkload): ReconcileSteps<void> {
     queue.reject(workload);
+    if (queue.quota.couldPreempt(workload)) this.#manager.raise('kueue-preemption');
+    if ([...this.#queues.values()].some(({ quota }) => quota.fits(workload)))
+      this.#manager.raise('kueue-borrowing');
     if (workload.admission === '')
       yield* this.#manager.send(statusPatch(workload, { admission: 'Pending' }));
     this.#manager.events.record(workload, 'Pending', '', 'Warning');

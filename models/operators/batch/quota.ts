@@ -6,7 +6,10 @@ export class Quota {
   readonly #extended: readonly string[];
   readonly #used: number[];
   /** By the UID of a Workload. */
-  readonly #held = new Map<number, readonly number[]>();
+  readonly #held = new Map<
+    number,
+    { readonly needs: readonly number[]; readonly priority: number }
+  >();
 
   constructor({ cpuMilli, memoryBytes, extended }: ResourceList) {
     this.#extended = Object.keys(extended);
@@ -32,6 +35,13 @@ export class Quota {
     return this.#needs(workload).every((need, i) => need <= this.#limits[i]);
   }
 
+  couldPreempt(workload: QueuedWorkload): boolean {
+    for (const { priority } of this.#held.values()) {
+      if (priority < workload.priority) return this.canEverFit(workload);
+    }
+    return false;
+  }
+
   holds({ meta }: QueuedWorkload): boolean {
     return this.#held.has(meta.uid);
   }
@@ -39,12 +49,13 @@ export class Quota {
   hold(workload: QueuedWorkload): void {
     this.release(workload);
     const needs = this.#needs(workload);
-    this.#held.set(workload.meta.uid, needs);
+    this.#held.set(workload.meta.uid, { needs, priority: workload.priority });
     for (const [i, need] of needs.entries()) this.#used[i] += need;
   }
 
   release({ meta }: QueuedWorkload): void {
-    for (const [i, need] of (this.#held.get(meta.uid) ?? []).entries()) this.#used[i] -= need;
+    for (const [i, need] of (this.#held.get(meta.uid)?.needs ?? []).entries())
+      this.#used[i] -= need;
     this.#held.delete(meta.uid);
   }
 

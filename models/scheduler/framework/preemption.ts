@@ -3,8 +3,7 @@
  *
  * For each candidate it removes pods, runs the filters and puts the pods back.
  *
- * Not modelled: extenders, pods in Permit; why a pod on a nominated node is terminating (a
- * preemptor waits for any lower-priority pod, a real one only for victims).
+ * Not modelled: extenders, and pods in Permit.
  *
  * Sources: kubernetes/pkg/scheduler/framework/preemption/preemption.go,
  * plugins/defaultpreemption/default_preemption.go, util/utils.go.

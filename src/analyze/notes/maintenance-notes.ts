@@ -11,7 +11,7 @@ export function maintenanceFindings(point: number, scenario: Scenario): Finding[
   const add = (code: NoteCode, message: string, hint = ''): void => {
     findings.push({ ...about, code, bias: 'optimistic', message, hint });
   };
-  const { network, faults } = scenario;
+  const { faults } = scenario;
   const disks = memberDisks(scenario, 'backendDisk');
   if (disks.some((disk) => disk.bandwidthBytesPerSecond === Infinity)) {
     add(
@@ -21,12 +21,6 @@ export function maintenanceFindings(point: number, scenario: Scenario): Finding[
     );
   }
   const joins = kinds.includes('addMember') || kinds.includes('replaceMember');
-  if (joins && [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0)) {
-    add(
-      'snapshot-loss',
-      'TCP slows down after a lost packet, and the model does not. A real snapshot can take many times longer.',
-    );
-  }
   if (faults.some(({ action }) => action.kind === 'fillQuota')) {
     add(
       'maintenance-keys',

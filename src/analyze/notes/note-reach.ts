@@ -22,7 +22,6 @@ const MORE_LOAD = cluster('cpu', 'memory', 'seats', 'storage');
 
 const REACH: Readonly<Record<string, NoteReach | undefined>> = {
   'import-gap': cluster(),
-  'snapshot-loss': met('storage'),
   'maintenance-disk': met('storage'),
   'maintenance-keys': met('storage'),
   'maintenance-script': met(),

@@ -94,7 +94,6 @@ const CODES = {
     // Every omission of a model that is not listed.
     'omission',
     'import-gap',
-    'snapshot-loss',
     'maintenance-disk',
     'maintenance-keys',
     'maintenance-script',

@@ -406,7 +406,7 @@ class Base {
     this.etcd.onLeader(() => this.outages.onElected());
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
     for (const { resource } of kubernetes.customKinds ?? []) this.#store.resource(resource);
-    this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog);
+    this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog, ctx.metrics);
     this.servers = new ApiServers(ctx, apiServer, {
       webhookServices: this.#webhookServices,
       hosts: this.hosts,

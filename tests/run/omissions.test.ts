@@ -1,0 +1,173 @@
+/** Each omission of the models is raised by a run that meets it, and not by a similar run. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { ModelOmissionKind } from '../../spec/limits/index.ts';
+import { createRun, runToEnd } from '../../src/run/index.ts';
+import { readScenario } from '../../src/study/library.ts';
+
+const test = suite('run: omissions');
+
+const CLUSTER = `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: small }
+horizon: 3s
+warmup: 0s
+etcd: { members: 1 }
+kubernetes:
+  version: "1.35"
+  nodeGroups: [{ name: worker, count: 2 }]`;
+
+const API = 'kubernetes.kubeAPIServer';
+const NODES = 'kubernetes.nodeGroups.worker';
+const objects = (items: string): string => `kubernetes.objects=[${items}]`;
+const load = (fields: string): string => `kubernetes.load=[{name: a, ${fields}}]`;
+const later = (fields: string): string => `kubernetes.load[1]={name: b, start: 1s, ${fields}}`;
+const fault = (fields: string): string => `faults=[{at: 100ms, ${fields}}]`;
+const operator = (fields: string): string => `kubernetes.operators=[{${fields}}]`;
+const WIDGETS = 'kubernetes.crds=[{name: widgets.example.com, kind: Widget}]';
+const WEB = '{name: web, replicas: 2}, {kind: Service, name: web}';
+const NEW_CRD = load('create: {kind: CustomResourceDefinition, name: crd}');
+const AUTOSCALER =
+  'kubernetes.clusterAutoscaler={scanInterval: 1s, groups: [{group: worker, min: 1, max: 3}]}';
+const WITH_SECRET = '{name: app, image: app, envFrom: [{secretRef: {name: key}}]}';
+const CLOUD = 'kubernetes.cloudControllerManager={}';
+const job = (name: string): string =>
+  `create: {kind: Job, name: ${name}, queue: team, template: {cpu: 1, runsFor: forever}}`;
+const FULL_QUEUE = [
+  operator('preset: kueue, queues: [{name: team, cpu: 1}]'),
+  load(job('a')),
+  later(job('b')),
+];
+
+/** The run meets the omission only with the last setting. */
+const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
+  'contention-profiling': [
+    'horizon=100ms',
+    'kubernetes.controlPlane={cores: 32, memory: 64GiB}',
+    `${NODES}.count=200`,
+    load('requests: {verb: create, resource: services, clients: 4}'),
+    `${API}.extraArgs.contention-profiling=true`,
+  ],
+  'quota-without-values': [
+    objects('{kind: ResourceQuota, hard: {cpu: 10}}'),
+    load('create: {kind: Pod}'),
+    'kubernetes.objects[0].hard.cpuLimits=10',
+  ],
+  'dead-webhook-pod': [
+    objects(WEB),
+    `${API}.webhooks=[{name: policy, resources: [configmaps], service: default/web}]`,
+    load('requests: {verb: create, resource: configmaps, rate: 5/s}'),
+    fault('kill: node/worker-0'),
+  ],
+  'cache-conversion': [
+    `${API}.webhooks=[{name: convert, kind: conversion, resources: [customresources]}]`,
+    fault('kill: kube-apiserver/0, restartAfter: 1s'),
+  ],
+  'crd-installation': [NEW_CRD],
+  'crd-deletion': [NEW_CRD, later('delete: {target: crd}')],
+  'node-ports': [
+    'horizon=200ms',
+    objects('{kind: Service, name: old, copies: 2767, service: NodePort}'),
+    load('create: {kind: Service, name: new, service: NodePort}'),
+    'kubernetes.objects[0].copies=2768',
+  ],
+  'uncached-watches': [`${API}.extraArgs.watch-cache=false`],
+  'draining-watches': [
+    fault('restart: kube-apiserver/0'),
+    `${API}.extraArgs.shutdown-watch-termination-grace-period=10s`,
+  ],
+  'namespace-crds': [
+    'horizon=7s',
+    objects('{kind: ConfigMap, namespace: team}'),
+    load('kubectl: delete namespace team'),
+    'kubernetes.crds=[{name: many, count: 50}]',
+  ],
+  'claim-protection': [
+    objects('{kind: StatefulSet, name: db, replicas: 1, claims: [{name: data}]}'),
+    load('kubectl: delete pvc --all'),
+  ],
+  'autoscaler-replacement': [CLOUD, AUTOSCALER, fault('kill: control-plane/0')],
+  'gpu-scale-down': [CLOUD, AUTOSCALER, objects(WEB), `${NODES}.extended={nvidia.com/gpu: 8}`],
+  'snapshot-loss': [
+    'horizon=8s',
+    'etcd={members: 3, preload: {keys: 20000}}',
+    fault('replaceMember: etcd/2'),
+    'network.loss=1%',
+  ],
+  'defrag-timeout': [
+    'horizon=12s',
+    'etcd={members: 3, preload: {keys: 700, valueSize: 100KB}}',
+    fault('defrag: etcd/all, rolling: true'),
+    'etcd.disk.bandwidth=10MB/s',
+  ],
+  'array-freelist': [
+    'horizon=10s',
+    'faults=[{at: 100ms, fillQuota: 80%, superseded: true}, {at: 1s, compact: 0}]',
+    'etcd.version="3.4"',
+  ],
+  'memory-reclaim': [
+    'horizon=20s',
+    'kubernetes.controlPlane.memory=1500MiB',
+    fault('leakMemory: kube-scheduler/0, growth: 80MB/s'),
+  ],
+  'neighbour-caches': [fault('noisyNeighbour: control-plane/0, cores: 1')],
+  'deleted-mount': [
+    objects('{kind: Secret, name: key}'),
+    load('kubectl: get secret key'),
+    later(`create: {kind: Pod, template: {spec: {containers: [${WITH_SECRET}]}}}`),
+    'kubernetes.load.a.kubectl=delete secret key',
+  ],
+  'paused-node': [
+    fault('pause: kubelet/worker-0, for: 1s'),
+    fault('pause: node/worker-0, for: 1s'),
+  ],
+  'nftables-full-syncs': [
+    `${NODES}.kubeProxy.mode=nftables`,
+    load('create: {kind: Service}'),
+    'kubernetes.version="1.30"',
+  ],
+  'child-updates': [
+    WIDGETS,
+    operator('for: Widget, owns: [{kind: ConfigMap}]'),
+    load('create: {kind: Widget, name: one}'),
+    later('patch: {target: one}'),
+  ],
+  'operator-resync': [
+    WIDGETS,
+    operator('for: Widget'),
+    `${NODES}.count=0`,
+    'seriesInterval=1h',
+    'faults=[{at: 0s, kill: control-plane/0}, {at: 0s, kill: operator/widget, for: 11h}]',
+    'horizon=10h',
+  ],
+  'operator-list-memory': [
+    WIDGETS,
+    operator('for: Widget, memoryLimit: 1GiB'),
+    fault('kill: operator/widget, restartAfter: 1s'),
+    'kubernetes.operators.widget.memoryLimit=64MiB',
+  ],
+  'kueue-memory': [
+    operator('preset: kueue'),
+    objects('{kind: Pod, copies: 200, template: {cpu: 1m, memory: 1MiB, size: 1MB}}'),
+  ],
+  'kueue-preemption': [...FULL_QUEUE, 'kubernetes.load.b.create.template.priority=10'],
+  'kueue-borrowing': [...FULL_QUEUE, 'kubernetes.operators.kueue.queues[1]={name: spare, cpu: 1}'],
+};
+
+function raised(set: readonly string[]): string[] {
+  const { omissions = [] } = runToEnd(createRun(readScenario(CLUSTER, {}, set), { seed: 1 }));
+  return omissions.map(({ kind }) => kind);
+}
+
+for (const [kind, set] of Object.entries(CASES)) {
+  test(`raises ${kind} only in a run that meets it`, () => {
+    assert.ok(raised(set).includes(kind), 'missing');
+    assert.ok(!raised(set.slice(0, -1)).includes(kind), 'needless');
+  });
+}
+
+test('a healthy production cluster raises none', () => {
+  assert.deepEqual(raised(['kubernetes.production=true', 'horizon=10s']), []);
+});
+
+test.run();
