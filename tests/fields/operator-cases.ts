@@ -65,7 +65,7 @@ const PRESET = '.={preset: jobset}';
 export const OPERATOR_IDLE = {
   'kubernetes.crds.scope': [`.={name: runs.example.com}; ${LOAD}=[]`],
   ...under(OPERATORS, {
-    version: [PRESET],
+    version: [`${PRESET}; ${LOAD}=[]`],
     watches: [PRESET],
     triggers: [PRESET],
     reconcile: [PRESET],

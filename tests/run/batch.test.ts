@@ -163,6 +163,23 @@ test('a gang preempts as many pods as it needs', () => {
   assert.deepEqual(afterGang({ kind: 'Deployment', replicas: 4 }, 3), [3, 1]);
 });
 
+test('a gang runs although its victims stop at different times and are replaced', () => {
+  const objects = [1, 3, 6].map((seconds) => ({
+    name: `low-${seconds}`,
+    replicas: 2,
+    template: { extended: { [GPU]: 4 }, stopsAfter: `${seconds}s` },
+  }));
+  const create = {
+    kind: 'Job',
+    name: 'urgent',
+    replicas: 3,
+    template: { ...template, gang: 3, priority: 1000 },
+  };
+  const load = [{ name: 'job', create }];
+  const run = ran({ version: '1.36', nodeGroups: gpuNodes(3), objects, load }, { horizon: '60s' });
+  assert.deepEqual([running(run, 'urgent'), running(run, 'low')], [3, 0]);
+});
+
 test('a gang spares pods of its priority, but preempts others even if it can never fit', () => {
   assert.deepEqual(afterGang({ copies: 4, template: { ...template, priority: 1000 } }, 2), [0, 4]);
   assert.deepEqual(afterGang({ copies: 4 }, 5), [0, 0]);

@@ -310,6 +310,7 @@ function lacks(given: ResourceList | null, hard: ResourceList | null | undefined
 
 /** pkg/quota/v1/evaluator/core/pods.go `Constraints`. */
 function lacksCountedValue(spec: PodSpec, { hardRequests, hardLimits }: ResourceQuota): boolean {
+  if (hardRequests === null && hardLimits === undefined) return false;
   const isLacking = ({ requests, limits }: PodSpec['containers'][number]): boolean =>
     lacks(requests, hardRequests) || lacks(limits, hardLimits);
   return spec.containers.some(isLacking) || spec.initContainers.some(isLacking);
