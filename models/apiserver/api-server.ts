@@ -155,13 +155,8 @@ export class ApiServer implements ApiEndpoint {
     this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
     this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
-    this.webhooks = new WebhookTable(
-      ctx,
-      name,
-      calledWebhooks(scenario),
-      this.storage,
-      options.webhookServices,
-    );
+    const called = calledWebhooks(scenario);
+    this.webhooks = new WebhookTable(ctx, name, called, this.storage, options.webhookServices);
     this.metricsServer = new MetricsServer(constants, this.storage);
     this.#identity = new IdentityLease(sim, this, options.uids);
     const streamEnded = (connection: number) => this.#streamEnded(connection);

@@ -56,10 +56,8 @@ function switches(): Map<string, number> {
 const described: Readonly<Record<string, string>> = {
   consistentListFromCache:
     'kube-apiserver: lists without a resourceVersion come from the watch cache (ConsistentListFromCache)',
-  CONSISTENT_MINOR: '',
   PODS_BY_GRAPH_MINOR:
     'kube-apiserver: a kubelet can read only the pods of its node (AuthorizeNodeWithSelectors)',
-  CONSISTENT_LIST_MINOR: 'kube-apiserver: waiting reads request watch progress from etcd',
   RESILIENT_MINOR:
     'kube-apiserver: requests get 429 while a cache fills (ResilientWatchCacheInitialization)',
   streamingLists: 'kube-apiserver: lists are encoded item by item (StreamingCollectionEncoding)',
@@ -255,8 +253,6 @@ test('the version table lists every version-dependent behaviour', () => {
     for (const name of Object.keys(first)) if (first[name] !== last[name]) names.add(name);
   }
   assert.deepEqual([...names].sort(), Object.keys(described).sort());
-  // These two constants share one table row, so they must be equal.
-  assert.equal(switches().get('CONSISTENT_MINOR'), switches().get('CONSISTENT_LIST_MINOR'));
   assert.equal(apiServerFeatures('1.31').consistentListFromCache, true);
   assert.equal(apiServerFeatures('1.30').consistentListFromCache, false);
 });

@@ -295,6 +295,7 @@ class Parts {
       memoryLimitBytes: v.memoryLimit,
       probes: probesOf(v, this.#value.controlPlane.supervisor),
     };
+    const listed = webhooksOf(v.webhooks, this.#checker);
     const scenario: ApiServerScenario = {
       replicas: Array.from({ length: count }, (_, i) => ({
         ...this.#component('kube-apiserver', i, limits),
@@ -325,11 +326,7 @@ class Parts {
       ...(v.auditLevel === 'RequestResponse' && { auditsBodies: true }),
       ...(v.metricsLines !== undefined && { metricsLines: v.metricsLines }),
       tls: v.tls,
-      webhooks: withOperatorWebhooks(
-        webhooksOf(v.webhooks, this.#checker),
-        operators,
-        this.#checker.customKinds,
-      ),
+      webhooks: withOperatorWebhooks(listed, operators, this.#checker.customKinds),
       priorityLevels: v.priorityLevels,
       flowSchemas: v.flowSchemas.map((schema) => ({
         ...schema,
