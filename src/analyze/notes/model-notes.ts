@@ -218,7 +218,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       applies:
         votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),
       bias: 'optimistic',
-      text: 'A round trip between members is above the validated 20 ms. Real large transfers can be slower.',
+      text: 'A peer round trip is above the validated 20 ms. Real large transfers can be slower.',
     },
     {
       kind: 'peer-bytes',
