@@ -323,6 +323,7 @@ export {
   type Verdict,
 } from './verdicts/thresholds.ts';
 export { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from './verdicts/tolerances.ts';
+export { checkGrowth } from './verdicts/trend.ts';
 export type { UseChange } from './verdicts/use-changes.ts';
 export { isMiss, VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';

@@ -43,6 +43,7 @@ export { type KnownCluster, knownClusterOf } from './kubernetes/known-cluster.ts
 export { itemsOf } from './kubernetes/list-items.ts';
 export { customResourceOf } from './kubernetes/manifests/custom-resource-definition.ts';
 export { withLimitRanges } from './kubernetes/manifests/limit-range.ts';
+export { METADATA } from './kubernetes/manifests/metadata.ts';
 export { nodeLabelsAskedFor } from './kubernetes/manifests/placement.ts';
 export { podTemplateOf } from './kubernetes/manifests/pod-template.ts';
 export { setNameOf } from './kubernetes/other-objects.ts';
@@ -51,7 +52,7 @@ export { RENDER_HINT } from './kubernetes/parse-errors.ts';
 export { publicList } from './kubernetes/public-objects.ts';
 export { simulatedResources, textList } from './kubernetes/resource-rules.ts';
 export type { Rejection } from './kubernetes/tally.ts';
-export { admitsPods, admitsPodsOf, servicePathOf } from './kubernetes/webhook-servers.ts';
+export { admitsPodsOf, podStartVerbs, servicePathOf } from './kubernetes/webhook-servers.ts';
 export { maySkipMore } from './kubernetes/webhooks.ts';
 export { listed } from './listed.ts';
 export { type CalibrateCode, calibrateCodes } from './problems.ts';
@@ -90,8 +91,8 @@ export {
   type Use,
   withoutTarget,
 } from './prometheus/index.ts';
-export { type FieldPath, fieldText, pathKey, withoutIndices } from './reader/paths.ts';
-export { readFields } from './reader/read-fields.ts';
+export { type FieldPath, fieldText, objectText, pathKey, withoutIndices } from './reader/paths.ts';
+export { readFields, ruleAt } from './reader/read-fields.ts';
 export type { FieldState, ObjectReading } from './reader/reading.ts';
 export {
   EitherRule,

@@ -3,7 +3,7 @@ export { type Advice, adviceAnswer, remedyAnswer } from './advice.ts';
 export * from './answer.ts';
 export { availabilityAnswer, availabilityCsv } from './availability.ts';
 export { benchmarkFiles } from './benchmark/files.ts';
-export { clusterText } from './cluster-lines.ts';
+export { clusterText, formatCores } from './cluster-lines.ts';
 export { type Colors, noColors } from './colors.ts';
 export { changeText, harmCause } from './compare/change-text.ts';
 export { stepOutcome } from './compare/check-text.ts';
@@ -50,6 +50,7 @@ export { inWindow, thresholdValue } from './figures.ts';
 export {
   counted,
   type FormatUnit,
+  formatBytes,
   formatCount,
   formatSeconds,
   formatShare,

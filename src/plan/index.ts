@@ -19,9 +19,11 @@
 export type * from './answers.ts';
 export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
 export { confirm, type PlannerOptions } from './confirm.ts';
+export { cronLoadOf } from './demand/cron-bursts.ts';
 export { type Decline, isDecline } from './demand/declines.ts';
 export { ESTIMATE_ERROR } from './demand/error.ts';
-export { LARGE_HOST } from './demand/estimate.ts';
+export { LARGE_HOST, shrunkRuns, simulatedModel } from './demand/estimate.ts';
+export { demandAt, type ScaleModel } from './demand/scale-model.ts';
 export type { NoEstimate } from './duration.ts';
 export { FLEET_COVERAGE, FLEET_NODES_MAX } from './fleet-margin.ts';
 export type { GrowthCurve } from './growth.ts';

@@ -1,7 +1,6 @@
 /** Finds what a repository deploys, and renders it with helm and kustomize. */
 export { type RepositoryChange, readChange } from './changes/change.ts';
 export type { ClusterChange } from './changes/cluster-change.ts';
-export type { FileRemark } from './changes/remarks.ts';
 export type { RepositoryReadOptions } from './changes/selection.ts';
 export { DEPLOYS, RELEASES } from './deployers/deployers.ts';
 export { type RepositoryDeployment, readDeployment } from './deployment.ts';

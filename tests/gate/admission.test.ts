@@ -1,7 +1,12 @@
 /** Changes that the API server refuses, and changes that only look like them. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { type Applying, manifestProposal, readManifests } from '../../src/gate/index.ts';
+import {
+  type Applying,
+  manifestProposal,
+  readManifests,
+  reportedOmissions,
+} from '../../src/gate/index.ts';
 import { applyingOf } from '../../src/repository/deployers/applying.ts';
 import { assertNames } from '../support/names.ts';
 import { web, workload, yaml } from './repository.ts';
@@ -12,10 +17,11 @@ const read = (text: string) =>
 
 function propose(before: string, after: string, applying?: Applying) {
   const head = { objects: read(after).objects.map((one) => ({ ...one, applying })), errors: [] };
-  return manifestProposal(read(before), head, {
+  const proposal = manifestProposal(read(before), head, {
     scenario: {},
     largeHost: { cores: 64, memoryGiB: 512 },
   });
+  return { ...proposal, ...reportedOmissions(proposal.omissions) };
 }
 
 const blocking = (...sides: Parameters<typeof propose>) =>

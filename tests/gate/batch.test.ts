@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { manifestProposal, readManifests } from '../../src/gate/index.ts';
+import { manifestProposal, readManifests, reportedOmissions } from '../../src/gate/index.ts';
 import { at, type JsonMap, listOf } from '../../src/import/index.ts';
 import { parseScenarioData } from '../../src/scenario/index.ts';
 import { temporaryFolder } from '../cli/support.ts';
@@ -34,8 +34,9 @@ function proposed(before: object[], after: object[], scenario: JsonMap = {}) {
   const proposal = manifestProposal(base, head, { scenario, largeHost });
   const value = proposal.scenarioWith(proposal.changes, proposal.clients);
   assert.deepEqual(parseScenarioData(value, { file: 'a' }).problems, []);
-  record(...proposal.unjudged.map(({ text }) => text));
-  return { ...proposal, part: (key: string) => at(value, 'kubernetes', key) };
+  const { unjudged } = reportedOmissions(proposal.omissions);
+  record(...unjudged.map(({ text }) => text));
+  return { ...proposal, unjudged, part: (key: string) => at(value, 'kubernetes', key) };
 }
 
 test('an object without its queue or operator is judged once its declaration is passed', () => {
@@ -45,7 +46,9 @@ test('an object without its queue or operator is judged once its declaration is 
     assertShape(open, { changes: [], unjudged: [{ code: 'operator' }] });
     const declared = parse(open.unjudged[0].declaration!.join('\n'));
     assert.deepEqual(parseScenarioData(declared, { file: 'a' }).problems, []);
-    assertShape(proposed([], [added], declared), { changes: [{}], unjudged: [] });
+    // A declared operator does not read the spec.
+    const unjudged = added === trainer ? [{ fields: ['spec'] }] : [];
+    assertShape(proposed([], [added], declared), { changes: [{}], unjudged });
   }
 });
 
@@ -80,7 +83,7 @@ test('what is not modelled stays open in a changed JobSet, and in the claim of a
   const picky = make.claimTemplate(make.exactly({ count: 2, selectors }));
   const [server, plain] = claiming(1);
   assertShape(proposed([...SLICES, server, plain], [...SLICES, server, picky]), {
-    unjudged: [{ change: { kind: 'ResourceClaimTemplate' } }],
+    unjudged: including({ code: 'import-warning', object: 'ResourceClaimTemplate lab/tpu' }),
   });
 });
 
@@ -197,7 +200,10 @@ const CASES: BatchCase[] = [
     added: [trainer],
     over: operatorOf(3),
     code: 0,
-    has: { ticked: ['Trainer lab/llm'], changes: [{ evidence: { unit: 'pods-ran', count: 3 } }] },
+    has: {
+      unjudged: [{ fields: ['spec'] }],
+      changes: [{ evidence: { unit: 'pods-ran', count: 3 } }],
+    },
   },
   { name: 'an object with too many such pods', added: [trainer], over: operatorOf(9), code: 99 },
 ];

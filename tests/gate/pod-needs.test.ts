@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { readManifests } from '../../src/gate/proposal/manifests.ts';
-import { podNeedRemarks } from '../../src/gate/proposal/pod-needs.ts';
+import { podNeedOmissions } from '../../src/gate/proposal/pod-needs.ts';
 import { inStore, web } from './repository.ts';
 
 const test = suite('gate: needs of pods');
@@ -14,8 +14,10 @@ const side = (texts: string[]) =>
 
 /** The kinds of the changed objects that cannot pass, and of those that are not judged. */
 function found(before: string[], after: string[]) {
-  const { unread, unjudged } = podNeedRemarks(side(before), side(after));
-  return [unread, unjudged].map((remarks) => remarks.map(({ change }) => change?.kind));
+  const all = podNeedOmissions(side(before), side(after));
+  return [true, false].map((blocks) =>
+    all.filter(({ isBlocking }) => isBlocking === blocks).map(({ object }) => object?.kind),
+  );
 }
 
 const quota = inStore('v1', 'ResourceQuota', { spec: { hard: { 'limits.memory': '9Gi' } } });

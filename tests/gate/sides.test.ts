@@ -56,10 +56,10 @@ test('lists what changed and is not modelled, without showing values', async () 
   assertShape(proposalOf(printed), {
     files: {
       judged: [],
-      withoutEffect: [fileNamed('s.yaml')],
-      unjudged: [fileNamed('values.yaml')],
+      withoutEffect: [],
+      unjudged: [fileNamed('s.yaml'), fileNamed('values.yaml')],
     },
-    unjudged: [{ code: 'not-kubernetes' }],
+    unjudged: [{ code: 'not-kubernetes' }, { code: 'unread-field', fields: ['stringData'] }],
   });
   record(answerText(printed), replyOf(printed).answers?.[0].footer);
   assert.doesNotMatch(text, /hunter/);

@@ -80,9 +80,9 @@ test('an imported webhook matches only the groups, operations and resources in i
 
 test('skips a webhook that matches no simulated request, with a warning', () => {
   const exec = { apiGroups: [''], operations: ['CONNECT'], resources: ['pods/exec'] };
-  const status = { apiGroups: [''], operations: ['UPDATE'], resources: ['nodes/status'] };
+  const proxy = { apiGroups: [''], operations: ['UPDATE'], resources: ['nodes/proxy'] };
   const reviews = { apiGroups: ['apps'], operations: ['*'], resources: ['controllerrevisions'] };
-  for (const rule of [exec, status, reviews]) {
+  for (const rule of [exec, proxy, reviews]) {
     const { calls, notes } = webhooksFrom([rule]);
     assert.equal(calls, []);
     assert.equal(notes, ['a webhook that matches nothing simulated is skipped: w.example']);
@@ -260,8 +260,8 @@ test('warns about webhook selectors and about pods whose scheduler is missing', 
   assert.equal(
     importText(list(items)).notes.map(({ message }) => message),
     [
-      'label selectors and conditions are not evaluated: the webhook may be called less: some',
       'new pods stay Pending because their scheduler is missing: batch',
+      'no known namespace has the labels that the webhook selects: some',
     ],
   );
   const scheduler = { kind: 'KubeSchedulerConfiguration', profiles: [{ schedulerName: 'batch' }] };
@@ -290,10 +290,34 @@ test("imports a webhook's namespaces, subresources and declared latency", () => 
     [
       [['a'], undefined, true],
       [undefined, ['a'], undefined],
-      [undefined, ['kube-system', 'kube-node-lease'], undefined],
+      [undefined, undefined, undefined],
     ],
   );
   assert.equal(found[0].latency, { kind: 'constant', value: 2e6 });
+  assert.equal(found[2].objectSelector?.requirements, [
+    { key: 'x', operator: 'In', values: ['y'] },
+  ]);
+});
+
+test('a webhook gets an entry for each subresource, unless a wider rule covers it', () => {
+  const entries = (resources: string[], scope?: string) => {
+    const rules = [{ apiGroups: ['*'], operations: ['*'], resources, scope }];
+    const webhooks = [{ name: 'guard', rules }];
+    const imported = importText(list([{ kind: 'ValidatingWebhookConfiguration', webhooks }]));
+    return scenarioOf(imported).apiServer.webhooks.map((one) =>
+      [one.resources, one.subresources ? '*' : one.subresource, one.scope]
+        .filter(Boolean)
+        .join(' '),
+    );
+  };
+  assert.equal(entries(['pods/binding', 'pods/eviction', 'pods/exec']), [
+    'pods binding',
+    'pods eviction',
+  ]);
+  assert.equal(entries(['*', '*/scale', 'deployments/scale']), ['*', '* scale']);
+  assert.equal(entries(['*/*', 'pods', 'pods/status']), ['* *']);
+  assert.equal(entries(['pods', 'nodes'], 'Cluster'), ['nodes']);
+  assert.equal(entries(['*', 'pods'], 'Namespaced'), ['* Namespaced']);
 });
 
 test('a Job with a parallelism of 0 makes no pods', () => {

@@ -46,7 +46,7 @@ test('puts each changed file into one state', async () => {
     { ...SMALL, 's.yaml': secret('a') },
     {
       'web.yaml': deployment(3),
-      's.yaml': secret('b'),
+      's.yaml': `# A comment.\n${secret('a')}`,
       'main.tf': 'x',
       'old/a.yaml': deployment(900, 'a'),
       'README.md': 'x',
@@ -95,7 +95,7 @@ for (const [name, before, after, reason, ...keys] of [
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'a', {}),
     'not-modelled',
   ],
-  ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'not-modelled', 'data.config'],
+  ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'unread-field', 'data'],
   [
     '.deploy/kustomization.yaml',
     'resources: [https://git.test/1]',

@@ -75,7 +75,7 @@ test('a new unset variable blocks the change, unless the cluster accepts such va
     changed(
       { ...base, ...more },
       { 'web/web.yaml': deployment(variable('CUONT')) },
-    ).change.clusters[0].remarks.some(({ isBlocking }) => isBlocking);
+    ).change.clusters[0].omissions.some(({ isBlocking }) => isBlocking);
   assert.equal(blocks({}), true);
   assert.equal(blocks({ 'flux.yaml': 'image: ghcr.io/fluxcd/kustomize-controller:v1.8.2' }), false);
   assert.equal(blocks({ 'web/old.yaml': deployment(variable('OLD'), 'old') }), false);

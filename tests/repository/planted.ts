@@ -19,7 +19,7 @@ const NOISE: [before: Files, after: Files][] = [
 /** Edits of the manifest or template that the layout deploys. */
 const EDITS: ((text: string) => string)[] = [
   (text) => text.replace('200m', '200'),
-  (text) => text.replace('200m', '200m\n              memory: 64Gi'),
+  (text) => text.replace('200m', '200m\n              memory: 64Ti'),
   (text) => `${yaml(workload('DaemonSet', 'agent', {}, {}, '7900m'))}---\n${text}`,
   (text) => `${webhook({}, ['*'])}---\n${text}`,
 ];

@@ -66,15 +66,19 @@ export function read(top: string, options = {}) {
   const all = change.clusters.flatMap(({ name, before, after }) =>
     differences(before, after).map((one) => ({ ...one, cluster: name })),
   );
-  const remarks = [...change.clusters.flatMap((one) => one.remarks), ...change.remarks];
+  const omissions = [...change.clusters.flatMap((one) => one.omissions), ...change.omissions];
   return {
     change,
     lines: all.map(({ cluster, action, object, file }) =>
       short(`${cluster} ${action} ${object} ${file}`).trim(),
     ),
     values: JSON.parse(JSON.stringify(all.map(({ after }) => after?.value))),
-    reasons: remarks.map(({ path, code }) => [short(path), code]),
-    remarks: short(remarks.map(({ path, text }) => `${path}: ${text}`).join('\n')),
+    reasons: omissions.map(({ file, kind }) => [short(file), kind]),
+    remarks: short(
+      omissions
+        .map(({ file, edit, text }) => `${file}: ${edit ? `${edit}; ` : ''}${text}`)
+        .join('\n'),
+    ),
   };
 }
 

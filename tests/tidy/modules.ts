@@ -273,6 +273,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
       'src/analyze',
       'src/trial',
       'src/output',
+      'src/plan',
       'src/study',
     ],
   },

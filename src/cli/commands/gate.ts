@@ -7,6 +7,7 @@ import { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from '../../analy
 import {
   type CheckReport,
   checkAnswer,
+  gateJson,
   gateStatus,
   type JudgedProposal,
   judgeProposal,
@@ -40,6 +41,7 @@ import {
   detailsOption,
   examples,
   type Finish,
+  formatOption,
   integerBetween,
   NODES_MAX,
   percentOf,
@@ -49,7 +51,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { withRendering } from '../render-options.ts';
-import type { CommandOutcome } from '../reply.ts';
+import type { CommandOutcome, OutputFormat } from '../reply.ts';
 import { Interrupted, InvalidScenario } from '../workbench/study.ts';
 
 export interface GateCommandOptions
@@ -59,6 +61,7 @@ export interface GateCommandOptions
     SimulationFlags,
     SelectionFlags,
     RepositoryFlags {
+  readonly output?: OutputFormat;
   readonly strict?: boolean;
   readonly baseline: readonly string[];
   readonly baseRef?: string;
@@ -213,7 +216,8 @@ async function gateCommand(
       code: gateStatus(report),
       report,
       answers: [checkAnswer(report)],
-      ...workflowCommands(report, options),
+      json: () => gateJson(report, gateStatus(report)),
+      ...(given.output !== 'json' && workflowCommands(report, options)),
     };
   } catch (error) {
     if (error instanceof Interrupted) return EXIT.interrupted;
@@ -292,6 +296,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
     .option('--rerun', 'simulate the baseline again if it is from another version', false)
+    .addOption(formatOption(['text', 'json']))
     .addOption(detailsOption())
     .option('--out <dir>', 'keep what was simulated, with the baseline in <dir>/baseline')
     .option('--junit <file>', 'verdicts as JUnit XML')

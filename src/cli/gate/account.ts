@@ -1,16 +1,16 @@
 /** Joins the clusters' reports, and puts each changed file into exactly one state. */
 import { groupBy } from '../../../engine/core/index.ts';
 import {
+  type ChangeOmission,
   type CheckReport,
   type FileAccount,
   gateStatus,
   type JudgedProposal,
-  type LocatedRemark,
   type Proposal,
   type ProposalReport,
-  type Remark,
+  reportedOmissions,
 } from '../../gate/index.ts';
-import type { ClusterChange, FileRemark, RepositoryChange } from '../../repository/index.ts';
+import type { ClusterChange, RepositoryChange } from '../../repository/index.ts';
 import { printable } from '../../scenario/index.ts';
 
 /** Clusters whose scenarios are equal, with the runs of the first. */
@@ -32,46 +32,23 @@ const NOTHING: ProposalReport = {
   reruns: 0,
 };
 
-function ofFile({ code, path, line, object, text }: FileRemark): LocatedRemark {
-  return { code, file: printable(path), line, object: printable(object), text: printable(text) };
-}
-
-function distinct(remarks: readonly LocatedRemark[]): LocatedRemark[] {
-  return [
-    ...groupBy(remarks, ({ file, object, text }) => `${file}\n${object}\n${text}`).values(),
-  ].map(([first]) => first);
-}
-
-function remarksOf(
-  change: RepositoryChange,
-  judged: readonly JudgedCluster[],
-): Pick<ProposalReport, 'unjudged' | 'unread'> {
+function omissionsOf(change: RepositoryChange, judged: readonly JudgedCluster[]): ChangeOmission[] {
   const members = judged.flatMap((one) => one.members);
-  const ofFiles = [...members.flatMap(({ cluster }) => cluster.remarks), ...change.remarks];
   const simulated = new Set(simulatedFiles(judged));
-  const located = ({ code, change: one, text, declaration }: Remark): LocatedRemark[] => {
-    const { file = '', line = 0, object = '', causes = [] } = one ?? {};
-    // Any of these files can be behind it, so none may count as without effect.
-    const others = causes.filter((name) => name !== file && !simulated.has(name));
-    return [
-      { code, file, line, object, text, ...(declaration && { declaration }) },
-      ...others.map((name) => ({ code, file: name, line: 0, object, text })),
-    ];
-  };
-  const all = (key: 'unjudged' | 'unread', own: readonly FileRemark[]): LocatedRemark[] =>
-    distinct([
-      ...own.map(ofFile),
-      ...judged.flatMap(({ report }) => report.proposal?.[key] ?? []),
-      ...members.flatMap(({ proposal }) => proposal[key].flatMap(located)),
-    ]);
-  const open = ofFiles.filter(({ isBlocking }) => !isBlocking);
-  return {
-    unjudged: all('unjudged', open),
-    unread: all(
-      'unread',
-      ofFiles.filter(({ isBlocking }) => isBlocking),
-    ),
-  };
+  const ofObjects = members.flatMap(({ proposal }) => proposal.omissions);
+  // Any of these files can be behind it, so none may count as without effect.
+  const atCauses = ofObjects.flatMap((one) =>
+    (one.causes ?? [])
+      .filter((file) => file !== one.file && !simulated.has(file))
+      .map((file) => ({ ...one, file, line: 0 })),
+  );
+  return [
+    ...members.flatMap(({ cluster }) => cluster.omissions),
+    ...change.omissions,
+    ...judged.flatMap(({ omissions }) => omissions),
+    ...ofObjects,
+    ...atCauses,
+  ];
 }
 
 function causesIn({ before, after }: ClusterChange): string[] {
@@ -87,15 +64,15 @@ function simulatedFiles(judged: readonly JudgedCluster[]): string[] {
 function filesOf(
   change: RepositoryChange,
   judged: readonly JudgedCluster[],
-  remarks: readonly LocatedRemark[],
+  omissions: readonly ChangeOmission[],
 ): FileAccount {
   const chosen = judged.flatMap(({ members }) => members.map(({ cluster }) => cluster));
   const others = change.clusters.filter((one) => !chosen.includes(one));
-  const unjudged = new Set(remarks.map(({ file }) => file));
+  const unjudged = new Set(omissions.map(({ file }) => printable(file)));
   const simulated = new Set(simulatedFiles(judged));
   const elsewhere = new Set(
     others
-      .flatMap((one) => [...one.files, ...causesIn(one), ...one.remarks.map(({ path }) => path)])
+      .flatMap((one) => [...one.files, ...causesIn(one), ...one.omissions.map(({ file }) => file)])
       .map(printable),
   );
   const states = groupBy(change.files.map(printable), (file) => {
@@ -145,7 +122,8 @@ export function accounted(
     .sort((a, b) => statusOf(b) - statusOf(a));
   const reports = simulated.map(named);
   const [lead = { name: '', thresholds: [], changes: [], proposal: NOTHING }, ...others] = reports;
-  const { unjudged, unread } = remarksOf(change, judged);
+  const omissions = omissionsOf(change, judged);
+  const { unjudged, unread } = reportedOmissions(omissions);
   const all = (key: 'assumptions' | 'cautions'): string[] => [
     ...new Set(reports.flatMap(({ proposal }) => proposal[key])),
   ];
@@ -158,11 +136,12 @@ export function accounted(
       ...(change.isPartial && reports.length > 0 ? [PARTIAL] : []),
     ],
     cautions: [...change.cautions.map(printable), ...all('cautions')],
-    files: filesOf(change, judged, [...unread, ...unjudged]),
+    files: filesOf(change, judged, omissions),
     others: others.map((report) => ({ ...report, uncompared: undefined })),
   };
   return {
     report: { ...lead, uncompared: unread[0]?.text, proposal },
+    omissions,
     standard: simulated[0]?.standard,
   };
 }

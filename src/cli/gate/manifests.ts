@@ -54,7 +54,7 @@ export async function changeOf(
     io.err(`wavetank: cannot read ${printable(head.name)}, so nothing was judged\n`);
     throw new InvalidScenario();
   }
-  if (change.isEmpty && change.remarks.length + change.excluded.length === 0) {
+  if (change.isEmpty && change.omissions.length + change.excluded.length === 0) {
     throw sideError(
       `${head.name} has no Kubernetes objects`,
       head.name,

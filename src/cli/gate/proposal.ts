@@ -91,9 +91,9 @@ async function scenarioOfManifests(
 ): Promise<JsonMap> {
   const { clusters } = await changeOf(side, undefined, flags, io);
   const objects = manifestsOf(clusters.flatMap(({ after }) => after.objects));
-  const remarks = clusters.flatMap(({ remarks }) => remarks);
+  const omissions = clusters.flatMap(({ omissions }) => omissions);
   printNotes(
-    remarks.map(({ path, text }) => ({ level: 'warning', file: path, message: text, hint: '' })),
+    omissions.map(({ file, text }) => ({ level: 'warning', file, message: text, hint: '' })),
     io,
   );
   return proposalOfCluster(

@@ -3,7 +3,7 @@
 import { counted } from '../../output/index.ts';
 import type { JudgedChange, Located, ProposalReport } from './proposal-report.ts';
 
-/** `requests` is for a setting or a stored object, which acts on the whole cluster. */
+/** `requests` is for the settings of the API server, and for a whole scenario. */
 export type EvidenceUnit =
   | 'pods-ran'
   | 'pods-stopped'
@@ -11,6 +11,9 @@ export type EvidenceUnit =
   | 'reconciled'
   | 'evictions'
   | 'calls'
+  | 'sent'
+  | 'proposals'
+  | 'stored'
   | 'requests';
 
 const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
@@ -20,6 +23,9 @@ const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
   reconciled: (count) => `${counted(count, 'object')} reconciled`,
   evictions: (count) => `${counted(count, 'eviction')} allowed`,
   calls: (count) => `${counted(count, 'call')} matched`,
+  sent: (count) => `${counted(count, 'request')} sent with these settings`,
+  proposals: (count) => `${counted(count, 'etcd proposal')} applied`,
+  stored: (count) => `${counted(count, 'object')} stored`,
   requests: (count) => `${counted(count, 'API request')} served`,
 };
 
@@ -42,12 +48,12 @@ export class TickEvidence {
   }
 }
 
-/** Whether a remark is about this object. */
-export function isNamedBy(remarks: readonly Located[], { file, object }: Located): boolean {
-  return remarks.some((one) => one.object === object && one.file === file);
+/** Whether an omission is about this object. */
+export function isNamedBy(omissions: readonly Located[], { file, object }: Located): boolean {
+  return omissions.some((one) => one.object === object && one.file === file);
 }
 
-/** The evidence of a change that gets a tick. `whole` has the remarks of all clusters. */
+/** The evidence of a change that gets a tick. `whole` has the omissions of all clusters. */
 export function tickOf(change: JudgedChange, whole: ProposalReport): TickEvidence | undefined {
   return isNamedBy(whole.unjudged, change) || isNamedBy(whole.unread, change)
     ? undefined

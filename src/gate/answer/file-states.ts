@@ -1,5 +1,4 @@
-/** Shows the state of each changed file, and what was not judged. */
-import { groupBy } from '../../../engine/core/index.ts';
+/** Shows the state of each changed file. */
 import {
   counted,
   type Fitted,
@@ -10,7 +9,7 @@ import {
   type Section,
   section,
 } from '../../output/index.ts';
-import type { FileAccount, Located, LocatedRemark, ProposalReport } from './proposal-report.ts';
+import type { FileAccount, Located, ProposalReport } from './proposal-report.ts';
 
 const STATES = {
   judged: 'judged',
@@ -18,7 +17,6 @@ const STATES = {
   unjudged: 'not judged',
   leftOut: 'left out',
 } as const;
-const NAMES_MAX = 3;
 /** A job summary may have 1 MiB. */
 export const ROWS_MAX = 200;
 
@@ -28,23 +26,6 @@ export function placeText({ file, object }: Located): string {
 
 export function listPart(label: string, texts: readonly string[], tone?: 'warn'): Fitted {
   return fitted((items) => [paragraphs(label, firstOf(texts, Math.min(items, ROWS_MAX)), tone)]);
-}
-
-/** The objects of one file share a line if they have the same reason, and so do such files. */
-export function remarkTexts(remarks: readonly LocatedRemark[]): string[] {
-  const ofFiles = [...groupBy(remarks, ({ file, text }) => `${file}\n${text}`).values()].map(
-    (own) => {
-      const objects = own.flatMap(({ object, text }) => (text.includes(object) ? [] : object));
-      return { ...own[0], object: firstOf(objects, NAMES_MAX).join(', ') };
-    },
-  );
-  return [...groupBy(ofFiles, ({ object, text }) => `${object}\n${text}`).values()].map((own) => {
-    const file = firstOf(
-      own.map((one) => one.file),
-      NAMES_MAX,
-    ).join(', ');
-    return [placeText({ ...own[0], file }), `${own[0].text}.`].filter(Boolean).join(': ');
-  });
 }
 
 export function fileParts({ files }: ProposalReport): Fitted[] {

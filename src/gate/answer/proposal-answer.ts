@@ -16,7 +16,9 @@ import {
   markOf,
   type Part,
   paragraphs,
+  type Section,
   type Span,
+  section,
   span,
   table,
   verbatim,
@@ -24,6 +26,7 @@ import {
 import { causeOf, type GateCheck, gateChecks } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { CIRCUMSTANCES } from './circumstances.ts';
+import { costParts, harmSizeText } from './cost.ts';
 import { tickOf } from './evidence.ts';
 import {
   fileParts,
@@ -33,9 +36,9 @@ import {
   listPart,
   placeText,
   ROWS_MAX,
-  remarkTexts,
 } from './file-states.ts';
 import { gateDetails } from './gate-answer.ts';
+import { joinedOmissions, omissionLines } from './omissions.ts';
 import type { Doubt, JudgedChange, Located, ProposalReport } from './proposal-report.ts';
 
 const CHECKS_MAX = 5;
@@ -96,7 +99,7 @@ export function clusterReports(report: CheckReport): [CheckReport, ProposalRepor
 function passedVerdict(proposal: ProposalReport): Span {
   const all = [proposal, ...(proposal.others ?? []).flatMap((one) => one.proposal ?? [])];
   const count = all.flatMap(({ changes }) => changes).filter((one) => tickOf(one, proposal)).length;
-  const open = remarkTexts(proposal.unjudged).length;
+  const open = joinedOmissions(proposal.unjudged).length;
   if (count === 0 && all.some(({ changes }) => changes.some(({ evidence }) => evidence))) {
     return span(
       `Partly judged: the runs showed no harm, but no change was tried in full. Not judged: ${open}, listed below.`,
@@ -118,6 +121,14 @@ function passedVerdict(proposal: ProposalReport): Span {
     : span(`Pass: ${text}`, 'good');
 }
 
+/** A pass on assumed nodes must not read as a pass on any number of nodes. */
+function withHarmSize(verdict: Span, report: CheckReport): Span {
+  const [first] = clusterReports(report)
+    .flatMap(([, { cost }]) => cost?.harm ?? [])
+    .sort((a, b) => a.nodes - b.nodes);
+  return first ? span(`${verdict.text} ${harmSizeText(first)}`, 'warn') : verdict;
+}
+
 export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
   const bad = gateChecks(report).filter(({ row }) => !isGood(row));
   const names = clustersText([proposal]);
@@ -132,7 +143,7 @@ export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
   if (unread.length > 0)
     return open([unread[0].file, unread[0].text].filter(Boolean).join(': '), '');
   if (report.uncompared) return open(report.uncompared, '');
-  if (first === undefined) return passedVerdict(proposal);
+  if (first === undefined) return withHarmSize(passedVerdict(proposal), report);
   if (doubt?.kind === 'bound') {
     const [{ reads }] = doubt.clients;
     // What the client costs says more than which calls of the standard load were late.
@@ -153,11 +164,13 @@ function doubtParts(doubt: Doubt): Part[] {
 }
 
 /** One example is enough, because the declarations of all kinds have the same form. */
-function declarationParts({ unjudged }: ProposalReport): Part[] {
+function declarationSections({ unjudged }: ProposalReport): Section[] {
   const { object, declaration } = unjudged.find((one) => one.declaration) ?? {};
   if (declaration === undefined) return [];
   const text = `To simulate ${object}, put your own values into this file, and pass it with --over:`;
-  return [paragraphs('Declare', [text]), verbatim(declaration.map((line) => `  ${line}`))];
+  return [
+    section('Declare', paragraphs('', [text]), verbatim(declaration.map((line) => `  ${line}`))),
+  ];
 }
 
 function triedText(proposal: ProposalReport): string {
@@ -235,18 +248,22 @@ function changeSentences(change: JudgedChange, cluster: string): string {
   return `${object || file}: ${what.join('; ') || action}${place && ` (${place})`}. Exercised by ${exercised}.`;
 }
 
+/** Without a verdict on the whole, no change of it gets a tick. */
+export function isUndecided(report: CheckReport, proposal: ProposalReport): boolean {
+  return gateChecks(report).some(({ row }) => !isGood(row)) && accused(proposal).length === 0;
+}
+
 function changesPart(report: CheckReport, whole: ProposalReport): Fitted {
   const all = clusterReports(report);
   const rows = all.flatMap(([own, proposal]) => {
     const { verdict = 'pass' } = gateChecks(own).find(({ row }) => !isGood(row)) ?? {};
     // The diagnosis has described a single change that fails.
     if (verdict === 'fail' && proposal.changes.length === 1 && all.length === 1) return [];
-    const isOpen = verdict !== 'pass' && accused(proposal).length === 0;
+    const isOpen = isUndecided(own, proposal);
     const cluster = all.length > 1 ? clustersText([proposal]) : '';
     return proposal.changes.flatMap((change) => {
       const text = changeSentences(change, cluster);
       if (change.role === 'guilty' && verdict === 'fail') return [[markOf('fail'), span(text)]];
-      // Without a verdict on the whole, no change of it gets a tick.
       if (change.role !== 'harmless' || isOpen) return [[markOf('inconclusive'), span(text)]];
       const tick = tickOf(change, whole);
       if (tick) return [[markOf('pass'), span(`${text} ${tick.text}.`)]];
@@ -281,7 +298,7 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
   const checks = gateChecks(report);
   const [first] = checks;
   const bad = checks.filter(({ row }) => !isGood(row));
-  const remarks = [
+  const omissions = [
     ...proposal.unread.slice(first?.verdict === 'fail' ? 0 : 1),
     ...proposal.unjudged,
   ];
@@ -296,9 +313,10 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
   const passed = `${checks.length - bad.length} of ${counted(checks.length, 'check')} passed`;
   const runs = counted(proposal.seeds, 'paired run');
   const isSimulated = proposal.seeds > 0;
+  const declarations = declarationSections(proposal);
   const details = (): Details => {
     const own = isSimulated ? gateDetails(report) : { title: '', sections: [] };
-    return { ...own, sections: [filesSection(proposal), ...own.sections] };
+    return { ...own, sections: [...declarations, filesSection(proposal), ...own.sections] };
   };
   return {
     verdict: verdictOf(report, proposal),
@@ -306,9 +324,16 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
     blocks: [
       failedChecks(bad),
       changesPart(report, proposal),
+      ...clusterReports(report).flatMap(([, cluster]) =>
+        costParts(cluster.cost, others.length > 0 ? clustersText([cluster]) : ''),
+      ),
       listPart('Other clusters', bad.length > 0 ? others : []),
-      listPart('Not judged', remarkTexts(remarks), 'warn'),
-      ...declarationParts(proposal),
+      listPart('Not judged', omissionLines(omissions), 'warn'),
+      paragraphs(
+        '',
+        [declarations.length > 0 ? '--details shows how to declare an operator or a queue.' : ''],
+        'dim',
+      ),
       ...fileParts(proposal),
       listPart('Assumed', proposal.assumptions),
     ],
@@ -317,6 +342,6 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
       `${filesText(proposal)} ${isSimulated ? `${passed} on ${nodesText(proposal)}, in ${runs}.` : 'Nothing was simulated.'}`.trim(),
     more: isSimulated ? 'Every check' : 'Every file',
     screenLines: 32,
-    ...((isSimulated || remarks.length > 1) && { details }),
+    ...((isSimulated || omissions.length > 1 || declarations.length > 0) && { details }),
   };
 }

@@ -1,6 +1,8 @@
 /** What `gate` found about a change of manifests, besides its checks. */
 
+import type { Bias } from '../../../spec/scenario/index.ts';
 import type { CheckedChange } from '../../output/index.ts';
+import type { ChangeCost } from '../cost/types.ts';
 import type { CheckReport } from './ci.ts';
 import type { TickEvidence } from './evidence.ts';
 
@@ -54,10 +56,16 @@ export interface JudgedChange extends Located {
   readonly evidence?: TickEvidence;
 }
 
-export interface LocatedRemark extends Located {
-  /** A `RemarkCode`. */
+/** The released form of the omissions of one object that have the same reason. */
+export interface ReportedOmission extends Located {
+  /** Their `kind`. */
   readonly code?: string;
   readonly text: string;
+  /** The two parts of `text`, if it says what changed. */
+  readonly edit?: string;
+  readonly reason?: string;
+  readonly fields?: readonly string[];
+  readonly bias?: Bias;
   /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
   readonly declaration?: readonly string[];
 }
@@ -91,15 +99,17 @@ export interface ProposalReport {
   readonly others?: readonly CheckReport[];
   readonly files?: FileAccount;
   readonly changes: readonly JudgedChange[];
-  readonly unjudged: readonly LocatedRemark[];
+  readonly unjudged: readonly ReportedOmission[];
   /** What changed and could not be imported. */
-  readonly unread: readonly LocatedRemark[];
+  readonly unread: readonly ReportedOmission[];
   readonly assumptions: readonly string[];
   readonly cautions: readonly string[];
   /** The harms that `cautions` describes for this cluster. */
   readonly tolerated?: readonly ToleratedHarm[];
   /** The changed workloads that are down during a drain, because they have one pod. */
   readonly drainGaps?: readonly string[];
+  /** Absent if no difference is larger than chance. */
+  readonly cost?: ChangeCost;
   readonly doubt?: Doubt;
   /** The API clients that get 429 only after the change. */
   readonly rejected: readonly string[];

@@ -8,7 +8,7 @@ import { requestOf } from './sets.ts';
 /** Each node has enough for this many of the largest pods, so devices never run out first. */
 const PODS_PER_NODE = 110;
 
-const isExtended = (resource: string): boolean =>
+export const isExtended = (resource: string): boolean =>
   resource.includes('/') || resource.startsWith('hugepages-');
 
 export const classesOf = (set: JsonMap): string[] =>

@@ -1,7 +1,6 @@
 /** Chooses the cluster on which a change is judged, and fills in what nobody has stated. */
 
 import type { Labels } from '../../../spec/objects/index.ts';
-import { kindIs } from '../../../spec/objects/index.ts';
 import {
   at,
   compact,
@@ -17,12 +16,13 @@ import {
 import { grownCounts, workerGroups } from '../../scenario/index.ts';
 import type { Proposal } from '../proposal/types.ts';
 import { assumedDevices, unknownClasses, withDevices } from './assumed-devices.ts';
+import { type AssumedNodeSize, assumedNodeSize, nodesFor } from './assumed-nodes.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 import { missingClaims, missingClasses } from './missing-storage.ts';
 import { joinedOperators, operatorsIn } from './operators.ts';
 import { laidOver, withValidPlacements } from './overlay.ts';
-import { kindOf, nameOf, podsOf, requestOf } from './sets.ts';
+import { nameOf } from './sets.ts';
 import { unattachedClaims, withUnattachedClaims } from './unattached-storage.ts';
 import { withLostServers } from './webhook-servers.ts';
 
@@ -36,11 +36,6 @@ export interface ClusterChoice {
   readonly largeHost: { readonly cores: number; readonly memoryGiB: number };
 }
 
-const DEFAULT_NODES = { least: 10, most: 250 };
-/** What an assumed node has left beside the pods of the profile. */
-const NODE_ROOM = { cpu: 7.5, memory: 30 * 2 ** 30, pods: 80 };
-/** The baseline's workloads fill at most this share of the assumed nodes. */
-const FILL_MAX = 0.7;
 /** A typical cluster outgrows the default rate limit and quota at a few hundred nodes. */
 export const TUNED_FROM_NODES = 300;
 /** Each applies only if nobody has stated anything at its path. */
@@ -97,16 +92,6 @@ const countOf = (groups: readonly JsonMap[]): number =>
 
 export const nodesOf = (scenario: JsonMap): number => countOf(itemsAt(scenario, 'nodeGroups'));
 export const hasNodes = (scenario: JsonMap): boolean => nodesOf(scenario) > 0;
-
-/** The baseline runs today, so its cluster has room for it. */
-export function nodesFor(baseline: JsonMap): number {
-  const sets = itemsAt(baseline, 'objects').filter((set) => !kindIs(kindOf(set), 'batch'));
-  const needed = Object.entries(NODE_ROOM).map(([resource, room]) => {
-    const shares = sets.map((set) => podsOf(set, 0) * Math.min(1, requestOf(set, resource) / room));
-    return Math.ceil(shares.reduce((sum, share) => sum + share, 0) / FILL_MAX);
-  });
-  return Math.min(DEFAULT_NODES.most, Math.max(DEFAULT_NODES.least, ...needed));
-}
 
 function groupsOf(scenario: JsonMap) {
   return itemsAt(scenario, 'nodeGroups').map((fields) => ({
@@ -219,6 +204,7 @@ export class ImportedCluster {
   readonly #firstNodes: JsonMap | undefined;
   readonly #claims: readonly JsonMap[];
   readonly #devices: readonly string[];
+  readonly #size: AssumedNodeSize;
   readonly #lower: JsonMap;
   readonly #profile: string | undefined;
   readonly #tuned: readonly string[];
@@ -253,9 +239,12 @@ export class ImportedCluster {
     const expected = this.nodes === 'assumed' && hasBenchmark(scenario) ? FOR_BENCHMARKS : null;
     const extended = this.nodes === 'assumed' ? assumedDevices([base, head]) : {};
     this.#devices = Object.keys(extended);
+    this.#size = assumedNodeSize(base, head);
+    const { cores, memoryGiB, isUsual } = this.#size;
     const worker = {
       name: 'worker',
       count: nodes ?? nodesFor(base.fields),
+      ...(!isUsual && { cpu: `${cores}`, memory: `${memoryGiB}GiB` }),
       ...compact({ extended }),
       ...(expected && { labels: expected.labels }),
     };
@@ -329,7 +318,9 @@ export class ImportedCluster {
       .filter((one) => !stated.includes(one));
     const settings = ['control-plane hosts that are large enough', ...this.#tuned];
     return [
-      this.nodes === 'assumed' ? 'Nodes have 8 cores and 32 GiB. Add --over to use your own.' : '',
+      this.nodes === 'assumed'
+        ? `Nodes have ${this.#size.cores} cores and ${this.#size.memoryGiB} GiB. Add --over to use your own.`
+        : '',
       this.#isAssumed ? `The ${this.#profile} profile, with ${listed(settings)}.` : '',
       this.nodes === 'manifests' && !this.hasTraffic
         ? 'No other pods or traffic. --over or --profile adds them.'

@@ -9,6 +9,7 @@ import {
   type JsonMap,
   type KnownCluster,
   mapOf,
+  type ObjectReading,
   pathKey,
   type Rejection,
   servicePathOf,
@@ -32,6 +33,8 @@ export interface Layer {
   readonly usedKinds: readonly string[];
   /** The Jobs that create no pods until something that is not simulated starts them. */
   readonly held: ReadonlyMap<string, Hold>;
+  /** By the key of a manifest. A file that is no Kubernetes object has none. */
+  readonly readings: ReadonlyMap<string, ObjectReading | undefined>;
   readonly rejections: readonly Rejection[];
   readonly notes: readonly Diagnostic[];
 }
@@ -46,7 +49,8 @@ function withOwnName(set: JsonMap, { operated }: KnownCluster): JsonMap {
 
 export function layerOf(objects: readonly Manifest[], cluster: KnownCluster): Layer {
   const collector = new Collector(cluster);
-  for (const one of withMinimumReplicas(objects)) collector.object(one.value, one.place);
+  const given = withMinimumReplicas(objects);
+  for (const one of given) collector.object(one.value, one.place);
   const options = {
     name: 'manifests',
     description: '',
@@ -72,6 +76,7 @@ export function layerOf(objects: readonly Manifest[], cluster: KnownCluster): La
     webhookServices: new Map(webhooks.map((one) => [textOf(one.fields.name), servicePathOf(one)])),
     usedKinds: kinds.filter(({ used, read }) => used >= read).map(({ kind }) => kind),
     held: collector.batch.held,
+    readings: new Map(given.map(({ key, value }) => [key, collector.readingOf(value)])),
     rejections: collector.tally.rejections,
     notes,
   };

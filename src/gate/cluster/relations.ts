@@ -3,7 +3,7 @@
 import { kindIs } from '../../../spec/objects/index.ts';
 import { at, type Json, type JsonMap, listOf, textOf, textsOf } from '../../import/index.ts';
 import { itemsAt } from './merge.ts';
-import { hasPods, kindOf, nameOf, namespaceOf, podsOf } from './sets.ts';
+import { hasPods, kindOf, nameOf, namespaceOf, podLabelsOf, podsOf } from './sets.ts';
 
 /** The StorageClass of a claim that names none. */
 export const DEFAULT_CLASS = 'standard';
@@ -11,7 +11,7 @@ export const DEFAULT_CLASS = 'standard';
 function selects(selecting: JsonMap, workload: JsonMap): boolean {
   const wanted = Object.entries(textsOf(selecting.selector));
   if (wanted.length === 0) return nameOf(selecting) === nameOf(workload);
-  const labels = textsOf(at(workload, 'template', 'labels') ?? { app: nameOf(workload) });
+  const labels = podLabelsOf(workload);
   return wanted.every(([key, value]) => labels[key] === value);
 }
 
@@ -26,6 +26,7 @@ const RELATIONS = new Map<string, (object: JsonMap, workload: JsonMap) => boolea
   ['Service', selects],
   ['PodDisruptionBudget', selects],
   ['ResourceQuota', () => true],
+  ['Namespace', () => true],
   ['LimitRange', () => true],
   ['HorizontalPodAutoscaler', (scaler, workload) => scaler.target === nameOf(workload)],
   ['PersistentVolumeClaim', (claim, workload) => mountedClaims(workload).includes(nameOf(claim))],
@@ -35,7 +36,8 @@ const RELATIONS = new Map<string, (object: JsonMap, workload: JsonMap) => boolea
 export const actsOnPods = (kind: string): boolean => RELATIONS.has(kind) || kind === 'StorageClass';
 
 export function actsOn(object: JsonMap, workload: JsonMap): boolean {
-  if (namespaceOf(object) !== namespaceOf(workload) || !hasPods(workload)) return false;
+  const namespace = kindOf(object) === 'Namespace' ? nameOf(object) : namespaceOf(object);
+  if (namespace !== namespaceOf(workload) || !hasPods(workload)) return false;
   return RELATIONS.get(kindOf(object))?.(object, workload) ?? false;
 }
 

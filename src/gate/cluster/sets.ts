@@ -1,6 +1,6 @@
 /** Reads and compares the object sets of scenarios that are given as data. */
 
-import { at, type JsonMap, listOf, numberOf, textOf } from '../../import/index.ts';
+import { at, type JsonMap, listOf, numberOf, textOf, textsOf } from '../../import/index.ts';
 import { milliOf, parseQuantity, WITH_PODS } from '../../scenario/index.ts';
 import { itemsAt, setKey } from './merge.ts';
 
@@ -19,6 +19,8 @@ export const namespaceOf = (set: JsonMap): string => textOf(set.namespace, 'defa
 export const nameOf = (set: JsonMap): string =>
   textOf(set.name, textOf(set.kind, 'Deployment').toLowerCase());
 export const hasPods = (set: JsonMap): boolean => WITH_PODS.includes(kindOf(set));
+export const podLabelsOf = (set: JsonMap): Record<string, string> =>
+  textsOf(at(set, 'template', 'labels') ?? { app: nameOf(set) });
 
 export function setsOf(scenario: JsonMap): Map<string, JsonMap> {
   return new Map(itemsAt(scenario, 'objects').map((set) => [setKey(set), set]));

@@ -13,6 +13,7 @@ import { itemsAt } from '../cluster/merge.ts';
 import { operatorFinder } from '../cluster/operators.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';
 import { writesOf } from '../proposal/effects.ts';
+import { churnOf } from './exercise.ts';
 
 export interface MatchingCalls {
   readonly kind: 'webhook' | 'FlowSchema';
@@ -82,6 +83,18 @@ export function callTargets(rules: readonly MatchingCalls[], scenario: JsonMap):
     .filter((set) => operatorOf(set) === undefined);
 }
 
+/** Only a drain evicts, and only an autoscaler or a kubelet writes the other subresources. */
+function loadsFor(webhook: JsonMap, verb: string): JsonMap[] {
+  const { subresource, scope } = webhook;
+  if (subresource === 'binding') return [churnOf({ cpu: '10m', memory: '16Mi' })];
+  if (subresource !== undefined && subresource !== 'status') return [];
+  const resource = scope === 'Cluster' ? 'clusterroles' : resourceOf(webhook);
+  const requests = requestsOf(verb, resource);
+  return [
+    { requests: requests.verb === 'update' ? compact({ ...requests, subresource }) : requests },
+  ];
+}
+
 function webhookCalls(webhook: JsonMap): MatchingCalls {
   const name = textOf(webhook.name);
   const [given, resources] = [textList(webhook.verbs), textList(webhook.resources)];
@@ -92,10 +105,14 @@ function webhookCalls(webhook: JsonMap): MatchingCalls {
   return {
     kind: 'webhook',
     name,
-    loads: [{ name: `webhook-${name}`, requests: requestsOf(verb, resourceOf(webhook)) }],
+    loads: loadsFor(webhook, verb).map((load) => ({ ...load, name: `webhook-${name}` })),
     writes: writesOf(webhook),
     failsClosed: webhook.failurePolicy !== 'Ignore',
-    hasLeases: has('update') && (isAny || resources.includes('leases')),
+    hasLeases:
+      has('update') &&
+      webhook.subresource === undefined &&
+      webhook.scope !== 'Cluster' &&
+      (isAny || resources.includes('leases')),
     hasAssumedLatency: webhook.latency === undefined,
     emptyService: textOf(webhook.service) || undefined,
   };

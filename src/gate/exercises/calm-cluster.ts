@@ -5,7 +5,14 @@
  */
 
 import { kindIs } from '../../../spec/objects/index.ts';
-import { admitsPods, isMap, type Json, type JsonMap, listOf, mapOf } from '../../import/index.ts';
+import {
+  isMap,
+  type Json,
+  type JsonMap,
+  listOf,
+  mapOf,
+  podStartVerbs,
+} from '../../import/index.ts';
 import { withKubernetes } from '../cluster/merge.ts';
 import { hasPods, kindOf } from '../cluster/sets.ts';
 import { withoutService, withWebhooks } from '../cluster/webhook-servers.ts';
@@ -44,8 +51,9 @@ export function withoutDelays(set: JsonMap): JsonMap {
 
 /** Only new pods depend on a webhook's server, so that it cannot refuse the operation itself. */
 function onPodsOnly(webhook: JsonMap): JsonMap {
-  if (webhook.service === undefined || !admitsPods(webhook)) return withoutService(webhook);
-  return { ...webhook, resources: ['pods'], verbs: ['create'], subresources: false };
+  const verbs = podStartVerbs(webhook);
+  if (webhook.service === undefined || verbs.length === 0) return withoutService(webhook);
+  return { ...webhook, resources: ['pods'], verbs };
 }
 
 /** It has no loads, no autoscalers, and no Jobs, which would end and free their room later. */

@@ -1,6 +1,7 @@
 /** Chooses the exercises that a change can affect. */
 import { at, type JsonMap, numberOf } from '../../import/index.ts';
-import { nodesFor, nodesOf, withNodesAtMost } from '../cluster/cluster.ts';
+import { nodesFor } from '../cluster/assumed-nodes.ts';
+import { nodesOf, withNodesAtMost } from '../cluster/cluster.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';
 import { workloadsUnder } from '../cluster/relations.ts';
 import { FEW_PODS, kindOf, podsOf } from '../cluster/sets.ts';

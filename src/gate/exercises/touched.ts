@@ -1,9 +1,17 @@
 /** Finds the workloads that a change touches, directly or through another object. */
-import { admitsPodsOf, type JsonMap, keyOf } from '../../import/index.ts';
+import { admitsPodsOf, type JsonMap, keyOf, textsOf } from '../../import/index.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt } from '../cluster/merge.ts';
 import { actsOn, actsOnPods, serversOf, workloadsUnder } from '../cluster/relations.ts';
-import { changedSets, hasPods, kindOf, namespaceOf, requestOf } from '../cluster/sets.ts';
+import {
+  changedSets,
+  hasPods,
+  kindOf,
+  nameOf,
+  namespaceOf,
+  podLabelsOf,
+  requestOf,
+} from '../cluster/sets.ts';
 import { webhooksIn } from '../cluster/webhook-servers.ts';
 import { editedSets } from './rollouts.ts';
 
@@ -25,6 +33,11 @@ function largestOf(workloads: readonly JsonMap[]): JsonMap[] {
 function aroundWebhooks(before: JsonMap, after: JsonMap, edited: readonly JsonMap[]): JsonMap[] {
   const known = new Set(webhooksIn(before).map(keyOf));
   const workloads = itemsAt(after, 'objects').filter(hasPods);
+  const namespaces = new Map(
+    itemsAt(after, 'objects')
+      .filter((set) => kindOf(set) === 'Namespace')
+      .map((set) => [nameOf(set), textsOf(set.labels)]),
+  );
   return webhooksIn(after).flatMap((webhook) => {
     const servers = serversOf(webhook.service, after);
     const isSame =
@@ -32,7 +45,14 @@ function aroundWebhooks(before: JsonMap, after: JsonMap, edited: readonly JsonMa
       servers.length === serversOf(webhook.service, before).length &&
       !servers.some((set) => edited.includes(set));
     if (isSame) return [];
-    const admitted = workloads.filter((set) => admitsPodsOf(webhook, namespaceOf(set)));
+    const admitted = workloads.filter((set) =>
+      admitsPodsOf(
+        webhook,
+        namespaceOf(set),
+        namespaces.get(namespaceOf(set)) ?? {},
+        podLabelsOf(set),
+      ),
+    );
     return [...servers, ...largestOf(admitted)];
   });
 }

@@ -1,6 +1,12 @@
 /** Describes harm that the runs show and that does not count against the change. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { LOST_SHARE_MAX } from '../../analyze/index.ts';
+import {
+  answerFacts,
+  decisiveNotes,
+  LOST_SHARE_MAX,
+  notesOf,
+  type Summary,
+} from '../../analyze/index.ts';
 import {
   type CheckedChange,
   changeText,
@@ -11,7 +17,7 @@ import {
 } from '../../output/index.ts';
 import { CIRCUMSTANCES } from '../answer/circumstances.ts';
 import type { ToleratedHarm } from '../answer/proposal-report.ts';
-import type { ChangeComparison } from './comparisons.ts';
+import { type ChangeComparison, passes } from './comparisons.ts';
 import { failsHost } from './exercise-checks.ts';
 import { outcomesOf } from './run-objects.ts';
 
@@ -100,4 +106,22 @@ export function drainGaps({ trial: { exercise }, after }: ChangeComparison): str
       outcomesOf(set, after.runs[0]).some(({ wanted, deleted }) => wanted === 1 && deleted > 0),
     )
     .map(({ key }) => key);
+}
+
+/** What the models left out in the runs of the change, if it could reverse the answer. */
+export function modelCautions(summary: Summary, all: readonly ChangeComparison[]): string[] {
+  const ofBaseline = all
+    .flatMap(({ before }) => before?.runs ?? [])
+    .flatMap(({ omissions = [] }) => omissions.map(({ kind }) => kind));
+  const misses = !all.every(passes);
+  return decisiveNotes(notesOf(summary), {
+    ...answerFacts(summary.points),
+    passes: !misses,
+    misses,
+  })
+    .filter(
+      ({ isMet, code, qualifiesAdvice }) =>
+        isMet && (qualifiesAdvice || !ofBaseline.includes(code)),
+    )
+    .map(({ message, hint }) => `${message} ${hint}`.trim());
 }

@@ -2,6 +2,7 @@
 
 import type { Labels } from '../../../spec/objects/index.ts';
 import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
+import type { FieldPath } from '../../import/index.ts';
 import { TickEvidence } from '../answer/evidence.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
@@ -18,6 +19,15 @@ const CALL_METRICS = {
     label: 'flow_schema',
   },
 } as const;
+
+/** The API client that the settings below each field of a scenario belong to. */
+const CLIENTS = {
+  kubeControllerManager: 'kube-controller-manager',
+  kubeScheduler: 'kube-scheduler',
+  kubeProxy: 'kube-proxy',
+  nodeGroups: 'kubelet',
+};
+const OF_API_SERVER = ['kubeAPIServer', 'controlPlane', 'version', 'distribution', 'provider'];
 
 function total<T>(items: readonly T[], count: (item: T) => number): number {
   return items.reduce((sum, item) => sum + count(item), 0);
@@ -55,22 +65,70 @@ function reconciled({ set, load }: AppliedWorkload, side: SimulatedSide): number
   return Number(set.resource !== undefined && stepSeconds(load, side) !== undefined);
 }
 
+function sentBy(
+  clients: readonly string[],
+  sides: readonly SimulatedSide[],
+): TickEvidence | undefined {
+  const isOwn = ({ component }: Labels): boolean => clients.includes(component.split('/')[0]);
+  return TickEvidence.of(
+    'sent',
+    total(sides, (side) => countOf(side, 'rest_client_requests_total', isOwn)),
+  );
+}
+
+/** The work of the component that has this setting. */
+function settingEvidence(
+  path: FieldPath,
+  sides: readonly SimulatedSide[],
+): TickEvidence | undefined {
+  if (path[0] === 'etcd') {
+    const applied = total(sides, (side) =>
+      countOf(side, 'etcd_server_proposals_applied_total', () => true),
+    );
+    return TickEvidence.of('proposals', applied);
+  }
+  const [, client] = Object.entries(CLIENTS).find(([field]) => path.includes(field)) ?? [];
+  if (client !== undefined) return sentBy([client], sides);
+  return OF_API_SERVER.includes(`${path[1]}`) ? servedIn(sides) : undefined;
+}
+
+function servedIn(sides: readonly SimulatedSide[]): TickEvidence | undefined {
+  const isServed = ({ code }: Labels): boolean => code.startsWith('2');
+  return TickEvidence.of(
+    'requests',
+    total(sides, (side) => countOf(side, API_REQUESTS_METRIC, isServed)),
+  );
+}
+
+/** For an object that acts neither through pods nor through matching calls. */
+function evidenceWithoutPods(
+  { change, settings, clients, isStored }: ChangedObject,
+  sides: readonly SimulatedSide[],
+): TickEvidence | string {
+  if (change.isScenario) return servedIn(sides) ?? 'no request was served';
+  for (const path of settings) {
+    const found = settingEvidence(path, sides);
+    if (found !== undefined) return found;
+  }
+  if (change.action === 'removed')
+    return 'it is removed, and no run shows what relied on it. Review it yourself';
+  return sentBy(clients, sides) ?? TickEvidence.of('stored', Number(isStored)) ?? 'no run used it';
+}
+
 /** The evidence of the runs that have the change, or the reason why there is none. */
 export function evidenceFor(
-  { change, set, workloads, rules }: ChangedObject,
+  subject: ChangedObject,
   own: readonly ChangeComparison[],
 ): TickEvidence | string {
+  const { change, set, workloads, rules } = subject;
   const sides = own.map(({ after }) => after);
   if (rules !== undefined) {
-    const calls = total(sides, (side) => total(rules, (rule) => callsTo(rule, side)));
+    const having = change.action === 'removed' ? own.flatMap(({ before }) => before ?? []) : sides;
+    const calls = total(having, (side) => total(rules, (rule) => callsTo(rule, side)));
     return TickEvidence.of('calls', calls) ?? 'no call matched it';
   }
-  if (workloads === undefined) {
-    const served = total(sides, (side) =>
-      countOf(side, API_REQUESTS_METRIC, ({ code }) => code.startsWith('2')),
-    );
-    return TickEvidence.of('requests', served) ?? 'no request was served';
-  }
+  const isNewNamespace = change.kind === 'Namespace' && change.action === 'added';
+  if (workloads === undefined || isNewNamespace) return evidenceWithoutPods(subject, sides);
   if (workloads.length === 0)
     return 'it acts on no known pod. Add the workloads, or your cluster with --over';
   const allowed = total(sides, ({ runs }) =>

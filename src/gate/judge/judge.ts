@@ -4,12 +4,14 @@ import type { CheckedChange } from '../../output/index.ts';
 import { drainSteps, totalNodes } from '../../scenario/index.ts';
 import { type Blame, blame } from '../../trial/index.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
+import { reportedOmissions } from '../answer/omissions.ts';
 import type { Doubt } from '../answer/proposal-report.ts';
 import type { Exercise, Preview } from '../exercises/exercise.ts';
 import { isRoutine } from '../exercises/exercise.ts';
 import { exercisesOf } from '../exercises/selection.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import type { GateOptions } from './baseline.ts';
+import { modelCautions } from './cautions.ts';
 import {
   type ChangeComparison,
   type ChangeStudy,
@@ -19,6 +21,7 @@ import {
   fails,
   passes,
 } from './comparisons.ts';
+import { costOf } from './cost.ts';
 import { comparesFigures, failsHost } from './exercise-checks.ts';
 import { boundClient, proposalReport, summaryOf } from './report.ts';
 import {
@@ -44,6 +47,8 @@ export interface ChangeOptions extends Pick<GateOptions, 'maxChange' | 'toleranc
 
 export interface JudgedProposal {
   readonly report: CheckReport;
+  /** Those of the proposal and of the runs. */
+  readonly omissions: Proposal['omissions'];
   /** The runs of the standard load, or of the steady cluster; absent if nothing was simulated. */
   readonly standard?: { readonly before: SimulatedSide; readonly after: SimulatedSide };
 }
@@ -335,20 +340,27 @@ export async function judgeProposal(
     harmful?.doubt ?? (inherited.length > 0 ? { kind: 'baseline' as const } : undefined);
   const durations = all.flatMap((one) => one.durations);
   const lacksDurations = options.needsDurations && all.length > 0 && durations.length === 0;
+  const { omissions, ...described } = proposalReport(proposal, study, all, guilt);
+  const { unjudged, unread } = reportedOmissions(omissions);
+  const summary = all.length > 0 ? summaryOf(all) : undefined;
   const report: CheckReport = {
     name: '',
     thresholds: [...all.flatMap(({ thresholds }) => thresholds), ...inherited],
     changes: all.flatMap(({ changes }) => changes),
     durations: lacksDurations ? await judge.standardDurations() : durations,
-    ...(proposal.unread.length > 0 && { uncompared: proposal.unread[0].text }),
-    ...(all.length > 0 && { summary: summaryOf(all) }),
+    ...(unread.length > 0 && { uncompared: unread[0].text }),
+    ...(summary && { summary }),
     proposal: {
-      ...proposalReport(proposal, study, all, guilt),
+      ...described,
+      cautions: [...(summary ? modelCautions(summary, all) : []), ...described.cautions],
+      unjudged,
+      unread,
+      cost: await costOf(proposal, study, all, options.tolerances),
       doubt,
       nodes: all.length > 0 ? nodesIn(all[0]) : 0,
       reruns: judge.reruns,
     },
   };
   const { before, after } = all[0] ?? {};
-  return { report, standard: before && { before, after } };
+  return { report, omissions, standard: before && { before, after } };
 }

@@ -2,35 +2,24 @@
 
 import { groupBy } from '../../../engine/core/index.ts';
 import { type Summary, summarize } from '../../analyze/index.ts';
-import { at, listed } from '../../import/index.ts';
+import { at, keyOf, listed } from '../../import/index.ts';
 import { formatCount, formatSeconds, inWords } from '../../output/index.ts';
 import { printable } from '../../scenario/index.ts';
-import { isNamedBy } from '../answer/evidence.ts';
-import type {
-  BoundClient,
-  JudgedChange,
-  LocatedRemark,
-  ProposalReport,
-} from '../answer/proposal-report.ts';
-import { podsOf } from '../cluster/sets.ts';
+import type { BoundClient, JudgedChange, ProposalReport } from '../answer/proposal-report.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import type { ScenarioSource } from '../exercises/exercise.ts';
-import { changedFailureSettings } from '../exercises/failures.ts';
-import {
-  concurrentRuns,
-  mayOverlap,
-  OVERLAP_PODS_MAX,
-  periodSeconds,
-} from '../exercises/overlap.ts';
+import { mayOverlap, periodSeconds } from '../exercises/overlap.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
-import type { ManifestChange, Proposal, Remark } from '../proposal/types.ts';
+import { type ChangeOmission, omissionOf } from '../proposal/omission.ts';
+import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import { cautionsOf, drainGaps, toleratedHarms } from './cautions.ts';
 import { type ChangeComparison, fails } from './comparisons.ts';
-import { callsTo, evidenceFor } from './counts.ts';
+import { evidenceFor } from './counts.ts';
 import { comparesFigures } from './exercise-checks.ts';
 import { nodesIn, stepSeconds } from './run-objects.ts';
 import { ABOUT, type SimulatedSide } from './side-checks.ts';
 import { type ChangedObject, subjectsOf } from './subject.ts';
+import { untriedParts } from './untried.ts';
 import { EXERCISE_NAMES, generalWays, ownWays } from './ways.ts';
 
 /** Each needs one more import, and an answer shows no more. */
@@ -70,60 +59,6 @@ function throttled({ point, scenario }: SimulatedSide): string[] {
   });
 }
 
-function located({ code, change, text, declaration }: Remark): LocatedRemark {
-  const { file = '', line = 0, object = '' } = change ?? {};
-  return { code, file, line, object, text, ...(declaration && { declaration }) };
-}
-
-function idleFlags(
-  changes: readonly JudgedChange[],
-  all: readonly ChangeComparison[],
-): LocatedRemark[] {
-  const flags = all.flatMap(({ after: { scenario } }) => [
-    ...scenario.etcd.flagsWithoutEffect,
-    ...(scenario.kubernetes?.flagsWithoutEffect ?? []),
-  ]);
-  return changes.flatMap(({ file, line, object, effects }) =>
-    effects.flatMap((effect): LocatedRemark | [] => {
-      const flag = /--(\S+)/.exec(effect)?.[1];
-      if (flag === undefined) return [];
-      const isIdle = flags.some((name) => name.endsWith(flag));
-      return isIdle
-        ? { code: 'not-modelled', file, line, object, text: `--${flag} is not modelled` }
-        : [];
-    }),
-  );
-}
-
-/** A configuration can have several webhooks, and each needs its own calls. */
-function unmatchedRules(
-  rules: readonly MatchingCalls[],
-  subjects: readonly ChangedObject[],
-  all: readonly ChangeComparison[],
-): LocatedRemark[] {
-  const sides = all.flatMap(({ before, after }) => (before ? [before, after] : [after]));
-  return rules
-    .filter((rule) => sides.every((side) => callsTo(rule, side) === 0))
-    .map(({ kind, name }) =>
-      located({
-        code: 'not-tried',
-        change: subjects.find(
-          (one) =>
-            one.change.kind !== 'PriorityLevelConfiguration' &&
-            one.rules?.some((rule) => rule.name === name),
-        )?.change,
-        text: printable(`no call matched the ${kind} ${name}`),
-      }),
-    );
-}
-
-function cutOverlaps(subjects: readonly ChangedObject[]): LocatedRemark[] {
-  const text = `its runs pile up to more than the ${formatCount(OVERLAP_PODS_MAX)} pods that were tried`;
-  return subjects
-    .filter(({ set }) => mayOverlap(set) && concurrentRuns(set) * podsOf(set, 0) > OVERLAP_PODS_MAX)
-    .map(({ change }) => located({ code: 'not-tried', change, text }));
-}
-
 /** Manifests rarely show how long a run takes. A long period leaves time for any likely run. */
 function unboundedCronJobs(subjects: readonly ChangedObject[]): string[] {
   return subjects
@@ -137,20 +72,6 @@ function unboundedCronJobs(subjects: readonly ChangedObject[]): string[] {
       ({ change, set }) =>
         `Runs of ${change.object} pile up if they take longer than ${formatSeconds(periodSeconds(set))}. concurrencyPolicy: Forbid prevents that.`,
     );
-}
-
-function untriedSettings(
-  proposal: Proposal,
-  source: ScenarioSource,
-  [first]: readonly ChangeComparison[],
-): LocatedRemark[] {
-  if (first?.trial.exercise.kind !== 'standard' || first.after.scenario.faults.length > 0)
-    return [];
-  const [before, after] = [[], proposal.changes].map((changes) => proposal.scenarioWith(changes));
-  const text = 'the settings for evictions and for new nodes were not tried. --over adds faults';
-  return changedFailureSettings(before, after, source).includes('evictions')
-    ? [located({ code: 'not-tried', text })]
-    : [];
 }
 
 function unfinishedOf(all: readonly ChangeComparison[]): string[] {
@@ -224,13 +145,13 @@ function isStuck({ object }: ManifestChange, all: readonly ChangeComparison[]): 
   );
 }
 
-/** The changes, the harmful ones first, and a remark for each that nothing has tried. */
+/** The changes, the harmful ones first, and an omission for each that nothing has tried. */
 function judgedChanges(
   proposal: Proposal,
   subjects: readonly ChangedObject[],
   all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
-): { changes: JudgedChange[]; untried: LocatedRemark[] } {
+): { changes: JudgedChange[]; untried: ChangeOmission[] } {
   const described = subjects.map((subject) => {
     const { change } = subject;
     const own = all.filter(({ trial }) => trial.applied.includes(change));
@@ -238,7 +159,7 @@ function judgedChanges(
     const role = guilt.get(change) ?? (isStuck(change, all) ? 'suspect' : 'harmless');
     return { subject, role, own, ways, rank: ROLE_RANKS[role] + Math.min(1, ways.length) };
   });
-  const untried: LocatedRemark[] = [];
+  const untried: ChangeOmission[] = [];
   const changes = described
     .sort((a, b) => b.rank - a.rank)
     .map(({ subject, role, own, ways }, i): JudgedChange => {
@@ -247,8 +168,7 @@ function judgedChanges(
       const isRole = action !== 'changed' && /^(Cluster)?Role/.test(change.kind);
       const used = ways.length > 0 ? ways : generalWays(own);
       const found = role === 'harmless' ? evidenceFor(subject, own) : undefined;
-      if (typeof found === 'string')
-        untried.push(located({ code: 'not-tried', change, text: found }));
+      if (typeof found === 'string') untried.push(omissionOf(change, 'not-tried', found));
       return {
         file,
         line,
@@ -275,19 +195,20 @@ export function proposalReport(
   source: ScenarioSource,
   all: readonly ChangeComparison[],
   guilt: ReadonlyMap<ManifestChange, JudgedChange['role']>,
-): Omit<ProposalReport, 'nodes' | 'reruns'> {
+): Omit<ProposalReport, 'nodes' | 'reruns' | 'unjudged' | 'unread'> & Pick<Proposal, 'omissions'> {
   const rules = all.flatMap(({ trial: { exercise } }) =>
     exercise.kind === 'rollout' ? exercise.rules : [],
   );
   const subjects = subjectsOf(proposal, rules);
   const { changes, untried } = judgedChanges(proposal, subjects, all, guilt);
-  const remarks = [
-    ...idleFlags(changes, all),
-    ...unmatchedRules(rules, subjects, all),
-    ...cutOverlaps(subjects),
-    ...untriedSettings(proposal, source, all),
-    ...proposal.unjudged.map(located),
-  ];
+  const named = [...untriedParts(proposal, source, subjects, rules, all), ...proposal.omissions];
+  const isExplained = ({ file, object }: ChangeOmission): boolean =>
+    named.some(
+      (one) =>
+        one.file === file &&
+        keyOf({ ...one.object }) === keyOf({ ...object }) &&
+        one.kind !== 'unread-field',
+    );
   const gaps = all
     .flatMap(drainGaps)
     .filter((key) => changes.some(({ object }) => object === key || object === ''));
@@ -298,8 +219,7 @@ export function proposalReport(
     );
   return {
     changes,
-    unjudged: [...untried.filter((one) => !isNamedBy(remarks, one)), ...remarks],
-    unread: proposal.unread.map(located),
+    omissions: [...untried.filter((one) => !isExplained(one)), ...named],
     assumptions: all.length > 0 ? [...assumptionsOf(proposal, rules), ...shrinkingOf(all)] : [],
     cautions: [
       ...cautionsOf(all),

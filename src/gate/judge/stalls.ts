@@ -46,6 +46,7 @@ function obstacleOfCopy(outcome: WorkloadResult, set: JsonMap, run: RunResult): 
   const pod = unplacedPods(run).find((one) => ownerOf(one) === outcome);
   if (pod)
     return { kind: 'scheduler', reason: filterReason(pod), isOwnPort: needsOwnPort(pod, run) };
+  if (outcome.obstacle?.kind === 'webhook') return outcome.obstacle;
   return hasVolumes(set) ? { kind: 'volume' } : null;
 }
 

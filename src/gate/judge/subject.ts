@@ -1,10 +1,13 @@
 /** Finds the parts of a scenario that stand for one changed object. */
-import { at, compact, type JsonMap, textOf } from '../../import/index.ts';
+import { kindIs } from '../../../spec/objects/index.ts';
+import { at, compact, type FieldPath, type JsonMap, textOf } from '../../import/index.ts';
 import { setKey } from '../cluster/merge.ts';
 import { actsOnPods, workloadsUnder } from '../cluster/relations.ts';
 import { changedSets, hasPods, setsOf } from '../cluster/sets.ts';
 import { webhooksIn } from '../cluster/webhook-servers.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
+import { changedFields } from '../proposal/changed-fields.ts';
+import { RBAC } from '../proposal/clients.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 
 export interface ChangedObject {
@@ -15,6 +18,12 @@ export interface ChangedObject {
   readonly workloads: readonly string[] | undefined;
   /** Its webhooks or FlowSchemas. */
   readonly rules: readonly Pick<MatchingCalls, 'kind' | 'name'>[] | undefined;
+  /** For a configuration: the paths of the scenario that differ without it. */
+  readonly settings: readonly FieldPath[];
+  /** For a role or a binding: the names of the changed API clients. */
+  readonly clients: readonly string[];
+  /** Being stored can be all that it does. */
+  readonly isStored: boolean;
 }
 
 /** The import adds a number to a name that repeats. */
@@ -71,11 +80,20 @@ function referringWorkloads(
   return sets.filter(hasPods).map(setKey);
 }
 
+function settingsOf(
+  { changes, scenarioWith }: Proposal,
+  change: ManifestChange,
+  after: JsonMap,
+): FieldPath[] {
+  const without = scenarioWith(changes.filter((one) => one !== change));
+  return changedFields(without, after).flatMap((field) => [...field.before, ...field.after]);
+}
+
 export function subjectsOf(proposal: Proposal, changed: readonly MatchingCalls[]): ChangedObject[] {
   const { changes, scenarioWith } = proposal;
   if (changes.length === 0) return [];
-  const after = scenarioWith(changes);
-  const sets = setsOf(after);
+  const [before, after] = [scenarioWith([]), scenarioWith(changes)];
+  const [earlier, sets] = [before, after].map(setsOf);
   return changes.map((change) => {
     const { kind, namespace, names, action, isOpaque, operated, isReferred } = change;
     const named = compact({
@@ -86,13 +104,22 @@ export function subjectsOf(proposal: Proposal, changed: readonly MatchingCalls[]
     });
     const set = sets.get(setKey(named)) ?? named;
     const isGeneral = action === 'removed' || kind === '' || isOpaque;
-    const workloads = () =>
+    const ofPods = (): string[] | undefined =>
       isReferred ? referringWorkloads(proposal, change, after) : workloadsOf(change, set, sets);
-    return {
-      change,
-      set,
-      workloads: isGeneral ? undefined : workloads(),
-      rules: isGeneral ? undefined : rulesOf(change, changed, after),
-    };
+    const workloads = isGeneral ? undefined : ofPods();
+    const rules = rulesOf(change, changed, action === 'removed' ? before : after);
+    const isStored =
+      Boolean(isOpaque) ||
+      (kindIs(kind, 'declarable') && !kindIs(kind, 'actedOn')) ||
+      kind === 'Namespace';
+    // Finding the settings takes one more import. kubeadm keeps some in ConfigMaps.
+    const maySet =
+      !workloads &&
+      !rules &&
+      (!isStored || namespace === 'kube-system') &&
+      !earlier.has(setKey(named));
+    const settings = maySet ? settingsOf(proposal, change, after) : [];
+    const clients = RBAC.test(kind) ? proposal.clients.map(({ agent }) => textOf(agent.name)) : [];
+    return { change, set, workloads, rules, settings, clients, isStored };
   });
 }

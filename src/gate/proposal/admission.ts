@@ -14,11 +14,12 @@ import {
   type Manifest,
   type Manifests,
 } from './manifests.ts';
-import { namespaceRemarks } from './namespaces.ts';
-import { podNeedRemarks } from './pod-needs.ts';
-import type { Proposal, Remark } from './types.ts';
+import { namespaceOmissions } from './namespaces.ts';
+import { BLOCKING, type ChangeOmission, omissionOf } from './omission.ts';
+import { podNeedOmissions } from './pod-needs.ts';
+import type { Proposal } from './types.ts';
 
-export interface AdmittedChange extends Pick<Proposal, 'unread' | 'unjudged' | 'assumptions'> {
+export interface AdmittedChange extends Pick<Proposal, 'omissions' | 'assumptions'> {
   /** The proposed side, with the baseline's version of each refused object. */
   readonly applied: Manifests;
 }
@@ -84,36 +85,37 @@ function faultsOf({ before, after }: Difference): { added: ApiRefusal[]; shared:
   };
 }
 
-function remarkOf(change: Difference, refusals: readonly ApiRefusal[]): Remark {
+function rejectionOf(change: Difference, refusals: readonly ApiRefusal[]): ChangeOmission {
   const outcome = change.before ? 'The old version stays' : 'It is not created';
   const hint = refusals[0].rule === 'immutable' ? '. Undo this, or recreate the object' : '';
   const text = `the API server refuses ${change.object}: ${refusalText(refusals)}. ${outcome}${hint}`;
-  return { code: 'rejected', change, text: printable(text) };
+  return omissionOf(change, 'rejected', text, BLOCKING);
 }
 
 export function admissionOf(baseline: Manifests, proposed: Manifests): AdmittedChange {
   const changes = differences(baseline, proposed);
   const refused = new Map<string, Difference>();
-  const unread: Remark[] = [];
+  const rejections: ChangeOmission[] = [];
   const repaired: string[] = [];
   for (const change of changes) {
     const { added, shared } = faultsOf(change);
     if (added.length > 0) {
       refused.set(change.key, change);
-      unread.push(remarkOf(change, added));
+      rejections.push(rejectionOf(change, added));
     } else if (shared.length > 0) repaired.push(`${change.object} (${refusalText(shared)})`);
   }
   const objects = proposed.objects.flatMap((one) =>
     refused.has(one.key) ? (refused.get(one.key)?.before ?? []) : one,
   );
-  const { removed, unknown } = namespaceRemarks(baseline, proposed, changes);
   const applied = { ...proposed, objects };
-  const needs = podNeedRemarks(baseline, applied);
   const assumption = `Invalid in the baseline too, and simulated as accepted: ${listed(repaired, 2)}.`;
   return {
     applied,
-    unread: [...unread, ...removed, ...needs.unread],
-    unjudged: [...unknown, ...needs.unjudged],
+    omissions: [
+      ...rejections,
+      ...namespaceOmissions(baseline, proposed, changes),
+      ...podNeedOmissions(baseline, applied),
+    ],
     assumptions: repaired.length > 0 ? [printable(assumption)] : [],
   };
 }

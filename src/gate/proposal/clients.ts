@@ -33,6 +33,7 @@ export interface ManifestClient {
   readonly unknownRoles: readonly string[];
 }
 
+export const RBAC = /^(Cluster)?Role(Binding)?$/;
 const ANNOTATION = 'wavetank/client';
 const RESOURCES = resourceInfos.map(({ name }) => name);
 const CUSTOM = 'customresources';
@@ -197,7 +198,7 @@ function clientOf(
 }
 
 export function clientsOf(objects: readonly Manifest[]): ManifestClient[] {
-  const rbac = objects.filter(({ kind }) => /^(Cluster)?Role(Binding)?$/.test(kind));
+  const rbac = objects.filter(({ kind }) => RBAC.test(kind));
   const crds = objects
     .filter(({ kind, name }) => kind === 'CustomResourceDefinition' && isCrdName(name))
     .map(({ name }) => name);

@@ -39,9 +39,15 @@ export function writesOf(webhook: JsonMap): string {
   const isAnyVerb = verbs.length === 3 || verbs.includes('*');
   const names = resources.length > 4 ? `${resources.length} resources` : resources.join(', ');
   const of = resources.length === 0 || resources.includes('*') ? '' : ` of ${names}`;
+  const part = webhook.subresource ? ` (${textOf(webhook.subresource)})` : '';
+  const scope = webhook.scope ? ` of scope ${textOf(webhook.scope)}` : '';
+  const selectors = [webhook.namespaceSelector, webhook.objectSelector].flatMap(
+    (one) => textOf(one) || [],
+  );
+  const labels = selectors.length > 0 ? ` that matches ${selectors.join(' and ')}` : '';
   const where = only.length > 0 ? ` in ${only.join(', ')}` : '';
   const outside = except.length > 0 ? ` outside ${except.join(', ')}` : '';
-  return `every ${isAnyVerb ? 'write' : verbs.join(' and ') || 'create and update'}${of}${where}${outside}`;
+  return `every ${isAnyVerb ? 'write' : verbs.join(' and ') || 'create and update'}${of}${part}${scope}${where}${outside}${labels}`;
 }
 
 function fullText(value: Json | undefined): string {

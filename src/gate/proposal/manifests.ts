@@ -13,6 +13,7 @@ import {
   kindOf,
   listOf,
   NAMESPACED,
+  objectText,
   type ParseFailure,
   type Place,
   pathKey,
@@ -160,14 +161,17 @@ function differenceOf(before: Manifest | undefined, after: Manifest | undefined)
   if (keyOf(before?.value) === keyOf(after?.value)) return [];
   const { key, kind, namespace, name, place } = one;
   const shown = name || textOf(at(one.value, 'metadata', 'generateName'));
-  const object = printable(kind && pathKey(kind, namespace, shown).trim());
+  const identity = kind === '' ? undefined : { kind, namespace, name: shown };
+  const object = identity ? printable(objectText(identity)) : '';
   const action = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
   const line = after === undefined ? 0 : place.line;
   const webhooks = listOf(at(one.value, 'webhooks')).map((hook) => textOf(at(hook, 'name')));
   const names = webhooks.length > 0 ? webhooks : [name];
   const file = printable(place.file);
   const causes = [...new Set([after, before].flatMap((side) => side?.causes ?? []))].map(printable);
-  return [{ key, object, kind, namespace, file, causes, line, names, action, before, after }];
+  return [
+    { key, object, identity, kind, namespace, file, causes, line, names, action, before, after },
+  ];
 }
 
 /** Comments, formatting, the order of keys and the file of an object make no difference. */

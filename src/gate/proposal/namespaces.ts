@@ -1,9 +1,9 @@
 /** Finds the objects of a change that can be left without their namespace. */
 import { SYSTEM_NAMESPACES } from '../../../spec/objects/index.ts';
 import { NAMESPACED, pathKey } from '../../import/index.ts';
-import { looksLikePlaceholder, printable } from '../../scenario/index.ts';
+import { looksLikePlaceholder } from '../../scenario/index.ts';
 import { type Difference, hasMarker, type Manifest, type Manifests } from './manifests.ts';
-import type { Remark } from './types.ts';
+import { BLOCKING, type ChangeOmission, omissionOf } from './omission.ts';
 
 /** With one of these annotations or labels, a deployer keeps an object that leaves the files. */
 const KEPT: Readonly<Record<string, RegExp>> = {
@@ -26,32 +26,30 @@ function withoutNamespace({ objects }: Manifests): Manifest[] {
 }
 
 /**
- * A namespace can exist outside the files. So a new one counts as `unknown` only if the baseline
+ * A namespace can exist outside the files. So a new one counts as unknown only if the baseline
  * defines every namespace that it uses.
  */
-export function namespaceRemarks(
+export function namespaceOmissions(
   baseline: Manifests,
   proposed: Manifests,
   changes: readonly Difference[],
-): { removed: Remark[]; unknown: Remark[] } {
-  const code = 'missing-namespace';
+): ChangeOmission[] {
   const users = new Map(withoutNamespace(proposed).map((one) => [one.namespace, one]));
   const definesAll =
     baseline.objects.some(({ kind }) => kind === 'Namespace') &&
     withoutNamespace(baseline).length === 0;
-  const removed: Remark[] = [];
-  const unknown: Remark[] = [];
+  const omissions: ChangeOmission[] = [];
   for (const change of changes) {
     const { before, after } = change;
     const user =
       before?.kind === 'Namespace' && !hasMarker(before, KEPT) ? users.get(before.name) : undefined;
     if (user !== undefined) {
       const text = `${change.object} is removed, but ${pathKey(user.kind, user.namespace, user.name)} is still in it. Deleting a namespace deletes its objects`;
-      removed.push({ code, change, text: printable(text) });
+      omissions.push(omissionOf(change, 'missing-namespace', text, BLOCKING));
     } else if (definesAll && !before && after && users.get(after.namespace) === after) {
       const text = `no file defines the namespace ${after.namespace}. Unless it exists, the API server refuses its objects`;
-      unknown.push({ code, change, text: printable(text) });
+      omissions.push(omissionOf(change, 'missing-namespace', text));
     }
   }
-  return { removed, unknown };
+  return omissions;
 }

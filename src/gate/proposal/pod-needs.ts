@@ -18,14 +18,9 @@ import {
   textsOf,
   withLimitRanges,
 } from '../../import/index.ts';
-import {
-  limitRangeDemand,
-  looksLikePlaceholder,
-  printable,
-  quotaDemand,
-} from '../../scenario/index.ts';
+import { limitRangeDemand, looksLikePlaceholder, quotaDemand } from '../../scenario/index.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';
-import type { Proposal, Remark } from './types.ts';
+import { type ChangeOmission, omissionOf } from './omission.ts';
 
 interface UnmetNeed {
   readonly workload: Manifest;
@@ -132,38 +127,29 @@ function unmetNeeds({ objects }: Manifests): Map<string, UnmetNeed> {
 }
 
 /** The baseline runs today, so a need that it has too is met by something outside the files. */
-export function podNeedRemarks(
-  baseline: Manifests,
-  proposed: Manifests,
-): Pick<Proposal, 'unread' | 'unjudged'> {
+export function podNeedOmissions(baseline: Manifests, proposed: Manifests): ChangeOmission[] {
   const changes = new Map(differences(baseline, proposed).map((one) => [one.object, one]));
   const earlier = unmetNeeds(baseline);
   const metElsewhere = new Set([...earlier.values()].map(({ object }) => object));
-  const unread: Remark[] = [];
-  const unjudged: Remark[] = [];
+  const omissions: ChangeOmission[] = [];
   for (const { workload, kind, object, refusal } of unmetNeeds(proposed).values()) {
     if (metElsewhere.has(object)) continue;
     const name = objectOf(workload);
     const change = changes.get(object) ?? changes.get(name);
-    const remark = (text: string): Remark => ({
-      code: 'pod-refused',
-      change,
-      text: printable(text),
-    });
+    const add = (text: string, isBlocking: boolean): void => {
+      omissions.push(omissionOf(change, 'pod-refused', text, { isBlocking }));
+    };
     if (refusal !== undefined) {
-      unread.push(remark(`${object} refuses new pods of ${name}: ${refusal}`));
+      add(`${object} refuses new pods of ${name}: ${refusal}`, true);
     } else if (changes.has(object)) {
       // A Secret often moves to an operator that creates it.
-      const list = kind === 'Secret' ? unjudged : unread;
-      list.push(remark(`${object} is removed, but new pods of ${name} need it`));
+      add(`${object} is removed, but new pods of ${name} need it`, kind !== 'Secret');
     } else if (
       change?.action === 'changed' &&
       (kind === 'ServiceAccount' || kind === 'ConfigMap')
     ) {
-      unjudged.push(
-        remark(`its pods now need ${object}, which was not found. Check that it exists`),
-      );
+      add(`its pods now need ${object}, which was not found. Check that it exists`, false);
     }
   }
-  return { unread, unjudged };
+  return omissions;
 }

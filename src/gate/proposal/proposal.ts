@@ -14,31 +14,34 @@ import {
   textOf,
 } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
+import { AssumedFields } from '../cluster/assumed-fields.ts';
 import { type ClusterChoice, ImportedCluster } from '../cluster/cluster.ts';
-import { type Layer, layerOf } from '../cluster/manifest-layer.ts';
+import type { Layer } from '../cluster/manifest-layer.ts';
 import { layered } from '../cluster/merge.ts';
 import { withResources } from '../cluster/operators.ts';
 import { admissionOf } from './admission.ts';
-import { clientsOf, type ManifestClient } from './clients.ts';
+import type { ManifestClient } from './clients.ts';
 import { effectsBetween, signatureOf } from './effects.ts';
-import { type Difference, differences, type Manifests, ROLLING, undone } from './manifests.ts';
+import { lostEndpoints } from './endpoints.ts';
+import { FieldCoverage } from './field-coverage.ts';
+import { newWarnings, rejectionsOf } from './import-omissions.ts';
+import { type Difference, differences, type Manifests, ROLLING } from './manifests.ts';
 import {
   customResourceIn,
-  heldRemark,
+  heldOmission,
   holdOf,
   isOpaque,
-  newWarnings,
-  rejectionsOf,
-  unjudgedOf,
-  unknownDeviceRemarks,
-} from './remarks.ts';
+  unknownDeviceOmissions,
+  unsimulatedObject,
+} from './object-omissions.ts';
+import { type ChangeOmission, omissionOf } from './omission.ts';
 import { publicEffects } from './secret-values.ts';
-import type { ManifestChange, Proposal, Remark } from './types.ts';
+import type { ManifestChange, Proposal } from './types.ts';
+import { type ManifestVersion, Versions } from './versions.ts';
 
 const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
   changes: [],
-  unjudged: [],
-  unread: [],
+  omissions: [],
   assumptions: [],
   clients: [],
   restarted: [],
@@ -50,6 +53,8 @@ const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
 const RESIZED_BYTES = 10_000;
 /** Custom resources are simulated only if they add this much, since only their size is known. */
 const OPAQUE_BYTES = 100_000;
+/** Without any field, such an object is only a name for others to refer to. */
+const ONLY_NAMES = ['ServiceAccount', 'ResourceFlavor'];
 
 /** Two whole scenarios. Their difference is one change. */
 export function scenarioProposal(before: JsonMap, after: JsonMap, file: string): Proposal {
@@ -63,6 +68,7 @@ export function scenarioProposal(before: JsonMap, after: JsonMap, file: string):
     names: [],
     causes: [],
     action: 'changed',
+    isScenario: true,
   };
   return {
     ...NOTHING,
@@ -76,30 +82,6 @@ export function scenarioProposal(before: JsonMap, after: JsonMap, file: string):
 function restarts({ before, after }: Difference): boolean {
   const [earlier, now] = [before, after].map((one) => keyOf(at(one?.value, 'spec', 'template')));
   return before !== undefined && ROLLING.includes(after?.kind ?? '') && earlier !== now;
-}
-
-/** Imports the manifests with any subset of their differences, each subset once. */
-class Versions {
-  readonly all: readonly Difference[];
-  readonly cluster: KnownCluster;
-  readonly #head: Manifests;
-  readonly #known = new Map<string, { layer: Layer; clients: readonly ManifestClient[] }>();
-
-  constructor(head: Manifests, all: readonly Difference[], cluster: KnownCluster) {
-    this.cluster = cluster;
-    this.#head = head;
-    this.all = all;
-  }
-
-  without(reverted: readonly Difference[]): { layer: Layer; clients: readonly ManifestClient[] } {
-    const key = keyOf(reverted.map((one) => one.key));
-    const known = this.#known.get(key);
-    if (known !== undefined) return known;
-    const objects = undone(this.#head, reverted);
-    const version = { layer: layerOf(objects, this.cluster), clients: clientsOf(objects) };
-    this.#known.set(key, version);
-    return version;
-  }
 }
 
 /** Bisects for the differences whose reversal gives another signature. */
@@ -135,16 +117,19 @@ function modelledOf(
   return candidates.filter((one) => isCertain(one) || found.includes(one));
 }
 
-function unknownRolesOf(clients: readonly ManifestClient[], all: readonly Difference[]): Remark[] {
+function unknownRolesOf(
+  clients: readonly ManifestClient[],
+  all: readonly Difference[],
+): ChangeOmission[] {
   return clients
     .filter(({ unknownRoles }) => unknownRoles.length > 0)
-    .map(({ object, unknownRoles }) => ({
-      code: 'unknown-roles',
-      change: all.find((one) => one.object === object),
-      text: printable(
+    .map(({ object, unknownRoles }) =>
+      omissionOf(
+        all.find((one) => one.object === object),
+        'unknown-roles',
         `${object}: the rules of ${listed(unknownRoles)} are not in the manifests. Annotate it with wavetank/client`,
       ),
-    }));
+    );
 }
 
 function selectiveWebhooksOf(changes: readonly Difference[]): string[] {
@@ -162,12 +147,15 @@ export function manifestProposal(
   proposed: Manifests,
   choice: ClusterChoice,
 ): Proposal {
-  const { applied, unread, unjudged, assumptions } = admissionOf(baseline, proposed);
+  const { applied, omissions, assumptions } = admissionOf(baseline, proposed);
   const proposal = appliedProposal(baseline, applied, choice);
   return {
     ...proposal,
-    unread: [...unread, ...proposal.unread],
-    unjudged: [...unjudged, ...proposal.unjudged],
+    omissions: [
+      ...omissions,
+      ...lostEndpoints(baseline, applied, choice.scenario),
+      ...proposal.omissions,
+    ],
     assumptions: [...proposal.assumptions, ...assumptions],
   };
 }
@@ -182,21 +170,49 @@ function sorted(change: Difference, cluster: KnownCluster): Difference {
   return { ...change, operated, isReferred, isOpaque: !operated && sides.every(isOpaque) };
 }
 
-/** What a change with these versions leaves open, beside the objects that are refused. */
-function openRemarks(
-  imported: readonly Difference[],
+/** What the runs leave open about the objects that the import has accepted. */
+function openOmissions(
+  accepted: readonly Difference[],
   modelled: readonly Difference[],
   versions: Versions,
-  { unknownClasses }: ImportedCluster,
-): Remark[] {
-  const { layer } = versions.without([]);
+  cluster: ImportedCluster,
+  scenarioOf: (version: ManifestVersion) => JsonMap,
+): ChangeOmission[] {
+  const [base, head] = [versions.all, []].map((reverted) => versions.without(reverted).layer);
+  const warnings = newWarnings(
+    base,
+    head,
+    accepted.filter((one) => !one.isOpaque),
+  );
+  let proposed: string | undefined;
+  const coverage = new FieldCoverage({
+    base,
+    head,
+    assumed: new AssumedFields(cluster, base, head),
+    differsWith: (change, value) => {
+      proposed ??= signatureOf(scenarioOf(versions.without([])));
+      return signatureOf(scenarioOf(versions.withValue(change, value))) !== proposed;
+    },
+  });
+  const ofObject = (one: Difference): ChangeOmission[] => {
+    const hold = holdOf(one, head);
+    if (hold !== undefined) return [heldOmission(one, hold)];
+    const isSimulated = modelled.includes(one);
+    if (!isSimulated && (one.isOpaque || one.operated))
+      return unsimulatedObject(one, versions.cluster);
+    if (isSimulated && one.action === 'removed') return [];
+    const warned = warnings.flatMap(({ object, field = [] }) =>
+      object === one.identity ? field : [],
+    );
+    const fields = coverage.omissionsOf(one, isSimulated, warned);
+    const isOnlyName = fields.length === 0 && ONLY_NAMES.includes(one.kind);
+    if (isSimulated || one.action === 'changed' || isOnlyName) return fields;
+    return unsimulatedObject(one, versions.cluster);
+  };
   return [
-    ...unknownDeviceRemarks(modelled, layer, Object.keys(unknownClasses)),
-    ...imported.flatMap((one) => {
-      const hold = holdOf(one, layer);
-      if (hold !== undefined) return heldRemark(one, hold);
-      return modelled.includes(one) ? [] : unjudgedOf(one, versions.cluster);
-    }),
+    ...unknownDeviceOmissions(modelled, head, Object.keys(cluster.unknownClasses)),
+    ...warnings,
+    ...accepted.flatMap(ofObject),
   ];
 }
 
@@ -209,10 +225,10 @@ function appliedProposal(baseline: Manifests, proposed: Manifests, given: Cluste
   if (isBulky || all.some((one) => !one.isOpaque)) {
     return importedProposal(new Versions(proposed, all, known), isBulky ? opaque : [], choice);
   }
-  const unjudged = all.flatMap((one) => unjudgedOf(one, known));
+  const omissions = all.flatMap((one) => unsimulatedObject(one, known));
   const scenarioWith = (): JsonMap =>
     importedProposal(new Versions(proposed, [], known), [], choice).scenarioWith([]);
-  return { ...NOTHING, unjudged, nodes: 'assumed', scenarioWith };
+  return { ...NOTHING, omissions, nodes: 'assumed', scenarioWith };
 }
 
 function importedProposal(
@@ -225,11 +241,10 @@ function importedProposal(
   const cluster = new ImportedCluster(choice, base.layer, head.layer);
   const isChanged = ({ object }: ManifestClient): boolean =>
     agentsKey(base.clients, object) !== agentsKey(head.clients, object);
-  const scenarioWithout = (
-    reverted: readonly Difference[],
+  const scenarioOf = (
+    { layer, clients }: ManifestVersion,
     bounded?: readonly ManifestClient[],
   ): JsonMap => {
-    const { layer, clients } = versions.without(reverted);
     const agents = clients
       .filter(
         ({ source, object }) =>
@@ -239,8 +254,9 @@ function importedProposal(
       .map(({ agent }) => agent);
     return layered(cluster.with(layer), { kubernetes: { agents } });
   };
-  const { unread, unsupported } = rejectionsOf(all, base.layer, head.layer);
-  const refused = new Set([...unread, ...unsupported].map(({ change }) => change));
+  const scenarioWithout = (reverted: readonly Difference[]): JsonMap =>
+    scenarioOf(versions.without(reverted));
+  const { omissions: rejections, refused } = rejectionsOf(all, base.layer, head.layer);
   // A configuration is imported without its invalid flags. Any other object is left out whole.
   const imported = all.filter(
     (one) => !one.after?.isRepeat && (!refused.has(one) || one.after?.name === ''),
@@ -264,23 +280,19 @@ function importedProposal(
   return {
     changes,
     signature,
-    unjudged: [
+    omissions: [
+      ...rejections,
       ...unknownRolesOf(clients, all),
-      ...unsupported,
-      ...openRemarks(accepted, modelled, versions, cluster),
-      ...(unread.length > 0 ? [] : newWarnings(base.layer, head.layer, candidates)),
+      ...openOmissions(accepted, modelled, versions, cluster, scenarioOf),
     ],
-    unread,
     assumptions: cluster.assumptions(head.layer),
     clients,
     nodes: cluster.nodes,
+    hasAssumedSize: cluster.nodes === 'assumed' && choice.nodes === undefined,
     restarted: changes.filter(restarts).map(({ object }) => object),
     selectiveWebhooks: selectiveWebhooksOf(changes),
     scenarioWith: (applied, bounded = []) =>
-      scenarioWithout(
-        changes.filter((one) => !applied.includes(one)),
-        bounded,
-      ),
+      scenarioOf(versions.without(changes.filter((one) => !applied.includes(one))), bounded),
     effectsOf: (change) => publicEffects(change, changes, scenarioWithout),
   };
 }

@@ -1,12 +1,16 @@
 /** A proposed change to a cluster, as plain data. */
+import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import type { JsonMap } from '../../import/index.ts';
 import type { ManifestClient } from './clients.ts';
+import type { ChangeOmission } from './omission.ts';
 
 /** One object that is added, changed or removed. */
 export interface ManifestChange {
   readonly key: string;
   /** Such as 'Deployment shop/web'; '' for a whole file. */
   readonly object: string;
+  /** The same in parts; absent for a whole file. */
+  readonly identity?: OmissionObject;
   /** Both are '' if it has none. */
   readonly kind: string;
   readonly namespace: string;
@@ -17,6 +21,8 @@ export interface ManifestChange {
   readonly names: readonly string[];
   /** The changed files that can be behind it. */
   readonly causes: readonly string[];
+  /** It is a whole scenario, of which every field is read. */
+  readonly isScenario?: boolean;
   /** Only its size is simulated. */
   readonly isOpaque?: boolean;
   /** The custom resource of an object that has a declared operator. */
@@ -26,48 +32,18 @@ export interface ManifestChange {
   readonly action: 'added' | 'changed' | 'removed';
 }
 
-/** Why a change was not judged. */
-export type RemarkCode =
-  | 'rejected'
-  | 'missing-namespace'
-  | 'pod-refused'
-  | 'defined-twice'
-  | 'import-warning'
-  | 'unknown-roles'
-  | 'other-tool'
-  | 'encrypted'
-  | 'not-modelled'
-  | 'not-kubernetes'
-  | 'operator'
-  | 'unknown-devices'
-  | 'not-tried'
-  | 'template'
-  | 'not-deployed'
-  | 'effect-unknown'
-  | 'unused-in-chart'
-  | `render-${'invalid' | 'tool' | 'unsupported'}`;
-
-export interface Remark {
-  readonly code: RemarkCode;
-  /** Absent if the remark is not about one object. */
-  readonly change?: ManifestChange;
-  readonly text: string;
-  /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
-  readonly declaration?: readonly string[];
-}
-
 export interface Proposal {
   /** The changes that alter the scenario. */
   readonly changes: readonly ManifestChange[];
-  /** What changed and is not modelled. */
-  readonly unjudged: readonly Remark[];
-  /** What changed and could not be imported. The change cannot pass with any of these. */
-  readonly unread: readonly Remark[];
+  /** What changed, and is not simulated or cannot be applied. */
+  readonly omissions: readonly ChangeOmission[];
   readonly assumptions: readonly string[];
   /** The API clients that the change adds or alters. */
   readonly clients: readonly ManifestClient[];
   /** Where the nodes come from. The size of 'assumed' nodes is not known. */
   readonly nodes: 'manifests' | 'scenario' | 'scaled' | 'assumed';
+  /** Nobody has stated the number of nodes. */
+  readonly hasAssumedSize?: boolean;
   /** Keys of the workloads whose pods restart for a reason that the scenario does not hold. */
   readonly restarted: readonly string[];
   /** Changed webhooks that a real cluster may call less often than the scenario does. */

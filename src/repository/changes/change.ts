@@ -1,5 +1,6 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
+import type { ChangeOmission } from '../../gate/index.ts';
 import type { Diagnostic } from '../../import/index.ts';
 import { listed } from '../../import/index.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
@@ -9,9 +10,9 @@ import { isSnapshot } from './chart-tests.ts';
 import { type ClusterChange, clusterChange } from './cluster-change.ts';
 import { clustersOf, type RepositoryCluster } from './clusters.ts';
 import { contextOf } from './context.ts';
+import { isTemplate, omissionOfFile } from './file-omissions.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
-import { type FileRemark, isTemplate, remarkOfFile } from './remarks.ts';
 import { type RepositoryReadOptions, reachOf } from './selection.ts';
 
 /** Every path in it is the one that messages show. */
@@ -27,7 +28,7 @@ export interface RepositoryChange {
   readonly docsAndCode: number;
   readonly excluded: readonly string[];
   /** About the files that no cluster reads. */
-  readonly remarks: readonly FileRemark[];
+  readonly omissions: readonly ChangeOmission[];
   readonly cautions: readonly string[];
   /** Syntax errors in changed manifests. */
   readonly errors: readonly Diagnostic[];
@@ -133,9 +134,9 @@ export function readChange(
     files: [...new Set(files.map(([, { name }]) => name))].sort(),
     docsAndCode: counted.length - files.length,
     excluded,
-    remarks: files
+    omissions: files
       .filter(([, { name }]) => !read.has(name))
-      .map(([path, file]) => ({ ...remarkOfFile(reach, path, file), path: file.name })),
+      .map(([path, file]) => omissionOfFile(reach, path, file)),
     cautions: cautionsOf(reach),
     errors: reached.flatMap((pair) => errorsOf(reach, pair)),
     isEmpty: !head.entries.some(hasObjects),

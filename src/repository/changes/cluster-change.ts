@@ -1,6 +1,6 @@
 /** Collects the objects of one cluster on both sides, each with the files that changed it. */
 
-import type { Manifest, Manifests } from '../../gate/index.ts';
+import type { ChangeOmission, Manifest, Manifests } from '../../gate/index.ts';
 import { listed } from '../../import/index.ts';
 import { applyingOf } from '../deployers/applying.ts';
 import { targetsOf } from '../deployers/deployers.ts';
@@ -10,10 +10,10 @@ import { parentOf } from '../files/paths.ts';
 import type { Causes } from './causes.ts';
 import { templateFinder } from './chart-sources.ts';
 import type { RepositoryCluster } from './clusters.ts';
+import { omissionsOfRoot } from './file-omissions.ts';
 import { isRedeployed, joined } from './objects.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
-import { type FileRemark, remarksOfRoot } from './remarks.ts';
 import { secretsOf } from './secrets.ts';
 
 export interface ClusterChange extends Pick<RepositoryCluster, 'name' | 'within'> {
@@ -21,7 +21,7 @@ export interface ClusterChange extends Pick<RepositoryCluster, 'name' | 'within'
   readonly after: Manifests;
   /** The changed files that its roots read. */
   readonly files: readonly string[];
-  readonly remarks: readonly FileRemark[];
+  readonly omissions: readonly ChangeOmission[];
   readonly assumptions: readonly string[];
 }
 
@@ -129,8 +129,8 @@ export function clusterChange(
 ): ClusterChange {
   const own = pairs.filter(({ differs }) => differs);
   const [before, after] = objectsOf(reach, causes, pairs);
-  const remarks = own.flatMap((pair) =>
-    hasMoved(pair, own) ? [] : remarksOfRoot(reach, causes, pair),
+  const omissions = own.flatMap((pair) =>
+    hasMoved(pair, own) ? [] : omissionsOfRoot(reach, causes, pair),
   );
   return {
     name,
@@ -138,7 +138,7 @@ export function clusterChange(
     before,
     after,
     files: own.flatMap((pair) => reach.changedInputs(pair)).map((path) => reach.nameOf(path)),
-    remarks: remarks.map((one) => ({ ...one, path: reach.nameOf(one.path) })),
+    omissions: omissions.map((one) => ({ ...one, file: reach.nameOf(one.file) })),
     assumptions: [...assumptionsOf(own), ...layoutAssumptions(reach, pairs, environments)],
   };
 }

@@ -52,6 +52,12 @@ function namesToSelect({ kind, name, value }: Manifest): string[] {
   return [name, ...Object.values(textsOf(labels))].filter(Boolean);
 }
 
+function selectedLabels({ kind, value }: Manifest): string[] {
+  return kind === 'Service'
+    ? Object.values(textsOf(at(value, 'spec', 'selector'))).filter(Boolean)
+    : [];
+}
+
 function webhookServices({ value }: Manifest): string[] {
   return listOf(at(value, 'webhooks')).flatMap(
     (one) => textOf(at(one, 'clientConfig', 'service', 'name')) || [],
@@ -78,6 +84,7 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
   const isBatch = objects.some(({ value }) => REFERS_TO_BATCH.test(JSON.stringify(value)));
   const selected = wordPattern(objects.flatMap(namesToSelect));
   const servers = wordPattern(objects.flatMap(webhookServices));
+  const backends = wordPattern(objects.flatMap(selectedLabels));
   return [
     (root) => root.has(SETTINGS),
     (root) => root.has(QUOTA) && isNear(root),
@@ -88,6 +95,7 @@ function needsOf(objects: readonly Manifest[], all: readonly Pair[]): ((root: Ro
     (root) => root.has(BINDING) && root.has(accounts) && isNear(root),
     (root) => root.has(ATTACHED) && isNear(root) && root.has(selected),
     (root) => root.has(servers),
+    (root) => root.has(backends) && isNear(root),
     (root) => !isRoutine && root.has(RULES),
     (root) => needsNeighbours && isNear(root),
   ];

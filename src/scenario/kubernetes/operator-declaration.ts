@@ -10,14 +10,16 @@ function scenarioWith(...fields: string[]): string[] {
 }
 
 /** `resource` is the name of the kind's CRD. */
-export function operatorDeclaration(kind: string, resource: string): string[] {
+export function operatorDeclaration(kind: string, resource: string, ownsPods = true): string[] {
   if (resource === JOB_SET.resource) return scenarioWith('operators: [jobset]');
   const isTaken = kind === JOB_SET.kind || resourceInfos.some((info) => info.kind === kind);
   const name = isTaken ? `Custom${kind}` : kind;
+  const operator = `operators: [{ for: ${name}, workers: 1, reconcile: { time: 50ms }`;
   return scenarioWith(
     `crds: [{ name: ${resource}, kind: ${name} }]`,
-    `operators: [{ for: ${name}, workers: 1, reconcile: { time: 50ms }`,
-    '  owns: [{ kind: Deployment, replicas: 1 }] }]',
+    ...(ownsPods
+      ? [operator, '  owns: [{ kind: Deployment, replicas: 1 }] }]']
+      : [`${operator} }]`]),
   );
 }
 

@@ -15,7 +15,7 @@ const RULE = {
   operations: [text],
   resources: [text],
   apiVersions: unread(['*'], ['v1']),
-  scope: unread('*'),
+  scope: choice('*', 'Namespaced', 'Cluster'),
 } satisfies TableFor<RuleWithOperations & { resources: string[]; scope: string }>;
 
 export const WEBHOOK = {

@@ -1,24 +1,16 @@
 /** Says which changed files cannot be judged, why, and what to do. */
 
-import { changedKeys, type Manifest, type Remark } from '../../gate/index.ts';
+import { type ChangeOmission, changedKeys, labelled, type Manifest } from '../../gate/index.ts';
 import { at, type Json, keyOf } from '../../import/index.ts';
 import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';
-import { type Causes, type FileCause, TEMPLATE } from './causes.ts';
+import { type Causes, TEMPLATE } from './causes.ts';
 import { isSnapshot } from './chart-tests.ts';
 import { doubtsOf, UNKNOWN } from './doubts.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 import { secretsOf } from './secrets.ts';
-
-export interface FileRemark extends FileCause {
-  readonly code: Remark['code'];
-  readonly object: string;
-  readonly text: string;
-  /** The change cannot pass with it. */
-  readonly isBlocking?: boolean;
-}
 
 const TEMPLATE_NAME =
   /\.(j2|jinja2?|template|tpl|tmpl|gotmpl|tftpl|erb|jsonnet|libsonnet|cue|ytt)(\.ya?ml)?$/;
@@ -47,9 +39,6 @@ function keysOfRoot({ before, after }: Pair, mayHoldSecrets: boolean): string {
   );
 }
 
-const sentence = (keys: string, reason: string): string =>
-  [keys, reason].filter(Boolean).join('; ');
-
 /** Whether the change breaks the rendering. A new chart may need values from its users. */
 function isBroken({ root, before, after, obstacle, unsetVariables }: Pair): boolean {
   const fails = after?.render() instanceof Obstacle || unsetVariables !== undefined;
@@ -77,7 +66,7 @@ function isVisible(reach: Reach, path: string): boolean {
 }
 
 /** An edit that renders nothing here can still act with other values, or in a real cluster. */
-function unusedInChart(reach: Reach, pair: Pair): FileRemark[] {
+function unusedInChart(reach: Reach, pair: Pair): ChangeOmission[] {
   const { entry, draft, isLooseChart } = pair.root;
   const text = isLooseChart
     ? "the edit does not show with the chart's own values. Commit a values file that uses it"
@@ -92,7 +81,7 @@ function unusedInChart(reach: Reach, pair: Pair): FileRemark[] {
       (path) =>
         (isLooseChart || (path.includes('templates/') && asksCluster())) && !isVisible(reach, path),
     )
-    .map((path) => ({ code: 'unused-in-chart', path, line: 0, object: '', text }));
+    .map((path) => ({ kind: 'unused-in-chart', file: path, line: 0, text }));
 }
 
 /** False if a file's change cannot reach the part that was not rendered. */
@@ -108,7 +97,7 @@ function reachesMissingPart(reach: Reach, pair: Pair, path: string): boolean {
 }
 
 /** About a root that is not rendered in full, or whose change no rendering shows. */
-function missingParts(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
+function missingParts(reach: Reach, causes: Causes, pair: Pair): ChangeOmission[] {
   const { root, before, obstacle } = pair;
   const omitted = root.recipe.omitted ?? before?.recipe.omitted;
   const reason = (obstacle ?? omitted)?.message ?? (pair.differsInUnknown ? UNKNOWN : undefined);
@@ -122,27 +111,37 @@ function missingParts(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
     .filter(
       ({ path }) => isBlocking || pair.differsInUnknown || reachesMissingPart(reach, pair, path),
     )
-    .map((cause): FileRemark => {
+    .map((cause): ChangeOmission => {
       const keys = own.includes(cause.path)
         ? keysOfFile(reach, cause.path, mayHoldSecrets)
         : keysOfRoot(pair, mayHoldSecrets);
       return {
-        ...cause,
-        code: kind ? `render-${kind}` : 'effect-unknown',
-        object: root.label,
-        text: sentence(isBlocking ? '' : keys, reason),
+        file: cause.path,
+        line: cause.line,
+        kind: kind ? `render-${kind}` : 'effect-unknown',
+        object: labelled(root.label),
+        edit: isBlocking ? '' : keys,
+        text: reason,
         isBlocking,
       };
     });
 }
 
-export function remarksOfRoot(reach: Reach, causes: Causes, pair: Pair): FileRemark[] {
+export function omissionsOfRoot(reach: Reach, causes: Causes, pair: Pair): ChangeOmission[] {
   const missing = missingParts(reach, causes, pair);
   if (pair.obstacle) return missing;
   const doubts = doubtsOf(reach, causes, pair).flatMap(({ files, object, text }) =>
     files
-      .filter(({ path }) => reach.needsLine(path) && !missing.some((one) => one.path === path))
-      .map((file): FileRemark => ({ ...file, code: 'effect-unknown', object, text })),
+      .filter(({ path }) => reach.needsLine(path) && !missing.some((one) => one.file === path))
+      .map(
+        ({ path, line }): ChangeOmission => ({
+          kind: 'effect-unknown',
+          file: path,
+          line,
+          object: labelled(object),
+          text,
+        }),
+      ),
   );
   return [...missing, ...doubts, ...unusedInChart(reach, pair)];
 }
@@ -159,31 +158,30 @@ export function isTemplate(file: TreeFile, path: string): boolean {
 }
 
 /** For a changed file that no root reads. */
-export function remarkOfFile(reach: Reach, path: string, file: TreeFile): FileRemark {
-  const remark = (code: FileRemark['code'], text: string): FileRemark => ({
-    code,
-    path,
-    line: 0,
-    object: '',
+export function omissionOfFile(reach: Reach, path: string, file: TreeFile): ChangeOmission {
+  const omission = (kind: ChangeOmission['kind'], text: string): ChangeOmission => ({
+    kind,
     text,
+    file: file.name,
+    line: 0,
   });
-  if (file.obstacle) return remark(`render-${file.obstacle.kind}`, file.obstacle.message);
+  if (file.obstacle) return omission(`render-${file.obstacle.kind}`, file.obstacle.message);
   if ([reach.base, reach.head].some(({ unlisted }) => unlisted.has(path))) {
-    return remark(
+    return omission(
       'not-deployed',
       'no overlay or chart that is deployed includes it. If you apply it, list it in one',
     );
   }
   if (reach.reached.some(({ root }) => root.entry.file === path && isSnapshot(reach, root)))
-    return remark('not-deployed', "a test's copy of what a chart renders. --exclude hides it");
+    return omission('not-deployed', "a test's copy of what a chart renders. --exclude hides it");
   if (/\.(tf|tfvars|hcl|bicep|nix)$/.test(path))
-    return remark(
+    return omission(
       'other-tool',
       'infrastructure code is not read. Describe the cluster with --over',
     );
   if (/\.(ya?ml|json)$/.test(path) ? isTemplate(file, path) : TEMPLATE_NAME.test(path)) {
-    return remark('template', `a template that is neither a chart nor an overlay. ${RENDER}`);
+    return omission('template', `a template that is neither a chart nor an overlay. ${RENDER}`);
   }
   const reason = 'not a Kubernetes object, and nothing here deploys it. --exclude hides it';
-  return remark('not-kubernetes', sentence(keysOfFile(reach, path), reason));
+  return { ...omission('not-kubernetes', reason), edit: keysOfFile(reach, path) };
 }

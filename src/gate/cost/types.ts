@@ -1,0 +1,51 @@
+/** What a change costs the control plane. Each figure is the change minus the baseline. */
+import type { ControlPlaneComponent } from '../../scenario/index.ts';
+
+/** A figure is absent unless it is larger than chance. */
+export interface TrafficCost {
+  readonly requestsPerSecond?: number;
+  /** The requests that create, update or delete. */
+  readonly writesPerSecond?: number;
+  readonly watchBytesPerSecond?: number;
+  readonly listBytesPerSecond?: number;
+  /** The client whose requests changed most. */
+  readonly client?: string;
+}
+
+export interface MeasuredTraffic extends TrafficCost {
+  /** The size of the cluster in the runs. */
+  readonly nodes: number;
+  /** False if the runs had the standard load and the start of clients, which do not last. */
+  readonly isSteady: boolean;
+  /** It includes clients that do all that their RBAC rules allow. */
+  readonly isBound: boolean;
+}
+
+/** These follow from the two scenarios, so they have no noise. */
+export interface StorageCost {
+  /** Of the objects and their old revisions in etcd, once all that expires is steady. */
+  readonly storedBytes?: number;
+  /** Of the objects that nothing deletes. */
+  readonly storedBytesPerDay?: number;
+  /** The pods that CronJobs create. */
+  readonly podsPerDay?: number;
+}
+
+/** The estimated size from which the change fails a check of the gate. */
+export interface HarmSize {
+  readonly nodes: number;
+  readonly component: ControlPlaneComponent;
+  readonly resource: 'cpu' | 'memory';
+  /** Cores or bytes at that size. */
+  readonly before: number;
+  readonly after: number;
+}
+
+export interface ChangeCost extends StorageCost {
+  readonly nodes: number;
+  readonly traffic?: MeasuredTraffic;
+  /** Of `podsPerDay`, in a cluster without add-ons. */
+  readonly cronTraffic?: TrafficCost;
+  /** Null if the estimate finds none. Absent if there is no estimate. */
+  readonly harm?: HarmSize | null;
+}

@@ -1,0 +1,121 @@
+/** Chooses the runs from which the cost of a change is read. */
+import { kindIs } from '../../../spec/objects/index.ts';
+import { DEFAULT_TOLERANCES, summarize, type Tolerances } from '../../analyze/index.ts';
+import { type JsonMap, keyOf } from '../../import/index.ts';
+import { isDecline, type ScaleModel, shrunkRuns, simulatedModel } from '../../plan/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { itemsAt, withKubernetes } from '../cluster/merge.ts';
+import { kindOf } from '../cluster/sets.ts';
+import { withServersUp } from '../cluster/webhook-servers.ts';
+import { cronSample, scaledTraffic } from '../cost/cron-jobs.ts';
+import { harmSize } from '../cost/harm-size.ts';
+import { DAY_SECONDS, storageCost } from '../cost/storage.ts';
+import { addsTraffic, trafficCost } from '../cost/traffic.ts';
+import type { ChangeCost } from '../cost/types.ts';
+import { hasOwnLoad } from '../exercises/standard.ts';
+import type { Proposal } from '../proposal/types.ts';
+import { type ChangeComparison, type ChangeStudy, passes } from './comparisons.ts';
+import { nodesIn } from './run-objects.ts';
+import { ABOUT, type SimulatedSide } from './side-checks.ts';
+
+/** The larger run of an estimate has this many more nodes. A gate must be quicker than a plan. */
+const MORE_NODES = 40;
+
+/** What runs on every node, or watches what grows with the nodes. */
+function growingPart(scenario: JsonMap): string {
+  return keyOf([itemsAt(scenario, 'nodeGroups'), itemsAt(scenario, 'agents')]);
+}
+
+/** Whether a Job falls into a short run is chance, so there are none. */
+function steadyForm(scenario: JsonMap, count: number): JsonMap {
+  return withKubernetes(withServersUp(scenario), {
+    nodeGroups: itemsAt(scenario, 'nodeGroups').map((group) => ({ ...group, count })),
+    objects: itemsAt(scenario, 'objects').filter((set) => !kindIs(kindOf(set), 'batch')),
+  });
+}
+
+async function sideOf(scenario: Scenario, study: ChangeStudy): Promise<SimulatedSide> {
+  const [runs] = await study.simulate([scenario], 'gate, cost');
+  const [point] = summarize(runs, [{ scenario, axes: {} }], ABOUT).points;
+  return { axes: {}, scenario, runs, point };
+}
+
+/** The smaller runs follow only if the larger ones show added traffic. */
+async function estimated(
+  sides: readonly JsonMap[],
+  first: ChangeComparison,
+  study: ChangeStudy,
+  tolerances: Tolerances,
+): Promise<Pick<ChangeCost, 'traffic' | 'harm'>> {
+  const sizes = [nodesIn(first), nodesIn(first) + MORE_NODES];
+  const runs = sides.map((side) =>
+    shrunkRuns(sizes.map((nodes) => study.read(steadyForm(side, nodes), false))),
+  );
+  const found = trafficCost(await sideOf(runs[0][1], study), await sideOf(runs[1][1], study));
+  if (found === undefined) return {};
+  const traffic = {
+    ...found,
+    nodes: sizes[1],
+    isSteady: true,
+    isBound: first.trial.bounded.length > 0,
+  };
+  if (!addsTraffic(found)) return { traffic };
+  const models: ScaleModel[] = [];
+  for (const own of runs) {
+    const model = await simulatedModel(own, study);
+    if (isDecline(model)) return { traffic };
+    models.push(model);
+  }
+  return { traffic, harm: harmSize(models, sizes[0], tolerances) };
+}
+
+/** Runs of different lengths, or of a few seconds, show no rate. */
+function standardTraffic(first: ChangeComparison): ChangeCost['traffic'] {
+  const { before, after, trial } = first;
+  if (
+    trial.exercise.kind !== 'standard' ||
+    before?.runs[0].simulatedNs !== after.runs[0].simulatedNs
+  )
+    return undefined;
+  const found = trafficCost(before, after);
+  // Less traffic under the same load is more likely to be lost work than a saving.
+  if (found === undefined || !addsTraffic(found)) return undefined;
+  return { ...found, nodes: nodesIn(first), isSteady: false, isBound: trial.bounded.length > 0 };
+}
+
+async function cronTraffic(
+  { scenarioWith, changes }: Proposal,
+  podsPerDay: number,
+  study: ChangeStudy,
+): Promise<ChangeCost['cronTraffic']> {
+  const { scenarios, podsPerSecond } = cronSample(scenarioWith([]), scenarioWith(changes));
+  const [idle, busy] = scenarios.map((one) => study.read(one, false));
+  const found = trafficCost(await sideOf(idle, study), await sideOf(busy, study));
+  return found && scaledTraffic(found, podsPerDay / DAY_SECONDS / podsPerSecond);
+}
+
+export async function costOf(
+  proposal: Proposal,
+  study: ChangeStudy,
+  all: readonly ChangeComparison[],
+  tolerances = DEFAULT_TOLERANCES,
+): Promise<ChangeCost | undefined> {
+  const [first] = all;
+  if (first?.before === undefined) return undefined;
+  const { applied, bounded, exercise } = first.trial;
+  const storage = storageCost(first.before.scenario, first.after.scenario);
+  let cost: ChangeCost = { nodes: nodesIn(first), ...storage, traffic: standardTraffic(first) };
+  if (
+    proposal.hasAssumedSize &&
+    exercise.kind === 'standard' &&
+    all.every(passes) &&
+    !study.setsCluster
+  ) {
+    const sides = [[], applied].map((changes) => proposal.scenarioWith(changes, bounded));
+    if (growingPart(sides[0]) !== growingPart(sides[1]) && !hasOwnLoad(sides[1]))
+      cost = { ...cost, ...(await estimated(sides, first, study, tolerances)) };
+  }
+  if (storage.podsPerDay && !study.setsCluster)
+    cost = { ...cost, cronTraffic: await cronTraffic(proposal, storage.podsPerDay, study) };
+  return cost.traffic || Object.values(storage).some(Boolean) ? cost : undefined;
+}
