@@ -82,14 +82,16 @@ export async function fitCluster(
   simulate: SimulateStep,
 ): Promise<ClusterFit> {
   const draft = new ClusterDraft(observation, options);
-  let figures: FittedCluster['figures'] = [];
-  for (const [i, step] of draft.steps.entries()) {
-    const { scenario, problems } = parseScenario(draft.text(), {
+  const parse = (text: string, overrides: string[] = []) =>
+    parseScenario(text, {
       file: options.name,
       profiles: profilesByName,
       constants: knownConstants(),
-      overrides: FITTING,
+      overrides,
     });
+  let figures: FittedCluster['figures'] = [];
+  for (const [i, step] of draft.steps.entries()) {
+    const { scenario, problems } = parse(draft.text(), FITTING);
     if (scenario === null) return { fitted: null, notes: problems.map(noteOf) };
     const label = `${step.label} (${i + 1}/${draft.steps.length})`;
     const results = await simulate(planRuns([scenario]), label);
@@ -105,6 +107,9 @@ export async function fitCluster(
   recordMisses(draft, figures);
   const { notes } = draft;
   if (notes.some(({ level }) => level === 'error')) return { fitted: null, notes };
+  const text = draft.text();
+  const { scenario, problems } = parse(text);
+  if (scenario === null) return { fitted: null, notes: [...notes, ...problems.map(noteOf)] };
   const cautions = [...draft.cautions, ...cautionsOf(figures)];
-  return { fitted: { text: draft.text(), draft, figures, cautions }, notes };
+  return { fitted: { text, draft, figures, cautions }, notes };
 }

@@ -205,6 +205,70 @@ test('claims become devices, and the latest slices those of their nodes', () => 
   assert.equal(devicesOf(make.exactly()), undefined);
 });
 
+const defaultQueue = object('kueue.x-k8s.io/v1beta2', 'LocalQueue', 'default', {
+  clusterQueue: 'shared',
+});
+const queueOf = (metadata: object, ...more: object[]) =>
+  imported(job(jobSpec(1), metadata), ...make.queues(6), ...more).sets[0].queue;
+
+test('a new Job without the label joins the default queue of its own namespace', () => {
+  assert.equal(queueOf({}, defaultQueue), 'shared');
+  assert.equal(queueOf({}), undefined);
+  assert.equal(queueOf({ namespace: 'other' }, defaultQueue), undefined);
+  assert.equal(queueOf({ creationTimestamp: '2026-01-01T00:00:00Z' }, defaultQueue), undefined);
+});
+
+test('the label names a ClusterQueue only in an input without LocalQueues, with a warning', () => {
+  assert.equal(queueOf(inQueue('shared')), undefined);
+  assert.equal(queueOf({ ...inQueue('shared'), namespace: 'other' }), undefined);
+  const { sets, warnings } = imported(
+    job(jobSpec(1), inQueue('shared')),
+    ...make.queues(6).slice(0, 2),
+  );
+  assert.deepEqual([sets[0].queue, warnings.length], ['shared', 1]);
+});
+
+test('the classes of a driver share its devices, also with a quota or an extended resource', () => {
+  const [a, b] = ['a', 'b'].map((name) =>
+    make.deviceClass(name, `device.driver == "${DEVICE_CLASS}"`),
+  );
+  const extended = { ...b, spec: { ...b.spec, extendedResourceName: 'acme.test/tpu' } };
+  for (const [other, name] of [
+    [b, DEVICE_CLASS],
+    [extended, 'acme.test/tpu'],
+  ] as const) {
+    const { sets, part } = imported(
+      make.server(2, make.pods(0, make.CLAIMING)),
+      make.claimTemplate({ deviceClassName: 'a' }),
+      make.quota({ 'a.deviceclass.resource.k8s.io/devices': 1 }),
+      make.slice('n0', 2),
+      a,
+      other,
+    );
+    assert.deepEqual(part('nodeGroups')[0].extended, { [GPU]: 4, [name]: 2 });
+    assertShape(sets, [
+      { template: { devices: { [name]: 1 } } },
+      { hard: { extended: { [name]: 1 } } },
+    ]);
+  }
+});
+
+test('the stored gaps of a JobSet keep their object, field and bias', () => {
+  const jobs = [make.replicated('head', 1, jobSpec(1, 0)), make.replicated('rest', 2, jobSpec(3))];
+  const gapsOf = (set: object) =>
+    drafted({ dump: list([make.gpuNode('n0'), set]) }).kubernetes.gaps?.filter(
+      ({ field }) => field,
+    );
+  const own = { kind: 'JobSet', namespace: 'lab', name: 'big' };
+  assertShape(gapsOf(make.jobSet(jobs, { network: { enableDNSHostnames: false } })), [
+    { object: own, field: 'spec.replicatedJobs', bias: 'optimistic', affects: [] },
+    { object: own, field: 'spec.network.enableDNSHostnames', bias: 'pessimistic' },
+  ]);
+  assertShape(gapsOf(make.jobSet(jobs.slice(1))), [
+    { field: 'spec.network.publishNotReadyAddresses' },
+  ]);
+});
+
 const OF_MICE = '{controller="mouse"}';
 const operator = scrapes(
   'operator',
@@ -232,7 +296,7 @@ test("an operator's metrics give its workers, and its time without that of its c
   const { written, messages } = drafted({ dump }, operator);
   const calls = [{ verb: 'get', resource: RESOURCE, count: 2 }];
   assertShape(written.kubernetes.operators, [
-    { for: RESOURCE, workers: 4, reconcile: { time: '140ms', calls, requeueAfter: '10s' } },
+    { for: RESOURCE, workers: 4, reconcile: { time: '140ms', calls, requeueAfter: '9.8s' } },
   ]);
   record(...messages);
 });

@@ -1,7 +1,7 @@
 /** The answer of `import`: what was read, how the scenario fits, and what it assumes. */
 
 import type { ClusterImport, KindCount } from '../../import/index.ts';
-import { growthLines } from '../../import/index.ts';
+import { growthLines, listed, withoutIndices } from '../../import/index.ts';
 import {
   type Block,
   counted,
@@ -34,6 +34,14 @@ function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
   return [...kinds.filter((one) => !merged.has(one)), rest];
 }
 
+/** One line, since every real cluster has many such fields. */
+function unreadLine({ omissions }: ClusterImport): string {
+  const names = omissions
+    .filter(({ kind }) => kind === 'unread-field')
+    .map(({ field = '' }) => withoutIndices(field).replace(/^.*spec\./, ''));
+  return names.length === 0 ? '' : `Fields not read: ${listed(names, 2)} (see -o json)`;
+}
+
 /** The objects read, used and skipped for each kind, and then the warnings. */
 function dumpBlocks(dump: ClusterImport): Block[] {
   const kinds = rowsOf(dump);
@@ -50,6 +58,7 @@ function dumpBlocks(dump: ClusterImport): Block[] {
       skipped.map(({ reason, count }) => `${kind}: ${count} skipped: ${reason}`),
     ),
     kinds.length < dump.kinds.length ? '--output json lists all kinds' : '',
+    unreadLine(dump),
     ...dump.notes.flatMap(({ level, file, where, message, hint }) => [
       [level, file, where, message].filter(Boolean).join(': '),
       hint && `  ${hint}`,
@@ -87,7 +96,7 @@ export function importReply(
   fit: FittedCluster | null,
   next: readonly string[] = [],
 ): Reply {
-  const { kinds = [], notes = [] } = dump ?? {};
+  const { kinds = [], notes = [], omissions = [] } = dump ?? {};
   const {
     draft: { nodes = 0, assumptions = [], gaps = [], growth = [] } = {},
     cautions = [],
@@ -104,6 +113,6 @@ export function importReply(
   ];
   return {
     answers: [{ verdict, blocks }],
-    json: () => jsonText({ kinds, notes, gaps, assumptions, cautions, figures, growth }),
+    json: () => jsonText({ kinds, notes, gaps, assumptions, cautions, figures, growth, omissions }),
   };
 }

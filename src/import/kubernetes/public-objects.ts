@@ -181,7 +181,7 @@ const BATCH_SHAPES: Shapes<BatchKind> = {
       ...keys('suspend successPolicy startupPolicy managedBy ttlSecondsAfterFinished'),
       failurePolicy: { ...keys('maxRestarts restartStrategy'), rules: keys('action') },
       volumeClaimPolicies: {},
-      network: keys('enableDNSHostnames'),
+      network: keys('enableDNSHostnames publishNotReadyAddresses'),
       replicatedJobs: {
         ...keys('name replicas dependsOn'),
         template: { metadata: METADATA, spec: JOB_SPEC },

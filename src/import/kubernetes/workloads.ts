@@ -10,7 +10,7 @@ import { objectText, pathKey } from '../reader/paths.ts';
 import type { Reading } from '../reader/reading.ts';
 import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';
 import { compact, type JsonMap, numberOf, trimmed, unless } from './json.ts';
-import type { JobSetManifest } from './manifests/job-set.ts';
+import { type JobSetManifest, unreadyEndpointsOf } from './manifests/job-set.ts';
 import type { LimitRanges } from './manifests/limit-range.ts';
 import type { Owner } from './manifests/owners.ts';
 import { nodeLabelsOf } from './manifests/placement.ts';
@@ -127,6 +127,7 @@ export class WorkloadCollector {
       if (made === null) return;
       all.push(made);
     }
+    this.#tally.missingParts.push(...unreadyEndpointsOf(reading));
     for (const [i, made] of all.entries()) {
       const { key, name } = made;
       const { names } = parts[i];

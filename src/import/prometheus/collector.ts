@@ -1,6 +1,6 @@
 /** Collects metric samples, in any order, into series under canonical names. */
 import { withoutAliases } from './aliases.ts';
-import { knownName } from './names.ts';
+import { isCounter, knownName } from './names.ts';
 import { labelsKey, type MetricSeries, type ScrapedLabels } from './series.ts';
 
 /** Maximum number of samples, to bound memory. It fits a range query of a large cluster. */
@@ -16,6 +16,8 @@ interface Gathered {
 
 export class SeriesCollector {
   readonly #series = new Map<string, Gathered>();
+  /** The keys of the series with a sample that is no finite number, and their names. */
+  readonly #flawed = new Map<string, string>();
   #points = 0;
 
   get full(): boolean {
@@ -24,8 +26,13 @@ export class SeriesCollector {
 
   add(rawName: string, labels: ScrapedLabels, time: number, value: number): void {
     const known = knownName(rawName);
-    if (known === null || Number.isNaN(value) || this.full) return;
+    if (known === null || this.full) return;
     const key = `${known.name}{${labelsKey(labels)}}`;
+    if (!Number.isFinite(value)) {
+      // A gauge or a quantile without observations is NaN.
+      if (isCounter(known.name) || !Number.isNaN(value)) this.#flawed.set(key, known.name);
+      return;
+    }
     let gathered = this.#series.get(key);
     if (gathered === undefined || (gathered.rawName !== rawName && rawName === known.name)) {
       gathered = { name: known.name, labels, rawName, points: [] };
@@ -33,6 +40,15 @@ export class SeriesCollector {
     } else if (gathered.rawName !== rawName) return;
     gathered.points.push([time, value * known.scale]);
     this.#points++;
+  }
+
+  /** Drops the series that NaN or Inf has left without a value or a rate. Returns their names. */
+  dropFlawed(): string[] {
+    const lost = [...this.#flawed].filter(
+      ([key, name]) => (this.#series.get(key)?.points.length ?? 0) < (isCounter(name) ? 2 : 1),
+    );
+    for (const [key] of lost) this.#series.delete(key);
+    return lost.map(([, name]) => name);
   }
 
   finish(): MetricSeries[] {

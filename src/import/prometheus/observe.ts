@@ -2,6 +2,7 @@
 
 import { jsonStart, plainText } from '../../scenario/index.ts';
 import { Diagnostics } from '../diagnostics.ts';
+import { listed } from '../listed.ts';
 import { withCacheLists } from './cache-lists.ts';
 import { POINTS_MAX, SeriesCollector } from './collector.ts';
 import { byProcess } from './identity.ts';
@@ -53,6 +54,16 @@ export function observe(
     } else texts.push({ ...input, text });
   }
   readTexts(texts, options.elapsedSeconds, collector, notes);
+  const flawed = listed(collector.dropFlawed());
+  if (flawed !== '') {
+    notes.warn(
+      '',
+      `series with NaN or Inf are not used: ${flawed}`,
+      'Scrape the process again.',
+      'not-finite',
+    );
+    notes.gap('partial-input', 'A scrape has samples that cannot be read.');
+  }
   const all = collector.finish();
   const unfiltered = [...all.map(({ labels }) => labels), ...(options.otherLabels ?? [])];
   if (unfiltered.length > 0) checkLabels(unfiltered, options.labels ?? {}, notes);

@@ -14,12 +14,18 @@ import { REQUESTS } from './calls.ts';
 import { ELECTION } from './components.ts';
 import type { Draft } from './draft.ts';
 import { OPERATOR_WORKERS } from './names.ts';
+import {
+  busyShare,
+  noteMissedWork,
+  type ObservedQueue,
+  observedQueue,
+  requeueSeconds,
+} from './operator-queue.ts';
 import type { Match, Questions } from './questions.ts';
 import { instanceOf } from './series.ts';
 import { copiesOf, setsOf, sumOf } from './sets.ts';
 
 const PATH = 'kubernetes.operators';
-const RECONCILES = 'controller_runtime_reconcile_total';
 const TIME = 'controller_runtime_reconcile_time_seconds';
 const WORK_TIME = 'workqueue_work_duration_seconds';
 const CALLS = 'rest_client_requests_total';
@@ -30,6 +36,9 @@ const ASSUMED_CALL_S = 0.005;
 const RENEWALS_PER_S = 0.5;
 /** Each is a simulated process. The busiest ones are declared. */
 const OPERATORS_MAX = 20;
+/** The limits of the scenario's fields. */
+const WORKERS_MAX = 10_000;
+const REPLICAS_MAX = 20;
 /** The controller of each preset whose workers `workers` sets. */
 const PRESET_CONTROLLERS = { jobset: 'jobset', kueue: 'job' } as const;
 
@@ -37,28 +46,28 @@ type Fields = Record<string, YamlValue>;
 
 interface Controller {
   readonly name: string;
-  readonly workers: number;
-  /** Null if no reconcile was observed. */
-  readonly meanSeconds: number | null;
-  readonly busyWorkers: number;
+  readonly queue: ObservedQueue;
+  /** Whether the time of a reconcile was observed. */
+  readonly isTimed: boolean;
   /** Matches the series of the processes that run it. */
   readonly isOfProcess: Match;
 }
 
-function controllersOf(ask: Questions): Controller[] {
+function controllersOf(ask: Questions, notes: Diagnostics): Controller[] {
   const gauges = groupBy(ask.series(OPERATOR_WORKERS), ({ labels }) => labels.controller ?? '');
   return [...gauges].map(([name, own]) => {
     const instances = new Set(own.map(({ labels }) => instanceOf(labels)));
     const isOfProcess: Match = (labels) => instances.has(instanceOf(labels));
     const isOwn: Match = (one) => isOfProcess(one) && (one.controller ?? one.name) === name;
-    const metric = ask.mean(TIME, isOwn) === null ? WORK_TIME : TIME;
-    return {
-      name,
-      workers: Math.max(1, ...own.map(({ values }) => Math.round(values[values.length - 1]))),
-      meanSeconds: ask.mean(metric, isOwn),
-      busyWorkers: ask.rate(`${metric}_sum`, isOwn) ?? 0,
-      isOfProcess,
-    };
+    const timed = [TIME, WORK_TIME].find((metric) => ask.mean(metric, isOwn) !== null);
+    const workers = Math.max(1, ...own.map(({ values }) => Math.round(values[values.length - 1])));
+    if (workers > WORKERS_MAX)
+      notes.warn(
+        '',
+        `the controller ${name} has ${workers} workers; a scenario takes ${WORKERS_MAX}`,
+      );
+    const queue = observedQueue(ask, timed ?? TIME, isOwn, Math.min(WORKERS_MAX, workers));
+    return { name, queue, isTimed: timed !== undefined, isOfProcess };
   });
 }
 
@@ -86,18 +95,13 @@ function callsOf({ isOfProcess }: Controller, ask: Questions): { reads: number; 
 const durationOf = (seconds: number): string =>
   formatUnit('duration', Math.round(Number(significant(seconds)) * NS_PER_S));
 
-function reconcileOf(one: Controller, resource: string, draft: Draft, ask: Questions): Fields {
-  const { name, meanSeconds, isOfProcess } = one;
-  const requeues = ask.rate(
-    RECONCILES,
-    (labels) => labels.controller === name && labels.result === 'requeue_after',
-  );
-  const sets = setsOf(draft, 'customresources').filter((set) => set.resource === resource);
-  const requeue: Fields = requeues
-    ? { requeueAfter: durationOf(Math.max(0.001, sumOf(sets, copiesOf) / requeues)) }
-    : {};
+function reconcileOf(one: Controller, resource: string, objects: number, ask: Questions): Fields {
+  const { queue, isOfProcess } = one;
+  const requeue: Fields =
+    queue.requeues > 0 ? { requeueAfter: durationOf(requeueSeconds(queue, objects)) } : {};
   // The loads from the API server's metrics have the operator's calls already.
-  if (ask.has(REQUESTS)) return { time: durationOf(meanSeconds ?? 0), status: 'never', ...requeue };
+  if (ask.has(REQUESTS))
+    return { time: durationOf(queue.workSeconds), status: 'never', ...requeue };
   const { reads, writes } = callsOf(one, ask);
   const callSeconds = (reads + writes) * (ask.mean(CALL_TIME, isOfProcess) ?? ASSUMED_CALL_S);
   // An apply that changes nothing starts no other reconcile. The status write is one of the writes.
@@ -105,14 +109,37 @@ function reconcileOf(one: Controller, resource: string, draft: Draft, ask: Quest
     count > 0 ? [{ verb, resource, count }] : [],
   );
   return {
-    time: durationOf(Math.max(0, (meanSeconds ?? 0) - callSeconds)),
+    time: durationOf(Math.max(0, queue.workSeconds - callSeconds)),
     ...(calls.length > 0 && { calls }),
     ...requeue,
   };
 }
 
+/** Declares its election, in place of the agent that the dump's Lease has become. */
+function electionOf({ isOfProcess }: Controller, draft: Draft, ask: Questions): Fields {
+  const [own] = ask.series(ELECTION, isOfProcess);
+  if (own === undefined) return {};
+  const lease = own.labels.name;
+  const agents = listOf(draft.get('kubernetes.agents'));
+  const agent = agents.find((one) => textOf(at(one, 'name')).replace(/\.[^.]*$/, '') === lease);
+  // The casts are safe, because an imported scenario has no null or undefined values.
+  if (agent && agents.length === 1) draft.remove('agents');
+  else if (agent) draft.put('kubernetes.agents', agents.filter((one) => one !== agent) as Fields[]);
+  const leaderElection = (at(agent, 'leaderElection') ?? {}) as Fields;
+  // A replaced process has a series too, so count those that ran beside this one at its start.
+  const [start] = own.times;
+  const { length } = ask
+    .series(ELECTION, ({ name }) => name === lease)
+    .filter(({ times }) => times[0] <= start && start <= times[times.length - 1]);
+  return { ...(length > 1 && { replicas: Math.min(REPLICAS_MAX, length) }), leaderElection };
+}
+
 /** Sets the workers of the presets that the dump has. Returns the other controllers. */
-function withoutPresets(all: readonly Controller[], draft: Draft): Controller[] {
+function withoutPresets(
+  all: readonly Controller[],
+  draft: Draft,
+  notes: Diagnostics,
+): Controller[] {
   const used = new Set<Controller>();
   const presets = listOf(draft.get(PATH)).map((entry) => {
     const [, name] =
@@ -120,27 +147,42 @@ function withoutPresets(all: readonly Controller[], draft: Draft): Controller[] 
     const own = all.find((one) => one.name === name);
     if (own !== undefined) used.add(own);
     // The cast is safe, because an imported scenario has no null or undefined values.
-    return { ...(entry as Fields), ...(own && { workers: own.workers }) };
+    return { ...(entry as Fields), ...(own && { workers: own.queue.workers }) };
   });
+  for (const { name, queue } of used) noteMissedWork(name, queue, 0, notes);
   if (presets.length > 0) draft.put(PATH, presets);
   return all.filter((one) => !used.has(one));
 }
 
 export function addOperators(draft: Draft, ask: Questions, notes: Diagnostics): void {
-  const controllers = withoutPresets(controllersOf(ask), draft)
-    .filter(({ meanSeconds }) => meanSeconds !== null)
-    .sort((a, b) => b.busyWorkers / b.workers - a.busyWorkers / a.workers);
+  const controllers = withoutPresets(controllersOf(ask, notes), draft, notes)
+    .filter(({ isTimed, queue }) => isTimed || queue.reconciles > 0)
+    .sort((a, b) => busyShare(b.queue) - busyShare(a.queue));
   const declared = new Map<string, Fields>();
   const skipped: string[] = [];
   for (const one of controllers) {
     const resource = resourceOf(one, draft);
     const name = resource?.split('.')[0] ?? '';
-    if (resource === undefined || declared.has(name) || declared.size === OPERATORS_MAX) {
+    if (
+      resource === undefined ||
+      !one.isTimed ||
+      declared.has(name) ||
+      declared.size === OPERATORS_MAX
+    ) {
       skipped.push(one.name);
       continue;
     }
-    const reconcile = reconcileOf(one, resource, draft, ask);
-    declared.set(name, { name, for: resource, workers: one.workers, reconcile });
+    const sets = setsOf(draft, 'customresources').filter((set) => set.resource === resource);
+    const objects = sumOf(sets, copiesOf);
+    const reconcile = reconcileOf(one, resource, objects, ask);
+    noteMissedWork(one.name, one.queue, objects, notes);
+    declared.set(name, {
+      name,
+      for: resource,
+      workers: one.queue.workers,
+      ...electionOf(one, draft, ask),
+      reconcile,
+    });
   }
   const calls = ask.has(REQUESTS)
     ? 'A time includes API calls, which are among the loads. If you add `calls`, subtract theirs.'
@@ -150,5 +192,12 @@ export function addOperators(draft: Draft, ask: Questions, notes: Diagnostics): 
   draft.append(PATH, [...declared.values()], comment);
   if (skipped.length === 0) return;
   const text = `no operator is declared for the controllers ${listed(skipped)}`;
-  notes.warn('', text, `Import the objects that they reconcile, or add them to ${PATH}.`);
+  notes.warn('', text, `Import their objects and reconcile times, or add them to ${PATH}.`);
+  notes.addGap({
+    kind: 'not-modelled',
+    text: `The scenario lacks the controllers ${listed(skipped)}.`,
+    field: PATH,
+    bias: 'optimistic',
+    affects: [],
+  });
 }

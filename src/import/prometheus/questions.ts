@@ -207,7 +207,8 @@ export class Questions {
   /** Mean of a histogram or summary, by its sum and count; null where nothing was observed. */
   mean(name: string, match?: Match): number | null {
     const count = this.count(`${name}_count`, match);
-    return count > 0 ? this.count(`${name}_sum`, match) / count : null;
+    const hasSum = this.series(`${name}_sum`, match).length > 0;
+    return count > 0 && hasSum ? this.count(`${name}_sum`, match) / count : null;
   }
 
   /** Returns the highest mean of a gauge among processes that eventually report the same value. */

@@ -162,6 +162,19 @@ function spanOf(
   return uptime;
 }
 
+const keyOf = (one: PrometheusSample): string => `${one.name}{${labelsKey(one.labels)}}`;
+
+/** Positive if most counters are higher in `a`. In one process, `a` is then the later scrape. */
+function counterLead(a: Scrape, b: Scrape): number {
+  const others = new Map(b.samples.map((one) => [keyOf(one), one.value]));
+  return a.samples
+    .filter(({ name }) => isCounter(name))
+    .reduce(
+      (lead, one) => lead + (Math.sign(one.value - (others.get(keyOf(one)) ?? one.value)) || 0),
+      0,
+    );
+}
+
 function addProcess(
   { name, scrapes: all }: Process,
   { elapsedSeconds, endSeconds }: { elapsedSeconds: number | undefined; endSeconds: number },
@@ -171,6 +184,8 @@ function addProcess(
   // Sort by time, because a shell glob puts after.txt ahead of before.txt.
   if (all.every(({ lastGcSeconds }) => Number.isFinite(lastGcSeconds))) {
     all.sort((a, b) => a.lastGcSeconds - b.lastGcSeconds || a.cpuSeconds - b.cpuSeconds || 0);
+  } else if (all.every(({ startSeconds }) => startSeconds === all[0].startSeconds)) {
+    all.sort((a, b) => a.atSeconds - b.atSeconds || counterLead(a, b));
   }
   const last = all[all.length - 1];
   const scrapes = all.filter(({ startSeconds }) => !(startSeconds < last.startSeconds - 1));
@@ -184,7 +199,6 @@ function addProcess(
     scrapes.length === 1
       ? [to]
       : scrapes.map((_, i) => to - (span * (scrapes.length - 1 - i)) / (scrapes.length - 1));
-  const keyOf = (one: PrometheusSample): string => `${one.name}{${labelsKey(one.labels)}}`;
   const add = ({ name: metric, labels }: PrometheusSample, time: number, value: number): void => {
     const target: ScrapedLabels = { ...labels, instance: labels.instance ?? name };
     collector.add(metric, target, time, value);

@@ -37,8 +37,10 @@ export interface FieldsRead<T> {
 
 /** The rule of a field that its table does not name. */
 export const UNDECLARED = unread();
-/** A short number with a unit, or the name of a variable that nothing has replaced. */
-const QUOTABLE = /^([+-]?\d{1,5}([.,_ ]\d{1,3}){0,2} ?[a-zA-Z%]{0,5}|\$\{\w+\}|\$[A-Z_]+)$/;
+/** A short number with a unit. */
+const QUOTABLE = /^[+-]?\d{1,5}([.,_ ]\d{1,3}){0,2} ?[a-zA-Z%]{0,5}$/;
+/** A variable that nothing has replaced. */
+const VARIABLE = /^\$(\{\w+(:?[=-]\d{0,5})?\}|[A-Z_]+)$/;
 
 /** Templates write any of these for a list or a mapping without content. */
 const isEmpty = (value: Json): boolean =>
@@ -47,7 +49,9 @@ const isEmpty = (value: Json): boolean =>
 function described(value: Json): string {
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
   if (value === '') return 'empty text';
-  return typeof value === 'boolean' || QUOTABLE.test(`${value}`) ? `\`${value}\`` : 'the value';
+  return typeof value === 'boolean' || [QUOTABLE, VARIABLE].some((form) => form.test(`${value}`))
+    ? `\`${value}\``
+    : 'the value';
 }
 
 function ruleOfKey(rule: FieldTable | KeyedRule<FieldRule>, key: string): FieldRule {
@@ -77,6 +81,9 @@ class Walk {
   readonly malformed: MalformedField[] = [];
   readonly #path: (string | number)[] = [];
 
+  /** One omission covers all that is below it. */
+  #isInOmitted = false;
+
   /** Null counts as absent, as in Kubernetes. */
   read(rule: FieldRule, value: Json | undefined): unknown {
     if (rule === inert || value === null || value === undefined) return undefined;
@@ -91,10 +98,10 @@ class Walk {
   }
 
   #omit(rule: OmittedRule<FieldRule | undefined>, value: Json): unknown {
-    const before = this.omitted.length;
+    if (this.#isInOmitted) return this.read(rule.inner ?? inert, value);
+    this.#isInOmitted = true;
     const copy = this.read(rule.inner ?? inert, value);
-    // One omission covers all that is below it.
-    if (this.omitted.length > before) this.omitted.length = before;
+    this.#isInOmitted = false;
     if (!isStandard(rule, value))
       this.omitted.push({ path: this.#path.slice(), omission: rule.omission });
     return copy;
@@ -125,6 +132,8 @@ class Walk {
   }
 
   #wrong(value: Json, expected: string): undefined {
+    // A variable can get a valid value later, and the scenario does not need this one.
+    if (this.#isInOmitted && typeof value === 'string' && VARIABLE.test(value)) return;
     const text = `${described(value)} is not ${expected}`;
     this.malformed.push({ path: this.#path.slice(), text });
   }

@@ -1,8 +1,9 @@
 /** Reads a JobSet as Jobs. A scenario's JobSet has one Job template, and a real one has several. */
 
 import { groupsBy } from '../../../../engine/core/index.ts';
+import type { GapKind, Omission } from '../../../../spec/scenario/index.ts';
 import type { Reading } from '../../reader/reading.ts';
-import { notModelled, type Read, unread } from '../../reader/rules.ts';
+import { notModelled, type Read, seen, unread } from '../../reader/rules.ts';
 import type { ManifestSource } from '../../reader/source.ts';
 import { count, flag, text } from '../../reader/values.ts';
 import { keyOf, unless } from '../json.ts';
@@ -44,10 +45,14 @@ const JOB_SET_FIELDS = {
       }),
     },
     network: {
-      enableDNSHostnames: notModelled('the absence of its Service', {
-        standard: [true],
-        bias: 'pessimistic',
-      }),
+      enableDNSHostnames: seen(
+        flag,
+        notModelled('the absence of its Service', {
+          standard: [true],
+          bias: 'pessimistic',
+        }),
+      ),
+      publishNotReadyAddresses: seen(flag, unread(false)),
     },
     managedBy: notModelled('managedBy', { standard: ['jobset.sigs.k8s.io/jobset-controller'] }),
     volumeClaimPolicies: notModelled('volumeClaimPolicies', { bias: 'optimistic' }),
@@ -76,6 +81,17 @@ function shapeOf(replicated: ReplicatedJob): string {
   const pod = template?.spec ?? {};
   const containers = pod.containers?.map((one) => ({ ...one, name: '' }));
   return keyOf([job, cleanSpec({ ...pod, containers }), pod.resourceClaims ?? null]);
+}
+
+/** By default, its Service also publishes the pods that are not ready. The model's does not. */
+export function unreadyEndpointsOf({
+  value,
+  object,
+}: JobSetManifest['reading']): Omission<GapKind>[] {
+  const { enableDNSHostnames = true, publishNotReadyAddresses = true } = value.spec?.network ?? {};
+  if (!enableDNSHostnames || !publishNotReadyAddresses) return [];
+  const text = "the endpoints of a JobSet's pods that are not ready";
+  return [{ kind: 'not-modelled', text, object, field: 'spec.network.publishNotReadyAddresses' }];
 }
 
 export function readJobSet(source: ManifestSource): JobSetManifest {

@@ -16,9 +16,10 @@ import {
   seen,
   type TableFor,
   unread,
+  ValueRule,
 } from '../../reader/rules.ts';
 import { choice, count, flag, integer, quantities, text } from '../../reader/values.ts';
-import { at, type Json, type JsonMap } from '../json.ts';
+import { at, isMap, type Json, type JsonMap } from '../json.ts';
 import { CONTAINER, RESOURCES } from './container.ts';
 import { metadataKeys, selectedLabels } from './metadata.ts';
 import { PLACEMENT } from './placement.ts';
@@ -45,6 +46,9 @@ interface CurrentPodSpec extends PodSpec {
   workloadRef?: { name: string; podGroup: string };
 }
 
+/** It is mounted like a directory of the host. A field that is no mapping is no source. */
+const otherSource = new ValueRule('a volume source', (value) => (isMap(value) ? {} : null));
+
 const VOLUME = {
   name: text,
   persistentVolumeClaim: { claimName: text, readOnly: flag },
@@ -56,8 +60,7 @@ const VOLUME = {
   },
   downwardAPI: { defaultMode: inert },
   emptyDir: {},
-  // Any other source is mounted like a directory of the host.
-  [OTHER_FIELDS]: seen({}),
+  [OTHER_FIELDS]: seen(otherSource),
 } satisfies TableFor<Volume>;
 
 const CLAIM_NAMES = { resourceClaimName: text, resourceClaimTemplateName: text };
