@@ -19,7 +19,7 @@ test('import writes a valid scenario and counts used and skipped objects', async
     const files = [example('cluster.json'), example('kubeadm.yaml')];
     const imported = await call(['import', ...files, '--out', out]);
     assert.equal(imported.code, 0, imported.err);
-    assert.match(imported.out, /16 \(Voucher\)/);
+    assert.match(imported.out, /16 \(Voucher \S+\)/);
     record(answerText(imported));
     assert.equal((await call(['validate', out])).code, 0);
     const run = await call(['run', out, '--out', join(path, 'results')]);

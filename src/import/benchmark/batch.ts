@@ -7,7 +7,7 @@ import type { BatchKind } from '../kubernetes/batch/kinds.ts';
 import { podGroupOf } from '../kubernetes/batch/links.ts';
 import { compact, type JsonMap, numberOf } from '../kubernetes/json.ts';
 import { LABEL_QUEUE_PRIORITY, type WorkloadManifest } from '../kubernetes/manifests/workload.ts';
-import type { ManifestSource } from '../reader/source.ts';
+import type { ObjectSource } from '../reader/source.ts';
 
 export type BatchCluster = Pick<KubernetesScenario, 'nodeGroups' | 'operators'>;
 
@@ -33,7 +33,7 @@ export class BenchmarkBatch {
   }
 
   /** Returns true if later workloads can refer to this object. */
-  add(kind: BatchKind | undefined, source: ManifestSource): boolean {
+  add(kind: BatchKind | undefined, source: ObjectSource): boolean {
     if (kind === 'ClusterQueue' || kind === 'LocalQueue')
       this.#skip(`the spec of a ${kind}`, "a Job's label names a queue of kubernetes.operators");
     if (kind !== 'ResourceClaim' && kind !== 'ResourceClaimTemplate') return false;

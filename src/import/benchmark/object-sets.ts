@@ -17,7 +17,7 @@ import { podSpecOf } from '../kubernetes/pod-spec.ts';
 import { runTimeOf, UNREAD_SLEEP } from '../kubernetes/run-time.ts';
 import { StorageCollector } from '../kubernetes/storage.ts';
 import type { OmissionSink } from '../reader/reading.ts';
-import { ManifestSource } from '../reader/source.ts';
+import { ObjectSource } from '../reader/source.ts';
 import type { AssumedLabels } from './assumed-labels.ts';
 import { type BatchCluster, BenchmarkBatch } from './batch.ts';
 import { podBytes } from './sizes.ts';
@@ -55,7 +55,7 @@ export class ObjectSets implements OmissionSink {
     if (known !== undefined) return known;
     const { kind } = ref;
     const object = { kind, namespace: '', name: textOf(at(manifest, 'metadata', 'name')) };
-    const source = new ManifestSource(manifest, { object, place: NOWHERE, bytes: 0 }, this);
+    const source = new ObjectSource(manifest, { object, place: NOWHERE, bytes: 0 }, this);
     if (ref.resource === JOB_SET.resource && this.#batch.hasJobSets)
       return this.#jobSet(source, manifest);
     if (this.#batch.add(batchKindOf(manifest), source)) this.#workloads = new WeakMap();
@@ -74,13 +74,13 @@ export class ObjectSets implements OmissionSink {
     if (kind !== 'unread-field') this.#skip(`${field} of a ${object?.kind}`, text);
   }
 
-  #pod(source: ManifestSource): PodManifest {
+  #pod(source: ObjectSource): PodManifest {
     const pod = readPod(source);
     if (pod.node !== '') this.#skip('nodeName of a Pod', 'not modelled');
     return pod;
   }
 
-  #other(source: ManifestSource): ObjectSetScenario | null {
+  #other(source: ObjectSource): ObjectSetScenario | null {
     const { kind } = source.object;
     if (kind === 'PriorityClass' || kind === 'StorageClass') this.#workloads = new WeakMap();
     const content = kind === 'PriorityClass' ? this.#priorities.add(source) : readContent(source);
@@ -104,7 +104,7 @@ export class ObjectSets implements OmissionSink {
     return compact({ storageClass: this.#defaultClass, ...this.#storage.withClass(claim) });
   }
 
-  #jobSet(source: ManifestSource, manifest: JsonMap): ObjectSetScenario {
+  #jobSet(source: ObjectSource, manifest: JsonMap): ObjectSetScenario {
     const [first, ...others] = readJobSet(source).parts;
     if (first === undefined) throw new BenchmarkError('spec.replicatedJobs has no Jobs');
     for (const name of others.flatMap(({ names }) => names))

@@ -10,7 +10,7 @@ import { hasPodEnded } from '../kubernetes/manifests/pod.ts';
 import { setNameOf } from '../kubernetes/other-objects.ts';
 import { pathKey } from '../reader/paths.ts';
 import { inert, OTHER_FIELDS } from '../reader/rules.ts';
-import type { ManifestSource } from '../reader/source.ts';
+import type { ObjectSource } from '../reader/source.ts';
 import { count, text } from '../reader/values.ts';
 import { timestampNs } from '../timestamp.ts';
 import { ageTrend, OBJECTS_MIN } from './age-trend.ts';
@@ -59,7 +59,7 @@ export class CreationTimes {
   /** A dump does not say when it was taken. Its latest time stands for that. */
   #now = 0;
 
-  add(source: ManifestSource): void {
+  add(source: ObjectSource): void {
     const time = timeOf(source.created);
     if (!(time > 0)) return;
     const {

@@ -7,7 +7,7 @@ import { NOWHERE, type ObjectField, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
 import { objectText } from '../reader/paths.ts';
 import type { ObjectOrigin, ObjectReading } from '../reader/reading.ts';
-import { MalformedManifest, ManifestSource } from '../reader/source.ts';
+import { MalformedManifest, ObjectSource } from '../reader/source.ts';
 import { BatchCollector } from './batch/collector.ts';
 import { type BatchKind, batchKindOf, KUEUE_GROUP, NAMESPACED_BATCH_KINDS } from './batch/kinds.ts';
 import { Configuration } from './configuration.ts';
@@ -85,7 +85,7 @@ export class Collector implements DumpSink {
   readonly #seen = new Map<string, string>();
   /** By the kind of a list: whether its last page is missing. */
   readonly #isCut = new Map<string, boolean>();
-  readonly #sources = new Map<Json, ManifestSource>();
+  readonly #sources = new Map<Json, ObjectSource>();
   broke = false;
 
   constructor(cluster?: KnownCluster) {
@@ -172,7 +172,7 @@ export class Collector implements DumpSink {
     }
     const bytes = storedBytes(value);
     this.tally.read(kind, bytes);
-    const source = new ManifestSource(
+    const source = new ObjectSource(
       value,
       { object: identityOf(value, place), place, bytes },
       this.tally,
@@ -197,7 +197,7 @@ export class Collector implements DumpSink {
   }
 
   /** `value` only decides which importer gets the source. */
-  #manifest(source: ManifestSource, value: JsonMap): void {
+  #manifest(source: ObjectSource, value: JsonMap): void {
     const {
       object: { kind, name },
       place,
@@ -233,7 +233,7 @@ export class Collector implements DumpSink {
     return other === null ? null : [other];
   }
 
-  #isTwice(source: ManifestSource): boolean {
+  #isTwice(source: ObjectSource): boolean {
     const { object, group, place } = source;
     // Built-in kinds have moved between groups.
     const key = `${isBuiltInGroup(group) ? '' : group} ${objectText(object)}`;
@@ -243,7 +243,7 @@ export class Collector implements DumpSink {
     return first !== undefined;
   }
 
-  #named(source: ManifestSource, batchKind?: BatchKind): void {
+  #named(source: ObjectSource, batchKind?: BatchKind): void {
     const {
       object: { kind },
       group,
@@ -272,7 +272,7 @@ export class Collector implements DumpSink {
     } else this.#other(readContent(source), group);
   }
 
-  #accept({ reading }: ManifestSource): void {
+  #accept({ reading }: ObjectSource): void {
     this.tally.accept(reading!);
   }
 
@@ -280,7 +280,7 @@ export class Collector implements DumpSink {
     this.#waiting.push(() => this.workloads.add(workload));
   }
 
-  #batchObject(source: ManifestSource, kind: BatchKind): void {
+  #batchObject(source: ObjectSource, kind: BatchKind): void {
     // A cluster that manifests go on top of has these CRDs with and without them.
     if (!this.cluster && !isBuiltInGroup(source.group)) this.crds.see(kind, source.group);
     if (kind === 'JobSet') {
@@ -295,7 +295,7 @@ export class Collector implements DumpSink {
   }
 
   /** The simulated Kueue creates the Workloads of the Jobs in its queues. */
-  #queuedWorkload(source: ManifestSource): void {
+  #queuedWorkload(source: ObjectSource): void {
     const isOfJob = ['Job', 'JobSet'].includes(ownerKindOf(source));
     const content = readContent(source);
     this.#waiting.push(() => {
@@ -304,7 +304,7 @@ export class Collector implements DumpSink {
     });
   }
 
-  #pod(source: ManifestSource): void {
+  #pod(source: ObjectSource): void {
     if (isComponentPod(source)) {
       const note = this.tally.noteAt(source.place, source);
       this.configuration.component(readComponentPod(source, note), note);
@@ -317,12 +317,12 @@ export class Collector implements DumpSink {
     else this.#waiting.push(() => this.workloads.addPod(pod));
   }
 
-  #configure(source: ManifestSource): void {
+  #configure(source: ObjectSource): void {
     readConfiguration(source, this.configuration, this.tally.noteAt(source.place, source));
     this.#accept(source);
   }
 
-  #webhooks(source: ManifestSource): void {
+  #webhooks(source: ObjectSource): void {
     const kind = source.object.kind.startsWith('Mutating') ? 'mutating' : 'validating';
     this.configuration.webhookConfiguration(kind, source.read(WEBHOOK_CONFIGURATION));
     this.#accept(source);
@@ -351,14 +351,14 @@ export class Collector implements DumpSink {
     }
     const kind = kindOf(value);
     if (!CONFIGURATION_KINDS.includes(kind)) return;
-    const source = new ManifestSource(mapOf(value), { ...holder, ...unnamed(kind) }, this.tally);
+    const source = new ObjectSource(mapOf(value), { ...holder, ...unnamed(kind) }, this.tally);
     readConfiguration(source, this.configuration, note);
     this.#accept(source);
   }
 }
 
 const unnamed = (kind: string): ObjectField => ({ object: { kind, namespace: '', name: '' } });
-const ownerKindOf = (source: ManifestSource): string =>
+const ownerKindOf = (source: ObjectSource): string =>
   controllerOf(source.peek(OWNED).metadata)?.kind ?? '';
 const baseName = ({ file }: Place): string => file.replace(/^.*[\\/]/, '');
 

@@ -1,6 +1,6 @@
 /** Reads the documents that configure a component, in a file of their own or inside an object. */
 
-import type { ManifestSource } from '../reader/source.ts';
+import type { ObjectSource } from '../reader/source.ts';
 import type { Configuration } from './configuration.ts';
 import { ENCRYPTION_CONFIGURATION, encryptionOf } from './manifests/encryption-configuration.ts';
 import { PROXY_CONFIGURATION } from './manifests/kube-proxy-configuration.ts';
@@ -21,7 +21,7 @@ export const CONFIGURATION_KINDS: readonly string[] = [
 ];
 
 export function readConfiguration(
-  source: ManifestSource,
+  source: ObjectSource,
   into: Configuration,
   note: NoteTaker,
 ): void {

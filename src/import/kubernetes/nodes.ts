@@ -4,7 +4,7 @@ import { LABEL_HOSTNAME, LABEL_ZONE } from '../../../spec/objects/index.ts';
 import { formatUnit, unitsOf } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import type { Reading } from '../reader/reading.ts';
-import type { ManifestSource } from '../reader/source.ts';
+import type { ObjectSource } from '../reader/source.ts';
 import { nanoOf } from '../reader/values.ts';
 import { compact, type JsonMap, keyOf, mapOf, textOf } from './json.ts';
 import { readVolumeLimits } from './manifests/csi-node.ts';
@@ -87,7 +87,7 @@ export class NodeCollector {
   }
 
   /** Records a CSINode's volume limits. The Node of the same name may come later in the dump. */
-  addDrivers(source: ManifestSource): void {
+  addDrivers(source: ObjectSource): void {
     this.#volumeLimits.set(source.object.name, readVolumeLimits(source));
   }
 

@@ -44,7 +44,7 @@ export function cleanSpec(given: PodSpecManifest = {}): PodSpecManifest {
   });
 }
 
-/** The clean spec of a workload. It records the ports and the commands that the scenario follows. */
+/** The clean spec of a workload. It records the ports and commands that the scenario follows. */
 export function podSpecOf({
   reading,
   template: { spec = {} },

@@ -20,6 +20,8 @@ import type { ImportTally } from './tally.ts';
 const REPAIRS_MAX = 20;
 /** The error code for a scenario file that exceeds the size limit. */
 const TOO_LARGE = 'WT1013';
+/** Well below that limit. Parsing the text is slow, and adds only the check of its size. */
+const SHORT_TEXT_CHARS = 8_000_000;
 /** Matches the node group index in paths of settings that all groups share (not maxPods). */
 const OF_ALL_GROUPS = /(?<=nodeGroups\[)\d+(?=\]\.(kubelet|kubeProxy)\.(?!maxPods))/;
 
@@ -33,12 +35,13 @@ export function repaired(
   tally: ImportTally,
   isDataOnly = false,
 ): ValidScenario | null {
-  if (isDataOnly && parseScenarioData(value, { file: 'the scenario' }).problems.length === 0)
-    return { yaml: null, value };
+  const isValid = parseScenarioData(value, { file: 'the scenario' }).problems.length === 0;
+  if (isValid && isDataOnly) return { yaml: null, value };
   let current: Json = value;
   for (let i = 0; i < REPAIRS_MAX; i++) {
     // The cast is safe: `compact` has removed all nulls.
     const text = printYaml(current as YamlValue);
+    if (isValid && text.length < SHORT_TEXT_CHARS) return { yaml: text, value: current };
     const { problems } = parseScenario(text, { file: 'the scenario' });
     if (problems.length === 0) return { yaml: text, value: current };
     const objects = listOf(at(current, 'kubernetes', 'objects'));

@@ -1,4 +1,4 @@
-/** Applies a field table to a value: copies what is read, and lists what is omitted or malformed. */
+/** Applies a field table: copies what is read, and lists what is omitted or malformed. */
 
 import type { Omission } from '../../../spec/scenario/index.ts';
 import { isList, isMap, type Json, keyOf } from '../kubernetes/json.ts';

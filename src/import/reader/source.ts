@@ -28,7 +28,7 @@ export function missingField(reading: Reading, path: FieldPath): MalformedManife
   return new MalformedManifest(reading, [{ path, text: 'it is missing' }]);
 }
 
-export class ManifestSource implements ObjectOrigin {
+export class ObjectSource implements ObjectOrigin {
   readonly object: OmissionObject;
   readonly place: Place;
   readonly bytes: number;

@@ -50,8 +50,15 @@ export interface DeployerOmission extends Omission {
   readonly value: Json;
 }
 
+/** A field of the wrong shape counts as unsupported. */
 export function omittedFields(table: FieldTable, object: Json | undefined): DeployerOmission[] {
-  return readFields(table, object).omitted.map(({ path, omission }) => ({
+  if (Array.isArray(object)) return object.flatMap((item) => omittedFields(table, item));
+  const { omitted, malformed } = readFields(table, object);
+  const unusable = malformed.map(({ path, text }) => ({
+    path,
+    omission: { kind: 'unread-field', text },
+  }));
+  return [...omitted, ...unusable].map(({ path, omission }) => ({
     ...omission,
     field: path.filter((step) => typeof step === 'string').join('.'),
     // The cast is safe, because the reader has followed this path.

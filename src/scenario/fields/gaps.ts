@@ -6,7 +6,7 @@ const objectGroup = {
   name: 'gapObject',
   description: 'A Kubernetes object.',
   fields: {
-    kind: field.string({ description: 'Its kind.', required: true, example: 'ClusterQueue' }),
+    kind: field.string({ description: 'Its kind.', default: '', example: 'ClusterQueue' }),
     namespace: field.string({ description: 'Its namespace.', default: '', example: 'shop' }),
     name: field.string({ description: 'Its name.', default: '', example: 'team' }),
   },

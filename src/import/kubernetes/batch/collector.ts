@@ -5,7 +5,7 @@ import { LABEL_QUEUE } from '../../../../spec/objects/index.ts';
 import { readPodSpec } from '../../../scenario/index.ts';
 import { listed } from '../../listed.ts';
 import type { OmitField } from '../../reader/reading.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { compact, type JsonMap, keyOf, numberOf } from '../json.ts';
 import type { KnownCluster } from '../known-cluster.ts';
 import { ImportedGangs } from '../manifests/pod-group.ts';
@@ -63,7 +63,7 @@ export class BatchCollector {
     this.#isLayer = cluster !== undefined;
   }
 
-  add(kind: Exclude<BatchKind, 'JobSet'>, source: ManifestSource): void {
+  add(kind: Exclude<BatchKind, 'JobSet'>, source: ObjectSource): void {
     if (kind === 'PodGroup') this.#gangs.addGroup(source);
     else if (kind === 'Workload') this.#gangs.addWorkload(source);
     else if (kind === 'DeviceClass') this.devices.addClass(source);

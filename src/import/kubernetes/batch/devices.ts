@@ -7,7 +7,7 @@ import { compareText, groupBy, groupsBy } from '../../../../engine/core/index.ts
 import type { Bias } from '../../../../spec/scenario/index.ts';
 import { objectText, pathKey } from '../../reader/paths.ts';
 import type { OmitField } from '../../reader/reading.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { type DeviceClassManifest, readDeviceClass } from '../manifests/device-class.ts';
 import type { PodTemplateManifest } from '../manifests/pod-template.ts';
 import {
@@ -32,15 +32,15 @@ export class Devices {
     this.#ofCluster = ofCluster;
   }
 
-  addClass(source: ManifestSource): void {
+  addClass(source: ObjectSource): void {
     this.#classes.set(source.object.name, readDeviceClass(source));
   }
 
-  addClaim(source: ManifestSource): void {
+  addClaim(source: ObjectSource): void {
     this.#claims.set(objectText(source.object), readDeviceClaim(source));
   }
 
-  addSlice(source: ManifestSource): void {
+  addSlice(source: ObjectSource): void {
     const slice = readSlice(source);
     if (slice !== undefined) this.#slices.push(slice);
   }

@@ -3,7 +3,7 @@
 import { LABEL_QUEUE, type ResourceList } from '../../../../spec/objects/index.ts';
 import { listed } from '../../listed.ts';
 import type { OmitField } from '../../reader/reading.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { type JsonMap, trimmed } from '../json.ts';
 import {
   type ClusterQueueManifest,
@@ -73,7 +73,7 @@ export class Queues {
     return [...this.#queues.values()].map(({ fields }) => fields);
   }
 
-  add(source: ManifestSource): void {
+  add(source: ObjectSource): void {
     const { kind, namespace, name } = source.object;
     if (kind === 'ClusterQueue') {
       const manifest = readClusterQueue(source);

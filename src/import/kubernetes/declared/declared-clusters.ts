@@ -3,7 +3,7 @@
 import { compareText } from '../../../../engine/core/index.ts';
 import { listed } from '../../listed.ts';
 import type { Read } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { text, texts } from '../../reader/values.ts';
 import type { Configuration } from '../configuration.ts';
 import { type JsonMap, textOf } from '../json.ts';
@@ -66,7 +66,7 @@ export class DeclaredClusters {
   }
 
   /** Returns whether the object is of such a tool. A capture has only its name and size. */
-  add(source: ManifestSource, value: JsonMap): boolean {
+  add(source: ObjectSource, value: JsonMap): boolean {
     const { kind, name } = source.object;
     const tool = value[STORED_BYTES] === undefined ? provisioningToolOf(value) : null;
     if (tool === null) return false;
@@ -79,7 +79,7 @@ export class DeclaredClusters {
    * Reads the cluster, and returns the objects that are ordinary custom resources. Beside Nodes,
    * those from a server are the contents of a management cluster, and describe other clusters.
    */
-  finish(hasNodes: boolean): ManifestSource[] {
+  finish(hasNodes: boolean): ObjectSource[] {
     const held = this.#held.splice(0).sort((a, b) => compareText(a.name, b.name));
     const own = held.filter((one) => !(hasNodes && isFromServer(one)));
     const isDescribed = own.length > 0 && this.#read(own);

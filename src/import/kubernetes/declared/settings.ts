@@ -1,7 +1,7 @@
 /** Reads the values that all provisioning tools share. */
 
 import { parseManifest } from '../../../scenario/index.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import type { Configuration } from '../configuration.ts';
 import { type JsonMap, mapOf, numberOf, textOf } from '../json.ts';
 import { unmodelled, unreadPart } from '../omissions.ts';
@@ -11,7 +11,7 @@ import type { NoteTaker } from '../tally.ts';
 export interface Declared {
   readonly kind: string;
   readonly name: string;
-  readonly source: ManifestSource;
+  readonly source: ObjectSource;
   readonly note: NoteTaker;
 }
 

@@ -4,7 +4,7 @@ import type { Bias } from '../../../../spec/scenario/index.ts';
 import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
 import type { Reading } from '../../reader/reading.ts';
 import { notModelled, type OmittedRule, type Read, seen, unread } from '../../reader/rules.ts';
-import { type ManifestSource, missingField } from '../../reader/source.ts';
+import { missingField, type ObjectSource } from '../../reader/source.ts';
 import { choice, nanoOf, quantity, text } from '../../reader/values.ts';
 import { compact, type Json, type JsonMap, unless } from '../json.ts';
 import { ANY_OBJECT } from './metadata.ts';
@@ -53,7 +53,7 @@ export interface ClusterQueueManifest {
   readonly quotas: ReadonlyMap<string, bigint>;
 }
 
-export function readClusterQueue(source: ManifestSource): ClusterQueueManifest {
+export function readClusterQueue(source: ObjectSource): ClusterQueueManifest {
   const reading = source.read(CLUSTER_QUEUE);
   const quotas = new Map<string, bigint>();
   const omit = <Part extends object>(part: Part, key: keyof Part, what: string): void =>

@@ -3,7 +3,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.js';
 import type { Reading } from '../../reader/reading.ts';
 import { inert, OTHER_FIELDS, type Read, seen, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { text } from '../../reader/values.ts';
 import { isSetting } from '../allow-list.ts';
 import { managedEtcdOf, programOf } from '../container-command.ts';
@@ -43,7 +43,7 @@ const OWNERSHIP = {
   [OTHER_FIELDS]: inert,
 };
 
-export function isComponentPod(source: ManifestSource): boolean {
+export function isComponentPod(source: ObjectSource): boolean {
   const { metadata } = source.peek(OWNERSHIP);
   const owner = controllerOf(metadata);
   // Outside kube-system, such pods belong to an application or to a hosted control plane.
@@ -63,7 +63,7 @@ function useFlags(reading: Reading, words: readonly string[] = []): void {
   }
 }
 
-export function readComponentPod(source: ManifestSource, note: NoteTaker): ComponentPod {
+export function readComponentPod(source: ObjectSource, note: NoteTaker): ComponentPod {
   const reading = source.read(COMPONENT_POD, skipping(note));
   for (const container of reading.value.spec?.containers ?? []) {
     const program = programOf(container);

@@ -2,7 +2,7 @@
 
 import type { ConfigMap } from 'kubernetes-types/core/v1.js';
 import { NOT_READ, OmittedRule, sizeOnly, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { flag, texts } from '../../reader/values.ts';
 import { ANY_OBJECT } from './metadata.ts';
 import type { ObjectContent } from './readers.ts';
@@ -26,7 +26,7 @@ const OF_KUBEADM = {
   data: new OmittedRule({ ...NOT_READ, text: 'only some of its settings are read' }, [], texts),
 } satisfies TableFor<ConfigMap>;
 
-export function readConfigMap(source: ManifestSource): ObjectContent {
+export function readConfigMap(source: ObjectSource): ObjectContent {
   const { namespace, name } = source.object;
   if (namespace !== 'kube-system' || !Object.hasOwn(CONFIG_MAPS, name)) {
     const reading = source.read(CONFIG_MAP);

@@ -4,7 +4,7 @@ import type { CronJob } from 'kubernetes-types/batch/v1.js';
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { formatUnit } from '../../../scenario/index.ts';
 import { inert, notModelled, type TableFor, unread, ValueRule } from '../../reader/rules.ts';
-import { type ManifestSource, missingField } from '../../reader/source.ts';
+import { missingField, type ObjectSource } from '../../reader/source.ts';
 import { choice, count, flag } from '../../reader/values.ts';
 import { cronPeriodS } from '../cron.ts';
 import { textOf, unless } from '../json.ts';
@@ -32,7 +32,7 @@ const CRON_JOB = {
   },
 } satisfies TableFor<CronJob>;
 
-export function readCronJob(source: ManifestSource): WorkloadManifest {
+export function readCronJob(source: ObjectSource): WorkloadManifest {
   const reading = source.read(CRON_JOB);
   const { spec = {} } = reading.value;
   if (spec.schedule === undefined) throw missingField(reading, ['spec', 'schedule']);

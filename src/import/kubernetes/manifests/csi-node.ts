@@ -2,7 +2,7 @@
 
 import type { CSINode } from 'kubernetes-types/storage/v1.js';
 import { inert, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, text } from '../../reader/values.ts';
 import { compact, type JsonMap } from '../json.ts';
 import { ANY_OBJECT } from './metadata.ts';
@@ -13,7 +13,7 @@ const CSI_NODE = {
 } satisfies TableFor<CSINode>;
 
 /** The limits on attached volumes, by driver. */
-export function readVolumeLimits(source: ManifestSource): JsonMap {
+export function readVolumeLimits(source: ObjectSource): JsonMap {
   const drivers = source.read(CSI_NODE).value.spec?.drivers ?? [];
   return compact(
     Object.fromEntries(drivers.map(({ name = '', allocatable }) => [name, allocatable?.count])),

@@ -26,7 +26,7 @@ import {
   type TableFor,
   unread,
 } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { anyMapping, choice, text } from '../../reader/values.ts';
 import { at, compact, isMap, type Json, type JsonMap, jsonBytes, mapOf } from '../json.ts';
 import { kindInGroup } from '../kinds.ts';
@@ -119,7 +119,7 @@ export class CrdCollector {
     return [...this.#seen].filter((kind) => !this.#defined.has(kind));
   }
 
-  add(source: ManifestSource): void {
+  add(source: ObjectSource): void {
     const crd = source.read(CRD).value;
     const { group = '', names: { kind = '', plural = '' } = {}, scope } = crd.spec ?? {};
     const resource = `${plural}.${group}`;

@@ -2,7 +2,7 @@
 
 import type { DaemonSet } from 'kubernetes-types/apps/v1.js';
 import { type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count, countOrPercent } from '../../reader/values.ts';
 import { unless } from '../json.ts';
 import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
@@ -22,7 +22,7 @@ const DAEMON_SET = {
 
 const isAboveZero = (amount = '0'): boolean => Number.parseInt(amount, 10) > 0;
 
-export function readDaemonSet(source: ManifestSource): WorkloadManifest {
+export function readDaemonSet(source: ObjectSource): WorkloadManifest {
   const reading = source.read(DAEMON_SET);
   const { spec = {} } = reading.value;
   const { type, rollingUpdate } = spec.updateStrategy ?? {};

@@ -2,7 +2,7 @@
 
 import type { Deployment } from 'kubernetes-types/apps/v1.js';
 import type { TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count, countOrPercent, flag } from '../../reader/values.ts';
 import { unless } from '../json.ts';
 import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
@@ -23,7 +23,7 @@ const DEPLOYMENT = {
   },
 } satisfies TableFor<Deployment>;
 
-export function readDeployment(source: ManifestSource): WorkloadManifest {
+export function readDeployment(source: ObjectSource): WorkloadManifest {
   const reading = source.read(DEPLOYMENT);
   const { spec = {} } = reading.value;
   const { type, rollingUpdate } = spec.strategy ?? {};

@@ -2,7 +2,7 @@
 
 import type { Reading } from '../../reader/reading.ts';
 import { type Read, seen } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { text } from '../../reader/values.ts';
 import { ANY_OBJECT } from './metadata.ts';
 
@@ -23,7 +23,7 @@ export interface DeviceClassManifest {
   readonly extendedName?: string;
 }
 
-export function readDeviceClass(source: ManifestSource): DeviceClassManifest {
+export function readDeviceClass(source: ObjectSource): DeviceClassManifest {
   const reading = source.read(DEVICE_CLASS);
   const { spec } = reading.value;
   const { name } = source.object;

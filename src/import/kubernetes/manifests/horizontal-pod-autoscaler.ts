@@ -3,7 +3,7 @@
 import type * as v1 from 'kubernetes-types/autoscaling/v1.js';
 import type * as v2 from 'kubernetes-types/autoscaling/v2.js';
 import { inert, notModelled, OTHER_FIELDS, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, text } from '../../reader/values.ts';
 import { compact } from '../json.ts';
 import { kindOf } from '../kinds.ts';
@@ -44,7 +44,7 @@ const AUTOSCALER = {
   },
 } satisfies TableFor<Omit<v1.HorizontalPodAutoscaler, 'apiVersion'> & v2.HorizontalPodAutoscaler>;
 
-export function readAutoscaler(source: ManifestSource): ObjectContent {
+export function readAutoscaler(source: ObjectSource): ObjectContent {
   const reading = source.read(AUTOSCALER);
   const { spec = {}, status } = reading.value;
   const { metrics = [], scaleTargetRef, minReplicas, maxReplicas = 10 } = spec;

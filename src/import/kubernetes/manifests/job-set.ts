@@ -4,7 +4,7 @@ import { groupsBy } from '../../../../engine/core/index.ts';
 import type { GapKind, Omission } from '../../../../spec/scenario/index.ts';
 import type { Reading } from '../../reader/reading.ts';
 import { notModelled, type Read, seen, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, flag, text } from '../../reader/values.ts';
 import { keyOf, unless } from '../json.ts';
 import { cleanSpec } from '../pod-spec.ts';
@@ -94,7 +94,7 @@ export function unreadyEndpointsOf({
   return [{ kind: 'not-modelled', text, object, field: 'spec.network.publishNotReadyAddresses' }];
 }
 
-export function readJobSet(source: ManifestSource): JobSetManifest {
+export function readJobSet(source: ObjectSource): JobSetManifest {
   const reading = source.read(JOB_SET_FIELDS);
   const { spec = {}, status } = reading.value;
   const wanted = spec.replicatedJobs?.filter(({ replicas }) => replicas !== 0) ?? [];

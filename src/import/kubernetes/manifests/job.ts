@@ -10,7 +10,7 @@ import {
   type TableFor,
   unread,
 } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count, flag } from '../../reader/values.ts';
 import { type JsonMap, unless } from '../json.ts';
 import { CONDITIONS } from './metadata.ts';
@@ -65,7 +65,7 @@ export function jobFields(reading: Reading, spec: Read<typeof JOB_SPEC>, succeed
   };
 }
 
-export function readJob(source: ManifestSource): WorkloadManifest {
+export function readJob(source: ObjectSource): WorkloadManifest {
   const reading = source.read(JOB);
   const { spec = {}, status } = reading.value;
   const paused = spec.parallelism === 0 ? 'it is suspended' : undefined;

@@ -70,7 +70,7 @@ function component(program: KopsProgram): KeyedRule<FlagRule | KeyedRule<FlagRul
 }
 
 /** kOps keeps some fields of a KubeletConfiguration under the names of their flags. */
-export const KOPS_KUBELET = { ...KUBELET_CONFIGURATION, eventQPS: decimal };
+const KOPS_KUBELET = { ...KUBELET_CONFIGURATION, eventQPS: decimal };
 
 export const KOPS_ADD_ONS = [
   'awsLoadBalancerController',

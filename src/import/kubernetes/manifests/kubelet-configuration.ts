@@ -5,7 +5,7 @@ import { choice, count, countOrDefault, decimal, duration, flag } from '../../re
 import { compact, type JsonMap, unless } from '../json.ts';
 
 /** Each becomes the scenario field of the same name. */
-export const KUBELET_SETTINGS = {
+const KUBELET_SETTINGS = {
   kubeAPIQPS: decimal,
   eventRecordQPS: decimal,
   serializeImagePulls: flag,

@@ -4,7 +4,7 @@ import type { Lease } from 'kubernetes-types/coordination/v1.js';
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { formatUnit } from '../../../scenario/index.ts';
 import { inert, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { countOrDefault, text } from '../../reader/values.ts';
 import { timestampNs } from '../../timestamp.ts';
 import { compact, type JsonMap } from '../json.ts';
@@ -50,7 +50,7 @@ export class LeaseCollector {
     this.#tally = tally;
   }
 
-  add(source: ManifestSource): void {
+  add(source: ObjectSource): void {
     const reading = source.read(LEASE);
     const { spec } = reading.value;
     const { name, namespace } = source.object;

@@ -6,7 +6,7 @@
 import type { LimitRange } from 'kubernetes-types/core/v1.js';
 import { readFields } from '../../reader/read-fields.ts';
 import { type Read, seen, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { type QuantityValue, quantities, text } from '../../reader/values.ts';
 import { type Json, trimmed } from '../json.ts';
 import type { ContainerManifest } from './container.ts';
@@ -69,7 +69,7 @@ export function withLimitRanges(spec: Json, ranges: readonly Json[]): PodSpecMan
 export class LimitRanges {
   readonly #byNamespace = new Map<string, RangeManifest[]>();
 
-  add(source: ManifestSource): ObjectContent {
+  add(source: ObjectSource): ObjectContent {
     const reading = source.read(LIMIT_RANGE);
     const { namespace } = source.object;
     for (const item of reading.value.spec?.limits ?? [])

@@ -3,7 +3,7 @@
 import type { Namespace } from 'kubernetes-types/core/v1.js';
 import { LABEL_NAME } from '../../../../spec/objects/index.ts';
 import { type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { ANY_OBJECT, METADATA, selectedLabels } from './metadata.ts';
 import type { ObjectContent } from './readers.ts';
 
@@ -13,7 +13,7 @@ const NAMESPACE = {
   spec: { finalizers: unread(['kubernetes']) },
 } satisfies TableFor<Namespace>;
 
-export function readNamespace(source: ManifestSource): ObjectContent {
+export function readNamespace(source: ObjectSource): ObjectContent {
   const reading = source.read(NAMESPACE);
   const { [LABEL_NAME]: _, ...labels } = reading.value.metadata?.labels ?? {};
   return { reading, fields: { labels } };

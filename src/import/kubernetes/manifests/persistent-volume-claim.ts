@@ -10,7 +10,7 @@ import {
   type TableFor,
   unread,
 } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, nanoOf, type QuantityValue, quantity, text } from '../../reader/values.ts';
 import { compact, trimmed } from '../json.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
@@ -53,7 +53,7 @@ const CLAIM = {
 } satisfies TableFor<PersistentVolumeClaim>;
 
 /** An entry of an object set's `claims`. */
-export type ClaimTemplate = Readonly<Partial<Record<'name' | 'storageClass' | 'size', string>>>;
+export type ClaimEntry = Readonly<Partial<Record<'name' | 'storageClass' | 'size', string>>>;
 
 /** Converts a quantity to a size in scenario syntax. */
 export function storageOf(amount: QuantityValue | undefined): string | undefined {
@@ -67,7 +67,7 @@ export function classOf({ metadata, spec }: Read<typeof CLASSED>): string | unde
   return name === '' ? NO_CLASS : name;
 }
 
-export function claimTemplateOf(claim: Read<typeof CLAIM_TEMPLATE>): ClaimTemplate {
+export function claimTemplateOf(claim: Read<typeof CLAIM_TEMPLATE>): ClaimEntry {
   return trimmed({
     name: claim.metadata?.name,
     storageClass: classOf(claim),
@@ -75,7 +75,7 @@ export function claimTemplateOf(claim: Read<typeof CLAIM_TEMPLATE>): ClaimTempla
   });
 }
 
-export function readClaim(source: ManifestSource): ObjectContent {
+export function readClaim(source: ObjectSource): ObjectContent {
   const reading = source.read(CLAIM);
   const { spec, status } = reading.value;
   const { storageClass, size } = claimTemplateOf(reading.value);

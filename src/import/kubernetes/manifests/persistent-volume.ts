@@ -2,7 +2,7 @@
 
 import type { PersistentVolume } from 'kubernetes-types/core/v1.js';
 import { seen, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { compact } from '../json.ts';
 import { CLASSED, classOf, NO_CLASS, storageAmount, storageOf } from './persistent-volume-claim.ts';
 import { NODE_TERM } from './placement.ts';
@@ -18,7 +18,7 @@ const VOLUME = {
   },
 } satisfies TableFor<PersistentVolume>;
 
-export function readVolume(source: ManifestSource): ObjectContent {
+export function readVolume(source: ObjectSource): ObjectContent {
   const reading = source.read(VOLUME);
   const { capacity, nodeAffinity, claimRef } = reading.value.spec ?? {};
   return {

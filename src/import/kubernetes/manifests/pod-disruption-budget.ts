@@ -2,7 +2,7 @@
 
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1.js';
 import { type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { countOrPercent } from '../../reader/values.ts';
 import { LABEL_SELECTOR, SELECTS_NOTHING } from './label-selector.ts';
 import { ANY_OBJECT } from './metadata.ts';
@@ -18,7 +18,7 @@ const BUDGET = {
   },
 } satisfies TableFor<PodDisruptionBudget>;
 
-export function readBudget(source: ManifestSource): ObjectContent {
+export function readBudget(source: ObjectSource): ObjectContent {
   const reading = source.read(BUDGET);
   const { selector = { matchLabels: SELECTS_NOTHING }, ...fields } = reading.value.spec ?? {};
   return { reading, fields, selector };

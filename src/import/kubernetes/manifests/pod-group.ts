@@ -2,7 +2,7 @@
 
 import type { OmitField } from '../../reader/reading.ts';
 import { type Read, seen } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, quantities, text } from '../../reader/values.ts';
 import { ANY_OBJECT } from './metadata.ts';
 
@@ -27,13 +27,13 @@ export interface GangMembers {
 export class ImportedGangs {
   readonly #groups = new Map<string, Read<typeof GROUP>>();
 
-  addGroup(source: ManifestSource): void {
+  addGroup(source: ObjectSource): void {
     const { namespace, name } = source.object;
     this.#groups.set(`${namespace}/${name}`, source.read(POD_GROUP).value.spec ?? {});
   }
 
   /** In 1.35, pods name a group of a Workload. From 1.36 it has only templates of PodGroups. */
-  addWorkload(source: ManifestSource): void {
+  addWorkload(source: ObjectSource): void {
     const { namespace, name } = source.object;
     for (const { name: own, ...group } of source.read(GROUPS_OF_WORKLOAD).value.spec?.podGroups ??
       [])

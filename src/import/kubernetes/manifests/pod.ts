@@ -2,7 +2,7 @@
 
 import type { Pod } from 'kubernetes-types/core/v1.js';
 import { inert, OTHER_FIELDS, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { text } from '../../reader/values.ts';
 import { ANY_OBJECT, selectedLabels } from './metadata.ts';
 import { LABEL_COSCHEDULING, POD_SPEC, POD_TEMPLATE } from './pod-template.ts';
@@ -28,7 +28,7 @@ export interface PodManifest extends WorkloadManifest {
 
 export const hasPodEnded = (phase = ''): boolean => phase === 'Succeeded' || phase === 'Failed';
 
-export function readPod(source: ManifestSource): PodManifest {
+export function readPod(source: ObjectSource): PodManifest {
   const reading = source.read(POD);
   const { metadata, spec, status } = reading.value;
   const pod = workloadOf(source, reading, { template: reading.value }, {});

@@ -5,7 +5,7 @@
 
 import type { PriorityClass } from 'kubernetes-types/scheduling/v1.js';
 import { inert, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { flag, integer } from '../../reader/values.ts';
 import { trimmed, unless } from '../json.ts';
 import { ANY_OBJECT } from './metadata.ts';
@@ -30,7 +30,7 @@ export class PriorityClasses {
   /** The globalDefault class, for pods without a priorityClassName. */
   #standard: PodPriority | undefined;
 
-  add(source: ManifestSource): ObjectContent {
+  add(source: ObjectSource): ObjectContent {
     const reading = source.read(PRIORITY_CLASS);
     const { value = 0, globalDefault, preemptionPolicy } = reading.value;
     const added = { priority: value, neverPreempts: preemptionPolicy === 'Never' };

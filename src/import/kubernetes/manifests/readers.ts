@@ -1,9 +1,9 @@
-/** Chooses the reader of a kind. The compiler asks for one for each kind that a controller reads. */
+/** Chooses the reader of a kind. The compiler wants one for each kind that a controller reads. */
 
 import type { KindWith } from '../../../../spec/objects/index.ts';
 import type { Reading } from '../../reader/reading.ts';
 import { OTHER_FIELDS, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import type { JsonMap } from '../json.ts';
 import { readConfigMap } from './config-map.ts';
 import { readCronJob } from './cron-job.ts';
@@ -48,7 +48,7 @@ export interface ObjectContent {
 }
 
 type Readers<Kind extends string, Result> = Readonly<
-  Record<Kind, (source: ManifestSource) => Result>
+  Record<Kind, (source: ObjectSource) => Result>
 >;
 
 export const WORKLOAD_READERS: Readers<KindWith<'workload'>, WorkloadManifest> = {
@@ -78,7 +78,7 @@ const CONTENT_READERS: Readers<string, ObjectContent> & Readers<WithoutPods, Obj
 
 const OF_ITS_SIZE = { ...ANY_OBJECT, [OTHER_FIELDS]: unread({}) };
 
-export function readContent(source: ManifestSource): ObjectContent {
+export function readContent(source: ObjectSource): ObjectContent {
   const { kind } = source.object;
   if (Object.hasOwn(CONTENT_READERS, kind)) return CONTENT_READERS[kind](source);
   return { reading: source.read(OF_ITS_SIZE), fields: null };

@@ -2,7 +2,7 @@
 
 import type { ReplicaSet } from 'kubernetes-types/apps/v1.js';
 import type { TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count } from '../../reader/values.ts';
 import { unless } from '../json.ts';
 import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
@@ -12,7 +12,7 @@ const REPLICA_SET = {
   spec: { ...SELECTED_PODS, replicas: count, minReadySeconds: count },
 } satisfies TableFor<ReplicaSet>;
 
-export function readReplicaSet(source: ManifestSource): WorkloadManifest {
+export function readReplicaSet(source: ObjectSource): WorkloadManifest {
   const reading = source.read(REPLICA_SET);
   const { replicas = 1, minReadySeconds, ...pods } = reading.value.spec ?? {};
   return workloadOf(source, reading, pods, {

@@ -2,7 +2,7 @@
 
 import type { ReplicationController } from 'kubernetes-types/core/v1.js';
 import type { TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, texts } from '../../reader/values.ts';
 import { unless } from '../json.ts';
 import { POD_TEMPLATE } from './pod-template.ts';
@@ -13,7 +13,7 @@ const REPLICATION_CONTROLLER = {
   spec: { template: POD_TEMPLATE, selector: texts, replicas: count, minReadySeconds: count },
 } satisfies TableFor<ReplicationController>;
 
-export function readReplicationController(source: ManifestSource): WorkloadManifest {
+export function readReplicationController(source: ObjectSource): WorkloadManifest {
   const reading = source.read(REPLICATION_CONTROLLER);
   const { replicas = 1, minReadySeconds, template, selector } = reading.value.spec ?? {};
   const fields = { replicas, minReadySeconds: unless(0, minReadySeconds) };

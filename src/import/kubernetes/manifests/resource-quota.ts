@@ -5,7 +5,7 @@ import { isCrdName, resourceInfos } from '../../../../spec/objects/index.ts';
 import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import { seen, type TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { nanoOf, quantities, text } from '../../reader/values.ts';
 import type { Devices } from '../batch/devices.ts';
 import { compact, type Json, mapOf } from '../json.ts';
@@ -42,7 +42,7 @@ function countedOf(key: string): string | undefined {
   return resourceInfos.find((one) => one.name === plural && one.group === group)?.name;
 }
 
-export function readQuota(source: ManifestSource): ObjectContent {
+export function readQuota(source: ObjectSource): ObjectContent {
   const reading = source.read(QUOTA);
   const { spec = {} } = reading.value;
   if (spec.scopes?.length || spec.scopeSelector) {

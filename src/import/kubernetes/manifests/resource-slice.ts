@@ -1,7 +1,7 @@
 /** Reads a ResourceSlice. Its devices are only counted, and each serves one pod. */
 
 import { notModelled, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { count, text } from '../../reader/values.ts';
 import { ANY_OBJECT } from './metadata.ts';
 
@@ -32,7 +32,7 @@ export interface DeviceSlice {
   readonly devices: number;
 }
 
-export function readSlice(source: ManifestSource): DeviceSlice | undefined {
+export function readSlice(source: ObjectSource): DeviceSlice | undefined {
   const reading = source.read(RESOURCE_SLICE);
   const { nodeName: node, driver = '', pool, devices = [] } = reading.value.spec ?? {};
   const { name = '', generation = 0 } = pool ?? {};

@@ -2,7 +2,7 @@
 
 import type { Secret } from 'kubernetes-types/core/v1.js';
 import { sizeOnly, type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { flag } from '../../reader/values.ts';
 import { ANY_OBJECT } from './metadata.ts';
 import type { ObjectContent } from './readers.ts';
@@ -15,7 +15,7 @@ const SECRET = {
   type: unread('Opaque'),
 } satisfies TableFor<Secret>;
 
-export function readSecret(source: ManifestSource): ObjectContent {
+export function readSecret(source: ObjectSource): ObjectContent {
   const reading = source.read(SECRET);
   return { reading, fields: null, immutable: reading.value.immutable };
 }

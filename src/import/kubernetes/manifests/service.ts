@@ -2,7 +2,7 @@
 
 import type { Service } from 'kubernetes-types/core/v1.js';
 import { inert, type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, text, texts } from '../../reader/values.ts';
 import { SELECTS_NOTHING } from './label-selector.ts';
 import { ANY_OBJECT } from './metadata.ts';
@@ -24,7 +24,7 @@ const SERVICE = {
   },
 } satisfies TableFor<Service>;
 
-export function readService(source: ManifestSource): ObjectContent {
+export function readService(source: ObjectSource): ObjectContent {
   const service = source.read(SERVICE);
   const { spec } = service.value;
   const { type = 'ClusterIP', clusterIP, selector = {} } = spec ?? {};

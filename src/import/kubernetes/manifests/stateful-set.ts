@@ -2,7 +2,7 @@
 
 import type { StatefulSet } from 'kubernetes-types/apps/v1.js';
 import { inert, type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count } from '../../reader/values.ts';
 import { unless } from '../json.ts';
 import { CLAIM_TEMPLATE, claimTemplateOf } from './persistent-volume-claim.ts';
@@ -30,7 +30,7 @@ const STATEFUL_SET = {
   },
 } satisfies TableFor<StatefulSet>;
 
-export function readStatefulSet(source: ManifestSource): WorkloadManifest {
+export function readStatefulSet(source: ObjectSource): WorkloadManifest {
   const reading = source.read(STATEFUL_SET);
   const { spec = {} } = reading.value;
   const workload = workloadOf(source, reading, spec, {

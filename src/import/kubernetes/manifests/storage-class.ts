@@ -2,7 +2,7 @@
 
 import type { StorageClass } from 'kubernetes-types/storage/v1.js';
 import { type TableFor, unread } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { choice, text } from '../../reader/values.ts';
 import { compact } from '../json.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
@@ -21,7 +21,7 @@ const STORAGE_CLASS = {
   reclaimPolicy: unread('Delete'),
 } satisfies TableFor<StorageClass>;
 
-export function readStorageClass(source: ManifestSource): ObjectContent {
+export function readStorageClass(source: ObjectSource): ObjectContent {
   const reading = source.read(STORAGE_CLASS);
   const { metadata, provisioner, volumeBindingMode = 'Immediate' } = reading.value;
   const isDefault = Object.keys(IS_DEFAULT).some((key) => metadata?.annotations?.[key] === 'true');

@@ -4,12 +4,12 @@ import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 import { LABEL_QUEUE, type Labels } from '../../../../spec/objects/index.ts';
 import type { Reading } from '../../reader/reading.ts';
 import type { Read, TableFor } from '../../reader/rules.ts';
-import type { ManifestSource } from '../../reader/source.ts';
+import type { ObjectSource } from '../../reader/source.ts';
 import { text, texts } from '../../reader/values.ts';
 import { compact, type JsonMap } from '../json.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
 import { controllerOf, OWNERS, type Owner } from './owners.ts';
-import type { ClaimTemplate } from './persistent-volume-claim.ts';
+import type { ClaimEntry } from './persistent-volume-claim.ts';
 import { BATCH_ANNOTATIONS, POD_TEMPLATE, type PodTemplateManifest } from './pod-template.ts';
 
 export const LABEL_QUEUE_PRIORITY = 'kueue.x-k8s.io/priority-class';
@@ -35,7 +35,7 @@ export interface WorkloadManifest {
   readonly selector?: Labels;
   /** The fields of its object set, except for names, the template and nodes. */
   readonly fields: JsonMap;
-  readonly claims?: readonly ClaimTemplate[];
+  readonly claims?: readonly ClaimEntry[];
   /** The labels that Kueue reads. For a CronJob, they are those of its Jobs. */
   readonly labels: Labels;
   /** Whether the object with those labels has passed admission already. */
@@ -47,7 +47,7 @@ export interface WorkloadManifest {
 }
 
 export function workloadOf(
-  source: ManifestSource,
+  source: ObjectSource,
   reading: Reading<Read<typeof WORKLOAD>>,
   pods: Read<typeof SELECTED_PODS>,
   fields: JsonMap,
