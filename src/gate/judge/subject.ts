@@ -26,6 +26,15 @@ export interface ChangedObject {
   readonly isStored: boolean;
 }
 
+/** A policy or a route acts even with an empty spec, so storing it shows nothing. */
+const DATA_KINDS = [
+  'ConfigMap',
+  'Secret',
+  'Namespace',
+  'ServiceAccount',
+  'CustomResourceDefinition',
+];
+
 /** The import adds a number to a name that repeats. */
 export function isAmong({ name }: { readonly name: string }, names: readonly string[]): boolean {
   return names.includes(name) || names.includes(name.replace(/-\d+$/, ''));
@@ -108,15 +117,13 @@ export function subjectsOf(proposal: Proposal, changed: readonly MatchingCalls[]
       isReferred ? referringWorkloads(proposal, change, after) : workloadsOf(change, set, sets);
     const workloads = isGeneral ? undefined : ofPods();
     const rules = rulesOf(change, changed, action === 'removed' ? before : after);
-    const isStored =
-      Boolean(isOpaque) ||
-      (kindIs(kind, 'declarable') && !kindIs(kind, 'actedOn')) ||
-      kind === 'Namespace';
+    const isStored = Boolean(isOpaque) || DATA_KINDS.includes(kind);
+    const isBySize = isStored || (kindIs(kind, 'declarable') && !kindIs(kind, 'actedOn'));
     // Finding the settings takes one more import. kubeadm keeps some in ConfigMaps.
     const maySet =
       !workloads &&
       !rules &&
-      (!isStored || namespace === 'kube-system') &&
+      (!isBySize || namespace === 'kube-system') &&
       !earlier.has(setKey(named));
     const settings = maySet ? settingsOf(proposal, change, after) : [];
     const clients = RBAC.test(kind) ? proposal.clients.map(({ agent }) => textOf(agent.name)) : [];

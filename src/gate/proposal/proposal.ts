@@ -53,7 +53,7 @@ const NOTHING: Omit<Proposal, 'nodes' | 'scenarioWith'> = {
 const RESIZED_BYTES = 10_000;
 /** Custom resources are simulated only if they add this much, since only their size is known. */
 const OPAQUE_BYTES = 100_000;
-/** Without any field, such an object is only a name for others to refer to. */
+/** With at most an empty spec, such an object is only a name for others to refer to. */
 const ONLY_NAMES = ['ServiceAccount', 'ResourceFlavor'];
 
 /** Two whole scenarios. Their difference is one change. */
@@ -205,9 +205,10 @@ function openOmissions(
       object === one.identity ? field : [],
     );
     const fields = coverage.omissionsOf(one, isSimulated, warned);
-    const isOnlyName = fields.length === 0 && ONLY_NAMES.includes(one.kind);
-    if (isSimulated || one.action === 'changed' || isOnlyName) return fields;
-    return unsimulatedObject(one, versions.cluster);
+    const isOnlyName =
+      ONLY_NAMES.includes(one.kind) && fields.every(({ field }) => field === 'spec');
+    if (isSimulated || one.action === 'changed') return fields;
+    return isOnlyName ? [] : unsimulatedObject(one, versions.cluster);
   };
   return [
     ...unknownDeviceOmissions(modelled, head, Object.keys(cluster.unknownClasses)),
