@@ -35,7 +35,7 @@ function secondsOf({ scenario, runs }: SimulatedSide): number {
 }
 
 /** By client and verb. */
-function requestsOf(side: SimulatedSide): Flows {
+export function requestsOf(side: SimulatedSide): Flows {
   const flows: Flows = new Map();
   const causes = side.runs
     .flatMap(({ demand = [] }) => demand)

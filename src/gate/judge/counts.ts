@@ -5,6 +5,7 @@ import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
 import type { FieldPath } from '../../import/index.ts';
 import { TickEvidence } from '../answer/evidence.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
+import { requestsOf } from '../cost/traffic.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import type { AppliedWorkload } from '../exercises/exercise.ts';
 import type { ChangeComparison } from './comparisons.ts';
@@ -69,11 +70,10 @@ function sentBy(
   clients: readonly string[],
   sides: readonly SimulatedSide[],
 ): TickEvidence | undefined {
-  const isOwn = ({ component }: Labels): boolean => clients.includes(component.split('/')[0]);
-  return TickEvidence.of(
-    'sent',
-    total(sides, (side) => countOf(side, 'rest_client_requests_total', isOwn)),
-  );
+  const own = sides
+    .flatMap((side) => [...requestsOf(side)])
+    .filter(([key]) => clients.includes(key.split(' ')[0]));
+  return TickEvidence.of('sent', Math.round(total(own, ([, { amount }]) => amount)));
 }
 
 /** The work of the component that has this setting. */
