@@ -37,6 +37,7 @@ test('writes include events and failures, and the time ends with a successful wr
     resource,
     code,
     atS,
+    seconds: 0,
   }));
   addRequests(run, kubernetes, served);
   const expected = { seconds: 2, writes: 5, operator: 4, controllers: 0, scheduler: 1 };

@@ -19,6 +19,8 @@ export interface Figure {
 const TOLERANCES = {
   counts: { floor: 100, factor: 1.25 },
   seconds: { floor: 0.02, factor: 1.5 },
+  p50: { floor: 0.02, factor: 1.25 },
+  p99: { floor: 0.02, factor: 2 },
   cpuSeconds: { floor: 1, factor: 2 },
 } as const;
 
@@ -28,7 +30,7 @@ const TOLERANCES = {
  */
 export function compare(real: readonly Observation[], simulated: readonly Observation[]): Figure[] {
   const namesOf = (tier: Tier): string[] =>
-    [...new Set([...real, ...simulated].flatMap((run) => Object.keys(run[tier])))].sort();
+    [...new Set([...real, ...simulated].flatMap((run) => Object.keys(run[tier] ?? {})))].sort();
   const figures = namesOf('outcomes').map((name): Figure => {
     const [seen, predicted] = [real, simulated].map((runs) => [
       ...new Set(runs.map((run) => run.outcomes[name] ?? 'none')),
@@ -42,11 +44,11 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
       verdict: seen.some((value) => predicted.includes(value)) ? 'agrees' : 'differs',
     };
   });
-  for (const tier of ['counts', 'seconds', 'cpuSeconds'] as const) {
+  for (const tier of ['counts', 'seconds', 'p50', 'p99', 'cpuSeconds'] as const) {
     const { floor, factor } = TOLERANCES[tier];
     for (const name of namesOf(tier)) {
       const [seen, predicted] = [real, simulated].map((runs) => {
-        const values = runs.flatMap((run) => run[tier][name] ?? (tier === 'counts' ? 0 : []));
+        const values = runs.flatMap((run) => run[tier]?.[name] ?? (tier === 'counts' ? 0 : []));
         return values.length === 0 ? NaN : mean(values);
       });
       const ratio = predicted / seen;

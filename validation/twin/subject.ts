@@ -10,6 +10,9 @@ export interface Observation {
   readonly counts: Record<string, number>;
   /** Durations that timers, rate limits and injected delays set. */
   readonly seconds: Record<string, number>;
+  /** The API server's latency for the loads, by verb. Earlier recordings have none. */
+  p50?: Record<string, number>;
+  p99?: Record<string, number>;
   readonly cpuSeconds: Record<string, number>;
 }
 

@@ -1,10 +1,15 @@
 /** Chooses the subject that runs a scenario. */
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { ETCD } from './etcd/subject.ts';
+import { drawSlowStorage } from './kubernetes/draw-slow-storage.ts';
 import { KUBERNETES } from './kubernetes/subject.ts';
 import type { Subject } from './subject.ts';
 
-export const SUBJECTS: Readonly<Record<string, Subject>> = { etcd: ETCD, kubernetes: KUBERNETES };
+export const SUBJECTS: Readonly<Record<string, Subject>> = {
+  etcd: ETCD,
+  kubernetes: KUBERNETES,
+  storage: { ...KUBERNETES, draw: drawSlowStorage },
+};
 
 export function subjectOf(scenario: Scenario): Subject {
   return SUBJECTS[scenario.kubernetes === null ? 'etcd' : 'kubernetes'];

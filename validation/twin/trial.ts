@@ -12,6 +12,8 @@ import { subjectOf } from './subjects.ts';
 export interface Recording {
   readonly scenario: Plain;
   readonly real: readonly Observation[];
+  /** The latencies that the model predicted before the measurement. */
+  readonly blind?: readonly Pick<Figure, 'tier' | 'name' | 'simulated'>[];
 }
 
 export class Refusal extends Error {}
@@ -67,7 +69,11 @@ export async function trial(
   const simulated = SEEDS.map((seed) => subjectOf(scenario).simulate(scenario, seed));
   const real = [await measure(scenario)];
   if (differences(compare(real, simulated)).some(isDoubted)) real.push(await measure(scenario));
-  return { recording: { scenario: value, real }, figures: compare(real, simulated) };
+  const figures = compare(real, simulated);
+  const blind = figures.flatMap(({ tier, name, simulated }) =>
+    tier === 'p50' || tier === 'p99' ? { tier, name, simulated } : [],
+  );
+  return { recording: { scenario: value, real, ...(blind.length > 0 && { blind }) }, figures };
 }
 
 function isAccepted(value: Plain): boolean {

@@ -80,6 +80,16 @@ export class RealEtcd {
     return this.members.filter(({ name }) => name === target);
   }
 
+  /** Lifts the delays of disks and peers during a set-up, which would take minutes with them. */
+  async withoutDelays(work: () => Promise<void>): Promise<void> {
+    const peers = this.network.hosts.slice(1);
+    const undo = this.network.disturb([{ from: peers, to: peers, addNs: -Infinity }]);
+    for (const member of this.members) member.setFaults([], 0);
+    await work();
+    for (const member of this.members) member.setFaults([]);
+    undo();
+  }
+
   cpuSeconds(): number {
     return this.members.reduce((sum, member) => sum + member.cpuSeconds(), 0);
   }

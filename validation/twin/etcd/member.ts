@@ -64,11 +64,11 @@ export class RealMember {
     return this.#faults.some((fault) => fault.kind === kind);
   }
 
-  setFaults(faults: readonly FaultAction[]): void {
+  setFaults(faults: readonly FaultAction[], usualFactor = 1): void {
     this.#faults = faults;
     const slow = faults.filter((fault) => fault.kind === 'slowDisk').reverse();
     const fsync = slow.find((fault) => fault.fsync !== null)?.fsync ?? this.options.fsync;
-    const factor = slow.find((fault) => fault.fsync === null)?.factor ?? 1;
+    const factor = slow.find((fault) => fault.fsync === null)?.factor ?? usualFactor;
     const disk = [Number(this.has('stallDisk')), ...delayTable(fsync).map((ns) => ns * factor)];
     writeSync(this.#disk, Float64Array.from(disk), 0, 8 * disk.length, 0);
     this.process?.kill(this.has('pause') ? 'SIGSTOP' : 'SIGCONT');

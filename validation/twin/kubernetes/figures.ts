@@ -1,4 +1,6 @@
 /** Reduces the requests and the final objects of either side to the same figures. */
+import { quantile } from 'simple-statistics';
+import { groupBy } from '../../../engine/core/index.ts';
 import { namespacesOf } from '../../../models/workload/initial.ts';
 import type { ResourceName } from '../../../spec/objects/index.ts';
 import { type KubernetesScenario, operatorClient } from '../../../spec/scenario/index.ts';
@@ -12,6 +14,8 @@ export interface Served {
   readonly resource: string;
   readonly code: number;
   readonly atS: number;
+  /** From its arrival at the server. */
+  readonly seconds: number;
 }
 
 export interface FinalObject {
@@ -67,6 +71,7 @@ const BY_APP: readonly ResourceName[] = [
 /** Requests whose pace the rate limits of the controllers and the scheduler set. */
 const PACED = ['controllers create pods', 'scheduler create pods/binding'];
 const PACED_REQUESTS_MIN = 50;
+const LATENCY_REQUESTS_MIN = 100;
 /** From the first write of a user to the last successful one of an operator. */
 export const OPERATOR_TIME = 'operators, until their last write';
 
@@ -99,11 +104,26 @@ function operatorSeconds(
   return first && last ? last.atS - first.atS : 0;
 }
 
+/** Failed requests count too, with the time until their error. */
+function latencies(requests: readonly Served[], rank: number): Record<string, number> {
+  const own = requests.filter(({ user, verb }) => user === LOAD_USER && verb !== 'watch');
+  const byVerb = [...groupBy(own, ({ verb }) => verb)]
+    .filter(([, served]) => served.length >= LATENCY_REQUESTS_MIN)
+    .map(([verb, served]) => {
+      const times = served.map(({ seconds }) => seconds);
+      return [verb, Number(quantile(times, rank).toPrecision(3))];
+    });
+  return Object.fromEntries(byVerb);
+}
+
 export function addRequests(
-  { counts, seconds }: Observation,
+  observation: Observation,
   kubernetes: KubernetesScenario,
   requests: readonly Served[],
 ): void {
+  const { counts, seconds } = observation;
+  observation.p50 = latencies(requests, 0.5);
+  observation.p99 = latencies(requests, 0.99);
   const operatorS = operatorSeconds(kubernetes, requests);
   if (operatorS > 0) seconds[OPERATOR_TIME] = Number(operatorS.toFixed(2));
   const timesS = new Map<string, number[]>();

@@ -102,13 +102,15 @@ export async function finalObjects(
 export function servedSince(file: string, originMs: number): Served[] {
   const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
   return lines.flatMap((line) => {
-    const { user, verb, objectRef, responseStatus, stageTimestamp } = JSON.parse(line);
+    const { user, verb, objectRef, responseStatus, stageTimestamp, requestReceivedTimestamp } =
+      JSON.parse(line);
     const atS = (Date.parse(stageTimestamp) - originMs) / 1000;
     if (objectRef === undefined || atS < 0) return [];
     const { apiGroup = '', subresource } = objectRef;
     const isCustom = apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io');
     const name = isCustom ? `${objectRef.resource}.${apiGroup}` : objectRef.resource;
     const resource = [name, subresource].filter(Boolean).join('/');
-    return { user: user.username ?? '', verb, resource, code: responseStatus.code, atS };
+    const seconds = (Date.parse(stageTimestamp) - Date.parse(requestReceivedTimestamp)) / 1000;
+    return { user: user.username ?? '', verb, resource, code: responseStatus.code, atS, seconds };
   });
 }

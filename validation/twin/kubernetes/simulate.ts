@@ -109,10 +109,12 @@ function audit(server: ApiEndpoint, nowS: () => number, log: (Served & { bytes: 
     if (nonResourcePathOf(call) !== null || call.verb === 'watch') return handle(request);
     const verb = call.verb === 'apply' ? 'patch' : call.verb;
     const resource = call.subresource ? `${call.resource}/${call.subresource}` : call.resource;
+    const arrivedS = nowS();
     const respond = request.respond.bind(request);
     request.respond = (result: ApiResult): void => {
       const { code, bytes } = result;
-      if (code > 0) log.push({ user: user.name, verb, resource, code, bytes, atS: nowS() });
+      const times = { atS: nowS(), seconds: nowS() - arrivedS };
+      if (code > 0) log.push({ user: user.name, verb, resource, code, bytes, ...times });
       respond(result);
     };
     return handle(request);

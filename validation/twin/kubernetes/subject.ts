@@ -43,7 +43,7 @@ async function measure(scenario: Scenario): Promise<Observation> {
   const etcd = await RealEtcd.start(scenario);
   const cluster = new RealCluster(scenario.kubernetes!, etcd);
   const { kubernetes, observation, plane } = cluster;
-  await prepare(cluster, scenario);
+  await etcd.withoutDelays(() => prepare(cluster, scenario));
   const cpuBefore = PROGRAMS.map((program) => plane.cpuSeconds(program));
 
   void createInitial(cluster, (kind) => kind === 'Job' || kind === 'CronJob');
