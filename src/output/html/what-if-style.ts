@@ -83,7 +83,8 @@ const SIZING = `#sizing main{grid-template-rows:auto 1fr;row-gap:0}#size-answer,
 /** Layout for narrow screens: results stay at the top while settings and charts scroll. */
 const PHONE = `@media(max-width:860px){main{grid-template-columns:minmax(0,1fr);gap:.8rem}
 #settings,#answer,#cautions,#pictures,#sizing main>section{grid-column:1;grid-row:auto}#settings{position:static;max-height:none;overflow:visible;padding:0}
-#answer,#size-answer{position:sticky;top:0;z-index:1;background:var(--paper);padding:.4rem 0;border-bottom:1px solid var(--rule)}
+#size-answer{position:sticky;top:0;z-index:1;background:var(--paper);padding:.4rem 0;border-bottom:1px solid var(--rule)}
+#answer{display:contents}#verdict{position:sticky;top:0;z-index:1;margin:0;max-height:22vh;overflow-y:auto;background:var(--paper);padding:.4rem 0;border-bottom:1px solid var(--rule)}
 #headline{font-size:.95rem;margin-bottom:.4rem;line-height:1.4;max-height:7rem;overflow-y:auto}#headline strong{display:block}
 .chip{font-size:.82rem;padding:0 .5rem;margin-right:.3rem}
 #diagnosis{font-size:.8rem;line-height:1.3;max-height:5.4rem;overflow-y:auto}#diagnosis .labelled{display:grid}#diagnosis dd{margin:0}
