@@ -15,6 +15,9 @@ const COMMANDS = [
   'size --nodes 5000',
   `${CAPACITY} --estimate`,
   CAPACITY,
+  'compare typical typical@etcd.disk.fsync=10ms --nodes 1000',
+  'capacity typical --nodes 500 --vary etcd.disk.fsync=1ms..500ms',
+  'sweep burst --nodes 5000 -s kubernetes.kubeScheduler.config.clientConnection.qps=50,200,1000,5000',
 ];
 
 export function runAnswersBench({ quick }: { readonly quick: boolean }): {

@@ -12,6 +12,7 @@ import {
 import { limitViolations, needViolations } from './plan-laws.ts';
 import { LAWS, type Law, type Question, type Violation } from './question.ts';
 import { Runs, read } from './runs.ts';
+import { seedViolations } from './seed-law.ts';
 import { endingViolations, lastingViolations } from './time-laws.ts';
 
 export interface Checked {
@@ -41,6 +42,7 @@ async function checkLaws(question: Question, runs: Runs, laws: readonly Law[]): 
   }
   if (asks('lasts')) violations.push(...lastingViolations(answered));
   if (asks('ends')) violations.push(...endingViolations(answered));
+  if (asks('seeds')) violations.push(...(await seedViolations(value, runs)));
   if (vary && asks('limit', 'lasts'))
     violations.push(...(await limitViolations(value, vary, runs)));
   return { hasHarm, causes: tried ? firstCauses(tried).map(({ kind }) => kind) : [], violations };

@@ -20,7 +20,16 @@ export interface Question {
 }
 
 /** `answers` is violated by a crash. docs/dev/questions.md states the others. */
-export const LAWS = ['limit', 'cause', 'advice', 'lasts', 'ends', 'need', 'answers'] as const;
+export const LAWS = [
+  'limit',
+  'cause',
+  'advice',
+  'lasts',
+  'ends',
+  'need',
+  'seeds',
+  'answers',
+] as const;
 export type Law = (typeof LAWS)[number];
 
 export interface Violation {

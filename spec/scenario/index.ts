@@ -37,6 +37,8 @@ export interface Scenario {
   readonly seed: string;
   /** Defaults to 5, or to 1 if no input is random. */
   readonly replications: number;
+  /** `replications: auto`: a command may stop before `replications`, once its answer is certain. */
+  readonly addsSeeds?: true;
   readonly horizonNs: number;
   readonly warmupNs: number;
   /** Time covered by one row of timeseries.csv. */

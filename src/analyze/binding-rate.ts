@@ -1,18 +1,28 @@
-/** Measures how fast the scheduler binds pods while they wait for it. */
+/** Measures how fast the scheduler binds pods while they wait for it, and what limits that. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { podStages } from '../../spec/objects/index.ts';
 import type { PodReport, RunResult } from '../run/index.ts';
 import { boundNs } from './pods.ts';
+import { figureValues } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
 
 const QUEUED = podStages.indexOf('queued');
 const POPPED = podStages.indexOf('popped');
+const SCHEDULED = podStages.indexOf('scheduled');
 /** A scheduler that keeps up with a burst is idle for moments. They do not end the backlog. */
 const IDLE_NS_MAX = NS_PER_S / 10;
 /** Fewer pods show the latency of a binding, not a rate. */
 export const BACKLOG_PODS_MIN = 20;
 
+/** Pods that wait less on average are bound as fast as they arrive. */
+const KEPT_UP_NS = NS_PER_S / 10;
+const THROTTLING = 'rest_client_rate_limiter_duration_seconds{component="kube-scheduler"}';
+
+/** `cycles`: the scheduler chooses nodes for one pod at a time. `bindings`: those calls are slow. */
+export type SchedulerLimit = 'arrivals' | 'cycles' | 'rate-limit' | 'bindings';
+
 interface Wait {
+  readonly scheduledNs: number;
   readonly fromNs: number;
   readonly toNs: number;
 }
@@ -21,7 +31,8 @@ interface Wait {
 function waitOf(pod: PodReport): Wait[] {
   const fromNs = pod.stagesNs[pod.attempts > 1 ? POPPED : QUEUED];
   const toNs = boundNs(pod);
-  return fromNs === null || toNs === null ? [] : [{ fromNs, toNs }];
+  if (fromNs === null || toNs === null) return [];
+  return [{ fromNs, scheduledNs: pod.stagesNs[SCHEDULED] ?? toNs, toNs }];
 }
 
 /** The largest group of waits that has no pause, ordered by their start. */
@@ -38,16 +49,37 @@ function largestBacklog(waits: readonly Wait[]): readonly Wait[] {
   return largest;
 }
 
+function backlogOf({ timeline, metrics }: RunResult): readonly Wait[] | null {
+  const measured = selectSegments(metrics.segments);
+  const waits = (timeline?.pods ?? []).flatMap(waitOf);
+  const backlog = largestBacklog(waits.filter(({ toNs }) => toNs > measured.fromNs));
+  return backlog.length < BACKLOG_PODS_MIN ? null : backlog;
+}
+
+/**
+ * What sets the rate in the largest backlog; null without one. Of queues in a row, that is the last
+ * one in which pods wait.
+ */
+export function schedulerLimit(run: RunResult): SchedulerLimit | null {
+  const backlog = backlogOf(run);
+  if (backlog === null) return null;
+  const meanNs = (from: keyof Wait, to: keyof Wait): number =>
+    backlog.reduce((sum, wait) => sum + wait[to] - wait[from], 0) / backlog.length;
+  const bindingNs = meanNs('scheduledNs', 'toNs');
+  if (bindingNs < KEPT_UP_NS)
+    return meanNs('fromNs', 'scheduledNs') < KEPT_UP_NS ? 'arrivals' : 'cycles';
+  const [throttledSeconds] = figureValues(THROTTLING, 'max', [run]).values;
+  return (throttledSeconds ?? 0) * NS_PER_S > bindingNs ? 'rate-limit' : 'bindings';
+}
+
 /**
  * Pods bound per second in the largest backlog; null without one. A rate limit lets its burst
  * through at first, so the rate of the second half counts if it is lower.
  */
-export function bindingRate({ timeline, metrics }: RunResult): number | null {
-  const measured = selectSegments(metrics.segments);
-  const waits = (timeline?.pods ?? []).flatMap(waitOf);
-  const backlog = largestBacklog(waits.filter(({ toNs }) => toNs > measured.fromNs));
-  if (backlog.length < BACKLOG_PODS_MIN) return null;
-  const startNs = Math.max(backlog[0].fromNs, measured.fromNs);
+export function bindingRate(run: RunResult): number | null {
+  const backlog = backlogOf(run);
+  if (backlog === null) return null;
+  const startNs = Math.max(backlog[0].fromNs, selectSegments(run.metrics.segments).fromNs);
   const endNs = backlog.reduce((last, { toNs }) => Math.max(last, toNs), 0);
   const late = backlog.filter(({ toNs }) => toNs > (startNs + endNs) / 2);
   return (Math.min(backlog.length, 2 * late.length) * NS_PER_S) / (endNs - startNs);

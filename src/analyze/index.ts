@@ -32,7 +32,7 @@ export {
   estimateAvailability,
 } from './availability-estimates.ts';
 export { evaluateAvailabilityThreshold } from './availability-thresholds.ts';
-export { BACKLOG_PODS_MIN, bindingRate } from './binding-rate.ts';
+export { BACKLOG_PODS_MIN, bindingRate, type SchedulerLimit } from './binding-rate.ts';
 export { type Bottlenecks, type ResourceRank, rankBottlenecks } from './bottlenecks.ts';
 export {
   type FailureRepair,
@@ -98,6 +98,7 @@ export { busyWorkers } from './diagnosis/room.ts';
 export { clockCauses, withoutSuspects } from './diagnosis/suspects.ts';
 export type {
   Diagnosis,
+  DiskDoubt,
   DroppedRemedy,
   Suspect,
   Trial,
@@ -105,6 +106,14 @@ export type {
   TriedRemedy,
 } from './diagnosis/types.ts';
 export { isAbnormal } from './diagnosis/wait-causes.ts';
+export {
+  etcdDisks,
+  fsyncRate,
+  hourlyStallNs,
+  mayStall,
+  USUAL_VOLUME,
+  withProductionDisks,
+} from './disk-stalls.ts';
 export {
   type Comparison,
   type ErrorRow,
@@ -131,6 +140,7 @@ export {
   type MetricRow,
   metricRows,
   scaleOf,
+  sparseP99,
   unitOfName,
 } from './metric-row.ts';
 export { type AnswerFacts, answerFacts, nearlyFull, variedTopics } from './notes/answer-facts.ts';
@@ -264,7 +274,13 @@ export { latinHypercube, SOBOL_DIMENSIONS_MAX, sobol } from './statistics/sampli
 export { type Interval, type Sensitivity, sensitivities } from './statistics/sensitivity.ts';
 export { runsToDecide } from './statistics/sparse-quantile.ts';
 export { type Unsettled, unsettledSeries } from './statistics/warm-up.ts';
-export { type FigureValue, SUBJECT_FIGURES, type SubjectFigure } from './subject-figures.ts';
+export {
+  type FigureValue,
+  type MeasuredFigure,
+  SUBJECT_FIGURES,
+  type SubjectFigure,
+  shownFigures,
+} from './subject-figures.ts';
 export { subjectsOf, variedSubjects } from './subjects.ts';
 export {
   type Axes,
@@ -280,6 +296,7 @@ export {
   summarize,
 } from './summary.ts';
 export { type TimerRule, timerRules } from './timers.ts';
+export type { AskedChange } from './verdicts/asked-changes.ts';
 export type { ChangeLimits } from './verdicts/change-limits.ts';
 export { isUpper, judge, readExpectation, statisticOf } from './verdicts/expectation.ts';
 export { type FigureChange, NO_PAIRS } from './verdicts/figure-changes.ts';

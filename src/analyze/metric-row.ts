@@ -15,6 +15,7 @@ import {
   type TallyResult,
 } from '../../engine/metrics/index.ts';
 import { labelText } from './labels.ts';
+import { type SparseQuantile, sparseQuantile } from './statistics/sparse-quantile.ts';
 import type { WindowSelection } from './verdicts/window.ts';
 
 export type MetricKind = 'counter' | 'level' | 'tally';
@@ -113,6 +114,12 @@ export function levelRow(level: LevelResult, window: WindowSelection): MetricRow
 export function tallyRow(tally: TallyResult, window: WindowSelection): MetricRow {
   const figures = histogramFigures(tallyData(tally, window), scaleOf(tally.unit));
   return rowOf(tally, 'tally', tally.unit === 'ns' ? 's' : tally.unit, figures, window);
+}
+
+/** A histogram's p99 however few its samples are; null without any. */
+export function sparseP99(tally: TallyResult, window: WindowSelection): SparseQuantile | null {
+  const data = tallyData(tally, window);
+  return data.total === 0 ? null : sparseQuantile(data, 0.99, 1, scaleOf(tally.unit));
 }
 
 export function tallyData(tally: TallyResult, window: WindowSelection): HistogramData {

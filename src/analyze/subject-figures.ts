@@ -2,14 +2,14 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { mergeHistograms, parseSelector } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 import { bindingRate } from './binding-rate.ts';
 import { REQUEST_METRIC } from './outcome.ts';
 import { POD_STARTUP_METRIC } from './pods.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { estimate } from './statistics/estimate.ts';
 import { sparseQuantile } from './statistics/sparse-quantile.ts';
-import type { QuestionSubject } from './subjects.ts';
-import { electionsOf } from './summary.ts';
+import { type QuestionSubject, subjectsOf } from './subjects.ts';
 import { match } from './verdicts/matched-series.ts';
 import { figureValues } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
@@ -29,6 +29,24 @@ export interface SubjectFigure {
   readonly title: string;
   readonly unit: 's' | '1/s' | '1';
   readonly measure: Measure;
+  /** Its name on a screen. A figure without one is only in points.csv. */
+  readonly label?: string;
+}
+
+export interface MeasuredFigure extends FigureValue {
+  readonly name: string;
+  readonly label: string;
+  readonly unit: SubjectFigure['unit'];
+}
+
+export function electionsOf(runs: readonly RunResult[], fromNs: number): number {
+  let elections = 0;
+  for (const { metrics } of runs) {
+    for (const event of metrics.events) {
+      if (event.kind === 'elected' && event.timeNs >= fromNs) elections++;
+    }
+  }
+  return elections;
 }
 
 /** No figure here can be negative, but a Student interval can. */
@@ -72,85 +90,114 @@ function ofWrites(measure: (metric: string) => Measure): Measure {
   return (runs) => measure(runs[0]?.timeline ? API_WRITES : ETCD_WRITES)(runs);
 }
 
-function figure(
-  name: string,
-  title: string,
-  unit: SubjectFigure['unit'],
-  measure: Measure,
-): SubjectFigure {
-  return { name, title, unit, measure };
-}
-
 /** The main figure of a subject comes first. */
 export const SUBJECT_FIGURES: Readonly<Record<QuestionSubject, readonly SubjectFigure[]>> = {
   storage: [
-    figure(
-      'write_p99',
-      'Write latency, p99',
-      's',
-      ofWrites((metric) => percentile(metric, 99)),
-    ),
-    figure(
-      'write_p50',
-      'Write latency, p50',
-      's',
-      ofWrites((metric) => percentile(metric, 50)),
-    ),
-    figure(
-      'writes',
-      'Writes per run',
-      '1',
-      ofWrites((metric) => statistic(metric, 'count')),
-    ),
-    figure(
-      'etcd_read_p99',
-      'Read latency of direct etcd clients, p99',
-      's',
-      percentile(`${REQUEST_METRIC}{op="range"}`, 99),
-    ),
-    figure(
-      'leader_changes',
-      'Elections won in etcd',
-      '1',
-      perRun((run) => electionsOf([run], selectSegments(run.metrics.segments).fromNs)),
-    ),
+    {
+      name: 'write_p99',
+      label: 'p99 of writes',
+      title: 'Write latency, p99',
+      unit: 's',
+      measure: ofWrites((metric) => percentile(metric, 99)),
+    },
+    {
+      name: 'write_p50',
+      label: 'p50 of writes',
+      title: 'Write latency, p50',
+      unit: 's',
+      measure: ofWrites((metric) => percentile(metric, 50)),
+    },
+    {
+      name: 'writes',
+      title: 'Writes per run',
+      unit: '1',
+      measure: ofWrites((metric) => statistic(metric, 'count')),
+    },
+    {
+      name: 'etcd_read_p99',
+      title: 'Read latency of direct etcd clients, p99',
+      unit: 's',
+      measure: percentile(`${REQUEST_METRIC}{op="range"}`, 99),
+    },
+    {
+      name: 'leader_changes',
+      label: 'etcd elections',
+      title: 'Elections won in etcd',
+      unit: '1',
+      measure: perRun((run) => electionsOf([run], selectSegments(run.metrics.segments).fromNs)),
+    },
   ],
   clock: [
-    figure(
-      'rejected_401',
-      'API calls rejected with 401',
-      '1',
-      clusterCount('apiserver_request_total{code="401"}'),
-    ),
-    figure(
-      'leases_lost',
-      'Leader leases lost',
-      '1',
-      clusterCount('wavetank_leader_election_lost_total'),
-    ),
+    {
+      name: 'rejected_401',
+      label: 'calls rejected (401)',
+      title: 'API calls rejected with 401',
+      unit: '1',
+      measure: clusterCount('apiserver_request_total{code="401"}'),
+    },
+    {
+      name: 'leases_lost',
+      label: 'leases lost',
+      title: 'Leader leases lost',
+      unit: '1',
+      measure: clusterCount('wavetank_leader_election_lost_total'),
+    },
   ],
   scheduler: [
-    figure('pods_bound', 'Pods bound per second while pods wait', '1/s', perRun(bindingRate)),
-    figure('pod_startup_p99', 'Pod start-up, p99', 's', percentile(POD_STARTUP_METRIC, 99)),
-    figure(
-      'pods_unscheduled',
-      'Pods without a node at the end',
-      '1',
-      perRun((run) => run.timeline?.counts.unscheduled ?? null),
-    ),
+    {
+      name: 'pods_bound',
+      label: 'pods bound',
+      title: 'Pods bound per second while pods wait',
+      unit: '1/s',
+      measure: perRun(bindingRate),
+    },
+    {
+      name: 'pod_startup_p99',
+      label: 'p99 of start-up',
+      title: 'Pod start-up, p99',
+      unit: 's',
+      measure: percentile(POD_STARTUP_METRIC, 99),
+    },
+    {
+      name: 'pods_unscheduled',
+      title: 'Pods without a node at the end',
+      unit: '1',
+      measure: perRun((run) => run.timeline?.counts.unscheduled ?? null),
+    },
   ],
   operator: [
-    figure(
-      'operator_wait_p99',
-      "Wait in an operator's work queue, p99",
-      's',
-      percentile(`workqueue_queue_duration_seconds${OF_OPERATORS}`, 99),
-    ),
-    figure(
-      'operator_backlog_max',
-      'Longest work queue of an operator',
-      '1',
-      statistic(`workqueue_depth${OF_OPERATORS}`, 'max'),
-    ),
+    {
+      name: 'operator_wait_p99',
+      label: 'p99 of operator wait',
+      title: "Wait in an operator's work queue, p99",
+      unit: 's',
+      measure: percentile(`workqueue_queue_duration_seconds${OF_OPERATORS}`, 99),
+    },
+    {
+      name: 'operator_backlog_max',
+      label: 'keys in the backlog',
+      title: 'Longest work queue of an operator',
+      unit: '1',
+      measure: statistic(`workqueue_depth${OF_OPERATORS}`, 'max'),
+    },
   ],
 };
+
+/** The figures of these subjects that a screen shows, as far as the runs measured them. */
+export function shownFigures(
+  subjects: readonly QuestionSubject[],
+  runs: readonly RunResult[],
+): MeasuredFigure[] {
+  return subjects
+    .flatMap((subject) => SUBJECT_FIGURES[subject])
+    .flatMap(({ name, label, unit, measure }) => {
+      const value = label === undefined ? null : measure(runs);
+      return label && value ? { name, label, unit, ...value } : [];
+    });
+}
+
+/** The figures of what one scenario exercises. Its other rows have write latency and start-up. */
+export function loadFigures(scenario: Scenario, runs: readonly RunResult[]): MeasuredFigure[] {
+  const subjects = subjectsOf([scenario]).filter((subject) => subject !== 'storage');
+  return shownFigures(subjects, runs).filter(({ name }) => name !== 'pod_startup_p99');
+}

@@ -6,6 +6,7 @@ import type { OmissionTopic } from '../../spec/scenario/index.ts';
 import type { OutageResult, RunResult } from '../run/index.ts';
 import { asRun, type DiskProfile, type Scenario } from '../scenario/index.ts';
 import { partTimeRates } from './active-rate.ts';
+import { type SchedulerLimit, schedulerLimit } from './binding-rate.ts';
 import { type Bottlenecks, rankBottlenecks } from './bottlenecks.ts';
 import { diagnose } from './diagnosis/diagnose.ts';
 import type { Diagnosis } from './diagnosis/types.ts';
@@ -36,6 +37,7 @@ import { latencyByStage, type OperationStages } from './stages.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { countKnown, type Estimate, Estimator } from './statistics/estimate.ts';
 import { type QuantileInterval, quantileInterval } from './statistics/output-analysis.ts';
+import { electionsOf, loadFigures, type MeasuredFigure } from './subject-figures.ts';
 import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 import { type ExitStatus, exitStatusOf, type ThresholdResult } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
@@ -130,6 +132,10 @@ export interface PointSummary {
   readonly store?: StoreForecast;
   /** The `load` labels of the durations of a benchmark and of its steps, in order. */
   readonly benchmarkSteps?: readonly string[];
+  /** The main figures of a burst of pods, a wrong clock or an operator; absent without these. */
+  readonly figures?: readonly MeasuredFigure[];
+  /** What limits the scheduler in the first run; absent if no pods wait for it. */
+  readonly schedulerLimit?: SchedulerLimit;
 }
 
 export interface Summary {
@@ -220,6 +226,8 @@ function summarizePoint(
   const work = workOf(runs);
   const partTime = partTimeRates(point.scenario, runs);
   const store = storeOfRun(point.scenario, runs[0]);
+  const figures = loadFigures(point.scenario, runs);
+  const limit = schedulerLimit(runs[0]);
   const summary: PointSummary = {
     point: index,
     axes: point.axes ?? {},
@@ -248,18 +256,10 @@ function summarizePoint(
     ...(work.length === 0 ? {} : { work }),
     ...(store && { store }),
     ...(runs[0].benchmark && { benchmarkSteps: runs[0].benchmark.durations }),
+    ...(figures.length > 0 && { figures }),
+    ...(limit && { schedulerLimit: limit }),
   };
   return { ...summary, diagnosis: diagnose(summary, point.scenario, runs) };
-}
-
-export function electionsOf(runs: readonly RunResult[], fromNs: number): number {
-  let elections = 0;
-  for (const { metrics } of runs) {
-    for (const event of metrics.events) {
-      if (event.kind === 'elected' && event.timeNs >= fromNs) elections++;
-    }
-  }
-  return elections;
 }
 
 function outagesOf(run: RunResult, scenario: Scenario): PointOutage[] {

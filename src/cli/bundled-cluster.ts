@@ -11,10 +11,10 @@ import {
   type Profile,
   profileSettings,
 } from '../plan/index.ts';
-import { knownConstants, planRuns, resultsByPoint, runToEnd, startRun } from '../run/index.ts';
+import { knownConstants } from '../run/index.ts';
 import { initTemplate, parseScenario, printYaml, readPlain } from '../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
-import type { ReadScenario, Study } from '../study/index.ts';
+import { localStudy, type ReadScenario } from '../study/index.ts';
 
 /** A plan names the slowest disk that is enough, which is a poor baseline for a what-if. */
 const USUAL_DISK = 'gp3';
@@ -45,14 +45,9 @@ async function planOf(profile: Profile, nodes: number): Promise<HostPlan> {
       hint: 'Use fewer nodes.',
     });
   };
-  // The scale models are shipped, so this runs only while they are older than the model.
-  const simulate: Study['simulate'] = async (scenarios) =>
-    resultsByPoint(
-      planRuns(scenarios).map((plan) => runToEnd(startRun(plan))),
-      scenarios.length,
-    );
   const answer = await estimateSize(read, {
-    study: { simulate },
+    // The scale models are shipped, so this runs only while they are older than the model.
+    study: localStudy(),
     seedsMax: STUDY_DEFAULTS.seedsMax,
     headroom: STUDY_DEFAULTS.headroom / 100,
     isProfile: true,

@@ -64,14 +64,16 @@ function ownCluster(name: string): string {
 
 /**
  * The file that a scenario argument means. The user's own file comes first, then a directory with
- * an experiment.yaml, then a bundled name (`fsync-sweep`) or path (`examples/tour.yaml`).
+ * an experiment.yaml, then a bundled name (`fsync-sweep`) or path (`examples/tour.yaml`). The path
+ * needs no extension, and reaches an example that has the name of an experiment.
  */
 export function findScenario(argument: string, packageRoot: string): string {
   if (argument === '-' || isFile(argument)) return argument;
   const inside = join(argument, 'experiment.yaml');
   if (isFile(inside)) return inside;
   if (/^(\.\/)?(examples|experiments)\//.test(argument)) {
-    return [argument, inside].map((path) => join(packageRoot, path)).find(isFile) ?? argument;
+    const paths = [argument, inside, `${argument}.yaml`].map((path) => join(packageRoot, path));
+    return withExtension(argument) ?? paths.find(isFile) ?? argument;
   }
   if (!/^[\w-]+$/.test(argument)) return argument;
   if (Object.hasOwn(CLUSTERS, argument)) return ownCluster(argument);

@@ -159,6 +159,19 @@ function inOrder<T>(byIndex: ReadonlyMap<number, T>): T[] {
   return [...byIndex].sort(([a], [b]) => a - b).map(([, value]) => value);
 }
 
+/** Gives all runs of `body` one executor. Its threads keep their optimized code and snapshots. */
+export async function withThreadsKept<Options extends Omit<ExecuteOptions, 'label'>, Result>(
+  options: Options,
+  body: (options: Options) => Promise<Result>,
+): Promise<Result> {
+  const shared = await createExecutor({ jobs: options.jobs, executor: options.executor });
+  try {
+    return await body({ ...options, shared });
+  } finally {
+    await shared.close?.();
+  }
+}
+
 export async function execute(
   plans: readonly RunPlan[],
   options: ExecuteOptions,

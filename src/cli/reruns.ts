@@ -3,33 +3,39 @@ import { hasMisses, isMiss, type PointSummary, type Summary } from '../analyze/i
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import { RunFailure, type RunResult } from '../run/index.ts';
 import { isHealthThreshold, isOpenEnded } from '../scenario/index.ts';
-import {
-  budgetOf,
-  explain,
-  type Rerun,
-  type RerunPlan,
-  withSlowerRecovery,
-} from '../study/index.ts';
-import { execute } from './execute.ts';
+import { budgetOf, diskDoubt, explain, type Rerun, withSlowerRecovery } from '../study/index.ts';
+import { type ExecuteOptions, execute } from './execute.ts';
 import type { CommandIo, Io } from './io.ts';
 import type { Loaded } from './load.ts';
 import type { TryOptions } from './options.ts';
 
-async function simulate(
-  { scenario, of: { seed, replication }, label, eventsMax }: RerunPlan,
-  signal: AbortSignal,
-  io: Io,
-): Promise<RunResult | null> {
-  if (signal.aborted) return null;
-  const plan = { point: 0, replication, seed, queue: 'two-tier', verify: false, scenario } as const;
-  try {
-    const { results, interrupted } = await execute([plan], { label, eventsMax }, signal, io);
-    return interrupted || results[0].eventCount > eventsMax ? null : results[0];
-  } catch (error) {
-    if (!(error instanceof RunFailure)) throw error;
-    io.err(`wavetank: ${label}, crashed, so the rest is not tried: ${error.data.message}\n`);
-    return null;
-  }
+type Executing = Pick<ExecuteOptions, 'shared' | 'jobs'>;
+
+export function rerunWith({ shared }: Executing, signal: AbortSignal, io: Io): Rerun {
+  return async ({ scenario, of: { seed, replication }, label, eventsMax }) => {
+    if (signal.aborted) return null;
+    const plan = {
+      point: 0,
+      replication,
+      seed,
+      queue: 'two-tier',
+      verify: false,
+      scenario,
+    } as const;
+    try {
+      const { results, interrupted } = await execute(
+        [plan],
+        { label, eventsMax, shared },
+        signal,
+        io,
+      );
+      return interrupted || results[0].eventCount > eventsMax ? null : results[0];
+    } catch (error) {
+      if (!(error instanceof RunFailure)) throw error;
+      io.err(`wavetank: ${label}, crashed, so the rest is not tried: ${error.data.message}\n`);
+      return null;
+    }
+  };
 }
 
 /** Ill health is intended if an experiment passes, or if a threshold on health does. */
@@ -52,7 +58,7 @@ export interface Simulated {
 /** The summary with a diagnosis that was tried. The verdict is printed before the first rerun. */
 export async function withTrial(
   { loaded, summary, runsOf }: Simulated,
-  options: TryOptions,
+  options: TryOptions & Executing,
   signal: AbortSignal,
   io: CommandIo,
 ): Promise<Summary> {
@@ -61,11 +67,12 @@ export async function withTrial(
   const { scenario } = loaded.points[point.point];
   const read = (set: readonly string[]) => loaded.variant?.(point.point, set) ?? null;
   const runs = runsOf(point.point);
+  const simulate = rerunWith(options, signal, io);
   let isAnnounced = false;
   const rerun: Rerun = (plan) => {
     if (!isAnnounced) io.early({ verdict: runAnswer(summary).verdict });
     isAnnounced = true;
-    return simulate(plan, signal, io);
+    return simulate(plan);
   };
   const budget = options.try ? Infinity : budgetOf(scenario, runs);
   const isExplained = options.try || (hasFailures(point, loaded) && !isIntended(point, loaded));
@@ -77,7 +84,24 @@ export async function withTrial(
     summary.points.length === 1
       ? await withSlowerRecovery(scenario, { diagnosis: explained }, runs, rerun)
       : explained;
-  return withDiagnosis(summary, { ...point, diagnosis });
+  const tried = withDiagnosis(summary, { ...point, diagnosis });
+  const isCurve = summary.points.length > 1 && !options.try;
+  return isCurve ? tried : withDiskDoubt({ loaded, summary: tried, runsOf }, simulate);
+}
+
+/** Adds the second answer for assumed disks. Of several points, the hardest that passes gets it. */
+export async function withDiskDoubt(
+  { loaded, summary, runsOf }: Simulated,
+  rerun: Rerun,
+): Promise<Summary> {
+  const { points, interrupted } = summary;
+  const open = points.filter((point) => points.length === 1 || !hasMisses(point, ['room']));
+  if (interrupted || open.length === 0) return summary;
+  const point = leadingPoint(open);
+  const { scenario } = loaded.points[point.point];
+  const onProductionDisks = await diskDoubt(scenario, runsOf(point.point), rerun, point);
+  if (onProductionDisks === undefined || point.diagnosis === undefined) return summary;
+  return withDiagnosis(summary, { ...point, diagnosis: { ...point.diagnosis, onProductionDisks } });
 }
 
 /** Replaces the diagnosis of one point. */

@@ -11,7 +11,7 @@ export { tuneCompiler } from './compiler-flags.ts';
 export type { RunListener, SweepExecutor } from './executor.ts';
 export { expectedWork } from './expected-work.ts';
 export { InProcessExecutor } from './in-process.ts';
-export { NO_STORE, type RunStore, type Stored, StoredExecutor } from './stored.ts';
+export { memoryStore, NO_STORE, type RunStore, type Stored, StoredExecutor } from './stored.ts';
 export { coreCount, ThreadExecutor, type ThreadOptions } from './threads.ts';
 
 /** Loads the Redis executor on demand, because its packages are optional. */

@@ -16,6 +16,15 @@ export interface RunStore {
 /** A store that keeps nothing. Identical runs within one call are still simulated only once. */
 export const NO_STORE: RunStore = { load: () => null, save: () => undefined };
 
+/** A store for the steps of one command. */
+export function memoryStore(): RunStore {
+  const results = new Map<string, RunResult>();
+  return {
+    load: (key) => results.get(key) ?? null,
+    save: (result) => void results.set(result.key, result),
+  };
+}
+
 export interface Stored {
   /** Number of runs loaded from the store. */
   readonly reused: number;

@@ -11,6 +11,7 @@ export type { CheckedChange } from './compare/checked-change.ts';
 export { checkedChange } from './compare/checked-change.ts';
 export { comparisonAnswer } from './compare/comparison-answer.ts';
 export {
+  type AskedRow,
   type ChangeRow,
   type ComparisonFindings,
   type ComparisonOptions,

@@ -44,6 +44,8 @@ export type RunRemarks = Pick<RunAnswerOptions, 'cluster' | 'conclusion' | 'lead
 
 /** However long the text around it is, a table keeps this many rows. */
 const ROWS_MIN = 4;
+/** The points of a sweep are its answer, so a long text does not push them off the screen. */
+const CURVE_ROWS_MIN = 9;
 /** The sections of the details list the other checks. */
 const ROWS_MAX = 12;
 
@@ -51,8 +53,9 @@ function resultTable(summary: Summary, { columns }: RunAnswerOptions): Part[] {
   const [point, other] = summary.points;
   const count = (items: number): number => Math.max(ROWS_MIN, Math.min(ROWS_MAX, items));
   if (point === undefined) return [];
+  const least = columns === undefined ? 0 : CURVE_ROWS_MIN;
   if (other !== undefined || columns !== undefined)
-    return [screenOnly((items) => sweepTable(summary, count(items), columns))];
+    return [screenOnly((items) => sweepTable(summary, Math.max(least, count(items)), columns))];
   const rows = [...checkRows(point), ...measuredRows(point)];
   return [fitted((items) => firstRows(rows, count(items)))];
 }
@@ -66,7 +69,7 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
   // An experiment harms its cluster on purpose.
   const hint = conclusion ? '' : healthHint(points);
   return {
-    ...opening(summary),
+    ...opening(summary, {}, options.columns !== undefined && points.length > 1),
     blocks: [
       paragraphs('Cluster', [cluster && `${cluster}.`]),
       paragraphs(

@@ -1,6 +1,8 @@
-/** The answer of `sweep` and `merge`: the values of the thresholds at each point. */
-import { type Summary, worstFirst } from '../analyze/index.ts';
+/** The answer of `sweep` and `merge`: the figures of the varied subject at each point. */
+import { missedThresholds, type Summary, worstFirst } from '../analyze/index.ts';
 import { type Answer, lines, right, type Section, section, span, table } from './answer.ts';
+import { askedColumns, curveText } from './diagnosis/asked-figures.ts';
+import { COLUMNS_MAX } from './diagnosis/sweep-table.ts';
 import { figureLabel } from './diagnosis/threshold-label.ts';
 import { NONE } from './format.ts';
 import { figureColumns, type RunAnswerOptions, runAnswer } from './run-answer.ts';
@@ -64,5 +66,22 @@ export function sweepAnswer(
     texts,
   }));
   const sections = [pointsSection(summary, figures), sensitivitySection(sensitivity, figures)];
-  return runAnswer(summary, { ...options, columns: figureColumns(summary, named), sections });
+  const { points } = summary;
+  const asked = askedColumns(points);
+  // Beside the asked figures, a threshold has a column only if it misses somewhere.
+  const misses = points.flatMap(missedThresholds);
+  const judged = named.filter(
+    (_, i) =>
+      asked.length === 0 ||
+      misses.some(
+        ({ metric, statistic }) => metric === figures[i].metric && statistic === figures[i].word,
+      ),
+  );
+  const columns = [...asked, ...figureColumns(summary, judged)].slice(0, COLUMNS_MAX);
+  const answer = runAnswer(summary, { ...options, columns, sections });
+  const curve = summary.interrupted || misses.length > 0 ? '' : curveText(points);
+  const { text, tone } = answer.verdict;
+  // Without thresholds or ill health, the curve is the answer.
+  const sentences = tone === 'plain' ? [curve, text] : [text, curve];
+  return { ...answer, verdict: span(sentences.join(' ').trim(), tone) };
 }

@@ -13,8 +13,10 @@ import type {
   ThresholdResult,
 } from '../analyze/index.ts';
 import type { CronJobs } from './demand/cron-bursts.ts';
+import type { DiskPlan } from './disk-plan.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
+import type { Rung } from './ladder.ts';
 import type { ConfiguredLimit, Fit, PlanLimit } from './limits.ts';
 import type { ManagedLimit, ManagedPlan } from './managed.ts';
 import type { FleetMargin, MarginSummary } from './margin.ts';
@@ -181,6 +183,10 @@ export interface CapacityAnswer {
   readonly isConfirmed?: boolean;
   /** The limits that a growing cluster reaches, in order. */
   readonly steps?: readonly CapacityStep[];
+  /** For a disk or a link: from where each harm occurs. */
+  readonly ladder?: readonly Rung[];
+  /** The second answer for assumed disks. It is absent if the plan holds on those too. */
+  readonly onProductionDisks?: DiskPlan;
   /** The API servers' hosts. */
   readonly hosts?: Omit<HostSize, 'disk'>;
   /** The provider's limits at `recommended`. They replace the hosts. */

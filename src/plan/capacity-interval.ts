@@ -28,6 +28,7 @@ const TOLERANCE = 0.1;
 const RATIO_WARMUP_NS = 1e9;
 const RATIO_HORIZON_NS = 4e9;
 const DIGITS = 3;
+const COSTS: readonly string[] = ['cpu', 'runtime', 'memory'];
 
 export interface Searched {
   readonly range: CapacityRange;
@@ -47,6 +48,13 @@ export const NO_INTERVAL: ConstantsInterval = { limits: [], decidedBy: null };
 
 function usageOf(value: number, { summary, scenario }: Judged): Usage {
   return { value, headroom: headroomOf(summary, scenario) };
+}
+
+/** Most uncertain constants are costs. They move no limit at which CPU and memory are half free. */
+export function dependsOnCosts({ capacity, judged }: Searched): boolean {
+  const at = judged.get(capacity.good ?? capacity.bad ?? Number.NaN);
+  const used = at === undefined ? [] : headroomOf(at.summary, at.scenario);
+  return used.some((one) => COSTS.includes(one.kind) && one.used > 0.5);
 }
 
 /** Predicts the interval from resource demand at saturation; else searches, if runs are cheap. */

@@ -19,7 +19,7 @@ import {
 } from './confirm.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { withoutLimits } from './demand/estimate.ts';
-import { simulatesFailover } from './failover.ts';
+import { simulatesFailover } from './failover-doubt.ts';
 import { limitsOn, peakOn, type Supply } from './growth.ts';
 import type { HostSize } from './hosts.ts';
 import { asHeadroom, holds, hostLimits } from './limits.ts';
@@ -161,7 +161,8 @@ export async function confirmedPlan(
     const demand = estimate?.demandAt(value);
     // The search has already passed a steady run with more load.
     if (demand && !managed) {
-      if (!simulatesFailover(whole([]), options.failover)) return { verdict: 'good', demand };
+      if (!simulatesFailover(whole([]), demand, options.failover))
+        return { verdict: 'good', demand };
       return { ...(await failoverOutcome(whole, recoverySeconds(demand), options)), demand };
     }
     const steady = {

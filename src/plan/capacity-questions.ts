@@ -1,6 +1,12 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
 
-import { isNodeCount, nodeCount, workloadSettings } from '../analyze/index.ts';
+import {
+  hasFaults,
+  isNodeCount,
+  nodeCount,
+  variedSubjects,
+  workloadSettings,
+} from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { clockErrors } from '../run/index.ts';
 import {
@@ -38,6 +44,8 @@ export interface Question {
   readonly scaleWorkload: boolean;
   /** True if the field changes only a clock. Its limit does not depend on any cost. */
   readonly isClockError?: boolean;
+  /** True if the field is of etcd's disks or of the network, and the scenario has no faults. */
+  readonly isStorage?: boolean;
   /** The fault of a second search, for recovery. `scenarioAt` does not have it. */
   readonly fault?: Fault;
 }
@@ -130,6 +138,13 @@ function differInClocks(a: Scenario, b: Scenario): boolean {
   return JSON.stringify(clockErrors(a)) !== JSON.stringify(clockErrors(b));
 }
 
+function differInStorage(a: Scenario, b: Scenario): boolean {
+  const isSteady = !hasFaults(a) && !isOpenEnded(a);
+  return (
+    isSteady && a.hosts.length === b.hosts.length && variedSubjects([a, b]).includes('storage')
+  );
+}
+
 /** Reads the scenario at both ends of each range, so that mistakes show before anything runs. */
 export function capacityQuestions(query: CapacityQuery, written: ReadScenario): Question[] {
   if (query.recoversFrom !== undefined && isOpenEnded(written([]))) {
@@ -156,8 +171,20 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
       return slos.length > 0 ? withDecidableStartup(scenario) : scenario;
     };
     checkThresholds(scenarioAt(range.low));
-    const isClockError = differInClocks(scenarioAt(range.low), scenarioAt(range.high));
+    const [easy, hard] = [range.low, range.high].map((value) => scenarioAt(value));
+    const isClockError = differInClocks(easy, hard);
+    const isStorage = differInStorage(easy, hard);
     const search = { tolerance, uncertainty, method, assumes };
-    return { path, range, also, scenarioAt, ...search, scaleWorkload, isClockError, fault };
+    return {
+      path,
+      range,
+      also,
+      scenarioAt,
+      ...search,
+      scaleWorkload,
+      isClockError,
+      isStorage,
+      fault,
+    };
   });
 }

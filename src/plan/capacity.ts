@@ -9,6 +9,7 @@ import { measureOnce } from '../trial/index.ts';
 import { CapacityEstimate, growsCluster, shrunkRunsOf } from './capacity-estimate.ts';
 import {
   type ConstantsInterval,
+  dependsOnCosts,
   NO_INTERVAL,
   predictedInterval,
   type Searched,
@@ -133,8 +134,9 @@ export async function findLimit(
   const atLimit = searched.judged.get(good ?? Number.NaN);
   const corrected = atLimit ? estimate?.correctedBy(demandOf(atLimit)) : estimate;
   const intervalOf = method === 'bisect' ? searchedInterval : predictedInterval;
+  const isByWaits = (question.isStorage || question.isClockError) && !dependsOnCosts(searched);
   const interval =
-    good === null && undecidedOf(searched).length > 0
+    (good === null && undecidedOf(searched).length > 0) || (isByWaits && method !== 'bisect')
       ? NO_INTERVAL
       : (corrected?.intervalAround(searched.capacity) ??
         (await intervalOf(searched, uncertainty, options.study)));

@@ -24,7 +24,8 @@ import {
 } from '../trial/index.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { withCompaction } from './disk.ts';
-import { type FailoverMode, simulateFailovers, simulatesFailover } from './failover.ts';
+import { type FailoverMode, simulateFailovers } from './failover.ts';
+import { simulatesFailover } from './failover-doubt.ts';
 import type { PlanLimit } from './limits.ts';
 import type { Provider } from './provider.ts';
 
@@ -36,6 +37,8 @@ export interface PlannerOptions extends SearchOptions {
   readonly estimate?: boolean;
   /** The default is the scenario's `kubernetes.provider`. */
   readonly provider?: Provider;
+  /** Called after each step of a search, with the two values around the limit, or ''. */
+  readonly onNarrowed?: (bracket: string) => void;
 }
 
 export interface ConfirmationResult {
@@ -127,7 +130,7 @@ export async function simulatePlan(
     withMargin > steady.tolerance * value;
   if (steady.limitsOf(demand).some(exceeds))
     return { verdict: 'undecided', judged, overruling: demand };
-  if (whole === undefined || !simulatesFailover(judged.scenario, options.failover))
+  if (whole === undefined || !simulatesFailover(whole([]), demand, options.failover))
     return { verdict: 'good', judged };
   return { ...(await failoverOutcome(whole, recoverySeconds(demand), options)), judged };
 }

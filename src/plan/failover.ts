@@ -1,7 +1,6 @@
 /** Simulates a cluster's worst ordinary day: a host crash, and a rolling restart of API servers. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
-  clusterSize,
   type Diagnosis,
   type Failover,
   judgeFailover,
@@ -13,22 +12,14 @@ import { judgeRuns, type ReadScenario, type Study, withTimes } from '../trial/in
 import { withoutCronBurst } from './demand/cron-bursts.ts';
 import { DETECTION_SECONDS, type HostLoad, RECOVERY_SECONDS_MAX, replicasOf } from './peak.ts';
 
-/** Whether a host crash and a rolling restart are simulated. `auto` does for small clusters. */
+/** Whether a host crash and a rolling restart are simulated. `auto` does if it is in doubt. */
 export type FailoverMode = 'auto' | 'simulate' | 'estimate';
 
-/** Above these sizes, `--failover auto` estimates the recovery, because runs take minutes. */
-const NODES_MAX = 500;
-const PODS_MAX = 15_000;
 const FAULT_S = 5;
 /** Time to restart one API server: 30 s of termination grace period, plus its start-up. */
 const RESTART_S = 40;
 /** The SLOs must hold for this long at the end of the run. */
 const SETTLED_S = 30;
-
-export function simulatesFailover(scenario: Scenario, failover: FailoverMode = 'auto'): boolean {
-  const { nodes = 0, pods = 0 } = clusterSize(scenario) ?? {};
-  return failover === 'auto' ? nodes <= NODES_MAX && pods <= PODS_MAX : failover === 'simulate';
-}
 
 /** The first API server's host, if the rest of the control plane can work without it. */
 function hostToCrash(scenario: Scenario): string | null {

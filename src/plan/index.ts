@@ -35,6 +35,7 @@ export {
   hostUse,
   type SizeResult,
 } from './hosts.ts';
+export type { Rung } from './ladder.ts';
 export { type ConfiguredLimit, holds, isExceeded, type PlanLimit } from './limits.ts';
 export type { ManagedLimit, ManagedPlan } from './managed.ts';
 export {

@@ -116,10 +116,12 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
     ],
     constants: constantsOf(base, checker),
   };
-  const replications = base.replications ?? (hasChance(scenario) ? 5 : 1);
-  const grown = withGrownPreload(
-    withBenchmarkChecks(withRequiredSteps({ ...scenario, replications })),
-  );
+  const usual = hasChance(scenario) ? 5 : 1;
+  const seeds =
+    base.replications === Infinity
+      ? { replications: usual, addsSeeds: true as const }
+      : { replications: base.replications ?? usual };
+  const grown = withGrownPreload(withBenchmarkChecks(withRequiredSteps({ ...scenario, ...seeds })));
   const built = withHeartbeatCohort(grown, base.kubernetes?.heartbeatCohort);
   return withSettings(withFieldNotes(built, input.node, base, checker.reader), input, checker);
 }

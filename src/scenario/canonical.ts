@@ -54,7 +54,7 @@ function withTraceHashed(load: LoadScenario): object {
  * the run's key holds separately.
  */
 export function canonicalScenario(scenario: Scenario): string {
-  const { name: _n, description: _d, fieldNotes: _f, ...simulated } = scenario;
+  const { name: _n, description: _d, fieldNotes: _f, addsSeeds: _a, ...simulated } = scenario;
   const { seed: _s, replications: _r, changedSettings: _c, kubernetes, ...others } = simulated;
   const { gaps: _e, ...store } = others.etcd;
   const hosts = others.hosts.map((host) => ({

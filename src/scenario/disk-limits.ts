@@ -13,9 +13,16 @@ type DiskLimits = Pick<
   Extract<keyof DiskScenario, `${'iops' | 'bandwidth'}${string}`>
 >;
 
-export function limitsOf(value: HostDiskValue): DiskLimits {
+type LimitFields = Partial<HostDiskValue> & Pick<HostDiskValue, 'capacity' | 'burstCredits'>;
+
+/** The limits of a volume type without further settings. */
+export function volumeRates(volume: HostDiskValue['volume']): DiskLimits {
+  return limitsOf({ volume, capacity: Infinity, burstCredits: true });
+}
+
+export function limitsOf(value: LimitFields): DiskLimits {
   const volume = volumeLimits(
-    value.volume ?? value.fsync.profile?.volume ?? 'none',
+    value.volume ?? value.fsync?.profile?.volume ?? 'none',
     value.capacity,
   );
   const instance = instanceLimits(value.instance);

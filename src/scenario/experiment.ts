@@ -15,6 +15,7 @@ import { nearestName } from './nearest.ts';
 import type { Override } from './path.ts';
 import { type Problem, ProblemList, problemKey } from './problem.ts';
 import { Reader } from './read.ts';
+import { withSeeds } from './seeds.ts';
 import { applySettings } from './shortcuts.ts';
 import {
   type Axis,
@@ -187,7 +188,9 @@ function checkAxes(
     plan.after.findLast(({ path }) => path === 'replications')?.value ??
     entryOf(plan.base, 'replications')?.value;
   const seeds =
-    options.replications ?? plan.seeds ?? (written?.kind === 'scalar' ? Number(written.text) : 1);
+    options.replications ??
+    plan.seeds ??
+    (written?.kind === 'scalar' ? Number(written.text) || 1 : 1);
   if (count * seeds > RUNS_MAX) {
     const message = `too many runs: ${count} points with ${seeds} seeds each`;
     reader.problem('WT1602', 'sweep', span, message, {
@@ -335,14 +338,8 @@ function readPoint(
     checker,
   );
   checkShortNames(scenario, settings, reader);
-  return {
-    ...scenario,
-    replications:
-      options.replications ??
-      (plan.seeds === undefined || scenario.replications === 1
-        ? scenario.replications
-        : plan.seeds),
-  };
+  const planned = scenario.replications === 1 ? undefined : plan.seeds;
+  return withSeeds(scenario, options.replications ?? planned);
 }
 
 /** Appends the experiment thresholds that apply at this sweep point to those of the base. */

@@ -67,7 +67,7 @@ export interface Field<T = unknown> {
   /** The unit of a plain number, for a field whose name states it. */
   readonly impliedUnit?: string;
   /** The keyword that parses as Infinity. */
-  readonly infinite?: 'unlimited' | 'forever';
+  readonly infinite?: 'unlimited' | 'forever' | 'auto';
   /** Named values that are accepted in place of a number. */
   readonly presets?: Readonly<Record<string, number>>;
   /** For lists and maps: the definition of each item. */

@@ -16,6 +16,7 @@ import { type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList } from './problem.ts';
 import { parseDiskProfile } from './profile.ts';
 import { Reader } from './read.ts';
+import { withSeeds } from './seeds.ts';
 import { applySettings } from './shortcuts.ts';
 import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
@@ -211,10 +212,7 @@ function readScenario(
     checker,
   );
   checkShortNames(scenario, overrides, reader);
-  return {
-    ...withAddedNodes(scenario, root, tree, overrides),
-    replications: options.replications ?? scenario.replications,
-  };
+  return withSeeds(withAddedNodes(scenario, root, tree, overrides), options.replications);
 }
 
 export {
@@ -260,6 +258,7 @@ export {
   isUnitsRow,
   withDecimalPoint,
 } from './csv-table.ts';
+export { volumeRates } from './disk-limits.ts';
 export type { FileReader, Profiles } from './distribution.ts';
 export { readPlain } from './document.ts';
 export { etcdFlagType, isEtcdFlag } from './etcd-flags.ts';
@@ -308,6 +307,7 @@ export {
 export { numberAt, parseUnitValue, type Range, readRange, valueText } from './range.ts';
 export { referencePages } from './reference.ts';
 export { jsonStart, plainText, plainYaml, printable } from './saved-text.ts';
+export { withSeeds } from './seeds.ts';
 export type { SweepOptions } from './sweep-file.ts';
 export { initTemplate, type TemplateName } from './template.ts';
 export { instanceLimits, type VolumeName, volumeLimits } from './volumes.ts';

@@ -50,7 +50,7 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
     horizon: duration(scenario.horizonNs),
     warmup: duration(scenario.warmupNs),
     seed: scenario.seed,
-    replications: scenario.replications,
+    replications: scenario.addsSeeds ? 'auto' : scenario.replications,
     seriesInterval: duration(scenario.seriesIntervalNs),
     ...(scenario.fidelity === undefined ? {} : { fidelity: scenario.fidelity }),
     etcd: etcdNode(scenario.etcd),

@@ -26,7 +26,7 @@ function code(text: string): string {
 }
 
 function anchor(group: Group): string {
-  return group.name.toLowerCase();
+  return group.name.toLowerCase().replaceAll(' ', '-');
 }
 
 /** Lists each group once, depth first. Size and duration distributions share one entry. */

@@ -11,7 +11,7 @@ const etcd =
   'run FILE`. Look up a field with `wavetank explain etcd.disk.fsync`.\napiVersion: ' +
   `${API_VERSION}\nkind: Scenario\nmetadata:\n  name: my-cluster\n  description: How does a ` +
   'two-second disk stall affect latency?\n\n# {{horizon}}\nhorizon: 35s\n# ' +
-  '{{warmup}}\nwarmup: 2s\n# {{replications}}\nreplications: 2\n\n# {{etcd}}\netcd:\n  # ' +
+  '{{warmup}}\nwarmup: 2s\n# {{replications}}\nreplications: auto\n\n# {{etcd}}\netcd:\n  # ' +
   '{{etcd.version}}\n  version: "3.6"\n  # {{etcd.members}}\n  members: 3\n  # ' +
   '{{etcd.extraArgs}}\n  extraArgs:\n    heartbeat-interval: "100"\n    election-timeout: ' +
   '"1000"\n  disk:\n    # {{etcd.disk.fsync}} To use your own disk,\n    # run `wavetank ' +
@@ -39,7 +39,7 @@ kind: Scenario
 metadata: { name: my-capacity }
 horizon: 30s
 warmup: 5s
-replications: 1
+replications: auto
 
 etcd:
   version: "3.6"
@@ -78,7 +78,8 @@ kind: Scenario
 metadata: { name: my-gate }
 horizon: 20s
 warmup: 3s
-replications: 5
+# With --minimal, all five seeds run, because a later gate compares them in pairs.
+replications: auto
 
 etcd:
   version: "3.6"

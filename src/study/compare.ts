@@ -19,11 +19,13 @@ import {
   type SideNotes,
   sideNotesOf,
   summarize,
+  variedSubjects,
   WORK_METRIC,
   type WorkChange,
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import type {
+  AskedRow,
   ChangeRow,
   ComparedDiagnosis,
   MetricComparisonRow,
@@ -47,6 +49,7 @@ export interface Compared {
   readonly steps?: StepRow[];
   /** What got better or worse, by the checks and default limits of `gate`. */
   readonly changes?: ChangeRow[];
+  readonly figures?: AskedRow[];
 }
 
 export interface CompareOptions {
@@ -135,7 +138,8 @@ function judged(
       notes: notesOf(summary),
     };
   });
-  const changes = judgeSides(before, after, changeLimits(), { metrics });
+  const subjects = variedSubjects([before.scenario, after.scenario]);
+  const changes = judgeSides(before, after, changeLimits(), { metrics, subjects });
   return {
     changes,
     diagnosis: diagnoseChange(before, after, changes),
@@ -175,6 +179,7 @@ export async function compareSets(
     diagnosis: [],
     steps: [],
     changes: [],
+    figures: [],
   };
   for (const point of points) {
     const { axes, pairs } = point;
@@ -193,7 +198,8 @@ export async function compareSets(
     if (diagnosis) compared.diagnosis?.push({ ...of, ...diagnosis, runs: point.pairs.length });
     for (const change of changes) {
       if (change.kind === 'step') compared.steps?.push({ ...change, ...of });
-      if (change.trend !== 'same') compared.changes?.push({ ...change, ...of });
+      if (change.kind === 'asked') compared.figures?.push({ ...change, ...of });
+      else if (change.trend !== 'same') compared.changes?.push({ ...change, ...of });
     }
     for (const loss of changes.filter(isNewLoss)) {
       if (gates.length > 0) compared.gates.push(lossGate(loss));

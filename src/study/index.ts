@@ -2,11 +2,14 @@
 
 export {
   budgetOf,
+  diskDoubt,
   explain,
+  hasEnoughSeeds,
   localStudy,
   type ReadScenario,
   type Rerun,
   type RerunPlan,
+  SEED_STEPS,
   type Study,
   withSlowerRecovery,
 } from '../trial/index.ts';
@@ -15,6 +18,7 @@ export { AvailabilityStudy } from './availability.ts';
 export { changeLimits } from './change-limits.ts';
 export { type FittedCluster, fitCluster } from './cluster-fit.ts';
 export { type Compared, compareSets } from './compare.ts';
+export { hasEnoughPairs } from './enough-pairs.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';
 export { explainFirstRun, remedyHarms, remedyTrialOf } from './remedy.ts';

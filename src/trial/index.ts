@@ -7,6 +7,7 @@ export {
   runUnderConstants,
   withConstants,
 } from './constants.ts';
+export { dependsOnChance, hasEnoughSeeds, SEED_STEPS } from './enough-seeds.ts';
 export { type Explainable, explain } from './explain.ts';
 export {
   impliedSlos,
@@ -17,6 +18,13 @@ export {
 } from './implied-slos.ts';
 export { improve, type Progress } from './improve.ts';
 export { CPU_COST_FACTOR, onSlowerCpus, withSlowerRecovery } from './near-collapse.ts';
+export {
+  addsLimits,
+  dependsOnDisks,
+  diskDoubt,
+  electionStallSeconds,
+  onProductionDisks,
+} from './production-disks.ts';
 export { RECOVERY_WAIT_S, runUntilRecovery } from './recovery-run.ts';
 export { budgetOf, outcomeOf, type Rerun, type RerunPlan } from './reruns.ts';
 export { localStudy, type ReadScenario, type Study } from './study.ts';

@@ -11,7 +11,7 @@ import {
 } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
-import { outcomeOf, type Rerun } from './reruns.ts';
+import { type Rerun, secondOutcome } from './reruns.ts';
 
 /** The error of the highest request rate that a server can serve (docs/accuracy.md). */
 export const CPU_COST_FACTOR = 1.5;
@@ -24,8 +24,6 @@ export const WARNING_FACTOR = 1.3;
 const UTILIZATION_MIN = 0.05;
 /** Nor can they harm requests that were unharmed, if CPU use never peaked above this. */
 const PEAK_MIN = 1 / 3;
-/** A collapse has more events than a recovery, because of its retries. */
-const EVENTS = { times: 5, least: 5e6 } as const;
 
 /** By default, all CPU costs are at the pessimistic end of their error. */
 export function onSlowerCpus(scenario: Scenario, factor = CPU_COST_FACTOR): Scenario {
@@ -74,9 +72,8 @@ export async function withSlowerRecovery(
   if (diagnosis?.recovery === undefined || !hasRecovered(diagnosis.recovery)) return diagnosis;
   if (!dependsOnCpu(scenario, run, diagnosis.recovery)) return diagnosis;
   const slower = onSlowerCpus(scenario, WARNING_FACTOR);
-  const eventsMax = Math.max(EVENTS.least, EVENTS.times * run.eventCount);
-  const result = await rerun({ scenario: slower, of: run, eventsMax, label: 'on slower CPUs' });
-  const outcome = (result && outcomeOf(slower, result).point.diagnosis?.recovery) ?? null;
+  const second = await secondOutcome(slower, run, 'on slower CPUs', rerun);
+  const outcome = second?.point.diagnosis?.recovery ?? null;
   const recovery = { ...diagnosis.recovery, onSlowerCpus: { factor: WARNING_FACTOR, outcome } };
   return { ...diagnosis, recovery };
 }

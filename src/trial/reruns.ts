@@ -24,6 +24,8 @@ const BUDGET_EVENTS_MAX = 20e6;
 const EXTENDED_TIMES = 6;
 /** Creating one initial object takes about as long as this many events. */
 const EVENTS_PER_OBJECT = 10;
+/** A collapse has more events than a recovery, because of its retries. */
+const SECOND_EVENTS = { times: 5, least: 5e6 } as const;
 /** The control run lengthens every round trip by this much. */
 const CONTROL_SHIFT_NS = 1000;
 
@@ -45,13 +47,26 @@ export interface Outcome {
   readonly point: PointSummary;
 }
 
-export function outcomeOf(scenario: Scenario, run: RunResult): Outcome {
+export function pointOf(scenario: Scenario, runs: readonly RunResult[]): PointSummary {
   const about = { version: VERSION, modelRevision: MODEL_REVISION };
-  return {
-    scenario,
-    run,
-    point: summarize([{ ...run, point: 0 }], [{ scenario }], about).points[0],
-  };
+  const own = runs.map((run) => ({ ...run, point: 0 }));
+  return summarize(own, [{ scenario }], about).points[0];
+}
+
+export function outcomeOf(scenario: Scenario, run: RunResult): Outcome {
+  return { scenario, run, point: pointOf(scenario, [run]) };
+}
+
+/** Repeats a run on worse hardware, for a second answer. Null if it did not finish. */
+export async function secondOutcome(
+  scenario: Scenario,
+  of: RunResult,
+  label: string,
+  rerun: Rerun,
+): Promise<Outcome | null> {
+  const eventsMax = Math.max(SECOND_EVENTS.least, SECOND_EVENTS.times * of.eventCount);
+  const result = await rerun({ scenario, of, eventsMax, label });
+  return result && outcomeOf(scenario, result);
 }
 
 export function hasCollapsed({ point }: Pick<Outcome, 'point'>): boolean {

@@ -24,7 +24,9 @@ const LONGER_MAX = 8;
 const LASTING_TIMES = 5;
 const SEEDS_MIN = 3;
 /** A run of more events takes seconds, and has enough samples for an interval of its own. */
-const CHEAP_EVENTS = 500_000;
+export const CHEAP_EVENTS = 500_000;
+/** With `replications: auto`, a search starts with one seed from this many events on. */
+const AUTO_EVENTS = 50_000;
 /** By default, a scenario stays undecided once its runs have this many events. */
 const EVENTS_MAX = 40e6;
 /** API servers account for their memory once per second. */
@@ -95,7 +97,9 @@ export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: numbe
 
 /** The replications of a plain bisection. */
 export function usualSeeds(scenario: Scenario, { seeds, seedsMax }: SearchOptions): number {
-  return seeds ?? Math.min(seedsMax, Math.max(SEEDS_MIN, scenario.replications));
+  return (
+    seeds ?? Math.min(seedsMax, Math.max(SEEDS_MIN, scenario.addsSeeds ? 1 : scenario.replications))
+  );
 }
 
 /** Runs at full length. While inconclusive, extends a run that lacks samples, or adds seeds. */
@@ -108,7 +112,10 @@ async function judgeFully(
   const { warmupNs } = scenario;
   let judged = await judgeOnce({ ...scenario, replications: seeds ?? 1 }, label, study);
   const isPlain = judged.oomKilled !== '' || isOverloaded(judged.summary);
-  if (seeds === undefined && !isPlain && (isCheap(judged) || hasFaults(scenario))) {
+  // A plan stays a margin away from the limit, and a seed moves the limit of a large run by less.
+  const isLarge = scenario.addsSeeds && judged.run.eventCount > AUTO_EVENTS;
+  const isNoisy = (isCheap(judged) && !isLarge) || hasFaults(scenario);
+  if (seeds === undefined && !isPlain && isNoisy) {
     const replications = Math.min(SEEDS_MIN, seedsMax);
     judged = await judgeOnce({ ...scenario, replications }, label, study);
   }

@@ -176,7 +176,11 @@ test('reports invalid objects with their location and imports the rest', () => {
     ['object 8 (Deployment a/twice)', 'dump', '7'],
     ['object 9 ((no kind) nothing)', 'kind'],
     ['object 10 (Deployment)', 'name'],
-    ['object 4 (Deployment a/broken)', 'spec.template.spec.containers[0].resources.requests.cpu', '1x'],
+    [
+      'object 4 (Deployment a/broken)',
+      'spec.template.spec.containers[0].resources.requests.cpu',
+      '1x',
+    ],
     ['object 5 (Deployment a/one)', 'a/one', 'a/two'],
   ];
   assert.is(imported.notes.length, expected.length);

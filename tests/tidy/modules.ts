@@ -202,7 +202,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'src/trial': {
     what: 'simulates and judges one scenario for a study',
-    code: ['engine/core', 'src/scenario', 'src/run', 'src/analyze', 'src/host'],
+    code: ['engine/core', 'src/scenario', 'src/import', 'src/run', 'src/analyze', 'src/host'],
   },
   'src/plan': {
     what: 'the planner: demand, peak, margin, limits and confirmation',

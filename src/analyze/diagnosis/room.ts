@@ -42,12 +42,20 @@ export function busyWorkers(runs: readonly RunResult[]): (Headroom & { readonly 
     });
 }
 
+/** While pods queue for the scheduler, it has no room, however idle it is for the rest of a run. */
+function fullScheduler({ schedulerLimit }: PointSummary): Headroom[] {
+  const full = { used: 1, atMost: false };
+  if (schedulerLimit === 'rate-limit') return [{ kind: 'qps', name: 'kube-scheduler', ...full }];
+  return schedulerLimit === 'cycles' ? [{ kind: 'cpu', name: 'the scheduling loop', ...full }] : [];
+}
+
 export function roomOf(
   summary: PointSummary,
   scenario: Scenario,
   runs: readonly RunResult[],
 ): Room | null {
   const all: (Headroom & { readonly size?: number })[] = [
+    ...fullScheduler(summary),
     ...bottlenecksOf(summary, scenario),
     ...busyWorkers(runs),
   ];

@@ -25,6 +25,27 @@ export interface Diagnosis {
   readonly recovery?: Recovery;
   /** What reruns showed. It is absent if there were none. */
   readonly trial?: Trial;
+  /** The second answer for assumed disks. It is absent if that answer is the same. */
+  readonly onProductionDisks?: DiskDoubt;
+}
+
+/** What differs on disks with the stalls and the limits of a production disk. */
+export interface DiskDoubt {
+  /** False if only stalls were added. */
+  readonly hasLimits: boolean;
+  /** The thresholds whose verdict turns, and the signals that become ill. */
+  readonly thresholds: readonly ThresholdResult[];
+  readonly health: readonly HealthSignal[];
+  readonly elections?: { readonly before: number; readonly after: number };
+  /** In seconds. */
+  readonly durations: readonly {
+    readonly name: string;
+    readonly before: number;
+    readonly after: number;
+  }[];
+  /** The longest stall of an hour, if it outlasts the election timeout. */
+  readonly stallSeconds?: number;
+  readonly isUnfinished?: true;
 }
 
 /** A fault, or the clock of a host. */

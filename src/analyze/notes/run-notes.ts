@@ -276,7 +276,8 @@ function disks(
       (candidate) =>
         disk.profile === candidate.name || disk.profile.startsWith(`${candidate.name}, `),
     );
-    const name = disk.profile === '' ? `disk ${disk.name}` : `profile ${disk.profile}`;
+    const own = disk.name === 'disk' ? 'The disk' : `disk ${disk.name}`;
+    const name = disk.profile === '' ? own : `profile ${disk.profile}`;
     const observed = profile?.observedFsyncsPerSecond ?? null;
     const waits = contended > 0 ? `; ${contended} syncs would have queued` : '';
     const beyond = observed === null || fsyncs > observed || contended > 0;

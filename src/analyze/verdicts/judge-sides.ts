@@ -4,6 +4,8 @@ import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { type MetricComparison, pairBySeed } from '../compare.ts';
 import { findOverload } from '../overload.ts';
+import type { QuestionSubject } from '../subjects.ts';
+import { type AskedChange, askedChanges } from './asked-changes.ts';
 import type { ChangeLimits } from './change-limits.ts';
 import { type FigureChange, figureChanges } from './figure-changes.ts';
 import { type Goal, type GoalChange, goalChange } from './goal-changes.ts';
@@ -29,6 +31,7 @@ export interface JudgedSide {
 interface Watched {
   readonly metrics?: readonly MetricComparison[];
   readonly goals?: readonly Goal[];
+  readonly subjects?: readonly QuestionSubject[];
 }
 
 /** What is judged for every caller. */
@@ -39,7 +42,7 @@ export type Check =
   | WorkChange
   | ((HealthChange | UseChange | HeadroomChange) & Trend);
 
-export type Change = Check | MetricChange | GoalChange;
+export type Change = Check | MetricChange | GoalChange | AskedChange;
 
 function thresholdsOf({ scenario, runs, point }: JudgedSide): readonly ThresholdResult[] {
   if (point !== undefined) return point.thresholds;
@@ -55,7 +58,7 @@ export function judgeSides(
   before: JudgedSide,
   after: JudgedSide,
   limits: ChangeLimits,
-  { metrics = [], goals = [] }: Watched = {},
+  { metrics = [], goals = [], subjects = [] }: Watched = {},
 ): Change[] {
   const pairs = pairBySeed(before.runs, after.runs);
   const scenarios = { before: before.scenario, after: after.scenario };
@@ -70,13 +73,14 @@ export function judgeSides(
     ...healthChanges(pairs, tolerances),
     ...useChanges(pairs, tolerances),
     ...headroomChanges(pairs, scenarios, tolerances.headroom),
+    ...askedChanges(subjects, pairs, maxChange),
     ...metricChanges(metrics, maxChange),
     ...goals.map((goal) => goalChange(goal, pairs, maxChange)),
   ];
 }
 
 export function isCheck<One extends Change>(change: One): change is One & Check {
-  return change.kind !== 'metric' && change.kind !== 'goal';
+  return change.kind !== 'metric' && change.kind !== 'goal' && change.kind !== 'asked';
 }
 
 /** The checks that are worse or may be worse. */

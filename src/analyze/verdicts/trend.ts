@@ -1,5 +1,6 @@
 /** The one rule for whether a value got better or worse. */
 import { comparePaired, type PairedComparison } from '../statistics/paired.ts';
+import type { FigureValue } from '../subject-figures.ts';
 import { judgeGrowth, type Tolerance, type ValuePair } from './regression.ts';
 import type { Verdict } from './thresholds.ts';
 
@@ -29,6 +30,24 @@ export function trendOf(
     trend: isUp === smallerIsBetter ? 'worse' : 'better',
     isCertain: verdict !== 'undecided',
   };
+}
+
+/** An estimate without a bound on one side is taken to be right within this factor. */
+const UNBOUNDED_FACTOR = 1.25;
+
+/** For figures that pool their runs, and so have no pairs: certain if the intervals are apart. */
+export function trendOfEstimates(
+  before: FigureValue,
+  after: FigureValue,
+  relative: number,
+  smallerIsBetter: boolean,
+): Trend {
+  if (Math.abs(after.value - before.value) <= relative * before.value) return SAME;
+  const isUp = after.value > before.value;
+  const [lower, higher] = isUp ? [before, after] : [after, before];
+  const top = lower.high ?? lower.value * UNBOUNDED_FACTOR;
+  const bottom = higher.low ?? higher.value / UNBOUNDED_FACTOR;
+  return { trend: isUp === smallerIsBetter ? 'worse' : 'better', isCertain: top < bottom };
 }
 
 /** The trend of a check, which never contradicts its verdict. One pair is judged by its values. */

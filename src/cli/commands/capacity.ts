@@ -43,6 +43,7 @@ import {
 import type { CommandOutcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
+  bracketPrinter,
   estimatePrinter,
   PLAN_EXITS,
   type PlanFlags,
@@ -102,7 +103,11 @@ function capacityCommand(
   io: Io,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
-    const search = { ...planOptions(options, study), tier: options.tier };
+    const search = {
+      ...planOptions(options, study),
+      tier: options.tier,
+      onNarrowed: bracketPrinter(io),
+    };
     const read = scenarioReader('capacity', file, options, io);
     const vary = options.vary ?? growthRange(read);
     if (options.benchmarks?.nodes !== undefined && read([]).kubernetes?.grow !== undefined)

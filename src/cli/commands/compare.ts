@@ -20,14 +20,7 @@ import {
   PointRows,
 } from '../../output/index.ts';
 import { asRun } from '../../scenario/index.ts';
-import {
-  type Compared,
-  compareSets,
-  type ResultSet,
-  readGates,
-  type Study,
-  WarmUps,
-} from '../../study/index.ts';
+import { type Compared, type ResultSet, readGates, WarmUps } from '../../study/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { flagsOf, quoteCommand } from '../errors.ts';
@@ -53,14 +46,9 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import {
-  allOf,
-  readSetting,
-  resultsOf,
-  simulatePoints,
-  splitOverrides,
-} from '../workbench/result-set.ts';
-import { Interrupted, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+import { compareSettings } from '../workbench/compare-settings.ts';
+import { allOf, readSetting, splitOverrides } from '../workbench/result-set.ts';
+import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {
   readonly metric: readonly string[];
@@ -154,32 +142,8 @@ async function compareCommand(
   );
   const labels = sides.map(({ file, set }) => [file, ...shown.of(set)].join('@'));
   return studyIn(options, io, async (study) => {
-    const sets: ResultSet[] = [];
-    for (const [i, setting] of settings.entries()) {
-      const set =
-        'modelRevision' in setting
-          ? setting
-          : await resultsOf(labels[i], setting, { ...options, ...study }, study.signal, io);
-      if (set === null) throw new Interrupted();
-      sets.push(set);
-    }
-    const { uncertainty } = options;
-    const withSameSeeds: Study['simulate'] = async (scenarios, label) => {
-      const runs = await simulatePoints(
-        scenarios,
-        { ...options, ...study, label },
-        study.signal,
-        io,
-      );
-      if (runs === null) throw new Interrupted();
-      return runs;
-    };
-    const rerun = stored === undefined ? withSameSeeds : undefined;
-    const [first, ...others] = sets;
-    const compared: Compared[] = [];
-    for (const other of others) {
-      compared.push(await compareSets(first, other, { gates, uncertainty, rerun }, study));
-    }
+    const asked = { labels, settings, gates, options };
+    const { sets, compared } = await compareSettings(asked, study, io);
     return tell(labels, sets, compared, { ...options, set: shown.of(options.set) }, io);
   });
 }
@@ -217,6 +181,7 @@ async function tell(
     diagnosis: compared.flatMap((c) => c.diagnosis ?? []),
     steps: compared.flatMap((c) => c.steps ?? []),
     changes: compared.flatMap((c) => c.changes ?? []),
+    figures: compared.flatMap((c) => c.figures ?? []),
   };
   const tables = comparisonFiles(found);
   writeStudyFiles(

@@ -49,7 +49,9 @@ function experiments(io: Io): LibraryEntry[] {
 
 /** Each example is described by the first sentence of its opening comment. */
 function exampleEntries(io: Io): LibraryEntry[] {
-  return [...exampleFiles(io.packageRoot)].map(([name, file]) => {
+  const taken = experimentNames(io.packageRoot);
+  return [...exampleFiles(io.packageRoot)].map(([own, file]) => {
+    const name = taken.includes(own) ? `examples/${own}` : own;
     const comment = /^(#.*\n)*/.exec(readFileSync(file, 'utf8'))?.[0] ?? '';
     const text = comment.replace(/^# ?/gm, '').replaceAll('\n', ' ');
     return { name, text: /^.*?[.?](?= )/.exec(text)?.[0] ?? text };

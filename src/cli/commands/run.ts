@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { clusterSize, type Summary, sortRuns, summarize } from '../../analyze/index.ts';
+import { memoryStore } from '../../executor/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
   clusterText,
@@ -19,7 +20,7 @@ import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
 import { quoteCommand } from '../errors.ts';
-import { execute } from '../execute.ts';
+import { execute, withThreadsKept } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -52,7 +53,13 @@ import {
   printedConfig,
 } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
-import { type UntilOptions, untilArguments, untilDecided } from '../workbench/stopping-rule.ts';
+import {
+  type UntilOptions,
+  untilArguments,
+  untilDecided,
+  withAutoSeeds,
+  withEnoughSeeds,
+} from '../workbench/stopping-rule.ts';
 import { storeAnswer } from '../workbench/stored-answer.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
@@ -107,7 +114,7 @@ export function checkFileNames(names: readonly string[]): void {
 }
 
 /** Returns the command for manifest.json. It has only the options that affect the results. */
-function repeatCommand(file: string, options: RunCommandOptions): string {
+function repeatCommand(file: string, options: RunCommandOptions, isAuto: boolean): string {
   const argv = ['run', file, ...(options.benchmarks?.words ?? [])];
   for (const assignment of options.set) argv.push('-s', assignment);
   if (options.seed !== undefined) argv.push('--seed', options.seed);
@@ -115,17 +122,20 @@ function repeatCommand(file: string, options: RunCommandOptions): string {
   if (options.antithetic) argv.push('--antithetic');
   argv.push(...untilArguments(options));
   if (options.quick) argv.push('--quick');
+  if (options.minimal && isAuto) argv.push('--minimal');
   return quoteCommand(argv);
 }
 
-/** With --until, raises the number of replications until the interval is narrow enough. */
+/** Decides the number of replications, for --until and for `replications: auto`. */
 async function withEnough(
   loaded: Loaded,
-  { until, seedsMax }: UntilOptions,
+  { until, seedsMax, minimal }: RunCommandOptions,
   context: Parameters<typeof untilDecided>[2],
 ): Promise<Loaded> {
-  if (until === undefined) return loaded;
-  const { points, text } = await untilDecided(loaded, until, context, seedsMax);
+  // Minimal results are for a later gate, whose question is not known yet.
+  if (until === undefined)
+    return minimal ? withAutoSeeds(loaded) : withEnoughSeeds(loaded, context);
+  const { points, text } = await untilDecided(withAutoSeeds(loaded), until, context, seedsMax);
   context.io.err(text);
   return { ...loaded, points };
 }
@@ -138,8 +148,8 @@ async function simulate(
   signal: AbortSignal,
   io: CommandIo,
 ): Promise<RunReply> {
-  // Store the runs of --until, so that they are not simulated twice.
-  const store = options.until && new DirectoryStore(folder);
+  // Store the runs that decide the number of seeds, so that they are not simulated twice.
+  const store = options.until ? new DirectoryStore(folder) : memoryStore();
   const shared = { ...options, label: asked.name, keepGoing: true, store };
   const loaded = await withEnough(asked, options, { ...shared, io, signal });
   const plans = plansOf(loaded, options);
@@ -231,7 +241,8 @@ async function runCommand(
         'samples.',
     });
   }
-  const command = repeatCommand(file, shownOptions(options, loaded.points));
+  const isAuto = loaded.points.some(({ scenario }) => scenario.addsSeeds);
+  const command = repeatCommand(file, shownOptions(options, loaded.points), isAuto);
   return runLoaded(loaded, command, options, io);
 }
 
@@ -261,7 +272,9 @@ export async function runLoaded(
       };
       return await runAvailability(job, options, interrupts.signal, io);
     }
-    return await simulate(loaded, folder, command, options, interrupts.signal, io);
+    return await withThreadsKept(options, (kept) =>
+      simulate(loaded, folder, command, kept, interrupts.signal, io),
+    );
   } finally {
     interrupts.dispose();
     unlock();

@@ -7,7 +7,7 @@ import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';
 import { claimResults } from '../earlier-results.ts';
-import { type Executed, execute } from '../execute.ts';
+import { type Executed, execute, withThreadsKept } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -32,11 +32,16 @@ import {
   withUntil,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { withTrial } from '../reruns.ts';
+import { rerunWith, withDiskDoubt, withTrial } from '../reruns.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
-import { type UntilOptions, untilArguments, untilDecided } from '../workbench/stopping-rule.ts';
+import {
+  type UntilOptions,
+  untilArguments,
+  untilDecided,
+  withEnoughSeeds,
+} from '../workbench/stopping-rule.ts';
 import { storeAnswer } from '../workbench/stored-answer.ts';
 import {
   loadSweep,
@@ -82,12 +87,14 @@ function tellReused(reused: number, runs: number, io: Io): void {
 }
 
 async function simulate(
-  { file, loaded, shown, folder, options, signal }: Job,
+  { file, loaded: asked, shown, folder, options, signal }: Job,
   io: CommandIo,
 ): Promise<CommandOutcome> {
   const store = new DirectoryStore(folder);
+  const earlier = new Set(store.keys());
+  const shared = { ...options, label: asked.name, store, keepGoing: true };
+  const loaded = await withEnoughSeeds(asked, { ...shared, io, signal });
   const plans = plansOf(loaded);
-  const shared = { ...options, label: loaded.name, store, keepGoing: true };
   const ran = await execute(plans, { ...shared, onResult: () => undefined }, signal, io);
   if (ran.interrupted && ran.finished === 0 && ran.failure === null) {
     return tellInterrupted(ran, plans.length, io);
@@ -102,7 +109,9 @@ async function simulate(
     interrupted = more.interrupted;
     io.err(more.text);
   }
-  tellReused(ran.reused, plans.length, io);
+  // The runs that decided the number of seeds were stored just now.
+  const reused = Math.min(ran.reused, keysOf(plans).filter((key) => earlier.has(key)).length);
+  tellReused(reused, plans.length, io);
   const command = sweepCommandLine(
     file,
     { ...options, set: shown.of(options.set) },
@@ -112,14 +121,14 @@ async function simulate(
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
   const written = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
-  const summary = await withTrial(
-    { ...written, loaded },
-    { try: options.try ?? false },
-    signal,
-    io,
-  );
+  const trying = { ...options, try: options.try ?? false };
+  const tried = await withTrial({ ...written, loaded }, trying, signal, io);
+  const simulated = { ...written, loaded, summary: tried };
+  const summary = options.try
+    ? tried
+    : await withDiskDoubt(simulated, rerunWith(shared, signal, io));
   storeAnswer(folder, summary);
-  const reply = { ...written.replyTo(summary), reusedRuns: ran.reused };
+  const reply = { ...written.replyTo(summary), reusedRuns: reused };
   if (ran.failure !== null) return { ...reply, failure: ran.failure };
   if (interrupted) return { ...reply, code: tellInterrupted(ran, plans.length, io) };
   return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
@@ -169,7 +178,8 @@ async function sweepCommand(
   const interrupts = io.interrupts(() => undefined);
   try {
     const job = { file, loaded, shown, folder, options, signal: interrupts.signal };
-    return await (shard === undefined ? simulate(job, io) : simulateShard(job, shard, io));
+    if (shard !== undefined) return await simulateShard(job, shard, io);
+    return await withThreadsKept(options, (kept) => simulate({ ...job, options: kept }, io));
   } finally {
     interrupts.dispose();
     unlock();

@@ -52,7 +52,7 @@ export function withPlanFlags(command: Command, formats?: readonly OutputFormat[
   );
   const failover = new Option(
     '--failover <how>',
-    'a host crash and a rolling restart; auto simulates up to 500 nodes',
+    'a host crash and a rolling restart; auto simulates them if in doubt',
   );
   return command
     .addOption(provider.choices(PROVIDERS))
@@ -98,6 +98,20 @@ export function estimatePrinter<T extends object>(
         ? `No estimate: ${declineText(estimate)}.\n${fullRunsText(estimate)}\n`
         : `${lineOf(estimate)}\nConfirming at full size; --estimate skips this.\n`,
     );
+}
+
+/** A search that ends sooner prints nothing. */
+const QUIET_MS = 2000;
+
+/** Prints the interval of a search whenever it narrows. */
+export function bracketPrinter(io: Io): PlannerOptions['onNarrowed'] {
+  const startMs = io.nowMs();
+  let last = '';
+  return (bracket) => {
+    if (bracket === '' || bracket === last || io.nowMs() - startMs < QUIET_MS) return;
+    last = bracket;
+    io.err(`So far, the limit is between ${bracket}.\n`);
+  };
 }
 
 function fullRunsText({ seconds }: NoEstimate): string {

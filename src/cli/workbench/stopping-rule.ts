@@ -1,7 +1,13 @@
-/** Sequential stopping: replications are added until an interval is narrow enough. */
+/** Sequential stopping: replications are added while an interval or a verdict is open. */
 import { estimate, figureValues, sortRuns } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { figuresOf, type SensitivityFigure } from '../../study/index.ts';
+import type { PlanOptions, RunResult } from '../../run/index.ts';
+import { withSeeds } from '../../scenario/index.ts';
+import {
+  figuresOf,
+  hasEnoughSeeds,
+  SEED_STEPS,
+  type SensitivityFigure,
+} from '../../study/index.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
@@ -32,7 +38,7 @@ const GROWTH = 1.5;
 const FIRST = 5;
 const SEEDS_MAX = 100;
 
-interface Context extends ExecuteOptions {
+interface Context extends ExecuteOptions, Pick<PlanOptions, 'queue'> {
   readonly io: Io;
   readonly signal: AbortSignal;
 }
@@ -54,6 +60,59 @@ function isNarrow(
 }
 
 /**
+ * Simulates some points, and returns those that `isOpen` holds for; null if interrupted. A point's
+ * runs are released as soon as it is tested.
+ */
+async function openAmong(
+  loaded: Loaded,
+  indexes: readonly number[],
+  isOpen: (runs: readonly RunResult[], point: number) => boolean,
+  context: Context,
+): Promise<number[] | null> {
+  const plans = plansOf(loaded, { queue: context.queue }).filter((plan) =>
+    indexes.includes(plan.point),
+  );
+  const byPoint = new Map<number, RunResult[]>();
+  const open: number[] = [];
+  const onResult = (result: RunResult): void => {
+    const { point } = result;
+    const runs = [...(byPoint.get(point) ?? []), result];
+    byPoint.set(point, runs);
+    if (runs.length < loaded.points[point].scenario.replications) return;
+    byPoint.delete(point);
+    if (isOpen(sortRuns(runs), point)) open.push(point);
+  };
+  const ran = await execute(plans, { ...context, onResult }, context.signal, context.io);
+  return ran.interrupted ? null : open;
+}
+
+/** Gives every point with `replications: auto` this many seeds, or else all of them. */
+export function withAutoSeeds(loaded: Loaded, seeds = Infinity): Loaded {
+  const points = loaded.points.map((point) => {
+    const { addsSeeds, replications } = point.scenario;
+    if (!addsSeeds) return point;
+    return { ...point, scenario: withSeeds(point.scenario, Math.min(seeds, replications)) };
+  });
+  return { ...loaded, points };
+}
+
+/** Decides the seeds of `replications: auto`. The context's store keeps the runs. */
+export async function withEnoughSeeds(loaded: Loaded, context: Context): Promise<Loaded> {
+  const points = [...loaded.points];
+  let open = points.flatMap(({ scenario }, i) => (scenario.addsSeeds ? i : []));
+  for (const seeds of [...SEED_STEPS, Infinity]) {
+    if (open.length === 0) break;
+    const next = withAutoSeeds(loaded, seeds);
+    for (const i of open) points[i] = next.points[i];
+    if (seeds === Infinity) break;
+    const isOpen = (runs: readonly RunResult[], i: number): boolean =>
+      !hasEnoughSeeds(points[i].scenario, runs);
+    open = (await openAmong(next, open, isOpen, context)) ?? [];
+  }
+  return { ...loaded, points };
+}
+
+/**
  * Adds replications to each point until its interval is narrow enough or `seedsMax` is reached.
  * Each round tests all runs so far, then raises their number by half, to at least five.
  */
@@ -72,16 +131,9 @@ export async function untilDecided(
   const step = loaded.antithetic ? 2 : 1;
   const last = seedsMax - (seedsMax % step);
   for (;;) {
-    const plans = plansOf({ ...loaded, points }).filter((plan) => open.includes(plan.point));
-    const byPoint = new Map<number, RunResult[]>();
-    const onResult = (result: RunResult): void => {
-      byPoint.set(result.point, [...(byPoint.get(result.point) ?? []), result]);
-    };
-    const ran = await execute(plans, { ...context, onResult }, context.signal, context.io);
-    if (ran.interrupted) return { points, interrupted: true, text: '' };
-    const wide = open.filter((i) => {
-      return !isNarrow(figure, sortRuns(byPoint.get(i) ?? []), until.relative);
-    });
+    const isWide = (runs: readonly RunResult[]): boolean => !isNarrow(figure, runs, until.relative);
+    const wide = await openAmong({ ...loaded, points }, open, isWide, context);
+    if (wide === null) return { points, interrupted: true, text: '' };
     open = wide.filter((i) => points[i].scenario.replications < last);
     if (open.length === 0) {
       for (const { scenario } of points) most = Math.max(most, scenario.replications);

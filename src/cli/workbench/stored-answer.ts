@@ -32,7 +32,7 @@ function checksumOf({ scenario, runs }: AnsweredManifest, content: unknown): str
 /** Adds the answer to results that are already written. The caller holds the directory's lock. */
 export function storeAnswer(folder: string, { points }: Summary, remarks: RunRemarks = {}): void {
   const tried = points.flatMap(({ point, diagnosis }) =>
-    diagnosis?.trial === undefined ? [] : { point, diagnosis },
+    diagnosis?.trial || diagnosis?.onProductionDisks ? { point, diagnosis } : [],
   );
   if (tried.length === 0 && !Object.values(remarks).some((remark) => remark?.length > 0)) return;
   const path = join(folder, 'manifest.json');

@@ -10,8 +10,10 @@ import {
   notesOf,
   type PointSummary,
   type Summary,
+  shownFigures,
   summarize,
   variedIn,
+  variedSubjects,
 } from '../../analyze/index.ts';
 import {
   csvFiles,
@@ -167,6 +169,7 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
   const { loaded, folder } = given;
   const points = new StoredPoints(given);
   const figures = figuresOf(loaded.points.map((point) => point.scenario));
+  const varied = variedSubjects(loaded.points.map((point) => point.scenario));
   const digests: Digest[] = [];
   const pointRows = new PointRows(loaded.points);
   const warmUps = new WarmUps();
@@ -178,9 +181,10 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
     pointRows.add(summary, runs);
     warmUps.add(loaded.points[index].scenario, runs);
     const values = figures.map((figure) => meanFigure(figure, runs));
+    const asked = varied.length > 0 && { figures: shownFigures(varied, runs) };
     digests.push({
       // Drop the large fields, which the console, the manifest and small tables do not need.
-      summary: { ...summary, metrics: [], outages: [] },
+      summary: { ...summary, ...asked, metrics: [], outages: [] },
       figures: { axes: summary.axes, values },
       texts: figures.map((figure, i) => figureText(figure, values[i], runs)),
       notes: notesOf(whole),

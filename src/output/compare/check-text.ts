@@ -12,6 +12,7 @@ const ORDER: readonly Change['kind'][] = [
   'health',
   'headroom',
   'work',
+  'asked',
   'memory',
   'cpu',
   'metric',
@@ -20,12 +21,18 @@ const ORDER: readonly Change['kind'][] = [
   'goal',
 ];
 
+export function isUseChange({ kind }: Change): boolean {
+  return kind === 'cpu' || kind === 'memory';
+}
+
+export function isSaving(change: Change): boolean {
+  return isUseChange(change) && change.trend === 'better';
+}
+
 /** Sorts a copy: certain changes first, then by kind, and harm before gain. */
 export function byImportance<One extends Change>(changes: readonly One[]): One[] {
-  const rank = (change: Change): number => {
-    const isSaving = ['cpu', 'memory'].includes(change.kind) && change.trend === 'better';
-    return isSaving ? ORDER.length : ORDER.indexOf(change.kind);
-  };
+  const rank = (change: Change): number =>
+    isSaving(change) ? ORDER.length : ORDER.indexOf(change.kind);
   const isHarm = ({ trend }: Change): number => Number(trend === 'worse');
   return [...changes].sort(
     (a, b) =>

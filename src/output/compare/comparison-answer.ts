@@ -25,15 +25,18 @@ import {
   span,
   table,
 } from '../answer.ts';
+import { diskParagraph } from '../diagnosis/disk-doubt-text.ts';
 import type { Headline } from '../diagnosis/headline.ts';
 import { causeAndSuspect, trialParagraphs, untriedParagraphs } from '../diagnosis/trial-text.ts';
 import { counted, formatShare, formatValue } from '../format.ts';
 import { storeExplanation } from '../store-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
+import { askedCells, askedClause, hasMoved } from './asked-text.ts';
 import { harmCause } from './change-text.ts';
-import { byImportance, checkText } from './check-text.ts';
+import { byImportance, checkText, isSaving, isUseChange } from './check-text.ts';
 import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
 import {
+  type AskedRow,
   type ChangeRow,
   type ComparisonFindings,
   type ComparisonOptions,
@@ -45,8 +48,10 @@ import { comparisonNotes } from './comparison-notes.ts';
 
 type Place = Pick<MetricComparisonRow, 'against' | 'axes'>;
 
-type Effect = Exclude<ChangeRow, { kind: 'goal' }>;
+type Effect = Exclude<ChangeRow, { kind: 'goal' }> | AskedRow;
 
+/** However full the screen is, it keeps the figures of one subject. */
+const FIGURES_MIN = 3;
 const ONE_SEED = 'one seed cannot tell a change from noise. Add --seeds 5.';
 const NO_P99 = 'Not shown: it needs 3,000 samples per run. Raise `horizon`.';
 /** Descriptions of the request stages whose names are not self-explanatory. */
@@ -76,10 +81,14 @@ function metricClause(row: MetricChange): string {
   return `${subject} ${paired.difference.mean > 0 ? 'rises' : 'falls'} from ${before} to ${after}`;
 }
 
+function changeClause(effect: Effect): string {
+  if (effect.kind === 'asked') return askedClause(effect);
+  return effect.kind === 'metric' ? metricClause(effect) : checkText(effect).clause;
+}
+
 function clauseOf(effect: Effect, found: ComparisonFindings): string {
   const setting = settingOf(effect, found);
-  const clause = effect.kind === 'metric' ? metricClause(effect) : checkText(effect).clause;
-  return `${clause}${setting && ` with ${setting}`}`;
+  return `${changeClause(effect)}${setting && ` with ${setting}`}`;
 }
 
 function sizeOf(effect: Effect): number {
@@ -105,7 +114,7 @@ function effectsOf(found: ComparisonFindings): Effect[] {
     // The table already marks the values that are within noise.
     .filter(({ kind, isCertain }) => isCertain || kind !== 'metric')
     .sort((a, b) => placeOf(a) - placeOf(b) || sizeOf(b) - sizeOf(a));
-  return byImportance(effects);
+  return byImportance([...(found.figures ?? []).filter(hasMoved), ...effects]);
 }
 
 function hasOneSeed({ metrics }: ComparisonFindings): boolean {
@@ -144,7 +153,10 @@ function effectHeadline(found: ComparisonFindings, effects: readonly Effect[]): 
     const harm = effects.find(({ trend }) => trend === 'worse');
     return { text: `Undecided: ${doubtText(harm ?? first, found)}`, tone: harm ? 'warn' : 'plain' };
   }
-  const contrary = effects.find(({ trend, isCertain }) => isCertain && trend !== first.trend);
+  // A slower cluster does less work, and in larger batches. What it saves by that is no gain.
+  const contrary = effects
+    .filter((one) => isUseChange(first) || !isSaving(one))
+    .find(({ trend, isCertain }) => isCertain && trend !== first.trend);
   if (contrary !== undefined) {
     return { text: `Mixed: ${clause(first)}, but ${clause(contrary)}.`, tone: 'warn' };
   }
@@ -179,12 +191,18 @@ function diagnosisAt(
   return diagnosis.find(({ against, axes }) => against === effect.against && axes === effect.axes);
 }
 
+function isOfWrites(effect: Effect): boolean {
+  return effect.kind === 'asked' && effect.name.startsWith('write_');
+}
+
 /** Why the change does harm: the diagnosis of what misses now, or else where requests wait more. */
 function causesOf(found: ComparisonFindings, effect: Effect): readonly Cause[] {
   const at = diagnosisAt(found, effect);
   if (at === undefined || effect.trend !== 'worse') return [];
   const isRequest =
-    effect.kind === 'step' || ('metric' in effect && effect.metric !== POD_STARTUP_METRIC);
+    effect.kind === 'step' ||
+    isOfWrites(effect) ||
+    ('metric' in effect && effect.metric !== POD_STARTUP_METRIC);
   const isNewMiss = at.after.causes.length > 0 && at.before.causes.length === 0;
   return isRequest && !isNewMiss ? at.causes : at.after.causes;
 }
@@ -206,9 +224,9 @@ function explanationOf(found: ComparisonFindings, [first]: readonly Effect[], it
   if (first.kind === 'headroom' && causes.length === 0) return [];
   const stages = firstOf(stageTexts(found), Math.ceil(items / 6));
   // The stages of an etcd request add up to its latency, so they account for the change exactly.
-  const isByStage =
-    causes.length === 0 ||
-    (first.kind === 'metric' && first.metric === REQUEST_METRIC && stages.length > 0);
+  const isOfEtcd =
+    isOfWrites(first) || (first.kind === 'metric' && first.metric === REQUEST_METRIC);
+  const isByStage = causes.length === 0 || (isOfEtcd && stages.length > 0);
   const { cause, suspect } = causeAndSuspect({ causes }, diagnosisAt(found, first)?.changedFaults);
   return [
     paragraphs('Cause', isByStage ? stages : [cause]),
@@ -241,12 +259,15 @@ function diagnosisParts(found: ComparisonFindings, effects: readonly Effect[]): 
   const more = others.map(
     ({ gate, verdict, note }) => `${gate.text}: ${verdict}${note && ` (${note})`}`,
   );
+  const doubted = found.diagnosis?.find(({ after }) => after.onProductionDisks);
+  const place = doubted && settingOf(doubted, found);
   const isPassed = found.gates.length > 0 && worst === undefined;
   return [
     fitted((items) => explanationOf(found, effects, items)),
     paragraphs('Detail', [worst?.note ? `${worst.note}.` : '', ...firstOf(more, 1)]),
     paragraphs('Effect', isPassed ? [effectHeadline(found, effects).text] : []),
     paragraphs('Caution', [cautionOf(found, effects)], 'warn'),
+    diskParagraph(doubted?.after.onProductionDisks, place && ` at ${place}`),
     paragraphs('SLOs', firstOf(turnedTexts(found), 1)),
   ];
 }
@@ -291,7 +312,8 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
   // The values already show steps and latencies, and for a grown cluster CPU and memory.
   const listed = ['health', 'headroom', 'work', ...(values.some(isUse) ? [] : ['cpu', 'memory'])];
   const harms = checks.filter(({ kind }) => listed.includes(kind));
-  const several = [...harms, ...values].some((row) => settingOf(row, found) !== '');
+  const { figures = [] } = found;
+  const several = [...figures, ...harms, ...values].some((row) => settingOf(row, found) !== '');
   const placed = (place: Place, cells: Cell[]): Cell[] =>
     several ? [settingOf(place, found), ...cells] : cells;
   const heads = [
@@ -299,21 +321,29 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
     ...['before', 'after', 'change', '95 % CI'].map(right),
   ];
   const has = (figure: string): boolean => values.some((row) => row.figure === figure);
-  const changed = `${harms.length + values.filter(differs).length} of ${counted(harms.length + values.length, 'value')} changed`;
+  const count = figures.length + harms.length + values.length;
+  const moved = figures.filter(hasMoved).length + harms.length + values.filter(differs).length;
+  const changed = `${moved} of ${counted(count, 'value')} changed`;
   const names = `${found.first} → ${othersOf(found).join(', ')}`;
   const valuesTable = screenOnly((items) => {
-    const rows = harms.slice(0, Math.ceil(items / 2)).map((one) => placed(one, harmCells(one)));
+    const rows = [
+      ...figures.slice(0, Math.max(FIGURES_MIN, items)).map((one) => placed(one, askedCells(one))),
+      ...harms.slice(0, Math.ceil(items / 2)).map((one) => placed(one, harmCells(one))),
+    ];
     // A value is shown for all its settings or for none, unless they alone overflow the screen.
     for (const [i, group] of groups.entries()) {
       if (i > 0 && rows.length + group.length > items) break;
       rows.push(...group.slice(0, Math.max(2, items)).map((row) => placed(row, valueCells(row))));
     }
-    return [table(heads, rows), hiddenRows(harms.length + values.length - rows.length, 'value')];
+    return [table(heads, rows), hiddenRows(count - rows.length, 'value')];
   });
   return {
     verdict: found.gates.length > 0 ? gateHeadline(found) : effectHeadline(found, effects),
     diagnosis: diagnosisParts(found, effects),
-    blocks: [valuesTable, paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : [])],
+    blocks: [
+      valuesTable,
+      paragraphs('p99', has('p50') && !has('p99') && figures.length === 0 ? [NO_P99] : []),
+    ],
     ...comparisonNotes(found),
     footer: `${names}: ${changed}; ~ is within noise.`,
     details: () => ({

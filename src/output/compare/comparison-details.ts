@@ -1,6 +1,7 @@
 /** The details of a comparison: gates, changed statistics, and the request stages behind them. */
 import { STEP_METRIC } from '../../../engine/metrics/index.ts';
 import {
+  type AskedChange,
   type Change,
   clientMetrics,
   comparedName,
@@ -34,7 +35,10 @@ import {
 
 export type StepRow = StepChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
 
-export type ChangeRow = Change & Pick<MetricComparisonRow, 'against' | 'axes'>;
+export type AskedRow = AskedChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
+
+export type ChangeRow = Exclude<Change, AskedChange> &
+  Pick<MetricComparisonRow, 'against' | 'axes'>;
 
 export interface ComparisonFindings {
   /** The setting that the others are compared with. */
@@ -51,6 +55,8 @@ export interface ComparisonFindings {
   readonly steps?: readonly StepRow[];
   /** What got better or worse; absent in results of earlier versions. */
   readonly changes?: readonly ChangeRow[];
+  /** The figures of the subject that the settings differ in, whether they changed or not. */
+  readonly figures?: readonly AskedRow[];
 }
 
 /**
@@ -71,7 +77,7 @@ function signed(value: number | null, unit: Unit): string {
   return `${value > 0 ? '+' : ''}${formatValue(value, unit)}`;
 }
 
-function percentText(change: number | null): string {
+export function percentText(change: number | null): string {
   return change === null ? '' : `${change > 0 ? '+' : ''}${(change * 100).toFixed(1)} %`;
 }
 

@@ -15,7 +15,9 @@ import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
 import { formatShare } from '../format.ts';
+import { showsLimit } from './asked-figures.ts';
 import { tryText } from './cause-text.ts';
+import { diskParagraph } from './disk-doubt-text.ts';
 import { diagnosisOf, illHealth, leadingPoint, lostClause, placeOf } from './headline.ts';
 import { recoveryParagraph } from './recovery-text.ts';
 import { trialParagraphs } from './trial-text.ts';
@@ -71,15 +73,21 @@ function detailOf(point: PointSummary): string {
 }
 
 /** Explains one point, or the point of a sweep that its first line names. */
-export function explanation(points: readonly PointSummary[], command: string): Paragraphs[] {
+export function explanation(
+  points: readonly PointSummary[],
+  command: string,
+  hasLimitColumn = false,
+): Paragraphs[] {
   if (points.length === 0) return [];
   const point = leadingPoint(points);
   const diagnosis = diagnosisOf(point);
   const reason = detailOf(point);
+  const isInTable = hasLimitColumn && showsLimit(point);
   return [
     ...trialParagraphs(diagnosis, { command, runs: point.runs.length, isSweep: points.length > 1 }),
     recoveryParagraph(diagnosis.recovery),
+    ...points.map((one) => diskParagraph(one.diagnosis?.onProductionDisks, placeOf(one, points))),
     paragraphs('Detail', [reason && `${reason}.`]),
-    ...roomParagraphs(point, placeOf(point, points)),
+    ...(isInTable ? [] : roomParagraphs(point, placeOf(point, points))),
   ].filter(({ texts }) => texts.length > 0);
 }

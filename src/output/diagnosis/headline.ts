@@ -28,6 +28,7 @@ import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';
 import { SCREEN_COLUMNS } from '../render/wrap.ts';
+import { diskCaution } from './disk-doubt-text.ts';
 import { healthClause } from './health-text.ts';
 import { collapseClause, nearCollapseText } from './recovery-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
@@ -232,7 +233,10 @@ export function headline(points: readonly PointSummary[], options: HeadlineOptio
   const misses = points.some((point) => missedThresholds(point).length > 0);
   const found = misses ? missedHeadline(points, options) : passedHeadline(points, options);
   const caution = points
-    .map(({ diagnosis }) => nearCollapseText(diagnosis?.recovery))
+    .flatMap(({ diagnosis }) => [
+      nearCollapseText(diagnosis?.recovery),
+      misses ? '' : diskCaution(diagnosis?.onProductionDisks),
+    ])
     .find(Boolean);
   if (caution === undefined) return found;
   return { text: `${found.text} ${caution}`, tone: found.tone === 'bad' ? 'bad' : 'warn' };

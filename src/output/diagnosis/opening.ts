@@ -11,10 +11,14 @@ import { unusedClause } from './note-text.ts';
 export function opening(
   summary: Summary,
   options: HeadlineOptions = {},
+  hasLimitColumn = false,
 ): Required<Pick<Answer, 'verdict' | 'diagnosis'>> {
   const { points, interrupted } = summary;
   const verdict = headline(points, { interrupted, unused: unusedClause(summary), ...options });
-  return { verdict, diagnosis: interrupted ? [] : explanation(points, summary.command) };
+  return {
+    verdict,
+    diagnosis: interrupted ? [] : explanation(points, summary.command, hasLimitColumn),
+  };
 }
 
 /** The first rows, and a count of the others that are judged. */

@@ -30,6 +30,7 @@ interface DefaultColumn extends PointColumn {
 }
 
 export const COLUMNS_MAX = 4;
+const AXIS_CHARS_MAX = 30;
 const none = span(NONE, 'dim');
 
 function isPlain({ metric, statistic, window }: ThresholdResult, name: string, word: string) {
@@ -95,6 +96,13 @@ function pointsShown(points: readonly PointSummary[], items: number): PointSumma
   return points.filter((point, index) => indexes.includes(index) || point === leading);
 }
 
+/** A long path is cut to its last two keys, if no other axis ends with them. */
+function axisHead(axis: string, axes: readonly string[]): string {
+  const end = axis.split('.').slice(-2).join('.');
+  const isUnique = axes.filter((other) => other.endsWith(end)).length === 1;
+  return axis.length > AXIS_CHARS_MAX && isUnique ? end : axis;
+}
+
 function axisCells(axes: readonly string[], point: PointSummary): Span[] {
   return axes.map((axis) => span(String(point.axes[axis] ?? NONE), 'strong'));
 }
@@ -116,7 +124,7 @@ function pointTable({ axes, points }: Summary, columns: readonly PointColumn[], 
     ...(isIll ? [{ head: 'ill health', cell: healthCell }] : []),
   ];
   const heads = [
-    ...axes,
+    ...axes.map((axis) => axisHead(axis, axes)),
     ...columns.map(({ head }) => right(head)),
     ...last.map(({ head }) => head),
   ];

@@ -13,6 +13,7 @@ import { storeWarning } from '../store-text.ts';
 import { type CapacityFindings, capacitySections } from './capacity-details.ts';
 import { stepsTable, valueText } from './capacity-table.ts';
 import { adviceLines, assumedPart } from './headroom-text.ts';
+import { diskPlanParagraph, ladderTable } from './ladder-text.ts';
 import {
   diagnosisText,
   hostsText,
@@ -86,21 +87,25 @@ function addedLines({ row, assumes = [], recommendedCluster }: CapacityAnswer): 
   return isShown ? [`each has ${assignmentsText(assumes)}`] : [];
 }
 
-function peakLines({ plan, managed, recommended, isClockError }: CapacityAnswer): string[] {
-  if (!plan?.likely || managed || !recommended || isClockError) return [];
+function peakLines({ plan, managed, recommended }: CapacityAnswer): string[] {
+  if (!plan?.likely || managed || !recommended) return [];
   return [
     `${loadText(plan.peak)} simulated for the plan; likely up to ${loadText(plan.likely.high)}.`,
   ];
 }
 
-function evidenceText({ isEstimate, isConfirmed, managed, plan, row }: CapacityAnswer): string {
+function evidenceText(answer: CapacityAnswer): string {
+  const { isEstimate, isConfirmed, managed, plan, row, ladder } = answer;
   if (managed && isConfirmed) return 'A full run confirms the plan; the other rows are estimates.';
   if (managed && isConfirmed === false) return 'An estimate that no run confirms.';
   if (isEstimate) return 'An estimate; drop --estimate to confirm it.';
   if (row.good === '') return '';
   const failovers =
     isConfirmed && plan?.failovers.length ? ' The plan survives simulated failovers.' : '';
-  return `The last row comes from full runs.${failovers}`;
+  const runs = ladder
+    ? 'The plan has a margin for model error.'
+    : 'The last row comes from full runs.';
+  return `${runs}${failovers}`;
 }
 
 function warningsOf(answer: CapacityAnswer): string[] {
@@ -128,9 +133,11 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
   } = answer;
   const notes = planNotes(warningsOf(answer), cautions);
   if (verdict === 'bad' && store?.full?.isPiledUp) return piledUpAnswer(store, notes);
+  // CPU and memory have no part in the limit of a clock, a disk or a link.
+  const isOfHosts = !answer.isClockError && !(answer.ladder && recommended);
   const margin = managed
     ? tierMarginText(managed, plan?.headroom)
-    : plan && !answer.isClockError && marginText(plan, plan.headroom);
+    : plan && isOfHosts && marginText(plan, plan.headroom);
   const tone =
     TONES[verdict === 'good' && (!recommended || fit === 'tight') ? 'undecided' : verdict];
   return {
@@ -139,13 +146,14 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
       tone,
     ),
     blocks: [
-      ...stepsTable(answer),
+      ...(answer.ladder ? [ladderTable(answer)] : stepsTable(answer)),
       paragraphs('Cause', causeLines(answer)),
+      diskPlanParagraph(answer),
       paragraphs('Runs', addedLines(answer)),
       ...(managed ? tierParts(managed) : []),
       paragraphs('Risk', adviceLines(managed)),
-      paragraphs('Peak', peakLines(answer)),
-      assumedPart(answer.isClockError ? {} : answer, answer.steps?.[0]?.limit.name),
+      paragraphs('Peak', isOfHosts ? peakLines(answer) : []),
+      assumedPart(isOfHosts ? answer : {}, answer.steps?.[0]?.limit.name),
       ...storeWarning(store),
       ...cronParts(answer),
       paragraphs('', [margin || '']),

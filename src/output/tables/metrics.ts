@@ -1,9 +1,11 @@
 /** metrics.csv: every metric of every run in every window. */
 import {
   type FigureName,
+  labelText,
   type MetricRow,
   metricRows,
   selectSegments,
+  sparseP99,
   WHOLE_RUN,
   type WindowSelection,
 } from '../../analyze/index.ts';
@@ -16,6 +18,7 @@ interface Row extends RunRowKey {
   readonly metric: MetricRow;
   readonly window: string;
   readonly selection: WindowSelection;
+  readonly p99?: ReturnType<typeof sparseP99>;
 }
 
 function figure(name: FigureName, header: string, unit: string, text: string): CsvColumn<Row> {
@@ -57,6 +60,24 @@ export const metricsTable: ResultTable<Row> = {
     figure('p999', 'p99.9', 'unit', '99.9th percentile; empty as above.'),
     figure('max', 'max', 'unit', 'Exact maximum.'),
     figure('last', 'last', 'unit', 'Value of a gauge at the end of the window.'),
+    column(
+      'p99_estimate',
+      'unit',
+      '99th percentile of any number of samples.',
+      (r) => r.p99?.estimate ?? null,
+    ),
+    column(
+      'p99_low',
+      'unit',
+      'Its 95 % interval, if the samples are independent.',
+      (r) => r.p99?.low ?? null,
+    ),
+    column(
+      'p99_high',
+      'unit',
+      'Empty if the samples are too few for an upper bound.',
+      (r) => r.p99?.high ?? null,
+    ),
   ],
 };
 
@@ -78,12 +99,17 @@ function rowsOfRun(run: RunResult, scenario: Scenario): Row[] {
     selection,
     rows: metricRows(run.metrics, selection),
   }));
+  const tallies = new Map(
+    run.metrics.tallies.map((one) => [`${one.name} ${labelText(one.labels)}`, one]),
+  );
   const rows: Row[] = [];
   // Every window has the same metrics in the same order.
-  columns[0].rows.forEach((_, i) => {
+  columns[0].rows.forEach((first, i) => {
+    const tally = tallies.get(`${first.name} ${first.labelText}`);
     for (const { text, selection, rows: metrics } of columns) {
       const { point, replication } = run;
-      rows.push({ point, replication, metric: metrics[i], window: text, selection });
+      const p99 = tally && sparseP99(tally, selection);
+      rows.push({ point, replication, metric: metrics[i], window: text, selection, p99 });
     }
   });
   return rows;

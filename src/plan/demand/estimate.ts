@@ -31,6 +31,8 @@ const WARMUP_S = 20;
 const PODS_WANTED = 20;
 const PERIOD_S = 30;
 const PERIODS_MAX = 4;
+/** A load that replaces this many pods per period outweighs the rare work, so one period will do. */
+const BUSY_PODS = 200;
 /** The model needs only means, and thousands of fine time series are costly to record and store. */
 const SERIES_INTERVAL_NS = 10 * NS_PER_S;
 const QPS = 5000;
@@ -120,7 +122,9 @@ export function shrunkRuns(forms: readonly Scenario[]): Scenario[] {
       ? []
       : Math.max(PODS_WANTED, WORKLOADS_MIN * replicas) / rate,
   );
-  const periods = Math.min(PERIODS_MAX, Math.ceil(Math.max(2 * PERIOD_S, ...seconds) / PERIOD_S));
+  const isBusy = pods.some(({ rate }) => rate * PERIOD_S >= BUSY_PODS);
+  const leastS = (isBusy ? 1 : 2) * PERIOD_S;
+  const periods = Math.min(PERIODS_MAX, Math.ceil(Math.max(leastS, ...seconds) / PERIOD_S));
   const starts = [...workload, ...loads].map(({ startNs }) => startNs);
   const warmupNs = Math.max(0, ...starts) + WARMUP_S * NS_PER_S;
   const horizonNs = warmupNs + periods * PERIOD_S * NS_PER_S;

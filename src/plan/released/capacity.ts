@@ -16,7 +16,9 @@ import type { Question } from '../capacity-questions.ts';
 import { type Decline, isDecline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
 import { ESTIMATE_ERROR } from '../demand/error.ts';
+import { diskPlan } from '../disk-plan.ts';
 import { peakOn } from '../growth.ts';
+import { ladderOf } from '../ladder.ts';
 import { asHeadroom, configuredLimits, holds } from '../limits.ts';
 import { MANAGED_NOTE, when } from '../notes.ts';
 import { recoveryLimit } from '../recovery-limit.ts';
@@ -155,6 +157,20 @@ function capacityAnswer(question: Question, result: CapacityResult): CapacityAns
   return { ...whole, ...storeFields(question, result), fit: fitAtStart(question, result, whole) };
 }
 
+async function storageFields(
+  question: Question,
+  result: CapacityResult,
+  { study }: CapacityOptions,
+): Promise<Pick<CapacityAnswer, 'ladder' | 'onProductionDisks'>> {
+  if (result.kind !== 'searched' || question.isClockError) return {};
+  const { searched, plan } = result;
+  const hasLadder = question.isStorage && searched.capacity.bad !== null;
+  const ladder = hasLadder && (await ladderOf(question, searched, study));
+  const planned = plan.kind === 'none' ? null : plan.value;
+  const onDisks = planned !== null && (await diskPlan(question, searched, planned, study));
+  return { ...(ladder && { ladder }), ...(onDisks && { onProductionDisks: onDisks }) };
+}
+
 async function recoveryFields(
   question: Question,
   result: CapacityResult,
@@ -189,6 +205,7 @@ export async function answer(
   return {
     answer: {
       ...capacityAnswer(question, result),
+      ...(await storageFields(question, result, options)),
       ...(await recoveryFields(question, result, options)),
     },
     tried,

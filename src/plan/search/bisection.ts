@@ -18,6 +18,8 @@ export interface CapacityRange {
   readonly tolerance: number;
   /** Larger values are harder to pass and slower to simulate, so a search climbs from `low`. */
   readonly climbs?: boolean;
+  /** The significant digits of the values that are tried. */
+  readonly digits?: number;
 }
 
 export interface Capacity {
@@ -94,7 +96,7 @@ export function between(range: CapacityRange, a: number, b: number): number | nu
   assert(low > 0 || range.scale === 'lin', 'a log range must be above zero');
   if (high - low <= range.tolerance * Math.abs(low)) return null;
   const x = range.scale === 'log' ? Math.sqrt(low * high) : low + (high - low) / 2;
-  const middle = range.whole ? Math.floor(x) : Number(x.toPrecision(DIGITS));
+  const middle = range.whole ? Math.floor(x) : Number(x.toPrecision(range.digits ?? DIGITS));
   return middle <= low || middle >= high ? null : middle;
 }
 

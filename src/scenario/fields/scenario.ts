@@ -82,7 +82,8 @@ export const baseFields = {
     example: '42',
   }),
   replications: field.integer({
-    description: 'Number of runs with different seeds, for confidence intervals.',
+    description: 'Runs with different seeds. `auto` adds up to 5 while the answer is open.',
+    infinite: 'auto',
     defaultNote: '5; 1 if nothing is random, or with a benchmark',
     min: '1',
     max: '10000',

@@ -1,0 +1,33 @@
+/** What `capacity` adds for a disk or a link: the harms beyond the limit, and real disks. */
+import type { CapacityAnswer, Rung } from '../../plan/index.ts';
+import { type Block, paragraphs, table } from '../answer.ts';
+import { MEASURE_DISKS, productionDisksText, stallClause } from '../diagnosis/disk-doubt-text.ts';
+import { valueText } from './capacity-table.ts';
+
+const HARMS: Readonly<Record<Rung['harm'], string>> = {
+  thresholds: 'an SLO is missed',
+  leases: 'a leader loses its lease',
+  leader: "etcd's leader changes",
+};
+
+export function ladderTable({ ladder = [], row, descending }: CapacityAnswer): Block {
+  const cell = (rung: Rung): string => {
+    const [without, from] = [rung.without, rung.from].map((value) => valueText(row, value));
+    if (from === '') return `not ${descending ? 'down' : 'up'} to ${without}`;
+    return without === '' ? `at ${from} already` : `at ${from}, not at ${without}`;
+  };
+  const rows = [...new Set(ladder.map(({ harm }) => harm))].map((harm) => [
+    HARMS[harm],
+    ...ladder.filter((rung) => rung.harm === harm).map(cell),
+  ]);
+  return table(['what happens', 'during a compaction', 'in steady state'], rows);
+}
+
+export function diskPlanParagraph({ onProductionDisks, row, recommended }: CapacityAnswer): Block {
+  if (onProductionDisks === undefined) return paragraphs('Disks', []);
+  const { hasLimits, value, stallSeconds = 0 } = onProductionDisks;
+  const lower = value === '' ? 'no tried value passes' : `plan for ${valueText(row, value)}`;
+  const found = value === recommended ? stallClause(stallSeconds) : lower;
+  const text = `${productionDisksText(hasLimits)}, ${found}. ${MEASURE_DISKS}.`;
+  return paragraphs('Disks', [text], 'warn');
+}

@@ -1,0 +1,136 @@
+/** Tests that an answer shows what was asked, with as many runs as it needs. */
+import * as assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { suite } from 'uvu';
+import { call, temporaryFolder } from './support.ts';
+
+const test = suite('asked answers');
+const folder = temporaryFolder();
+test.after(folder.remove);
+let count = 0;
+
+/** Runs a command on a scenario. `FILE` in an argument stands for its path. */
+async function ask(body: string, command: string) {
+  const out = join(folder.path, `out-${count++}`);
+  const file = `${out}.yaml`;
+  writeFileSync(
+    file,
+    `apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: a }\n${body}\n`,
+  );
+  const argv = command.split(' ').map((word) => word.replace('FILE', file));
+  const printed = await call([...argv, '--out', out]);
+  const runs = readdirSync(join(out, 'runs')).length;
+  return { ...printed, text: printed.out.replace(/\s+/g, ' '), runs, folder: out };
+}
+
+const etcd = (fsync: string, expect = 'p90 < 50ms') => `horizon: 9s
+warmup: 1s
+replications: auto
+etcd: { disk: { fsync: ${fsync} } }
+workload: [{ name: writers, op: put, rate: 60/s }]
+thresholds: [{ metric: wavetank_client_request_duration_seconds, expect: ${expect} }]`;
+
+const CLUSTER = `horizon: 7s
+warmup: 0s
+replications: 1
+kubernetes: { nodeGroups: [{ name: worker, count: 3 }] }`;
+const CLIENT = 'kubernetes.kubeScheduler.config.clientConnection';
+
+test('one seed decides far from a limit, on both sides', async () => {
+  const fast = await ask(etcd('1ms'), 'run FILE --no-try');
+  const slow = await ask(etcd('60ms'), 'run FILE --no-try');
+  assert.deepEqual([fast.code, fast.runs, slow.code, slow.runs], [0, 1, 99, 1]);
+  assert.doesNotMatch((await call(['report', fast.folder])).err, /incomplete/);
+});
+
+for (const [why, body, flags] of [
+  ['near a limit', etcd('15ms'), ''],
+  ['with a fault', `${etcd('1ms')}\nfaults: [{ at: 5s, kill: etcd/2 }]`, ''],
+  ['on a disk that can stall', etcd('gp3'), ''],
+  ['for a later gate', etcd('1ms'), ' --minimal'],
+  ['without auto', etcd('1ms').replace('replications: auto', ''), ''],
+]) {
+  test(`all five seeds run ${why}`, async () => {
+    assert.equal((await ask(body, `run FILE --no-try${flags}`)).runs, 5);
+  });
+}
+
+test('--seeds overrides auto, and each point of a sweep gets its own seeds', async () => {
+  assert.equal((await ask(etcd('1ms'), 'run FILE --seeds 2')).runs, 2);
+  const sweep = await ask(etcd('1ms'), 'sweep FILE -s etcd.disk.fsync=1ms,15ms');
+  assert.equal(sweep.runs, 1 + 5);
+  assert.doesNotMatch(sweep.err, /reused/);
+  assert.match(sweep.text, /p99 of writes p50 of writes etcd elections/);
+});
+
+test('a comparison stops at a large change, but not at none', async () => {
+  const large = await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=8ms');
+  assert.match(large.text, /^Worse: p99 of writes rises from/);
+  assert.equal(large.runs, 2);
+  assert.equal((await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=1.01ms')).runs, 10);
+});
+
+test('a sweep of the scheduler shows its rate and its limit, and a run no headroom', async () => {
+  const burst = `-s burst=60 -s ${CLIENT}.burst=10 -s ${CLIENT}.qps=20`;
+  const { text } = await ask(CLUSTER, `sweep FILE ${burst},5000`);
+  assert.match(text, /^The scheduler binds pods at (19|20)\.\d\/s to/);
+  assert.match(text, / 20 \S+ scheduler QPS .* 5000 \S+ pod creation/);
+  const run = await ask(CLUSTER, `run FILE ${burst}`);
+  assert.match(run.text, /Bottleneck: .*kube-scheduler.* pods bound \S+ while pods wait/);
+});
+
+test('metrics.csv estimates a p99 of few samples', async () => {
+  const { folder } = await ask(etcd('1ms'), 'run FILE');
+  const rows: Record<string, string>[] = parse(readFileSync(join(folder, 'metrics.csv')), {
+    columns: true,
+  });
+  const row = rows.find(({ metric }) => metric === 'wavetank_client_request_duration_seconds')!;
+  assert.equal(row.p99, '');
+  assert.ok(+row.p90 < +row.p99_low && +row.p99_low <= +row.p99_estimate);
+});
+
+test('slow percentiles get a second answer, which the report keeps, and still exit 0', async () => {
+  const { code, text, folder } = await ask(etcd('{ p50: 4ms, p99: 60ms }', 'p50 < 1s'), 'run FILE');
+  assert.equal(code, 0);
+  assert.match(text, /^Pass: .* Real disks may do worse\. Disks: .*stalls.*election.*calibrate/);
+  await call(['report', folder]);
+  assert.match(readFileSync(join(folder, 'report.html'), 'utf8'), /Real disks may do worse/);
+});
+
+test('good percentiles, a constant and a named disk get no second answer', async () => {
+  for (const fsync of ['{ p50: 1ms, p99: 4ms }', '60ms', 'hdd'])
+    assert.doesNotMatch((await ask(etcd(fsync, 'p50 < 1s'), 'run FILE')).text, /Disks:/, fsync);
+});
+
+test('a defragmentation on the default disk is repeated with a bandwidth', async () => {
+  const body = `horizon: 6s
+replications: 1
+etcd: { preload: { keys: 20000, valueSize: 10KB } }
+workload: [{ name: writers, op: put, rate: 5/s }]
+faults: [{ at: 2s, defrag: etcd/1 }]`;
+  const { points } = JSON.parse((await ask(body, 'run FILE -o json')).out);
+  const [{ before, after }] = points[0].diagnosis.onProductionDisks.durations;
+  // 200 MB at 125 MiB/s.
+  assert.ok(after - before > 1.3 && after - before < 2.3, `${before} s and ${after} s`);
+});
+
+test('the limit of a disk is a ladder, and is lower with stalls', async () => {
+  const command = 'capacity FILE --vary etcd.disk.fsync=1ms..400ms --seeds 1 -o json';
+  const [answer] = JSON.parse((await ask(etcd('1ms', 'p50 < 300ms'), command)).out).answers;
+  const ms = (text: string) => Number.parseFloat(text);
+  const [compacting, leader, steady] = answer.ladder;
+  assert.equal(compacting.from, answer.row.bad);
+  assert.deepEqual([leader.harm, leader.without, leader.from], ['leader', '400ms', '']);
+  assert.ok(ms(steady.from) >= ms(compacting.without) && ms(steady.from) <= 2 * ms(steady.without));
+  assert.ok(ms(answer.onProductionDisks.value) < Math.min(20, ms(answer.recommended)));
+  assert.equal(answer.row.samples, 0);
+});
+
+test('an example that has the name of an experiment is reached by its path', async () => {
+  assert.match((await call(['list', 'examples'])).out, /examples\/clock-skew/);
+  assert.match((await call(['run', 'examples/clock-skew', '--print-config'])).out, /clockStep/);
+});
+
+test.run();
