@@ -96,6 +96,7 @@ export function stepsOf(root: string): Step[] {
     step('fleet-size', ['validation/fleet/compare.ts', '--size'], ['validation/fleet']),
     step('batch', ['validation/batch/main.ts', 'replay'], ['validation/batch', 'validation/twin']),
     table('load-test', 'compare'),
+    step('picture', ['scripts/generate-questions-picture.ts'], ['examples'], ['src/cli/entry.ts']),
     table('sizing', 'compare'),
     table('own-cluster', 'forecast'),
     ...['claims', 'symptoms', 'index', 'accuracy'].map(page),

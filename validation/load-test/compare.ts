@@ -28,6 +28,13 @@ function compared({ figure, low, high }: Row, run: string) {
   return { isClose, cell: isClose ? cell : `**${cell}**` };
 }
 
+/** The README explains the letters. The accuracy page names the threads. */
+const THREADS: Readonly<Record<string, string>> = {
+  G: 'test-infra#37454',
+  H: 'test-infra#37662',
+  I: 'perf-tests#4264',
+};
+
 const writerOf = (page: string) => tableWriter(join(ROOT, page), 'validation/load-test/compare.ts');
 const measured = readTable(FOLDER, 'measured');
 const current = (row: Row) => compared(row, `current-5000-${row.job}`);
@@ -39,7 +46,7 @@ writerOf('docs/accuracy.md')(
   [
     ...measured.map((row) => [
       row.figure,
-      row.source,
+      THREADS[row.source] ?? row.source,
       realText(row),
       current(row)!.cell,
       row.fitted,
