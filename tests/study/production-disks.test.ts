@@ -1,0 +1,47 @@
+/** Tests the production disk of a second answer, and that healthy clusters rarely get one. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { quantile } from '../../engine/dist/index.ts';
+import { Dice } from '../../scripts/fuzz-draw.ts';
+import { drawCluster } from '../../scripts/questions/clusters.ts';
+import { Runs, read } from '../../scripts/questions/runs.ts';
+import { etcdDisks } from '../../src/analyze/index.ts';
+import { diskDoubt, onProductionDisks, type Rerun } from '../../src/trial/index.ts';
+import { fails } from '../../src/trial/reruns.ts';
+
+const test = suite('production disks');
+const runs = new Runs();
+const rerun: Rerun = async ({ scenario }) => runs.outcome(scenario).run;
+
+test('the percentiles of the measured disk get back its stalls, and keep their median', () => {
+  const scenario = read({
+    apiVersion: 'wavetank/v1alpha1',
+    kind: 'Scenario',
+    metadata: { name: 'percentiles' },
+    horizon: '5s',
+    etcd: { disk: { fsync: { p50: '3.4ms', p99: '15ms' }, iops: '500/s' } },
+    workload: [{ name: 'writers', op: 'put', rate: '20/s' }],
+  })!;
+  const [{ fsync, iops }] = etcdDisks(onProductionDisks(scenario, runs.outcome(scenario).run)!);
+  // In etcd#7312, one fsync in 1,850 took over 256 ms.
+  assert.ok(Math.abs(quantile(fsync, 1 - 1 / 1850) / 256e6 - 1) < 0.1);
+  assert.ok(Math.abs(quantile(fsync, 0.5) / 3.4e6 - 1) < 0.01);
+  assert.equal(iops, 500);
+});
+
+test('of 20 healthy clusters on good disks, at most two get a second answer', async () => {
+  const disks = ['null', '{p50: 1ms, p99: 4ms}', '{p50: 0.2ms, p99: 1ms}', '{p50: 2ms, p99: 9ms}'];
+  const doubted: boolean[] = [];
+  for (let i = 0; doubted.length < 20; i++) {
+    const cluster = drawCluster(new Dice(`good-${i}`), `good-${i}`);
+    const disk = disks[i % disks.length];
+    const set = [disk === 'null' ? 'etcd.disk={}' : `etcd.disk={ fsync: ${disk} }`];
+    const outcome = runs.outcome(read(cluster, set)!);
+    if (fails(outcome)) continue;
+    assert.ok(onProductionDisks(outcome.scenario, outcome.run));
+    doubted.push((await diskDoubt(outcome.scenario, [outcome.run], rerun)) !== undefined);
+  }
+  assert.ok(doubted.filter(Boolean).length <= 2);
+});
+
+test.run();
