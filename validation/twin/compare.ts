@@ -24,6 +24,10 @@ const TOLERANCES = {
   cpuSeconds: { floor: 1, factor: 2 },
 } as const;
 
+export function isWithin({ tier, ratio }: Pick<Figure, 'tier' | 'ratio'>): boolean {
+  return tier !== 'outcomes' && Math.max(ratio, 1 / ratio) <= TOLERANCES[tier].factor;
+}
+
 /**
  * Both sides depend on chance, as in an election. So an outcome agrees if a real and a simulated
  * run share its value, and numbers are compared by their means.
@@ -45,14 +49,14 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
     };
   });
   for (const tier of ['counts', 'seconds', 'p50', 'p99', 'cpuSeconds'] as const) {
-    const { floor, factor } = TOLERANCES[tier];
+    const { floor } = TOLERANCES[tier];
     for (const name of namesOf(tier)) {
       const [seen, predicted] = [real, simulated].map((runs) => {
         const values = runs.flatMap((run) => run[tier]?.[name] ?? (tier === 'counts' ? 0 : []));
         return values.length === 0 ? NaN : mean(values);
       });
       const ratio = predicted / seen;
-      const judged = ratio >= 1 / factor && ratio <= factor ? 'agrees' : 'differs';
+      const judged = isWithin({ tier, ratio }) ? 'agrees' : 'differs';
       const verdict = Math.max(seen, predicted) > floor ? judged : 'small';
       figures.push({ tier, name, real: text(seen), simulated: text(predicted), ratio, verdict });
     }
