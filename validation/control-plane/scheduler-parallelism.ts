@@ -37,7 +37,12 @@ async function bindPods(count: number): Promise<void> {
 }
 
 console.log('parallelism,threads,cpu_ms_per_pod');
-for (const [parallelism, threads] of [[1, 2], [4, 2], [16, 2], [16, 64]]) {
+for (const [parallelism, threads] of [
+  [1, 2],
+  [4, 2],
+  [16, 2],
+  [16, 64],
+]) {
   const kubeconfig = plane.kubeconfig('system:kube-scheduler');
   const config = {
     apiVersion: 'kubescheduler.config.k8s.io/v1',

@@ -16,7 +16,8 @@ type Ratio = Pick<Figure, 'tier' | 'ratio'>;
 function worstOf(figures: readonly Ratio[]): Ratio[] {
   const distance = ({ ratio }: Ratio): number => Math.max(ratio, 1 / ratio);
   return TIERS.map(
-    (tier) => figures.filter((one) => one.tier === tier).sort((a, b) => distance(b) - distance(a))[0],
+    (tier) =>
+      figures.filter((one) => one.tier === tier).sort((a, b) => distance(b) - distance(a))[0],
   );
 }
 

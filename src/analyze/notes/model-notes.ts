@@ -15,7 +15,7 @@ import { omissionFinding } from './omission-notes.ts';
 
 /** Printed in every summary. */
 export const VALIDATED_CONDITIONS =
-  'etcd 3.4.23 (puts and reads also 3.5.21 and 3.6.4), 1 or 3 members, constant fsync delays up to 20 ms, round trips up to 20 ms, 2 shared cores';
+  'etcd 3.4.23 (puts and reads also 3.5.21 and 3.6.4), 1 or 3 members, constant fsync delays up to 60 ms and round trips up to 220 ms (above 20 ms: API calls on 3.6.14), 2 shared cores';
 
 export interface Condition extends Omission<NoteCode<'model'>> {
   readonly applies: boolean;
@@ -38,12 +38,14 @@ export const NODES_WITHOUT_LOAD =
 const EXTRAPOLATION_MAX = 5;
 
 const MS = 1e6;
-/** The settings that the measurements in validation/etcd cover. */
+/** The settings that the measurements in validation/etcd and validation/twin cover. */
 const VALIDATED = {
   version: /^3\.[456](\.|$)/,
   members: [1, 3],
-  fsyncNs: 20 * MS,
-  peerRttNs: 20 * MS,
+  fsyncNs: 60 * MS,
+  peerRttNs: 220 * MS,
+  /** Large transfers were measured only this far apart. */
+  transferRttNs: 20 * MS,
   valueBytes: 1024,
   clients: 256,
   watchers: 100,
@@ -176,6 +178,8 @@ function hardwareConditions(scenario: Scenario): Condition[] {
   const { network, hosts } = scenario;
   const disks = hosts.flatMap((host) => host.disks);
   const rtts = [network.peerRtt, ...network.pairs.map((pair) => pair.rtt)];
+  // After a fault, a member may need a snapshot.
+  const validatedRttNs = scenario.faults.length > 0 ? VALIDATED.transferRttNs : VALIDATED.peerRttNs;
   return [
     {
       kind: 'cpu-speed',
@@ -193,7 +197,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       kind: 'slow-fsync',
       applies: disks.some((disk) => quantile(disk.fsync, 0.5) > VALIDATED.fsyncNs),
       bias: 'optimistic',
-      text: 'The median fsync is above the validated 20 ms. Real tail latency can be higher.',
+      text: 'The median fsync is above the validated 60 ms. A real p99 can be twice as high.',
     },
     {
       kind: 'variable-fsync',
@@ -215,10 +219,9 @@ function hardwareConditions(scenario: Scenario): Condition[] {
     },
     {
       kind: 'distant-members',
-      applies:
-        votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),
+      applies: votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > validatedRttNs),
       bias: 'optimistic',
-      text: 'A peer round trip is above the validated 20 ms. Real large transfers can be slower.',
+      text: `A peer round trip is above the validated ${validatedRttNs / MS} ms. Real large transfers can be slower.`,
     },
     {
       kind: 'peer-bytes',
