@@ -23,6 +23,9 @@ import type {
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 import { type EventType, isSuccess } from '../client-go/index.ts';
 
+/** The kubelet's `syncNodeStatus` runs with this jitter factor (kubelet.go, `Run`). */
+const UPDATE_JITTER = 0.04;
+
 export const STATUS_PATCH = 4;
 export const STATUS_GET = 5;
 
@@ -247,7 +250,9 @@ export class NodeStatusKeeper {
     if (again) this.#schedule(member, updateNs);
     else if (wasChange) this.#schedule(member, reportNs * (0.5 + this.#uniform(member)));
     else {
-      const periodNs = reportNs + updateNs * this.#uniform(member);
+      // The report goes out at the next update, and the jitter of the updates adds up until then.
+      const dueNs = updateNs * Math.ceil(reportNs / updateNs);
+      const periodNs = dueNs + Math.min(updateNs, UPDATE_JITTER * dueNs) * this.#uniform(member);
       this.#schedule(member, periodNs * this.#turnsOf(member));
     }
   }

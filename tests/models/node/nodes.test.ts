@@ -224,6 +224,14 @@ test('tries a failed node status update five times and rereads the node in betwe
   assert.equal(calls['get nodes'], 4 * rounds);
 });
 
+test('a status that is due at every update is sent at every update', () => {
+  const groups = [nodeGroup({ count: 1, kubelet: kubelet({ nodeStatusReportNs: 10 * S }) })];
+  const bed = nodeBed({ groups });
+  bed.cluster.run(306 * S);
+  // With its jitter, an update takes 10.2 s on average.
+  assert.ok(Math.abs(bed.calls()['patch nodes/status'] - 30) <= 1);
+});
+
 test('the seed determines the event digest', () => {
   const digest = (seed: string) => {
     const bed = nodeBed({ seed, groups: [nodeGroup({ count: 10, zones: ['a', 'b', 'c'] })] });
