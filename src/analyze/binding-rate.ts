@@ -16,6 +16,8 @@ export const BACKLOG_PODS_MIN = 20;
 
 /** Pods that wait less on average are bound as fast as they arrive. */
 const KEPT_UP_NS = NS_PER_S / 10;
+/** From this share of the rate limit on, it sets the rate, however briefly calls wait for it. */
+const AT_LIMIT = 0.9;
 const THROTTLING = 'rest_client_rate_limiter_duration_seconds{component="kube-scheduler"}';
 
 /** `cycles`: the scheduler chooses nodes for one pod at a time. `bindings`: those calls are slow. */
@@ -60,16 +62,17 @@ function backlogOf({ timeline, metrics }: RunResult): readonly Wait[] | null {
  * What sets the rate in the largest backlog; null without one. Of queues in a row, that is the last
  * one in which pods wait.
  */
-export function schedulerLimit(run: RunResult): SchedulerLimit | null {
+export function schedulerLimit(run: RunResult, qps = Infinity): SchedulerLimit | null {
   const backlog = backlogOf(run);
   if (backlog === null) return null;
   const meanNs = (from: keyof Wait, to: keyof Wait): number =>
     backlog.reduce((sum, wait) => sum + wait[to] - wait[from], 0) / backlog.length;
   const bindingNs = meanNs('scheduledNs', 'toNs');
+  const throttledNs = (figureValues(THROTTLING, 'max', [run]).values[0] ?? 0) * NS_PER_S;
+  if (throttledNs > 0 && (bindingRate(run) ?? 0) >= AT_LIMIT * qps) return 'rate-limit';
   if (bindingNs < KEPT_UP_NS)
     return meanNs('fromNs', 'scheduledNs') < KEPT_UP_NS ? 'arrivals' : 'cycles';
-  const [throttledSeconds] = figureValues(THROTTLING, 'max', [run]).values;
-  return (throttledSeconds ?? 0) * NS_PER_S > bindingNs ? 'rate-limit' : 'bindings';
+  return throttledNs > bindingNs ? 'rate-limit' : 'bindings';
 }
 
 /**

@@ -227,7 +227,7 @@ function summarizePoint(
   const partTime = partTimeRates(point.scenario, runs);
   const store = storeOfRun(point.scenario, runs[0]);
   const figures = loadFigures(point.scenario, runs);
-  const limit = schedulerLimit(runs[0]);
+  const limit = schedulerLimit(runs[0], point.scenario.kubernetes?.scheduler.qps);
   const summary: PointSummary = {
     point: index,
     axes: point.axes ?? {},

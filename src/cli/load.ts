@@ -22,6 +22,7 @@ import {
   type SweepOptions,
   toolOf,
   topLevelValues,
+  withSeeds,
 } from '../scenario/index.ts';
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
@@ -222,8 +223,14 @@ function checkEvenReplications(points: Loaded['points'], file: string): void {
 export function loadScenario(file: string, options: LoadOptions, io: Io): Loaded | null {
   const loaded = readLoaded(file, options, io);
   if (loaded === null || !options.antithetic) return loaded;
-  checkEvenReplications(loaded.points, file);
-  return { ...loaded, antithetic: true };
+  // Pairs need a fixed, even number of runs.
+  const points = loaded.points.map((point) => {
+    const { addsSeeds, replications } = point.scenario;
+    const even = addsSeeds && 2 * Math.ceil(replications / 2);
+    return { ...point, scenario: withSeeds(point.scenario, even) };
+  });
+  checkEvenReplications(points, file);
+  return { ...loaded, points, antithetic: true };
 }
 
 export function noteLongRead(file: string, io: Io): void {

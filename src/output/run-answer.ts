@@ -44,8 +44,8 @@ export type RunRemarks = Pick<RunAnswerOptions, 'cluster' | 'conclusion' | 'lead
 
 /** However long the text around it is, a table keeps this many rows. */
 const ROWS_MIN = 4;
-/** The points of a sweep are its answer, so a long text does not push them off the screen. */
-const CURVE_ROWS_MIN = 9;
+/** A sweep of up to this many points shows them all, however long the text around them is. */
+const CURVE_POINTS_MAX = 10;
 /** The sections of the details list the other checks. */
 const ROWS_MAX = 12;
 
@@ -53,7 +53,7 @@ function resultTable(summary: Summary, { columns }: RunAnswerOptions): Part[] {
   const [point, other] = summary.points;
   const count = (items: number): number => Math.max(ROWS_MIN, Math.min(ROWS_MAX, items));
   if (point === undefined) return [];
-  const least = columns === undefined ? 0 : CURVE_ROWS_MIN;
+  const least = columns && summary.points.length <= CURVE_POINTS_MAX ? CURVE_POINTS_MAX : 0;
   if (other !== undefined || columns !== undefined)
     return [screenOnly((items) => sweepTable(summary, Math.max(least, count(items)), columns))];
   const rows = [...checkRows(point), ...measuredRows(point)];

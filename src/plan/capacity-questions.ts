@@ -40,6 +40,7 @@ export interface Question {
   readonly tolerance: number;
   /** Number of samples of the model constants. */
   readonly uncertainty: number;
+  readonly samplesAlways?: boolean;
   readonly method: 'predict' | 'bisect';
   readonly scaleWorkload: boolean;
   /** True if the field changes only a clock. Its limit does not depend on any cost. */
@@ -64,6 +65,8 @@ export interface CapacityQuery {
   readonly tolerance: number;
   /** Samples of the model constants; 0 = none. */
   readonly uncertainty: number;
+  /** Sample them also where they cannot move the limit, because the user has asked for it. */
+  readonly samplesAlways?: boolean;
 }
 
 function varied(text: string): { path: string; range: Range } {
@@ -155,7 +158,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const fault =
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
   const read = forPlanning(fault ? (set) => withoutTriggers(written(set), fault) : written);
-  const { uncertainty, search: method, scaleWorkload } = query;
+  const { uncertainty, samplesAlways, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
   const slos = impliedSlos(read([]));
@@ -174,7 +177,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
     const [easy, hard] = [range.low, range.high].map((value) => scenarioAt(value));
     const isClockError = differInClocks(easy, hard);
     const isStorage = differInStorage(easy, hard);
-    const search = { tolerance, uncertainty, method, assumes };
+    const search = { tolerance, uncertainty, samplesAlways, method, assumes };
     return {
       path,
       range,

@@ -135,8 +135,9 @@ export async function findLimit(
   const corrected = atLimit ? estimate?.correctedBy(demandOf(atLimit)) : estimate;
   const intervalOf = method === 'bisect' ? searchedInterval : predictedInterval;
   const isByWaits = (question.isStorage || question.isClockError) && !dependsOnCosts(searched);
+  const isSampled = !isByWaits || question.samplesAlways || method === 'bisect';
   const interval =
-    (good === null && undecidedOf(searched).length > 0) || (isByWaits && method !== 'bisect')
+    (good === null && undecidedOf(searched).length > 0) || !isSampled
       ? NO_INTERVAL
       : (corrected?.intervalAround(searched.capacity) ??
         (await intervalOf(searched, uncertainty, options.study)));

@@ -42,13 +42,18 @@ export async function ladderOf(
   { range, capacity, judged, scenarioAt }: Searched,
   study: Study,
 ): Promise<Rung[]> {
-  const { descending, good } = capacity;
+  const { descending, good, bad } = capacity;
   const [easiest, hardest] = descending ? [range.high, range.low] : [range.low, range.high];
   const text = (value?: number): string =>
     value === undefined ? '' : valueText(question.range, value);
   const finals = [...judged].filter(([, { final }]) => final);
   const known = new Map(finals.map(([value, one]) => [value, harmsOf(one)]));
   const harms = HARMS.filter((harm) => harm !== 'leases' || scenarioAt(easiest).kubernetes);
+  // A compaction lowers the limit only if its fsyncs hold up a cluster's transactions.
+  const atBad = judged.get(bad ?? Number.NaN);
+  const isByCompaction =
+    atBad?.scenario.kubernetes &&
+    atBad.summary.diagnosis?.causes.some(({ kind }) => kind === 'fsync');
   const rungs: Rung[] = [];
   for (const during of ['compaction', 'steady state'] as const) {
     const test = async (value: number): Promise<void> => {
@@ -70,6 +75,7 @@ export async function ladderOf(
       return between({ ...range, scale, tolerance: TOLERANCE, digits: 2 }, without, from);
     };
     if (good === null) await test(easiest);
+    if (bad !== null && !isByCompaction) await test(bad);
     await test(hardest);
     for (const harm of harms) {
       for (let next = nextFor(harm); next !== null; next = nextFor(harm)) await test(next);

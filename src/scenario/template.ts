@@ -124,6 +124,7 @@ metadata: { name: my-training-job }
 # Long enough for the restart to end. One that does not end fails the threshold.
 horizon: 2m
 warmup: 0s
+# Rate limits set this time, not chance. With a fault, \`auto\` would run five seeds.
 replications: 1
 
 # One control-plane host keeps the run short. To test your hosts, set both counts to 3.

@@ -104,6 +104,7 @@ export async function findCapacity(
     scaleWorkload: options.scaleWorkload ?? false,
     tolerance: options.tolerance ?? STUDY_DEFAULTS.tolerance,
     uncertainty: options.uncertainty ?? STUDY_DEFAULTS.uncertainty,
+    samplesAlways: options.uncertainty !== undefined,
   };
   const search = planOptions(options);
   const answers: CapacityAnswer[] = [];

@@ -59,6 +59,7 @@ for (const [why, body, flags] of [
 
 test('--seeds overrides auto, and each point of a sweep gets its own seeds', async () => {
   assert.equal((await ask(etcd('1ms'), 'run FILE --seeds 2')).runs, 2);
+  assert.equal((await ask(etcd('1ms'), 'run FILE --antithetic')).runs, 6);
   const sweep = await ask(etcd('1ms'), 'sweep FILE -s etcd.disk.fsync=1ms,15ms');
   assert.equal(sweep.runs, 1 + 5);
   assert.doesNotMatch(sweep.err, /reused/);

@@ -72,7 +72,7 @@ function repeatOf(file: string, options: CapacityCommandOptions): string {
     'scale-workload': scaleWorkload,
     tier,
     tolerance,
-    uncertainty,
+    uncertainty: options.samplesAlways ? uncertainty : undefined,
     'recovers-from': options.recoversFrom,
   });
   return quoteCommand([
@@ -198,7 +198,9 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['capacity my.yaml --vary PATH=1..9 --vary-also PATH=a,b,c', 'two parameters'],
       ]),
     )
-    .action((file: string, options) =>
-      finish(capacityCommand(file, placesOf(options, CAPACITY_FOLDER), io)),
-    );
+    .action((file: string, options) => {
+      const samplesAlways = command.getOptionValueSource('uncertainty') === 'cli';
+      const all = placesOf({ ...options, samplesAlways }, CAPACITY_FOLDER);
+      return finish(capacityCommand(file, all, io));
+    });
 }

@@ -189,7 +189,9 @@ class Judge {
     // With few nodes, chance decides whether a stall delays a heartbeat for long enough.
     const first = ['standard', 'stall'].includes(exercise.kind) && isSmall ? SEEDS.few : 1;
     const hasThresholds = exercise.kind === 'standard' && own.thresholds.length > 0;
-    let found = await withSeeds(Math.max(first, hasThresholds ? own.replications : 1));
+    let found = await withSeeds(
+      Math.max(first, hasThresholds && !own.addsSeeds ? own.replications : 1),
+    );
     if (passes(found) || (isDecided && !failsHost(exercise))) return found;
     if (found.trial.seeds < SEEDS.few && (isSmall || mayBeChance(found) || failsHost(exercise)))
       found = await withSeeds(SEEDS.few);
