@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'csv-parse/sync';
+import { formatValue } from '../src/output/format.ts';
 import { type LineChart, lineChart } from '../src/output/html/line-chart.ts';
 import { el, fragment } from '../src/output/html/markup.ts';
 import { type Picture, svgFile } from '../src/output/html/picture.ts';
@@ -73,7 +74,8 @@ function chartOf({ sweep, lines, ...chart }: Panel, index: number): Picture {
     name,
     points: rows.map((row) => ({ x: valueIn(row, axis), y: valueIn(row, column) })),
   }));
-  return lineChart({ ...chart, id: `curve-${index}`, series });
+  const ticks = series[0].points.map(({ x }) => ({ at: x, text: formatValue(x, chart.x.unit) }));
+  return lineChart({ ...chart, x: { ...chart.x, ticks }, id: `curve-${index}`, series });
 }
 
 const charts = PANELS.map(chartOf);

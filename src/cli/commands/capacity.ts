@@ -200,7 +200,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
     )
     .action((file: string, options) => {
       const samplesAlways = command.getOptionValueSource('uncertainty') === 'cli';
-      const all = placesOf({ ...options, samplesAlways }, CAPACITY_FOLDER);
-      return finish(capacityCommand(file, all, io));
+      const all: CapacityCommandOptions = placesOf(options, CAPACITY_FOLDER);
+      return finish(capacityCommand(file, { ...all, samplesAlways }, io));
     });
 }
