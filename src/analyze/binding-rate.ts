@@ -20,7 +20,7 @@ const KEPT_UP_NS = NS_PER_S / 10;
 const AT_LIMIT = 0.9;
 const THROTTLING = 'rest_client_rate_limiter_duration_seconds{component="kube-scheduler"}';
 
-/** `cycles`: the scheduler chooses nodes for one pod at a time. `bindings`: those calls are slow. */
+/** `cycles`: the scheduler places one pod at a time. `bindings`: those calls are slow. */
 export type SchedulerLimit = 'arrivals' | 'cycles' | 'rate-limit' | 'bindings';
 
 interface Wait {

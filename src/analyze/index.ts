@@ -276,7 +276,7 @@ export { runsToDecide } from './statistics/sparse-quantile.ts';
 export { type Unsettled, unsettledSeries } from './statistics/warm-up.ts';
 export {
   type FigureValue,
-  type MeasuredFigure,
+  type ShownFigure,
   SUBJECT_FIGURES,
   type SubjectFigure,
   shownFigures,

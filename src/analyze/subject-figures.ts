@@ -33,7 +33,7 @@ export interface SubjectFigure {
   readonly label?: string;
 }
 
-export interface MeasuredFigure extends FigureValue {
+export interface ShownFigure extends FigureValue {
   readonly name: string;
   readonly label: string;
   readonly unit: SubjectFigure['unit'];
@@ -187,7 +187,7 @@ export const SUBJECT_FIGURES: Readonly<Record<QuestionSubject, readonly SubjectF
 export function shownFigures(
   subjects: readonly QuestionSubject[],
   runs: readonly RunResult[],
-): MeasuredFigure[] {
+): ShownFigure[] {
   return subjects
     .flatMap((subject) => SUBJECT_FIGURES[subject])
     .flatMap(({ name, label, unit, measure }) => {
@@ -197,7 +197,7 @@ export function shownFigures(
 }
 
 /** The figures of what one scenario exercises. Its other rows have write latency and start-up. */
-export function loadFigures(scenario: Scenario, runs: readonly RunResult[]): MeasuredFigure[] {
+export function loadFigures(scenario: Scenario, runs: readonly RunResult[]): ShownFigure[] {
   const subjects = subjectsOf([scenario]).filter((subject) => subject !== 'storage');
   return shownFigures(subjects, runs).filter(({ name }) => name !== 'pod_startup_p99');
 }

@@ -37,7 +37,7 @@ import { latencyByStage, type OperationStages } from './stages.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { countKnown, type Estimate, Estimator } from './statistics/estimate.ts';
 import { type QuantileInterval, quantileInterval } from './statistics/output-analysis.ts';
-import { electionsOf, loadFigures, type MeasuredFigure } from './subject-figures.ts';
+import { electionsOf, loadFigures, type ShownFigure } from './subject-figures.ts';
 import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 import { type ExitStatus, exitStatusOf, type ThresholdResult } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
@@ -133,7 +133,7 @@ export interface PointSummary {
   /** The `load` labels of the durations of a benchmark and of its steps, in order. */
   readonly benchmarkSteps?: readonly string[];
   /** The main figures of a burst of pods, a wrong clock or an operator; absent without these. */
-  readonly figures?: readonly MeasuredFigure[];
+  readonly figures?: readonly ShownFigure[];
   /** What limits the scheduler in the first run; absent if no pods wait for it. */
   readonly schedulerLimit?: SchedulerLimit;
 }

@@ -2,7 +2,7 @@
 import { hasMisses, isMiss, type PointSummary, type Summary } from '../analyze/index.ts';
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import { RunFailure, type RunResult } from '../run/index.ts';
-import { isHealthThreshold, isOpenEnded } from '../scenario/index.ts';
+import { isHealthThreshold, isOpenEnded, topLevelValues } from '../scenario/index.ts';
 import { budgetOf, diskDoubt, explain, type Rerun, withSlowerRecovery } from '../study/index.ts';
 import { type ExecuteOptions, execute } from './execute.ts';
 import type { CommandIo, Io } from './io.ts';
@@ -62,12 +62,14 @@ export async function withTrial(
   signal: AbortSignal,
   io: CommandIo,
 ): Promise<Summary> {
-  if (options.try === false || summary.interrupted || summary.points.length === 0) return summary;
+  if (summary.interrupted || summary.points.length === 0) return summary;
+  const simulate = rerunWith(options, signal, io);
+  // The second answer qualifies the verdict, and is no trial of a cause.
+  if (options.try === false) return withDiskDoubt({ loaded, summary, runsOf }, simulate);
   const point = leadingPoint(summary.points);
   const { scenario } = loaded.points[point.point];
   const read = (set: readonly string[]) => loaded.variant?.(point.point, set) ?? null;
   const runs = runsOf(point.point);
-  const simulate = rerunWith(options, signal, io);
   let isAnnounced = false;
   const rerun: Rerun = (plan) => {
     if (!isAnnounced) io.early({ verdict: runAnswer(summary).verdict });
@@ -85,18 +87,19 @@ export async function withTrial(
       ? await withSlowerRecovery(scenario, { diagnosis: explained }, runs, rerun)
       : explained;
   const tried = withDiagnosis(summary, { ...point, diagnosis });
-  const isCurve = summary.points.length > 1 && !options.try;
-  return isCurve ? tried : withDiskDoubt({ loaded, summary: tried, runsOf }, simulate);
+  return withDiskDoubt({ loaded, summary: tried, runsOf }, simulate);
 }
 
 /** Adds the second answer for assumed disks. Of several points, the hardest that passes gets it. */
-export async function withDiskDoubt(
+async function withDiskDoubt(
   { loaded, summary, runsOf }: Simulated,
   rerun: Rerun,
 ): Promise<Summary> {
-  const { points, interrupted } = summary;
+  const { points } = summary;
   const open = points.filter((point) => points.length === 1 || !hasMisses(point, ['room']));
-  if (interrupted || open.length === 0) return summary;
+  // The author of an experiment has chosen its disks.
+  const isExperiment = topLevelValues(loaded.text, 'kind').includes('Experiment');
+  if (isExperiment || open.length === 0) return summary;
   const point = leadingPoint(open);
   const { scenario } = loaded.points[point.point];
   const onProductionDisks = await diskDoubt(scenario, runsOf(point.point), rerun, point);

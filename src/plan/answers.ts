@@ -13,7 +13,7 @@ import type {
   ThresholdResult,
 } from '../analyze/index.ts';
 import type { CronJobs } from './demand/cron-bursts.ts';
-import type { DiskPlan } from './disk-plan.ts';
+import type { ProductionDiskPlan } from './disk-plan.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
 import type { Rung } from './ladder.ts';
@@ -186,7 +186,7 @@ export interface CapacityAnswer {
   /** For a disk or a link: from where each harm occurs. */
   readonly ladder?: readonly Rung[];
   /** The second answer for assumed disks. It is absent if the plan holds on those too. */
-  readonly onProductionDisks?: DiskPlan;
+  readonly onProductionDisks?: ProductionDiskPlan;
   /** The API servers' hosts. */
   readonly hosts?: Omit<HostSize, 'disk'>;
   /** The provider's limits at `recommended`. They replace the hosts. */

@@ -1,4 +1,4 @@
-/** The second answer of `capacity`: what is left of its plan on disks that stall and have limits. */
+/** The second answer of `capacity`: its plan on disks that stall and have limits. */
 import { etcdDisks } from '../analyze/index.ts';
 import { valueText } from '../scenario/index.ts';
 import {
@@ -13,7 +13,7 @@ import { rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 
-export interface DiskPlan {
+export interface ProductionDiskPlan {
   /** False if only stalls were added. */
   readonly hasLimits: boolean;
   /** The hardest value that was tried and passes on such disks; '' if there is none. */
@@ -32,7 +32,7 @@ export async function diskPlan(
   { capacity, judged, scenarioAt }: Searched,
   planned: number,
   study: Study,
-): Promise<DiskPlan | undefined> {
+): Promise<ProductionDiskPlan | undefined> {
   const atLimit = judged.get(capacity.good ?? Number.NaN);
   const isInRange = (value: number): boolean => value >= range.low && value <= range.high;
   if (atLimit === undefined || !isInRange(planned)) return undefined;
@@ -44,7 +44,7 @@ export async function diskPlan(
   const first = disksAt(planned);
   if (first === null) return undefined;
   const stallSeconds = electionStallSeconds(first, run);
-  const found = (value: string): DiskPlan => ({
+  const found = (value: string): ProductionDiskPlan => ({
     hasLimits: addsLimits(scenario, first),
     value,
     ...(stallSeconds && { stallSeconds }),

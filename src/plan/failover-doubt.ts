@@ -12,7 +12,7 @@ import { clusterOf } from './lookups.ts';
 /** Above these sizes, `--failover auto` estimates the recovery, because runs take minutes. */
 const NODES_MAX = 500;
 const PODS_MAX = 15_000;
-/** Below this share of every limit, a backlog is gone within twice the time that it took to grow. */
+/** Below this share of every limit, a backlog is gone within twice the time it took to grow. */
 const USED_MAX = 2 / 3;
 /** An outage adds nothing to the database, and a work queue merges the keys that pile up. */
 const UNAFFECTED: readonly string[] = ['etcd size', 'workers'];

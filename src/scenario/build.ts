@@ -116,14 +116,21 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
     ],
     constants: constantsOf(base, checker),
   };
-  const usual = hasChance(scenario) ? 5 : 1;
-  const seeds =
-    base.replications === Infinity
-      ? { replications: usual, addsSeeds: true as const }
-      : { replications: base.replications ?? usual };
+  const seeds = seedsOf(base.replications, scenario);
   const grown = withGrownPreload(withBenchmarkChecks(withRequiredSteps({ ...scenario, ...seeds })));
   const built = withHeartbeatCohort(grown, base.kubernetes?.heartbeatCohort);
   return withSettings(withFieldNotes(built, input.node, base, checker.reader), input, checker);
+}
+
+/** The reader gives Infinity for `auto`. */
+function seedsOf(
+  written: number | undefined,
+  scenario: Scenario,
+): Pick<Scenario, 'replications' | 'addsSeeds'> {
+  const usual = hasChance(scenario) ? 5 : 1;
+  return written === Infinity
+    ? { replications: usual, addsSeeds: true }
+    : { replications: written ?? usual };
 }
 
 function withSettings(scenario: Scenario, { node, base }: BuildInput, checker: Checker): Scenario {

@@ -1,4 +1,4 @@
-/** The rule of `replications: auto` for a comparison: whether more seeds can change its first line. */
+/** The rule of `replications: auto` for a comparison: whether more seeds can change it. */
 import type { Change } from '../analyze/index.ts';
 import { dependsOnChance } from '../trial/index.ts';
 import type { Compared } from './compare.ts';

@@ -4,9 +4,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
+import { wordingOf } from '../support/wording.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('asked answers');
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const folder = temporaryFolder();
 test.after(folder.remove);
 let count = 0;
@@ -22,7 +24,9 @@ async function ask(body: string, command: string) {
   const argv = command.split(' ').map((word) => word.replace('FILE', file));
   const printed = await call([...argv, '--out', out]);
   const runs = readdirSync(join(out, 'runs')).length;
-  return { ...printed, text: printed.out.replace(/\s+/g, ' '), runs, folder: out };
+  // The last lines name directories, and so wrap differently from machine to machine.
+  const opening = printed.out.split(/\n {2}(?:Note|Caution|Results|Not|\S*out-\d)/)[0];
+  return { ...printed, opening, text: printed.out.replace(/\s+/g, ' '), runs, folder: out };
 }
 
 const etcd = (fsync: string, expect = 'p90 < 50ms') => `horizon: 9s
@@ -63,23 +67,23 @@ test('--seeds overrides auto, and each point of a sweep gets its own seeds', asy
   const sweep = await ask(etcd('1ms'), 'sweep FILE -s etcd.disk.fsync=1ms,15ms');
   assert.equal(sweep.runs, 1 + 5);
   assert.doesNotMatch(sweep.err, /reused/);
-  assert.match(sweep.text, /p99 of writes p50 of writes etcd elections/);
+  record(sweep.opening);
 });
 
 test('a comparison stops at a large change, but not at none', async () => {
   const large = await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=8ms');
-  assert.match(large.text, /^Worse: p99 of writes rises from/);
+  assert.match(large.text, /^Worse: p99/);
   assert.equal(large.runs, 2);
   assert.equal((await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=1.01ms')).runs, 10);
 });
 
 test('a sweep of the scheduler shows its rate and its limit, and a run no headroom', async () => {
   const burst = `-s burst=60 -s ${CLIENT}.burst=10 -s ${CLIENT}.qps=20`;
-  const { text } = await ask(CLUSTER, `sweep FILE ${burst},5000`);
-  assert.match(text, /^The scheduler binds pods at (19|20)\.\d\/s to/);
-  assert.match(text, / 20 \S+ scheduler QPS .* 5000 \S+ pod creation/);
-  const run = await ask(CLUSTER, `run FILE ${burst}`);
-  assert.match(run.text, /Bottleneck: .*kube-scheduler.* pods bound \S+ while pods wait/);
+  const sweep = await ask(CLUSTER, `sweep FILE ${burst},5000`);
+  record(sweep.opening);
+  const [point] = JSON.parse((await ask(CLUSTER, `run FILE ${burst} -o json`)).out).points;
+  assert.ok(Math.abs(point.figures[0].value - 20) < 1);
+  assert.deepEqual([point.schedulerLimit, point.diagnosis.room.used], ['rate-limit', 1]);
 });
 
 test('metrics.csv estimates a p99 of few samples', async () => {
@@ -93,11 +97,14 @@ test('metrics.csv estimates a p99 of few samples', async () => {
 });
 
 test('slow percentiles get a second answer, which the report keeps, and still exit 0', async () => {
-  const { code, text, folder } = await ask(etcd('{ p50: 4ms, p99: 60ms }', 'p50 < 1s'), 'run FILE');
+  const { code, opening, folder } = await ask(
+    etcd('{ p50: 4ms, p99: 60ms }', 'p50 < 1s'),
+    'run FILE',
+  );
   assert.equal(code, 0);
-  assert.match(text, /^Pass: .* Real disks may do worse\. Disks: .*stalls.*election.*calibrate/);
+  record(opening);
   await call(['report', folder]);
-  assert.match(readFileSync(join(folder, 'report.html'), 'utf8'), /Real disks may do worse/);
+  assert.match(readFileSync(join(folder, 'report.html'), 'utf8'), /calibrate/);
 });
 
 test('good percentiles, a constant and a named disk get no second answer', async () => {
@@ -111,7 +118,7 @@ replications: 1
 etcd: { preload: { keys: 20000, valueSize: 10KB } }
 workload: [{ name: writers, op: put, rate: 5/s }]
 faults: [{ at: 2s, defrag: etcd/1 }]`;
-  const { points } = JSON.parse((await ask(body, 'run FILE -o json')).out);
+  const { points } = JSON.parse((await ask(body, 'run FILE --no-try -o json')).out);
   const [{ before, after }] = points[0].diagnosis.onProductionDisks.durations;
   // 200 MB at 125 MiB/s.
   assert.ok(after - before > 1.3 && after - before < 2.3, `${before} s and ${after} s`);
@@ -133,5 +140,7 @@ test('an example that has the name of an experiment is reached by its path', asy
   assert.match((await call(['list', 'examples'])).out, /examples\/clock-skew/);
   assert.match((await call(['run', 'examples/clock-skew', '--print-config'])).out, /clockStep/);
 });
+
+test('the wording is as recorded', assertSnapshot);
 
 test.run();

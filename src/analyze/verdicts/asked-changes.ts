@@ -1,10 +1,10 @@
 /** Judges the figures of the subject that two sides differ in. No gate fails on these. */
 import type { RunPair } from '../compare.ts';
-import { type FigureValue, type MeasuredFigure, shownFigures } from '../subject-figures.ts';
+import { type FigureValue, type ShownFigure, shownFigures } from '../subject-figures.ts';
 import type { QuestionSubject } from '../subjects.ts';
 import { SAME, type Trend, trendOfEstimates } from './trend.ts';
 
-export interface AskedChange extends Trend, Omit<MeasuredFigure, keyof FigureValue> {
+export interface AskedChange extends Trend, Omit<ShownFigure, keyof FigureValue> {
   readonly kind: 'asked';
   readonly before: FigureValue;
   readonly after: FigureValue;

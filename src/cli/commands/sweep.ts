@@ -32,7 +32,7 @@ import {
   withUntil,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { rerunWith, withDiskDoubt, withTrial } from '../reruns.ts';
+import { withTrial } from '../reruns.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
@@ -122,11 +122,7 @@ async function simulate(
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
   const written = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
   const trying = { ...options, try: options.try ?? false };
-  const tried = await withTrial({ ...written, loaded }, trying, signal, io);
-  const simulated = { ...written, loaded, summary: tried };
-  const summary = options.try
-    ? tried
-    : await withDiskDoubt(simulated, rerunWith(shared, signal, io));
+  const summary = await withTrial({ ...written, loaded }, trying, signal, io);
   storeAnswer(folder, summary);
   const reply = { ...written.replyTo(summary), reusedRuns: reused };
   if (ran.failure !== null) return { ...reply, failure: ran.failure };

@@ -1,4 +1,5 @@
 /** Words the figures of the subject that a comparison varies. */
+import { groupsBy } from '../../../engine/core/index.ts';
 import type { AskedChange } from '../../analyze/index.ts';
 import { type Cell, span } from '../answer.ts';
 import { formatValue } from '../format.ts';
@@ -6,6 +7,25 @@ import { percentText } from './comparison-details.ts';
 
 export function hasMoved({ trend, isCertain }: AskedChange): boolean {
   return trend !== 'same' && isCertain;
+}
+
+/** The figures that moved, the main one first, and each first where it moved most. */
+export function movedFigures<Row extends AskedChange>(figures: readonly Row[]): Row[] {
+  const size = ({ before, after }: Row): number => Math.abs(after.value - before.value);
+  return groupsBy(figures, ({ name }) => name).flatMap((group) =>
+    group.filter(hasMoved).sort((a, b) => size(b) - size(a)),
+  );
+}
+
+/** A figure is shown for all its settings or for none, unless they alone overflow the screen. */
+export function figuresWithin<Row extends AskedChange>(
+  figures: readonly Row[],
+  rows: number,
+): Row[] {
+  const [main = [], ...others] = groupsBy(figures, ({ name }) => name);
+  const shown = main.slice(0, rows);
+  for (const group of others) if (shown.length + group.length <= rows) shown.push(...group);
+  return shown;
 }
 
 export function askedClause({ label, unit, before, after }: AskedChange): string {

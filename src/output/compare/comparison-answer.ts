@@ -31,7 +31,7 @@ import { causeAndSuspect, trialParagraphs, untriedParagraphs } from '../diagnosi
 import { counted, formatShare, formatValue } from '../format.ts';
 import { storeExplanation } from '../store-text.ts';
 import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
-import { askedCells, askedClause, hasMoved } from './asked-text.ts';
+import { askedCells, askedClause, figuresWithin, hasMoved, movedFigures } from './asked-text.ts';
 import { harmCause } from './change-text.ts';
 import { byImportance, checkText, isSaving, isUseChange } from './check-text.ts';
 import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
@@ -114,7 +114,7 @@ function effectsOf(found: ComparisonFindings): Effect[] {
     // The table already marks the values that are within noise.
     .filter(({ kind, isCertain }) => isCertain || kind !== 'metric')
     .sort((a, b) => placeOf(a) - placeOf(b) || sizeOf(b) - sizeOf(a));
-  return byImportance([...(found.figures ?? []).filter(hasMoved), ...effects]);
+  return byImportance([...movedFigures(found.figures ?? []), ...effects]);
 }
 
 function hasOneSeed({ metrics }: ComparisonFindings): boolean {
@@ -327,7 +327,9 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
   const names = `${found.first} → ${othersOf(found).join(', ')}`;
   const valuesTable = screenOnly((items) => {
     const rows = [
-      ...figures.slice(0, Math.max(FIGURES_MIN, items)).map((one) => placed(one, askedCells(one))),
+      ...figuresWithin(figures, Math.max(FIGURES_MIN, items)).map((one) =>
+        placed(one, askedCells(one)),
+      ),
       ...harms.slice(0, Math.ceil(items / 2)).map((one) => placed(one, harmCells(one))),
     ];
     // A value is shown for all its settings or for none, unless they alone overflow the screen.

@@ -1,5 +1,5 @@
 /** Shows the figures of what a run or a sweep asks about. */
-import type { MeasuredFigure, PointSummary, SchedulerLimit } from '../../analyze/index.ts';
+import type { PointSummary, SchedulerLimit, ShownFigure } from '../../analyze/index.ts';
 import { span } from '../answer.ts';
 import { formatValue, NONE } from '../format.ts';
 import type { CheckRow } from './check-rows.ts';
@@ -12,7 +12,7 @@ const LIMITS: Readonly<Record<SchedulerLimit, string>> = {
   bindings: 'slow bindings',
 };
 
-const isBindingRate = ({ name }: MeasuredFigure): boolean => name === 'pods_bound';
+const isBindingRate = ({ name }: ShownFigure): boolean => name === 'pods_bound';
 
 /** Whether the table of a sweep names this point's bottleneck. */
 export function showsLimit({ figures = [], schedulerLimit }: PointSummary): boolean {

@@ -13,7 +13,7 @@ import { storeWarning } from '../store-text.ts';
 import { type CapacityFindings, capacitySections } from './capacity-details.ts';
 import { stepsTable, valueText } from './capacity-table.ts';
 import { adviceLines, assumedPart } from './headroom-text.ts';
-import { diskPlanParagraph, ladderTable } from './ladder-text.ts';
+import { diskPlanParagraph, ladderParagraphs, ladderTable } from './ladder-text.ts';
 import {
   diagnosisText,
   hostsText,
@@ -148,6 +148,7 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
     blocks: [
       ...(answer.ladder ? [ladderTable(answer)] : stepsTable(answer)),
       paragraphs('Cause', causeLines(answer)),
+      ...ladderParagraphs(answer),
       diskPlanParagraph(answer),
       paragraphs('Runs', addedLines(answer)),
       ...(managed ? tierParts(managed) : []),

@@ -66,7 +66,7 @@ function rowOf({ value, nodes, effect, limit }: CapacityStep): Row {
 }
 
 /** What the first failing run showed. */
-function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
+export function failure(answer: CapacityAnswer): Pick<Row, 'what' | 'lift'> {
   const { oomKilled, ends, missingPods, diagnosis, bottlenecks = [] } = answer;
   const remedy = firstRemedy(diagnosis);
   const cause = diagnosis?.causes[0]?.kind;

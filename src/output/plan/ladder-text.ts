@@ -2,7 +2,7 @@
 import type { CapacityAnswer, Rung } from '../../plan/index.ts';
 import { type Block, paragraphs, table } from '../answer.ts';
 import { MEASURE_DISKS, productionDisksText, stallClause } from '../diagnosis/disk-doubt-text.ts';
-import { valueText } from './capacity-table.ts';
+import { failure, valueText } from './capacity-table.ts';
 
 const HARMS: Readonly<Record<Rung['harm'], string>> = {
   thresholds: 'an SLO is missed',
@@ -21,6 +21,18 @@ export function ladderTable({ ladder = [], row, descending }: CapacityAnswer): B
     ...ladder.filter((rung) => rung.harm === harm).map(cell),
   ]);
   return table(['what happens', 'during a compaction', 'in steady state'], rows);
+}
+
+/** What the table of other searches has in its last row. */
+export function ladderParagraphs(answer: CapacityAnswer): Block[] {
+  if (answer.ladder === undefined) return [];
+  const { lift } = failure(answer);
+  const [low, high] = [answer.row.low, answer.row.high].map((end) => valueText(answer.row, end));
+  const range = `${low} to ${high}, over samples of the model's constants.`;
+  return [
+    paragraphs('Try', [lift && `${lift}.`]),
+    paragraphs('Limit', low && low !== high ? [range] : []),
+  ];
 }
 
 export function diskPlanParagraph({ onProductionDisks, row, recommended }: CapacityAnswer): Block {

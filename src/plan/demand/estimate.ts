@@ -31,7 +31,7 @@ const WARMUP_S = 20;
 const PODS_WANTED = 20;
 const PERIOD_S = 30;
 const PERIODS_MAX = 4;
-/** A load that replaces this many pods per period outweighs the rare work, so one period will do. */
+/** A load that replaces this many pods per period outweighs rare work, so one period will do. */
 const BUSY_PODS = 200;
 /** The model needs only means, and thousands of fine time series are costly to record and store. */
 const SERIES_INTERVAL_NS = 10 * NS_PER_S;
