@@ -99,9 +99,7 @@ async function throughDemands(
   if (samples.length === 0) return NO_INTERVAL;
   const runs = await runUnderConstants(scenarios, [{}, ...samples], 'constants', study);
   const [registered, ...sampled] = runs.map((pair) => {
-    const [from, to] = pair.map((run, i) =>
-      usageOf(probes[i], judgeRuns(scenarios[i], [{ ...run, point: 0 }])),
-    );
+    const [from, to] = pair.map((run, i) => usageOf(probes[i], judgeRuns(scenarios[i], [run])));
     return demandsOf(from, to);
   });
   const limits = sampled.map((demands) => {

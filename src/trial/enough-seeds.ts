@@ -20,7 +20,7 @@ import {
 import type { RunResult } from '../run/index.ts';
 import { isHealthThreshold, type Scenario } from '../scenario/index.ts';
 import { pointOf } from './reruns.ts';
-import { CHEAP_EVENTS } from './trials.ts';
+import { isCheap } from './trials.ts';
 
 /** The numbers of seeds after which the rule is applied. Then a point gets all its seeds. */
 export const SEED_STEPS: readonly number[] = [1, 3];
@@ -68,7 +68,7 @@ function hasPreciseFigure(scenario: Scenario, runs: readonly RunResult[]): boole
 
 export function hasEnoughSeeds(scenario: Scenario, runs: readonly RunResult[]): boolean {
   const point = pointOf(scenario, runs);
-  const isLarge = runs[0].eventCount > CHEAP_EVENTS;
+  const isLarge = !isCheap({ summary: point });
   const distance = isLarge || runs.length > 1 ? DISTANCE.large : DISTANCE.small;
   if (failsForCertain(point, scenario, distance)) return true;
   if (dependsOnChance(scenario) || hasMisses(point, ['room'])) return false;

@@ -10,12 +10,12 @@ import {
   type PointSummary,
   pointVerdict,
   probeHorizonNs,
-  summarize,
   withRequiredWork,
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
-import { MODEL_REVISION, type RunResult, VERSION } from '../run/index.ts';
+import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
+import { pointOf } from './reruns.ts';
 import type { Study } from './study.ts';
 
 const GROWTH = 2;
@@ -24,7 +24,7 @@ const LONGER_MAX = 8;
 const LASTING_TIMES = 5;
 const SEEDS_MIN = 3;
 /** A run of more events takes seconds, and has enough samples for an interval of its own. */
-export const CHEAP_EVENTS = 500_000;
+const CHEAP_EVENTS = 500_000;
 /** With `replications: auto`, a search starts with one seed from this many events on. */
 const AUTO_EVENTS = 50_000;
 /** By default, a scenario stays undecided once its runs have this many events. */
@@ -60,9 +60,7 @@ export interface SearchOptions {
 }
 
 export function judgeRuns(scenario: Scenario, runs: readonly RunResult[]): Judged {
-  const about = { version: VERSION, modelRevision: MODEL_REVISION };
-  const [point] = summarize(runs, [{ scenario }], about).points;
-  const summary = withRequiredWork(point, scenario, runs);
+  const summary = withRequiredWork(pointOf(scenario, runs), scenario, runs);
   const killed = oomKilled(scenario, runs);
   const verdict = killed === '' ? pointVerdict(summary) : 'bad';
   return { verdict, summary, scenario, run: runs[0], oomKilled: killed, final: true };
@@ -73,7 +71,7 @@ export async function judgeOnce(scenario: Scenario, label: string, study: Study)
   return judgeRuns(scenario, runs);
 }
 
-export function isCheap({ summary }: Judged): boolean {
+export function isCheap({ summary }: Pick<Judged, 'summary'>): boolean {
   return summary.runs[0].eventCount <= CHEAP_EVENTS;
 }
 
