@@ -137,6 +137,11 @@ export class Network {
     return this.paths.get(this.host(a) * this.hosts.length + this.host(b))?.open ?? true;
   }
 
+  /** Like `isOpen`, for hosts that have no connection. */
+  reaches(a: string, b: string): boolean {
+    return this.disturbances.length === 0 || this.path(this.host(a), this.host(b)).open;
+  }
+
   /** Returns the lane that lightweight client streams share from one host to another. */
   lane(from: HostId, to: HostId): Lane {
     const path = this.path(from, to);

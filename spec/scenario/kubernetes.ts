@@ -42,7 +42,7 @@ export type WrittenValue =
 
 export interface KubernetesScenario {
   /** Absent: kubeadm. */
-  readonly distribution?: 'k3s' | 'rke2';
+  readonly distribution?: 'k3s' | 'rke2' | 'talos';
   /** The factor by which nodes, objects and load were multiplied; absent: 1. */
   readonly grow?: number;
   /** Whether nodes were added to the configured or observed cluster without more pods or load. */
@@ -125,13 +125,26 @@ export type ApiServerGate =
   | 'WatchCacheInitializationPostStartHook'
   | 'WatchList';
 
+/** How clients reach several API servers. An absent setting has its default. */
+export interface ClientPathSettings {
+  readonly healthCheck?: 'readyz' | 'healthz' | 'tcp' | 'none';
+  /** Consecutive successful checks after which a replica is healthy again. */
+  readonly healthyThreshold?: number;
+  readonly connectRetries?: number;
+  readonly closeSessions?: boolean;
+  readonly idleTimeoutNs?: number;
+  readonly podPath?: 'service' | 'loadBalancer';
+}
+
 export interface ApiServerScenario {
   readonly replicas: readonly (ComponentScenario & {
     /** Members of etcd that it talks to, in the order of --etcd-servers. */
     readonly etcdMembers: readonly string[];
   })[];
   /** How clients reach the API. With 'none', they use the only replica or the one on their host. */
-  readonly loadBalancer: 'none' | 'loadBalancer' | 'clientList';
+  readonly loadBalancer: 'none' | 'loadBalancer' | 'clientList' | 'virtualIP';
+  /** Absent if the scenario sets none of them. */
+  readonly paths?: ClientPathSettings;
   readonly loadBalancerHealthIntervalNs: number;
   readonly loadBalancerHealthThreshold: number;
   /** Events in an etcd of their own (--etcd-servers-overrides). */

@@ -45,7 +45,9 @@ export const CHOICES: Table = {
     'certificate=server': '.certificate=client',
     'certificate=peer': `${THREE_SERVERS}; horizon=8s; .expireCertificate=etcd/1; .certificate=server; faults[1]={at: 300ms, kill: etcd/1, for: 100ms}`,
   }),
+  'kubernetes.controlPlane.distribution=talos': THREE_SERVERS,
   ...under(API, {
+    'healthCheck=healthz': `.extraArgs.shutdown-delay-duration=5s; ${fault('restart: kube-apiserver/1')}`,
     'loadBalancer=clientList': '.loadBalancer=loadBalancer',
     'webhooks.verbs=*': '.verbs=[delete]',
     'flowSchemas.distinguisher=namespace': `.distinguisher=user`,

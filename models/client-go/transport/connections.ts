@@ -8,6 +8,7 @@ import type { EndpointPort } from './endpoint-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer } from './load-balancer.ts';
 import type { ClientPath } from './request-path.ts';
+import { type ApiRoute, pick } from './route.ts';
 import type { TransportEvents } from './transport-events.ts';
 
 /** The parts of a cohort have one seed, and differ in their turn by at least 1 / this. */
@@ -36,6 +37,8 @@ export class Connections implements DialerHost, TransportEvents {
   readonly resetType: number;
   readonly ports: readonly EndpointPort[];
   readonly balancer: LoadBalancer;
+  /** By the name that clients have in `servers`. Add a route before its clients. */
+  readonly routes = new Map<string, ApiRoute>();
   readonly #network: Network;
   readonly credentials: Credentials | null;
   readonly #portsByName = new Map<string, EndpointPort>();
@@ -63,6 +66,7 @@ export class Connections implements DialerHost, TransportEvents {
     this.serverCloseNs = get('serverCloseNs');
     this.#draws = sim.stream('client-go/draws').u32();
     this.balancer = balancer;
+    this.routes.set('loadBalancer', balancer);
     this.ports = ports;
     for (const port of ports) this.#portsByName.set(port.endpoint.name, port);
     const connection = (name: string, handle: (c: HttpConnection) => void) =>
@@ -116,8 +120,13 @@ export class Connections implements DialerHost, TransportEvents {
     const { cohort } = dialer;
     const { servers, seed, turn } =
       cohort.start !== 'apart' && dialer.dials === 0 ? cohort : dialer;
-    if (servers.length === 1 && servers[0] === 'loadBalancer') {
-      return this.balancer.choose((this.draw(seed, dialer.dials) + turn) % 1);
+    const { route, failed, hostId, dials } = dialer;
+    if (route !== undefined) {
+      const ports = route.candidates(hostId).filter((port) => !failed.includes(port));
+      const local = route.prefersLocal ? ports.find((port) => port.isOn(hostId)) : undefined;
+      // A client begins at the same server on any route, so that paired runs are comparable.
+      const counter = dials === 0 && this.balancer.kind === 'clientList' ? -1 : dials;
+      return local ?? pick(ports, (this.draw(seed, counter) + turn) % 1);
     }
     const first = Math.floor((this.draw(seed, -1) + turn) * servers.length);
     const name = servers[(first + dialer.refusals) % servers.length];

@@ -23,6 +23,7 @@ import type { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer, NameState } from './load-balancer.ts';
 import type { ApiRequest } from './request.ts';
 import type { ClientPath } from './request-path.ts';
+import type { ApiRoute } from './route.ts';
 
 /** 'Unresolved' means that the DNS lookup of the load balancer failed. */
 export type NotConnected = 'Refused' | 'Untrusted' | 'Unresolved';
@@ -38,6 +39,7 @@ export interface DialerHost {
   readonly dialRoundTrips: number;
   readonly tls: boolean;
   readonly balancer: LoadBalancer;
+  readonly routes?: ReadonlyMap<string, ApiRoute>;
   /** Picks the replica for a new connection; null if none is available. */
   choose(dialer: Dialer): EndpointPort | null;
   /** Calls `step(sequence)` of the dialer at that time. */
@@ -51,6 +53,9 @@ const TLS_TIMEOUT_NS = 10e9;
 /** How often a stalled TLS handshake checks whether the server has resumed. */
 const TLS_POLL_NS = 1e9;
 
+/** How long a proxy waits for a server: `timeout connect` in kubeadm's HAProxy example. */
+const PROXY_CONNECT_NS = 5e9;
+
 /** A DNS query is retried once, after 5 s (resolv.conf(5)). */
 const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
@@ -62,8 +67,11 @@ export class Dialer {
   readonly hostId: HostId;
   /** The host, or `node/NAME`, whose clock is used to validate certificates. */
   readonly owner: string;
-  /** Names of endpoints, or 'loadBalancer'. */
+  /** Names of endpoints, or of one route such as 'loadBalancer'. */
   readonly servers: readonly string[];
+  readonly route: ApiRoute | undefined;
+  /** The servers that the route has tried in the current dial. */
+  failed: readonly EndpointPort[] = NONE;
   readonly seed: number;
   /** Offset in [0, 1) of the server choice, which spreads a client group over the servers. */
   turn = 0;
@@ -106,6 +114,7 @@ export class Dialer {
     this.hostId = o.hostId;
     this.owner = o.owner;
     this.servers = o.servers;
+    this.route = host.routes?.get(o.servers[0]);
     this.seed = o.seed;
   }
 
@@ -243,12 +252,12 @@ export class Dialer {
       return;
     }
     const { to } = port.lanes(this.hostId);
-    if (to.refuses) this.#refused();
+    if (to.refuses) this.#notAccepted(port, false);
     else if (!to.isOpen) {
-      if (nowNs >= this.#startNs + this.#host.dialTimeoutNs) this.#refused('Refused', true);
+      if (nowNs >= this.#connectDeadlineNs) this.#notAccepted(port, true);
       else this.#syn();
     } else if (this.#state === 'syn') this.#handshake(port);
-    else if (!port.endpoint.isListening) this.#refused();
+    else if (!port.endpoint.isListening) this.#notAccepted(port, false);
     else if (port.isFrozen) this.#awaitTls();
     else if (!port.isTrusted(this.owner, this.#host.credentials)) this.#refused('Untrusted');
     else this.#beginTls(port);
@@ -264,7 +273,24 @@ export class Dialer {
     return null;
   }
 
+  get #connectDeadlineNs(): number {
+    const isProxied = (this.route?.connectRetries ?? 0) > 0;
+    return this.#startNs + (isProxied ? PROXY_CONNECT_NS : this.#host.dialTimeoutNs);
+  }
+
+  /** A proxy has sent no byte yet, so it can try another server. */
+  #notAccepted(port: EndpointPort, isTimeout: boolean): void {
+    if (this.failed.length >= (this.route?.connectRetries ?? 0)) {
+      this.#refused('Refused', isTimeout);
+      return;
+    }
+    this.failed = [...this.failed, port];
+    this.#startNs = this.#host.nowNs;
+    this.#toPort();
+  }
+
   #dial(): void {
+    this.failed = NONE;
     this.#sequence++;
     this.#startNs = this.#host.nowNs;
     if (this.#name === 'known') this.#toPort();
@@ -302,9 +328,8 @@ export class Dialer {
   #syn(): void {
     const { to } = this.#port!.lanes(this.hostId);
     this.#state = 'syn';
-    const endNs = this.#startNs + this.#host.dialTimeoutNs;
     const atNs = to.refuses ? this.#host.nowNs + to.rttNs : to.synNs(this.#startNs);
-    this.#host.later(this, Math.min(atNs, endNs), this.#sequence);
+    this.#host.later(this, Math.min(atNs, this.#connectDeadlineNs), this.#sequence);
   }
 
   #handshake(port: EndpointPort): void {

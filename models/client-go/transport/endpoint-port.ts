@@ -39,6 +39,10 @@ export class EndpointPort {
     endpoint.onDisconnect((kind, connection) => this.#disconnect(kind, connection));
   }
 
+  isOn(host: HostId): boolean {
+    return host === this.#hostId;
+  }
+
   /** Whether the server's certificate is valid by the client's clock. */
   isTrusted(owner: string, credentials: Credentials | null): boolean {
     if (credentials === null || !credentials.isUsed) return true;

@@ -100,6 +100,11 @@ export class HttpConnection {
     return this.#fromArrivalNs;
   }
 
+  /** Time since the last frame in either direction, apart from pings. */
+  get idleNs(): number {
+    return Math.max(0, this.#events.sim.nowNs - Math.max(this.#receivedNs, this.#toArrivalNs));
+  }
+
   usesLane(lane: Lane): boolean {
     return lane === this.#to;
   }

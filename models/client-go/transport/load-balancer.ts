@@ -1,27 +1,31 @@
 /**
- * Models a layer 4 load balancer in front of the API servers. It picks a random healthy replica for
- * each new connection, and never moves an established one.
+ * Models the cluster's endpoint. A layer 4 load balancer picks a random healthy replica for each
+ * new connection. A virtual IP stays on one host until that host fails its checks.
  *
- * It probes GET /readyz at intervals over its own path to the replicas. A probe fails if it gets no
- * 200 within the interval. A set number of consecutive results changes a replica's health.
+ * A check fails if a partition blocks it, or if it gets no 200 within the interval. A set number of
+ * consecutive results changes a replica's health.
  *
- * Not modelled: its own delay and capacity (it is part of the path), idle timeouts (pings every 30
- * s keep client connections alive), draining, a network between it and the replicas.
+ * Not modelled: its own delay, capacity and failure; the latency and packet loss of checks.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
+  type ApiCall,
   type ApiResult,
   READYZ,
   type ServerRequest,
   type User,
 } from '../../../spec/objects/index.ts';
+import type { ClientPathSettings } from '../../../spec/scenario/index.ts';
 import type { EndpointPort } from './endpoint-port.ts';
+import { closeSessions, pick } from './route.ts';
 
-export interface LoadBalancerOptions {
-  readonly kind: 'none' | 'loadBalancer' | 'clientList';
+export interface LoadBalancerOptions extends Omit<ClientPathSettings, 'podPath'> {
+  readonly kind: 'none' | 'loadBalancer' | 'clientList' | 'virtualIP';
   readonly healthIntervalNs: number;
   /** Consecutive probe results needed to change a replica's health. */
   readonly healthThreshold: number;
+  /** Whether a check arrives at this host. Default: always. */
+  readonly reaches?: (networkHost: string) => boolean;
 }
 
 /** DNS result for the load balancer's name. 'silent' means no response. */
@@ -34,7 +38,14 @@ const PROBER: User = {
   authentication: 'x509',
 };
 
+/** Like /livez, /healthz checks etcd and stays 200 during a shutdown delay. */
+const HEALTHZ: ApiCall = { ...READYZ, path: 'livez' };
+/** The resolution of the idle timeout. */
+const SWEEP_NS = 1e9;
+
 export class LoadBalancer {
+  readonly kind: LoadBalancerOptions['kind'];
+  readonly connectRetries: number;
   name: NameState = 'known';
   readonly #ctx: ModelContext;
   readonly #options: LoadBalancerOptions;
@@ -45,16 +56,34 @@ export class LoadBalancer {
   /** By replica: how many times its health check was turned off. */
   readonly #forced: number[];
   readonly #probeType: number;
+  /** The replica whose host has the virtual IP. */
+  #holder: EndpointPort;
 
   constructor(ctx: ModelContext, o: LoadBalancerOptions, ports: readonly EndpointPort[]) {
     this.#ctx = ctx;
     this.#options = o;
     this.#ports = ports;
+    this.kind = o.kind;
+    this.connectRetries = o.kind === 'loadBalancer' ? (o.connectRetries ?? 0) : 0;
+    this.#holder = ports[0];
     this.#against = ports.map(() => 0);
     this.#answers = ports.map(() => true);
     this.#forced = ports.map(() => 0);
     this.#probeType = ctx.sim.eventType('load-balancer/probe', () => this.#probe());
-    if (o.kind === 'loadBalancer') ctx.sim.schedule(o.healthIntervalNs, this.#probeType);
+    if (o.kind === 'virtualIP' || (o.kind === 'loadBalancer' && o.healthCheck !== 'none'))
+      ctx.sim.schedule(o.healthIntervalNs, this.#probeType);
+    if (o.kind === 'loadBalancer') this.#closeIdleSessions(o.idleTimeoutNs ?? Infinity);
+  }
+
+  #closeIdleSessions(timeoutNs: number): void {
+    const { sim, constants } = this.#ctx;
+    // HTTP/2 pings keep a connection open under any longer timeout.
+    if (timeoutNs > constants.get('clientGo.readIdleNs')) return;
+    const sweepType: number = sim.eventType('load-balancer/idle', () => {
+      for (const port of this.#ports) closeSessions(this, port, timeoutNs);
+      sim.schedule(SWEEP_NS, sweepType);
+    });
+    sim.schedule(SWEEP_NS, sweepType);
   }
 
   setName(state: NameState): void {
@@ -63,8 +92,12 @@ export class LoadBalancer {
 
   /** Picks a healthy replica using a random number in (0, 1); null if there is none. */
   choose(draw: number): EndpointPort | null {
-    const healthy = this.#ports.filter((p) => p.isHealthy || this.#forced[p.index] > 0);
-    return healthy.length === 0 ? null : healthy[Math.floor(draw * healthy.length)];
+    return pick(this.candidates(), draw);
+  }
+
+  candidates(): readonly EndpointPort[] {
+    if (this.kind === 'virtualIP') return [this.#holder];
+    return this.#ports.filter((p) => p.isHealthy || this.#forced[p.index] > 0);
   }
 
   /**
@@ -84,26 +117,49 @@ export class LoadBalancer {
     for (const port of this.#ports) {
       this.#judge(port, this.#answers[port.index]);
       this.#answers[port.index] = false;
-      if (port.endpoint.isListening) port.endpoint.handle(this.#request(port));
+      this.#check(port);
     }
+    if (this.kind === 'virtualIP' && !this.#holder.isHealthy) this.#moveAddress();
     sim.schedule(healthIntervalNs, this.#probeType);
+  }
+
+  #check(port: EndpointPort): void {
+    const { reaches, healthCheck = this.kind === 'virtualIP' ? 'none' : 'readyz' } = this.#options;
+    const { endpoint, index } = port;
+    if (reaches?.(endpoint.networkHost) === false) return;
+    if (healthCheck === 'none') this.#answers[index] = true;
+    else if (healthCheck === 'tcp') this.#answers[index] = endpoint.isListening;
+    else if (endpoint.isListening) endpoint.handle(this.#request(port));
+  }
+
+  /** The new holder does not know the old connections, and resets them. */
+  #moveAddress(): void {
+    const next = this.#ports.find(({ isHealthy }) => isHealthy);
+    if (next === undefined) return;
+    const previous = this.#holder;
+    this.#holder = next;
+    this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'addressMoved', next.endpoint.name, 'virtual IP');
+    closeSessions(this, previous);
   }
 
   #judge(port: EndpointPort, answer: boolean): void {
     const { index } = port;
     this.#against[index] = answer === port.isHealthy ? 0 : this.#against[index] + 1;
-    if (this.#against[index] < this.#options.healthThreshold) return;
+    const { healthThreshold, healthyThreshold = healthThreshold } = this.#options;
+    if (this.#against[index] < (answer ? healthyThreshold : healthThreshold)) return;
     port.isHealthy = answer;
     this.#against[index] = 0;
     const kind = answer ? 'replicaHealthy' : 'replicaUnhealthy';
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, kind, port.endpoint.name, 'load balancer');
+    const closes = this.kind === 'loadBalancer' && this.#options.closeSessions;
+    if (closes && !answer && this.#forced[index] === 0) closeSessions(this, port);
   }
 
   #request(port: EndpointPort): ServerRequest {
     const { sim } = this.#ctx;
     const deadlineNs = sim.nowNs + this.#options.healthIntervalNs;
     return {
-      call: READYZ,
+      call: this.#options.healthCheck === 'healthz' ? HEALTHZ : READYZ,
       user: PROBER,
       deadlineNs,
       connection: -1,

@@ -192,6 +192,7 @@ function componentConditions(kubernetes: KubernetesScenario, scenario: Scenario)
 }
 
 function distributionConditions({ distribution, written }: KubernetesScenario): Condition[] {
+  if (distribution === 'talos') return [];
   const hasExternalEtcd = Object(written.controlPlane).topology === 'external';
   return [
     {

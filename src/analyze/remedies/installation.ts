@@ -30,6 +30,8 @@ function restartSteps(real: readonly RealSetting[], { kubernetes }: Scenario): s
   const isExternal = Object(kubernetes?.written.controlPlane).topology === 'external';
   if (distribution === undefined || (isExternal && components.includes('etcd')))
     return [...edits, `Restart ${components.join(' and ')}, one host at a time.`];
+  if (distribution === 'talos')
+    return ['Set it in the machine configuration, and apply that to one host at a time.'];
   const keys = components.flatMap((name) =>
     files.has(name) ? [] : (ARGUMENT_KEYS[name] ?? `${name}-arg`),
   );

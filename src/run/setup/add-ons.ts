@@ -10,13 +10,14 @@ import {
   operatedResources,
 } from '../../../spec/scenario/index.ts';
 import { IDEAL_CLOCK } from '../../scenario/index.ts';
+import type { ClientPaths } from './client-paths.ts';
 
 export interface AddOnPlace {
   readonly kubernetes: KubernetesScenario;
   readonly faults: readonly FaultScenario[];
   readonly library: ClientLibrary;
   readonly servers: ApiServers;
-  readonly apiAddresses: readonly string[];
+  readonly paths: ClientPaths;
 }
 
 const PLAIN_PROCESS = {
@@ -35,9 +36,9 @@ function withProcess(agent: AgentScenario, faults: readonly FaultScenario[]): Ag
 }
 
 export function createAgents(place: AddOnPlace, nodes: Nodes): Agent[] {
-  const { kubernetes, library, apiAddresses, faults } = place;
+  const { kubernetes, library, paths, faults } = place;
   const all = place.servers.replicas.map(({ name }) => name);
-  const servers = { apiAddresses, all, clock: IDEAL_CLOCK };
+  const servers = { apiAddresses: paths.pods, all, clock: IDEAL_CLOCK };
   const isAllKwok = kubernetes.nodeGroups.length > 0 && nodes.pools.length === 0;
   return kubernetes.agents
     .filter(({ kind }) => !isAllKwok || kind !== 'daemon')
@@ -47,13 +48,13 @@ export function createAgents(place: AddOnPlace, nodes: Nodes): Agent[] {
 }
 
 export function createOperators(place: AddOnPlace): OperatorModel[] {
-  const { kubernetes, library, servers, apiAddresses } = place;
+  const { kubernetes, library, servers, paths } = place;
   const { operators = [] } = kubernetes;
   const operated = operatedResources(operators);
   return operators.map((scenario) => {
     const onServing = (isServing: boolean): void =>
       servers.setOperatorServing(scenario.name, isServing);
-    const own = { servers: apiAddresses, clock: IDEAL_CLOCK, operated, onServing };
+    const own = { servers: paths.pods, clock: IDEAL_CLOCK, operated, onServing };
     return new OperatorModel(library, scenario, own);
   });
 }

@@ -9,11 +9,7 @@ import {
   ObjectStore,
   WebhookServices,
 } from '../../../models/apiserver/index.ts';
-import {
-  ClientLibrary,
-  type LibraryOptions,
-  mergingLibrary,
-} from '../../../models/client-go/index.ts';
+import { ClientLibrary, mergingLibrary } from '../../../models/client-go/index.ts';
 import {
   Cloud,
   CloudControllerManager,
@@ -88,6 +84,7 @@ import {
 } from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
 import { createAgents, createOperators } from './add-ons.ts';
+import { type ClientPaths, createClientPaths, loadBalancerOf } from './client-paths.ts';
 import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
@@ -144,8 +141,8 @@ export function buildKubernetes(
   for (const pod of initial.unplaced) timeline.pendingAtStart(pod);
   const steps = new LoadSteps(ctx, kubernetes.load, drainSteps(scenario));
   const loads = base.createLoads(agents, steps, scenario);
-  const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
-  const finalizers = podFinalizers(kubernetes, base.library, base.apiAddresses);
+  const watcher = new PodWatcher(base.library, timeline, base.paths.users);
+  const finalizers = podFinalizers(kubernetes, base.library, base.paths.users);
   const replicas: FaultComponent[] = addOns.flatMap((one) => one.replicas);
   const added = createOwn(ctx, scenario, base, own, replicas);
   const targets = { nodes, components, addOns: replicas, cloud: cloud.cloud, steps };
@@ -275,7 +272,7 @@ function createOwn(
     library: mergingLibrary(base.library),
     uids: base.uids,
     observer: base.timeline,
-    servers: base.apiAddresses,
+    servers: base.paths.users,
     onProcess: (process) => {
       const name = `component/${process.name}/0`;
       replicas.push({ name, process, isLeader: true, release: (done) => done() });
@@ -309,7 +306,7 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
     autoscaler: new ClusterAutoscaler(ctx, autoscaler, {
       library: base.library,
       host: base.optionsOf(scenario.replicas[0]).host,
-      servers: base.apiAddresses,
+      servers: base.paths.pods,
       cloud,
       groups: nodeGroups,
       machines: nodes,
@@ -357,8 +354,7 @@ class Base {
   readonly health: ClusterHealth;
   /** Tracks node and pod outages. */
   readonly lifecycleLog: LifecycleLog;
-  /** API addresses that nodes and users connect to. */
-  readonly apiAddresses: readonly string[];
+  readonly paths: ClientPaths;
   /** Components whose CRD controllers start with the first CRD object, so other runs skip them. */
   readonly awaitingCrds: { followCrds(initial: readonly CustomResourceDefinition[]): void }[] = [];
   operators: readonly OperatorModel[] = [];
@@ -420,12 +416,11 @@ class Base {
         firstCompactionNs: firstCompactionNs(scenario),
       }),
     });
-    this.apiAddresses = apiAddressesOf(apiServer);
     this.library = new ClientLibrary(ctx, {
       network: this.network,
       hosts: this.hosts,
       endpoints: this.servers.replicas,
-      loadBalancer: loadBalancerOf(apiServer),
+      loadBalancer: loadBalancerOf(this),
       version,
       tls: apiServer.tls,
       servesWatchLists: featuresOf(version, apiServer.featureGates).wideWatchLists,
@@ -441,6 +436,7 @@ class Base {
         resourceVersion: this.#store.resource(resource).cluster.shared.keys.revision,
       }),
     });
+    this.paths = createClientPaths(this, this.library);
     this.invariants = this.#watchInvariants();
   }
 
@@ -491,7 +487,7 @@ class Base {
     for (const component of this.awaitingCrds.splice(0)) component.followCrds(initial);
   }
 
-  /** A component talks to the API server of its own host, where there is one. */
+  /** A component talks to the API server of its own host, unless Talos balances it. */
   optionsOf(component: ComponentScenario) {
     const host = this.hosts.get(component.host);
     if (host === undefined) throw new Error(`no host ${component.host}`);
@@ -502,7 +498,7 @@ class Base {
       uids: this.uids,
       observer: this.timeline,
       version: this.kubernetes.version,
-      servers: own === undefined ? this.apiAddresses : [own.name],
+      servers: this.paths.components ?? (own === undefined ? this.paths.nodes : [own.name]),
     };
   }
 
@@ -530,7 +526,7 @@ class Base {
       observer: this.timeline,
       witness: this.lifecycleLog,
       version,
-      servers: this.apiAddresses,
+      servers: this.paths.nodes,
       cloud: cloud !== null,
       networkHostOf: (zone, node) => this.interfaces.hostOf(zone, node),
       sign,
@@ -602,7 +598,7 @@ class Base {
         qps: entry.qps,
         burst: entry.burst,
         timeoutNs: Infinity,
-        servers: this.apiAddresses,
+        servers: this.paths.users,
       };
       return new RunningLoad(this.#ctx, entry, client, world);
     });
@@ -613,7 +609,8 @@ class Base {
     parts: Pick<KubernetesWorld, 'nodes' | 'components' | 'addOns' | 'cloud' | 'steps'>,
   ): WorldParts {
     const { etcd, eventsEtcd, network, credentials, outages } = this;
-    const { kubernetes, servers, library, apiAddresses } = this;
+    const { kubernetes, servers, library } = this;
+    const apiAddresses = this.paths.users;
     return {
       ctx: this.#ctx,
       etcd,
@@ -647,7 +644,7 @@ class Base {
     this.diskLoad = addCompactions(this.kubernetes, scenario, this.#store);
     startReadyzPoller(
       this.library,
-      this.apiAddresses,
+      this.paths.users,
       this.#thresholds,
       this.kubernetes.readyzPoller,
     );
@@ -677,18 +674,4 @@ function eventsScenario(scenario: Scenario): Scenario {
     name: m.name.replace('etcd/', 'etcd-events/'),
   }));
   return { ...scenario, etcd: { ...etcd, members, joining: [] } };
-}
-
-function apiAddressesOf({ loadBalancer, replicas }: KubernetesScenario['apiServer']): string[] {
-  return loadBalancer === 'loadBalancer' ? ['loadBalancer'] : replicas.map(({ name }) => name);
-}
-
-function loadBalancerOf(
-  apiServer: KubernetesScenario['apiServer'],
-): LibraryOptions['loadBalancer'] {
-  return {
-    kind: apiServer.loadBalancer,
-    healthIntervalNs: apiServer.loadBalancerHealthIntervalNs,
-    healthThreshold: apiServer.loadBalancerHealthThreshold,
-  };
 }

@@ -5,6 +5,9 @@ import { ADD_ON_HOST, loadHost } from '../../../models/workload/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { NodeInterface } from './node-interfaces.ts';
 
+/** Where health checks come from. It is in no zone. */
+export const BALANCER_HOST = 'clients@load-balancer';
+
 /**
  * Creates one network host per etcd member, so that members on one machine still get the configured
  * latency. A machine's name is an alias of its first member's host. On a control-plane machine,
@@ -94,7 +97,10 @@ function clientHosts(scenario: Scenario, nodes: readonly NodeInterface[]): Netwo
     client: true,
   }));
   if (scenario.kubernetes === null) return clients;
-  const others = [loadHost, ...cutAddOns(scenario)].map((name) => ({ name, zone: '' }));
+  const others = [loadHost, ...cutAddOns(scenario), BALANCER_HOST].map((name) => ({
+    name,
+    zone: '',
+  }));
   const crowds = [...nodes, ...others];
   return [...clients, ...crowds.map((host) => ({ ...host, client: true, isCrowd: true }))];
 }

@@ -25,6 +25,9 @@ const BALANCED = need.cluster(
   'loadBalancer: loadBalancer',
   ({ apiServer }) => apiServer.loadBalancer === 'loadBalancer',
 );
+const CHECKED = need.cluster('loadBalancer: loadBalancer or virtualIP', ({ apiServer }) =>
+  ['loadBalancer', 'virtualIP'].includes(apiServer.loadBalancer),
+);
 const WITH_FAIRNESS = need.cluster(
   'enable-priority-and-fairness',
   ({ apiServer }) => apiServer.priorityAndFairness,
@@ -236,10 +239,10 @@ export const apiServerFields = {
     max: '20',
   }),
   extraArgs: extraArgs('kube-apiserver', '{ max-requests-inflight: "800" }'),
-  loadBalancer: field.choice(['none', 'loadBalancer', 'clientList'], {
+  loadBalancer: field.choice(['none', 'loadBalancer', 'clientList', 'virtualIP'], {
     description:
-      'How clients reach the replicas: a load balancer with health checks, or a client-side ' +
-      'list. none: a single replica.',
+      'How clients reach the replicas: a load balancer with health checks, a client-side ' +
+      'list, or a virtual IP that one host holds. none: a single replica.',
     defaultNote: 'loadBalancer; none with one replica',
     approximations: ({ value, scenario }) =>
       value === 'none' && scenario.kubernetes!.apiServer.replicas.length > 1
@@ -247,18 +250,64 @@ export const apiServerFields = {
         : [],
   }),
   healthInterval: field.duration({
-    description: 'Time between health checks of the load balancer.',
+    description: 'Time between health checks of the load balancer. 1s for a virtual IP.',
     default: '5s',
     min: '100ms',
     max: '10m',
-    needs: BALANCED,
+    needs: CHECKED,
   }),
   healthThreshold: field.integer({
     description: 'Failed checks after which a replica gets no new connections.',
     default: '2',
     min: '1',
     max: '100',
+    needs: CHECKED,
+  }),
+  healthyThreshold: field.integer({
+    description: 'Successful checks after which a replica gets connections again.',
+    defaultNote: 'healthThreshold',
+    min: '1',
+    max: '100',
+    example: '5',
+    flag: 'HAProxy: rise',
+    needs: CHECKED,
+  }),
+  healthCheck: field.choice(['readyz', 'healthz', 'tcp', 'none'], {
+    description: 'What a check asks. healthz misses a shutdown delay, and tcp also a lost etcd.',
+    defaultNote: 'readyz; none for a virtual IP, which then moves only when its host fails',
+    example: 'tcp',
+    needs: CHECKED,
+  }),
+  connectRetries: field.integer({
+    description: 'Other replicas that the load balancer tries after a failed TCP connection.',
+    defaultNote: '0; 1 if `distribution: kubeadm` is written',
+    min: '0',
+    max: '19',
+    example: '1',
+    flag: 'HAProxy: retries, option redispatch',
     needs: BALANCED,
+  }),
+  closeSessions: field.boolean({
+    description: 'The load balancer resets the connections of a replica that becomes unhealthy.',
+    defaultNote: 'false',
+    example: 'true',
+    flag: 'HAProxy: on-marked-down shutdown-sessions',
+    needs: BALANCED,
+  }),
+  idleTimeout: field.duration({
+    description:
+      'The load balancer ends a connection that is idle for this long. Clients ping after 30s.',
+    defaultNote: 'never',
+    min: '1s',
+    example: '20s',
+    flag: 'HAProxy: timeout client, timeout server',
+    needs: BALANCED,
+  }),
+  podPath: field.choice(['service', 'loadBalancer'], {
+    description: 'How agents and operators connect: by the `kubernetes` Service, or as users do.',
+    defaultNote: 'service in a scenario with faults',
+    example: 'loadBalancer',
+    needs: need.cluster('several replicas', ({ apiServer }) => apiServer.replicas.length > 1),
   }),
   eventsEtcd: field.boolean({
     description: 'Store events in a separate etcd cluster of the same size.',
@@ -479,9 +528,10 @@ export const cloudGroup: Group<typeof cloudFields> = {
 };
 
 export const controlPlaneFields = {
-  distribution: field.choice(['kubeadm', 'k3s', 'rke2'], {
+  distribution: field.choice(['kubeadm', 'k3s', 'rke2', 'talos'], {
     description:
       'k3s: all components of a host are one process. k3s and rke2 set their own etcd timeouts. ' +
+      'Each has its own paths to the API servers. ' +
       'Embedded etcd only: kine (SQLite, MySQL, PostgreSQL) is not modelled.',
     defaultNote: 'kubeadm',
     example: 'k3s',

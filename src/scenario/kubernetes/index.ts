@@ -263,6 +263,18 @@ function autoscalerOf(value: KubernetesValue, checker: Checker) {
   };
 }
 
+function pathSettingsOf(v: KubernetesValue['kubeAPIServer']): Pick<ApiServerScenario, 'paths'> {
+  const given = Object.entries({
+    healthCheck: v.healthCheck,
+    healthyThreshold: v.healthyThreshold,
+    connectRetries: v.connectRetries,
+    closeSessions: v.closeSessions,
+    idleTimeoutNs: v.idleTimeout,
+    podPath: v.podPath,
+  }).filter(([, value]) => value !== undefined);
+  return given.length === 0 ? {} : { paths: Object.fromEntries(given) };
+}
+
 class Parts {
   readonly withoutEffect: string[] = [];
   readonly #value: KubernetesValue;
@@ -304,6 +316,7 @@ class Parts {
       loadBalancer: v.loadBalancer ?? (count === 1 ? 'none' : 'loadBalancer'),
       loadBalancerHealthIntervalNs: v.healthInterval,
       loadBalancerHealthThreshold: v.healthThreshold,
+      ...pathSettingsOf(v),
       eventsEtcd: v.eventsEtcd,
       priorityAndFairness: flags.boolean('enable-priority-and-fairness', true),
       maxRequestsInFlight: flags.number('max-requests-inflight', 400),

@@ -132,13 +132,24 @@ function withProductionProfile(value: KubernetesValue, checker: Checker): Kubern
   return { ...value, production, nodeGroups };
 }
 
+/** The holder of a virtual IP announces itself every second (VRRP). */
+function withVirtualIP(value: KubernetesValue, checker: Checker): KubernetesValue {
+  const { kubeAPIServer } = value;
+  const isGiven = checker.nodeAt('kubernetes.kubeAPIServer.healthInterval') !== undefined;
+  if (kubeAPIServer.loadBalancer !== 'virtualIP' || isGiven) return value;
+  return { ...value, kubeAPIServer: { ...kubeAPIServer, healthInterval: 1e9 } };
+}
+
 export function withPresets(base: BaseValue, checker: Checker): BaseValue {
   if (base.kubernetes === undefined) return base;
   const agents = base.kubernetes.agents.map((agent, i) => withAgentPreset(agent, i, checker));
-  const kubernetes = { ...withProductionProfile(base.kubernetes, checker), agents };
+  const kubernetes = withVirtualIP(
+    { ...withProductionProfile(base.kubernetes, checker), agents },
+    checker,
+  );
   const { controlPlane, kubeAPIServer } = kubernetes;
   const { distribution = 'kubeadm', topology } = controlPlane;
-  if (distribution === 'kubeadm') return { ...base, kubernetes };
+  if (distribution === 'kubeadm' || distribution === 'talos') return { ...base, kubernetes };
   const isK3s = distribution === 'k3s';
   const path = 'kubernetes.controlPlane.supervisor';
   if (isK3s && controlPlane.supervisor === 'kubelet' && checker.nodeAt(path) !== undefined) {

@@ -1,0 +1,24 @@
+/** Defines an address that stands for several API servers, and picks one for each connection. */
+import type { HostId } from '../../network/index.ts';
+import type { EndpointPort } from './endpoint-port.ts';
+
+export interface ApiRoute {
+  /** How many other servers it tries after a TCP connection has failed. */
+  readonly connectRetries: number;
+  /** Whether a candidate on the client's own host comes first. */
+  readonly prefersLocal?: boolean;
+  /** The servers that can get a new connection from this host. */
+  candidates(from: HostId): readonly EndpointPort[];
+}
+
+/** `draw` is in [0, 1). */
+export function pick(ports: readonly EndpointPort[], draw: number): EndpointPort | null {
+  return ports[Math.floor(draw * ports.length)] ?? null;
+}
+
+/** Resets the connections through `route` to a server that have been idle for `idleNs`. */
+export function closeSessions(route: ApiRoute, port: EndpointPort, idleNs = 0): void {
+  for (const connection of [...port.connections.values()]) {
+    if (connection.dialer.route === route && connection.idleNs >= idleNs) connection.lose();
+  }
+}
