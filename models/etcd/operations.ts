@@ -93,6 +93,12 @@ export class Operations {
     return this.#begin('replaced', member.name, this.#replace(member, learner));
   }
 
+  /** Moves the leadership away and removes a member. A learner joins once it `hasMachine`. */
+  replaceMachine(index: number, hasMachine: () => boolean): ProcedureState {
+    const member = this.#links.members[index];
+    return this.#begin('replaced', member.name, this.#replaceMachine(member, hasMachine));
+  }
+
   /** Defragments one member at a time, the leader last. It stops at the first failure. */
   defragment(members: readonly EtcdMember[]): ProcedureState {
     const names = members.map(({ name }) => name).join(' ');
@@ -105,8 +111,8 @@ export class Operations {
   }
 
   /** Stops every member for `downNs`, one after the other, and starts it with this version. */
-  upgrade(version: string, downNs: number): void {
-    this.#begin('upgraded', version, this.#upgrade(version, downNs), RETRY_NS);
+  upgrade(version: string, downNs: number): ProcedureState {
+    return this.#begin('upgraded', version, this.#upgrade(version, downNs), RETRY_NS);
   }
 
   *#add(member: EtcdMember, learner: boolean): Script {
@@ -115,9 +121,15 @@ export class Operations {
     return yield* this.#catchUp(member);
   }
 
-  *#replace(member: EtcdMember, learner: boolean): Script {
+  *#replaceMachine(member: EtcdMember, hasMachine: () => boolean): Script {
+    while (member.isLeader && this.#handOver(member.index)) yield `${member.name} still leads`;
+    return yield* this.#replace(member, true, hasMachine);
+  }
+
+  *#replace(member: EtcdMember, learner: boolean, hasMachine = (): boolean => true): Script {
     yield* this.#change(member, 'removeNode', 'none');
     this.#setReplacing(member, true);
+    while (!hasMachine()) yield `${member.name} has no machine`;
     const failure = yield* this.#rejoin(member, learner);
     this.#setReplacing(member, false);
     return failure;

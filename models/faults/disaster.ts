@@ -49,9 +49,11 @@ export const disasterFaults: FaultHandlers<DisasterAction['kind']> = {
     return null;
   },
 
-  upgradeEtcd: ({ version, stoppedForNs }, world) => {
-    world.etcd.operations.upgrade(version, stoppedForNs);
-    world.eventsEtcd?.operations.upgrade(version, stoppedForNs);
+  upgradeEtcd: ({ version, stoppedForNs }, world, _, fault) => {
+    const upgrades = [world.etcd, world.eventsEtcd].flatMap(
+      (cluster) => cluster?.operations.upgrade(version, stoppedForNs) ?? [],
+    );
+    world.ends.set(fault, () => upgrades.every(({ failure }) => failure === ''));
     return null;
   },
 };

@@ -3,12 +3,15 @@
  * does only the timing; each verb is implemented in the file for its topic (`handlers.ts`).
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';
+import { faultLengthNs } from '../../spec/objects/index.ts';
 import type { FaultScenario } from '../../spec/scenario/index.ts';
+import { LoadSteps } from '../workload/index.ts';
 import { planSnapshots, watchRestores } from './disaster.ts';
 import type { Undo } from './handler.ts';
 import { handlerOf } from './handlers.ts';
 import { watchNodes } from './node-symptoms.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
+import { type FaultScript, runScript } from './script.ts';
 import type { FaultWorld, WorldParts } from './world.ts';
 
 /** Cap on the repetitions of one fault. More are assumed to be a mistake in the scenario. */
@@ -20,6 +23,7 @@ export class FaultDriver {
   readonly #faults: readonly FaultScenario[];
   readonly #beginType: number;
   readonly #endType: number;
+  readonly #beganNs = new Map<FaultScenario, number>();
   readonly #undo: Undo[] = [];
   readonly #later: (() => void)[] = [];
   /** Registered on first use, so that runs that do not need it are unaffected. */
@@ -42,15 +46,42 @@ export class FaultDriver {
     planSnapshots(this.#faults, this.world);
     if (this.#faults.length > 0) watchRestores(this.world);
     this.#faults.forEach((fault, i) => {
-      if (fault.atNs < this.#sim.horizonNs) {
+      if (fault.after !== undefined) runScript(this.#follow(i, fault.after), this.world);
+      else if (fault.atNs < this.#sim.horizonNs) {
         this.#sim.scheduleAt(fault.atNs, this.#beginType, i, 1);
       }
     });
   }
 
+  /** The wait is a step, so that a run fails if the fault never begins. */
+  *#follow(index: number, { faults, delayNs }: NonNullable<FaultScenario['after']>): FaultScript {
+    const { name, atNs } = this.#faults[index];
+    let awaited = this.#faults.filter((one) => faults.includes(one.name));
+    const step = new LoadSteps(this.world.ctx, []).addFault(`wait of ${name}`);
+    step.begin();
+    const end = step.part(() =>
+      awaited.length > 0 ? `"${awaited[0].name}" has not ended` : 'its `at` is too late',
+    );
+    while (awaited.length > 0) {
+      yield '';
+      awaited = awaited.filter((one) => !this.#hasEnded(one));
+    }
+    this.#after(Math.max(delayNs, atNs - this.#sim.nowNs), () => {
+      end('');
+      this.#begin(index, 1);
+    });
+    return '';
+  }
+
+  #hasEnded(fault: FaultScenario): boolean {
+    const endNs = (this.#beganNs.get(fault) ?? Infinity) + faultLengthNs(fault);
+    return this.#sim.nowNs >= endNs && (this.world.ends.get(fault)?.() ?? true);
+  }
+
   #begin(index: number, occurrence: number): void {
     const fault = this.#faults[index];
     const { world } = this;
+    this.#beganNs.set(fault, this.#sim.nowNs);
     world.event('fault', fault.name, fault.action.kind);
     world.ctx.metrics.waits.faultBegins(this.#sim.nowNs);
     world.outages.begin(fault.name);
@@ -79,6 +110,7 @@ export class FaultDriver {
       cuts: new Map(),
       snapshots: new Map(),
       neighbours: [],
+      ends: new Map(),
       after: (delayNs, act) => this.#after(delayNs, act),
       draw: () => {
         this.#stream ??= sim.inputStream('faults/targets');

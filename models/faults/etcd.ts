@@ -18,7 +18,10 @@ export const etcdFaults: FaultHandlers<EtcdAction['kind']> = {
     const members = membersOf(target, world).map(({ member }) => member);
     if (rolling)
       maintenanceStep(fault, world, [clusterOf(target, world).operations.defragment(members)]);
-    else for (const { maintenance } of members) maintenance.defrag();
+    else {
+      for (const { maintenance } of members) maintenance.defrag();
+      world.ends.set(fault, () => members.every(({ maintenance }) => !maintenance.isDefragmenting));
+    }
     return null;
   },
   disarm: (_, { etcd }) => {

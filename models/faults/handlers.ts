@@ -9,9 +9,11 @@ import { etcdFaults } from './etcd.ts';
 import type { FaultHandler, FaultHandlers } from './handler.ts';
 import { networkFaults } from './network.ts';
 import { processFaults } from './process.ts';
+import { restartFaults } from './restarts.ts';
 
 const handlers: FaultHandlers<FaultAction['kind']> = {
   ...processFaults,
+  ...restartFaults,
   ...diskFaults,
   ...networkFaults,
   ...clockFaults,

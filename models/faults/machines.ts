@@ -6,7 +6,7 @@
  */
 import type { Host } from '../machine/index.ts';
 import { machineEnd } from './network.ts';
-import type { MemberOf } from './targets.ts';
+import type { MemberOf, Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
 export function crashHost(host: Host, world: FaultWorld, loseData: boolean): void {
@@ -46,4 +46,18 @@ export function membersOn(host: Host, { etcd, eventsEtcd }: FaultWorld): MemberO
       ? []
       : cluster.members.filter((m) => m.host === host).map((member) => ({ cluster, member })),
   );
+}
+
+/** The control plane's processes on a host, in the order in which kubeadm upgrades them. */
+export function processesOn(host: Host, world: FaultWorld): Target[] {
+  const isHere = ({ process }: { process: { host: Host } }): boolean => process.host === host;
+  const members = membersOn(host, world).filter(({ member }) => member.inCluster);
+  const servers = world.kubernetes?.servers.replicas.filter(isHere) ?? [];
+  const components = world.kubernetes?.components.filter(isHere) ?? [];
+  components.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return [
+    ...members.map((one): Target => ({ kind: 'member', ...one })),
+    ...servers.map((server): Target => ({ kind: 'apiServer', server })),
+    ...components.map((component): Target => ({ kind: 'component', component })),
+  ];
 }

@@ -1,5 +1,5 @@
 /**
- * Reports a maintenance procedure of etcd as a step: it is timed, and it must finish. The step also
+ * Reports a maintenance procedure as a step: it is timed, and it must finish. The step also
  * has the time in which no further member could be lost.
  */
 import { NO_SPARE_METRIC } from '../../engine/metrics/index.ts';
@@ -17,12 +17,13 @@ const NO_SPARE_HELP = {
 /** Begins a step that ends with the last of `operations`. */
 export function maintenanceStep(
   fault: FaultScenario,
-  { ctx, kubernetes }: FaultWorld,
+  { ctx, kubernetes, ends }: FaultWorld,
   operations: readonly ProcedureState[],
 ): Step {
   const load = faultStepName(fault, kubernetes?.scenario.load);
   const step = new LoadSteps(ctx, []).addFault(load);
   step.begin();
+  ends.set(fault, () => step.isFinished);
   const endSetup = step.part('');
   for (const operation of operations) {
     operation.onEnd = step.part(() => operation.obstacle);

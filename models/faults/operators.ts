@@ -20,10 +20,11 @@ export const operatorFaults: FaultHandlers<'cordon' | 'uncordon' | 'drain'> = {
     return null;
   },
 
-  drain: (action, world) => {
+  drain: (action, world, _, fault) => {
     const nodes = nodeNamesOf(action.target, world, action.part);
     const step = kubernetesOf(world).steps.ofDrain(action);
     step?.begin();
+    if (step !== undefined) world.ends.set(fault, () => step.isFinished);
     const ends = new Map(nodes.map((node) => [node, step?.part(`${node} is not drained`)]));
     if (nodes.length === 0) step?.part('')('');
     const ended = (node: string, error: string): void => {

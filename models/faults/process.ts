@@ -5,16 +5,16 @@
  * the fault sets how long it stays down; an etcd member stays down until then. A lost host takes
  * all its processes with it, and its peers notice only through timeouts.
  */
-import type { ProcessAction } from '../../spec/scenario/index.ts';
+import type { Host } from '../machine/index.ts';
 import { type FaultHandlers, type Undo, undoAll } from './handler.ts';
-import { bootHost, crashHost, pauseHost, resumeHost } from './machines.ts';
-import { rollingRestart } from './rolling.ts';
-import { kubernetesOf, resolveTargets, type Target } from './targets.ts';
+import { bootHost, crashHost, pauseHost, processesOn, resumeHost } from './machines.ts';
+import { type FaultScript, runScript, waitUntil } from './script.ts';
+import { kubernetesOf, nameOf, resolveTargets, type Target } from './targets.ts';
 import type { FaultComponent, FaultWorld } from './world.ts';
 
 const ZONE = 'zone/';
 
-export const processFaults: FaultHandlers<ProcessAction['kind']> = {
+export const processFaults: FaultHandlers<'kill' | 'pause'> = {
   kill: ({ target, part, loseData, restartAfterNs }, world, forNs) => {
     const awayNs = Number.isNaN(restartAfterNs) ? forNs : restartAfterNs;
     const targets = resolveTargets(target, world, part);
@@ -24,13 +24,6 @@ export const processFaults: FaultHandlers<ProcessAction['kind']> = {
     ]);
     if (Number.isNaN(restartAfterNs)) return undo;
     world.after(restartAfterNs, undo);
-    return null;
-  },
-
-  restart: ({ target, part, graceful, rolling }, world) => {
-    const targets = resolveTargets(target, world, part);
-    if (rolling) rollingRestart(targets, (one) => restart(one, graceful, world), world);
-    else for (const one of targets) restart(one, graceful, world);
     return null;
   },
 
@@ -56,21 +49,6 @@ function loseZone(target: string, { holds, kubernetes }: FaultWorld): Undo {
     () => set(true),
     () => set(false),
   );
-}
-
-function nameOf(target: Target): string {
-  switch (target.kind) {
-    case 'member':
-      return target.member.name;
-    case 'host':
-      return target.host.name;
-    case 'apiServer':
-      return target.server.name;
-    case 'component':
-      return target.component.name;
-    default:
-      return `${target.kind}/${target.node}`;
-  }
 }
 
 /** Kills a target. Returns a function that restarts it, or null if its supervisor does that. */
@@ -197,12 +175,54 @@ export function restart(target: Target, graceful: boolean, world: FaultWorld): v
       world.after(REBOOT_NS, undoAll([() => nodes.setRebooting(target.node, false), boot]));
       return;
     }
-    default: {
-      const ownNs = ownRestartNs(target);
-      const awayNs = ownNs === Infinity ? REBOOT_NS : ownNs;
-      world.after(awayNs, holdDown(target, world, false));
-    }
+    case 'host':
+      if (graceful) runScript(rebootGracefully(target.host, world), world);
+      else world.after(REBOOT_NS, holdDown(target, world, false));
+      return;
+    default:
+      world.after(ownRestartNs(target), holdDown(target, world, false));
   }
+}
+
+/** systemd's DefaultTimeoutStopSec. */
+const STOP_NS_MAX = 90e9;
+
+/** Sends SIGTERM to each process, and powers off when all have exited. */
+function* rebootGracefully(host: Host, world: FaultWorld): FaultScript {
+  const processes = processesOn(host, world);
+  // The first exit ends all of k3s, so its etcd must hand over before the rest stops.
+  const isK3s = world.kubernetes?.scenario.distribution === 'k3s';
+  const first = processes.filter(({ kind }) => !isK3s || kind === 'member');
+  const undos: Undo[] = [];
+  for (const group of [first, processes.filter((one) => !first.includes(one))]) {
+    const exited = new Set<Target>();
+    const onExit = (one: Target): void => {
+      if (exited.has(one)) return;
+      exited.add(one);
+      undos.push(holdDown(one, world, false));
+    };
+    for (const one of group) terminate(one, world, () => onExit(one));
+    const isGone = (one: Target): boolean => exited.has(one) || isDown(one);
+    yield* waitUntil(() => group.every(isGone), STOP_NS_MAX, `${host.name} is shutting down`);
+    for (const one of group) onExit(one);
+  }
+  world.after(REBOOT_NS, undoAll([holdDown({ kind: 'host', host }, world, false), ...undos]));
+  return '';
+}
+
+/** Sends SIGTERM. `exit` ends a member or a component. An API server exits by itself. */
+function terminate(target: Target, world: FaultWorld, exit: () => void): void {
+  if (target.kind === 'member') target.cluster.terminate(target.member.index, exit);
+  else if (target.kind === 'component') target.component.release(exit);
+  else if (target.kind === 'apiServer') {
+    kubernetesOf(world).servers.setRestart(target.server.name, false);
+    target.server.shutdown();
+  }
+}
+
+function isDown(target: Target): boolean {
+  if (target.kind === 'member') return !target.member.isUp;
+  return target.kind === 'apiServer' && target.server.state === 'down';
 }
 
 /** In a graceful restart, a leader first releases its lease if it is configured to. */

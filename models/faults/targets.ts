@@ -3,6 +3,7 @@
  * is the scenario's (src/scenario/faults/verb.ts), which has already validated the names.
  */
 import { assert } from '../../engine/core/index.ts';
+import { ALL_HOSTS } from '../../spec/objects/index.ts';
 import type { ApiServer } from '../apiserver/index.ts';
 import type { EtcdCluster, EtcdMember } from '../etcd/index.ts';
 import type { Host } from '../machine/index.ts';
@@ -25,6 +26,8 @@ export type Target =
 
 /** Resolves a target name. For a node group or zone, `part` selects a fraction, rounded up. */
 export function resolveTargets(target: string, world: FaultWorld, part = 1): Target[] {
+  if (target === ALL_HOSTS)
+    return hostsOf(apiServers('all', world), world).map((host) => ({ kind: 'host', host }));
   const [prefix, ...rest] = target.split('/');
   const name = rest.join('/');
   switch (prefix) {
@@ -158,4 +161,19 @@ function hostOf(name: string, world: FaultWorld): Host {
   const host = world.hosts.get(name);
   if (host === undefined) assert(false, `there is no host ${name}`);
   return host;
+}
+
+export function nameOf(target: Target): string {
+  switch (target.kind) {
+    case 'member':
+      return target.member.name;
+    case 'host':
+      return target.host.name;
+    case 'apiServer':
+      return target.server.name;
+    case 'component':
+      return target.component.name;
+    default:
+      return `${target.kind}/${target.node}`;
+  }
 }

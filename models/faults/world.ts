@@ -1,6 +1,6 @@
 /** Defines the parts of a run that faults act on. Parts that a scenario does not have are null. */
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type { KubernetesScenario } from '../../spec/scenario/index.ts';
+import type { FaultScenario, KubernetesScenario } from '../../spec/scenario/index.ts';
 import type { ApiServers } from '../apiserver/index.ts';
 import type { ClientLibrary, ComponentProcess } from '../client-go/index.ts';
 import type { Cloud } from '../cloud/index.ts';
@@ -63,6 +63,8 @@ export interface FaultWorld extends WorldParts {
   readonly snapshots: Map<string, StoreSnapshot[]>;
   /** The noisy neighbours created so far, used to give each a unique name. */
   readonly neighbours: string[];
+  /** For a fault that starts work: whether that work has succeeded. */
+  readonly ends: Map<FaultScenario, () => boolean>;
   /** Calls `act` once after `delayNs`. */
   after(delayNs: number, act: () => void): void;
   /** Uniform in [0, 1), from the stream of faults. */

@@ -21,7 +21,13 @@ interface TimedFault {
   readonly name: string;
   readonly atNs: number;
   readonly everyNs: number;
-  readonly action: { readonly kind: string };
+  readonly action: {
+    readonly kind: string;
+    readonly target?: string;
+    readonly rolling?: boolean;
+    readonly strategy?: string;
+    readonly restartAfterNs?: number;
+  };
 }
 
 interface Timetable<F> {
@@ -53,12 +59,27 @@ export function drainSteps<F extends TimedFault>(scenario: Timetable<F>): Map<st
   return faultSteps(scenario, ({ action, everyNs }) => action.kind === 'drain' && everyNs === 0);
 }
 
-/** The maintenance procedures of etcd that begin within the run, by step name. */
+/** The fault target for the hosts of all API servers. */
+export const ALL_HOSTS = 'control-plane/all';
+
+export function isHostRoll({ kind, target, rolling, strategy }: TimedFault['action']): boolean {
+  return (
+    kind === 'restart' && (strategy !== undefined || (target === ALL_HOSTS && rolling === true))
+  );
+}
+
+/** The time until a fault is undone; 0 if it never is. */
+export function faultLengthNs({ action, forNs }: TimedFault & { readonly forNs: number }): number {
+  return [action.restartAfterNs, forNs].find(Number.isFinite) ?? 0;
+}
+
+/** The maintenance procedures that begin within the run, by step name. */
 export function maintenanceSteps<F extends TimedFault>(scenario: Timetable<F>): Map<string, F> {
   return faultSteps(scenario, ({ action }) =>
     action.kind === 'defrag'
       ? 'rolling' in action
-      : ['addMember', 'replaceMember', 'restoreSnapshot'].includes(action.kind),
+      : isHostRoll(action) ||
+        ['addMember', 'replaceMember', 'restoreSnapshot'].includes(action.kind),
   );
 }
 

@@ -119,6 +119,10 @@ export type ProcessAction =
       readonly graceful: boolean;
       /** Restart the targets one at a time. If absent, all restart at once. */
       readonly rolling?: true;
+      /** How control-plane hosts are rolled. If absent, they reboot. */
+      readonly strategy?: 'inPlace' | 'replace';
+      /** With 'replace': from the removal of a host's member until the host shuts down. */
+      readonly deleteAfterNs?: number;
     } & TargetFraction)
   | ({ readonly kind: 'pause'; readonly target: string } & TargetFraction);
 

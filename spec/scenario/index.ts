@@ -282,6 +282,8 @@ export interface WorkloadScenario {
 export interface FaultScenario {
   readonly name: string;
   readonly atNs: number;
+  /** It begins `delayNs` after these faults have ended. `atNs` is then its earliest start. */
+  readonly after?: { readonly faults: readonly string[]; readonly delayNs: number };
   readonly forNs: number;
   /** Repeat every `everyNs` (0 = once), at most `times` times. */
   readonly everyNs: number;

@@ -19,7 +19,7 @@ import { diskOf, disksOf, type MemberDisks } from './disks.ts';
 import type { MapNode } from './document.ts';
 import { flagDefaults, minorOf, readFlags } from './extra-args.ts';
 import { checkFaults } from './faults/checks.ts';
-import { faultOf } from './faults.ts';
+import { faultsOf } from './faults.ts';
 import { withFieldNotes } from './field-notes.ts';
 import type { ClockValue, HostValue } from './fields/machine.ts';
 import type { BaseValue, MetadataValue } from './fields/scenario.ts';
@@ -86,7 +86,7 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
   const kubernetes =
     base.kubernetes === undefined ? null : kubernetesOf(base.kubernetes, context, checker);
   const names = { etcd: cluster.etcd, hosts, kubernetes };
-  const faults = base.faults.map((fault, i) => faultOf(fault, i, base.faults, names, checker));
+  const faults = faultsOf(base.faults, names, checker);
   checkWorkloads(base.workload, workload, cluster.etcd, times, checker);
   checkFaults(base.faults, faults, names, times, checker);
   const randomFaults = randomFaultsOf(base.randomFaults, names, checker);

@@ -1,5 +1,6 @@
 /** Converts parsed faults to the form that a run takes, and back. */
 
+import { faultLengthNs } from '../../spec/objects/index.ts';
 import type { FaultAction, FaultScenario } from '../../spec/scenario/index.ts';
 import { formatUnit } from '../../spec/units/index.ts';
 import type { Checker } from './checker.ts';
@@ -7,7 +8,37 @@ import { specOf } from './faults/specs.ts';
 import type { FaultWorldNames, Printed } from './faults/verb.ts';
 import { type FaultValue, type FaultVerb, verbOf } from './fields/faults.ts';
 
-export function faultOf(
+export function faultsOf(
+  values: readonly FaultValue[],
+  names: FaultWorldNames,
+  checker: Checker,
+): FaultScenario[] {
+  const given = values.map((value, i) => faultOf(value, i, values, names, checker));
+  const startsNs = new Map<number, number>();
+  const open = new Set<number>();
+  const earliestNs = (index: number): number => {
+    if (open.has(index)) {
+      const message = `${given[index].name} waits for itself`;
+      checker.at(`faults[${index}].after`, 'WT1109', message, { hint: 'remove one `after`' });
+      return 0;
+    }
+    if (!startsNs.has(index)) {
+      open.add(index);
+      const endsNs = given.flatMap((one, i) =>
+        values[index].after?.includes(one.name) ? earliestNs(i) + faultLengthNs(one) : [],
+      );
+      startsNs.set(index, Math.max(0, ...endsNs) + given[index].atNs);
+      open.delete(index);
+    }
+    return startsNs.get(index)!;
+  };
+  return given.map((fault, i) => {
+    const after = { faults: values[i].after ?? [], delayNs: fault.atNs };
+    return after.faults.length === 0 ? fault : { ...fault, atNs: earliestNs(i), after };
+  });
+}
+
+function faultOf(
   fault: FaultValue,
   index: number,
   all: readonly FaultValue[],
@@ -18,7 +49,7 @@ export function faultOf(
   const same = all.slice(0, index).filter((f) => f.name === undefined && verbOf(f) === verb).length;
   return {
     name: fault.name ?? (same === 0 ? verb : `${verb}-${same + 1}`),
-    atNs: fault.at,
+    atNs: fault.at ?? 0,
     forNs: fault.for,
     everyNs: fault.every,
     times: fault.every === 0 ? 1 : fault.times,

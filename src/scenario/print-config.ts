@@ -263,7 +263,8 @@ function faultNode(fault: FaultScenario): Mapping {
   const lasting = lastingVerbs.includes(fault.action.kind);
   return {
     name: fault.name,
-    at: duration(fault.atNs),
+    ...(fault.after && { after: [...fault.after.faults] }),
+    at: duration(fault.after?.delayNs ?? fault.atNs),
     ...actionNode(fault),
     ...(lasting && fault.forNs !== Number.POSITIVE_INFINITY ? { for: duration(fault.forNs) } : {}),
     ...(repeats ? { every: duration(fault.everyNs), times: count(fault.times) } : {}),

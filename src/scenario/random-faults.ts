@@ -54,6 +54,7 @@ function randomFaultOf(
   const fault: FaultValue = {
     ...value,
     at: 0,
+    after: undefined,
     for: Number.POSITIVE_INFINITY,
     every: 0,
     times: Number.POSITIVE_INFINITY,

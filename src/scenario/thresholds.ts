@@ -172,6 +172,17 @@ function spanOf(window: Window, context: WindowContext): { fromNs: number; toNs:
     });
     return null;
   }
+  if (fault.after !== undefined) {
+    checker.at(
+      `${path}.window`,
+      'WT1108',
+      `${fault.name} has \`after\`, so its time is not fixed`,
+      {
+        hint: 'name a fault without `after`, or give a range such as 30s..60s',
+      },
+    );
+    return null;
+  }
   const { fromNs, toNs } = faultSpan(fault, times.horizonNs);
   switch (window.kind) {
     case 'before':

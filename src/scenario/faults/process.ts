@@ -1,7 +1,7 @@
 /** Fault verbs for processes and machines: kill, restart, pause. */
 import type { ProcessAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import { PROCESS_TARGETS, partOf, type VerbSpecs } from './verb.ts';
+import { type CheckContext, PROCESS_TARGETS, partOf, type VerbSpecs } from './verb.ts';
 
 export const processSpecs: VerbSpecs<ProcessAction> = {
   kill: {
@@ -29,12 +29,44 @@ export const processSpecs: VerbSpecs<ProcessAction> = {
       target: fault.restart ?? '',
       graceful: fault.graceful,
       ...(fault.rolling ? { rolling: true } : {}),
+      ...(fault.strategy && { strategy: fault.strategy }),
+      ...(fault.strategy === 'replace' && { deleteAfterNs: fault.deleteAfter }),
       ...partOf(fault),
     }),
-    print: ({ graceful, rolling }) => ({ graceful, ...(rolling ? { rolling } : {}) }),
+    check: checkStrategy,
+    print: ({ graceful, rolling, strategy, deleteAfterNs }) => ({
+      graceful,
+      ...(rolling ? { rolling } : {}),
+      ...(strategy && { strategy }),
+      ...(deleteAfterNs !== undefined && { deleteAfter: formatUnit('duration', deleteAfterNs) }),
+    }),
   },
   pause: {
     targets: PROCESS_TARGETS,
     read: (fault) => ({ kind: 'pause', target: fault.pause ?? '', ...partOf(fault) }),
   },
 };
+
+function checkStrategy(
+  { target, strategy }: Extract<ProcessAction, { kind: 'restart' }>,
+  { names, keys, path, checker }: CheckContext,
+): void {
+  if (strategy !== 'replace' && keys.includes('deleteAfter'))
+    checker.at(`${path}.deleteAfter`, 'WT1018', 'deleteAfter needs strategy: replace');
+  if (strategy === undefined) return;
+  const { members } = names.etcd;
+  const isOnPlane = (name: string): boolean => name.startsWith('control-plane/');
+  if (names.kubernetes === null || !isOnPlane(target)) {
+    checker.at(`${path}.strategy`, 'WT1109', `${target} is no control-plane host`, {
+      hint: 'use restart: control-plane/all, or remove strategy',
+    });
+  } else if (
+    strategy === 'replace' &&
+    isOnPlane(members[0]?.host ?? '') &&
+    new Set(members.map(({ host }) => host)).size < 3
+  ) {
+    checker.at(`${path}.strategy`, 'WT1109', 'replace needs etcd members on three hosts', {
+      hint: 'set controlPlane.replicas: 3, or use strategy: inPlace',
+    });
+  }
+}

@@ -3,6 +3,7 @@
  * by name pattern, because there can be a million of them.
  */
 
+import { ALL_HOSTS } from '../../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
 import type { ReadOptions } from '../read.ts';
 import type { FaultWorldNames, TargetClass } from './verb.ts';
@@ -69,7 +70,7 @@ export class TargetNames {
       case 'members':
         return ['etcd/leader', 'etcd/followers', 'etcd/all'].flatMap((n) => this.#bothEtcds(n));
       case 'host':
-        return hosts.map((host) => host.name);
+        return [...hosts.map((host) => host.name), ...(this.#names.kubernetes ? [ALL_HOSTS] : [])];
       case 'zone':
         // A fault that affects only nodes needs a zone that contains nodes.
         return this.#zones(classes.includes('host')).map((zone) => `zone/${zone}`);

@@ -84,9 +84,15 @@ export const faultFields = {
   }),
   at: field.duration({
     description: 'Start time, from the start of the run.',
-    required: true,
+    defaultNote: 'required; 0s with `after`',
     min: '0s',
     example: '30s',
+  }),
+  after: field.names({
+    description:
+      'Faults that must end first. `at` then counts from the end of the last one. ' +
+      'The run fails if this fault never begins.',
+    example: 'upgrade',
   }),
   for: field.duration({
     description: 'Duration. Killed processes restart afterwards.',

@@ -21,6 +21,7 @@ const times = (description: string, more: { readonly example: string; readonly r
 const {
   name: _name,
   at: _at,
+  after: _after,
   for: _for,
   every: _every,
   times: _times,

@@ -72,7 +72,8 @@ export function withRequiredSteps(scenario: Scenario): Scenario {
     );
   };
   const faults = drainSteps(scenario).size + maintenanceSteps(scenario).size;
-  if (!loads.some(isRequired) && faults === 0) return scenario;
+  const hasOrder = scenario.faults.some(({ after }) => after !== undefined);
+  if (!loads.some(isRequired) && faults === 0 && !hasOrder) return scenario;
   const load = loads.map((one) => (isRequired(one) ? { ...one, mustFinish: true } : one));
   const window = { text: 'all', fromNs: warmupNs, toNs: horizonNs };
   const isGiven = thresholds.some(

@@ -33,4 +33,19 @@ export const processOptions = {
     default: 'false',
     only: ['restart', 'defrag'],
   }),
+  strategy: field.choice(['inPlace', 'replace'], {
+    description:
+      'Roll control-plane hosts, one at a time. inPlace: restart their processes, as kubeadm does. ' +
+      'replace: replace each machine and its etcd member, as Cluster API does with `maxSurge: 0`.',
+    defaultNote: 'a host reboots',
+    example: 'inPlace',
+    only: ['restart'],
+  }),
+  deleteAfter: field.duration({
+    description:
+      'With `strategy: replace`: how long a machine runs on after its member is removed.',
+    default: '30s',
+    min: '0s',
+    only: ['restart'],
+  }),
 };

@@ -1,0 +1,45 @@
+/** Decides whether a fault's target is ready, and whether it is back from a restart. */
+import { processesOn } from './machines.ts';
+import { kubernetesOf, nameOf, type Target } from './targets.ts';
+import type { FaultWorld } from './world.ts';
+
+/** Call it before the restart, and poll the result. That stays true once the target was back. */
+export function watchRestart(target: Target, world: FaultWorld): () => boolean {
+  const life = lifeOf(target);
+  let wasDown = false;
+  let isBack = false;
+  return () => {
+    const ready = isReady(target, world);
+    wasDown ||= !ready || lifeOf(target) !== life;
+    isBack ||= wasDown && ready;
+    return isBack;
+  };
+}
+
+/** Detects restarts between polls: an etcd leader transfers leadership before it goes down. */
+function lifeOf(target: Target): number {
+  if (target.kind === 'component') return target.component.process.life;
+  return target.kind === 'member' ? target.member.process.incarnation : 0;
+}
+
+export function isReady(target: Target, world: FaultWorld): boolean {
+  switch (target.kind) {
+    case 'member':
+      return target.member.isReady;
+    case 'apiServer':
+      return target.server.isReady;
+    case 'component':
+      return target.component.process.isRunning;
+    case 'host':
+      return (
+        target.host.state === 'up' &&
+        processesOn(target.host, world).every((one) => isReady(one, world))
+      );
+    case 'node':
+    case 'kubelet':
+      return kubernetesOf(world).nodes.stateOf(target.node) === 'up';
+    case 'proxy':
+    case 'runtime':
+      return !world.holds.isHeld(`${nameOf(target)}/down`);
+  }
+}
