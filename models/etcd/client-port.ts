@@ -67,6 +67,8 @@ interface MemberConnection {
   state: 'connected' | 'draining' | 'dialing' | 'none';
   /** The next attempt to dial. */
   next: EventId;
+  /** How often the member was paused. */
+  pauses: number;
 }
 
 export class ClientPort {
@@ -91,6 +93,9 @@ export class ClientPort {
   readonly #jitter: Stream;
   /** Charges both ends for a new connection; null without TLS. */
   readonly #shakeHands: ((member: number) => void) | null;
+  /** Time from the last frame until an unanswered ping ends a connection. */
+  readonly #pingNs: number;
+  #pingType: number | undefined;
   #isOpen = true;
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], o: ClientPortOptions) {
@@ -106,11 +111,13 @@ export class ClientPort {
     const own = network.host(o.networkHost);
     this.networkHost = o.networkHost;
     const { timeNs = Infinity, timeoutNs = RETRANSMIT_NS_MAX } = o.keepAlive ?? {};
+    this.#pingNs = timeNs + timeoutNs;
     this.#connections = members.map((member, index) => {
       const there = network.host(member.name);
       const options = {
         dialTimeoutNs: DIAL_TIMEOUT_NS,
-        idleTimeoutNs: timeNs + timeoutNs,
+        idleTimeoutNs: this.#pingNs,
+        isOfClient: true,
         onDown: () => this.#onDown(index),
         onUp: () => this.#onUp(index),
       };
@@ -121,6 +128,7 @@ export class ClientPort {
         backoffNs: BACKOFF_FIRST_NS,
         state: member.inCluster ? 'connected' : 'none',
         next: NO_EVENT,
+        pauses: 0,
       };
     });
     this.readers = members.map((member) => new SerialWork(sim, cpu, `${name}/read/${member.name}`));
@@ -236,6 +244,19 @@ export class ClientPort {
     if (carries(connection) && !connection.to.closeReceiver()) return;
     const delay = Math.round(connection.to.rttNs / 2);
     this.#shared.sim.schedule(delay, this.#lostType, member, 0);
+  }
+
+  /** A paused member's kernel still acknowledges data, so only a keep-alive ping finds it. */
+  onMemberPaused(member: number): void {
+    if (this.#pingNs === Infinity) return;
+    const { sim } = this.#shared;
+    this.#pingType ??= sim.eventType(`${this.name}/ping`, (index, pause) => {
+      const connection = this.#connections[index];
+      const isSilent =
+        pause === connection.pauses && this.#members[index].process.state === 'paused';
+      if (isSilent && carries(connection)) this.#onLost(index);
+    });
+    sim.schedule(this.#pingNs, this.#pingType, member, ++this.#connections[member].pauses);
   }
 
   /** Called when a member is added. A client that is backing off keeps its scheduled redial. */

@@ -16,7 +16,7 @@ import { EtcdHealth } from './health.ts';
 import { LeaseTable } from './lease/lease-table.ts';
 import { type MemberCommand, Membership } from './lifecycle/membership.ts';
 import { DisasterRecovery } from './lifecycle/recovery.ts';
-import { Shutdown } from './lifecycle/shutdown.ts';
+import { PEER_CLOSE_NS, Shutdown } from './lifecycle/shutdown.ts';
 import { EtcdMember } from './member.ts';
 import type { MemberLinks } from './member-links.ts';
 import { Operations } from './operations.ts';
@@ -338,6 +338,14 @@ export class EtcdCluster {
     this.#end(index, loseData, 'killed');
   }
 
+  /** Sends SIGSTOP. */
+  pause(index: number): void {
+    const member = this.members[index];
+    if (member.process.state === 'up')
+      for (const port of this.ports.values()) port.onMemberPaused(index);
+    member.pause();
+  }
+
   /** Ends a member's process as if it had exited by itself. Its supervisor may restart it. */
   exit(index: number): void {
     this.#end(index, false, 'exited');
@@ -383,9 +391,11 @@ export class EtcdCluster {
 
   /** Stops a member, by SIGTERM if `graceful`, and starts it `downNs` after it exits. */
   restart(index: number, graceful: boolean, downNs = RESTART_NS): void {
+    const { tls, members } = this.shared.scenario;
+    const closeNs = graceful && tls && members.length > 1 ? PEER_CLOSE_NS : 0;
     const end = () => {
       this.kill(index, false);
-      this.bootAfter(index, downNs);
+      this.bootAfter(index, closeNs + downNs);
     };
     if (graceful) this.terminate(index, end);
     else end();
@@ -443,6 +453,7 @@ export class EtcdCluster {
   moveLeader(to: number): void {
     const leader = this.members[this.leaderIndex];
     if (!leader.isLeader || to === this.leaderIndex) return;
+    this.#electionWaits.onTransfer(to);
     leader.raft.transferLeader(to + 1);
     leader.kick();
   }

@@ -13,11 +13,18 @@ export class ElectionWaits {
   readonly #raft: RaftWaits;
   /** For each member without a leader: what held the heartbeats up; null if none could come. */
   readonly #silences = new Map<number, WaitTrail | null>();
+  /** The last transfer of leadership. Raft gives it up after an election timeout. */
+  #transfer = { to: -1, untilNs: 0 };
 
   constructor(shared: EtcdShared, cluster: string, raft: RaftWaits) {
     this.#shared = shared;
     this.#cluster = cluster;
     this.#raft = raft;
+  }
+
+  onTransfer(to: number): void {
+    const { sim, scenario } = this.#shared;
+    this.#transfer = { to, untilNs: sim.nowNs + scenario.electionTimeoutNs };
   }
 
   onBooted(member: number): void {
@@ -52,7 +59,8 @@ export class ElectionWaits {
     const { metrics, sim } = this.#shared;
     const silence = this.#silences.get(member);
     this.#silences.delete(member);
-    if (hasWon && silence)
+    const wasAsked = member === this.#transfer.to && sim.nowNs <= this.#transfer.untilNs;
+    if (hasWon && silence && !wasAsked)
       metrics.waits.stop('election-timeout', this.#cluster, sim.nowNs, silence);
   }
 }

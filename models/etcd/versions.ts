@@ -80,6 +80,8 @@ export interface EtcdFeatures {
    * (backend.go `recoverSnapshotBackend`), as soon as the member has taken a snapshot.
    */
   readonly indexBuilds: number;
+  /** An add needs only the new quorum to be connected, not every voter (3.5.30, 3.6.11). */
+  readonly addsWithQuorum?: boolean;
 }
 
 export function etcdFeatures(version: string): EtcdFeatures {
@@ -107,6 +109,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     streamReadTimeout: minor < 5,
     probeGapNs: minor < 5 || (minor === 5 && patch < 19) ? 30e9 : 15e9,
     indexBuilds: minor <= 4 ? 2 : 1,
+    addsWithQuorum: minor >= 7 || (minor === 6 && patch >= 11) || (minor === 5 && patch >= 30),
   };
 }
 

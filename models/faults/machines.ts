@@ -29,7 +29,7 @@ export function bootHost(host: Host, world: FaultWorld): void {
 }
 
 export function pauseHost(host: Host, world: FaultWorld): void {
-  for (const { member } of membersOn(host, world)) member.pause();
+  for (const { cluster, member } of membersOn(host, world)) cluster.pause(member.index);
   host.pause();
 }
 

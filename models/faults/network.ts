@@ -3,7 +3,7 @@
  * processes on one host are affected together.
  */
 import { assert } from '../../engine/core/index.ts';
-import type { NetworkAction } from '../../spec/scenario/index.ts';
+import type { FaultAction, NetworkAction } from '../../spec/scenario/index.ts';
 import { clientNodeName } from '../etcd/index.ts';
 import type { HostId } from '../network/index.ts';
 import { ADD_ON_HOST, loadHost } from '../workload/index.ts';
@@ -59,11 +59,17 @@ function endsOf({ groups, part }: Cut, world: FaultWorld): HostId[][] {
   });
 }
 
-function cut({ oneWay, mode }: Cut, ends: readonly HostId[][], { network }: FaultWorld) {
+/** A partition that names only etcd members blocks only their peer port. */
+export function cutsPeerPort(action: FaultAction): boolean {
+  return 'groups' in action && action.groups.flat().every((name) => /^etcd(-events)?\//.test(name));
+}
+
+function cut(action: Cut, ends: readonly HostId[][], { network }: FaultWorld) {
+  const options = { oneWay: action.oneWay, mode: action.mode, isOfPeers: cutsPeerPort(action) };
   const ids: number[] = [];
   for (let i = 0; i < ends.length; i++) {
     for (let j = i + 1; j < ends.length; j++) {
-      ids.push(network.partition(ends[i], ends[j], { oneWay, mode }));
+      ids.push(network.partition(ends[i], ends[j], options));
     }
   }
   return () => {

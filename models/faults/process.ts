@@ -239,7 +239,7 @@ function restartComponent(component: FaultComponent, graceful: boolean): void {
 }
 
 function pause(target: Target, world: FaultWorld): void {
-  if (target.kind === 'member') target.member.pause();
+  if (target.kind === 'member') target.cluster.pause(target.member.index);
   else if (target.kind === 'host') pauseHost(target.host, world);
   else if (target.kind === 'apiServer') target.server.pause();
   else if (target.kind === 'component') target.component.process.pause();

@@ -30,6 +30,8 @@ const PROBE_NS = 15e9;
 export type DownReason = 'reset' | 'timeout' | 'dialTimeout';
 
 export interface ConnectionOptions {
+  /** A partition of only the peer port spares it. */
+  readonly isOfClient?: boolean;
   /**
    * The application's I/O timeout: the connection breaks after this long without traffic during a
    * partition. Assumes keep-alives at least three times per timeout, so a healthy path never times

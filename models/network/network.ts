@@ -64,6 +64,9 @@ interface Disturbance {
 export class Network {
   readonly hosts: readonly NetworkHost[];
   readonly connections: Connection[] = [];
+  /** Gives clients on server hosts paths of their own. Set it before the first connection. */
+  separatesPeerPort = false;
+  private readonly clientPaths = new Set<Path>();
   private readonly ctx: ModelContext;
   private readonly options: NetworkScenario;
   private readonly tcp: Tcp;
@@ -108,7 +111,7 @@ export class Network {
 
   /** An established connection in one direction. `name` is unique: it names its random streams. */
   connect(name: string, from: HostId, to: HostId, o: ConnectionOptions = {}): Connection {
-    const path = this.path(from, to);
+    const path = this.path(from, to, o.isOfClient);
     const index = this.connections.length;
     const { ctx, tcp, events } = this;
     const connection = new Connection(ctx.sim, tcp, events, index, name, path, o);
@@ -144,7 +147,7 @@ export class Network {
 
   /** Returns the lane that lightweight client streams share from one host to another. */
   lane(from: HostId, to: HostId): Lane {
-    const path = this.path(from, to);
+    const path = this.path(from, to, true);
     if (path.lane !== null) return path.lane;
     const name = `lane/${this.hosts[from].name}->${this.hosts[to].name}`;
     path.lane = new Lane(this.ctx.sim, this.tcp, name, path);
@@ -155,11 +158,12 @@ export class Network {
   partition(
     groupA: readonly HostId[],
     groupB: readonly HostId[],
-    o: { readonly oneWay?: boolean; readonly mode: PartitionMode },
+    o: { readonly oneWay?: boolean; readonly mode: PartitionMode; readonly isOfPeers?: boolean },
   ): PartitionId {
     const field = o.mode === 'blackhole' ? 'blackholes' : 'resets';
+    const isBetween = between(groupA, groupB, o.oneWay ?? false);
     return this.disturb({
-      touches: between(groupA, groupB, o.oneWay ?? false),
+      touches: (path) => isBetween(path) && !(o.isOfPeers && this.clientPaths.has(path)),
       begin: (path) => {
         path[field]++;
       },
@@ -245,15 +249,24 @@ export class Network {
     }
   }
 
-  private path(from: HostId, to: HostId): Path {
-    const key = from * this.hosts.length + to;
+  private path(from: HostId, to: HostId, isOfClient = false): Path {
+    const { hosts } = this;
+    const isApart =
+      isOfClient &&
+      this.separatesPeerPort &&
+      from !== to &&
+      !hosts[from].client &&
+      !hosts[to].client;
+    const offset = isApart ? hosts.length * hosts.length : 0;
+    const key = offset + from * hosts.length + to;
     const known = this.paths.get(key);
     if (known !== undefined) return known;
     const path = this.createPath(from, to);
     this.paths.set(key, path);
     if (from === to) return path;
     const back = this.createPath(to, from);
-    this.paths.set(to * this.hosts.length + from, back);
+    this.paths.set(offset + to * hosts.length + from, back);
+    if (isApart) this.clientPaths.add(path).add(back);
     path.back = back;
     back.back = path;
     for (const disturbance of this.disturbances) {

@@ -105,7 +105,9 @@ export class Membership {
     if (isLearner && command !== 'addLearner')
       return this.#isInSync(leader, id) ? null : 'the learner is not in sync';
     if (isKnown) return 'it is a member';
-    if (scenario.strictReconfigCheck && this.#healthyVoters(leader) < voters.length)
+    const newQuorum = Math.min(voters.length, Math.floor((voters.length + 1) / 2) + 1);
+    const needed = leader.features.addsWithQuorum ? newQuorum : voters.length;
+    if (scenario.strictReconfigCheck && this.#healthyVoters(leader) < needed)
       return 'unhealthy cluster';
     const initialLearners = scenario.members.filter(({ learner }) => learner).length;
     const isFull = raft.learnerIds().length >= Math.max(scenario.maxLearners ?? 1, initialLearners);

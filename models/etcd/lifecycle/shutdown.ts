@@ -3,7 +3,8 @@
  *
  * Clients are drained before leadership is transferred. The member stops listening, sends GOAWAY,
  * and waits at most ReqTimeout for calls in flight (`stopServers`). A watch never ends by itself,
- * so a member that an API server watches takes the full time.
+ * so a member that an API server watches takes the full time. With TLS, etcd cancels all calls
+ * instead (etcd#8916).
  *
  * Not modelled: closing and draining each further address of --listen-client-urls in turn.
  */
@@ -14,6 +15,9 @@ import type { EtcdShared } from '../shared.ts';
 
 /** Polling interval while waiting for in-flight calls to end. */
 const DRAIN_LOOK_NS = 1e6;
+
+/** After raft has stopped, `Close` waits this long for its peer listener. Seen only with TLS. */
+export const PEER_CLOSE_NS = 1e9;
 
 export interface ShutdownLinks {
   readonly members: readonly EtcdMember[];
@@ -60,7 +64,8 @@ export class Shutdown {
   #drain(member: EtcdMember): void {
     const { index, watches } = member;
     const isBusy = watches.open.length > 0 || this.#shared.requests.hasSentTo(index);
-    if (isBusy && this.#lookAgain(member, this.#drainType, DRAIN_LOOK_NS)) return;
+    const waits = isBusy && !this.#shared.scenario.tls;
+    if (waits && this.#lookAgain(member, this.#drainType, DRAIN_LOOK_NS)) return;
     for (const port of this.#links.ports.values()) port.onMemberDown(index);
     // server.go `Stop`.
     if (member.isLeader && this.#links.handOver(index)) {

@@ -20,6 +20,7 @@ import {
 import { ControllerManager } from '../../../models/controllers/index.ts';
 import { type DiskLoad, EtcdCluster, StaticPod } from '../../../models/etcd/index.ts';
 import {
+  cutsPeerPort,
   type FaultComponent,
   FaultDriver,
   faultsOfRun,
@@ -381,7 +382,7 @@ class Base {
     const isDated = hasDatedCredentials({ ...scenario, faults: this.faults });
     this.credentials = new Credentials(ctx, this.hosts, isDated);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
-    this.network = new Network(ctx, scenario.network, networkHosts(scenario, this.interfaces.all));
+    this.network = this.#createNetwork(scenario);
     const { credentials } = this;
     const shared = { progressNotifyNs: PROGRESS_NOTIFY_NS, credentials };
     this.etcd = new EtcdCluster(ctx, scenario, this.hosts, this.network, shared);
@@ -438,6 +439,13 @@ class Base {
     });
     this.paths = createClientPaths(this, this.library);
     this.invariants = this.#watchInvariants();
+  }
+
+  #createNetwork(scenario: Scenario): Network {
+    const hosts = networkHosts(scenario, this.interfaces.all);
+    const network = new Network(this.#ctx, scenario.network, hosts);
+    network.separatesPeerPort = this.faults.some(({ action }) => cutsPeerPort(action));
+    return network;
   }
 
   #onResult(call: ApiCall, result: ApiResult, sentNs: number, startNs?: number): void {
