@@ -240,6 +240,11 @@ export class ClientLibrary {
     });
   }
 
+  /** @internal */
+  isStuck(client: ApiClient): boolean {
+    return clientOf(client).isStuck;
+  }
+
   /** Returns the client of one process that is like `client`'s. Replica 0 is `client` itself. */
   replica(client: ApiClient, index: number): ApiClient {
     return clientOf(client).replica(index);

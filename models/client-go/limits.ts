@@ -116,4 +116,6 @@ function longerLease({ scenario, names }: Binding): Remedy | null {
 export const clientLimits = {
   'rate-limit': { nature: 'queue', lift: higherRate },
   'leader-lease': { nature: 'stop', lift: longerLease },
+  /** A lease that ended before the HTTP/2 ping gave up its connection. */
+  'silent-connection': { nature: 'stop', lift: longerLease },
 } as const satisfies Record<string, Limit>;

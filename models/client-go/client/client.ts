@@ -29,6 +29,8 @@ export interface LibraryClient extends ApiClient {
   watch(call: ApiCall, handler: WatchReceiver, preloaded: boolean): OpenedWatch;
   /** Whether it has a connection that accepts new streams. */
   readonly isConnected: boolean;
+  /** Whether it waits on a silent connection, although its path has several servers. */
+  readonly isStuck: boolean;
   /** See `ClientLibrary.replica`. */
   replica(index: number): LibraryClient;
 }
@@ -81,6 +83,11 @@ export class Client implements LibraryClient {
     this.#transport = transport;
     this.#state = state;
     this.#userOf = userOf;
+  }
+
+  get isStuck(): boolean {
+    const { route, connections } = this.#state.dialer;
+    return route !== undefined && connections.some(({ isSilent }) => isSilent);
   }
 
   get isConnected(): boolean {

@@ -118,6 +118,8 @@ export class LeaderElector {
     this.#setLeader(false);
     this.#lost.add(1);
     const { metrics, sim } = this.#library.ctx;
+    if (this.#library.isStuck(this.#options.client))
+      metrics.waits.stop('silent-connection', process.name, sim.nowNs);
     metrics.waits.stop('leader-lease', this.#options.process.name, sim.nowNs);
     this.#options.onStoppedLeading?.();
     process.exit('leader election lost');

@@ -91,6 +91,11 @@ export class HttpConnection {
     return this.isUp && !this.isLeaving;
   }
 
+  /** Whether the client still uses it, although no response can come. */
+  get isSilent(): boolean {
+    return this.isUsable && (this.#cutNs >= 0 || this.port.isFrozen);
+  }
+
   get rttNs(): number {
     return this.#to.rttNs;
   }

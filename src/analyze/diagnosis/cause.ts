@@ -87,6 +87,8 @@ export interface FaultCause {
   /** The nodes that it killed, and the nodes of the cluster; null if it killed none. */
   readonly nodes: { readonly killed: number; readonly of: number } | null;
   readonly remedy: null;
+  /** The API server that uses only the target, although etcd has other members. */
+  readonly dependent?: string;
 }
 
 /** A component uses more CPU or memory than a threshold allows. */

@@ -16,6 +16,7 @@ import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { ALL_STEPS_DONE } from '../../scenario/index.ts';
 import type { Recovery } from '../recovery/types.ts';
+import { failoverRemedies } from '../remedies/failover.ts';
 import { loopBreakers } from '../remedies/loop-breakers.ts';
 import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
 import type { PointSummary } from '../summary.ts';
@@ -175,6 +176,17 @@ function loopCauses(scenario: Scenario, recovery: Recovery | undefined): Cause[]
   ];
 }
 
+/** A longer lease slows every later failover, so the ways to another API server come first. */
+function withFailover(cause: Cause, faults: readonly Cause[], scenario: Scenario): Cause {
+  if (cause.kind !== 'leader-lease' && cause.kind !== 'silent-connection') return cause;
+  const first = faults.flatMap((one) =>
+    one.kind === 'fault' ? failoverRemedies(one, scenario, true) : [],
+  );
+  if (first.length === 0) return cause;
+  const [remedy, ...alternatives] = [...first, ...remediesToTry([cause])];
+  return { ...cause, remedy, alternatives, needsRerun: true };
+}
+
 /** `health` is worst first. */
 export function causesOf(
   point: PointSummary,
@@ -224,7 +236,7 @@ export function causesOf(
   const limits = uniqueCauses(others)
     .slice(0, OTHERS_MAX)
     .map((cause): Cause => {
-      if (cause.kind !== 'etcd-quota') return cause;
+      if (cause.kind !== 'etcd-quota') return withFailover(cause, faults, scenario);
       const larger = remediesToTry([cause]).map((one) => withQuotaLifetime(one, scenario, runs[0]));
       const [remedy = null, ...alternatives] = [...retentionRemedies(store, scenario), ...larger];
       return { ...cause, remedy, alternatives };

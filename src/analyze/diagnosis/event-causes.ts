@@ -34,6 +34,10 @@ function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenar
     .slice(0, next < 0 ? undefined : next)
     .filter(({ kind }) => kind === 'nodeCrash').length;
   const of = scenario.kubernetes?.nodeGroups.reduce((sum, { count }) => sum + count, 0) ?? 0;
+  const server = scenario.kubernetes?.apiServer.replicas.find(
+    ({ etcdMembers }) => etcdMembers.length === 1 && etcdMembers[0] === targetOf(action),
+  );
+  const isLoss = ['kill', 'restart', 'pause', 'removeMember'].includes(row.detail);
   return {
     kind: 'fault',
     name: row.subject,
@@ -42,6 +46,7 @@ function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenar
     target: targetOf(action),
     atNs: row.timeNs,
     nodes: killed === 0 ? null : { killed, of },
+    ...(server && isLoss && scenario.etcd.members.length > 1 && { dependent: server.name }),
     remedy: null,
   };
 }

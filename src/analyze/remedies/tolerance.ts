@@ -9,6 +9,7 @@ import {
 } from '../../../spec/scenario/index.ts';
 import type { FaultCause } from '../diagnosis/cause.ts';
 import { inOrder } from '../diagnosis/limits.ts';
+import { failoverRemedies } from './failover.ts';
 import { canFollow, installed } from './installation.ts';
 
 /** The faults that take a process away. */
@@ -114,21 +115,6 @@ function ofOperator(target: string, kubernetes: KubernetesScenario): Remedy[] {
   ];
 }
 
-/** A load balancer sends requests to a server until its health checks have failed. */
-function ofBalancer({ action }: FaultCause, { apiServer }: KubernetesScenario): Remedy[] {
-  if (apiServer.loadBalancer !== 'loadBalancer') return [];
-  const { loadBalancerHealthIntervalNs: intervalNs, shutdownDelayNs } = apiServer;
-  const noticeNs = intervalNs * (apiServer.loadBalancerHealthThreshold + 1);
-  if (action === 'restart' && shutdownDelayNs < noticeNs) {
-    const flags = { 'shutdown-delay-duration': seconds(noticeNs) };
-    return [flagRemedy('kube-apiserver', seconds(shutdownDelayNs), flags)];
-  }
-  if (intervalNs <= NS_PER_S) return [];
-  const setting = "the interval of the load balancer's health checks";
-  const set = ['kubernetes.kubeAPIServer.healthInterval=1s'];
-  return [{ setting, from: intervalNs / NS_PER_S, to: 1, unit: 's', set }];
-}
-
 /** By default, a pod stays on an unreachable node for 300 s before it is replaced. */
 function earlierEviction({ written }: KubernetesScenario): Remedy[] {
   const paths = (Array.isArray(written.objects) ? written.objects : []).flatMap((set, i) => {
@@ -180,10 +166,12 @@ function ofTarget(target: string, fault: FaultCause, scenario: Scenario): Remedy
   const kind =
     prefix !== 'etcd' && scenario.hosts.some(({ name }) => name === target) ? 'host' : prefix;
   if (target.endsWith('/all') && (kind === 'etcd' || kind === 'kube-apiserver')) return [];
-  const ofEtcd = ['etcd', 'host', 'zone'].includes(kind) ? fasterElection(scenario) : [];
+  const action = scenario.faults.find(({ name }) => name === fault.name)?.action;
+  const handsOver = action?.kind === 'restart' && action.graceful;
+  const ofEtcd =
+    ['etcd', 'host', 'zone'].includes(kind) && !handsOver ? fasterElection(scenario) : [];
   if (kubernetes === null) return ofEtcd;
   return [
-    ...(['kube-apiserver', 'host', 'zone'].includes(kind) ? ofBalancer(fault, kubernetes) : []),
     ...(['node', 'nodes', 'kubelet', 'zone'].includes(kind) ? ofNodes(fault, scenario) : []),
     ...ofEtcd,
     ...shorterLease(target, kubernetes),
@@ -204,7 +192,8 @@ export function toleranceRemedies(fault: FaultCause, scenario: Scenario): Remedy
     ...moreHosts(fault, scenario),
     ...lostTargets(fault, scenario).flatMap((target) => ofTarget(target, fault, scenario)),
   ];
-  return inOrder(
-    all.filter((one) => canFollow(one, scenario)).map((one) => installed(one, scenario)),
-  );
+  return inOrder([
+    ...failoverRemedies(fault, scenario),
+    ...all.filter((one) => canFollow(one, scenario)).map((one) => installed(one, scenario)),
+  ]);
 }

@@ -51,11 +51,12 @@ const DEEDS: Readonly<Record<FaultCause['action'], string>> = {
 };
 
 /** A sentence without a capital or a full stop. */
-export function faultText({ name, action, target, nodes, atNs }: FaultCause): string {
+export function faultText({ name, action, target, nodes, atNs, dependent }: FaultCause): string {
   const named = target || 'its target';
   const object =
     nodes === null ? named : `${nodes.killed} of ${nodes.of} nodes${target && ` (${target})`}`;
-  return `the fault "${name}" ${DEEDS[action].replace('*', () => object)} at ${formatSeconds(atNs / NS_PER_S)}`;
+  const why = dependent === undefined ? '' : `, and ${dependent} uses no other member`;
+  return `the fault "${name}" ${DEEDS[action].replace('*', () => object)} at ${formatSeconds(atNs / NS_PER_S)}${why}`;
 }
 
 export function clockText({ name, clock }: ClockCause): string {

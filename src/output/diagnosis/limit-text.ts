@@ -63,6 +63,7 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   kms: () => 'the KMS v1 plugin',
   'rate-limit': ({ name }) => `the client rate limit of ${clientName(name)}`,
   'leader-lease': () => 'its leader lease',
+  'silent-connection': () => 'a silent connection to an API server',
   workers: ({ name }) => `a worker of the ${queueOf(name)}`,
   'disabled-controller': ({ name }) => `the ${name}, which is disabled`,
   'endpoint-batching': () => "the EndpointSlice controller's batch period",
@@ -109,6 +110,8 @@ export function stopText(limit: BindingLimit): string {
       return `etcd elected a new leader ${when}, because a member heard no heartbeat in time`;
     case 'leader-lease':
       return `${processOf(limit)} lost its leader lease and exited ${when}`;
+    case 'silent-connection':
+      return `${processOf(limit)} lost its leader lease ${when}, because its connection to an API server was silent. A client notices that only after 45 s`;
     case 'reconcile-loop':
       return `${processOf(limit)} triggers itself without end from ${at.slice(3)}: each reconcile makes a write that starts the next`;
     case 'probe':

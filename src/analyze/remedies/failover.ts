@@ -1,0 +1,135 @@
+/** The settings that move clients from a stopping or failed API server to another one. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { flagRemedy, type Remedy } from '../../../spec/limits/index.ts';
+import type {
+  ApiServerScenario,
+  FaultAction,
+  KubernetesScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
+import type { FaultCause } from '../diagnosis/cause.ts';
+import { canFollow, installed } from './installation.ts';
+
+const API = 'kubernetes.kubeAPIServer';
+const WATCH_GRACE_S = 5;
+/** The kubelet kills a static pod 30 s after SIGTERM, and the watches must end before that. */
+const DELAY_S_MAX = 20;
+/** Faults after which a server or a member does not serve. */
+const LOSSES: readonly FaultAction['kind'][] = [
+  'kill',
+  'oomKill',
+  'restart',
+  'pause',
+  'partition',
+  'removeMember',
+  'replaceMember',
+  'deadBackend',
+];
+
+/** Without a grace period, open watches keep a server from exiting, and so from returning. */
+function gracefulShutdown(server: ApiServerScenario): Remedy[] {
+  const { loadBalancer, loadBalancerHealthIntervalNs, loadBalancerHealthThreshold } = server;
+  const noticeS = (loadBalancerHealthIntervalNs * (loadBalancerHealthThreshold + 1)) / NS_PER_S;
+  const delayS = loadBalancer === 'clientList' ? 0 : Math.min(DELAY_S_MAX, Math.ceil(noticeS));
+  const fromS = server.shutdownDelayNs / NS_PER_S;
+  const lacksGrace = server.shutdownWatchGraceNs === 0;
+  if (!lacksGrace && fromS >= delayS) return [];
+  const flags = {
+    ...(lacksGrace && { 'shutdown-watch-termination-grace-period': `${WATCH_GRACE_S}s` }),
+    ...(fromS < delayS && { 'shutdown-delay-duration': `${delayS}s` }),
+  };
+  return [flagRemedy('kube-apiserver', `${lacksGrace ? 0 : fromS}s`, flags)];
+}
+
+/** A leader has 10 s to renew its lease, so its connection must end well before that. */
+function healthChecks(server: ApiServerScenario): Remedy[] {
+  const { loadBalancer, paths = {} } = server;
+  const isVirtual = loadBalancer === 'virtualIP';
+  if (!isVirtual && loadBalancer !== 'loadBalancer') return [];
+  const { healthCheck = isVirtual ? 'none' : 'readyz', closeSessions = isVirtual } = paths;
+  const changes = [
+    healthCheck !== 'readyz' && ['healthCheck=readyz', 'ask /readyz'],
+    server.loadBalancerHealthIntervalNs > NS_PER_S && ['healthInterval=1s', 'run every second'],
+    server.loadBalancerHealthThreshold > 3 && ['healthThreshold=3', 'allow 3 failures'],
+    !closeSessions && ['closeSessions=true', 'close the sessions of a failed server'],
+  ].filter((one) => one !== false);
+  if (changes.length === 0) return [];
+  return [
+    {
+      setting: `the health checks of the ${isVirtual ? 'virtual IP' : 'load balancer'}`,
+      from: null,
+      to: changes.map(([, text]) => text).join(' and '),
+      unit: '1',
+      set: changes.map(([assignment]) => `${API}.${assignment}`),
+      steps: [
+        ...(closeSessions ? [] : ['In HAProxy, add `on-marked-down shutdown-sessions`.']),
+        'A server that is only slow can then lose its clients too.',
+      ],
+    },
+  ];
+}
+
+function allMembers({ apiServer, distribution }: KubernetesScenario): Remedy[] {
+  const isLocal = apiServer.replicas.some(({ etcdMembers }) => etcdMembers.length === 1);
+  // The other distributions write this flag themselves.
+  if (!isLocal || distribution !== undefined) return [];
+  return [
+    {
+      setting: 'the etcd endpoints of each API server (--etcd-servers)',
+      from: 'its own member',
+      to: 'all members',
+      unit: '1',
+      set: ['kubernetes.controlPlane.etcdEndpoints=all'],
+      steps: ['A paused or partitioned member then stalls every API server.'],
+    },
+  ];
+}
+
+function connectRetries({ loadBalancer, paths }: ApiServerScenario): Remedy[] {
+  if (loadBalancer !== 'loadBalancer' || paths?.connectRetries) return [];
+  return [
+    {
+      setting: "the load balancer's retries of a connection",
+      from: null,
+      to: 1,
+      unit: '1',
+      set: [`${API}.connectRetries=1`],
+      steps: ['This needs a proxy. In HAProxy, set `retries 1` and `option redispatch`.'],
+    },
+  ];
+}
+
+function goaway({ goawayChance }: ApiServerScenario): Remedy[] {
+  if (goawayChance > 0) return [];
+  const caveat = 'It moves requests to a server that has returned, but no open watch.';
+  return [{ ...flagRemedy('kube-apiserver', '0', { 'goaway-chance': '0.001' }), caveat }];
+}
+
+/** With `forLeases`, only the remedies that can save a leader's lease. */
+export function failoverRemedies(
+  { name }: FaultCause,
+  scenario: Scenario,
+  forLeases = false,
+): Remedy[] {
+  const { kubernetes, faults, etcd } = scenario;
+  const action = faults.find((one) => one.name === name)?.action;
+  if (!kubernetes || !action || !LOSSES.includes(action.kind)) return [];
+  const { apiServer } = kubernetes;
+  const targets =
+    'groups' in action ? action.groups.flat() : 'target' in action ? [action.target] : [];
+  const isRoll = action.kind === 'restart' && (action.rolling || action.strategy !== undefined);
+  const hits = (pattern: RegExp): boolean =>
+    targets.some((one) => pattern.test(one) && (isRoll || !one.endsWith('/all')));
+  const hitsServer = hits(/^(kube-apiserver|control-plane|zone)\//);
+  const hitsMember = etcd.members.length > 1 && (hits(/^etcd\//) || 'strategy' in action);
+  if (apiServer.replicas.length === 1 || !(hitsServer || hitsMember)) return [];
+  const isPlanned = action.kind === 'restart' && action.graceful;
+  const isSilent = action.kind === 'pause' || action.kind === 'partition';
+  const all = [
+    ...(hitsServer && isPlanned ? gracefulShutdown(apiServer) : []),
+    ...healthChecks(apiServer),
+    ...(hitsMember && !isSilent ? allMembers(kubernetes) : []),
+    ...(hitsServer && !forLeases ? [...connectRetries(apiServer), ...goaway(apiServer)] : []),
+  ];
+  return all.filter((one) => canFollow(one, scenario)).map((one) => installed(one, scenario));
+}

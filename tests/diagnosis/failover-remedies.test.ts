@@ -1,0 +1,50 @@
+/** Tests which remedies are proposed for the loss of one of several API servers. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { toleranceRemedies } from '../../src/analyze/index.ts';
+import { clusterOf, simulate, type Value } from '../run/kubernetes-support.ts';
+
+const test = suite('remedies: failover');
+
+function threeHosts(fault: Value, kubernetes: Value = {}) {
+  const rest = { horizon: '16s', etcd: { members: 3 }, faults: [{ at: '3s', ...fault }] };
+  return clusterOf({ controlPlane: { replicas: 3 }, ...kubernetes }, rest);
+}
+
+function advised(fault: Value, kubeAPIServer: Value = {}): string[] {
+  const scenario = threeHosts(fault, { kubeAPIServer });
+  const [{ name, atNs, action }] = scenario.faults;
+  const target = 'target' in action ? action.target : '';
+  const cause = { name, atNs, action: action.kind, target, nodes: null, remedy: null };
+  return toleranceRemedies({ kind: 'fault', ...cause }, scenario).map(({ set }) => set.join());
+}
+
+test('a roll gets both shutdown flags first, and no election timeout', () => {
+  const [first] = advised({ restart: 'kube-apiserver/all', rolling: true });
+  assert.match(first, /watch-termination-grace-period.*shutdown-delay/);
+  assert.doesNotMatch(advised({ restart: 'control-plane/0' }).join(), /election-timeout/);
+});
+
+test('all endpoints are advised for a dead member, but not for a paused one', () => {
+  assert.match(advised({ kill: 'etcd/1' }).join(), /closeSessions.*etcdEndpoints=all/);
+  assert.doesNotMatch(advised({ pause: 'etcd/1' }).join(), /etcdEndpoints/);
+});
+
+test('a virtual IP gets a health check', () => {
+  const [first] = advised({ removeMember: 'etcd/0' }, { loadBalancer: 'virtualIP' });
+  assert.equal(first, 'kubernetes.kubeAPIServer.healthCheck=readyz');
+});
+
+test('a silent connection ends a lease, unless a health check moves the client', () => {
+  const agents = [{ name: 'one', kind: 'deployment', leaderElection: {} }];
+  for (const healthCheck of ['none', 'readyz']) {
+    const kubeAPIServer = { loadBalancer: 'virtualIP', podPath: 'loadBalancer', healthCheck };
+    const { result } = simulate(
+      threeHosts({ pause: 'kube-apiserver/0' }, { agents, kubeAPIServer }),
+    );
+    const stop = result.metrics.waits?.stops.find(({ name }) => name.startsWith('agent/'));
+    assert.equal(stop?.kind, healthCheck === 'none' ? 'silent-connection' : undefined);
+  }
+});
+
+test.run();
