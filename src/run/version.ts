@@ -5,4 +5,4 @@
 export const VERSION = '0.6.0';
 
 /** Changes whenever the numbers of an unchanged scenario may change. Part of every content key. */
-export const MODEL_REVISION: number = 38;
+export const MODEL_REVISION: number = 39;
