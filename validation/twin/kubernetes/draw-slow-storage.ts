@@ -16,6 +16,8 @@ const ROUND_TRIPS = [
   [60, 150],
   [200, 250],
 ];
+/** The machine of the recorded batches. The speed is a result of `wavetank cpu-speed`. */
+const MACHINE = { cores: 2, cpuSpeed: 0.38 };
 
 export function drawSlowStorage(seed: string): Plain {
   const dice = new Dice(seed);
@@ -43,7 +45,7 @@ export function drawSlowStorage(seed: string): Plain {
     network: { peerRtt: within(ROUND_TRIPS[band - FSYNCS.length] ?? [1, 5]) },
     kubernetes: {
       version: '1.34',
-      controlPlane: { topology: 'external' },
+      controlPlane: { topology: 'external', ...MACHINE },
       nodeGroups: [{ name: 'worker', count: 3 }],
       objects: [{ kind: 'ConfigMap', name: 'data', copies: 40, size: '1KB' }],
       load: [requests('create', dice.int(15, 40)), requests('patch', 4), requests('get', 10)],

@@ -1,6 +1,7 @@
 /** Sends the loads of a scenario to a real cluster. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resourceOf } from '../../../models/workload/objects.ts';
+import { Dice } from '../../../scripts/fuzz-draw.ts';
 import { kindIs, LABEL_COPY, setsByTarget } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import { sleepNs } from '../etcd/faults.ts';
@@ -22,11 +23,13 @@ const touched = (value: string): object => ({ metadata: { annotations: { touched
 export class RealLoad {
   readonly #cluster: RealCluster;
   readonly #load: LoadScenario;
+  readonly #targets: Dice;
   readonly #api: RealCluster['admin'];
 
   constructor(cluster: RealCluster, load: LoadScenario) {
     this.#cluster = cluster;
     this.#load = load;
+    this.#targets = new Dice(`${load.name}/${cluster.originMs}`);
     this.#api = cluster.plane.client(LOAD_USER);
   }
 
@@ -104,7 +107,7 @@ export class RealLoad {
     await this.#send('DELETE', `${collection}/${name}`, IN_BACKGROUND);
   }
 
-  /** Creates objects in `default`, or takes the initial objects of the load's resource in turn. */
+  /** Creates objects in `default`, or picks an initial object at random, as the model does. */
   async #request(
     { name, verb, resource, bytes }: LoadOf<'requests'>,
     index: number,
@@ -116,7 +119,7 @@ export class RealLoad {
       return;
     }
     const set = kubernetes.objects.find((one) => resourceOf(one).name === resource)!;
-    const [target] = manifestsOf(set, index % set.copies);
+    const [target] = manifestsOf(set, this.#targets.int(0, set.copies - 1));
     const path = `${target.collection}/${target.name}`;
     if (verb === 'get') await this.#send('GET', path);
     else if (verb === 'patch') await this.#send('PATCH', path, touched(`${name}-${index}`));

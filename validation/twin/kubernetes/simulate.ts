@@ -20,6 +20,7 @@ import {
   type KubernetesCluster,
 } from '../../../src/run/setup/build-kubernetes.ts';
 import { stored } from '../../../src/run/warnings/unfinished.ts';
+import { withOvershoot } from '../etcd/overshoot.ts';
 import type { Observation } from '../subject.ts';
 import {
   addObjects,
@@ -177,7 +178,7 @@ function asOnRig(scenario: Scenario): Scenario {
 }
 
 export function simulate(given: Scenario, seed: string): Observation {
-  const scenario = asOnRig(given);
+  const scenario = withOvershoot(asOnRig(given));
   const log: (Served & { bytes: number })[] = [];
   const { run, cluster } = build(scenario, seed, (server, nowS) => audit(server, nowS, log));
   const result = runToEnd(run);
