@@ -181,6 +181,10 @@ export class ApiServer implements ApiEndpoint {
     });
   }
 
+  get isAbsent(): boolean {
+    return this.process.host.presence === 'absent';
+  }
+
   get isListening(): boolean {
     return this.state === 'running' || this.#drain?.isListening === true;
   }

@@ -31,8 +31,8 @@ export class ApiServers {
 
   /** Starts all replicas as already running: with full caches and no startup cost. */
   start(): void {
-    for (const replica of this.replicas) replica.start(true);
-    for (const supervisor of this.#supervisors) supervisor.start();
+    for (const replica of this.replicas) if (!replica.isAbsent) replica.start(true);
+    for (const one of this.#supervisors) if (one.host.presence !== 'absent') one.start();
   }
 
   decisions(): ObjectDecisions[] {

@@ -2,6 +2,7 @@
  * Creates the client-go clients, informers and recorders of all components in a run, over one
  * transport.
  */
+
 import { mixUniform } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
@@ -40,6 +41,7 @@ import { ItemQueue, type ItemQueueOptions } from './runtime/work-queue.ts';
 import { CallWaits } from './transport/call-waits.ts';
 import type { Dialer } from './transport/dialer.ts';
 import type { LoadBalancerOptions } from './transport/load-balancer.ts';
+import { existing } from './transport/route.ts';
 import { type ResultListener, Transport } from './transport/transport.ts';
 import type {
   ApiClient,
@@ -208,7 +210,10 @@ export class ClientLibrary {
    * for each pair of the server that it dials and the server that issues its token.
    */
   cohort(o: ClientOptions, members: number, areNew = false): CohortPart[] {
-    const servers = Math.max(1, Math.min(members, this.transport.connections.ports.length));
+    const servers = Math.max(
+      1,
+      Math.min(members, existing(this.transport.connections.ports).length),
+    );
     const issuers = areNew && this.tokens.isDated ? servers : 1;
     const count = Math.max(1, Math.min(members, servers * issuers));
     return Array.from({ length: count }, (_, i) => {
@@ -229,7 +234,7 @@ export class ClientLibrary {
    * They are spread evenly over the API servers, also after one server is lost.
    */
   pool(o: ClientOptions): ApiClient[] {
-    const servers = this.transport.connections.ports.length;
+    const servers = existing(this.transport.connections.ports).length;
     const even = servers * Math.max(1, servers - 1);
     const count = Math.max(1, Math.min(even, o.qps < Infinity ? o.burst : even));
     const part = { ...o, qps: o.qps / count, burst: o.burst / count };

@@ -88,7 +88,7 @@ type Steps<T = void> = Generator<number | Waitable, T, void>;
 export class VolumeDriver {
   readonly #o: VolumeDriverOptions;
   readonly #ctx: ModelContext;
-  readonly #process: ComponentProcess;
+  readonly process: ComponentProcess;
   readonly #calls: DriverCalls;
   readonly #factory: InformerFactory;
   readonly #claims: Informer<'persistentvolumeclaims'>;
@@ -111,18 +111,18 @@ export class VolumeDriver {
     this.#ctx = ctx;
     this.#o = o;
     const { library } = o;
-    this.#process = library.process(o.host, {
+    this.process = library.process(o.host, {
       name: `csi-controller/${o.replica}`,
       cpuWeight: 100,
       cpuQuotaCores: Number.POSITIVE_INFINITY,
       memoryLimitBytes: Number.POSITIVE_INFINITY,
       supervisor: 'kubelet',
     });
-    this.#calls = new DriverCalls(ctx.sim, this.#process, o.cloud);
+    this.#calls = new DriverCalls(ctx.sim, this.process, o.cloud);
     this.#provisioner = this.#client('csi-provisioner');
     this.#attacher = this.#client('csi-attacher');
-    this.#recorder = library.recorder(this.#provisioner, this.#process);
-    this.#factory = library.informers(this.#client('informers'), this.#process);
+    this.#recorder = library.recorder(this.#provisioner, this.process);
+    this.#factory = library.informers(this.#client('informers'), this.process);
     this.#claims = this.#factory.informer('persistentvolumeclaims');
     this.#classes = this.#factory.informer('storageclasses');
     this.#volumes = this.#factory.informer('persistentvolumes');
@@ -130,7 +130,7 @@ export class VolumeDriver {
     this.#nodes = this.#factory.informer('nodes');
     this.#toProvision = this.#queue('claims', PROVISION_WORKERS, (key) => this.#provision(key));
     this.#toSave = this.#queue('unsavedpvs', PROVISION_WORKERS, (key) => this.#save(key), {});
-    this.#process.onStop(() => this.#unsaved.clear());
+    this.process.onStop(() => this.#unsaved.clear());
     this.#toDelete = this.#queue('volumes', PROVISION_WORKERS, (key) => this.#delete(key));
     this.#toAttach = this.#queue('csi-attacher-va', ATTACH_WORKERS, (key) => this.#sync(key));
     const onDelete = (object: KubeObject) => this.#calls.forget(object);
@@ -153,13 +153,13 @@ export class VolumeDriver {
       onDelete,
     });
     this.#elector = new LeaderElector(library, {
-      process: this.#process,
+      process: this.process,
       client: this.#client('leader-election', electorTimeoutNs(ELECTION)),
       election: ELECTION,
       lease: 'csi-controller',
       onStartedLeading: (preloaded) => this.#factory.start(preloaded),
     });
-    this.#process.onStart(() => this.start(false));
+    this.process.onStart(() => this.start(false));
   }
 
   initialLease(): Lease {
@@ -176,19 +176,19 @@ export class VolumeDriver {
     const sidecar = name === 'csi-attacher' ? name : 'csi-provisioner';
     return library.client(
       {
-        name: `${this.#process.name}/${name}`,
+        name: `${this.process.name}/${name}`,
         user: USER,
         networkHost: host.name,
         servers,
-        transport: `${this.#process.name}/${sidecar}`,
+        transport: `${this.process.name}/${sidecar}`,
         ...limits,
       },
-      this.#process,
+      this.process,
     );
   }
 
   #queue(name: string, count: number, sync: (key: string) => Sync, retries = RETRIES): ItemQueue {
-    const process = this.#process;
+    const process = this.process;
     const queue = this.#o.library.queue({ name: `csi/${name}`, process, ...retries });
     const workers = new Workers(this.#ctx, { process, queue, count, sync });
     this.#factory.onSynced(() => workers.start());

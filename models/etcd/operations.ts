@@ -99,6 +99,18 @@ export class Operations {
     return this.#begin('replaced', member.name, this.#replaceMachine(member, hasMachine));
   }
 
+  /** Adds a learner, and promotes it once it has caught up. */
+  join(index: number): ProcedureState {
+    const member = this.#links.members[index];
+    return this.#begin('added', member.name, this.#rejoin(member, true));
+  }
+
+  /** Moves the leadership away and removes a member. */
+  leave(index: number): ProcedureState {
+    const member = this.#links.members[index];
+    return this.#begin('removed', member.name, this.#leave(member));
+  }
+
   /** Defragments one member at a time, the leader last. It stops at the first failure. */
   defragment(members: readonly EtcdMember[]): ProcedureState {
     const names = members.map(({ name }) => name).join(' ');
@@ -121,8 +133,17 @@ export class Operations {
     return yield* this.#catchUp(member);
   }
 
+  *#leave(member: EtcdMember): Script {
+    // Cluster API prefers the newest machine, so that the leadership moves only once in a roll.
+    const newestFirst = this.#links.members.toSorted((a, b) => b.joins - a.joins);
+    while (member.isLeader && this.#handOver(member.index, newestFirst))
+      yield `${member.name} still leads`;
+    yield* this.#change(member, 'removeNode', 'none');
+    return '';
+  }
+
   *#replaceMachine(member: EtcdMember, hasMachine: () => boolean): Script {
-    while (member.isLeader && this.#handOver(member.index)) yield `${member.name} still leads`;
+    yield* this.#leave(member);
     return yield* this.#replace(member, true, hasMachine);
   }
 
@@ -232,8 +253,8 @@ export class Operations {
   }
 
   /** Transfers leadership to a healthy voter. Returns false if there is none. */
-  #handOver(from: number): boolean {
-    const to = this.#links.members.find(
+  #handOver(from: number, candidates = this.#links.members): boolean {
+    const to = candidates.find(
       (m) => m.index !== from && m.inCluster && !m.raft.isLearner && this.#isHealthy(m),
     );
     if (to === undefined) return false;

@@ -2,8 +2,9 @@
  * Starts each fault of the scenario at its time and reverts it when its duration ends. This file
  * does only the timing; each verb is implemented in the file for its topic (`handlers.ts`).
  */
+
 import type { Simulation, Stream } from '../../engine/core/index.ts';
-import { faultLengthNs } from '../../spec/objects/index.ts';
+import { FAULT_ENDED, faultLengthNs } from '../../spec/objects/index.ts';
 import type { FaultScenario } from '../../spec/scenario/index.ts';
 import { LoadSteps } from '../workload/index.ts';
 import { planSnapshots, watchRestores } from './disaster.ts';
@@ -11,6 +12,7 @@ import type { Undo } from './handler.ts';
 import { handlerOf } from './handlers.ts';
 import { watchNodes } from './node-symptoms.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
+import { onSuccessors } from './replacement.ts';
 import { type FaultScript, runScript } from './script.ts';
 import type { FaultWorld, WorldParts } from './world.ts';
 
@@ -23,7 +25,7 @@ export class FaultDriver {
   readonly #faults: readonly FaultScenario[];
   readonly #beginType: number;
   readonly #endType: number;
-  readonly #beganNs = new Map<FaultScenario, number>();
+  readonly #steps: LoadSteps;
   readonly #undo: Undo[] = [];
   readonly #later: (() => void)[] = [];
   /** Registered on first use, so that runs that do not need it are unaffected. */
@@ -39,6 +41,9 @@ export class FaultDriver {
       this.#begin(fault, occurrence),
     );
     this.#endType = sim.eventType('faults/end', (fault, undo) => this.#end(fault, undo));
+    this.#steps = parts.kubernetes?.steps ?? new LoadSteps(parts.ctx, []);
+    for (const { name } of faults) this.#steps.order.declare('fault', name);
+    for (const [i, { after }] of faults.entries()) if (after !== undefined) this.#follow(i, after);
   }
 
   start(): void {
@@ -46,46 +51,49 @@ export class FaultDriver {
     planSnapshots(this.#faults, this.world);
     if (this.#faults.length > 0) watchRestores(this.world);
     this.#faults.forEach((fault, i) => {
-      if (fault.after !== undefined) runScript(this.#follow(i, fault.after), this.world);
-      else if (fault.atNs < this.#sim.horizonNs) {
+      if (fault.after === undefined && fault.atNs < this.#sim.horizonNs) {
         this.#sim.scheduleAt(fault.atNs, this.#beginType, i, 1);
       }
     });
   }
 
   /** The wait is a step, so that a run fails if the fault never begins. */
-  *#follow(index: number, { faults, delayNs }: NonNullable<FaultScenario['after']>): FaultScript {
+  #follow(index: number, { names, delayNs }: NonNullable<FaultScenario['after']>): void {
     const { name, atNs } = this.#faults[index];
-    let awaited = this.#faults.filter((one) => faults.includes(one.name));
-    const step = new LoadSteps(this.world.ctx, []).addFault(`wait of ${name}`);
+    const { order } = this.#steps;
+    const step = this.#steps.addFault(`wait of ${name}`);
     step.begin();
-    const end = step.part(() =>
-      awaited.length > 0 ? `"${awaited[0].name}" has not ended` : 'its `at` is too late',
-    );
-    while (awaited.length > 0) {
-      yield '';
-      awaited = awaited.filter((one) => !this.#hasEnded(one));
-    }
-    this.#after(Math.max(delayNs, atNs - this.#sim.nowNs), () => {
-      end('');
-      this.#begin(index, 1);
+    const end = step.part(() => {
+      const blocker = order.blocker('fault', names);
+      return blocker === undefined ? 'its `at` is too late' : `"${blocker}" has not ended`;
     });
-    return '';
+    order.follow('fault', names, () =>
+      this.#after(Math.max(delayNs, atNs - this.#sim.nowNs), () => {
+        end('');
+        this.#begin(index, 1);
+      }),
+    );
   }
 
-  #hasEnded(fault: FaultScenario): boolean {
-    const endNs = (this.#beganNs.get(fault) ?? Infinity) + faultLengthNs(fault);
-    return this.#sim.nowNs >= endNs && (this.world.ends.get(fault)?.() ?? true);
+  *#reportEnd(fault: FaultScenario): FaultScript {
+    while (this.world.ends.get(fault)?.() === false) yield '';
+    this.world.event(FAULT_ENDED, fault.name, fault.action.kind);
+    this.#steps.order.end('fault', fault.name);
+    return '';
   }
 
   #begin(index: number, occurrence: number): void {
     const fault = this.#faults[index];
     const { world } = this;
-    this.#beganNs.set(fault, this.#sim.nowNs);
     world.event('fault', fault.name, fault.action.kind);
     world.ctx.metrics.waits.faultBegins(this.#sim.nowNs);
     world.outages.begin(fault.name);
-    const undo = handlerOf(fault.action)(fault.action, world, fault.forNs, fault);
+    const undo = handlerOf(fault.action)(
+      onSuccessors(fault.action, world),
+      world,
+      fault.forNs,
+      fault,
+    );
     if (undo !== null && fault.forNs < Infinity) {
       this.#undo.push(undo);
       this.#sim.schedule(fault.forNs, this.#endType, index, this.#undo.length - 1);
@@ -93,6 +101,8 @@ export class FaultDriver {
     world.ctx.metrics.health.check(this.#sim.nowNs);
     const more = fault.everyNs > 0 && occurrence < Math.min(fault.times, OCCURRENCES_MAX);
     if (more) this.#sim.schedule(fault.everyNs, this.#beginType, index, occurrence + 1);
+    if (this.#steps.order.isAwaited('fault', fault.name))
+      this.#after(faultLengthNs(fault), () => runScript(this.#reportEnd(fault), world));
   }
 
   #end(index: number, undo: number): void {
@@ -111,6 +121,7 @@ export class FaultDriver {
       snapshots: new Map(),
       neighbours: [],
       ends: new Map(),
+      successors: new Map(),
       after: (delayNs, act) => this.#after(delayNs, act),
       draw: () => {
         this.#stream ??= sim.inputStream('faults/targets');

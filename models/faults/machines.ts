@@ -19,6 +19,7 @@ export function crashHost(host: Host, world: FaultWorld, loseData: boolean): voi
 
 /** Boots a host and its etcd members, except members that another fault keeps down. */
 export function bootHost(host: Host, world: FaultWorld): void {
+  if (host.presence === 'absent') return;
   world.event('hostBoot', host.name, '');
   for (const id of world.cuts.get(host.name) ?? []) world.network.heal(id);
   world.cuts.delete(host.name);

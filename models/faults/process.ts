@@ -72,7 +72,7 @@ function ownRestartNs({ kind }: Target): number {
   return kind === 'proxy' ? PROXY_RESTART_NS : Infinity;
 }
 
-function holdDown(target: Target, world: FaultWorld, loseData: boolean): Undo {
+export function holdDown(target: Target, world: FaultWorld, loseData: boolean): Undo {
   return world.holds.hold(
     `${nameOf(target)}/down`,
     () => takeDown(target, world, loseData),
@@ -132,7 +132,7 @@ function bringUp(target: Target, world: FaultWorld): void {
 }
 
 /** A machine that reboots: firmware, kernel, init; about a minute for a virtual machine. */
-const REBOOT_NS = 60e9;
+export const REBOOT_NS = 60e9;
 /** RestartSec of kubelet.service as kubeadm's packages have it (kubernetes/release). */
 const KUBELET_RESTART_NS = 10e9;
 /** Restart delay of kube-proxy: the PLEG relist that detects the exit, plus container start. */
@@ -176,8 +176,7 @@ export function restart(target: Target, graceful: boolean, world: FaultWorld): v
       return;
     }
     case 'host':
-      if (graceful) runScript(rebootGracefully(target.host, world), world);
-      else world.after(REBOOT_NS, holdDown(target, world, false));
+      runScript(reboot(target.host, graceful, world), world);
       return;
     default:
       world.after(ownRestartNs(target), holdDown(target, world, false));
@@ -187,9 +186,18 @@ export function restart(target: Target, graceful: boolean, world: FaultWorld): v
 /** systemd's DefaultTimeoutStopSec. */
 const STOP_NS_MAX = 90e9;
 
-/** Sends SIGTERM to each process, and powers off when all have exited. */
-function* rebootGracefully(host: Host, world: FaultWorld): FaultScript {
-  const processes = processesOn(host, world);
+function* reboot(host: Host, graceful: boolean, world: FaultWorld): FaultScript {
+  world.after(REBOOT_NS, yield* powerOff(host, graceful, world));
+  return '';
+}
+
+/** If `graceful`, each process first gets SIGTERM and exits. Returns how to power on. */
+export function* powerOff(
+  host: Host,
+  graceful: boolean,
+  world: FaultWorld,
+): Generator<string, Undo> {
+  const processes = graceful ? processesOn(host, world) : [];
   // The first exit ends all of k3s, so its etcd must hand over before the rest stops.
   const isK3s = world.kubernetes?.scenario.distribution === 'k3s';
   const first = processes.filter(({ kind }) => !isK3s || kind === 'member');
@@ -206,8 +214,7 @@ function* rebootGracefully(host: Host, world: FaultWorld): FaultScript {
     yield* waitUntil(() => group.every(isGone), STOP_NS_MAX, `${host.name} is shutting down`);
     for (const one of group) onExit(one);
   }
-  world.after(REBOOT_NS, undoAll([holdDown({ kind: 'host', host }, world, false), ...undos]));
-  return '';
+  return undoAll([holdDown({ kind: 'host', host }, world, false), ...undos]);
 }
 
 /** Sends SIGTERM. `exit` ends a member or a component. An API server exits by itself. */

@@ -1,7 +1,17 @@
 /** Decides whether a fault's target is ready, and whether it is back from a restart. */
+import type { Host } from '../machine/index.ts';
 import { processesOn } from './machines.ts';
+import { type FaultScript, waitUntil } from './script.ts';
 import { kubernetesOf, nameOf, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
+
+/** How long an operator waits for a target. */
+export const TARGET_NS_MAX = 600e9;
+
+export function awaitHost(host: Host, world: FaultWorld): FaultScript {
+  const isUp = (): boolean => isReady({ kind: 'host', host }, world);
+  return waitUntil(isUp, TARGET_NS_MAX, `${host.name} is not ready`);
+}
 
 /** Call it before the restart, and poll the result. That stays true once the target was back. */
 export function watchRestart(target: Target, world: FaultWorld): () => boolean {
@@ -22,7 +32,7 @@ function lifeOf(target: Target): number {
   return target.kind === 'member' ? target.member.process.incarnation : 0;
 }
 
-export function isReady(target: Target, world: FaultWorld): boolean {
+function isReady(target: Target, world: FaultWorld): boolean {
   switch (target.kind) {
     case 'member':
       return target.member.isReady;

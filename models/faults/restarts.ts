@@ -1,27 +1,23 @@
 /**
  * Restarts targets at once or one at a time, and rolls control-plane hosts as installers do.
  *
- * Not modelled: a surge machine, a change of version or flags, and the drain of a host's pods.
+ * Not modelled: a change of version or flags, and the drain of a host's pods.
  *
  * Sources: kubeadm app/phases/upgrade/staticpods.go, Talos pkg/cluster/kubernetes/talos_managed.go,
- * cluster-api#10934.
+ * RKE2 pkg/executor/staticpod/staticpod.go.
  */
-import { isHostRoll } from '../../spec/objects/index.ts';
-import type { ProcessAction } from '../../spec/scenario/index.ts';
+import { ALL_HOSTS, isHostRoll } from '../../spec/objects/index.ts';
 import type { Host } from '../machine/index.ts';
 import type { FaultHandlers } from './handler.ts';
-import { membersOn, processesOn } from './machines.ts';
+import { processesOn } from './machines.ts';
 import { maintenanceStep } from './maintenance-step.ts';
 import { restart } from './process.ts';
-import { isReady, watchRestart } from './readiness.ts';
-import { type FaultScript, runScript, sleep, waitUntil } from './script.ts';
+import { awaitHost, TARGET_NS_MAX, watchRestart } from './readiness.ts';
+import { type Restart, replaceHost } from './replacement.ts';
+import { type FaultScript, runScript, waitUntil } from './script.ts';
 import { hostsOf, kubernetesOf, nameOf, resolveTargets, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
-type Restart = Extract<ProcessAction, { readonly kind: 'restart' }>;
-
-/** How long an operator waits for a target. */
-const TARGET_NS_MAX = 600e9;
 /** How long kubeadm waits for a static pod. */
 const POD_NS_MAX = 300e9;
 
@@ -34,29 +30,35 @@ export const restartFaults: FaultHandlers<'restart'> = {
     } else if (action.rolling) {
       const state = runScript(restartEach(targets, action, world), world);
       world.ends.set(fault, () => state.failure === '');
-    } else {
-      const watches = targets.map((one) => watchRestart(one, world));
-      for (const one of targets) restart(one, action.graceful, world);
-      world.ends.set(fault, () => watches.map((isBack) => isBack()).every(Boolean));
-    }
+    } else world.ends.set(fault, restartAll(targets, action.graceful, world));
     return null;
   },
 };
 
-function* restartOne(
-  target: Target,
+function* restartTogether(
+  targets: readonly Target[],
   { graceful }: Restart,
   world: FaultWorld,
   limitNs: number,
 ): FaultScript {
-  const isBack = watchRestart(target, world);
-  restart(target, graceful, world);
-  return yield* waitUntil(isBack, limitNs, `${nameOf(target)} is not ready`);
+  const isBack = restartAll(targets, graceful, world);
+  return yield* waitUntil(isBack, limitNs, `${targets.map(nameOf).join(' or ')} is not ready`);
+}
+
+/** Poll the result, which tells whether all targets are back. */
+function restartAll(
+  targets: readonly Target[],
+  graceful: boolean,
+  world: FaultWorld,
+): () => boolean {
+  const watches = targets.map((one) => watchRestart(one, world));
+  for (const one of targets) restart(one, graceful, world);
+  return () => watches.map((isBack) => isBack()).every(Boolean);
 }
 
 /** The operator goes on after a target that does not return. */
 function* restartEach(targets: readonly Target[], action: Restart, world: FaultWorld): FaultScript {
-  for (const one of targets) yield* restartOne(one, action, world, TARGET_NS_MAX);
+  for (const one of targets) yield* restartTogether([one], action, world, TARGET_NS_MAX);
   return '';
 }
 
@@ -69,54 +71,39 @@ function* rollHosts(hosts: readonly Host[], action: Restart, world: FaultWorld):
   return '';
 }
 
-function stepsOf(hosts: readonly Host[], action: Restart, world: FaultWorld): FaultScript[] {
-  if (action.strategy === 'replace')
-    return hosts.flatMap((host) => [
-      ...hosts.map((one) => awaitHost(one, world)),
-      replace(host, action, world),
-    ]);
-  if (action.strategy === undefined)
-    return hosts.map((host) => restartOne({ kind: 'host', host }, action, world, TARGET_NS_MAX));
+function* stepsOf(
+  hosts: readonly Host[],
+  action: Restart,
+  world: FaultWorld,
+): Generator<FaultScript> {
   const { distribution } = kubernetesOf(world).scenario;
-  const upgrade = (one: Target): FaultScript => restartOne(one, action, world, POD_NS_MAX);
-  if (distribution === 'talos') {
+  const upgrade = (pods: Target[]): FaultScript => restartTogether(pods, action, world, POD_NS_MAX);
+  if (action.strategy === 'inPlace' && distribution === 'talos') {
     const pods = hosts
       .flatMap((host) => processesOn(host, world))
       .filter(({ kind }) => kind !== 'member');
     const componentOf = (one: Target): string => nameOf(one).split('/')[0];
-    return [...new Set(pods.map(componentOf))].flatMap((name) =>
-      pods.filter((one) => componentOf(one) === name).map(upgrade),
-    );
+    for (const name of new Set(pods.map(componentOf)))
+      for (const one of pods) if (componentOf(one) === name) yield upgrade([one]);
+    return;
   }
-  return hosts.flatMap((host) => {
+  for (const host of hosts) {
     const processes = processesOn(host, world);
-    if (distribution !== 'k3s') return processes.map(upgrade);
-    // The exit of one part restarts all of k3s.
-    return [...processes.slice(0, 1).map(upgrade), awaitHost(host, world)];
-  });
-}
-
-function awaitHost(host: Host, world: FaultWorld): FaultScript {
-  const isUp = (): boolean => isReady({ kind: 'host', host }, world);
-  return waitUntil(isUp, TARGET_NS_MAX, `${host.name} is not ready`);
-}
-
-/** Cluster API with `maxSurge: 0`. The new machine takes the name of the old one. */
-function* replace(host: Host, action: Restart, world: FaultWorld): FaultScript {
-  const members = membersOn(host, world).filter(({ member }) => member.inCluster);
-  let hasMachine = false;
-  const changes = members.map(({ cluster, member }) =>
-    cluster.operations.replaceMachine(member.index, () => hasMachine),
-  );
-  while (members.some(({ member }) => member.inCluster)) yield changes[0].obstacle;
-  yield* sleep(action.deleteAfterNs ?? 0, `${host.name} is being deleted`);
-  restart({ kind: 'host', host }, action.graceful, world);
-  yield* waitUntil(() => host.state === 'down', Infinity, `${host.name} is shutting down`);
-  yield* waitUntil(() => host.state === 'up', Infinity, `${host.name} is booting`);
-  hasMachine = true;
-  for (const change of changes) {
-    while (change.failure === null) yield change.obstacle;
-    if (change.failure !== '') return change.failure;
+    if (action.strategy === undefined) {
+      yield restartTogether([{ kind: 'host', host }], action, world, TARGET_NS_MAX);
+    } else if (action.strategy === 'replace') {
+      // Cluster API changes nothing while a machine is unhealthy.
+      for (const one of hostsOf(resolveTargets(ALL_HOSTS, world), world))
+        yield awaitHost(one, world);
+      yield replaceHost(host, action, world);
+    } else if (distribution === 'k3s') {
+      // The exit of one part restarts all of k3s.
+      yield upgrade(processes.slice(0, 1));
+      yield awaitHost(host, world);
+    } else if (distribution === 'rke2') {
+      // RKE2 removes the API server's manifest as it writes etcd's. The rest waits for both.
+      yield upgrade(processes.filter(({ kind }) => kind !== 'component').reverse());
+      yield upgrade(processes.filter(({ kind }) => kind === 'component'));
+    } else for (const one of processes) yield upgrade([one]);
   }
-  return yield* awaitHost(host, world);
 }

@@ -103,7 +103,9 @@ function members(cluster: EtcdCluster, target: string): Target[] {
 
 function apiServers(name: string, world: FaultWorld): Target[] {
   const { servers } = kubernetesOf(world);
-  const all: Target[] = servers.replicas.map((server) => ({ kind: 'apiServer', server }));
+  const all: Target[] = servers.replicas
+    .filter(({ isAbsent }) => !isAbsent)
+    .map((server) => ({ kind: 'apiServer', server }));
   if (name === 'all') return all;
   if (name === 'random') return [all[Math.floor(world.draw() * all.length)]];
   return [{ kind: 'apiServer', server: servers.replica(`kube-apiserver/${name}`) }];
@@ -114,7 +116,7 @@ function components(prefix: string, name: string, all: readonly FaultComponent[]
   return all
     .filter((component) => {
       if (!component.name.startsWith(`${prefix}/`)) return false;
-      if (name === 'all') return true;
+      if (name === 'all') return component.process.host.presence !== 'absent';
       return name === 'leader' ? component.isLeader : component.name === `${prefix}/${name}`;
     })
     .map((component) => ({ kind: 'component', component }));
@@ -123,7 +125,7 @@ function components(prefix: string, name: string, all: readonly FaultComponent[]
 /** Returns the fraction `part` of a zone's hosts and of its nodes. */
 function zoneTargets(zone: string, world: FaultWorld, part: number): Target[] {
   const hosts: Target[] = [...world.hosts.values()]
-    .filter((host) => host.zone === zone)
+    .filter((host) => host.zone === zone && host.presence !== 'absent')
     .map((host) => ({ kind: 'host', host }));
   const nodes = nodesOf(world, (_, itsZone) => itsZone === zone);
   return [...firstPart(hosts, part), ...firstPart(nodes, part)];

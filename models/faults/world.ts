@@ -51,6 +51,8 @@ export interface WorldParts {
   /** Machines that clients of etcd run on. */
   readonly clientHosts: readonly string[];
   readonly outages: OutageTracker;
+  /** See `surgeNames`. */
+  readonly surgeNames?: ReadonlyMap<string, string>;
   readonly kubernetes: KubernetesWorld | null;
 }
 
@@ -65,6 +67,8 @@ export interface FaultWorld extends WorldParts {
   readonly neighbours: string[];
   /** For a fault that starts work: whether that work has succeeded. */
   readonly ends: Map<FaultScenario, () => boolean>;
+  /** For a replaced host or process: the name of the one that now stands for it. */
+  readonly successors: Map<string, string>;
   /** Calls `act` once after `delayNs`. */
   after(delayNs: number, act: () => void): void;
   /** Uniform in [0, 1), from the stream of faults. */

@@ -22,6 +22,8 @@ export class Host {
   readonly memory: Memory;
   readonly clock: Clock;
   readonly disks: readonly Disk[];
+  /** In a replacement, a machine is 'surplus' while it joins or leaves, and else may not exist. */
+  presence: 'present' | 'surplus' | 'absent' = 'present';
   private readonly listeners: ((state: HostState) => void)[] = [];
   private readonly ctx: ModelContext;
   private readonly calibration: CalibrationScenario | undefined;

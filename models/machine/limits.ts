@@ -1,4 +1,5 @@
 /** The limits of a host: cores, memory and disks, and those of a process on it. */
+
 import { quantile } from '../../engine/dist/index.ts';
 import {
   type Binding,
@@ -16,6 +17,7 @@ import type {
   HostScenario,
   Scenario,
 } from '../../spec/scenario/index.ts';
+import { declaredName } from '../../spec/scenario/index.ts';
 
 /** etcd's FAQ asks for a p99 of WAL fsyncs below 10 ms, and a write waits for up to three. */
 const FSYNC_USUAL_NS = 30e6;
@@ -36,12 +38,13 @@ interface Process {
 }
 
 /** Finds a control-plane process by name. A member of the etcd for events is like its twin. */
-export function processOf({ etcd, kubernetes }: Scenario, name: string): Process | undefined {
+export function processOf(scenario: Scenario, name: string): Process | undefined {
+  const { etcd, kubernetes } = scenario;
   const parts = [kubernetes?.apiServer, kubernetes?.controllerManager, kubernetes?.scheduler];
   const replicas = [...parts, kubernetes?.cloud].flatMap(
     (part): readonly Process[] => part?.replicas ?? [],
   );
-  const wanted = name.replace(/^etcd-events/, 'etcd');
+  const wanted = declaredName(scenario, name).replace(/^etcd-events/, 'etcd');
   return [...etcd.members, ...etcd.joining, ...replicas].find((one) => one.name === wanted);
 }
 
@@ -58,7 +61,7 @@ function hostRemedy(
   raise: (value: number) => number,
 ): Remedy | null {
   const { hosts, etcd } = scenario;
-  const name = processOf(scenario, names[0])?.host ?? names[0];
+  const name = processOf(scenario, names[0])?.host ?? declaredName(scenario, names[0]);
   const host = hosts.find((one) => one.name === name);
   if (host === undefined) return null;
   const [from, to] = [sizeOf(host), raise(sizeOf(host))];

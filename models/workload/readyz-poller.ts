@@ -30,7 +30,7 @@ export function startReadyzPoller(
   library: ClientLibrary,
   servers: readonly string[],
   thresholds: readonly ThresholdScenario[],
-  { periodNs, timeoutNs }: KubernetesScenario['readyzPoller'] = CLUSTERLOADER,
+  { periodNs, timeoutNs, reconnects }: KubernetesScenario['readyzPoller'] = CLUSTERLOADER,
 ): void {
   if (!thresholds.some(({ metric }) => parseSelector(metric).name === READYZ_METRIC)) return;
   const { sim, metrics } = library.ctx;
@@ -65,6 +65,7 @@ export function startReadyzPoller(
   };
   metrics.onOpenWork(recordHang);
   const pollType = sim.eventType('readyz-poller/poll', () => {
+    if (reconnects) client.closeConnections();
     const open = polls.begin(sim.nowNs);
     sentNs = sim.nowNs;
     client.call(READYZ, ({ code, reason }) => {

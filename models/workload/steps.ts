@@ -5,10 +5,12 @@
  * A step sees the writes in etcd, so it neither polls nor adds requests, unlike the waits of
  * ClusterLoader2 and kube-burner. The copies of a load in a grown cluster are one step.
  */
+
 import { STEP_METRIC, STEP_WORK, WORK_DEADLINE_NS } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { isStep, stepName } from '../../spec/objects/index.ts';
 import type { FaultAction, FaultScenario, LoadScenario } from '../../spec/scenario/index.ts';
+import { RunOrder } from './run-order.ts';
 
 export const STEP_HELP = {
   help:
@@ -79,11 +81,11 @@ export class Step {
 type Order = Pick<LoadScenario, 'after' | 'mustFinish'>;
 
 export class LoadSteps {
+  readonly order = new RunOrder();
   readonly #ctx: ModelContext;
   readonly #steps = new Map<string, Step>();
   readonly #awaited: ReadonlySet<string>;
   readonly #drains = new Map<FaultAction, Step>();
-  #waiting: Startable[] = [];
 
   constructor(
     ctx: ModelContext,
@@ -95,7 +97,8 @@ export class LoadSteps {
     for (const load of loads) {
       const name = stepName(load);
       if (this.#steps.has(name)) continue;
-      const step = new Step(ctx, name, () => this.#release());
+      const step = new Step(ctx, name, () => this.order.end('load', name));
+      this.order.declare('load', name);
       this.#steps.set(name, step);
       if (isStep(load) || load.mustFinish) this.#account(step, load, isStep(load));
     }
@@ -118,20 +121,9 @@ export class LoadSteps {
     return this.#steps.get(stepName(load))!;
   }
 
-  /** Starts the load now, or once the loads in its `after` have finished. */
+  /** Starts the load now, or once everything in its `after` has finished. */
   start(load: Startable): void {
-    if (this.#blocker(load.scenario) === undefined) this.#launch(load);
-    else this.#waiting.push(load);
-  }
-
-  #blocker({ after = [] }: Order): string | undefined {
-    return after.find((name) => this.#steps.get(name)?.isFinished === false);
-  }
-
-  #release(): void {
-    const due = this.#waiting.filter(({ scenario }) => this.#blocker(scenario) === undefined);
-    this.#waiting = this.#waiting.filter((load) => !due.includes(load));
-    for (const load of due) this.#launch(load);
+    this.order.follow('load', load.scenario.after ?? [], () => this.#launch(load));
   }
 
   #launch(load: Startable): void {
@@ -148,7 +140,8 @@ export class LoadSteps {
       sim.schedule(delayNs, sim.eventType(`load/${name}/${what}`, act));
     };
     at(startNs, 'began', () => step.begin());
-    at(this.#awaited.has(step.name) ? stopNs : startNs, 'ended', () => end(''));
+    const isAwaited = this.#awaited.has(step.name) || this.order.isAwaited('load', step.name);
+    at(isAwaited ? stopNs : startNs, 'ended', () => end(''));
   }
 
   /** A step that ends in the warm-up is reported with the first measured segment. */
@@ -174,7 +167,7 @@ export class LoadSteps {
         return;
       }
       const isLost = load.mustFinish && (step.failure !== '' || nowNs >= sim.horizonNs);
-      const blocker = this.#blocker(load);
+      const blocker = this.order.blocker('load', load.after);
       const late = blocker === undefined ? 'its `start` is too late' : `it waits for "${blocker}"`;
       const cause = Number.isNaN(step.beganNs) ? `never started: ${late}` : step.obstacle;
       const lost = blocker === undefined ? 'failed' : 'skipped';

@@ -51,6 +51,12 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['requests'],
   },
+  'assumed-proxy': {
+    text: "The load balancer retried failed connections, as kubeadm's HAProxy example does. Behind a pass-through one, such as a cloud's, those calls fail.",
+    hint: 'Set kubeAPIServer.connectRetries to 0 or 1.',
+    bias: 'optimistic',
+    topics: ['requests'],
+  },
   'namespace-crds': {
     text: 'Deleting a real namespace takes two more requests for each namespaced CRD. The model leaves out CRDs without a `kind`.',
     bias: 'optimistic',

@@ -17,6 +17,21 @@ export function stepName(load: { readonly name: string; readonly measuredAs?: st
   return load.measuredAs ?? load.name;
 }
 
+/** The event at the end of a fault that an `after` names. */
+export const FAULT_ENDED = 'fault ended';
+
+export type OrderedKind = 'load' | 'fault';
+
+/** What a name in `after` means. If a load and a fault share it, each means its own kind. */
+export function awaitedKind(
+  own: OrderedKind,
+  name: string,
+  known: Readonly<Record<OrderedKind, { has(name: string): boolean }>>,
+): OrderedKind {
+  if (known[own].has(name)) return own;
+  return own === 'load' ? 'fault' : 'load';
+}
+
 interface TimedFault {
   readonly name: string;
   readonly atNs: number;

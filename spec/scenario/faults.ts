@@ -123,6 +123,8 @@ export type ProcessAction =
       readonly strategy?: 'inPlace' | 'replace';
       /** With 'replace': from the removal of a host's member until the host shuts down. */
       readonly deleteAfterNs?: number;
+      /** With 'replace': 1 if the new machine joins before the old one leaves, otherwise 0. */
+      readonly maxSurge?: number;
     } & TargetFraction)
   | ({ readonly kind: 'pause'; readonly target: string } & TargetFraction);
 

@@ -30,6 +30,7 @@ export type * from './kubernetes.ts';
 export * from './omission.ts';
 export * from './operators.ts';
 export * from './providers.ts';
+export * from './surge.ts';
 
 export interface Scenario {
   readonly name: string;
@@ -282,8 +283,8 @@ export interface WorkloadScenario {
 export interface FaultScenario {
   readonly name: string;
   readonly atNs: number;
-  /** It begins `delayNs` after these faults have ended. `atNs` is then its earliest start. */
-  readonly after?: { readonly faults: readonly string[]; readonly delayNs: number };
+  /** It begins `delayNs` after these faults or loads have ended, and not before `atNs`. */
+  readonly after?: { readonly names: readonly string[]; readonly delayNs: number };
   readonly forNs: number;
   /** Repeat every `everyNs` (0 = once), at most `times` times. */
   readonly everyNs: number;

@@ -73,7 +73,11 @@ export interface KubernetesScenario {
   /** Number of identical nodes that one heartbeat request represents; default 1. */
   readonly heartbeatCohort?: number;
   /** Absent if the poller has the settings of ClusterLoader2. */
-  readonly readyzPoller?: { readonly periodNs: number; readonly timeoutNs: number };
+  readonly readyzPoller?: {
+    readonly periodNs: number;
+    readonly timeoutNs: number;
+    readonly reconnects?: true;
+  };
   /** Objects that exist at the start. Their pods are placed within their constraints. */
   readonly objects: readonly ObjectSetScenario[];
   /** 'even': round-robin. 'afterChurn': as if a random half of the placed pods had been deleted. */
@@ -133,6 +137,7 @@ export interface ClientPathSettings {
   readonly connectRetries?: number;
   readonly closeSessions?: boolean;
   readonly idleTimeoutNs?: number;
+  readonly nodePath?: 'nodeBalancer' | 'loadBalancer';
   readonly podPath?: 'service' | 'loadBalancer';
 }
 
@@ -141,6 +146,8 @@ export interface ApiServerScenario {
     /** Members of etcd that it talks to, in the order of --etcd-servers. */
     readonly etcdMembers: readonly string[];
   })[];
+  /** Within a run: how many of `replicas` are on machines that a roll has yet to create. */
+  readonly absentReplicas?: number;
   /** How clients reach the API. With 'none', they use the only replica or the one on their host. */
   readonly loadBalancer: 'none' | 'loadBalancer' | 'clientList' | 'virtualIP';
   /** Absent if the scenario sets none of them. */

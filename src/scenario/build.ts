@@ -30,6 +30,7 @@ import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
 import { withPresets } from './kubernetes/presets.ts';
 import { withRequiredSteps } from './kubernetes/steps.ts';
 import { OPEN_HORIZON_NS } from './open-ended.ts';
+import { checkOrder } from './order.ts';
 import { availabilityOf, randomFaultsOf } from './random-faults.ts';
 import { sloThresholds } from './slos.ts';
 import { thresholdsOf } from './thresholds.ts';
@@ -89,6 +90,7 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
   const faults = faultsOf(base.faults, names, checker);
   checkWorkloads(base.workload, workload, cluster.etcd, times, checker);
   checkFaults(base.faults, faults, names, times, checker);
+  checkOrder(kubernetes?.load ?? [], faults, checker);
   const randomFaults = randomFaultsOf(base.randomFaults, names, checker);
   const scenario: Scenario = {
     name: metadata.name.normalize(),

@@ -97,10 +97,10 @@ export const problemCodes = {
     text: 'A run can cover at most 100 days of simulated time.',
   },
   WT1111: { title: 'unknown constant', text: 'No model constant has this name.' },
-  WT1112: { title: 'cycle of loads', text: 'Loads wait for each other through `after`.' },
+  WT1112: { title: 'cycle of loads', text: 'Loads or faults wait for each other through `after`.' },
   WT1113: {
     title: 'load without an end',
-    text: '`after` names a continuous load that has no `stop`.',
+    text: '`after` names a continuous load that has no `stop`, or a fault that repeats.',
   },
   WT1114: {
     title: 'unreadable benchmark',

@@ -15,26 +15,20 @@ export function faultsOf(
 ): FaultScenario[] {
   const given = values.map((value, i) => faultOf(value, i, values, names, checker));
   const startsNs = new Map<number, number>();
-  const open = new Set<number>();
   const earliestNs = (index: number): number => {
-    if (open.has(index)) {
-      const message = `${given[index].name} waits for itself`;
-      checker.at(`faults[${index}].after`, 'WT1109', message, { hint: 'remove one `after`' });
-      return 0;
-    }
     if (!startsNs.has(index)) {
-      open.add(index);
+      // This ends a cycle, which `checkOrder` reports.
+      startsNs.set(index, 0);
       const endsNs = given.flatMap((one, i) =>
         values[index].after?.includes(one.name) ? earliestNs(i) + faultLengthNs(one) : [],
       );
       startsNs.set(index, Math.max(0, ...endsNs) + given[index].atNs);
-      open.delete(index);
     }
     return startsNs.get(index)!;
   };
   return given.map((fault, i) => {
-    const after = { faults: values[i].after ?? [], delayNs: fault.atNs };
-    return after.faults.length === 0 ? fault : { ...fault, atNs: earliestNs(i), after };
+    const after = { names: values[i].after ?? [], delayNs: fault.atNs };
+    return after.names.length === 0 ? fault : { ...fault, atNs: earliestNs(i), after };
   });
 }
 

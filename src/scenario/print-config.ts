@@ -263,7 +263,7 @@ function faultNode(fault: FaultScenario): Mapping {
   const lasting = lastingVerbs.includes(fault.action.kind);
   return {
     name: fault.name,
-    ...(fault.after && { after: [...fault.after.faults] }),
+    ...(fault.after && { after: [...fault.after.names] }),
     at: duration(fault.after?.delayNs ?? fault.atNs),
     ...actionNode(fault),
     ...(lasting && fault.forNs !== Number.POSITIVE_INFINITY ? { for: duration(fault.forNs) } : {}),

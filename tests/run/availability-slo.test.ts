@@ -69,21 +69,20 @@ test('a poll fails at its timeout, and the next one follows after the period', (
   assert.ok(Math.abs(Number(value) - 40 / (40 + 20 / 3)) < 0.03, `${value}`);
 });
 
-// OpenAether-infra#42 reports 16 failures in 575 polls, but not the timeout of its poller.
-// Graceful reboots fail only 2 polls here, so they do not reproduce that report.
+// OpenAether-infra#42 has three such upgrades of Talos, in which 1.7 to 5 % of the polls failed. Its
+// docs/upgrade.md has the poller: a loop of kubectl.
 test('a poller with a timeout sees a rolling restart behind a slow load balancer', () => {
   const kubernetes = {
-    controlPlane: { replicas: 3, cores: 4, memory: '8GiB' },
+    controlPlane: { distribution: 'talos', replicas: 3, cores: 4, memory: '8GiB' },
     kubeAPIServer: { healthInterval: '15s', healthThreshold: 5 },
-    readyzPoller: { period: '1s', timeout: '2s' },
+    readyzPoller: { period: '1s', timeout: '2s', reconnects: true },
   };
   const faults = [20, 200, 380].map((at, i) => ({
     at: `${at}s`,
     restart: `control-plane/${i}`,
-    graceful: false,
   }));
   assertShape(shown(kubernetes, '585s', faults, 3), {
-    value: between(0.5, 0.986),
+    value: between(0.9, 0.986),
     hungSeconds: undefined,
   });
 });

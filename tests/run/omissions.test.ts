@@ -41,6 +41,11 @@ const FULL_QUEUE = [
 
 /** The run meets the omission only with the last setting. */
 const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
+  'assumed-proxy': [
+    'kubernetes.controlPlane.replicas=2',
+    load('kubectl: get pods, every: 200ms'),
+    fault('kill: kube-apiserver/0'),
+  ],
   'contention-profiling': [
     'horizon=100ms',
     'kubernetes.controlPlane={cores: 32, memory: 64GiB}',

@@ -11,8 +11,16 @@ const BUILT_IN_CACHES = 56;
 const BUILT_IN_WATCHES = 57;
 
 /** Returns the idle watches per API server, with the garbage collector's one per counted CRD. */
-export function unsimulatedWatches({ crds, crdKinds = 0, replicas }: ApiServerScenario): number {
-  return BUILT_IN_WATCHES + Math.round(((crds?.count ?? 0) - crdKinds) / replicas.length);
+export function unsimulatedWatches({
+  crds,
+  crdKinds = 0,
+  replicas,
+  absentReplicas = 0,
+}: ApiServerScenario): number {
+  return (
+    BUILT_IN_WATCHES +
+    Math.round(((crds?.count ?? 0) - crdKinds) / (replicas.length - absentReplicas))
+  );
 }
 
 /**
@@ -30,10 +38,12 @@ export function idleWorkNs(
 /** Memory per etcd member. Each server has a client for each resource and for each CRD version. */
 export function etcdIdleBytes(
   constants: Constants,
-  { crds, replicas }: ApiServerScenario,
+  { crds, replicas, absentReplicas = 0 }: ApiServerScenario,
   members: number,
 ): number {
-  const clients = (BUILT_IN_CACHES + (crds?.versions ?? 0)) * Math.ceil(replicas.length / members);
+  const clients =
+    (BUILT_IN_CACHES + (crds?.versions ?? 0)) *
+    Math.ceil((replicas.length - absentReplicas) / members);
   return (
     constants.get('storage.etcdIdleBytes') + clients * constants.get('storage.etcdClientBytes')
   );

@@ -93,7 +93,8 @@ export class ComponentProcess {
     });
     host.onState((state) => {
       if (state === 'down' && this.#isUp) {
-        ctx.metrics.event(ctx.sim.nowNs, 'exit', this.name, 'host down');
+        if (host.presence !== 'absent')
+          ctx.metrics.event(ctx.sim.nowNs, 'exit', this.name, 'host down');
         this.#end('host down');
       } else if (state === 'down') this.#cancelStart();
       else if (state === 'up' && !this.#isUp && !this.#isStopped && this.#next === NO_EVENT) {

@@ -128,8 +128,10 @@ export class Connections implements DialerHost, TransportEvents {
       const counter = dials === 0 && this.balancer.kind === 'clientList' ? -1 : dials;
       return local ?? pick(ports, (this.draw(seed, counter) + turn) % 1);
     }
-    const first = Math.floor((this.draw(seed, -1) + turn) * servers.length);
-    const name = servers[(first + dialer.refusals) % servers.length];
+    const known = servers.filter((one) => !this.#portsByName.get(one)?.endpoint.isAbsent);
+    if (known.length === 0) return null;
+    const first = Math.floor((this.draw(seed, -1) + turn) * known.length);
+    const name = known[(first + dialer.refusals) % known.length];
     const port = this.#portsByName.get(name);
     if (port === undefined) throw new Error(`no API server ${name}`);
     return port;

@@ -273,18 +273,25 @@ export class Dialer {
     return null;
   }
 
+  /** A client that is cut off from every server is taken to be cut off from their proxy too. */
+  get #isProxied(): boolean {
+    const { route, hostId } = this;
+    if (!route?.connectRetries) return false;
+    return route.candidates(hostId).some((port) => port.lanes(hostId).to.isOpen);
+  }
+
   get #connectDeadlineNs(): number {
-    const isProxied = (this.route?.connectRetries ?? 0) > 0;
-    return this.#startNs + (isProxied ? PROXY_CONNECT_NS : this.#host.dialTimeoutNs);
+    return this.#startNs + (this.#isProxied ? PROXY_CONNECT_NS : this.#host.dialTimeoutNs);
   }
 
   /** A proxy has sent no byte yet, so it can try another server. */
   #notAccepted(port: EndpointPort, isTimeout: boolean): void {
-    if (this.failed.length >= (this.route?.connectRetries ?? 0)) {
+    if (this.failed.length >= (this.route?.connectRetries ?? 0) || !this.#isProxied) {
       this.#refused('Refused', isTimeout);
       return;
     }
     this.failed = [...this.failed, port];
+    this.route?.onRetry?.();
     this.#startNs = this.#host.nowNs;
     this.#toPort();
   }

@@ -17,7 +17,7 @@ export class EndpointPort {
   /** The server's place in the wait profiles. */
   readonly process: number;
   /** Result of the load balancer's health checks. */
-  isHealthy = true;
+  isHealthy: boolean;
   /** Whether the server's process is paused. */
   isFrozen = false;
   /** Client connections by `HttpConnection.index`. */
@@ -31,6 +31,7 @@ export class EndpointPort {
     this.#network = network;
     this.endpoint = endpoint;
     this.index = index;
+    this.isHealthy = !endpoint.isAbsent;
     this.#hostId = network.host(endpoint.networkHost);
     endpoint.onFrozen?.((isFrozen) => {
       this.isFrozen = isFrozen;

@@ -7,7 +7,7 @@
 import type { Simulation } from '../../../engine/core/index.ts';
 import type { HostId } from '../../network/index.ts';
 import type { EndpointPort } from './endpoint-port.ts';
-import type { ApiRoute } from './route.ts';
+import { type ApiRoute, existing } from './route.ts';
 
 const CHECK_NS = 20e9;
 
@@ -23,7 +23,7 @@ export class KubePrism implements ApiRoute {
     const checkType: number = sim.eventType('kube-prism/check', () => {
       for (const from of this.#healthy.keys()) {
         const open = ports.filter((one) => one.endpoint.isListening && one.lanes(from).to.isOpen);
-        this.#healthy.set(from, open.length > 0 ? open : ports);
+        this.#healthy.set(from, open.length > 0 ? open : existing(ports));
       }
       sim.schedule(CHECK_NS, checkType);
     });
@@ -31,7 +31,7 @@ export class KubePrism implements ApiRoute {
   }
 
   candidates(from: HostId): readonly EndpointPort[] {
-    if (!this.#healthy.has(from)) this.#healthy.set(from, this.#ports);
+    if (!this.#healthy.has(from)) this.#healthy.set(from, existing(this.#ports));
     return this.#healthy.get(from)!;
   }
 }

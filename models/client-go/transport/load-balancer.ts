@@ -17,15 +17,16 @@ import {
 } from '../../../spec/objects/index.ts';
 import type { ClientPathSettings } from '../../../spec/scenario/index.ts';
 import type { EndpointPort } from './endpoint-port.ts';
-import { closeSessions, pick } from './route.ts';
+import { closeSessions, existing, pick } from './route.ts';
 
-export interface LoadBalancerOptions extends Omit<ClientPathSettings, 'podPath'> {
+export interface LoadBalancerOptions extends Omit<ClientPathSettings, 'podPath' | 'nodePath'> {
   readonly kind: 'none' | 'loadBalancer' | 'clientList' | 'virtualIP';
   readonly healthIntervalNs: number;
   /** Consecutive probe results needed to change a replica's health. */
   readonly healthThreshold: number;
   /** Whether a check arrives at this host. Default: always. */
   readonly reaches?: (networkHost: string) => boolean;
+  readonly onRetry?: () => void;
 }
 
 /** DNS result for the load balancer's name. 'silent' means no response. */
@@ -46,6 +47,7 @@ const SWEEP_NS = 1e9;
 export class LoadBalancer {
   readonly kind: LoadBalancerOptions['kind'];
   readonly connectRetries: number;
+  readonly onRetry?: () => void;
   name: NameState = 'known';
   readonly #ctx: ModelContext;
   readonly #options: LoadBalancerOptions;
@@ -64,6 +66,7 @@ export class LoadBalancer {
     this.#options = o;
     this.#ports = ports;
     this.kind = o.kind;
+    this.onRetry = o.onRetry;
     this.connectRetries = o.kind === 'loadBalancer' ? (o.connectRetries ?? 0) : 0;
     this.#holder = ports[0];
     this.#against = ports.map(() => 0);
@@ -97,7 +100,7 @@ export class LoadBalancer {
 
   candidates(): readonly EndpointPort[] {
     if (this.kind === 'virtualIP') return [this.#holder];
-    return this.#ports.filter((p) => p.isHealthy || this.#forced[p.index] > 0);
+    return existing(this.#ports).filter((p) => p.isHealthy || this.#forced[p.index] > 0);
   }
 
   /**

@@ -7,6 +7,8 @@ export interface ApiRoute {
   readonly connectRetries: number;
   /** Whether a candidate on the client's own host comes first. */
   readonly prefersLocal?: boolean;
+  /** Called when it tries another server. */
+  readonly onRetry?: () => void;
   /** The servers that can get a new connection from this host. */
   candidates(from: HostId): readonly EndpointPort[];
 }
@@ -21,4 +23,9 @@ export function closeSessions(route: ApiRoute, port: EndpointPort, idleNs = 0): 
   for (const connection of [...port.connections.values()]) {
     if (connection.dialer.route === route && connection.idleNs >= idleNs) connection.lose();
   }
+}
+
+/** The servers whose machines exist. */
+export function existing(ports: readonly EndpointPort[]): EndpointPort[] {
+  return ports.filter(({ endpoint }) => !endpoint.isAbsent);
 }

@@ -11,7 +11,7 @@
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { EndpointPort } from './endpoint-port.ts';
-import { type ApiRoute, closeSessions } from './route.ts';
+import { type ApiRoute, closeSessions, existing } from './route.ts';
 
 /** pkg/controlplane/instance.go `DefaultEndpointReconcilerInterval` and its TTL. */
 const RENEW_NS = 10e9;
@@ -39,7 +39,7 @@ export class ServiceEndpoints implements ApiRoute {
     const { sim } = ctx;
     this.#ctx = ctx;
     this.#ports = ports;
-    this.#listed = ports;
+    this.#listed = existing(ports);
     this.agentBalancer = { connectRetries: ports.length - 1, candidates: () => this.#listed };
     const renewType: number = sim.eventType('kubernetes-service/renew', (index) => {
       const renews = isReady(index) && !ports[index].isFrozen;
@@ -49,7 +49,9 @@ export class ServiceEndpoints implements ApiRoute {
     const phases = sim.stream('kubernetes-service/phase');
     const firstNs = ports.map(() => Math.floor(phases.uniform() * RENEW_NS));
     for (const { index } of ports) sim.schedule(firstNs[index], renewType, index);
-    this.#expiresNs = firstNs.map((ns) => ns - RENEW_NS + LEASE_NS);
+    this.#expiresNs = firstNs.map((ns, i) =>
+      ports[i].endpoint.isAbsent ? 0 : ns - RENEW_NS + LEASE_NS,
+    );
   }
 
   candidates(): readonly EndpointPort[] {

@@ -429,7 +429,8 @@ export class Agent {
   }
 
   #scrape(server: number): void {
-    if (this.#isActive) this.#scrapers[server].call(SCRAPE, () => {});
+    const { isAbsent } = this.#library.transport.connections.ports[server].endpoint;
+    if (this.#isActive && !isAbsent) this.#scrapers[server].call(SCRAPE, () => {});
     this.#ctx.sim.schedule(this.#scenario.scrapeNs, this.#scrapeType, server);
   }
 

@@ -1,6 +1,6 @@
 /** When the loads of a run were active. */
 import { type Segment, STEP_METRIC } from '../../../engine/metrics/index.ts';
-import { isStep, stepName } from '../../../spec/objects/index.ts';
+import { FAULT_ENDED, isStep, stepName } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { WaitReader } from './wait-reader.ts';
@@ -12,12 +12,22 @@ import { WaitReader } from './wait-reader.ts';
 export function loadSpans(run: RunResult, loads: readonly LoadScenario[]): Map<string, Segment> {
   const reader = new WaitReader([run]);
   const spans = new Map<string, Segment>();
+  const faultEndNs = (name: string): number => {
+    const timeOf = (kind: string): number | undefined =>
+      run.metrics.events.find((one) => one.kind === kind && one.subject === name)?.timeNs;
+    return timeOf(FAULT_ENDED) ?? (timeOf('fault') === undefined ? 0 : Infinity);
+  };
   const spanOf = (load: LoadScenario): Segment => {
     const name = stepName(load);
     const known = spans.get(load.name);
     if (known !== undefined) return known;
     const earlier = load.after ? loads.filter((one) => load.after?.includes(stepName(one))) : [];
-    const originNs = Math.max(0, ...earlier.map((one) => spanOf(one).toNs));
+    const faults = load.after?.filter((one) => !earlier.map(stepName).includes(one)) ?? [];
+    const originNs = Math.max(
+      0,
+      ...earlier.map((one) => spanOf(one).toNs),
+      ...faults.map(faultEndNs),
+    );
     const fromNs = originNs + load.startNs;
     const { ns, count } = reader.sampled(STEP_METRIC, (labels) => labels.load === name);
     const endNs = isStep(load) ? Infinity : originNs + load.stopNs;

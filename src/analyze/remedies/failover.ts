@@ -86,7 +86,7 @@ function allMembers({ apiServer, distribution }: KubernetesScenario): Remedy[] {
 }
 
 function connectRetries({ loadBalancer, paths }: ApiServerScenario): Remedy[] {
-  if (loadBalancer !== 'loadBalancer' || paths?.connectRetries) return [];
+  if (loadBalancer !== 'loadBalancer' || paths?.connectRetries !== 0) return [];
   return [
     {
       setting: "the load balancer's retries of a connection",

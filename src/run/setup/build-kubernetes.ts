@@ -69,6 +69,7 @@ import {
   type KubernetesScenario,
   ownedSets,
   type Scenario,
+  surgeNames,
 } from '../../../spec/scenario/index.ts';
 import { BenchmarkManifests } from '../../import/index.ts';
 import { callGroupSize, IDEAL_CLOCK, isAggregated } from '../../scenario/index.ts';
@@ -101,6 +102,7 @@ import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
 import { joinProcesses, type K3sCandidate, k3sCandidates } from './single-process.ts';
 import { Snapshot, type SnapshotCache } from './snapshot.ts';
+import { withSurgeMachines } from './surge-machines.ts';
 import { addCompactions, addUptime } from './uptime.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
@@ -117,13 +119,14 @@ export interface KubernetesCluster extends Cluster {
 
 export function buildKubernetes(
   ctx: ModelContext,
-  scenario: Scenario,
-  kubernetes: KubernetesScenario,
+  declared: Scenario,
+  cluster: KubernetesScenario,
   own: readonly OwnComponent[] = [],
   plugins: readonly SchedulerPlugin[] = [],
   snapshots?: SnapshotCache,
 ): KubernetesCluster {
-  const base = new Base(ctx, scenario, kubernetes);
+  const base = new Base(ctx, { ...declared, kubernetes: cluster });
+  const { scenario, kubernetes } = base;
   if (own.length > 0) base.mergeKinds();
   const { servers, etcd, outages, timeline } = base;
   const nodes = base.createNodes((node) => base.sign(node, components));
@@ -156,10 +159,11 @@ export function buildKubernetes(
     timeline,
     start: () => {
       base.start(scenario);
-      for (const one of [...components, ...k3s.map(({ elector }) => elector)]) one.start(true);
+      for (const one of components) if (one.process.isRunning) one.start(true);
+      for (const one of k3s) if (one.process.isRunning) one.elector.start(true);
       nodes.start(true);
       cloud.autoscaler?.start(true);
-      for (const driver of cloud.drivers) driver.start(true);
+      for (const driver of cloud.drivers) if (driver.process.isRunning) driver.start(true);
       watcher.start();
       for (const component of added) component.start(true);
       for (const load of loads) steps.start(load);
@@ -331,8 +335,11 @@ function createDrivers(ctx: ModelContext, base: Base, given: Cloud | null): Volu
   const { controllerManager, storageArray } = base.kubernetes;
   if (!hasOrCreates(base.kubernetes, 'storageclasses')) return [];
   const cloud = given ?? new Cloud(ctx, storageArray);
-  return controllerManager.replicas
+  const names = controllerManager.replicas
     .slice(0, 2)
+    .flatMap(({ name }) => [name, base.surgeNames.get(name)]);
+  return controllerManager.replicas
+    .filter(({ name }) => names.includes(name))
     .map((beside, replica) => new VolumeDriver(ctx, { ...base.optionsOf(beside), cloud, replica }));
 }
 
@@ -363,6 +370,9 @@ class Base {
   uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;
   readonly #thresholds: Scenario['thresholds'];
+  readonly surgeNames: ReadonlyMap<string, string>;
+  /** With the machines that a roll adds. */
+  readonly scenario: Scenario;
   readonly kubernetes: KubernetesScenario;
   readonly hosts: ReadonlyMap<string, Host>;
   readonly #work: ObjectWork;
@@ -370,15 +380,17 @@ class Base {
   readonly #store: ObjectStore;
   #preloaded = new Map<ResourceName, ObjectTable>();
 
-  constructor(ctx: ModelContext, scenario: Scenario, kubernetes: KubernetesScenario) {
-    const { version, calibration } = kubernetes;
+  constructor(ctx: ModelContext, declared: Scenario) {
+    this.surgeNames = surgeNames(declared);
+    const scenario = withSurgeMachines(declared, this.surgeNames);
+    const kubernetes = scenario.kubernetes!;
+    this.scenario = scenario;
+    const { version } = kubernetes;
     const apiServer = apiServerOnEtcd(kubernetes.apiServer, scenario.etcd.version);
     this.#ctx = ctx;
     this.kubernetes = kubernetes;
-    this.hosts = new Map(
-      scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h, calibration)]),
-    );
-    this.faults = faultsOfRun(scenario, ctx.sim);
+    this.hosts = this.#createHosts();
+    this.faults = faultsOfRun(declared, ctx.sim);
     const isDated = hasDatedCredentials({ ...scenario, faults: this.faults });
     this.credentials = new Credentials(ctx, this.hosts, isDated);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
@@ -387,7 +399,7 @@ class Base {
     const shared = { progressNotifyNs: PROGRESS_NOTIFY_NS, credentials };
     this.etcd = new EtcdCluster(ctx, scenario, this.hosts, this.network, shared);
     this.eventsEtcd = apiServer.eventsEtcd
-      ? new EtcdCluster(ctx, eventsScenario(scenario), this.hosts, this.network, {
+      ? new EtcdCluster(ctx, eventsScenario(scenario, declared), this.hosts, this.network, {
           name: 'etcd-events',
           ...shared,
         })
@@ -421,7 +433,7 @@ class Base {
       network: this.network,
       hosts: this.hosts,
       endpoints: this.servers.replicas,
-      loadBalancer: loadBalancerOf(this),
+      loadBalancer: loadBalancerOf(ctx, this),
       version,
       tls: apiServer.tls,
       servesWatchLists: featuresOf(version, apiServer.featureGates).wideWatchLists,
@@ -439,6 +451,17 @@ class Base {
     });
     this.paths = createClientPaths(this, this.library);
     this.invariants = this.#watchInvariants();
+  }
+
+  #createHosts(): Map<string, Host> {
+    const added = new Set(this.surgeNames.values());
+    return new Map(
+      this.scenario.hosts.map((one) => {
+        const host = new Host(this.#ctx, one.name, one, this.kubernetes.calibration);
+        if (added.has(one.name)) host.presence = 'absent';
+        return [one.name, host];
+      }),
+    );
   }
 
   #createNetwork(scenario: Scenario): Network {
@@ -629,6 +652,7 @@ class Base {
       networkHostsOf: machineInterfaces(scenario),
       clientHosts: [...new Set(scenario.workload.map((w) => w.host))],
       outages,
+      surgeNames: this.surgeNames,
       kubernetes: { scenario: kubernetes, servers, library, apiAddresses, ...parts },
     };
   }
@@ -645,6 +669,7 @@ class Base {
     this.eventsEtcd?.start();
     for (const pod of this.#etcdPods) pod.start();
     this.servers.start();
+    for (const host of this.hosts.values()) if (host.presence === 'absent') host.crash();
     this.awaitingCrds.push(...this.servers.replicas);
     const crds = this.#preloaded.get('customresourcedefinitions')?.items ?? [];
     if (crds.length > 0) this.#followCrds(crds as CustomResourceDefinition[]);
@@ -675,11 +700,11 @@ function createEtcdPods(
 }
 
 /** Configures the separate etcd for Events with the same member count, hosts and disks. */
-function eventsScenario(scenario: Scenario): Scenario {
+function eventsScenario(scenario: Scenario, declared: Scenario): Scenario {
   const { etcd } = scenario;
-  const members = etcd.members.map((m) => ({
-    ...m,
-    name: m.name.replace('etcd/', 'etcd-events/'),
-  }));
-  return { ...scenario, etcd: { ...etcd, members, joining: [] } };
+  const surge = etcd.joining.slice(declared.etcd.joining.length);
+  const [members, joining] = [etcd.members, surge].map((all) =>
+    all.map((m) => ({ ...m, name: m.name.replace('etcd/', 'etcd-events/') })),
+  );
+  return { ...scenario, etcd: { ...etcd, members, joining } };
 }

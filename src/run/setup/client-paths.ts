@@ -1,7 +1,5 @@
-/**
- * Decides how each kind of client reaches the API servers. The paths differ only when a server
- * fails, so a run without faults simulates only those that its scenario asks for.
- */
+/** Decides how each kind of client reaches the API servers. */
+import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ApiServers } from '../../../models/apiserver/index.ts';
 import {
   type ClientLibrary,
@@ -11,12 +9,12 @@ import {
 } from '../../../models/client-go/index.ts';
 import type { Host } from '../../../models/machine/index.ts';
 import type { Network } from '../../../models/network/index.ts';
-import type { FaultScenario, KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { raiseOmission } from '../../../spec/limits/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import { BALANCER_HOST } from './network-hosts.ts';
 
 interface PathPlace {
   readonly kubernetes: KubernetesScenario;
-  readonly faults: readonly FaultScenario[];
   readonly network: Network;
   readonly hosts: ReadonlyMap<string, Host>;
   readonly servers: ApiServers;
@@ -31,37 +29,34 @@ export interface ClientPaths {
   readonly components: readonly string[] | null;
 }
 
-export function loadBalancerOf({
-  kubernetes,
-  faults,
-  network,
-  hosts,
-}: PathPlace): LoadBalancerOptions {
-  const { apiServer, written } = kubernetes;
-  const isKubeadm = Object(written.controlPlane).distribution === 'kubeadm';
+export function loadBalancerOf(
+  { metrics }: ModelContext,
+  { kubernetes, network, hosts }: PathPlace,
+): LoadBalancerOptions {
+  const { apiServer, provider } = kubernetes;
   return {
     kind: apiServer.loadBalancer,
     healthIntervalNs: apiServer.loadBalancerHealthIntervalNs,
     healthThreshold: apiServer.loadBalancerHealthThreshold,
     // The HAProxy example of kubernetes/kubeadm docs/ha-considerations.md.
-    connectRetries: isKubeadm && faults.length > 0 ? 1 : 0,
+    connectRetries: provider === undefined ? 1 : 0,
+    onRetry: () => {
+      if (apiServer.paths?.connectRetries === undefined) raiseOmission(metrics, 'assumed-proxy');
+    },
     ...apiServer.paths,
     reaches: (host) => hosts.get(host)?.state === 'up' && network.reaches(BALANCER_HOST, host),
   };
 }
 
 export function createClientPaths(
-  { kubernetes, faults, servers }: PathPlace,
+  { kubernetes, servers }: PathPlace,
   library: ClientLibrary,
 ): ClientPaths {
   const { loadBalancer, replicas, paths } = kubernetes.apiServer;
   const { distribution } = kubernetes;
   const hasEndpoint = loadBalancer === 'loadBalancer' || loadBalancer === 'virtualIP';
   const users = hasEndpoint ? ['loadBalancer'] : replicas.map(({ name }) => name);
-  const isSet = (hasEndpoint ? paths : paths?.podPath) !== undefined;
-  const isAsked = isSet || loadBalancer === 'virtualIP' || distribution === 'talos';
-  if (replicas.length === 1 || (faults.length === 0 && !isAsked))
-    return { users, nodes: users, pods: users, components: null };
+  if (replicas.length === 1) return { users, nodes: users, pods: users, components: null };
 
   const { routes, ports } = library.transport.connections;
   const service = new ServiceEndpoints(library.ctx, ports, (i) => servers.replicas[i].isReady);
@@ -72,7 +67,8 @@ export function createClientPaths(
   }
   routes.set('service', service);
   const pods = paths?.podPath === 'loadBalancer' ? users : ['service'];
-  if (distribution === undefined) return { users, nodes: users, pods, components: null };
+  if (distribution === undefined || paths?.nodePath === 'loadBalancer')
+    return { users, nodes: users, pods, components: null };
 
   const isTalos = distribution === 'talos';
   routes.set('node', isTalos ? new KubePrism(library.ctx.sim, ports) : service.agentBalancer);

@@ -1,4 +1,5 @@
 /** Records whether the control plane's processes run and lead, and what more it could lose. */
+
 import {
   type HealthState,
   HealthTrack,
@@ -8,6 +9,7 @@ import {
 import type { ApiServers } from '../../../models/apiserver/index.ts';
 import type { EtcdCluster } from '../../../models/etcd/index.ts';
 import type { FaultComponent } from '../../../models/faults/index.ts';
+import type { Host } from '../../../models/machine/index.ts';
 
 /** An election takes a lease of 15 s and a few retries. A longer vacancy is an outage. */
 const FAILOVER_NS = 30e9;
@@ -37,12 +39,17 @@ function etcdOf({ name, health }: EtcdCluster): Component {
   return { name, servesUsers: true, replicas };
 }
 
+/** A machine that joins or leaves is not missed. */
+function hostsOf(replicas: readonly { readonly process: { readonly host: Host } }[]): string[] {
+  return replicas.flatMap(({ process: { host } }) =>
+    host.presence === 'present' ? host.name : [],
+  );
+}
+
 function apiServersOf({ replicas: servers }: ApiServers): Component {
-  const hosts = (of: typeof servers) => of.map(({ process }) => process.host.name);
-  const all = hosts(servers);
   const replicas = (): Replicas => {
     const up = servers.filter(({ state, process }) => state === 'running' && !process.isFrozen);
-    return { all, up: hosts(up), needed: 1 };
+    return { all: hostsOf(servers), up: hostsOf(up), needed: 1 };
   };
   return { name: 'kube-apiserver', servesUsers: true, replicas };
 }
@@ -52,9 +59,7 @@ function runs({ process }: FaultComponent): boolean {
 }
 
 function electedOf(name: string, members: readonly FaultComponent[]): Component {
-  const hosts = (of: typeof members) => of.map(({ process }) => process.host.name);
-  const all = hosts(members);
-  const replicas = () => ({ all, up: hosts(members.filter(runs)), needed: 1 });
+  const replicas = () => ({ all: hostsOf(members), up: hostsOf(members.filter(runs)), needed: 1 });
   return { name, servesUsers: false, replicas };
 }
 

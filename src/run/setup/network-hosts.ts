@@ -77,7 +77,7 @@ function memberHosts(scenario: Scenario): NetworkHost[] {
 
 function planeHosts(scenario: Scenario): NetworkHost[] {
   const zoneOf = zones(scenario);
-  const members = new Set(scenario.etcd.members.map((m) => m.host));
+  const members = new Set([...scenario.etcd.members, ...scenario.etcd.joining].map((m) => m.host));
   return planes(scenario)
     .filter((name) => !members.has(name))
     .map((name) => ({ name, zone: zoneOf.get(name) ?? '', aliases: [clientNodeName(name)] }));

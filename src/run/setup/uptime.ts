@@ -43,7 +43,7 @@ function fillWatchCaches(servers: ApiServers, writes: SteadyWrite[], uptimeNs: n
     const written = Math.floor((perSecond * uptimeNs) / NS_PER_S);
     if (written === 0) continue;
     const count = Math.min(written, steadyHistorySize(perSecond));
-    for (const { storage } of servers.replicas) {
+    for (const { storage } of servers.replicas.filter(({ isAbsent }) => !isAbsent)) {
       storage.addPastEvents?.(resource, count, Math.round(replacedBytes / perSecond));
     }
   }

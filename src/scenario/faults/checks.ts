@@ -33,7 +33,7 @@ export function checkFaults(
     if (verbOf(values[i]) === null) continue;
     checkOnly(faultFields, fault.action.kind, path, checker);
     checkFaultTimes(values[i], fault, path, times, checker);
-    checkStart(fault, faults, path, checker);
+    checkStart(fault, path, checker);
     checkFaultTargets(fault, path, targets, names.etcd, checker);
     const keys = checker.keysAt(path);
     const context = { names, value: values[i], path, keys, checker };
@@ -42,25 +42,13 @@ export function checkFaults(
   checkDown(faults, names.etcd, times, checker);
 }
 
-function checkStart(
-  { after, action }: FaultScenario,
-  all: readonly FaultScenario[],
-  path: string,
-  checker: Checker,
-): void {
+function checkStart({ after, action }: FaultScenario, path: string, checker: Checker): void {
   if (after === undefined) {
     if (!checker.keysAt(path).includes('at'))
       checker.at(path, 'WT1003', 'a fault needs `at` or `after`', { hint: 'for example at: 30s' });
     return;
   }
   const at = `${path}.after`;
-  const names = all.map(({ name }) => name);
-  for (const name of after.faults) {
-    const awaited = all[names.indexOf(name)];
-    if (awaited === undefined) checker.unknown(at, `there is no fault named ${name}`, name, names);
-    else if (awaited.everyNs > 0)
-      checker.at(at, 'WT1109', `${name} repeats, so it has no single end`, { hint: 'use `at`' });
-  }
   if (action.kind === 'restoreSnapshot' && !Number.isNaN(action.ageNs))
     checker.at(at, 'WT1009', 'after and age cannot be combined', {
       hint: 'use a snapshotSave fault',

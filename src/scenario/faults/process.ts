@@ -30,14 +30,18 @@ export const processSpecs: VerbSpecs<ProcessAction> = {
       graceful: fault.graceful,
       ...(fault.rolling ? { rolling: true } : {}),
       ...(fault.strategy && { strategy: fault.strategy }),
-      ...(fault.strategy === 'replace' && { deleteAfterNs: fault.deleteAfter }),
+      ...(fault.strategy === 'replace' && {
+        deleteAfterNs: fault.deleteAfter,
+        maxSurge: fault.maxSurge,
+      }),
       ...partOf(fault),
     }),
     check: checkStrategy,
-    print: ({ graceful, rolling, strategy, deleteAfterNs }) => ({
+    print: ({ graceful, rolling, strategy, deleteAfterNs, maxSurge }) => ({
       graceful,
       ...(rolling ? { rolling } : {}),
       ...(strategy && { strategy }),
+      ...(maxSurge !== undefined && { maxSurge }),
       ...(deleteAfterNs !== undefined && { deleteAfter: formatUnit('duration', deleteAfterNs) }),
     }),
   },
@@ -48,25 +52,27 @@ export const processSpecs: VerbSpecs<ProcessAction> = {
 };
 
 function checkStrategy(
-  { target, strategy }: Extract<ProcessAction, { kind: 'restart' }>,
+  { target, strategy, maxSurge }: Extract<ProcessAction, { kind: 'restart' }>,
   { names, keys, path, checker }: CheckContext,
 ): void {
-  if (strategy !== 'replace' && keys.includes('deleteAfter'))
-    checker.at(`${path}.deleteAfter`, 'WT1018', 'deleteAfter needs strategy: replace');
+  for (const key of ['deleteAfter', 'maxSurge']) {
+    if (strategy !== 'replace' && keys.includes(key))
+      checker.at(`${path}.${key}`, 'WT1018', `${key} needs strategy: replace`);
+  }
   if (strategy === undefined) return;
   const { members } = names.etcd;
-  const isOnPlane = (name: string): boolean => name.startsWith('control-plane/');
+  const isOnPlane = (name: string): boolean => /^control-plane\/(\d+|all)$/.test(name);
   if (names.kubernetes === null || !isOnPlane(target)) {
     checker.at(`${path}.strategy`, 'WT1109', `${target} is no control-plane host`, {
       hint: 'use restart: control-plane/all, or remove strategy',
     });
   } else if (
-    strategy === 'replace' &&
+    maxSurge === 0 &&
     isOnPlane(members[0]?.host ?? '') &&
     new Set(members.map(({ host }) => host)).size < 3
   ) {
-    checker.at(`${path}.strategy`, 'WT1109', 'replace needs etcd members on three hosts', {
-      hint: 'set controlPlane.replicas: 3, or use strategy: inPlace',
+    checker.at(`${path}.maxSurge`, 'WT1109', 'maxSurge: 0 needs etcd members on three hosts', {
+      hint: 'set controlPlane.replicas: 3, or remove maxSurge',
     });
   }
 }

@@ -90,7 +90,7 @@ export const faultFields = {
   }),
   after: field.names({
     description:
-      'Faults that must end first. `at` then counts from the end of the last one. ' +
+      'Faults or loads that must end first. `at` then counts from the end of the last one. ' +
       'The run fails if this fault never begins.',
     example: 'upgrade',
   }),

@@ -152,7 +152,7 @@ export const loadFields = {
   }),
   after: field.names({
     description:
-      'Loads that must finish first. `start` and `stop` then count from the end of the last one. ' +
+      'Loads or faults that must end first. `start` and `stop` then count from the last end. ' +
       'The run fails if any of them, or this load, does not finish.',
     example: 'fill',
   }),

@@ -280,10 +280,10 @@ export const apiServerFields = {
   }),
   connectRetries: field.integer({
     description: 'Other replicas that the load balancer tries after a failed TCP connection.',
-    defaultNote: '0; 1 if `distribution: kubeadm` is written',
+    defaultNote: "1, as in kubeadm's HAProxy example; 0 with a provider",
     min: '0',
     max: '19',
-    example: '1',
+    example: '0',
     flag: 'HAProxy: retries, option redispatch',
     needs: BALANCED,
   }),
@@ -303,9 +303,19 @@ export const apiServerFields = {
     flag: 'HAProxy: timeout client, timeout server',
     needs: BALANCED,
   }),
+  nodePath: field.choice(['nodeBalancer', 'loadBalancer'], {
+    description:
+      'How nodes connect: by a balancer on each node, such as KubePrism, or as users do.',
+    defaultNote: 'nodeBalancer; kubeadm has none',
+    example: 'loadBalancer',
+    needs: need.cluster(
+      'several replicas of k3s, rke2 or talos',
+      ({ apiServer, distribution }) => apiServer.replicas.length > 1 && distribution !== undefined,
+    ),
+  }),
   podPath: field.choice(['service', 'loadBalancer'], {
     description: 'How agents and operators connect: by the `kubernetes` Service, or as users do.',
-    defaultNote: 'service in a scenario with faults',
+    defaultNote: 'service',
     example: 'loadBalancer',
     needs: need.cluster('several replicas', ({ apiServer }) => apiServer.replicas.length > 1),
   }),
@@ -586,6 +596,11 @@ const readyzPollerFields = {
     infinite: 'forever',
     min: '1ms',
     example: '2s',
+  }),
+  reconnects: field.boolean({
+    description: 'Each poll opens a new connection, as a loop of kubectl or curl does.',
+    defaultNote: 'false',
+    example: 'true',
   }),
 };
 

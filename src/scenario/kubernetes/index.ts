@@ -40,7 +40,6 @@ import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { withProduction } from './production.ts';
 import { profilesOf } from './scheduler-profiles.ts';
-import { checkSteps } from './steps.ts';
 import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
 import { webhooksOf } from './webhooks.ts';
@@ -123,7 +122,6 @@ export function kubernetesOf(
   checkNames(scenario, checker);
   checkTargets(scenario, checker);
   checkBatchSets(scenario, checker);
-  checkSteps(scenario.load, checker);
   const resolved = withKindsApart({ ...scenario, ...withReferences(scenario, checker) }, checker);
   const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
@@ -270,6 +268,7 @@ function pathSettingsOf(v: KubernetesValue['kubeAPIServer']): Pick<ApiServerScen
     connectRetries: v.connectRetries,
     closeSessions: v.closeSessions,
     idleTimeoutNs: v.idleTimeout,
+    nodePath: v.nodePath,
     podPath: v.podPath,
   }).filter(([, value]) => value !== undefined);
   return given.length === 0 ? {} : { paths: Object.fromEntries(given) };
@@ -527,7 +526,11 @@ function concurrentSyncs(flags: FlagReader): Record<string, number> {
 function readyzPollerOf({
   readyzPoller: poller,
 }: KubernetesValue): Pick<KubernetesScenario, 'readyzPoller'> {
-  return poller ? { readyzPoller: { periodNs: poller.period, timeoutNs: poller.timeout } } : {};
+  if (poller === undefined) return {};
+  const { period, timeout, reconnects } = poller;
+  return {
+    readyzPoller: { periodNs: period, timeoutNs: timeout, ...(reconnects && { reconnects }) },
+  };
 }
 
 function contentionProfilingOf(flags: FlagReader): Pick<ApiServerScenario, 'profilesContention'> {

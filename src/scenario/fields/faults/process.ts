@@ -36,9 +36,17 @@ export const processOptions = {
   strategy: field.choice(['inPlace', 'replace'], {
     description:
       'Roll control-plane hosts, one at a time. inPlace: restart their processes, as kubeadm does. ' +
-      'replace: replace each machine and its etcd member, as Cluster API does with `maxSurge: 0`.',
+      'replace: replace each machine and its etcd member, as Cluster API does.',
     defaultNote: 'a host reboots',
     example: 'inPlace',
+    only: ['restart'],
+  }),
+  maxSurge: field.integer({
+    description:
+      'With `strategy: replace`: 1 adds the new machine first, and 0 removes the old one first.',
+    default: '1',
+    min: '0',
+    max: '1',
     only: ['restart'],
   }),
   deleteAfter: field.duration({
