@@ -213,6 +213,8 @@ export function optionsOf(dice: Dice, verb: string, random: boolean): Plain {
   for (const [name, field] of Object.entries<Field>(faultFields)) {
     if (field.only?.includes(verb) !== true || name === 'for') continue;
     if (random && name === 'restartAfter') continue;
+    // Only a control-plane host takes a strategy, so it would spoil most restarts.
+    if (name === 'strategy' && dice.chance(0.8)) continue;
     if (!dice.chance(field.default === undefined ? 0.8 : 0.4)) continue;
     if (field.type === 'boolean') options[name] = dice.chance(0.5);
     else if (field.type === 'enum') options[name] = dice.pick(field.values ?? []);

@@ -14,6 +14,7 @@ base:
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 16GiB }
+    kubeAPIServer: { connectRetries: 0 }
     nodeGroups: [{ name: worker, count: 3 }]
     objects:
       - { kind: Deployment, name: web, replicas: 20 }

@@ -17,6 +17,7 @@ export { apiServerOnEtcd, featuresOf } from './features.ts';
 export { priorityLevels } from './flow-control/bootstrap.ts';
 export { cachedListsAtOnce } from './flow-control/level-seats.ts';
 export { apiServerLimits } from './limits.ts';
+export { unsimulatedWatches } from './process/idle-resources.ts';
 export { crdCost } from './process/installed-crds.ts';
 export { serialChainNs } from './process/runtime-queue.ts';
 export { type EtcdStorageOptions, etcdStorage, ObjectStore } from './storage/index.ts';

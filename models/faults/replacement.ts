@@ -8,9 +8,9 @@ import type { Host } from '../machine/index.ts';
 import { undoAll } from './handler.ts';
 import { bootHost, membersOn, processesOn } from './machines.ts';
 import { holdDown, powerOff, REBOOT_NS } from './process.ts';
-import { awaitHost } from './readiness.ts';
-import { type FaultScript, sleep } from './script.ts';
-import { type MemberOf, nameOf } from './targets.ts';
+import { awaitHost, TARGET_NS_MAX } from './readiness.ts';
+import { type FaultScript, sleep, waitUntil } from './script.ts';
+import { kubernetesOf, type MemberOf, nameOf } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
 export type Restart = Extract<ProcessAction, { readonly kind: 'restart' }>;
@@ -51,10 +51,12 @@ function* addThenRemove(old: Host, action: Restart, world: FaultWorld): FaultScr
   return '';
 }
 
-/** A learner serves no API server, so that starts after the promotion. */
+/** A learner serves no API server, so that starts after the promotion, and its clients last. */
 function* join(host: Host, replaced: readonly MemberOf[], world: FaultWorld): FaultScript {
-  const servers = processesOn(host, world).filter(({ kind }) => kind === 'apiServer');
+  const servers = processesOn(host, world).filter((one) => one.kind === 'apiServer');
   const startServers = undoAll(servers.map((one) => holdDown(one, world, false)));
+  const clients = kubernetesOf(world).components.filter(({ process }) => process.host === host);
+  for (const { process } of clients) process.stop();
   host.presence = 'surplus';
   bootHost(host, world);
   const failure = yield* awaitAll(
@@ -63,7 +65,17 @@ function* join(host: Host, replaced: readonly MemberOf[], world: FaultWorld): Fa
     ),
   );
   startServers();
-  return failure || (yield* awaitHost(host, world));
+  const serves = (): boolean => servers.every(({ server }) => server.isReady);
+  if (failure === '') yield* waitUntil(serves, TARGET_NS_MAX, `${host.name} is not ready`);
+  for (const { process } of clients) process.start();
+  return failure || (yield* awaitHost(host, world)) || (yield* awaitBalancer(host, world));
+}
+
+function awaitBalancer({ name }: Host, world: FaultWorld): FaultScript {
+  const { ports } = kubernetesOf(world).library.transport.connections;
+  const isIn = (): boolean =>
+    ports.every((one) => one.isHealthy || one.endpoint.networkHost !== name);
+  return waitUntil(isIn, TARGET_NS_MAX, `${name} fails the checks of the load balancer`);
 }
 
 /** A machine that is replaced twice gets its first name again. */

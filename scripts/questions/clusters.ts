@@ -9,7 +9,7 @@ import { COMMON_VERBS, targetOf } from '../fuzz-recovery.ts';
 const VERBS = Object.keys(faultVerbs) as FaultAction['kind'][];
 const FAULT_TRIES_MAX = 6;
 
-/** What one feature adds to `kubernetes`. Lists are joined. */
+/** What one feature adds to `kubernetes`. Lists and mappings are joined. */
 type Feature = (dice: Dice) => Plain;
 
 const operator: Feature = (dice) => ({
@@ -64,6 +64,38 @@ const cloud: Feature = () => ({
   objects: [{ kind: 'HorizontalPodAutoscaler', name: 'web', target: 'web', cpuDemand: '300m' }],
 });
 
+/** How clients reach three hosts, with a lease holder that feels it. */
+const paths: Feature = (dice) => {
+  const distribution = dice.pick(['kubeadm', 'kubeadm', 'k3s', 'rke2', 'talos']);
+  const loadBalancer = dice.pick(['loadBalancer', 'loadBalancer', 'virtualIP', 'clientList']);
+  const some = (fields: Plain): Plain =>
+    Object.fromEntries(Object.entries(fields).filter(() => dice.chance(0.5)));
+  const checks = some({
+    healthCheck: dice.pick(['readyz', 'healthz', 'tcp', 'none']),
+    healthInterval: dice.pick(['1s', '2s', '10s']),
+    healthThreshold: dice.int(1, 3),
+    healthyThreshold: dice.int(1, 3),
+  });
+  const proxy = some({ connectRetries: dice.int(0, 2), closeSessions: true, idleTimeout: '20s' });
+  const extraArgs = some({
+    'shutdown-watch-termination-grace-period': '2s',
+    'shutdown-delay-duration': '3s',
+    'goaway-chance': '0.01',
+  });
+  return {
+    controlPlane: { distribution, ...some({ etcdEndpoints: 'all' }) },
+    kubeAPIServer: {
+      loadBalancer,
+      extraArgs,
+      ...some({ podPath: 'loadBalancer' }),
+      ...(distribution !== 'kubeadm' && some({ nodePath: 'loadBalancer' })),
+      ...(loadBalancer !== 'clientList' && checks),
+      ...(loadBalancer === 'loadBalancer' && proxy),
+    },
+    agents: [{ name: 'leader', kind: 'deployment', leaderElection: {} }],
+  };
+};
+
 /** Each feature, with the share of clusters that have it. */
 const FEATURES: readonly (readonly [Feature, number])[] = [
   [operator, 0.5],
@@ -78,13 +110,16 @@ const FEATURES: readonly (readonly [Feature, number])[] = [
 function joined(a: Plain, b: Plain): Plain {
   const entries = Object.entries(b).map(([key, value]) => {
     const known = a[key];
-    return [key, Array.isArray(known) ? known.concat(value) : value];
+    if (known === undefined) return [key, value];
+    return [
+      key,
+      Array.isArray(known) ? known.concat(value) : { ...Object(known), ...Object(value) },
+    ];
   });
   return { ...a, ...Object.fromEntries(entries) };
 }
 
-function kubernetesCluster(dice: Dice): Plain {
-  const replicas = dice.pick([1, 1, 3]);
+function kubernetesCluster(dice: Dice, replicas: number): Plain {
   const compacts = dice.chance(0.4);
   const churn = { pods: dice.pick(['0.3/s', '0.6/s']), replicas: dice.int(1, 2), lifetime: '10s' };
   const requests = { verb: 'patch', resource: 'configmaps', rate: `${dice.int(2, 4)}/s` };
@@ -103,13 +138,14 @@ function kubernetesCluster(dice: Dice): Plain {
       { name: 'writers', requests },
     ],
   };
-  const features = FEATURES.filter(([, share]) => dice.chance(share));
+  const features = FEATURES.filter(([, share]) => dice.chance(share)).map(([feature]) => feature);
+  if (replicas > 1) features.push(paths);
   const latency = dice.pick(['p90 < 300ms', 'mean < 100ms', 'max < 1s']);
   return {
     horizon: dice.pick(['20s', '26s']),
     warmup: '3s',
     etcd: { ...etcdOf(dice, replicas), ...(compacts && compactionOf(dice)) },
-    kubernetes: features.map(([feature]) => feature(dice)).reduce(joined, base),
+    kubernetes: features.map((feature) => feature(dice)).reduce(joined, base),
     thresholds: [
       { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: latency },
       { metric: 'wavetank_pod_startup_duration_seconds', expect: 'max < 8s' },
@@ -152,8 +188,36 @@ export function drawCluster(dice: Dice, seed: string): Plain {
     replications: 1,
     slos: ['healthy'],
     network: { peerRtt: dice.ms(1, 3), clientRtt: '1ms' },
-    ...(dice.chance(0.75) ? kubernetesCluster(dice) : etcdCluster(dice)),
+    ...(dice.chance(0.75) ? kubernetesCluster(dice, dice.pick([1, 1, 3])) : etcdCluster(dice)),
   };
+}
+
+/** Three hosts that are rolled, or lose one. The horizon leaves time for a roll to finish. */
+export function drawFailover(dice: Dice, seed: string): Plain {
+  const index = dice.int(0, 2);
+  const host = `control-plane/${index}`;
+  const [horizon, fault] = dice.pick<readonly [string, Plain]>([
+    ['160s', { restart: 'control-plane/all', strategy: 'inPlace' }],
+    ['70s', { restart: host, strategy: 'inPlace' }],
+    ['160s', { restart: host, strategy: 'replace', maxSurge: dice.int(0, 1), deleteAfter: '5s' }],
+    ['40s', { kill: dice.pick([host, `etcd/${index}`]), for: '20s' }],
+    ['40s', { pause: host, for: '20s' }],
+  ]);
+  const faults = [{ name: 'f0', at: dice.ms(4000, 9000), ...fault }];
+  return {
+    ...drawCluster(dice, seed),
+    workload: [],
+    ...kubernetesCluster(dice, 3),
+    horizon,
+    faults,
+  };
+}
+
+/** The cluster with a step that waits for its first fault. */
+export function withLaterStep(cluster: Plain): Plain {
+  if (cluster.kubernetes === undefined) return cluster;
+  const load = [{ name: 'later', after: 'f0', create: { kind: 'ConfigMap', name: 'later' } }];
+  return { ...cluster, kubernetes: joined(Object(cluster.kubernetes), { load }) };
 }
 
 export function drawVerb(dice: Dice): FaultAction['kind'] {
@@ -184,6 +248,7 @@ export function withFault(dice: Dice, given: Plain, verb: FaultAction['kind']): 
     const fault = {
       name: `f${faults.length}`,
       at: dice.ms(4000, 9000),
+      ...(faults.length > 0 && dice.chance(0.3) && { after: dice.pick(['f0', 'later']), at: '1s' }),
       ...(ends && { for: `${dice.pick([2, 6, 12])}s` }),
       [verb]: isByClass ? targetOf(dice, preferred(dice, names)) : givenTo(dice, verb, targets),
       ...optionsOf(dice, verb, false),

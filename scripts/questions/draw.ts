@@ -7,7 +7,7 @@ import { PROFILES } from '../../src/plan/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import { fails } from '../../src/trial/reruns.ts';
 import { Dice, type Plain } from '../fuzz-draw.ts';
-import { drawCluster, drawVerb, withFault } from './clusters.ts';
+import { drawCluster, drawFailover, drawVerb, withFault, withLaterStep } from './clusters.ts';
 import { type NumericField, numericFields, withValue } from './fields.ts';
 import type { FieldRange, Question } from './question.ts';
 import { type Runs, read } from './runs.ts';
@@ -25,11 +25,15 @@ function rangeOf({ path, scaled }: NumericField, factor: number): FieldRange {
 }
 
 function faultQuestion(dice: Dice, seed: string): Question {
+  const isFailover = dice.chance(0.2);
   for (;;) {
     const verb = drawVerb(dice);
     for (let i = 0; i < CLUSTER_TRIES_MAX; i++) {
-      const scenario = withFault(dice, drawCluster(dice, seed), verb);
-      if (scenario === null) continue;
+      const first = isFailover
+        ? drawFailover(dice, seed)
+        : withFault(dice, drawCluster(dice, seed), verb);
+      if (first === null) continue;
+      const scenario = dice.chance(0.15) ? withLaterStep(first) : first;
       const withSecond = dice.chance(0.4) ? withFault(dice, scenario, drawVerb(dice)) : null;
       return { scenario: withSecond ?? scenario };
     }

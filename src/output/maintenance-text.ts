@@ -8,6 +8,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   addMember: 'new member',
   replaceMember: 'replacement',
   defrag: 'rolling defragmentation',
+  restart: 'rolling restart',
   restoreSnapshot: 'restore',
 };
 

@@ -37,7 +37,8 @@ const SETTINGS: readonly LimitKind[] = [
   ...(['workers', 'rate-limit', 'endpoint-batching', 'scheduling-cycle', 'image-pulls'] as const),
   ...(['priority-level', 'max-in-flight', 'go-runtime'] as const),
   ...(['etcd-quota', 'etcd-request-size'] as const),
-  ...(['memory-limit', 'cpu-quota', 'probe', 'leader-lease', 'election-timeout'] as const),
+  ...(['memory-limit', 'cpu-quota', 'probe', 'election-timeout'] as const),
+  ...(['leader-lease', 'silent-connection'] as const),
 ];
 const RESOURCES: Partial<Record<LimitKind, Resource>> = {
   cpu: 'cores',

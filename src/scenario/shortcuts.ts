@@ -1,4 +1,5 @@
 /** Applies settings to a scenario's tree. `burst=N` and `skew=TIME` each stand for several. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { formatUnit, parseUnit } from '../../spec/units/index.ts';
 import { mapNode, scalar } from './axis-text.ts';
@@ -7,6 +8,7 @@ import { defaultWarmupNs } from './build.ts';
 import type { DocumentNode, MapNode } from './document.ts';
 import type { Group } from './field.ts';
 import { BURST_NAME } from './kubernetes/grow.ts';
+import { lostWaits } from './lost-waits.ts';
 import { setAtPath } from './path.ts';
 import type { Reader } from './read.ts';
 import type { Setting } from './sweep.ts';
@@ -98,5 +100,6 @@ export function applySettings(
       else reader.problem('WT1502', path, span, result.error.message, result.error);
     }
   }
-  return tree;
+  const repairs = lostWaits(root, tree);
+  return repairs.length === 0 ? tree : applySettings(tree, group, repairs, reader);
 }

@@ -316,6 +316,20 @@ export const PLANTED: readonly Planted[] = [
     ],
   },
   {
+    kind: 'silent-connection',
+    cluster: kubernetes,
+    set: () => [
+      'kubernetes.controlPlane.replicas=3',
+      `${API}={loadBalancer: virtualIP, podPath: loadBalancer}`,
+      'kubernetes.agents=[{name: leader, kind: deployment, leaderElection: {}}]',
+      `${MANAGER}={leader-elect-lease-duration: 90s, leader-elect-renew-deadline: 60s}`,
+      'kubernetes.kubeScheduler.extraArgs={leader-elect-lease-duration: 90s, leader-elect-renew-deadline: 60s}',
+      'kubernetes.load=[]',
+      'faults=[{at: 6s, for: 14s, pause: kube-apiserver/0}]',
+      'thresholds=[{metric: wavetank_leader_election_lost_total, expect: count == 0}]',
+    ],
+  },
+  {
     kind: 'workers',
     name: 'job',
     cluster: kubernetes,

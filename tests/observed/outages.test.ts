@@ -72,7 +72,7 @@ etcd: { tls: false, version: "3.6", members: 3, disk: { fsync: { constant: 30us 
 kubernetes:
   version: "${version}"
   controlPlane: { replicas: 3, cores: 2, memory: 24GiB }
-  kubeAPIServer: { extraArgs: { ${flags} } }
+  kubeAPIServer: { connectRetries: 0, extraArgs: { ${flags} } }
   nodeGroups: [{ ${HOLLOW_NODES}, count: 12, kubeProxy: { mode: none } }]
   objects: [{ kind: Deployment, name: base, service: ClusterIP, ${pods} }]
 `);

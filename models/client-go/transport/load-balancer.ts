@@ -75,6 +75,7 @@ export class LoadBalancer {
     this.#probeType = ctx.sim.eventType('load-balancer/probe', () => this.#probe());
     if (o.kind === 'virtualIP' || (o.kind === 'loadBalancer' && o.healthCheck !== 'none'))
       ctx.sim.schedule(o.healthIntervalNs, this.#probeType);
+    else for (const port of ports) port.isHealthy = true;
     if (o.kind === 'loadBalancer') this.#closeIdleSessions(o.idleTimeoutNs ?? Infinity);
   }
 

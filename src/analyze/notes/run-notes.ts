@@ -17,6 +17,7 @@ import { compactionFindings } from './compaction-note.ts';
 import { fanOutFindings } from './fan-out-note.ts';
 import { lostDataFindings, maintenanceFindings } from './maintenance-notes.ts';
 import type { Finding } from './note.ts';
+import { pathFindings } from './path-notes.ts';
 import { patientClients } from './patient-clients.ts';
 import { reactionFindings } from './reaction-notes.ts';
 
@@ -47,6 +48,7 @@ export function runFindings(
     ...missingPods(summary),
     ...utilization(summary),
     ...fanOutFindings(summary, scenario),
+    ...pathFindings(summary.point, scenario, runs),
     ...omission(summary, scenario),
     ...fewSamples(summary, scenario),
     ...disks(summary, scenario, profiles),

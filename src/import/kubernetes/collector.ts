@@ -10,6 +10,7 @@ import type { ObjectOrigin, ObjectReading } from '../reader/reading.ts';
 import { MalformedManifest, ObjectSource } from '../reader/source.ts';
 import { BatchCollector } from './batch/collector.ts';
 import { type BatchKind, batchKindOf, KUEUE_GROUP, NAMESPACED_BATCH_KINDS } from './batch/kinds.ts';
+import { distributionOfNode } from './client-paths.ts';
 import { Configuration } from './configuration.ts';
 import { CONFIGURATION_KINDS, readConfiguration } from './configuration-kinds.ts';
 import { DeclaredClusters } from './declared/declared-clusters.ts';
@@ -254,6 +255,7 @@ export class Collector implements DumpSink {
     else if (kind === 'Node') {
       const node = source.read(NODE);
       this.provider.addNode(node.value);
+      this.configuration.distribution ??= distributionOfNode(node.value);
       this.nodes.add(node);
     } else if (kind === 'CSINode') {
       this.nodes.addDrivers(source);

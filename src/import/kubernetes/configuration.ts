@@ -82,7 +82,9 @@ export class Configuration {
   encryption: string | undefined;
   /** The API server's `gogc` and `goMemLimit`. */
   readonly goRuntime: Record<string, Json> = {};
-  distribution: 'k3s' | 'rke2' | undefined;
+  distribution: 'k3s' | 'rke2' | 'talos' | undefined;
+  /** The fields of `kubeAPIServer` that say how clients reach it. */
+  readonly paths: Record<string, Json> = {};
   supervisor: 'systemd' | undefined;
   /** The managed control plane that a provisioning tool asks for. */
   provider: ManagedProvider | undefined;

@@ -1,6 +1,7 @@
 /** Imports the cluster configurations of Talos, k0s and RKE, which list flags by component. */
 
 import { parseManifest } from '../../scenario/index.ts';
+import { pathsOfTalos } from './client-paths.ts';
 import { extraArgsOf } from './command-flags.ts';
 import type { Configuration } from './configuration.ts';
 import { asEnvironment } from './container-command.ts';
@@ -123,6 +124,8 @@ function restOfTalos(
   configuration: Configuration,
   note: NoteTaker,
 ): void {
+  configuration.distribution = 'talos';
+  Object.assign(configuration.paths, pathsOfTalos(machine));
   const kubelet = at(machine, 'kubelet', 'extraConfig');
   if (isMap(kubelet))
     configuration.kubeletConfiguration(settingsOf(KUBELET_CONFIGURATION, kubelet, note));

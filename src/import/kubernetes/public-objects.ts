@@ -118,7 +118,7 @@ const SHAPES: Shapes<string> & Shapes<KindWith<'declarable' | 'actedOn'>> = {
     spec: keys('taints unschedulable'),
     status: {
       ...keys('capacity allocatable'),
-      nodeInfo: keys('kubeletVersion containerRuntimeVersion'),
+      nodeInfo: keys('kubeletVersion osImage containerRuntimeVersion'),
       conditions: keys('type status'),
     },
   },

@@ -9,6 +9,7 @@ import {
   isGoVariable,
   isKnownFlag,
 } from './allow-list.ts';
+import { isPathVariable } from './client-paths.ts';
 import { extraArgsOf, flagEntries } from './command-flags.ts';
 import { commandOf, environmentOf, managedEtcdOf, PROGRAMS } from './container-command.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
@@ -54,7 +55,12 @@ export function publicProgram(container: ContainerManifest, clean: ContainerMani
   const [path = '', ...words] = commandOf(container);
   const program = path.slice(path.lastIndexOf('/') + 1);
   const managed = managedEtcdOf(container);
-  if (managed === undefined && !PROGRAMS.some((name) => name === program)) return {};
+  if (managed === undefined && !PROGRAMS.some((name) => name === program)) {
+    const ofPaths = (container.env ?? []).filter(({ name = '', value = '' }) =>
+      isPathVariable(name, value),
+    );
+    return ofPaths.length === 0 ? {} : { env: [...(clean.env ?? []), ...ofPaths] };
+  }
   const flags = publicFlags(flagEntries(words)).map(([name, value]) => `--${name}=${value}`);
   const env = [...(clean.env ?? []), ...publicVariables(environmentOf(container))];
   if (managed === undefined) return { command: [program, ...flags], env };

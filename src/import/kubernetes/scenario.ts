@@ -6,6 +6,7 @@ import { pathKey } from '../reader/paths.ts';
 import { nearestVersion } from '../versions.ts';
 import { podGroupOf } from './batch/links.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
+import { pathsOfPod } from './client-paths.ts';
 import type { Collector } from './collector.ts';
 import { withMachines } from './declared/machines.ts';
 import {
@@ -85,6 +86,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
       audit: auditOf(configuration),
       encryption: configuration.encryption,
       ...configuration.goRuntime,
+      ...(nodes.controlPlane.length !== 1 && pathsOf(collector, roots)),
       webhooks: configuration.webhooks.map((one) => withServer(one, others, index)),
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
       flowSchemas: flowSchemasOf(collector.flowSchemas, collector.priorityLevels, tally),
@@ -123,6 +125,16 @@ function rootsOf({ workloads, batch, nodes, storage }: Collector): ImportedWorkl
       claims: root.manifest.claims?.map((claim) => storage.withClass(claim)),
     }),
   }));
+}
+
+function pathsOf({ configuration, tally }: Collector, roots: readonly ImportedWorkload[]): JsonMap {
+  const paths = { ...configuration.paths };
+  for (const { manifest } of roots) Object.assign(paths, pathsOfPod(manifest.template));
+  if (paths.loadBalancer !== undefined) {
+    const text = 'Assumed: the virtual IP moves when its lease ends, also after a graceful stop.';
+    tally.assumptions.set('kubernetes.kubeAPIServer.healthThreshold', text);
+  }
+  return paths;
 }
 
 function versionOf(

@@ -33,13 +33,13 @@ export function loadBalancerOf(
   { metrics }: ModelContext,
   { kubernetes, network, hosts }: PathPlace,
 ): LoadBalancerOptions {
-  const { apiServer, provider } = kubernetes;
+  const { apiServer } = kubernetes;
   return {
     kind: apiServer.loadBalancer,
     healthIntervalNs: apiServer.loadBalancerHealthIntervalNs,
     healthThreshold: apiServer.loadBalancerHealthThreshold,
     // The HAProxy example of kubernetes/kubeadm docs/ha-considerations.md.
-    connectRetries: provider === undefined ? 1 : 0,
+    connectRetries: 1,
     onRetry: () => {
       if (apiServer.paths?.connectRetries === undefined) raiseOmission(metrics, 'assumed-proxy');
     },

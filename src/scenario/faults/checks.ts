@@ -44,7 +44,7 @@ export function checkFaults(
 
 function checkStart({ after, action }: FaultScenario, path: string, checker: Checker): void {
   if (after === undefined) {
-    if (!checker.keysAt(path).includes('at'))
+    if (!checker.keysAt(path).some((key) => key === 'at' || key === 'after'))
       checker.at(path, 'WT1003', 'a fault needs `at` or `after`', { hint: 'for example at: 30s' });
     return;
   }

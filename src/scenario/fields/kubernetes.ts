@@ -2,6 +2,7 @@
 
 import { MODELLED_MINORS } from '../../../spec/limits/index.ts';
 import { minorVersion, resourceNames } from '../../../spec/objects/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import { MANAGED_PROVIDERS } from '../../../spec/scenario/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
@@ -25,8 +26,14 @@ const BALANCED = need.cluster(
   'loadBalancer: loadBalancer',
   ({ apiServer }) => apiServer.loadBalancer === 'loadBalancer',
 );
-const CHECKED = need.cluster('loadBalancer: loadBalancer or virtualIP', ({ apiServer }) =>
+const WITH_ENDPOINT = need.cluster('loadBalancer: loadBalancer or virtualIP', ({ apiServer }) =>
   ['loadBalancer', 'virtualIP'].includes(apiServer.loadBalancer),
+);
+const hasChecks = ({ apiServer }: KubernetesScenario): boolean =>
+  apiServer.loadBalancer === 'loadBalancer' && apiServer.paths?.healthCheck !== 'none';
+const CHECKED = need.cluster(
+  'a load balancer with health checks, or a virtual IP',
+  (cluster) => hasChecks(cluster) || cluster.apiServer.loadBalancer === 'virtualIP',
 );
 const WITH_FAIRNESS = need.cluster(
   'enable-priority-and-fairness',
@@ -244,10 +251,11 @@ export const apiServerFields = {
       'How clients reach the replicas: a load balancer with health checks, a client-side ' +
       'list, or a virtual IP that one host holds. none: a single replica.',
     defaultNote: 'loadBalancer; none with one replica',
-    approximations: ({ value, scenario }) =>
-      value === 'none' && scenario.kubernetes!.apiServer.replicas.length > 1
-        ? ['clients use all replicas, as with clientList']
-        : [],
+    approximations: ({ value, scenario }) => {
+      const isSingle = scenario.kubernetes!.apiServer.replicas.length === 1;
+      if (value === 'none') return isSingle ? [] : ['clients use all replicas, as with clientList'];
+      return isSingle ? ['there is one replica, so no client can fail over'] : [];
+    },
   }),
   healthInterval: field.duration({
     description: 'Time between health checks of the load balancer. 1s for a virtual IP.',
@@ -276,23 +284,26 @@ export const apiServerFields = {
     description: 'What a check asks. healthz misses a shutdown delay, and tcp also a lost etcd.',
     defaultNote: 'readyz; none for a virtual IP, which then moves only when its host fails',
     example: 'tcp',
-    needs: CHECKED,
+    needs: WITH_ENDPOINT,
   }),
   connectRetries: field.integer({
     description: 'Other replicas that the load balancer tries after a failed TCP connection.',
-    defaultNote: "1, as in kubeadm's HAProxy example; 0 with a provider",
+    defaultNote: "1, as in kubeadm's HAProxy example",
     min: '0',
     max: '19',
     example: '0',
     flag: 'HAProxy: retries, option redispatch',
-    needs: BALANCED,
+    needs: need.cluster(
+      'a load balancer with several replicas',
+      ({ apiServer }) => apiServer.loadBalancer === 'loadBalancer' && apiServer.replicas.length > 1,
+    ),
   }),
   closeSessions: field.boolean({
     description: 'The load balancer resets the connections of a replica that becomes unhealthy.',
     defaultNote: 'false',
     example: 'true',
     flag: 'HAProxy: on-marked-down shutdown-sessions',
-    needs: BALANCED,
+    needs: need.cluster('a load balancer with health checks', hasChecks),
   }),
   idleTimeout: field.duration({
     description:
@@ -301,6 +312,10 @@ export const apiServerFields = {
     min: '1s',
     example: '20s',
     flag: 'HAProxy: timeout client, timeout server',
+    approximations: ({ value }) =>
+      Number(value) > 30e9
+        ? ['above 30s it ends no connection, not even one to a silent server']
+        : [],
     needs: BALANCED,
   }),
   nodePath: field.choice(['nodeBalancer', 'loadBalancer'], {

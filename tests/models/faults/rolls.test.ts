@@ -60,7 +60,7 @@ test('a new machine serves before the old one leaves, and takes its later faults
     { after: 'roll', kill: 'control-plane/0' },
   ];
   const kinds = ['hostBoot', 'added', 'apiserverReady', 'removed', 'hostCrash'];
-  assert.deepEqual(eventsOf(faults, '130s', kinds), [
+  assert.deepEqual(eventsOf(faults, '140s', kinds), [
     'hostBoot control-plane/3',
     'added etcd/3',
     'apiserverReady kube-apiserver/3',

@@ -4,6 +4,7 @@
  */
 
 import type { ManagedProvider } from '../../../../spec/scenario/index.ts';
+import { pathsOfPod } from '../client-paths.ts';
 import { extraArgsOf, kubeletFieldsOf } from '../command-flags.ts';
 import type { Configuration } from '../configuration.ts';
 import { type JsonMap, textOf, textsOf } from '../json.ts';
@@ -97,7 +98,8 @@ function readKubeadm(config: CapiSpec, configuration: Configuration, note: NoteT
   configuration.registration({ skipPhases: config.initConfiguration?.skipPhases }, note);
   for (const file of embeddedFiles(config.files)) {
     const { kind } = file;
-    if (kind === 'KubeSchedulerConfiguration')
+    if (kind === 'Pod') Object.assign(configuration.paths, pathsOfPod(file));
+    else if (kind === 'KubeSchedulerConfiguration')
       configuration.schedulerConfiguration(settingsOf(SCHEDULER_CONFIGURATION, file, note), note);
     else if (kind === 'KubeProxyConfiguration')
       configuration.kubeProxyConfiguration(settingsOf(PROXY_CONFIGURATION, file, note), note);
@@ -187,6 +189,7 @@ export class ClusterApi {
     if (kind.startsWith('Kubeadm')) readKubeadm(spec.kubeadmConfigSpec ?? {}, configuration, note);
     else if (kind !== '') {
       if (kind.startsWith('RKE2')) configuration.distribution = 'rke2';
+      if (kind.startsWith('Talos')) configuration.distribution = 'talos';
       if (kind.startsWith('KThrees')) configuration.distribution = 'k3s';
       const omission = unreadPart(`the flags in ${kind}`);
       note('of this control plane, only the version and the machines are read', kind, omission);

@@ -50,7 +50,7 @@ export function readVersion(
 
 /** The component configurations among the files that a tool writes to its machines. */
 export function embeddedFiles(files: readonly { readonly content?: string }[] = []): JsonMap[] {
-  const kinds = /^(Kubelet|KubeScheduler|KubeProxy|Encryption)Configuration$/;
+  const kinds = /^(Pod|(Kubelet|KubeScheduler|KubeProxy|Encryption)Configuration)$/;
   return files
     .map(({ content = '' }) => mapOf(parseManifest(content).value))
     .filter(({ kind }) => kinds.test(textOf(kind)));

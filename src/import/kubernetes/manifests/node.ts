@@ -28,7 +28,12 @@ export const NODE = {
     capacity: quantities,
     allocatable: quantities,
     conditions: CONDITIONS,
-    nodeInfo: { kubeletVersion: text, containerRuntimeVersion: text, [OTHER_FIELDS]: inert },
+    nodeInfo: {
+      kubeletVersion: text,
+      osImage: text,
+      containerRuntimeVersion: text,
+      [OTHER_FIELDS]: inert,
+    },
     [OTHER_FIELDS]: inert,
   },
 } satisfies TableFor<Node>;

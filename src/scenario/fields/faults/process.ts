@@ -39,6 +39,10 @@ export const processOptions = {
       'replace: replace each machine and its etcd member, as Cluster API does.',
     defaultNote: 'a host reboots',
     example: 'inPlace',
+    approximations: ({ value, own }) =>
+      value === 'replace' && own.deleteAfter === 30e9
+        ? ['each old API server runs for 30s without its member; set deleteAfter to your time']
+        : [],
     only: ['restart'],
   }),
   maxSurge: field.integer({

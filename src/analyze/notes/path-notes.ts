@@ -1,0 +1,56 @@
+/** Notes on how clients are spread over the API servers, and on who owns their paths. */
+import { unsimulatedWatches } from '../../../models/apiserver/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import type { Finding } from './note.ts';
+
+/** A server with less than this part of an even share is worth a note. */
+const SHARE_MIN = 0.5;
+
+export function pathFindings(
+  point: number,
+  { kubernetes }: Scenario,
+  runs: readonly RunResult[],
+): Finding[] {
+  if (kubernetes === null || runs.length === 0) return [];
+  return [...unevenWatches(point, kubernetes, runs[0]), ...managedPaths(point, kubernetes)];
+}
+
+function unevenWatches(
+  point: number,
+  { apiServer }: KubernetesScenario,
+  { metrics }: RunResult,
+): Finding[] {
+  const own = unsimulatedWatches(apiServer);
+  // A server that is down lacks even its own watches.
+  const servers = metrics.levels
+    .filter(({ name }) => name === 'apiserver_longrunning_requests')
+    .map(({ labels, perSegment }) => ({
+      name: labels.instance,
+      watches: (perSegment.at(-1)?.last ?? 0) - own,
+    }))
+    .filter(({ watches }) => watches >= 0)
+    .sort((a, b) => a.watches - b.watches);
+  const least = servers.find(({ name }) =>
+    metrics.events.some(({ kind, subject }) => kind === 'apiserverReady' && subject === name),
+  );
+  const all = servers.reduce((sum, { watches }) => sum + watches, 0);
+  const isSpread = apiServer.loadBalancer !== 'virtualIP';
+  if (!isSpread || least === undefined || least.watches >= (SHARE_MIN * all) / servers.length)
+    return [];
+  const most = servers.at(-1)!;
+  const message =
+    `Watches stay uneven after the restart: ${least.name} ends with ${least.watches} of ${all}, ` +
+    `and ${most.name} with ${most.watches}. --goaway-chance moves requests, but no open watch.`;
+  return [{ code: 'uneven-watches', subject: '', message, hint: '', point, weight: most.watches }];
+}
+
+function managedPaths(point: number, { provider, apiServer }: KubernetesScenario): Finding[] {
+  const isSet = apiServer.paths !== undefined || apiServer.loadBalancer === 'virtualIP';
+  if (provider === undefined || !isSet) return [];
+  const message =
+    `${provider.toUpperCase()} owns the load balancer of its API servers. The run uses your ` +
+    'settings for it, but you cannot apply them to the real cluster.';
+  return [{ code: 'managed-paths', subject: '', message, hint: '', point, weight: 1 }];
+}
