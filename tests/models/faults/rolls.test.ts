@@ -1,6 +1,8 @@
 /** Tests rolls of control-plane hosts, and faults that follow other faults. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { parseScenario } from '../../../src/scenario/index.ts';
+import { printConfig } from '../../../src/scenario/print-config.ts';
 import { clusterOf, simulate, type Value } from '../../run/kubernetes-support.ts';
 
 const test = suite('faults: rolls');
@@ -97,6 +99,13 @@ test('a load waits for a fault, and a fault for a load', () => {
   const { events } = simulate(following('first')).result.metrics;
   assert.equal(events.find(({ subject }) => subject === 'second')?.timeNs, 6e9);
   assert.throws(() => following('second'), /WT1112/);
+});
+
+test('a setting that removes a fault also ends the wait for it', () => {
+  const load = [{ name: 'get', after: 'stop', kubectl: 'get pods' }];
+  const faults = [{ name: 'stop', at: '1s', kill: 'kube-scheduler/0' }];
+  const text = printConfig(clusterOf({ load }, { faults }));
+  assert.deepEqual(parseScenario(text, { file: 'x', overrides: ['faults=[]'] }).problems, []);
 });
 
 test('rejects a roll or an order that cannot apply', () => {
