@@ -82,6 +82,8 @@ export interface EtcdFeatures {
   readonly indexBuilds: number;
   /** An add needs only the new quorum to be connected, not every voter (3.5.30, 3.6.11). */
   readonly addsWithQuorum?: boolean;
+  /** With TLS, SIGTERM cancels all calls. From 3.5.18, embed/serve.go waits for them first. */
+  readonly cancelsTlsCalls?: boolean;
 }
 
 export function etcdFeatures(version: string): EtcdFeatures {
@@ -110,6 +112,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     probeGapNs: minor < 5 || (minor === 5 && patch < 19) ? 30e9 : 15e9,
     indexBuilds: minor <= 4 ? 2 : 1,
     addsWithQuorum: minor >= 7 || (minor === 6 && patch >= 11) || (minor === 5 && patch >= 30),
+    cancelsTlsCalls: minor < 5 || (minor === 5 && patch < 18),
   };
 }
 

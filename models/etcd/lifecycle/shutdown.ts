@@ -3,8 +3,8 @@
  *
  * Clients are drained before leadership is transferred. The member stops listening, sends GOAWAY,
  * and waits at most ReqTimeout for calls in flight (`stopServers`). A watch never ends by itself,
- * so a member that an API server watches takes the full time. With TLS, etcd cancels all calls
- * instead (etcd#8916).
+ * so a member that an API server watches takes the full time. With TLS, etcd before 3.5.18 cancels
+ * all calls instead.
  *
  * Not modelled: closing and draining each further address of --listen-client-urls in turn.
  */
@@ -64,7 +64,7 @@ export class Shutdown {
   #drain(member: EtcdMember): void {
     const { index, watches } = member;
     const isBusy = watches.open.length > 0 || this.#shared.requests.hasSentTo(index);
-    const waits = isBusy && !this.#shared.scenario.tls;
+    const waits = isBusy && !(this.#shared.scenario.tls && member.features.cancelsTlsCalls);
     if (waits && this.#lookAgain(member, this.#drainType, DRAIN_LOOK_NS)) return;
     for (const port of this.#links.ports.values()) port.onMemberDown(index);
     // server.go `Stop`.
