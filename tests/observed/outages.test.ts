@@ -1,7 +1,7 @@
 /**
- * Compares the effects of outages with real three-host clusters (measure/outages.sh). Simulated
- * runs vary the timer phases and which servers the kubelets use. The table is in the README next to
- * the data.
+ * Compares the effects of outages with real three-host clusters. Simulated runs vary the timer
+ * phases and which servers the kubelets use. The README next to the data has the method and the
+ * table.
  */
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';
@@ -17,7 +17,7 @@ import { compareWithTrials } from '../support/trials.ts';
 const test = suite('outages of a real cluster');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const TRIALS = 8;
-/** The observation window of measure/outages.ts. */
+/** The observation window of the real runs. */
 const WINDOW_S = 130;
 const STREAMS = 'apiserver_watch_list_duration_seconds';
 const WATCH_GRACE = 'shutdown-watch-termination-grace-period';

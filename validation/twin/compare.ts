@@ -17,6 +17,8 @@ export interface Figure {
 
 /** A figure is judged if one side exceeds `floor`, and agrees within `factor` in each direction. */
 const TOLERANCES = {
+  // Below the timeout of a lease renewal, the machine's speed decides more than any timer.
+  hangs: { floor: 5, factor: 1.5 },
   counts: { floor: 100, factor: 1.25 },
   seconds: { floor: 0.02, factor: 1.5 },
   p50: { floor: 0.02, factor: 1.25 },
@@ -48,7 +50,7 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
       verdict: seen.some((value) => predicted.includes(value)) ? 'agrees' : 'differs',
     };
   });
-  for (const tier of ['counts', 'seconds', 'p50', 'p99', 'cpuSeconds'] as const) {
+  for (const tier of ['hangs', 'counts', 'seconds', 'p50', 'p99', 'cpuSeconds'] as const) {
     const { floor } = TOLERANCES[tier];
     for (const name of namesOf(tier)) {
       const [seen, predicted] = [real, simulated].map((runs) => {
@@ -72,7 +74,7 @@ function text(value: number): string {
 /** The differences that a noisy machine cannot explain. */
 export function differences(figures: readonly Figure[]): Figure[] {
   return figures.filter(
-    ({ tier, verdict }) => verdict === 'differs' && (tier === 'outcomes' || tier === 'counts'),
+    ({ tier, verdict }) => verdict === 'differs' && ['outcomes', 'hangs', 'counts'].includes(tier),
   );
 }
 
@@ -93,7 +95,7 @@ export function table(figures: readonly Figure[]): string {
 
 export function score(scenarios: readonly (readonly Figure[])[]): string {
   const agreeing = scenarios.filter((figures) =>
-    differences(figures).every(({ tier }) => tier !== 'outcomes'),
+    differences(figures).every(({ tier }) => tier === 'counts'),
   );
   const shares = Object.keys(TOLERANCES).map((tier) => {
     const judged = scenarios.flat().filter((one) => one.tier === tier && one.verdict !== 'small');
@@ -101,7 +103,7 @@ export function score(scenarios: readonly (readonly Figure[])[]): string {
     return `${tier}: ${within.length} of ${judged.length}`;
   });
   return (
-    `${agreeing.length} of ${scenarios.length} scenarios agree in every outcome.\n` +
+    `${agreeing.length} of ${scenarios.length} scenarios agree in every outcome and hang.\n` +
     `Within tolerance: ${shares.join(', ')}.`
   );
 }

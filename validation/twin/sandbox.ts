@@ -19,6 +19,7 @@ const NAMESPACES = '--map-root-user --net --mount-proc --pid --fork --kill-child
 const PREPARE = 'ip link set lo up && mount -t tmpfs twin /dev/shm && exec "$@"';
 
 export async function measure(scenario: Scenario): Promise<Observation> {
+  subjectOf(scenario).build?.();
   const node = [process.execPath, '--import', 'tsx', SELF];
   const child = spawn('unshare', [...NAMESPACES, 'sh', '-c', PREPARE, 'sh', ...node], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -48,9 +49,8 @@ if (process.argv[1] === SELF) {
     const logs = process.env.TWIN_LOGS && resolve(process.env.TWIN_LOGS, scenario.name);
     process.chdir('/dev/shm');
     process.env.TMPDIR = '/dev/shm';
-    const observation = await subjectOf(scenario).measure(scenario);
     const filter = (path: string): boolean => path.endsWith('log') || statSync(path).isDirectory();
-    if (logs) cpSync('.', logs, { recursive: true, filter });
-    process.send?.(observation);
+    if (logs) process.once('exit', () => cpSync('.', logs, { recursive: true, filter }));
+    process.send?.(await subjectOf(scenario).measure(scenario));
   });
 }

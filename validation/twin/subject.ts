@@ -6,6 +6,8 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 export interface Observation {
   /** Must be equal: response codes, final objects, the leader, whether an operation finished. */
   readonly outcomes: Record<string, string>;
+  /** How long a call waited, in seconds. Only replicated control planes have it. */
+  readonly hangs?: Record<string, number>;
   /** Requests and bytes. A missing count is 0. */
   readonly counts: Record<string, number>;
   /** Durations that timers, rate limits and injected delays set. */
@@ -24,6 +26,8 @@ export interface Subject {
   readonly fields: readonly string[];
   /** Why `measure` cannot reproduce the values of these fields. Empty if it can. */
   refusals(scenario: Scenario): string[];
+  /** Builds programs before `measure`, which has no network. */
+  build?(): void;
   /**
    * Runs the real programs. It is called as root of new network, mount and PID namespaces, in an
    * empty directory in memory. So it can use any port, and need not stop what it starts.

@@ -12,7 +12,7 @@ import { subjectOf } from './subjects.ts';
 export interface Recording {
   readonly scenario: Plain;
   readonly real: readonly Observation[];
-  /** The latencies that the model predicted before the measurement. */
+  /** What the model predicted before the measurement: latencies, or hangs and outcomes. */
   readonly blind?: readonly Pick<Figure, 'tier' | 'name' | 'simulated'>[];
 }
 
@@ -70,8 +70,9 @@ export async function trial(
   const real = [await measure(scenario)];
   if (differences(compare(real, simulated)).some(isDoubted)) real.push(await measure(scenario));
   const figures = compare(real, simulated);
+  const kept = real[0].hangs === undefined ? ['p50', 'p99'] : ['outcomes', 'hangs'];
   const blind = figures.flatMap(({ tier, name, simulated }) =>
-    tier === 'p50' || tier === 'p99' ? { tier, name, simulated } : [],
+    kept.includes(tier) ? { tier, name, simulated } : [],
   );
   return { recording: { scenario: value, real, ...(blind.length > 0 && { blind }) }, figures };
 }

@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { NetworkHost } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { putAll } from './grpc.ts';
 import { RealMember } from './member.ts';
@@ -22,6 +23,8 @@ export interface StartOptions {
   /** The links with TLS. By default they follow `etcd.tls`, but an API server gets plain HTTP. */
   readonly tls?: readonly string[];
   readonly flags?: readonly string[];
+  /** Default: the host of the only API server, or of the loads. */
+  readonly clientHosts?: readonly NetworkHost[];
 }
 
 export class RealEtcd {
@@ -45,7 +48,7 @@ export class RealEtcd {
   private constructor(scenario: Scenario, options: StartOptions) {
     const { etcd, hosts, kubernetes } = scenario;
     this.scenario = scenario;
-    this.network = new RealNetwork(scenario);
+    this.network = new RealNetwork(scenario, options.clientHosts);
     const usualLinks = kubernetes === null ? ['peer', 'client'] : ['peer'];
     const { tls = etcd.tls ? usualLinks : [], flags = [] } = options;
     const tlsFlags = this.#tlsFlags(tls);
@@ -81,13 +84,14 @@ export class RealEtcd {
   }
 
   /** Lifts the delays of disks and peers during a set-up, which would take minutes with them. */
-  async withoutDelays(work: () => Promise<void>): Promise<void> {
+  async withoutDelays<T>(work: () => Promise<T>): Promise<T> {
     const peers = this.network.hosts.slice(1);
     const undo = this.network.disturb([{ from: peers, to: peers, addNs: -Infinity }]);
     for (const member of this.members) member.setFaults([], 0);
-    await work();
+    const result = await work();
     for (const member of this.members) member.setFaults([]);
     undo();
+    return result;
   }
 
   cpuSeconds(): number {

@@ -147,16 +147,23 @@ export class RealFaults {
 
   #between({ groups, oneWay }: Omit<Cut, 'mode'>, addNs: number): Disturbance[] {
     const { hosts } = this.#etcd.network;
+    const isOfPeers = addNs === Infinity && groups.flat().every((name) => name.startsWith('etcd/'));
     const hostsOf = (target: string) => {
-      if (target.startsWith('client')) return hosts.filter((host) => host.client);
-      const members = this.#etcd.resolve(target);
-      return hosts.filter((host) => members.some(({ name }) => hasName(host, name)));
+      if (/^(clients?|loadBalancer)$/.test(target)) return hosts.filter((host) => host.client);
+      const servers = this.#etcd.scenario.kubernetes?.apiServer.replicas ?? [];
+      const names = [
+        servers.find(({ name }) => name === target)?.host ?? target,
+        ...this.#etcd.resolve(target).map(({ name }) => name),
+      ];
+      return hosts.filter((host) => names.some((name) => hasName(host, name)));
     };
     const named = groups.map((names) => names.flatMap(hostsOf));
     const others = hosts.filter((host) => !named.flat().includes(host));
     const ends = named.map((end, i) => (groups[i].includes('everything') ? others : end));
     return ends.flatMap((from, i) =>
-      ends.filter((_, j) => (oneWay ? j > i : j !== i)).map((to) => ({ from, to, addNs })),
+      ends
+        .filter((_, j) => (oneWay ? j > i : j !== i))
+        .map((to) => ({ from, to, addNs, isOfPeers })),
     );
   }
 }

@@ -12,7 +12,12 @@ export interface Disturbance {
   readonly to: readonly NetworkHost[];
   /** One way. Infinity drops the packets. -Infinity lifts the link's delay and rate limit. */
   readonly addNs: number;
+  /** Drops only the packets of etcd's peer port. */
+  readonly isOfPeers?: boolean;
 }
+
+/** As in switch.c. */
+const CUT = { none: 0, all: 1, peers: 2 };
 
 export const hasName = (host: NetworkHost, name: string) =>
   host.name === name || host.aliases?.includes(name) === true;
@@ -30,12 +35,14 @@ export class RealNetwork {
   readonly #network: NetworkScenario;
   #disturbances: readonly Disturbance[] = [];
 
-  constructor(scenario: Scenario) {
+  /** The first of `clientHosts` is node 0, and the others follow the members. */
+  constructor(scenario: Scenario, clientHosts: readonly NetworkHost[] = []) {
     const { etcd, kubernetes, network } = scenario;
     const all = networkHosts(scenario);
     const name = kubernetes?.apiServer.replicas[0].host ?? 'client';
     const clients = all.find((host) => hasName(host, name)) ?? { name, zone: '', client: true };
-    this.hosts = [clients, ...all.slice(0, etcd.members.length + etcd.joining.length)];
+    const [first = clients, ...further] = clientHosts;
+    this.hosts = [first, ...all.slice(0, etcd.members.length + etcd.joining.length), ...further];
     this.#network = network;
     this.#set([]);
     const words = [this.#path, this.#subnet, this.hosts.length].map(String);
@@ -76,13 +83,15 @@ export class RealNetwork {
     const { pairs, clientRtt, peerRtt, bandwidthBytesPerSecond } = this.#network;
     const pair = pairBetween(pairs, a, b);
     const rtt = pair?.rtt ?? (a.client || b.client ? clientRtt : peerRtt);
-    const addNs = this.#disturbances
-      .filter(({ from, to }) => from.includes(a) && to.includes(b))
+    const own = this.#disturbances.filter(({ from, to }) => from.includes(a) && to.includes(b));
+    const addNs = own
+      .filter(({ isOfPeers }) => !isOfPeers)
       .reduce((sum, one) => sum + one.addNs, 0);
     if (a === b || addNs < 0) return [0, 0, 0, ...delayTable({ kind: 'constant', value: 0 })];
     const isCut = !Number.isFinite(addNs);
+    const portCut = own.some(({ isOfPeers }) => isOfPeers) ? CUT.peers : CUT.none;
     return [
-      Number(isCut),
+      isCut ? CUT.all : portCut,
       1e9 / bandwidthBytesPerSecond,
       1e9 / (pair?.bandwidthBytesPerSecond ?? Infinity),
       ...delayTable(rtt).map((ns) => ns / 2 + (isCut ? 0 : addNs)),

@@ -19,8 +19,9 @@
 #include <unistd.h>
 
 enum { NODES_MAX = 32, QUANTILES = 256, OPERATOR_PORT = 2381, MTU = 1500, FLOWS = 65521 };
+enum { PEER_PORT = 2380, CUT_ALL = 1, CUT_PEERS = 2 };
 enum { IP = 10, TCP = IP + 20 }; // Offsets of the headers, after that of segmentation offload.
-struct link { double is_cut, nic_ns_per_byte, wire_ns_per_byte, delay_ns[QUANTILES]; };
+struct link { double cut, nic_ns_per_byte, wire_ns_per_byte, delay_ns[QUANTILES]; };
 static struct { double peer_bytes; struct link links[]; } *shared;
 static struct packet { struct packet *next; double due; int to, size; char bytes[]; } *queue;
 static struct flow { double sent, due; } flows[FLOWS];
@@ -46,7 +47,8 @@ static void receive(int from) {
     return;
   }
   struct link *link = &shared->links[from * nodes + to];
-  if (link->is_cut) return;
+  if (link->cut == CUT_ALL) return;
+  if (link->cut == CUT_PEERS && (source == PEER_PORT || target == PEER_PORT)) return;
   if (from > 0 && to > 0) shared->peer_bytes += size - TCP - 4 * (bytes[TCP + 12] >> 4);
   double nic_ns = size * link->nic_ns_per_byte, wire_ns = size * link->wire_ns_per_byte;
   double sent = fmax(occupy(&out_free[from], nic_ns), occupy(&in_free[to], nic_ns));

@@ -18,10 +18,10 @@ import { collectionOf, nodeOf } from './manifests.ts';
 import { AUDIT_POLICY, servedSince } from './observe.ts';
 
 export const BIN = process.env.KUBERNETES_BIN ?? join(homedir(), '.cache/wavetank/kubernetes/bin');
-const PORT = 6443;
+export const PORT = 6443;
 /** The model's time from the start of a new kubelet until its node is Ready. */
 const BOOTSTRAP_NS = 17e9;
-const USUAL_ELECTION = '--leader-elect-renew-deadline=10s --leader-elect-lease-duration=15s';
+export const USUAL_ELECTION = '--leader-elect-renew-deadline=10s --leader-elect-lease-duration=15s';
 
 export interface Machine {
   readonly group: string;
@@ -31,7 +31,7 @@ export interface Machine {
   kubelet?: ScriptedNode;
 }
 
-function machinesOf({ nodeGroups }: KubernetesScenario): Machine[] {
+export function machinesOf({ nodeGroups }: KubernetesScenario): Machine[] {
   return nodeGroups.flatMap((group) =>
     Array.from({ length: group.count + group.joining }, (_, i) => {
       const joinNs = group.joinAtNs + ((i - group.count) * 1e9) / group.joinRatePerSecond;
@@ -41,7 +41,7 @@ function machinesOf({ nodeGroups }: KubernetesScenario): Machine[] {
   );
 }
 
-function extraArgs({ written }: KubernetesScenario, section: string): string {
+export function extraArgs({ written }: KubernetesScenario, section: string): string {
   // The scenario's reader has checked this shape.
   const { extraArgs = {} } = written[section] as { extraArgs?: Record<string, string> };
   return Object.entries(extraArgs)

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The kubelet notices an exit in its next relist. From the second exit on, it also backs off. */
-const RELIST_MS = 1000;
+export const RELIST_MS = 1000;
 const BACKOFF_MS = 10_000;
 const GRACE_MS = 30_000;
 
@@ -12,6 +12,7 @@ export class RealComponent {
   /** Exits that the rig did not cause, as after a lost lease. */
   ownExits = 0;
   #starts = 0;
+  #stops = 0;
   readonly #spawn: () => ChildProcess;
   #child: ChildProcess | null = null;
   #backoffMs = 0;
@@ -40,14 +41,16 @@ export class RealComponent {
   }
 
   async startAfterBackoff(): Promise<void> {
+    const stops = this.#stops;
     await sleep(RELIST_MS + this.#backoffMs);
     this.#backoffMs = 2 * this.#backoffMs || BACKOFF_MS;
-    this.start();
+    if (stops === this.#stops) this.start();
   }
 
   async stop(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     const child = this.#child;
     this.#child = null;
+    this.#stops++;
     setTimeout(() => child?.kill('SIGKILL'), GRACE_MS);
     if (child?.kill(signal)) await once(child, 'exit');
   }

@@ -24,7 +24,7 @@ export function isClusterFault({ action }: FaultScenario): boolean {
 
 const nameOf = ({ manifest }: Machine): string => manifest.metadata?.name ?? '';
 
-async function onComponent(
+export async function onComponent(
   component: RealComponent,
   action: ProcessAction,
   forNs: number,

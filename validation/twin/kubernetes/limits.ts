@@ -67,7 +67,7 @@ export const FIELDS: readonly string[] = [
 
 let installed: string | undefined;
 
-function versionRefusals(version: string): string[] {
+export function versionRefusals(version: string): string[] {
   const kubectl = join(BIN, 'kubectl');
   if (!existsSync(kubectl)) return [`${kubectl} does not exist. Set KUBERNETES_BIN`];
   installed ??= /\d+\.\d+/.exec(execFileSync(kubectl, ['version', '--client']).toString())?.[0];

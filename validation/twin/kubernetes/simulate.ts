@@ -161,7 +161,7 @@ function finalObjects<R extends ResourceName>(
 }
 
 /** The rig counts from time 0, spaces its requests evenly, and asks for no compression. */
-function asOnRig(scenario: Scenario): Scenario {
+export function asOnRig(scenario: Scenario): Scenario {
   const { apiServer, load, ...rest } = scenario.kubernetes!;
   const featureGates = {
     SizeBasedListCostEstimate: false,

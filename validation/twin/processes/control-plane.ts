@@ -2,7 +2,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -47,6 +47,14 @@ export interface PlaneOptions {
   readonly apiServerFlags?: string;
 }
 
+/** Tells the replicas of a program apart. */
+export interface Placement {
+  /** Of the process and its log. Default: the program's. */
+  readonly name?: string;
+  /** A command that runs the program. */
+  readonly prefix?: readonly string[];
+}
+
 export class ControlPlane {
   /** When the present API server process started, in Unix time. */
   apiServerStartMs = 0;
@@ -69,7 +77,7 @@ export class ControlPlane {
 
   /** Starts only etcd and the API server. */
   async startApiServer(nodes: number): Promise<void> {
-    this.#writeCredentials(nodes);
+    this.writeCredentials(nodes);
     if (this.#options.etcdServers !== undefined) return this.restartApiServer();
     const port = this.#port;
     const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
@@ -89,21 +97,25 @@ export class ControlPlane {
     if (old?.kill('SIGKILL')) await once(old, 'exit');
     const port = this.#port;
     const etcd = this.#options.etcdServers?.join() ?? `http://127.0.0.1:${port + 3}`;
+    this.spawnApiServer(etcd, flags, { prefix: this.#options.apiServerCommand });
+    await until('API server', async () => (await this.#get(port, '/readyz')).code === 200);
+  }
+
+  spawnApiServer(etcd: string, flags: string, placement: Placement): void {
     const { hasClientCertificates, authorizationMode = 'Node,RBAC' } = this.#options;
     const users = hasClientCertificates ? '--client-ca-file=cert' : '--token-auth-file=tokens';
     this.apiServerStartMs = Date.now();
     this.#spawn(
       'kube-apiserver',
-      `${SERVING} --secure-port=${port} --etcd-servers=${etcd}
+      `${SERVING} --secure-port=${this.#port} --etcd-servers=${etcd}
       --advertise-address=127.0.0.1 --endpoint-reconciler-type=none ${users}
       --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
       --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
       --authorization-mode=${authorizationMode} --http2-max-streams-per-connection=1000
       --feature-gates=${this.#options.featureGates ?? GATES} ${flags}
       ${this.#options.apiServerFlags ?? ''}`,
-      this.#options.apiServerCommand,
+      placement,
     );
-    await until('API server', async () => (await this.#get(port, '/readyz')).code === 200);
   }
 
   async start(nodes: number, qps = 100, burst = 100): Promise<void> {
@@ -117,20 +129,22 @@ export class ControlPlane {
     this.startScheduler(qps, burst);
   }
 
-  startControllers(qps: number, burst: number, flags = ''): void {
+  startControllers(qps: number, burst: number, flags = '', placement?: Placement): void {
     this.#spawn(
       'kube-controller-manager',
       `${componentFlags(qps, burst)} --secure-port=${this.#port + 1} --root-ca-file=cert
       --kubeconfig=${this.kubeconfig('system:kube-controller-manager')} --flex-volume-plugin-dir=flex
       --service-account-private-key-file=key --use-service-account-credentials ${flags}`,
+      placement,
     );
   }
 
-  startScheduler(qps: number, burst: number, flags = ''): void {
+  startScheduler(qps: number, burst: number, flags = '', placement?: Placement): void {
     this.#spawn(
       'kube-scheduler',
       `${componentFlags(qps, burst)} --secure-port=${this.#port + 2}
       --kubeconfig=${this.kubeconfig('system:kube-scheduler')} ${flags}`,
+      placement,
     );
   }
 
@@ -141,7 +155,7 @@ export class ControlPlane {
     flags: string,
     prefix: readonly string[] = [],
   ): ChildProcess {
-    this.#spawn(program, flags, prefix, name);
+    this.#spawn(program, flags, { prefix, name });
     return this.child(name);
   }
 
@@ -215,7 +229,9 @@ export class ControlPlane {
       contexts: [{ name: 'loopback', context: { cluster: 'loopback', user } }],
       'current-context': 'loopback',
     };
-    writeFileSync(path, JSON.stringify(config));
+    // Another replica can be reading the file.
+    writeFileSync(`${path}.new`, JSON.stringify(config));
+    renameSync(`${path}.new`, path);
     return path;
   }
 
@@ -247,7 +263,7 @@ export class ControlPlane {
     return response;
   }
 
-  #writeCredentials(nodes: number): void {
+  writeCredentials(nodes: number): void {
     const request = `req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -days 1
       -subj /CN=loopback -addext subjectAltName=IP:127.0.0.1`;
     execFileSync('openssl', request.split(/\s+/), { cwd: this.#directory, stdio: 'ignore' });
@@ -266,7 +282,7 @@ export class ControlPlane {
     writeFileSync(join(this.#directory, 'tokens'), lines.join(''));
   }
 
-  #spawn(program: string, flags: string, prefix: readonly string[] = [], name = program): void {
+  #spawn(program: string, flags: string, { prefix = [], name = program }: Placement = {}): void {
     const log = openSync(join(this.#directory, `${name}.log`), 'w');
     const path = isAbsolute(program) ? program : join(this.#bin, program);
     const [command, ...args] = [...prefix, path, ...flags.trim().split(/\s+/)];
