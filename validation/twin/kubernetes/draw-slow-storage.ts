@@ -17,7 +17,7 @@ const ROUND_TRIPS = [
   [200, 250],
 ];
 /** The machine of the recorded batches. The speed is a result of `wavetank cpu-speed`. */
-const MACHINE = { cores: 2, cpuSpeed: 0.38 };
+export const MACHINE = { cores: 2, cpuSpeed: 0.38 };
 
 export function drawSlowStorage(seed: string): Plain {
   const dice = new Dice(seed);
