@@ -10,19 +10,14 @@ const test = suite('run: etcd pods');
 
 const probe = { initialDelaySeconds: 0, periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 2 };
 
-function ended(
-  faults: readonly Value[],
-  kubernetes: Value = {},
-  horizon = '60s',
-  tls = true,
-): Ended {
+function ended(faults: readonly Value[], kubernetes: Value = {}, horizon = '60s'): Ended {
   const cluster = {
     controlPlane: { replicas: 3 },
     nodeGroups: [{ name: 'worker', count: 1 }],
     etcdPod: { startupProbe: probe, livenessProbe: probe },
     ...kubernetes,
   };
-  return simulate(clusterOf(cluster, { horizon, faults, etcd: { members: 3, tls } }));
+  return simulate(clusterOf(cluster, { horizon, faults, etcd: { members: 3 } }));
 }
 
 /** Lists a member's 'started', 'killed' and 'unhealthy' events with their times in seconds. */
@@ -101,13 +96,10 @@ test('up to 1.30, a restarted member fails its probes while the etcd quota is fu
   assert.deepEqual([unhealthy('1.30'), unhealthy('1.31')], [true, false]);
 });
 
-test('without TLS, a member stopped by a failed probe waits 7 s for watches to close', () => {
+test('a member stopped by a failed probe waits 7 s for API server watches to close', () => {
   // Five probe failures give the API server time to reconnect to the member.
   const etcdPod = { startupProbe: { ...probe, failureThreshold: 5 } };
-  const events = life(
-    ended(startsWithoutSpace, { version: '1.30', etcdPod }, '60s', false),
-    'etcd/2',
-  );
+  const events = life(ended(startsWithoutSpace, { version: '1.30', etcdPod }), 'etcd/2');
   const first = events.findIndex((event) => event.startsWith('unhealthy'));
   const second = Number(events[first].split(' ')[1]);
   assert.equal(events[first + 1], `killed ${second + 7}`);

@@ -3,7 +3,8 @@
  * new connection. A virtual IP stays on one host until that host fails its checks.
  *
  * A check fails if a partition blocks it, or if it gets no 200 within the interval. A set number of
- * consecutive results changes a replica's health.
+ * consecutive results changes a replica's health. A balancer that retries is a proxy, and checks as
+ * HAProxy does: a result counts at once, and a timeout is followed by a pause of one interval.
  *
  * Not modelled: its own delay, capacity and failure; the latency and packet loss of checks.
  */
@@ -54,7 +55,8 @@ export class LoadBalancer {
   readonly #ports: readonly EndpointPort[];
   /** Consecutive probe results that contradict each replica's current health. */
   readonly #against: number[];
-  readonly #answers: boolean[];
+  /** The results that the next round counts; null if there is none. */
+  readonly #answers: (boolean | null)[];
   /** By replica: how many times its health check was turned off. */
   readonly #forced: number[];
   readonly #probeType: number;
@@ -119,9 +121,11 @@ export class LoadBalancer {
     const { healthIntervalNs } = this.#options;
     const { sim } = this.#ctx;
     for (const port of this.#ports) {
-      this.#judge(port, this.#answers[port.index]);
-      this.#answers[port.index] = false;
-      this.#check(port);
+      const answer = this.#answers[port.index];
+      if (answer !== null) this.#judge(port, answer);
+      const pauses = this.connectRetries > 0 && answer === false;
+      this.#answers[port.index] = pauses ? null : false;
+      if (!pauses) this.#check(port);
     }
     if (this.kind === 'virtualIP' && !this.#holder.isHealthy) this.#moveAddress();
     sim.schedule(healthIntervalNs, this.#probeType);
@@ -129,11 +133,17 @@ export class LoadBalancer {
 
   #check(port: EndpointPort): void {
     const { reaches, healthCheck = this.kind === 'virtualIP' ? 'none' : 'readyz' } = this.#options;
-    const { endpoint, index } = port;
+    const { endpoint } = port;
     if (reaches?.(endpoint.networkHost) === false) return;
-    if (healthCheck === 'none') this.#answers[index] = true;
-    else if (healthCheck === 'tcp') this.#answers[index] = endpoint.isListening;
-    else if (endpoint.isListening) endpoint.handle(this.#request(port));
+    if (healthCheck === 'none') this.#onAnswer(port, true);
+    else if (healthCheck !== 'tcp' && endpoint.isListening) endpoint.handle(this.#request(port));
+    else this.#onAnswer(port, endpoint.isListening);
+  }
+
+  #onAnswer(port: EndpointPort, answer: boolean): void {
+    const isProxy = this.connectRetries > 0;
+    this.#answers[port.index] = isProxy ? null : answer;
+    if (isProxy) this.#judge(port, answer);
   }
 
   /** The new holder does not know the old connections, and resets them. */
@@ -169,7 +179,7 @@ export class LoadBalancer {
       connection: -1,
       sink: null,
       respond: (result: ApiResult) => {
-        if (sim.nowNs <= deadlineNs) this.#answers[port.index] = result.code === 200;
+        if (sim.nowNs < deadlineNs) this.#onAnswer(port, result.code === 200);
       },
     };
   }

@@ -50,6 +50,20 @@ test('an unreachable server keeps its sessions, unless the balancer closes them'
   }
 });
 
+// Refused at 1, 2 and 3 s. Checks without an answer last from 1 to 2, 3 to 4 and 5 to 6 s.
+test('a proxy removes a silent server later than one that refuses', () => {
+  for (const isSilent of [false, true]) {
+    const c = balanced({ connectRetries: 1, healthThreshold: 3, reaches: () => !isSilent });
+    const [port] = c.library.transport.connections.ports;
+    const removedNs = (isSilent ? 6 : 3) * S;
+    c.endpoints[0].crash();
+    c.run(removedNs - S / 10);
+    assert.ok(port.isHealthy);
+    c.run(removedNs + S / 10);
+    assert.ok(!port.isHealthy);
+  }
+});
+
 test('an idle timeout ends connections only if it is shorter than the ping interval', () => {
   for (const seconds of [20, 50]) {
     const c = balanced({ idleTimeoutNs: seconds * S });

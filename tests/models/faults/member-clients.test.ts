@@ -44,12 +44,12 @@ test('the partition of a member spares API servers, and that of its host does no
   assert.equal(clientsOfSecond('20s', { partition: 'control-plane/1' }), 1);
 });
 
-test('a watched leader hands over at once only with TLS', () => {
-  for (const tls of [true, false])
-    assert.equal(
-      etcdAfter('2s', [{ at: '1s', restart: 'etcd/0' }], { tls }).elections,
-      Number(tls),
-    );
+test('a watched leader hands over at once only with TLS, and before 3.5.18', () => {
+  const elections = (version: string, tls: boolean): number =>
+    etcdAfter('2s', [{ at: '1s', restart: 'etcd/0' }], { version, tls }).elections;
+  assert.equal(elections('3.5.17', true), 1);
+  assert.equal(elections('3.5.17', false), 0);
+  assert.equal(elections('3.5.18', true), 0);
 });
 
 test('from 3.6.11, a member can be added while another is down', () => {
