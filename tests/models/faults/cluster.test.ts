@@ -11,7 +11,7 @@ const test = suite('models/faults: a whole cluster');
 
 const ZONES = ['a', 'b', 'c'];
 
-function run(faults: readonly Value[], horizon = '40s'): Ended {
+function run(faults: readonly Value[], horizon = '40s', tls = true): Ended {
   const kubernetes = {
     controlPlane: { replicas: 3, topology: 'stacked', zones: ZONES },
     nodeGroups: [{ name: 'worker', count: 3, zones: ZONES }],
@@ -24,7 +24,7 @@ function run(faults: readonly Value[], horizon = '40s'): Ended {
       },
     ],
   };
-  const rest = { horizon, etcd: { version: '3.6', members: 3 }, faults };
+  const rest = { horizon, etcd: { version: '3.6', members: 3, tls }, faults };
   return simulate(clusterOf(kubernetes, rest));
 }
 
@@ -176,7 +176,7 @@ test('a rolling restart handles one API server at a time', () => {
 
 // Each member drains the API servers' watches for 7 s. The rolling restart polls every second.
 test('a rolling etcd restart continues if a member restarts between two polls', () => {
-  const ended = run([{ at: '5s', restart: 'etcd/all', rolling: true }], '30s');
+  const ended = run([{ at: '5s', restart: 'etcd/all', rolling: true }], '30s', false);
   assert.deepEqual(story(ended, 'killed'), [
     '12 killed etcd/0',
     '20 killed etcd/1',

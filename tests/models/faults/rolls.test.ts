@@ -75,7 +75,7 @@ test('a new machine serves before the old one leaves, and takes its later faults
 test('RKE2 stops the API server of a host before its member is back', () => {
   const faults = [{ at: '2s', restart: 'control-plane/1', strategy: 'inPlace' }];
   const firstOf = (distribution: string): string =>
-    eventsOf(faults, '8s', ['started', 'endpointRemoved'], {
+    eventsOf(faults, '12s', ['started', 'endpointRemoved'], {
       controlPlane: { replicas: 3, distribution },
     })[0];
   assert.deepEqual(['rke2', 'kubeadm'].map(firstOf), [

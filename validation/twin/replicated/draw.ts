@@ -71,7 +71,11 @@ export function draw(seed: string): Plain {
     etcd: { version: '3.6.14', members: 3 },
     kubernetes: {
       version: '1.34',
-      controlPlane: { ...MACHINE, replicas: 3, etcdEndpoints: dice.pick(['local', 'local', 'all']) },
+      controlPlane: {
+        ...MACHINE,
+        replicas: 3,
+        etcdEndpoints: dice.pick(['local', 'local', 'all']),
+      },
       kubeAPIServer: apiServerOf(dice),
       kubeControllerManager: { replicas: 2 },
       kubeScheduler: { replicas: 2 },

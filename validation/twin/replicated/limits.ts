@@ -111,7 +111,7 @@ function clientRefusals(kubernetes: KubernetesScenario): string[] {
 
 /** The refusals that do not depend on the installed programs. */
 export function scenarioRefusals({ etcd, kubernetes, faults, horizonNs }: Scenario): string[] {
-  const { apiServer, controllerManager, scheduler, distribution, written } = kubernetes!;
+  const { apiServer, controllerManager, scheduler, distribution } = kubernetes!;
   const found = [
     ...clientRefusals(kubernetes!),
     ...faults.flatMap((fault) => faultRefusals(fault, horizonNs)),
@@ -122,11 +122,9 @@ export function scenarioRefusals({ etcd, kubernetes, faults, horizonNs }: Scenar
   if (!isStacked || etcd.members.length !== apiServer.replicas.length)
     found.push('etcd.members: the rig needs one member on each control-plane host');
   if (distribution !== undefined) found.push('distribution: the rig has only kubeadm');
-  const isKubeadm = Object(written.controlPlane).distribution === 'kubeadm';
-  const retries = apiServer.paths?.connectRetries ?? Number(isKubeadm);
   if (apiServer.loadBalancer !== 'loadBalancer')
     found.push(`kubeAPIServer.loadBalancer: the rig has no ${apiServer.loadBalancer}`);
-  else if (retries === 0)
+  else if (apiServer.paths?.connectRetries === 0)
     found.push(
       'kubeAPIServer.connectRetries: HAProxy cannot pass connections through. Set it to 1',
     );
