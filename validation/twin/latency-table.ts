@@ -42,21 +42,26 @@ function compared(recording: Recording) {
   return { setting, blind: worstOf(predicted), current: worstOf(figures) };
 }
 
-const cases = [...recordings()]
-  .filter(([name]) => name.includes('-storage-'))
-  .map(([, recording]) => compared(recording))
-  .sort((a, b) => +a.setting[0] - +b.setting[0]);
-const score = (side: 'blind' | 'current'): string =>
-  `${cases.filter((one) => one[side].every(isWithin)).length} of ${cases.length}`;
+function writeTable(title: string, batch: string): void {
+  const cases = [...recordings()]
+    .filter(([name]) => name.startsWith(`${batch}-storage-`))
+    .map(([, recording]) => compared(recording))
+    .sort((a, b) => +a.setting[0] - +b.setting[0]);
+  const score = (side: 'blind' | 'current'): string =>
+    `${cases.filter((one) => one[side].every(isWithin)).length} of ${cases.length}`;
 
-tableWriter(PAGE, 'validation/twin/latency-table.ts')(
-  'slow storage',
-  ['fsync', 'round trip', 'keys compacted', 'real p50', 'real p99', 'blind p50, p99', 'current'],
-  [
-    ...cases.map(({ setting, blind, current }) => [
-      ...setting,
-      ...[blind, current].map((ratios) => ratios.map(cell).join(', ')),
-    ]),
-    ['within tolerance', '', '', '', '', score('blind'), score('current')],
-  ],
-);
+  tableWriter(PAGE, 'validation/twin/latency-table.ts')(
+    title,
+    ['fsync', 'round trip', 'keys compacted', 'real p50', 'real p99', 'blind p50, p99', 'current'],
+    [
+      ...cases.map(({ setting, blind, current }) => [
+        ...setting,
+        ...[blind, current].map((ratios) => ratios.map(cell).join(', ')),
+      ]),
+      ['within tolerance', '', '', '', '', score('blind'), score('current')],
+    ],
+  );
+}
+
+writeTable('slow storage', 'second');
+writeTable('first slow storage', 'blind');

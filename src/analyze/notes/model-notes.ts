@@ -197,7 +197,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       kind: 'slow-fsync',
       applies: disks.some((disk) => quantile(disk.fsync, 0.5) > VALIDATED.fsyncNs),
       bias: 'optimistic',
-      text: 'The median fsync is above the validated 60 ms. A real p99 can be twice as high.',
+      text: 'The median fsync is above the validated 60 ms. In a compaction, a real p99 can be six times as high, and writes can time out.',
     },
     {
       kind: 'variable-fsync',
