@@ -4,7 +4,7 @@
  */
 
 import type { Simulation, Stream } from '../../engine/core/index.ts';
-import { FAULT_ENDED, faultLengthNs } from '../../spec/objects/index.ts';
+import { FAULT_ENDED, faultLengthNs, isHostRoll } from '../../spec/objects/index.ts';
 import type { FaultScenario } from '../../spec/scenario/index.ts';
 import { LoadSteps } from '../workload/index.ts';
 import { planSnapshots, watchRestores } from './disaster.ts';
@@ -101,7 +101,7 @@ export class FaultDriver {
     world.ctx.metrics.health.check(this.#sim.nowNs);
     const more = fault.everyNs > 0 && occurrence < Math.min(fault.times, OCCURRENCES_MAX);
     if (more) this.#sim.schedule(fault.everyNs, this.#beginType, index, occurrence + 1);
-    if (this.#steps.order.isAwaited('fault', fault.name))
+    if (isHostRoll(fault.action) || this.#steps.order.isAwaited('fault', fault.name))
       this.#after(faultLengthNs(fault), () => runScript(this.#reportEnd(fault), world));
   }
 

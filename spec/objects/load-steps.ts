@@ -17,7 +17,7 @@ export function stepName(load: { readonly name: string; readonly measuredAs?: st
   return load.measuredAs ?? load.name;
 }
 
-/** The event at the end of a fault that an `after` names. */
+/** The event at the end of a roll of hosts, or of a fault that an `after` names. */
 export const FAULT_ENDED = 'fault ended';
 
 export type OrderedKind = 'load' | 'fault';

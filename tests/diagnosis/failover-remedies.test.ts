@@ -25,7 +25,8 @@ test('a roll gets both shutdown flags first, and no election timeout', () => {
   assert.doesNotMatch(advised({ restart: 'control-plane/0' }).join(), /election-timeout/);
 });
 
-test('all endpoints are advised for a dead member, but not for a paused one', () => {
+test('all endpoints are advised for a dead member, but not for a paused or removed one', () => {
+  assert.doesNotMatch(advised({ removeMember: 'etcd/1' }).join(), /etcdEndpoints/);
   assert.match(advised({ kill: 'etcd/1' }).join(), /closeSessions.*etcdEndpoints=all/);
   assert.doesNotMatch(advised({ pause: 'etcd/1' }).join(), /etcdEndpoints/);
 });

@@ -37,10 +37,21 @@ function missOf(harm: Check): Move[] {
   return [{ measure: { kind: harm.measure, signal: { kind, subject } }, unit: 's', ...values }];
 }
 
+function losesLease({ run }: OneRun): boolean {
+  return run.metrics.waits?.stops.some(({ kind }) => kind === 'leader-lease') ?? false;
+}
+
+/** A roll restarts a leader once or several times, depending on which standby wins. */
+function isFailover({ measure }: Move): boolean {
+  return measure.kind === 'ill' && measure.signal.kind === 'leaders';
+}
+
 /** The most important first. */
 export function harms(before: OneRun, after: OneRun): Move[] {
   const [earlier, now] = [before, after].map((side) => ({ ...side, runs: [side.run] }));
+  const savesLeases = losesLease(before) && !losesLease(after);
   return harmsAmong(judgeSides(earlier, now, LIMITS))
     .flatMap(missOf)
+    .filter((move) => !(savesLeases && isFailover(move)))
     .sort((a, b) => ORDER.indexOf(a.measure.kind) - ORDER.indexOf(b.measure.kind));
 }

@@ -1,4 +1,5 @@
 /** Lists what disturbed a run, and when each disturbance ended. */
+import { FAULT_ENDED, isHostRoll } from '../../../spec/objects/index.ts';
 import type { EventRow } from '../../../engine/metrics/index.ts';
 import type { AgentScenario, FaultAction, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
@@ -18,9 +19,11 @@ const PASSING: readonly FaultAction['kind'][] = [
 const SUPERVISED = /^(kube-|kubelet|cloud-controller-manager|agent\/)/;
 
 function faultEndNs(row: EventRow, ends: readonly EventRow[], { faults }: Scenario): number | null {
-  const over = ends.find(({ subject, timeNs }) => subject === row.subject && timeNs > row.timeNs);
   const fault = faults.find(({ name }) => name === row.subject);
-  if (over !== undefined || fault === undefined) return over?.timeNs ?? null;
+  const isRoll = fault !== undefined && isHostRoll(fault.action);
+const end = isRoll ? FAULT_ENDED : 'fault over';
+  const over = ends.find(({ kind, subject, timeNs }) => kind === end && subject === row.subject && timeNs > row.timeNs);
+  if (over !== undefined || isRoll || fault === undefined) return over?.timeNs ?? null;
   const { action, forNs } = fault;
   if (forNs < Infinity) return row.timeNs + forNs;
   if (action.kind !== 'kill') return PASSING.includes(action.kind) ? row.timeNs : null;
@@ -46,7 +49,7 @@ function agentTriggers({ name, start, process, relistNs, calls }: AgentScenario)
 /** In the order of their starts. What holds from the first instant is no trigger. */
 export function triggersOf(scenario: Scenario, { metrics, simulatedNs }: RunResult): Trigger[] {
   const { load = [], agents = [] } = scenario.kubernetes ?? {};
-  const ends = metrics.events.filter(({ kind }) => kind === 'fault over');
+  const ends = metrics.events.filter(({ kind }) => kind === 'fault over' || kind === FAULT_ENDED);
   const faults = metrics.events
     .filter(({ kind }) => kind === 'fault')
     .map(

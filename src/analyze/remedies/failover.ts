@@ -69,6 +69,23 @@ function healthChecks(server: ApiServerScenario): Remedy[] {
   ];
 }
 
+/** Nothing closes a connection through the Service, so the health checks do not help pods. */
+function podsThroughBalancer({ apiServer, agents, operators = [] }: KubernetesScenario): Remedy[] {
+  const hasChecks = ['loadBalancer', 'virtualIP'].includes(apiServer.loadBalancer);
+  const usesService = apiServer.paths?.podPath !== 'loadBalancer';
+  if (!hasChecks || !usesService || agents.length + operators.length === 0) return [];
+  return [
+    {
+      setting: 'the API address of operators and agents',
+      from: 'the kubernetes Service',
+      to: "the cluster's endpoint",
+      unit: '1',
+      set: [`${API}.podPath=loadBalancer`],
+      steps: ['Set KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT in their pods.'],
+    },
+  ];
+}
+
 function allMembers({ apiServer, distribution }: KubernetesScenario): Remedy[] {
   const isLocal = apiServer.replicas.some(({ etcdMembers }) => etcdMembers.length === 1);
   // The other distributions write this flag themselves.
@@ -125,10 +142,13 @@ export function failoverRemedies(
   if (apiServer.replicas.length === 1 || !(hitsServer || hitsMember)) return [];
   const isPlanned = action.kind === 'restart' && action.graceful;
   const isSilent = action.kind === 'pause' || action.kind === 'partition';
+  // A list of members in a flag goes stale when they leave.
+  const removes = action.kind === 'removeMember' || (action.kind === 'restart' && action.strategy === 'replace');
   const all = [
     ...(hitsServer && isPlanned ? gracefulShutdown(apiServer) : []),
     ...healthChecks(apiServer),
-    ...(hitsMember && !isSilent ? allMembers(kubernetes) : []),
+    ...(hitsMember && !isSilent && !removes ? allMembers(kubernetes) : []),
+    ...(isPlanned && !removes ? [] : podsThroughBalancer(kubernetes)),
     ...(hitsServer && !forLeases ? [...connectRetries(apiServer), ...goaway(apiServer)] : []),
   ];
   return all.filter((one) => canFollow(one, scenario)).map((one) => installed(one, scenario));

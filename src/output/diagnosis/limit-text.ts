@@ -101,6 +101,10 @@ export function stopText(limit: BindingLimit): string {
   const { kind, count, consumer } = limit;
   const at = `at ${formatSeconds((limit.atNs ?? 0) / NS_PER_S)}`;
   const when = count > 1 ? `${formatCount(Math.ceil(count))} times, first ${at}` : at;
+  const whenLost =
+    limit.instances > 1 && count > 1
+      ? `${at} (${formatCount(Math.ceil(count))} lost leases in all)`
+      : when;
   switch (kind) {
     case 'etcd-quota':
       return `etcd reached its quota (NOSPACE) ${at}, and rejects writes`;
@@ -109,9 +113,9 @@ export function stopText(limit: BindingLimit): string {
     case 'election-timeout':
       return `etcd elected a new leader ${when}, because a member heard no heartbeat in time`;
     case 'leader-lease':
-      return `${processOf(limit)} lost its leader lease and exited ${when}`;
+      return `${processOf(limit)} lost its leader lease and exited ${whenLost}`;
     case 'silent-connection':
-      return `${processOf(limit)} lost its leader lease ${when}, because its connection to an API server was silent. A client notices that only after 45 s`;
+      return `${processOf(limit)} lost its leader lease ${whenLost}, because its connection to an API server was silent. A client notices that only after 45 s`;
     case 'reconcile-loop':
       return `${processOf(limit)} triggers itself without end from ${at.slice(3)}: each reconcile makes a write that starts the next`;
     case 'probe':
