@@ -115,6 +115,7 @@ const LOADS: readonly (readonly [load: string, fault: string, loss: Shape<Loss>,
     COMMANDS,
     'kubernetes.controlPlane.replicas=2',
     'kubernetes.kubeAPIServer.loadBalancer=loadBalancer',
+    'kubernetes.kubeAPIServer.connectRetries=0',
   ],
   [
     'create: { service: LoadBalancer }',

@@ -1,6 +1,7 @@
 /** Lists what disturbed a run, and when each disturbance ended. */
-import { FAULT_ENDED, isHostRoll } from '../../../spec/objects/index.ts';
+
 import type { EventRow } from '../../../engine/metrics/index.ts';
+import { FAULT_ENDED, isHostRoll } from '../../../spec/objects/index.ts';
 import type { AgentScenario, FaultAction, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Trigger } from './types.ts';
@@ -21,8 +22,10 @@ const SUPERVISED = /^(kube-|kubelet|cloud-controller-manager|agent\/)/;
 function faultEndNs(row: EventRow, ends: readonly EventRow[], { faults }: Scenario): number | null {
   const fault = faults.find(({ name }) => name === row.subject);
   const isRoll = fault !== undefined && isHostRoll(fault.action);
-const end = isRoll ? FAULT_ENDED : 'fault over';
-  const over = ends.find(({ kind, subject, timeNs }) => kind === end && subject === row.subject && timeNs > row.timeNs);
+  const end = isRoll ? FAULT_ENDED : 'fault over';
+  const over = ends.find(
+    ({ kind, subject, timeNs }) => kind === end && subject === row.subject && timeNs > row.timeNs,
+  );
   if (over !== undefined || isRoll || fault === undefined) return over?.timeNs ?? null;
   const { action, forNs } = fault;
   if (forNs < Infinity) return row.timeNs + forNs;

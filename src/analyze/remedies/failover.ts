@@ -143,7 +143,8 @@ export function failoverRemedies(
   const isPlanned = action.kind === 'restart' && action.graceful;
   const isSilent = action.kind === 'pause' || action.kind === 'partition';
   // A list of members in a flag goes stale when they leave.
-  const removes = action.kind === 'removeMember' || (action.kind === 'restart' && action.strategy === 'replace');
+  const removes =
+    action.kind === 'removeMember' || (action.kind === 'restart' && action.strategy === 'replace');
   const all = [
     ...(hitsServer && isPlanned ? gracefulShutdown(apiServer) : []),
     ...healthChecks(apiServer),

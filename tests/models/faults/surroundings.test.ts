@@ -238,6 +238,7 @@ test('the autoscaler backs off a group for five minutes after a failed scale-up'
 test('a dead backend behind a balancer without health checks refuses its share of dials', () => {
   const kubernetes = {
     controlPlane: { replicas: 3 },
+    kubeAPIServer: { connectRetries: 0 },
     load: [{ name: 'ask', start: '2s', kubectl: 'get nodes', every: '1s' }],
   };
   const fault = { at: '20s', deadBackend: 'kube-apiserver/1', for: '60s' };
