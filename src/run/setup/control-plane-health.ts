@@ -41,8 +41,8 @@ function etcdOf({ name, health }: EtcdCluster): Component {
 
 /** A machine that joins or leaves is not missed. */
 function hostsOf(replicas: readonly { readonly process: { readonly host: Host } }[]): string[] {
-  return replicas.flatMap(({ process: { host } }) =>
-    host.presence === 'present' ? host.name : [],
+  return replicas.flatMap(({ process }) =>
+    process.host.presence === 'present' ? process.host.name : [],
   );
 }
 
