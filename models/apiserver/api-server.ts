@@ -269,10 +269,16 @@ export class ApiServer implements ApiEndpoint {
     if (this.state !== 'running' || this.#stopping) return;
     this.#stopping = true;
     this.#identity.stop();
-    const leaveNs = this.storage.etcdHealthy ? 0 : LEAVE_NS_MAX;
-    const delayNs = Math.max(this.#shared.scenario.shutdownDelayNs, leaveNs);
-    this.#timers.after(delayNs, () => this.#beginDrain());
+    this.#leaveEndpoints(0);
     for (const listener of this.#shutdownListeners) listener();
+  }
+
+  /** The server serves until it has deleted its endpoint's lease in etcd, or has given that up. */
+  #leaveEndpoints(waitedNs: number): void {
+    if ((this.storage.etcdHealthy && this.storage.isConnected) || waitedNs >= LEAVE_NS_MAX) {
+      const leftNs = Math.max(0, this.#shared.scenario.shutdownDelayNs - waitedNs);
+      this.#timers.after(leftNs, () => this.#beginDrain());
+    } else this.#timers.after(NS_PER_S, () => this.#leaveEndpoints(waitedNs + NS_PER_S));
   }
 
   /** Models SIGKILL, an OOM kill or power loss: connections are reset without responses. */

@@ -62,7 +62,7 @@ export function createClientPaths(
   const service = new ServiceEndpoints(library.ctx, ports, (i) => servers.replicas[i].isReady);
   for (const [index, server] of servers.replicas.entries()) {
     server.onShutdown(() => {
-      if (server.storage.etcdHealthy) service.leave(index);
+      if (server.storage.etcdHealthy && server.storage.isConnected) service.leave(index);
     });
   }
   routes.set('service', service);

@@ -72,6 +72,12 @@ test('a new machine serves before the old one leaves, and takes its later faults
   ]);
 });
 
+test('an API server that stops together with its member cannot leave the Service', () => {
+  const removals = (restart: string): number =>
+    eventsOf([{ at: '1s', restart }], '3s', ['endpointRemoved']).length;
+  assert.deepEqual(['kube-apiserver/1', 'control-plane/1'].map(removals), [1, 0]);
+});
+
 test('RKE2 stops the API server of a host before its member is back', () => {
   const faults = [{ at: '2s', restart: 'control-plane/1', strategy: 'inPlace' }];
   const firstOf = (distribution: string): string =>
