@@ -1,11 +1,14 @@
 /** Compares the model with the recorded real results in validation/twin/cases. */
 import * as assert from 'node:assert/strict';
-import { suite } from 'uvu';
 import { differences } from '../../validation/twin/compare.ts';
 import { recordings } from '../../validation/twin/recordings.ts';
 import { replay } from '../../validation/twin/trial.ts';
+import { twoLevelSuite } from '../support/level.ts';
 
-const test = suite('twin: recorded cases');
+const test = twoLevelSuite('twin: recorded cases', {
+  fullOnly: ['replicated-'],
+  except: ['lost-host-remedy'],
+});
 
 for (const [name, recording] of recordings()) {
   if (!name.startsWith('cases/')) continue;

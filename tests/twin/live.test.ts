@@ -13,7 +13,9 @@ import { assertNames } from '../support/names.ts';
 
 process.env.TWIN_ALLOW_BUSY = '1';
 
-const all = twoLevelSuite('twin: real programs', { fullOnly: ['a replaced member', 'killed rig'] });
+const all = twoLevelSuite('twin: real programs', {
+  fullOnly: ['a replaced member', 'a lost host', 'killed rig'],
+});
 const test = process.env.KUBERNETES_BIN === undefined ? all.skip : all;
 const HEAD = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'live' } };
 const ETCD = {
@@ -34,10 +36,31 @@ const KUBERNETES = {
   },
   faults: [{ name: 'drain', at: '1s', drain: 'node/worker-0' }],
 };
+/** The host's leaders miss their deadline, and the writes on its closed sessions fail. */
+const REPLICATED = {
+  ...HEAD,
+  horizon: '30s',
+  etcd: { version: '3.4', members: 3 },
+  kubernetes: {
+    version: '1.34',
+    controlPlane: { replicas: 3 },
+    kubeAPIServer: { healthInterval: '2s', closeSessions: true },
+    nodeGroups: [{ name: 'worker', count: 2 }],
+    load: [
+      {
+        name: 'writes',
+        client: { count: 12 },
+        requests: { verb: 'create', resource: 'configmaps', rate: '4/s' },
+      },
+    ],
+  },
+  faults: [{ at: '4s', partition: 'control-plane/0' }],
+};
 
 for (const [name, scenario] of Object.entries({
   'a replaced member': ETCD,
   'a drain': KUBERNETES,
+  'a lost host': REPLICATED,
 })) {
   test(`${name} ends as in the model`, async () => {
     const { figures } = await trial(scenario, ({ tier }) => tier === 'outcomes');

@@ -11,7 +11,7 @@ const IDLE_NS_MAX = 86_400e9;
 const ms = (ns: number): string => `${Math.round(ns / 1e6)}ms`;
 
 /** What a scenario cannot set is as in the example of kubeadm's docs/ha-considerations.md. */
-export function haproxyConfig(server: ApiServerScenario, addresses: readonly string[]): string {
+function haproxyConfig(server: ApiServerScenario, addresses: readonly string[]): string {
   const { loadBalancerHealthIntervalNs: intervalNs, loadBalancerHealthThreshold: fall } = server;
   const {
     healthCheck = 'readyz',
