@@ -2,8 +2,8 @@
 import type { Scenario } from './index.ts';
 
 /**
- * Maps each control-plane host, and each process on one, to the name of its replacement. The numbers
- * continue after the highest in use. Empty if no fault adds a machine.
+ * Maps each control-plane host, and each process on one, to the name of its replacement. The
+ * numbers continue after the highest in use. Empty if no fault adds a machine.
  */
 export function surgeNames(scenario: Scenario): ReadonlyMap<string, string> {
   const { kubernetes, etcd, hosts, faults, randomFaults = [] } = scenario;

@@ -28,6 +28,7 @@ const NO_SETTINGS = anyOf(String.raw`
   kubernetes.(load|objects|crds|production|accumulation|calibration|readyzPoller)
   kubernetes.(provider|grow|uptime|heartbeatCohort|initialPlacement|clusterAutoscaler.groups)
   kubernetes.controlPlane.(distribution|topology|supervisor)
+  kubernetes.kubeAPIServer.(loadBalancer|healthCheck|connectRetries|podPath|nodePath)
   kubernetes.kubeAPIServer.(metricsLines|flowSchemas)
   kubernetes.kubeAPIServer.webhooks.(kind|resources|verbs|subresources?|\w*[nN]amespaces)
   kubernetes.kubeAPIServer.webhooks.(scope|\w+Selector)

@@ -178,7 +178,9 @@ class RemedyTrials {
     if (scenario === null) return 'skip';
     const outcome = await this.#reruns.run(scenario, 'with a remedy');
     if (outcome === null) return 'stop';
-    if (outcome === from.outcome) return 'skip';
+    // Two remedies can undo each other. Known runs cost no budget, so nothing else would end that.
+    for (let one: State | undefined = from; one !== undefined; one = one.from)
+      if (one.outcome === outcome) return 'skip';
     return { steps, outcome, causes: this.#search.causesOf(outcome), from };
   }
 }

@@ -69,8 +69,8 @@ test('a poll fails at its timeout, and the next one follows after the period', (
   assert.ok(Math.abs(Number(value) - 40 / (40 + 20 / 3)) < 0.03, `${value}`);
 });
 
-// OpenAether-infra#42 has three such upgrades of Talos, in which 1.7 to 5 % of the polls failed. Its
-// docs/upgrade.md has the poller: a loop of kubectl.
+// OpenAether-infra#42 has three such upgrades of Talos, in which 1.7 to 5 % of the polls failed.
+// Its docs/upgrade.md has the poller: a loop of kubectl.
 test('a poller with a timeout sees a rolling restart behind a slow load balancer', () => {
   const kubernetes = {
     controlPlane: { distribution: 'talos', replicas: 3, cores: 4, memory: '8GiB' },

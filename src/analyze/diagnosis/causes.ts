@@ -16,7 +16,7 @@ import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { ALL_STEPS_DONE } from '../../scenario/index.ts';
 import type { Recovery } from '../recovery/types.ts';
-import { failoverRemedies } from '../remedies/failover.ts';
+import { failoverRemedies, strandsServer } from '../remedies/failover.ts';
 import { loopBreakers } from '../remedies/loop-breakers.ts';
 import { retentionRemedies, withQuotaLifetime } from '../remedies/retention.ts';
 import type { PointSummary } from '../summary.ts';
@@ -182,9 +182,14 @@ function withFailover(cause: Cause, faults: readonly Cause[], scenario: Scenario
   const first = faults.flatMap((one) =>
     one.kind === 'fault' ? failoverRemedies(one, scenario, true) : [],
   );
-  if (first.length === 0) return cause;
-  const [remedy, ...alternatives] = [...first, ...remediesToTry([cause])];
-  return { ...cause, remedy, alternatives, needsRerun: true };
+  const isStranded = faults.some((one) => one.kind === 'fault' && strandsServer(one, scenario));
+  if (first.length === 0 && !isStranded) return cause;
+  const [remedy = null, ...alternatives] = [
+    ...first,
+    ...(isStranded ? [] : remediesToTry([cause])),
+  ];
+  const path = cause.path.map((one) => (isStranded ? { ...one, remedy: null } : one));
+  return { ...cause, path, remedy, alternatives, needsRerun: true };
 }
 
 /** `health` is worst first. */

@@ -1,6 +1,8 @@
 /** The settings that move clients from a stopping or failed API server to another one. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { flagRemedy, type Remedy } from '../../../spec/limits/index.ts';
+import { faultLengthNs } from '../../../spec/objects/index.ts';
 import type {
   ApiServerScenario,
   FaultAction,
@@ -120,6 +122,13 @@ function goaway({ goawayChance }: ApiServerScenario): Remedy[] {
   if (goawayChance > 0) return [];
   const caveat = 'It moves requests to a server that has returned, but no open watch.';
   return [{ ...flagRemedy('kube-apiserver', '0', { 'goaway-chance': '0.001' }), caveat }];
+}
+
+/** Whether a server loses its only member for good. A longer lease then delays the failover. */
+export function strandsServer({ name, dependent }: FaultCause, { faults }: Scenario): boolean {
+  const fault = faults.find((one) => one.name === name);
+  if (fault === undefined || dependent === undefined) return false;
+  return fault.action.kind !== 'restart' && faultLengthNs(fault) === 0;
 }
 
 /** With `forLeases`, only the remedies that can save a leader's lease. */

@@ -133,8 +133,7 @@ export function buildKubernetes(
   const cloud = createCloud(ctx, base, nodes);
   const components: Component[] = [...createComponents(ctx, base, plugins), ...cloud.managers];
   const { initial, ofNodes } = initialState(ctx, scenario, base, nodes, snapshots);
-  const leases = [...components, ...cloud.drivers].map((one) => one.initialLease());
-  if (cloud.autoscaler !== null) leases.push(cloud.autoscaler.initialLease());
+  const leases = initialLeases(components, cloud);
   const agents = createAgents(base, nodes);
   base.operators = createOperators(base);
   const addOns = [...agents, ...base.operators];
@@ -162,8 +161,7 @@ export function buildKubernetes(
       for (const one of components) if (one.process.isRunning) one.start(true);
       for (const one of k3s) if (one.process.isRunning) one.elector.start(true);
       nodes.start(true);
-      cloud.autoscaler?.start(true);
-      for (const driver of cloud.drivers) if (driver.process.isRunning) driver.start(true);
+      startCloudClients(cloud);
       watcher.start();
       for (const component of added) component.start(true);
       for (const load of loads) steps.start(load);
@@ -320,6 +318,20 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   };
 }
 
+type CloudParts = ReturnType<typeof createCloud>;
+
+function initialLeases(
+  components: readonly Component[],
+  { drivers, autoscaler }: CloudParts,
+): Lease[] {
+  return [...components, ...drivers, autoscaler].flatMap((one) => one?.initialLease() ?? []);
+}
+
+function startCloudClients({ autoscaler, drivers }: CloudParts): void {
+  autoscaler?.start(true);
+  for (const driver of drivers) if (driver.process.isRunning) driver.start(true);
+}
+
 function hasOrCreates(kubernetes: KubernetesScenario, resource: ResourceName): boolean {
   const { objects, load, operators } = kubernetes;
   const created = load.flatMap((one) => (one.kind === 'create' ? [one.set] : []));
@@ -410,9 +422,7 @@ class Base {
     this.health = new ClusterHealth(ctx, this.#work);
     this.lifecycleLog = new LifecycleLog(ctx, scenario.thresholds, this.health);
     this.#thresholds = scenario.thresholds;
-    this.outages = new OutageTracker(ctx.sim, () => this.library.transport.waitingSinceNs());
-    this.etcd.onCampaign(() => this.outages.onCampaign());
-    this.etcd.onLeader(() => this.outages.onElected());
+    this.outages = this.#trackOutages();
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
     for (const { resource } of kubernetes.customKinds ?? []) this.#store.resource(resource);
     this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog, ctx.metrics);
@@ -451,6 +461,13 @@ class Base {
     });
     this.paths = createClientPaths(this, this.library);
     this.invariants = this.#watchInvariants();
+  }
+
+  #trackOutages(): OutageTracker {
+    const outages = new OutageTracker(this.#ctx.sim, () => this.library.transport.waitingSinceNs());
+    this.etcd.onCampaign(() => outages.onCampaign());
+    this.etcd.onLeader(() => outages.onElected());
+    return outages;
   }
 
   #createHosts(): Map<string, Host> {
