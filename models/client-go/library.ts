@@ -238,11 +238,14 @@ export class ClientLibrary {
     const even = servers * Math.max(1, servers - 1);
     const count = Math.max(1, Math.min(even, o.qps < Infinity ? o.burst : even));
     const part = { ...o, qps: o.qps / count, burst: o.burst / count };
-    return Array.from({ length: count }, (_, i) => {
-      const dialer = this.#dialer(part);
-      dialer.turn = i / count;
-      return this.#client(part, null, dialer);
-    });
+    return Array.from({ length: count }, (_, i) => this.spreadClient(part, i / count));
+  }
+
+  /** Clients of one name whose turns are evenly spaced in [0, 1) choose different servers. */
+  spreadClient(o: ClientOptions, turn: number, process: ComponentProcess | null = null): ApiClient {
+    const dialer = this.#dialer(o);
+    dialer.turn = turn;
+    return this.#client(o, process, dialer);
   }
 
   /** @internal */

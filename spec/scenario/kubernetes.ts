@@ -78,6 +78,7 @@ export interface KubernetesScenario {
     readonly timeoutNs: number;
     readonly reconnects?: true;
   };
+  readonly canaries?: true;
   /** Objects that exist at the start. Their pods are placed within their constraints. */
   readonly objects: readonly ObjectSetScenario[];
   /** 'even': round-robin. 'afterChurn': as if a random half of the placed pods had been deleted. */

@@ -115,6 +115,33 @@ export {
   withProductionDisks,
 } from './disk-stalls.ts';
 export {
+  type ClientImpact,
+  clientImpact,
+  harmsClients,
+  IMPACT_FIGURES,
+  type ImpactChange,
+  type ImpactFigure,
+  impactChanges,
+} from './drills/client-impact.ts';
+export {
+  DETECTION_SECONDS,
+  type Drill,
+  type DrillKind,
+  drillsOf,
+  needsRun,
+  RECOVERY_SECONDS_MAX,
+  ROLL_STRATEGIES,
+  type RollStrategy,
+} from './drills/drills.ts';
+export {
+  type Failover,
+  isLatencyLimit,
+  judgeFailover,
+  RECOVERY_WINDOW_NS,
+  recoveryThresholds,
+} from './drills/failover.ts';
+export type { ReviewedDrill } from './drills/reviewed-drill.ts';
+export {
   type Comparison,
   type ErrorRow,
   errorFactor,
@@ -174,13 +201,6 @@ export {
   toleratedStallSeconds,
 } from './planning/disk-use.ts';
 export {
-  type Failover,
-  isLatencyLimit,
-  judgeFailover,
-  RECOVERY_WINDOW_NS,
-  recoveryThresholds,
-} from './planning/failover.ts';
-export {
   atTopOfForecast,
   type ComponentForecast,
   type ForecastRange,
@@ -234,6 +254,7 @@ export { hasRecovered, isNearCollapse } from './recovery/recovery.ts';
 export type { Loop, Recovery, RunRecovery, Trigger } from './recovery/types.ts';
 export { type BackWithin, backWithin } from './recovery-time.ts';
 export { defaultRemedy, restoring, settingName } from './remedies/defaults.ts';
+export { failoverRemedies } from './remedies/failover.ts';
 export { canFollow, installed } from './remedies/installation.ts';
 export { pacedLoads } from './remedies/less-load.ts';
 export { lifetimeOf } from './remedies/lifetime.ts';

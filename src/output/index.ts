@@ -45,6 +45,7 @@ export {
   trialParagraphs,
   untriedText,
 } from './diagnosis/trial-text.ts';
+export { drillVerdict } from './drills/drill-blocks.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { inWindow, thresholdValue } from './figures.ts';
@@ -58,6 +59,7 @@ export {
   formatValue,
   inWords,
 } from './format.ts';
+export { canaryChart } from './html/canary-chart.ts';
 export { causeBars } from './html/cause-bars.ts';
 export { answerPage, resultsPage } from './html/document.ts';
 export { type FrontierRow, frontierPicture } from './html/frontier.ts';

@@ -5,6 +5,7 @@ import type {
   FaultCost,
   Headroom,
   Recovery,
+  ReviewedDrill,
   ReviewFault,
   StoreGrowth,
   ThresholdResult,
@@ -30,6 +31,7 @@ import { causeText } from './diagnosis/cause-text.ts';
 import { markOf } from './diagnosis/check-rows.ts';
 import { patientText, recoveryPhrase } from './diagnosis/recovery-text.ts';
 import { untriedParagraphs } from './diagnosis/trial-text.ts';
+import { drillBlocks, drillSections, drillVerdict } from './drills/drill-blocks.ts';
 import { counted, formatBytes, formatSeconds, formatShare, formatValue } from './format.ts';
 import { headroomTable } from './plan/capacity-details.ts';
 
@@ -45,6 +47,10 @@ export interface ReviewFindings {
   readonly name: string;
   readonly command: string;
   readonly mendedSeconds: number;
+  readonly drills?: readonly ReviewedDrill[];
+  readonly hasOnlyDrills?: true;
+  /** The path of the page with the charts. */
+  readonly report?: string;
   /** Worst first. */
   readonly faults: readonly ReviewedFault[];
   /** Results with one host down; null if there is only one host. */
@@ -76,6 +82,7 @@ const WORST = 5;
 const AWAY = 0.5;
 /** Shorter downtime is ignored, because a time series with one-second rows cannot resolve it. */
 const SECONDS_MIN = 0.5;
+const DRILL_LINES = 20;
 const HEADROOM_ROWS = 6;
 const SECONDS_A_DAY = 86_400;
 
@@ -161,6 +168,7 @@ function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[
     store &&
     `${formatBytes(store.nowBytes)} now, ${formatBytes(store.writtenBytesPerSecond)}/s written`;
   return [
+    ...drillSections(findings.drills ?? []),
     section(
       'With one host down',
       headroomTable(fewer?.headroom.slice(0, HEADROOM_ROWS) ?? []),
@@ -193,7 +201,7 @@ function reviewVerdict({ faults, fewer, recoveries = [] }: ReviewFindings, singl
   );
 }
 
-export function reviewAnswer(findings: ReviewFindings): Answer {
+function designAnswer(findings: ReviewFindings): Answer {
   const { name, faults, store, mendedSeconds, command } = findings;
   const singles = faults
     .filter(({ fault, cost }) => fault.single && cost.lostAtEnd >= AWAY)
@@ -234,5 +242,32 @@ export function reviewAnswer(findings: ReviewFindings): Answer {
       sections: reviewSections(findings, worst),
       command,
     }),
+  };
+}
+
+export function reviewAnswer(findings: ReviewFindings): Answer {
+  const { name, command, drills = [], hasOnlyDrills, report } = findings;
+  const ofDrills = drillVerdict(drills);
+  const withReport = (footer = ''): string => (report ? `${footer} Report: ${report}.` : footer);
+  if (hasOnlyDrills) {
+    return {
+      verdict:
+        ofDrills ?? span('No drill applies: they need Kubernetes on your own hosts.', 'warn'),
+      diagnosis: drillBlocks(drills),
+      footer: withReport('One run each, with test clients. Other faults: --scope all.'),
+      more: 'Commands',
+      details: () => ({ title: `${name}: review`, sections: drillSections(drills), command }),
+    };
+  }
+  const design = designAnswer(findings);
+  if (drills.length === 0) return design;
+  const { verdict, diagnosis = [], screenLines = 0, footer } = design;
+  const tone = verdict.tone === 'good' || ofDrills?.tone === 'bad' ? ofDrills?.tone : undefined;
+  return {
+    ...design,
+    verdict: span(`${ofDrills?.text ?? ''} ${verdict.text}`.trim(), tone ?? verdict.tone),
+    diagnosis: [...drillBlocks(drills), ...diagnosis],
+    footer: withReport(footer),
+    screenLines: screenLines + DRILL_LINES,
   };
 }

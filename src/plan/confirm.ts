@@ -138,8 +138,8 @@ export async function simulatePlan(
 export async function failoverOutcome(
   whole: ReadScenario,
   recoverySeconds: number,
-  { study }: PlannerOptions,
+  { study, failover }: PlannerOptions,
 ): Promise<ConfirmationResult> {
-  const found = await simulateFailovers(whole, recoverySeconds, study);
+  const found = await simulateFailovers(whole, recoverySeconds, study, failover);
   return { verdict: found.diagnosis === undefined ? 'good' : 'bad', ...found };
 }

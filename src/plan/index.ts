@@ -46,7 +46,7 @@ export {
   PUBLISHED_PODS_PER_NODE,
   valueWithMargin,
 } from './margin.ts';
-export { type HostLoad, RECOVERY_SECONDS_MAX } from './peak.ts';
+export type { HostLoad } from './peak.ts';
 export { nodesFor, type PodCount, withPods } from './pod-count.ts';
 export { PROVIDERS, type Provider } from './provider.ts';
 export { answer, type Tried } from './released/capacity.ts';

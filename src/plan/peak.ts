@@ -17,8 +17,10 @@
 import {
   type ComponentCauses,
   type ComponentForecast,
+  DETECTION_SECONDS,
   forecastAt,
   type RankedCauses,
+  RECOVERY_SECONDS_MAX,
 } from '../analyze/index.ts';
 import {
   COMPONENTS,
@@ -31,10 +33,6 @@ import { type ClusterDemand, type DemandCause, totalOf } from './demand/demand.t
 import { GIB, leastFactors, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
 import { relistBytes } from './relist-memory.ts';
 
-/** The SLOs must hold again this soon. Pods tolerate an unreachable node for as long. */
-export const RECOVERY_SECONDS_MAX = 300;
-/** client-go pings a silent HTTP/2 connection after 30 s, and closes it 15 s later. */
-export const DETECTION_SECONDS = 45;
 /** An API server should start within this time, a quarter of kubeadm's start-up probe. */
 const START_SECONDS = 60;
 const { cpu: CPU_ERROR } = MODEL_ERROR;

@@ -229,6 +229,7 @@ class ClusterRun implements Run {
       timeline: end.timeline ?? null,
       ...(end.objects && { objects: end.objects }),
       demand: end.demand ?? [],
+      ...(end.canaries && { canaries: end.canaries }),
       ...(end.diskLoad && { diskLoad: end.diskLoad }),
       ...(end.benchmark && { benchmark: end.benchmark }),
       constants: [...this.#constants.entries()],

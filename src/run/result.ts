@@ -8,6 +8,8 @@ import type { OutageResult } from '../../models/faults/index.ts';
 import type { ReplicaDemand } from '../../models/machine/index.ts';
 import type {
   BenchmarkReport,
+  CanaryRecord,
+  PeriodNs,
   TimelineReport,
   WorkloadOutcome,
 } from '../../models/workload/index.ts';
@@ -72,8 +74,20 @@ export interface RunResult {
   readonly diskLoad?: DiskLoad;
   /** What the tool of a `benchmark` load has measured. */
   readonly benchmark?: BenchmarkReport;
+  /** Only with `kubernetes.canaries`. */
+  readonly canaries?: CanaryResults;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
   /** What the run met and the models leave out. Absent if empty, and in earlier versions. */
   readonly omissions?: readonly Omission[];
+}
+
+export interface CanaryResults {
+  readonly clients: readonly CanaryRecord[];
+  /** When each API server and etcd member was not ready. */
+  readonly servers: readonly {
+    readonly name: string;
+    readonly host: string;
+    readonly down: readonly PeriodNs[];
+  }[];
 }

@@ -25,7 +25,7 @@ const NO_SETTINGS = anyOf(String.raw`
   \S*.(name|version|replicas|zones?|host|clock|gaps|preset|tls|schedulerName|daemonSet)
   \S*[dD]isks?.(use|fsyncKind|profileName|assumedStalls|burstCredits)
   etcd.(members|learners|firstLeader|compactionAt|preload)
-  kubernetes.(load|objects|crds|production|accumulation|calibration|readyzPoller)
+  kubernetes.(load|objects|crds|production|accumulation|calibration|readyzPoller|canaries)
   kubernetes.(provider|grow|uptime|heartbeatCohort|initialPlacement|clusterAutoscaler.groups)
   kubernetes.controlPlane.(distribution|topology|supervisor)
   kubernetes.kubeAPIServer.(loadBalancer|healthCheck|connectRetries|podPath|nodePath)

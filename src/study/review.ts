@@ -1,4 +1,4 @@
-/** Runs `wavetank review`: one fault at a time, and the load with one host down. */
+/** Runs `wavetank review`: the drills, one fault at a time, and the load with one host down. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
@@ -9,6 +9,7 @@ import {
   headroomOf,
   lostSeconds,
   patientLoads,
+  type ReviewedDrill,
   type ReviewedService,
   type ReviewFault,
   reviewFaults,
@@ -23,6 +24,7 @@ import type { RunResult } from '../run/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
 import type { Study } from '../trial/index.ts';
 import { judgeRuns, lacksLimits } from '../trial/index.ts';
+import { type DrillChoices, reviewDrills } from './review-drills.ts';
 import { type TriedShock, tryShocks } from './review-recovery.ts';
 
 /**
@@ -71,6 +73,9 @@ export interface FewerMachines {
 }
 
 export interface Reviewed {
+  readonly drills?: readonly ReviewedDrill[];
+  /** The other parts of the review were not run, and are empty. */
+  readonly hasOnlyDrills?: true;
   readonly faults: readonly CostedFault[];
   readonly fewer: FewerMachines | null;
   readonly store: StoreGrowth | null;
@@ -81,10 +86,12 @@ export interface Reviewed {
   readonly patientLoads?: readonly string[];
 }
 
-export interface ReviewOptions {
+export interface ReviewOptions extends DrillChoices {
   /** Time to repair a failure, ns. */
   readonly recoveryTimeNs: number;
-  readonly read: ReadWith;
+  readonly scope?: 'drills' | 'all';
+  /** Called before the rest of the review, which takes longer. */
+  readonly onDrills?: (drills: readonly ReviewedDrill[]) => void;
 }
 
 export async function review(
@@ -92,7 +99,12 @@ export async function review(
   options: ReviewOptions,
   study: Study,
 ): Promise<Reviewed> {
+  const drills = await reviewDrills(scenario, options, study);
+  if (options.scope === 'drills')
+    return { drills, hasOnlyDrills: true, faults: [], fewer: null, store: null, timers: [] };
+  options.onDrills?.(drills);
   return {
+    drills,
     ...(await faultsOf(scenario, options, study)),
     fewer: await withoutOne(scenario, options, study),
     timers: timerRules(scenario),

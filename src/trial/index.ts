@@ -7,6 +7,7 @@ export {
   runUnderConstants,
   withConstants,
 } from './constants.ts';
+export { DRILL_AT_S, type DrillRun, drillFaults, runDrill } from './drill-run.ts';
 export { dependsOnChance, hasEnoughSeeds, SEED_STEPS } from './enough-seeds.ts';
 export { type Explainable, explain } from './explain.ts';
 export {

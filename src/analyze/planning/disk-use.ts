@@ -11,8 +11,8 @@ import {
 } from '../../../models/etcd/index.ts';
 import type { DiskScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import { isLatencyLimit } from '../drills/failover.ts';
 import { readExpectation } from '../verdicts/expectation.ts';
-import { isLatencyLimit } from './failover.ts';
 
 /** A write can wait for a batch in the previous WAL sync, in its own, and at the backend's lock. */
 const BATCHES_WAITED = 3;

@@ -133,7 +133,7 @@ export function strandsServer({ name, dependent }: FaultCause, { faults }: Scena
 
 /** With `forLeases`, only the remedies that can save a leader's lease. */
 export function failoverRemedies(
-  { name }: FaultCause,
+  { name }: Pick<FaultCause, 'name'>,
   scenario: Scenario,
   forLeases = false,
 ): Remedy[] {

@@ -23,13 +23,19 @@ export function withBenchmarks(command: Command, defaultNodes?: number): Command
     list('--testoverrides <file>', 'ClusterLoader2: variables, beside CL2_*'),
     new Option('--allow-skipped', 'leave skipped checks out of the verdict'),
   ];
-  if (!command.options.some(({ long }) => long === '--nodes')) {
-    const help = 'number of nodes of a bundled cluster, a scenario or a benchmark';
-    command.option('--nodes <n>', help, integerBetween(1, NODES_MAX));
-  }
+  withClusters(command, defaultNodes);
   for (const option of options) {
     if (command.options.some(({ long }) => long === option.long)) continue;
     command.addOption(option.helpGroup('kube-burner and ClusterLoader2 files:'));
+  }
+  return command;
+}
+
+/** The part of `withBenchmarks` that takes a bundled cluster and --nodes. */
+export function withClusters(command: Command, defaultNodes?: number): Command {
+  if (!command.options.some(({ long }) => long === '--nodes')) {
+    const help = 'number of nodes of a bundled cluster, a scenario or a benchmark';
+    command.option('--nodes <n>', help, integerBetween(1, NODES_MAX));
   }
   return command.hook('preAction', async () => {
     const benchmarks = new Benchmarks({ ...command.opts(), defaultNodes }, process.env);

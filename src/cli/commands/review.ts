@@ -1,18 +1,29 @@
-/** `wavetank review`: writes a one-page design review of a scenario. */
+/** `wavetank review`: runs the drills, and reviews the design of a scenario. */
 
 import { type Command, Option } from 'commander';
-import { reviewAnswer, reviewJson } from '../../output/index.ts';
+import { type ReviewedDrill, ROLL_STRATEGIES, type RollStrategy } from '../../analyze/index.ts';
+import {
+  answerPage,
+  canaryChart,
+  drillVerdict,
+  type ReviewFindings,
+  reviewAnswer,
+  reviewJson,
+} from '../../output/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { type ReadWith, review } from '../../study/index.ts';
+import { type ReadWith, type Reviewed, review } from '../../study/index.ts';
+import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { quoteCommand } from '../errors.ts';
 import type { Io } from '../io.ts';
-import { parseFile } from '../load.ts';
+import { loadScenario, parseFile } from '../load.ts';
 import {
   detailsOption,
   durationNs,
   examples,
   type Finish,
   formatOption,
+  integerBetween,
+  NODES_MAX,
   seedText,
   setOption,
   withExecutor,
@@ -20,19 +31,60 @@ import {
 import { warnOfOtherLeaders } from '../other-leaders.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { loadOne, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+import { InvalidScenario, loadOne, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
-export interface ReviewCommandOptions extends WorkbenchOptions {
+export interface ReviewCommandOptions extends WorkbenchOptions, TakesBenchmarks {
   readonly set: readonly string[];
   readonly seed?: string;
   /** Time until a lasting failure is repaired, in ns. */
   readonly recoveryTimeNs: number;
+  readonly scope?: 'drills' | 'all';
+  readonly roll?: RollStrategy;
+  readonly try?: boolean;
 }
+
+const REPORT = 'review.html';
 
 /** Keeps only the last `path=value` setting of each path. */
 function lastOfEach(set: readonly string[]): string[] {
   const pathOf = (text: string) => text.slice(0, text.indexOf('='));
   return set.filter((text, i) => !set.slice(i + 1).some((later) => pathOf(later) === pathOf(text)));
+}
+
+/** Adds the commands that repeat the review and each of its runs. */
+function findingsOf(
+  name: string,
+  { drills = [], faults, fewer, recoveries = [], ...rest }: Reviewed,
+  file: string,
+  options: ReviewCommandOptions,
+): ReviewFindings {
+  const flag = (flag: string, value?: string): string[] =>
+    value === undefined ? [] : [flag, value];
+  const words = (set: readonly string[]): string[] => [
+    file,
+    ...(options.benchmarks?.words ?? []),
+    ...lastOfEach([...options.set, ...set]).flatMap((text) => ['-s', text]),
+    ...flag('--seed', options.seed),
+  ];
+  const repeat = (set: readonly string[]): string =>
+    quoteCommand(['run', ...words(set), '--replications', '1']);
+  const mendedSeconds = options.recoveryTimeNs / 1e9;
+  const own = [
+    ...flag('--recovery-time', `${mendedSeconds}s`),
+    ...flag('--scope', options.scope),
+    ...flag('--roll', options.roll),
+    ...(options.try === undefined ? [] : [options.try ? '--try' : '--no-try']),
+  ];
+  return {
+    name,
+    command: quoteCommand(['review', ...words([]), ...own]),
+    mendedSeconds,
+    drills: drills.map((one) => ({ ...one, repeat: one.set && repeat(one.set) })),
+    faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
+    fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
+    recoveries: recoveries.map((one) => ({ ...one, repeat: repeat(one.set) })),
+    ...rest,
+  };
 }
 
 function reviewCommand(
@@ -41,34 +93,41 @@ function reviewCommand(
   io: Io,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
-    const seed = options.seed === undefined ? [] : ['--seed', options.seed];
-    const settings = (set: readonly string[]) =>
-      lastOfEach([...options.set, ...set]).flatMap((text) => ['-s', text]);
-    const read: ReadWith = (set) =>
-      parseFile(file, { set: [...options.set, ...set], seed: options.seed }).scenario;
-    const scenario = loadOne('review', file, { set: options.set, seed: options.seed }, io);
+    const { set, seed, recoveryTimeNs, roll, benchmarks, out } = options;
+    const isBundled = benchmarks?.bundledText(file) !== undefined;
+    // Without `benchmarks`, a file that runs a benchmark is refused.
+    const source = loadScenario(
+      file,
+      { set, seed, benchmarks: isBundled || benchmarks?.nodes ? benchmarks : undefined },
+      io,
+    );
+    if (source === null) throw new InvalidScenario();
+    const scenario = loadOne('review', file, { set, seed, source }, io);
+    const read: ReadWith = (more) =>
+      parseFile(file, { set: [...set, ...more], seed, source }).scenario;
     warnOfOtherLeaders(scenario, io);
-    const {
-      faults,
-      fewer,
-      recoveries = [],
-      ...rest
-    } = await review(scenario, { recoveryTimeNs: options.recoveryTimeNs, read }, study);
-    const repeat = (set: readonly string[]) =>
-      quoteCommand(['run', file, ...settings(set), ...seed, '--replications', '1']);
-    const recovery = ['--recovery-time', `${options.recoveryTimeNs / 1e9}s`];
-    const findings = {
-      name: scenario.name,
-      command: quoteCommand(['review', file, ...settings([]), ...seed, ...recovery]),
-      mendedSeconds: options.recoveryTimeNs / 1e9,
-      faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
-      fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
-      recoveries: recoveries.map((one) => ({ ...one, repeat: repeat(one.set) })),
-      ...rest,
+    const { scope = isBundled ? 'drills' : 'all' } = options;
+    const onDrills = (drills: readonly ReviewedDrill[]): void => {
+      const verdict = drillVerdict(drills);
+      if (verdict !== undefined) io.err(`${verdict.text} Other faults follow.\n`);
     };
+    const choices = { recoveryTimeNs, read, roll, scope, tries: options.try, onDrills };
+    const findings = findingsOf(
+      scenario.name,
+      await review(scenario, choices, study),
+      file,
+      options,
+    );
+    const pictures = (findings.drills ?? []).flatMap(({ drill, timeline }) =>
+      timeline ? canaryChart(`Hosts and clients: ${drill.name}`, timeline, timeline.seconds) : [],
+    );
     const json = reviewJson(findings);
-    writeStudyFiles(options.out, [{ name: 'review.json', text: json }]);
-    return { answers: [reviewAnswer(findings)], json: () => json };
+    writeStudyFiles(out, [
+      { name: 'review.json', text: json },
+      { name: REPORT, text: answerPage(reviewAnswer(findings), pictures) },
+    ]);
+    const answer = reviewAnswer({ ...findings, report: `${out}/${REPORT}` });
+    return { answers: [answer], json: () => json };
   });
 }
 
@@ -80,23 +139,39 @@ export function define(command: Command, io: Io, finish: Finish): void {
   };
   command
     .description(
-      'Simulates common faults one at a time. Reports single points of failure, capacity ' +
+      'Shows what clients feel in four drills: a roll of the hosts, a crashed host, a frozen ' +
+        'host and a lost zone. Also reports single points of failure, capacity ' +
         'with one host down, the time until the etcd quota is full, inconsistent timeouts, ' +
         'the faults with the most downtime, and the recovery from a stall and from a herd.',
     )
-    .argument('<file>', 'scenario')
+    .argument('<file>', 'scenario, or the bundled cluster light, typical or heavy')
+    .option('--nodes <n>', 'number of nodes', integerBetween(1, NODES_MAX))
+    .addOption(
+      new Option(
+        '--scope <part>',
+        'by default all for a file, drills for a bundled cluster',
+      ).choices(['drills', 'all']),
+    )
+    .addOption(
+      new Option('--roll <strategy>', 'how hosts are rolled; by default in place').choices(
+        ROLL_STRATEGIES,
+      ),
+    )
+    .option('--try', 'try remedies for the drills, however long that takes')
+    .option('--no-try', 'do not try remedies')
     .addOption(setOption())
     .option('--seed <text>', "override the scenario's random seed", seedText)
     .addOption(recoveryTime('--recovery-time'))
     .addOption(recoveryTime('--mended').hideHelp())
     .addOption(detailsOption())
     .addOption(formatOption())
-    .option('--out <dir>', 'directory for review.json and the runs', 'results/review');
-  withExecutor(command)
+    .option('--out <dir>', 'directory for review.json, review.html and the runs', 'results/review');
+  withExecutor(withClusters(command))
     .addHelpText(
       'after',
       examples([
         ['review my.yaml', 'review a design'],
+        ['review light --nodes 10', 'is an upgrade, or the loss of a host, safe?'],
         ['review my.yaml --recovery-time 2h -o markdown', 'slow repairs, as Markdown'],
       ]),
     )

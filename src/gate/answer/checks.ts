@@ -61,6 +61,7 @@ const PASS_WEIGHTS = {
   memory: 2,
   cpu: 2,
   health: 1,
+  clients: 1,
   headroom: 1,
   work: -1,
   stall: -1,
@@ -99,6 +100,7 @@ function thresholdCheck({ axes, threshold }: Checked, report: CheckReport): Gate
 function changeWeight({ verdict, facts, before, after }: CheckedChange): GateCheck['weight'] {
   if (verdict === 'pass') return [PASS_WEIGHTS[facts?.kind ?? 'figure'], 0];
   if (facts?.kind === 'stall') return [WEIGHTS.outage, 0];
+  if (facts?.kind === 'clients') return [WEIGHTS.health, 0];
   if (facts?.kind === 'work') return [WEIGHTS.work, 0];
   if (facts?.kind === 'headroom') return [WEIGHTS.headroom, facts.of === 'pending' ? 0 : 1];
   if (facts?.kind === 'health') {
@@ -162,6 +164,7 @@ export function causeOf(
   if (facts?.kind === 'headroom') return { cause: '', remedy: `${ACCEPT} headroom=any.` };
   if (facts?.kind === 'stall')
     return { cause: '', remedy: `${stallRemedy(facts)} ${ACCEPT} health=any.`.trim() };
+  if (facts?.kind === 'clients') return { cause: '', remedy: `${ACCEPT} health=any.` };
   if (point === undefined) return { cause: '', remedy: '' };
   const own = diagnosisOf(point);
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];

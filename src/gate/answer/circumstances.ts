@@ -8,5 +8,8 @@ export const CIRCUMSTANCES: Readonly<Record<string, string>> = {
   'exercise=outage': 'while the webhook is down',
   'exercise=refusal': 'while the webhook refuses connections',
   'exercise=crash': 'after a host crash',
+  'exercise=roll': 'when the hosts are rolled',
+  'exercise=freeze': 'when a host freezes',
+  'exercise=zone': 'after the loss of a zone',
   'exercise=stall': 'after a disk stall',
 };

@@ -285,7 +285,7 @@ function acceptText({ change }: GateCheck, remedy: string): string {
     return `If this is intended, accept it with --max-change ${percent}%.`;
   }
   const isSpare = facts?.kind === 'health' && facts.measure === 'spare';
-  return isSpare || ['cpu', 'memory', 'headroom', 'stall'].includes(facts?.kind ?? '')
+  return isSpare || ['cpu', 'memory', 'headroom', 'stall', 'clients'].includes(facts?.kind ?? '')
     ? remedy
     : '';
 }

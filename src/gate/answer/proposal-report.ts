@@ -22,7 +22,10 @@ export type ExerciseWay =
   | 'rollout'
   | 'outage'
   | 'refusal'
+  | 'roll'
   | 'crash'
+  | 'freeze'
+  | 'zone'
   | 'stall'
   | 'scaling'
   | `unfinished-${'rollout' | 'scaling'}`

@@ -1,5 +1,6 @@
 /** One way to try a change, and the parts that several exercises share. */
 
+import type { DrillKind } from '../../analyze/index.ts';
 import { type JsonMap, listOf, textOf } from '../../import/index.ts';
 import { parseUnit, type Scenario } from '../../scenario/index.ts';
 import { workersOf } from '../cluster/cluster.ts';
@@ -36,7 +37,8 @@ export interface Exercise {
    * - `standard`: the cluster's own load and one fixed load.
    * - `rollout`: the change is applied to the running baseline.
    * - `outage`, `refusal`: the changed webhooks do not respond, or refuse connections.
-   * - `crash`, `stall`: the leaders' host crashes, or the disks of etcd stall.
+   * - `roll`, `crash`, `freeze`, `zone`: the drills.
+   * - `stall`: the disks of etcd stall.
    */
   readonly kind:
     | 'steady'
@@ -44,7 +46,7 @@ export interface Exercise {
     | 'rollout'
     | 'outage'
     | 'refusal'
-    | 'crash'
+    | DrillKind
     | 'stall'
     | RoutineKind;
   /** Adds the exercise to one side's scenario. */

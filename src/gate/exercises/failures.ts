@@ -1,10 +1,12 @@
 /** The exercises in which something fails: a webhook, a host or the disks of etcd. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { DrillKind } from '../../analyze/index.ts';
 import { type JsonMap, mapOf } from '../../import/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { firstWorker } from '../cluster/cluster.ts';
 import { itemsAt } from '../cluster/merge.ts';
 import type { MatchingCalls } from './calls.ts';
+import { drillExercise } from './drills.ts';
 import {
   churnOf,
   type Exercise,
@@ -73,6 +75,26 @@ const SETTINGS = {
     );
     return [nodeMonitorPeriodNs, nodeMonitorGracePeriodNs, [...new Set(heartbeats)]];
   },
+  shutdown: ({ kubernetes }: Scenario): unknown => {
+    const server = kubernetes?.apiServer;
+    return [
+      [server?.shutdownDelayNs, server?.shutdownWatchGraceNs, server?.shutdownSendsRetryAfter],
+      [server?.goawayChance, server?.livezGraceNs, server?.storageInitializationTimeoutNs],
+    ];
+  },
+  /** How a failed server or member is noticed, and where its clients go. */
+  paths: ({ kubernetes }: Scenario): unknown => {
+    const server = kubernetes?.apiServer;
+    return [
+      [kubernetes?.distribution, kubernetes?.etcdProbes, server?.replicas[0].probes],
+      [server?.loadBalancerHealthIntervalNs, server?.loadBalancerHealthThreshold],
+      [server?.loadBalancer, server?.paths, server?.replicas[0].etcdMembers.length === 1],
+    ];
+  },
+  zones: ({ hosts }: Scenario): unknown => {
+    const zones = hosts.map(({ zone }) => zone);
+    return new Set(zones).size > 1 ? zones.map((zone) => zones.indexOf(zone)) : [];
+  },
   /** They act only after minutes, or if many nodes fail, so no exercise tries them. */
   evictions: ({ kubernetes }: Scenario): unknown => {
     const manager = kubernetes?.controllerManager;
@@ -85,6 +107,12 @@ const SETTINGS = {
 };
 export type FailureSetting = keyof typeof SETTINGS;
 const FAILURE_SETTINGS = Object.keys(SETTINGS) as FailureSetting[];
+const OF_TAKEOVERS: readonly FailureSetting[] = ['elections', 'hosts', 'monitoring'];
+const DRILLS: Partial<Record<FailureSetting, readonly DrillKind[]>> = {
+  shutdown: ['roll'],
+  paths: ['roll', 'crash', 'freeze'],
+  zones: ['zone'],
+};
 
 export function changedFailureSettings(
   before: JsonMap,
@@ -114,9 +142,14 @@ function crashSeconds(baseline: Scenario, hasWorker: boolean): number {
   return Math.min(CRASH_SECONDS_MAX, Math.ceil(recoveryNs / NS_PER_S) + AFTER_RECOVERY_SECONDS);
 }
 
-export function hostFailures(before: JsonMap, after: JsonMap, source: ScenarioSource): Exercise[] {
-  const changed = changedFailureSettings(before, after, source);
-  if (changed.every((name) => name === 'evictions')) return [];
+/** A crash and a stall, which show how soon leaders and nodes are replaced. */
+function takeovers(
+  changed: readonly FailureSetting[],
+  before: JsonMap,
+  source: ScenarioSource,
+): Exercise[] {
+  if (!changed.some((name) => OF_TAKEOVERS.includes(name))) return [];
+  const canaries = changed.includes('paths');
   const hasWorker = changed.includes('monitoring');
   const baseline = source.read(before);
   const seconds = crashSeconds(baseline, hasWorker);
@@ -134,7 +167,7 @@ export function hostFailures(before: JsonMap, after: JsonMap, source: ScenarioSo
       ...nodes.map((node) => ({ at: AT, kill: `node/${node}` })),
     ];
     const { firstLeader: _, ...etcd } = mapOf(scenario.etcd);
-    return shortRun({ ...scenario, etcd }, seconds, { faults, kubernetes: { objects } });
+    return shortRun({ ...scenario, etcd }, seconds, { faults, kubernetes: { objects, canaries } });
   };
   const faults = STALLS_AT.map((at) => ({ at, for: `${STALL_SECONDS}s`, stallDisk: 'etcd/all' }));
   const stall = (scenario: JsonMap): JsonMap => shortRun(scenario, STALL_RUN_SECONDS, { faults });
@@ -142,4 +175,20 @@ export function hostFailures(before: JsonMap, after: JsonMap, source: ScenarioSo
     { kind: 'crash', apply: crash, workloads: [], rules: [] },
     { kind: 'stall', apply: stall, workloads: [], rules: [] },
   ];
+}
+
+export function hostFailures(before: JsonMap, after: JsonMap, source: ScenarioSource): Exercise[] {
+  const all = changedFailureSettings(before, after, source);
+  if (all.length === 0) return [];
+  const sides = [before, after];
+  // A single server has no balancer, so a change from or to it changes no path by choice.
+  const [wasSingle, isSingle] = sides.map(
+    (side) => source.read(side).kubernetes?.apiServer.replicas.length === 1,
+  );
+  const changed = all.filter((name) => wasSingle === isSingle || name !== 'paths');
+  const own = takeovers(changed, before, source);
+  const drills = [...new Set(changed.flatMap((name) => DRILLS[name] ?? []))]
+    .filter((kind) => !own.some((one) => one.kind === kind))
+    .filter(() => sides.every((side) => side.kubernetes !== undefined));
+  return [...own, ...drills.map((kind) => drillExercise(kind, sides, source))];
 }

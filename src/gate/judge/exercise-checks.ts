@@ -1,6 +1,11 @@
 /** Chooses the checks that count in each kind of exercise, and their limits. */
-import { DEFAULT_TOLERANCES, type HealthKind } from '../../analyze/index.ts';
-import type { CheckedChange } from '../../output/index.ts';
+import {
+  clientImpact,
+  DEFAULT_TOLERANCES,
+  type HealthKind,
+  impactChanges,
+} from '../../analyze/index.ts';
+import { type CheckedChange, checkedChange } from '../../output/index.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { isRoutine } from '../exercises/exercise.ts';
 import type { GateOptions } from './baseline.ts';
@@ -30,7 +35,10 @@ const SIGNALS: Partial<Record<Kind, readonly [readonly HealthKind[], number][]>>
 /** Whether both sides do the same work without a failure, so that their figures compare. */
 export const comparesFigures = ({ kind }: Exercise): boolean =>
   kind === 'standard' || kind === 'steady';
-export const failsHost = ({ kind }: Exercise): boolean => kind === 'crash' || kind === 'stall';
+export const isDrill = ({ kind }: Exercise): boolean =>
+  ['roll', 'crash', 'freeze', 'zone'].includes(kind);
+export const failsHost = (exercise: Exercise): boolean =>
+  isDrill(exercise) || exercise.kind === 'stall';
 
 /**
  * A large rollout makes all new pods queue for a while, so late pods are no harm there. One that
@@ -56,22 +64,41 @@ function withSlack(options: GateOptions, seconds: number): GateOptions {
   return { ...options, tolerances: { ...tolerances, health } };
 }
 
+/** What the canaries of a drill felt. */
+function clientChanges(
+  kind: Kind,
+  before: SimulatedSide,
+  after: SimulatedSide,
+  { tolerances = DEFAULT_TOLERANCES }: GateOptions,
+): CheckedChange[] {
+  if ([before, after].some(({ runs }) => runs[0].canaries === undefined)) return [];
+  const [earlier, now] = [before, after].map(({ scenario, runs }) =>
+    runs.map((run) => clientImpact(scenario, run)),
+  );
+  const isAccepted = tolerances.health.absolute === Infinity;
+  return impactChanges(now.map((one, i) => [earlier[i], one])).map((change) =>
+    checkedChange(isAccepted ? { ...change, verdict: 'pass' } : change, `exercise=${kind}`),
+  );
+}
+
 function failureChanges(
   kind: Kind,
   before: SimulatedSide,
   after: SimulatedSide,
   options: GateOptions,
 ): CheckedChange[] {
-  return (SIGNALS[kind] ?? []).flatMap(([signals, seconds]) =>
+  const ofHealth = (SIGNALS[kind] ?? []).flatMap(([signals, seconds]) =>
     checkSides(before, after, withSlack(options, seconds)).changes.filter(({ facts }) => {
       if (facts?.kind !== 'health' || !signals.includes(facts.signal.kind)) return false;
       // The share that a crash takes away only reflects the number of hosts and nodes.
       return kind !== 'crash' || facts.measure !== 'missing' || facts.signal.reason === 'notReady';
     }),
   );
+  return [...ofHealth, ...clientChanges(kind, before, after, options)];
 }
 
 function signalOf({ facts }: CheckedChange): string {
+  if (facts?.kind === 'clients') return facts.figure;
   return facts?.kind === 'health' ? `${facts.signal.kind} ${facts.signal.subject}` : '';
 }
 

@@ -15,7 +15,7 @@ import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import { cautionsOf, drainGaps, toleratedHarms } from './cautions.ts';
 import { type ChangeComparison, fails } from './comparisons.ts';
 import { evidenceFor } from './counts.ts';
-import { comparesFigures } from './exercise-checks.ts';
+import { comparesFigures, isDrill } from './exercise-checks.ts';
 import { nodesIn, stepSeconds } from './run-objects.ts';
 import { ABOUT, type SimulatedSide } from './side-checks.ts';
 import { type ChangedObject, subjectsOf } from './subject.ts';
@@ -126,9 +126,9 @@ export function summaryOf(all: readonly ChangeComparison[]): Summary {
     shown.map(({ after }) => after),
     ABOUT,
   );
-  // The diagnosis of a crash names the election, which the baseline has too.
+  // The diagnosis of a drill names its fault, which the baseline has too.
   const points = summary.points.map((point, i) =>
-    shown[i].trial.exercise.kind === 'crash' && point.diagnosis
+    isDrill(shown[i].trial.exercise) && point.diagnosis
       ? { ...point, diagnosis: { ...point.diagnosis, causes: [] } }
       : point,
   );

@@ -26,7 +26,10 @@ export const EXERCISE_NAMES: Readonly<Record<Exercise['kind'], string>> = {
   overlap: 'concurrent runs',
   outage: 'an outage',
   refusal: 'refused connections',
+  roll: 'a roll of the hosts',
   crash: 'a host crash',
+  freeze: 'a frozen host',
+  zone: 'the loss of a zone',
   stall: 'a disk stall',
 };
 const SOURCES = {

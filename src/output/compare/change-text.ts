@@ -1,8 +1,15 @@
 /** Turns a change from the baseline into text. */
-import type { HeadroomChange, HealthChange, Tolerance, UseChange } from '../../analyze/index.ts';
+import type {
+  HeadroomChange,
+  HealthChange,
+  ImpactChange,
+  Tolerance,
+  UseChange,
+} from '../../analyze/index.ts';
 import { formatCores } from '../cluster-lines.ts';
 import { healthClause, healthName } from '../diagnosis/health-text.ts';
 import { figureLabel, thresholdSubject } from '../diagnosis/threshold-label.ts';
+import { IMPACT_NAMES, impactValue } from '../drills/impact-text.ts';
 import { counted, formatBytes, formatSeconds, formatShare, formatValue } from '../format.ts';
 import { fullClause, spanText } from '../store-text.ts';
 import type { CheckedChange } from './checked-change.ts';
@@ -30,6 +37,11 @@ const MEASURES = {
   missing: { suffix: ', share missing', format: formatShare },
   spare: { suffix: '', format: String },
 } as const;
+
+const IMPACT_SUBJECTS: Partial<Record<ImpactChange['figure'], string>> = {
+  longestHangSeconds: 'the longest hang of a write',
+  staleSeconds: 'the time for which informers are stale',
+};
 
 function moved(subject: string, isUp: boolean, before: string, after: string): string {
   if (before === after) return `${subject} stays near ${after}`;
@@ -72,6 +84,16 @@ function healthText(change: HealthChange): ChangeText {
 
 export function harmText(change: UseChange | HealthChange): ChangeText {
   return change.kind === 'health' ? healthText(change) : useText(change);
+}
+
+export function impactText(change: ImpactChange): ChangeText {
+  const { figure, tolerance } = change;
+  const format = (value: number): string => impactValue(figure, value);
+  const [before, after] = [change.before, change.after].map(format);
+  const name = IMPACT_NAMES[figure];
+  const subject = IMPACT_SUBJECTS[figure] ?? `the number of ${name}`;
+  const clause = moved(subject, change.after > change.before, before, after);
+  return { name, before, after, limit: growthLimit(tolerance, format), clause };
 }
 
 const REQUESTED = { cpu: 'CPU', memory: 'memory', pods: 'pod slots' } as const;
@@ -125,6 +147,7 @@ export function changeText(change: CheckedChange): ChangeText {
       clause: stallClause(facts),
     };
   }
+  if (facts?.kind === 'clients') return impactText(facts);
   if (facts?.kind === 'headroom') return headroomText(facts);
   if (facts?.kind === 'health' || facts?.kind === 'cpu' || facts?.kind === 'memory') {
     return harmText(facts);

@@ -5,6 +5,7 @@ import {
   type FigureChange,
   type HeadroomChange,
   type HealthChange,
+  type ImpactChange,
   type JudgedStep,
   stepSelector,
   type ThresholdResult,
@@ -12,9 +13,10 @@ import {
   WHOLE_RUN,
 } from '../../analyze/index.ts';
 import { sloTitle } from '../../scenario/index.ts';
+import { isDuration } from '../drills/impact-text.ts';
 import { inWindow } from '../figures.ts';
 import { formatValue } from '../format.ts';
-import { harmText, headroomText, percentLimit } from './change-text.ts';
+import { harmText, headroomText, impactText, percentLimit } from './change-text.ts';
 import type { StallFacts } from './stall-text.ts';
 
 /** The statistic of a threshold. */
@@ -42,11 +44,18 @@ export interface CheckedChange {
   readonly unit: ThresholdResult['unit'];
   readonly note: string;
   /** What was compared. */
-  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange | HeadroomChange | StallFacts;
+  readonly facts?:
+    | FigureFacts
+    | WorkFacts
+    | UseChange
+    | HealthChange
+    | HeadroomChange
+    | StallFacts
+    | ImpactChange;
 }
 
 type Described = Pick<CheckedChange, 'text' | 'unit' | 'note' | 'facts'>;
-type Valued = Exclude<Check, { kind: 'threshold' }>;
+type Valued = Exclude<Check, { kind: 'threshold' }> | ImpactChange;
 /** Finds where the added time of a latency went. */
 type CausesOf = (metric: string) => readonly Cause[];
 
@@ -91,6 +100,11 @@ function described(change: Valued, causesOf: CausesOf): Described {
     case 'work': {
       const { kind, name, limit, lostKind, unit, note } = change;
       return { text: `${name} ${limit}`, unit, note, facts: { kind, name, limit, lostKind } };
+    }
+    case 'clients': {
+      const { name, limit } = impactText(change);
+      const unit = isDuration(change.figure) ? 's' : '1';
+      return { text: `${name} ${limit}`, unit, note: '', facts: change };
     }
     case 'headroom': {
       const { name, limit } = headroomText(change);

@@ -1,8 +1,10 @@
 /** Selects a report's charts and places them next to its tables. */
 
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { isMiss } from '../../analyze/index.ts';
 import { leadingPoint } from '../diagnosis/headline.ts';
 import { busyBars } from './busy-bars.ts';
+import { canaryChart } from './canary-chart.ts';
 import { course } from './course.ts';
 import { withWorstRunFirst } from './course-figure.ts';
 import { curves, subjectCurve } from './curves.ts';
@@ -25,6 +27,11 @@ export interface PictureGroup {
 /** The most sweep points shown in detail: the first and last, and two that do not pass. */
 const DETAILED_MAX = 4;
 
+function canaryPictures({ runs: [run] }: ReportPoint): Picture[] {
+  if (run?.canaries === undefined) return [];
+  return [canaryChart('Hosts and clients', run.canaries, run.simulatedNs / NS_PER_S)];
+}
+
 function pictureGroups(
   { findings }: PageInput,
   points: readonly ReportPoint[],
@@ -37,6 +44,7 @@ function pictureGroups(
   const groups: PictureGroup[] = [
     { title: 'Restart', pictures: restartBars(points) },
     { title: 'Results by parameter', pictures: byParameter },
+    { title: 'Canaries', pictures: single ? canaryPictures(first) : [] },
     { title: 'The cluster', pictures: single ? topology(first, '') : [] },
     { title: `Over time${replications}`, pictures: single ? timeLines(first, '') : [] },
     {

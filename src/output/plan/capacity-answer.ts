@@ -8,6 +8,7 @@ import { resourceText, thresholdText } from '../answer-lines.ts';
 import { grouped } from '../cluster-lines.ts';
 import { SCREEN_NOTES } from '../diagnosis/note-text.ts';
 import { assignmentsText } from '../diagnosis/remedy-text.ts';
+import { survivalText } from '../drills/impact-text.ts';
 import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
 import { type CapacityFindings, capacitySections } from './capacity-details.ts';
@@ -100,12 +101,11 @@ function evidenceText(answer: CapacityAnswer): string {
   if (managed && isConfirmed === false) return 'An estimate that no run confirms.';
   if (isEstimate) return 'An estimate; drop --estimate to confirm it.';
   if (row.good === '') return '';
-  const failovers =
-    isConfirmed && plan?.failovers.length ? ' The plan survives simulated failovers.' : '';
+  const failovers = isConfirmed ? survivalText(plan?.failovers) : '';
   const runs = ladder
     ? 'The plan has a margin for model error.'
     : 'The last row comes from full runs.';
-  return `${runs}${failovers}`;
+  return `${runs} ${failovers}`.trim();
 }
 
 function warningsOf(answer: CapacityAnswer): string[] {

@@ -1,4 +1,6 @@
 /** The room that a plan leaves, and the assumptions that decide it. */
+
+import { RECOVERY_SECONDS_MAX } from '../../analyze/index.ts';
 import {
   FLEET_COVERAGE,
   FLEET_NODES_MAX,
@@ -7,7 +9,6 @@ import {
   type ManagedLimit,
   type ManagedPlan,
   PUBLISHED_PODS_PER_NODE,
-  RECOVERY_SECONDS_MAX,
   type SizeAnswer,
 } from '../../plan/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';

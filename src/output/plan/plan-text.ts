@@ -3,6 +3,7 @@ import {
   type CapacityVerdict,
   type Diagnosis,
   type Failover,
+  RECOVERY_SECONDS_MAX,
   type Remedy,
   remediesOf,
 } from '../../analyze/index.ts';
@@ -16,7 +17,6 @@ import {
   type ManagedPlan,
   MODEL_ERROR,
   type PlanLimit,
-  RECOVERY_SECONDS_MAX,
 } from '../../plan/index.ts';
 import { COMPONENTS } from '../../scenario/index.ts';
 import {
@@ -31,6 +31,7 @@ import {
 import { formatCores, grouped } from '../cluster-lines.ts';
 import { causeText } from '../diagnosis/cause-text.ts';
 import { changeText, flagsText, followUpTexts } from '../diagnosis/remedy-text.ts';
+import { failoverText } from '../drills/impact-text.ts';
 import { counted, formatBytes } from '../format.ts';
 
 /** etcd warns at its start about a larger quota. */
@@ -112,15 +113,6 @@ export function limitLines(limits: HostPlan['limits'] = []): string[] {
   });
 }
 
-export function failoverText({ fault, outcome, subject, recoverySeconds }: Failover): string {
-  if (outcome === 'slow')
-    return `${RECOVERY_SECONDS_MAX} s after a ${fault}, this still fails: ${subject}.`;
-  if (outcome === 'OOM kill') return `After a ${fault}, ${subject} is OOM-killed.`;
-  if (outcome === 'crash loop') return `After a ${fault}, ${subject} is in a crash loop.`;
-  if (recoverySeconds === 0) return `Within the SLOs throughout a ${fault} (simulated).`;
-  return `Within the SLOs ${recoverySeconds} s after the start of a ${fault} (simulated).`;
-}
-
 export const NO_FAILOVER = 'One host has no failover: its crash stops the control plane.';
 
 export function recoveryLines(
@@ -140,7 +132,8 @@ export function recoveryLines(
       : `about ${Math.round(seconds)} s`;
   return [
     `Clients need ${time} to list again after a host crash (estimated).`,
-    'Retries and list buffers can add to that; --failover simulate checks them.',
+    'Retries and list buffers can add to that; --failover simulate checks them,',
+    'and counts the writes that fail and the leases that are lost.',
   ];
 }
 

@@ -12,6 +12,7 @@ import {
   table,
 } from '../answer.ts';
 import { clusterText, grouped } from '../cluster-lines.ts';
+import { survivalText } from '../drills/impact-text.ts';
 import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
 import { adviceLines, assumedPart, roomLines, tightTexts } from './headroom-text.ts';
@@ -149,7 +150,7 @@ function evidenceText({
     cores: use.cpu * size.cores,
     bytes: (use.memory * size.memoryGiB - OS_GIB) * GIB,
   });
-  return `A full run confirms it (${steady} in steady use)${failovers.length > 1 ? ', with failovers' : ''}.`;
+  return `A full run confirms it (${steady} in steady use). ${survivalText(failovers)}`.trim();
 }
 
 export function marginLine({ managed, plan, headroom }: SizeAnswer): string[] {

@@ -9,13 +9,13 @@ import {
 } from '../../plan/index.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
+import { failoverText } from '../drills/impact-text.ts';
 import { formatCount } from '../format.ts';
 import { fullClause } from '../store-text.ts';
 import {
   amountText,
   amountTexts,
   diagnosisText,
-  failoverText,
   firstRemedy,
   numberText,
   providerName,

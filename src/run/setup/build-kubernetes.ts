@@ -86,6 +86,7 @@ import {
 } from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
 import { createAgents, createOperators } from './add-ons.ts';
+import { Canaries } from './canaries.ts';
 import { type ClientPaths, createClientPaths, loadBalancerOf } from './client-paths.ts';
 import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
@@ -139,7 +140,8 @@ export function buildKubernetes(
   const addOns = [...agents, ...base.operators];
   leases.push(...addOns.flatMap((one) => one.initialLease() ?? []));
   const k3s = kubernetes.distribution === 'k3s' ? createK3s(ctx, base, components, leases) : [];
-  const objects = initial.objectsWith(ofNodes, leases);
+  const canaries = kubernetes.canaries && new Canaries(base);
+  const objects = initial.objectsWith(ofNodes, leases.concat(canaries?.initialLeases() ?? []));
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
   for (const pod of initial.unplaced) timeline.pendingAtStart(pod);
   const steps = new LoadSteps(ctx, kubernetes.load, drainSteps(scenario));
@@ -166,12 +168,14 @@ export function buildKubernetes(
       for (const component of added) component.start(true);
       for (const load of loads) steps.start(load);
       for (const client of [...addOns, ...finalizers]) client.start();
+      canaries?.start();
       faults.start();
     },
     finish: () => ({
       demand: [...base.hosts.values()].flatMap((host) => host.demand()),
       benchmark: loads.map((load) => load.report()).find(Boolean),
       objects: base.objectResults(),
+      canaries: canaries?.results(),
       diskLoad: base.diskLoad?.(),
       outages: outages.results(ctx.metrics.eventRows),
       timeline: timeline.report(podsNotCreated(etcd)),

@@ -6,6 +6,7 @@ import type { ReplicaDemand } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type {
   BenchmarkReport,
+  CanaryResults,
   ObjectResults,
   OutageResult,
   RunWarning,
@@ -19,6 +20,7 @@ export interface ClusterEnd {
   readonly demand?: readonly ReplicaDemand[];
   readonly diskLoad?: DiskLoad;
   readonly benchmark?: BenchmarkReport;
+  readonly canaries?: CanaryResults;
   readonly warnings: readonly RunWarning[];
 }
 

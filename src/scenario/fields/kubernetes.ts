@@ -706,6 +706,13 @@ export const kubernetesFields = {
     max: '1000',
     example: '1',
   }),
+  canaries: field.boolean({
+    description:
+      'Adds three clients for each API server: a user and a pod that write once per second and ' +
+      'watch, and a pod with a leader lease. The report draws what a fault does to them.',
+    defaultNote: 'false',
+    example: 'true',
+  }),
   readyzPoller: field.optionalGroup(() => readyzPollerGroup, {
     description: readyzPollerGroup.description,
   }),

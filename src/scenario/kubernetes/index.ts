@@ -114,6 +114,7 @@ export function kubernetesOf(
     ...(value.accumulation.length > 0 && { accumulation: accumulationOf(value, checker) }),
     ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
     ...readyzPollerOf(value),
+    ...(value.canaries && { canaries: true }),
     ...(value.provider !== undefined && { provider: value.provider }),
     ...(value.gaps.length > 0 && { gaps: value.gaps }),
   };

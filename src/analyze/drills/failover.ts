@@ -1,6 +1,7 @@
-/** Judges whether a cluster survived a fault at the end of its warm-up, and how soon. */
+/** Judges whether a cluster survived a drill at the end of its warm-up, and how soon. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { faultStepName } from '../../../spec/objects/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import {
   ALL_WORK_DONE,
@@ -12,7 +13,10 @@ import {
 } from '../../scenario/index.ts';
 import { NO_OVERLOAD } from '../overload.ts';
 import { isUpper, readExpectation } from '../verdicts/expectation.ts';
+import { stepSelector } from '../verdicts/step-changes.ts';
 import { evaluateThreshold, figureValues } from '../verdicts/thresholds.ts';
+import { type ClientImpact, clientImpact } from './client-impact.ts';
+import type { Drill } from './drills.ts';
 
 export interface Failover {
   readonly fault: string;
@@ -21,8 +25,10 @@ export interface Failover {
   readonly subject: string;
   /** From the start of the fault to the end of the last window in which a threshold failed. */
   readonly recoverySeconds: number;
-  /** The most memory that the processes of one control-plane host used, without mapped files. */
+  /** The most memory that the processes of one surviving host used, without mapped files. */
   readonly peakBytes: number;
+  /** Results of earlier versions do not have it. */
+  readonly clients?: ClientImpact;
 }
 
 export const RECOVERY_WINDOW_NS = 15 * NS_PER_S;
@@ -36,27 +42,43 @@ export function isLatencyLimit(threshold: ThresholdScenario): boolean {
   return duration && isUpper(operator) && !isHealthThreshold(threshold);
 }
 
-/** The latency and availability thresholds, and the offered work, in consecutive windows. */
-export function recoveryThresholds({
-  thresholds,
-  warmupNs,
-  horizonNs,
-}: Scenario): ThresholdScenario[] {
+/**
+ * The checks of a recovery, in consecutive windows. `judgesWork` adds the offered work and the
+ * scenario's thresholds on latency and availability.
+ */
+export function recoveryThresholds(
+  { thresholds, warmupNs, horizonNs }: Scenario,
+  judgesWork = true,
+): ThresholdScenario[] {
   const own = thresholds.filter(
     (one) =>
       one.metric !== ALL_WORK_DONE.metric &&
       (isLatencyLimit(one) || readExpectation(one.expect).statistic === 'availability'),
   );
+  const checks = [...(judgesWork ? [...own, ALL_WORK_DONE] : []), API_CALLS];
   return Array.from({ length: (horizonNs - warmupNs) / RECOVERY_WINDOW_NS }, (_, i) => {
     const [fromNs, toNs] = [i, i + 1].map((edge) => warmupNs + edge * RECOVERY_WINDOW_NS);
     const window = { text: `${fromNs / NS_PER_S}s..${toNs / NS_PER_S}s`, fromNs, toNs };
-    return [...own, ALL_WORK_DONE, API_CALLS].map((threshold) => ({ ...threshold, window }));
+    return checks.map((threshold) => ({ ...threshold, window }));
   }).flat();
+}
+
+/** What is still wrong at the end of the run, although most calls may succeed. */
+function unfinished(drill: Drill, scenario: Scenario, run: RunResult): string | undefined {
+  if (drill.kind === 'roll') {
+    const step = faultStepName(scenario.faults[0], scenario.kubernetes?.load);
+    if (!figureValues(stepSelector(step), 'count', [run]).values[0]) return 'the roll itself';
+  }
+  const { clients = [] } = run.canaries ?? {};
+  const lasts = (harm: 'failed' | 'stale'): boolean =>
+    clients.some((one) => one[harm].some(([, toNs]) => toNs >= run.simulatedNs - NS_PER_S));
+  if (lasts('failed')) return 'the writes of some clients';
+  return lasts('stale') ? 'the informers of some clients' : undefined;
 }
 
 /** The run must have `recoveryThresholds`. None may fail in its last `settledNs`. */
 export function judgeFailover(
-  fault: string,
+  drill: Drill,
   scenario: Scenario,
   run: RunResult,
   settledNs: number,
@@ -66,12 +88,15 @@ export function judgeFailover(
     .filter((threshold) => evaluateThreshold(threshold, [run], NO_OVERLOAD).verdict === 'fail')
     .at(-1);
   const backNs = failed?.window.toNs ?? warmupNs;
-  const peaks = hosts.map(({ name }) => {
-    const selector = `wavetank_host_memory_used_bytes{memory=${JSON.stringify(`${name}/memory`)}}`;
-    return figureValues(selector, 'max', [run]).values[0] ?? 0;
-  });
+  const peaks = hosts
+    .filter(({ name }) => !drill.hosts.includes(name))
+    .map(({ name }) => {
+      const selector = `wavetank_host_memory_used_bytes{memory=${JSON.stringify(`${name}/memory`)}}`;
+      return figureValues(selector, 'max', [run]).values[0] ?? 0;
+    });
   const found = {
-    fault,
+    fault: drill.name,
+    clients: clientImpact(scenario, run),
     recoverySeconds: (backNs - warmupNs) / NS_PER_S,
     peakBytes: Math.max(...peaks),
   };
@@ -82,10 +107,14 @@ export function judgeFailover(
   if (killed !== undefined) return { ...found, outcome: 'OOM kill', subject: killed.subject };
   const count = (kind: string, subject: string): number =>
     events.filter((event) => event.kind === kind && event.subject === subject).length;
+  // A roll stops each process once itself.
+  const exitsMax = EXITS_MAX + Number(drill.kind === 'roll');
   const looping = events.find(
-    ({ subject }) => count('apiserverKilled', subject) > 1 || count('exit', subject) > EXITS_MAX,
+    ({ subject }) => count('apiserverKilled', subject) > 1 || count('exit', subject) > exitsMax,
   );
   if (looping !== undefined) return { ...found, outcome: 'crash loop', subject: looping.subject };
+  const open = unfinished(drill, scenario, run);
+  if (open !== undefined) return { ...found, outcome: 'slow', subject: open };
   const outcome = backNs <= horizonNs - settledNs ? 'recovered' : 'slow';
   return { ...found, outcome, subject: sloTitle(failed?.metric ?? '') };
 }

@@ -1,0 +1,22 @@
+/** What a review found in one drill. */
+import type { Remedy } from '../../../spec/limits/index.ts';
+import type { CanaryResults } from '../../run/index.ts';
+import type { Diagnosis } from '../diagnosis/types.ts';
+import type { Drill } from './drills.ts';
+import type { Failover } from './failover.ts';
+
+/** A drill that was not run has only `drill`, which says why. */
+export interface ReviewedDrill {
+  readonly drill: Drill;
+  readonly failover?: Failover;
+  /** The assignments that repeat its run, and the command with them. */
+  readonly set?: readonly string[];
+  readonly repeat?: string;
+  readonly timeline?: CanaryResults & { readonly seconds: number };
+  /** Why the cluster did not survive. */
+  readonly diagnosis?: Diagnosis;
+  /** What to change. Without `remedied`, that was not tried. */
+  readonly remedies?: readonly Remedy[];
+  readonly remedied?: Failover;
+  readonly unhelpful?: readonly Remedy[];
+}

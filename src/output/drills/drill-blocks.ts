@@ -1,0 +1,148 @@
+/** The opening of a review: one row for each drill, and the remedies. */
+import { groupsBy } from '../../../engine/core/index.ts';
+import {
+  type Drill,
+  harmsClients,
+  type ImpactFigure,
+  type Remedy,
+  type ReviewedDrill,
+} from '../../analyze/index.ts';
+import {
+  type Block,
+  type Cell,
+  lines,
+  paragraphs,
+  right,
+  type Section,
+  type Span,
+  section,
+  span,
+  table,
+  verbatim,
+} from '../answer.ts';
+import { causeText, tryText } from '../diagnosis/cause-text.ts';
+import { changeText } from '../diagnosis/remedy-text.ts';
+import { untriedParagraphs } from '../diagnosis/trial-text.ts';
+import { counted, formatBytes, inWords } from '../format.ts';
+import { costText, failoverText, IMPACT_NAMES, impactValue } from './impact-text.ts';
+
+const FIGURES = Object.keys(IMPACT_NAMES) as readonly ImpactFigure[];
+const LABELS = { roll: 'roll', crash: 'crashed host', freeze: 'frozen host', zone: 'lost zone' };
+const OBSTACLES: Readonly<Record<NonNullable<Drill['obstacle']>, string>> = {
+  managed: 'the provider runs the hosts of this control plane.',
+  'one zone':
+    'all hosts are in one zone, whose loss stops the control plane. If yours are not, set ' +
+    '`zones` in kubernetes.controlPlane and in the node groups.',
+  loads: "a load needs the scenario's own faults. Remove its `after`.",
+};
+
+function namesOf(drills: readonly ReviewedDrill[]): string {
+  return inWords(drills.map(({ drill }) => `a ${LABELS[drill.kind]}`));
+}
+
+function isFatal({ drill, failover }: ReviewedDrill): boolean {
+  return drill.stops !== undefined || (failover !== undefined && failover.outcome !== 'recovered');
+}
+
+/** Undefined if no drill applies. */
+export function drillVerdict(drills: readonly ReviewedDrill[]): Span | undefined {
+  const fatal = drills.filter(isFatal);
+  if (fatal.length > 0) return span(`The control plane does not survive ${namesOf(fatal)}.`, 'bad');
+  const impacts = drills.flatMap(({ failover }) => failover?.clients ?? []);
+  if (impacts.length === 0) return undefined;
+  const survives = `The control plane survives ${namesOf(drills.filter((one) => one.failover))}`;
+  return impacts.some(harmsClients)
+    ? span(`${survives}, with up to ${costText(impacts)}.`, 'warn')
+    : span(`${survives}. No write fails, and no lease or node is lost.`, 'good');
+}
+
+function rowOf(label: string, { drill, failover }: ReviewedDrill): Cell[] {
+  if (failover?.clients === undefined) {
+    const first = drill.stops ? span('outage', 'bad') : span('not run', 'dim');
+    return [label, first, ...FIGURES.map(() => '-')];
+  }
+  const { clients, peakBytes } = failover;
+  const suffixes: Partial<Record<ImpactFigure, string>> = {
+    failedWrites: ` of ${clients.writes}`,
+    nodesLost: clients.nodesDown > 0 ? ` + ${clients.nodesDown}` : '',
+  };
+  const cells = FIGURES.map((one) => `${impactValue(one, clients[one])}${suffixes[one] ?? ''}`);
+  return [
+    span(label, isFatal({ drill, failover }) ? 'bad' : 'plain'),
+    ...cells,
+    formatBytes(peakBytes),
+  ];
+}
+
+function drillTable(drills: readonly ReviewedDrill[]): Block {
+  const rows = drills.flatMap((one) => [
+    rowOf(LABELS[one.drill.kind], one),
+    ...(one.remedied ? [rowOf('  remedied', { ...one, failover: one.remedied })] : []),
+  ]);
+  return table(['drill', ...[...Object.values(IMPACT_NAMES), 'peak memory'].map(right)], rows);
+}
+
+/** One text for the drills that share it. */
+function shared(
+  drills: readonly ReviewedDrill[],
+  textsOf: (one: ReviewedDrill) => readonly string[],
+): string[] {
+  const all = drills.flatMap((one) => textsOf(one).map((text) => ({ one, text })));
+  return groupsBy(all, ({ text }) => text).map(
+    (group) => `${group.map(({ one }) => LABELS[one.drill.kind]).join(', ')}: ${group[0].text}`,
+  );
+}
+
+function outageTexts({ drill: { stops }, failover }: ReviewedDrill): string[] {
+  if (stops) return [stops === 'etcd' ? 'etcd loses its quorum.' : `no ${stops} is left.`];
+  return failover && failover.outcome !== 'recovered' ? [failoverText(failover)] : [];
+}
+
+export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
+  const remedyTexts = (isTried: boolean): string[] =>
+    shared(drills, ({ remedies = [], remedied }) =>
+      (remedied !== undefined) === isTried ? remedies.map((one) => `${changeText(one)}.`) : [],
+    );
+  const untried = remedyTexts(false);
+  const { diagnosis } = drills.find((one) => one.diagnosis) ?? {};
+  const causes = diagnosis?.causes.filter(({ kind }) => kind !== 'fault') ?? [];
+  const nodesDown = drills.at(-1)?.failover?.clients?.nodesDown;
+  const zone =
+    nodesDown && `The zone has ${counted(nodesDown, 'node')}. Their pods are not judged.`;
+  return [
+    drillTable(drills),
+    paragraphs('Outage', shared(drills, outageTexts), 'bad'),
+    paragraphs('Cause', [causeText({ causes })]),
+    ...untriedParagraphs(causes),
+    paragraphs('Remedy', remedyTexts(true)),
+    paragraphs('Not tried', untried.length > 0 ? [...untried, 'To try remedies, add --try.'] : []),
+    paragraphs(
+      'Not run',
+      shared(drills, ({ drill }) => (drill.obstacle ? [OBSTACLES[drill.obstacle]] : [])),
+    ),
+    paragraphs('Note', [zone || '']),
+  ];
+}
+
+export function drillSections(drills: readonly ReviewedDrill[]): Section[] {
+  const unhelpful = (one: Remedy): string => `${changeText(one)}.`;
+  return [
+    section(
+      'Remedies for the drills',
+      paragraphs(
+        'Change',
+        shared(drills, (one) => one.remedies?.map(tryText) ?? []),
+      ),
+      paragraphs(
+        'No gain',
+        shared(drills, (one) => one.unhelpful?.map(unhelpful) ?? []),
+      ),
+    ),
+    section(
+      'Repeat the drills',
+      ...drills.flatMap(({ drill, repeat }) =>
+        repeat ? [lines(LABELS[drill.kind]), verbatim([repeat])] : [],
+      ),
+    ),
+  ];
+}

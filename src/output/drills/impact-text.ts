@@ -1,0 +1,59 @@
+/** Turns the result of a drill into text, for reviews, plans and the gate. */
+import {
+  type ClientImpact,
+  type Failover,
+  IMPACT_FIGURES,
+  type ImpactFigure,
+  RECOVERY_SECONDS_MAX,
+} from '../../analyze/index.ts';
+import { counted, formatShare, inWords } from '../format.ts';
+
+export const IMPACT_NAMES: Readonly<Record<ImpactFigure, string>> = {
+  failedWrites: 'failed writes',
+  longestHangSeconds: 'longest hang',
+  staleSeconds: 'stale informers',
+  leasesLost: 'leases lost',
+  nodesLost: 'nodes lost',
+};
+
+export function isDuration(figure: ImpactFigure): boolean {
+  return figure === 'longestHangSeconds' || figure === 'staleSeconds';
+}
+
+export function impactValue(figure: ImpactFigure, value: number): string {
+  return `${Math.round(value)}${isDuration(figure) ? ' s' : ''}`;
+}
+
+/** The worst of each figure, such as '2 lost leases, hangs of 45 s'; '' if there is no harm. */
+export function costText(impacts: readonly ClientImpact[]): string {
+  const [nodes, leases, failed, hang] = IMPACT_FIGURES.map((figure) =>
+    Math.round(Math.max(0, ...impacts.map((one) => one[figure]))),
+  );
+  const share = Math.max(...impacts.map(({ failedWrites, writes }) => failedWrites / writes));
+  const costs = [
+    nodes > 0 && counted(nodes, 'NotReady node'),
+    leases > 0 && counted(leases, 'lost lease'),
+    hang > 0 && `hangs of ${hang} s`,
+    failed > 0 && `${formatShare(share)} failed writes`,
+  ];
+  return costs.filter(Boolean).join(', ');
+}
+
+export function failoverText(failover: Failover): string {
+  const { fault, outcome, subject, recoverySeconds, clients } = failover;
+  if (outcome === 'slow')
+    return `${RECOVERY_SECONDS_MAX} s after a ${fault}, this still fails: ${subject}.`;
+  if (outcome === 'OOM kill') return `After a ${fault}, ${subject} is OOM-killed.`;
+  if (outcome === 'crash loop') return `After a ${fault}, ${subject} is in a crash loop.`;
+  const when = recoverySeconds === 0 ? 'throughout' : `${recoverySeconds} s after the start of`;
+  const cost = costText(clients ? [clients] : []);
+  return `Within the SLOs ${when} a ${fault} (simulated)${cost && `, with ${cost}`}.`;
+}
+
+/** What a plan's survival costs; '' unless it has survived simulated drills. */
+export function survivalText(failovers: readonly Failover[] = []): string {
+  if (failovers.length === 0 || failovers.some(({ outcome }) => outcome !== 'recovered')) return '';
+  const cost = costText(failovers.flatMap(({ clients }) => clients ?? []));
+  const names = failovers.map(({ fault }) => `a ${fault}`);
+  return `The plan survives ${inWords(names)}${cost && `, with up to ${cost}`}.`;
+}

@@ -1,0 +1,149 @@
+/** The part of `wavetank review` that runs the drills, and tries remedies for their harm. */
+import { NS_PER_S } from '../../engine/core/index.ts';
+import {
+  type Drill,
+  drillsOf,
+  failoverRemedies,
+  harmsClients,
+  impactChanges,
+  needsRun,
+  type Remedy,
+  type ReviewedDrill,
+  type RollStrategy,
+} from '../analyze/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import {
+  DRILL_AT_S,
+  type DrillRun,
+  drillFaults,
+  improve,
+  judgeRuns,
+  type Progress,
+  runDrill,
+  type Study,
+} from '../trial/index.ts';
+
+export interface DrillChoices {
+  /** Parses the scenario with extra settings; returns null if they are invalid. */
+  readonly read: (set: readonly string[]) => Scenario | null;
+  readonly roll?: RollStrategy;
+  /** Whether remedies are tried. By default they are if the drills are quick. */
+  readonly tries?: boolean;
+}
+
+interface Attempt extends DrillRun {
+  readonly remedies: readonly Remedy[];
+}
+
+const SETTLED_S = 15;
+const QUICK_EVENTS_MAX = 1.5e6;
+const ATTEMPTS_MAX = 4;
+
+function settingsOf(drill: Drill, horizonS: number, { randomFaults = [] }: Scenario): string[] {
+  return [
+    `horizon=${horizonS}s`,
+    `warmup=${DRILL_AT_S}s`,
+    drillFaults(drill, DRILL_AT_S),
+    ...(randomFaults.length > 0 ? ['randomFaults=[]'] : []),
+    'kubernetes.canaries=true',
+    'thresholds=[]',
+    'slos=[]',
+  ];
+}
+
+/** Null if the scenario is invalid with the drill or with the remedies. */
+async function attemptOf(
+  { kind }: Drill,
+  remedies: readonly Remedy[],
+  { read, roll }: DrillChoices,
+  study: Study,
+): Promise<Attempt | null> {
+  const set = remedies.flatMap((one) => one.set);
+  const own = read(set);
+  const drill = own && drillsOf(own, roll).find((one) => one.kind === kind);
+  if (!drill) return null;
+  const at = (horizonS: number): Scenario | null =>
+    read([...set, ...settingsOf(drill, horizonS, own)]);
+  // A load that starts late needs the scenario's own length.
+  const whole = at(Math.max(drill.quietSeconds, Math.ceil(own.horizonNs / NS_PER_S)));
+  if (whole === null) return null;
+  const options = {
+    lasting: (horizonS: number): Scenario => at(horizonS) ?? whole,
+    judgesWork: false,
+    settledS: SETTLED_S,
+    label: remedies.length > 0 ? `${drill.name}, with a remedy` : drill.name,
+  };
+  return { ...(await runDrill(drill, options, study)), remedies };
+}
+
+function progressOf({ failover: best }: Attempt, { failover: next }: Attempt): Progress {
+  if (next.outcome !== 'recovered') return 'none';
+  if (!harmsClients(next.clients!)) return 'resolved';
+  if (best.outcome !== 'recovered') return 'better';
+  const trends = impactChanges([[best.clients!, next.clients!]]).map(({ trend }) => trend);
+  if (!trends.includes('better')) return 'none';
+  return trends.includes('worse') ? 'mixed' : 'better';
+}
+
+/** Each remedy is tried once, on top of those that helped. */
+async function tryRemedies(
+  drill: Drill,
+  first: Attempt,
+  choices: DrillChoices,
+  study: Study,
+): Promise<Pick<ReviewedDrill, 'remedies' | 'remedied' | 'unhelpful'>> {
+  const tried: Remedy[] = [];
+  const { best } = await improve<Attempt, Remedy>(first, {
+    changesOf: ({ scenario }) => failoverRemedies({ name: drill.kind }, scenario),
+    attempt: async ({ remedies }, remedy) => {
+      if (tried.length === ATTEMPTS_MAX) return 'stop';
+      if (tried.some(({ setting }) => setting === remedy.setting)) return 'skip';
+      const next = await attemptOf(drill, [...remedies, remedy], choices, study);
+      if (next !== null) tried.push(remedy);
+      return next ?? 'skip';
+    },
+    progressOf,
+  });
+  return {
+    remedies: best.remedies,
+    remedied: best === first ? undefined : best.failover,
+    unhelpful: tried.filter((one) => !best.remedies.includes(one)),
+  };
+}
+
+export async function reviewDrills(
+  own: Scenario,
+  choices: DrillChoices,
+  study: Study,
+): Promise<ReviewedDrill[]> {
+  const drills = drillsOf(own, choices.roll);
+  if (own.kubernetes?.provider !== undefined)
+    return drills.map((drill) => ({ drill: { ...drill, stops: undefined, obstacle: 'managed' } }));
+  const attempts: (Attempt | null)[] = [];
+  for (const drill of drills)
+    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, study) : null);
+  const events = attempts.reduce((sum, one) => sum + (one?.run.eventCount ?? 0), 0);
+  const { tries = events <= QUICK_EVENTS_MAX } = choices;
+  const reviewed: ReviewedDrill[] = [];
+  for (const [i, drill] of drills.entries()) {
+    const first = attempts[i];
+    if (first === null) {
+      reviewed.push({ drill: needsRun(drill) ? { ...drill, obstacle: 'loads' } : drill });
+      continue;
+    }
+    const { scenario, run, failover } = first;
+    const survives = failover.outcome === 'recovered';
+    const isHarmful = !survives || harmsClients(failover.clients!);
+    const seconds = scenario.horizonNs / NS_PER_S;
+    reviewed.push({
+      drill,
+      failover,
+      set: settingsOf(drill, seconds, own),
+      timeline: { ...run.canaries!, seconds },
+      diagnosis: survives ? undefined : judgeRuns(scenario, [run]).summary.diagnosis,
+      remedies: isHarmful ? failoverRemedies({ name: drill.kind }, scenario).slice(0, 1) : [],
+      ...(isHarmful && tries && (await tryRemedies(drill, first, choices, study))),
+    });
+  }
+  return reviewed;
+}
