@@ -161,8 +161,10 @@ class PredictedSearch {
     const limit = last.value - last.surplus / slope;
     const ratio = this.#stepRatio(0);
     if (!(limit > from / ratio && limit < to * ratio)) return null;
-    // Within the tolerance of an end, one more run can close the bracket.
-    const aim = limit > to / ratio ? to / ratio : Math.max(from * ratio, this.#justBelow(limit));
+    // A step of one tolerance from an end can close the bracket. If it fails, a second one can, so
+    // it never takes more runs than the two on either side of a limit that is within both steps.
+    const below = this.#justBelow(limit);
+    const aim = below > to / (ratio * ratio) ? to / ratio : Math.max(from * ratio, below);
     const value = this.#rounded(aim);
     return value > from && value < to ? value : null;
   }
