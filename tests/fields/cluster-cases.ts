@@ -90,6 +90,7 @@ export const CLUSTER_SCENES: Table = {
 export const CLUSTER_CASES: Table = {
   ...under('kubernetes', {
     heartbeatCohort: '2; horizon=12s',
+    canaries: 'true',
     'readyzPoller.period': `1s; ${POLLED}`,
     'readyzPoller.reconnects': `true; ${POLLED}; .period=500ms`,
     'readyzPoller.timeout': `1s; ${POLLED}; ${fault('pause: kube-apiserver/0, for: 1h')}`,

@@ -9,7 +9,7 @@ import { kubeadm, nodes, webhook } from './repository.ts';
 
 const test = twoLevelSuite('gate: failures', {
   fullOnly: ['exits '],
-  except: ['an election timeout of 30 s', 'an accepted step to one host', 'no exercise tries'],
+  except: ['the removal of the shutdown', 'an election timeout of 30 s', 'an accepted step to one host', 'no exercise tries'],
 });
 shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -35,7 +35,28 @@ const NO_MANAGER = { kind: 'leaders', subject: 'kube-controller-manager' } as co
 const NOT_READY = { kind: 'nodes', reason: 'notReady' } as const;
 const ONCE = ['--seeds', '1'];
 
+const shutdown = (isGraceful: boolean) => {
+  const flags = { 'shutdown-delay-duration': '10s', 'shutdown-watch-termination-grace-period': '5s' };
+  return { 'kubeadm.yaml': kubeadm({ api: isGraceful ? flags : {} }) };
+};
+
 const CASES: GateCase[] = [
+  {
+    name: 'the removal of the shutdown flags',
+    before: shutdown(true),
+    after: shutdown(false),
+    flags: ONCE,
+    code: 99,
+    has: { accused: ['kubeadm.yaml'], harm: { exercise: 'roll' } },
+  },
+  {
+    name: 'new shutdown flags',
+    before: shutdown(false),
+    after: shutdown(true),
+    flags: ONCE,
+    code: 0,
+    has: { ways: ['standard', 'roll'] },
+  },
   {
     name: 'a webhook on everything that now fails closed',
     before: hook('Ignore'),

@@ -52,7 +52,7 @@ export function withPlanFlags(command: Command, formats?: readonly OutputFormat[
   );
   const failover = new Option(
     '--failover <how>',
-    'a host crash and a rolling restart; auto simulates them if in doubt',
+    'a roll and the loss of a host or zone; auto simulates if in doubt',
   );
   return command
     .addOption(provider.choices(PROVIDERS))

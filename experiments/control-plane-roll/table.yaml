@@ -1,0 +1,3 @@
+- { title: Writes that succeed, from: thresholds, where: { metric: wavetank_load_requests } }
+- { title: Leases lost, from: thresholds, where: { metric: wavetank_leader_election_lost_total } }
+- { title: Upgrade, from: estimates, where: { metric: wavetank_step_duration_seconds, figure: mean } }

@@ -1,0 +1,99 @@
+import * as assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { drillsOf } from '../../src/analyze/index.ts';
+import type { ReviewFindings } from '../../src/output/index.ts';
+import { readScenario } from '../../src/study/library.ts';
+import { twoLevelSuite } from '../support/level.ts';
+import { wordingOf } from '../support/wording.ts';
+import { answerText } from './answer-text.ts';
+import { call, temporaryFolder } from './support.ts';
+import { jsonOf, toneOf } from './typed-answers.ts';
+
+const test = twoLevelSuite('cli: drills', { fullOnly: ['remedies', 'replacement'] });
+const { record, assertSnapshot } = wordingOf(test, import.meta.url);
+const { path: folder, remove } = temporaryFolder();
+const [file, out] = ['cluster.yaml', 'out'].map((name) => join(folder, name));
+const TEXT = `
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: cluster }
+horizon: 30s
+etcd: { members: 3 }
+kubernetes:
+  controlPlane: { replicas: 3, zones: [a, b, c] }
+  nodeGroups: [{ name: worker, count: 3, zones: [a, b, c] }]
+`;
+const ONE_ZONE = ['-s', 'kubernetes.controlPlane.zones=[a]'];
+writeFileSync(file, TEXT);
+test.after(remove);
+
+async function review(...more: string[]) {
+  const result = await call(['review', file, '--scope', 'drills', '--out', out, ...more]);
+  assert.equal(result.code, 0, result.err);
+  return { result, drills: jsonOf<ReviewFindings>(result).drills! };
+}
+
+function stopsWith(...set: string[]) {
+  return drillsOf(readScenario(TEXT, {}, set)).map(({ stops, obstacle }) => stops ?? obstacle);
+}
+
+test('a drill that leaves no quorum or no replica is an outage without a run', () => {
+  assert.deepEqual(stopsWith().filter(Boolean), []);
+  assert.equal(stopsWith('kubernetes.controlPlane.zones=[b, a, a]')[3], 'etcd');
+  assert.equal(stopsWith('kubernetes.controlPlane.zones=[a]')[3], 'one zone');
+  assert.equal(stopsWith('kubernetes.kubeScheduler.replicas=1')[1], 'kube-scheduler');
+});
+
+test("a silent host holds a third of the clients until client-go's ping fails", async () => {
+  const { result, drills } = await review('--no-try');
+  assert.deepEqual(
+    drills.map(({ failover }) => failover?.outcome),
+    Array(4).fill('recovered'),
+  );
+  const [roll, crash, freeze, zone] = drills.map(({ failover }) => failover!.clients!);
+  for (const { failedWrites, longestHangSeconds, staleSeconds, leasesLost } of [crash, freeze]) {
+    // Two of six canaries write for 30 + 15 s. The election of etcd can add a few writes.
+    assert.ok(failedWrites >= 88 && failedWrites < 105, `${failedWrites}`);
+    assert.ok(longestHangSeconds > 43 && longestHangSeconds <= 45, `${longestHangSeconds}`);
+    assert.ok(staleSeconds >= 45 && staleSeconds < 50, `${staleSeconds}`);
+    // The controller manager, the scheduler and one of three canaries.
+    assert.equal(leasesLost, 3);
+  }
+  assert.ok(roll.leasesLost >= 2 && roll.longestHangSeconds < 10);
+  assert.deepEqual([crash.nodesDown, zone.nodesDown, zone.nodesLost], [0, 1, 0]);
+  assert.equal(toneOf(result), 'warn');
+  assert.equal(readFileSync(join(out, 'review.html'), 'utf8').split('<figure').length - 1, 4);
+  record(answerText(result));
+});
+
+test('remedies keep the leases in a roll, and free the users of a crashed host', async () => {
+  const { result, drills } = await review('--try', ...ONE_ZONE);
+  const [roll, crash] = drills.map(({ remedied }) => remedied!.clients!);
+  assert.equal(roll.leasesLost, 0);
+  // The pod on the Service still waits for 45 s.
+  assert.ok(crash.failedWrites >= 44 && crash.failedWrites < 60, `${crash.failedWrites}`);
+  record(answerText(result));
+});
+
+test('a replacement of the hosts finishes, and has the same six writers', async () => {
+  const [{ failover, timeline }] = (await review('--no-try', '--roll', 'replace')).drills;
+  assert.equal(failover?.outcome, 'recovered');
+  assert.equal(timeline?.clients.length, 6);
+});
+
+test('a managed control plane and a single host get no pass', async () => {
+  const managed = await review('-s', 'kubernetes.provider=eks');
+  assert.deepEqual(
+    managed.drills.map(({ drill }) => drill.obstacle),
+    Array(4).fill('managed'),
+  );
+  const one = ['-s', 'etcd.members=1', '-s', 'kubernetes.controlPlane.replicas=1'];
+  const { result } = await review(...one, ...ONE_ZONE);
+  assert.deepEqual([toneOf(managed.result), toneOf(result)], ['warn', 'bad']);
+  record(answerText(managed.result), answerText(result));
+});
+
+test('the wording matches its snapshot', assertSnapshot);
+
+test.run();
