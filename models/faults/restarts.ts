@@ -77,7 +77,10 @@ function* stepsOf(
   world: FaultWorld,
 ): Generator<FaultScript> {
   const { distribution } = kubernetesOf(world).scenario;
-  const upgrade = (pods: Target[]): FaultScript => restartTogether(pods, action, world, POD_NS_MAX);
+  const upgrade = (pods: Target[]): FaultScript => {
+    for (const one of pods) if (one.kind === 'component') one.component.process.renewPod();
+    return restartTogether(pods, action, world, POD_NS_MAX);
+  };
   if (action.strategy === 'inPlace' && distribution === 'talos') {
     const pods = hosts
       .flatMap((host) => processesOn(host, world))

@@ -11,6 +11,7 @@ import {
   type ReviewedDrill,
   type RollStrategy,
 } from '../analyze/index.ts';
+import type { KubernetesScenario } from '../../spec/scenario/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import {
   DRILL_AT_S,
@@ -111,6 +112,12 @@ async function tryRemedies(
   };
 }
 
+function assumptionsOf({ apiServer, calibration }: KubernetesScenario): ReviewedDrill['assumes'] {
+  const isUnknown =
+    apiServer.loadBalancer === 'loadBalancer' && apiServer.paths?.connectRetries === undefined;
+  return [...(isUnknown ? ['balancer' as const] : []), ...(calibration ? [] : ['memory' as const])];
+}
+
 export async function reviewDrills(
   own: Scenario,
   choices: DrillChoices,
@@ -140,6 +147,7 @@ export async function reviewDrills(
       failover,
       set: settingsOf(drill, seconds, own),
       timeline: { ...run.canaries!, seconds },
+      assumes: assumptionsOf(own.kubernetes!),
       diagnosis: survives ? undefined : judgeRuns(scenario, [run]).summary.diagnosis,
       remedies: isHarmful ? failoverRemedies({ name: drill.kind }, scenario).slice(0, 1) : [],
       ...(isHarmful && tries && (await tryRemedies(drill, first, choices, study))),

@@ -242,6 +242,11 @@ export class ComponentProcess {
     if (this.host.state !== 'down') this.#startLater(this.#backoff.delayNs());
   }
 
+  /** A changed manifest makes a new pod, which has no back-off from earlier exits. */
+  renewPod(): void {
+    this.#backoff.reset();
+  }
+
   /** Handles the kubelet's /healthz probe. A frozen process responds after it resumes. */
   probe(_kind: string, _timeoutNs: number, answer: (isHealthy: boolean) => void): void {
     this.#healthz.push(() => answer(true));

@@ -42,13 +42,12 @@ export interface ImpactChange extends Trend {
   readonly tolerance: Tolerance;
 }
 
-function crashedLeaders({ kubernetes }: Scenario, { metrics: { events } }: RunResult): number {
-  const replicas = [kubernetes?.controllerManager, kubernetes?.scheduler, kubernetes?.cloud]
+/** The first replicas lead. A roll stops its hosts too, but only after their processes. */
+function crashedLeaders({ kubernetes, faults }: Scenario, crashed: ReadonlySet<string>): number {
+  if (faults.every(({ action }) => action.kind !== 'kill')) return 0;
+  return [kubernetes?.controllerManager, kubernetes?.scheduler, kubernetes?.cloud]
     .flatMap((component) => component?.replicas.slice(0, 1) ?? [])
-    .map(({ host }) => host);
-  const has = (kind: string, host: string): boolean =>
-    events.some((event) => event.kind === kind && event.subject === host);
-  return replicas.filter((host) => has('hostCrash', host) && !has('hostBoot', host)).length;
+    .filter(({ host }) => crashed.has(host)).length;
 }
 
 export function clientImpact(scenario: Scenario, run: RunResult): ClientImpact {
@@ -63,7 +62,7 @@ export function clientImpact(scenario: Scenario, run: RunResult): ClientImpact {
     failedWrites: clients.flatMap(({ failed }) => failed).length,
     longestHangSeconds: Math.max(0, ...clients.map(({ longestNs }) => longestNs)) / NS_PER_S,
     staleSeconds: Math.max(0, ...stale) / NS_PER_S,
-    leasesLost: (exits ?? 0) + crashedLeaders(scenario, run),
+    leasesLost: (exits ?? 0) + crashedLeaders(scenario, subjects('hostCrash')),
     nodesLost: [...subjects('nodeNotReady')].filter((node) => !down.has(node)).length,
     nodesDown: down.size,
   };

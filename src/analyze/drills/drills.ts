@@ -1,6 +1,7 @@
 /** Defines the four drills that `review`, `size`, `capacity` and `gate` run. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { clusterSize } from '../planning/cluster-size.ts';
 
 export type DrillKind = 'roll' | 'crash' | 'freeze' | 'zone';
 export const ROLL_STRATEGIES = ['inPlace', 'reboot', 'replace'] as const;
@@ -33,6 +34,8 @@ const FREEZE_SECONDS = 60;
 const TERMINATION_SECONDS = 30;
 /** The usual time of one host, besides the shutdown of its API server. */
 const HOST_SECONDS = { inPlace: 20, reboot: 90, replace: 150 } as const;
+/** Only sets the length of a first run: a server of a larger cluster starts more slowly. */
+const CACHED_PODS_PER_SECOND = 4000;
 
 function replicaHosts({ etcd }: Scenario, kubernetes: KubernetesScenario): [string, string[]][] {
   return Object.entries({
@@ -43,11 +46,12 @@ function replicaHosts({ etcd }: Scenario, kubernetes: KubernetesScenario): [stri
   }).map(([name, replicas]) => [name, replicas.map(({ host }) => host)]);
 }
 
-function rollOf({ apiServer }: KubernetesScenario, strategy: RollStrategy): Drill {
+function rollOf({ apiServer }: KubernetesScenario, pods: number, strategy: RollStrategy): Drill {
   const { replicas, shutdownDelayNs, shutdownWatchGraceNs } = apiServer;
   const drainS = shutdownWatchGraceNs > 0 ? shutdownWatchGraceNs / NS_PER_S : Infinity;
   const stopS = Math.min(TERMINATION_SECONDS, shutdownDelayNs / NS_PER_S + drainS);
-  const seconds = Math.ceil(replicas.length * (stopS + HOST_SECONDS[strategy]));
+  const startS = Math.floor(pods / CACHED_PODS_PER_SECOND);
+  const seconds = Math.ceil(replicas.length * (stopS + startS + HOST_SECONDS[strategy]));
   const order: Drill['fault'] = strategy === 'reboot' ? { rolling: true } : { strategy };
   return {
     kind: 'roll',
@@ -86,7 +90,7 @@ export function drillsOf(scenario: Scenario, strategy: RollStrategy = 'inPlace')
     zones.reduce((a, b) => (b.hosts.length > a.hosts.length ? b : a));
   const [{ host }] = kubernetes.apiServer.replicas;
   return [
-    rollOf(kubernetes, strategy),
+    rollOf(kubernetes, clusterSize(scenario)?.pods ?? 0, strategy),
     loss('crash', 'host crash', { kill: host }, [host]),
     loss('freeze', 'frozen host', { pause: host, for: `${FREEZE_SECONDS}s` }, [host]),
     zones.length > 1 ? zone : { ...zone, stops: undefined, obstacle: 'one zone' },

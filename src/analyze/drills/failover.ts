@@ -2,6 +2,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { faultStepName } from '../../../spec/objects/index.ts';
+import { surgeNames } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import {
   ALL_WORK_DONE,
@@ -88,9 +89,10 @@ export function judgeFailover(
     .filter((threshold) => evaluateThreshold(threshold, [run], NO_OVERLOAD).verdict === 'fail')
     .at(-1);
   const backNs = failed?.window.toNs ?? warmupNs;
-  const peaks = hosts
-    .filter(({ name }) => !drill.hosts.includes(name))
-    .map(({ name }) => {
+  const names = hosts.flatMap(({ name }) => [name, surgeNames(scenario).get(name) ?? name]);
+  const peaks = names
+    .filter((name) => !drill.hosts.includes(name))
+    .map((name) => {
       const selector = `wavetank_host_memory_used_bytes{memory=${JSON.stringify(`${name}/memory`)}}`;
       return figureValues(selector, 'max', [run]).values[0] ?? 0;
     });

@@ -35,6 +35,10 @@ const OBSTACLES: Readonly<Record<NonNullable<Drill['obstacle']>, string>> = {
     '`zones` in kubernetes.controlPlane and in the node groups.',
   loads: "a load needs the scenario's own faults. Remove its `after`.",
 };
+const ASSUMPTIONS = {
+  balancer: 'The load balancer is assumed to retry connections. To set yours: docs/guide/failover.md',
+  memory: 'Real memory use is often two or three times higher. `size` adds that margin.',
+};
 
 function namesOf(drills: readonly ReviewedDrill[]): string {
   return inWords(drills.map(({ drill }) => `a ${LABELS[drill.kind]}`));
@@ -77,7 +81,7 @@ function rowOf(label: string, { drill, failover }: ReviewedDrill): Cell[] {
 function drillTable(drills: readonly ReviewedDrill[]): Block {
   const rows = drills.flatMap((one) => [
     rowOf(LABELS[one.drill.kind], one),
-    ...(one.remedied ? [rowOf('  remedied', { ...one, failover: one.remedied })] : []),
+    ...(one.remedied ? [rowOf('+ remedy', { ...one, failover: one.remedied })] : []),
   ]);
   return table(['drill', ...[...Object.values(IMPACT_NAMES), 'peak memory'].map(right)], rows);
 }
@@ -106,6 +110,7 @@ export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
   const untried = remedyTexts(false);
   const { diagnosis } = drills.find((one) => one.diagnosis) ?? {};
   const causes = diagnosis?.causes.filter(({ kind }) => kind !== 'fault') ?? [];
+  const assumed = drills.find(({ assumes }) => assumes)?.assumes ?? [];
   const nodesDown = drills.at(-1)?.failover?.clients?.nodesDown;
   const zone =
     nodesDown && `The zone has ${counted(nodesDown, 'node')}. Their pods are not judged.`;
@@ -120,7 +125,7 @@ export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
       'Not run',
       shared(drills, ({ drill }) => (drill.obstacle ? [OBSTACLES[drill.obstacle]] : [])),
     ),
-    paragraphs('Note', [zone || '']),
+    paragraphs('Note', [...assumed.map((one) => ASSUMPTIONS[one]), zone || '']),
   ];
 }
 

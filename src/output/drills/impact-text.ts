@@ -6,7 +6,7 @@ import {
   type ImpactFigure,
   RECOVERY_SECONDS_MAX,
 } from '../../analyze/index.ts';
-import { counted, formatShare, inWords } from '../format.ts';
+import { counted, inWords } from '../format.ts';
 
 export const IMPACT_NAMES: Readonly<Record<ImpactFigure, string>> = {
   failedWrites: 'failed writes',
@@ -24,19 +24,18 @@ export function impactValue(figure: ImpactFigure, value: number): string {
   return `${Math.round(value)}${isDuration(figure) ? ' s' : ''}`;
 }
 
-/** The worst of each figure, such as '2 lost leases, hangs of 45 s'; '' if there is no harm. */
+/** The worst of each figure, such as '2 lost leases and hangs of 45 s'; '' if there is no harm. */
 export function costText(impacts: readonly ClientImpact[]): string {
   const [nodes, leases, failed, hang] = IMPACT_FIGURES.map((figure) =>
     Math.round(Math.max(0, ...impacts.map((one) => one[figure]))),
   );
-  const share = Math.max(...impacts.map(({ failedWrites, writes }) => failedWrites / writes));
   const costs = [
     nodes > 0 && counted(nodes, 'NotReady node'),
     leases > 0 && counted(leases, 'lost lease'),
+    failed > 0 && counted(failed, 'failed test write'),
     hang > 0 && `hangs of ${hang} s`,
-    failed > 0 && `${formatShare(share)} failed writes`,
   ];
-  return costs.filter(Boolean).join(', ');
+  return inWords(costs.filter((one) => one !== false));
 }
 
 export function failoverText(failover: Failover): string {

@@ -85,7 +85,9 @@ export class Canaries {
 
   constructor(place: CanaryPlace) {
     const { library, servers, paths } = place;
-    const turns = servers.replicas.map((_, i, all) => i / all.length);
+    const turns = servers.replicas
+      .filter(({ process }) => process.host.presence !== 'absent')
+      .map((_, i, all) => i / all.length);
     this.#place = place;
     this.#clients = (['user', 'pod'] as const).flatMap((path) =>
       turns.map(
@@ -129,8 +131,9 @@ export class Canaries {
     };
     for (const { name, process, isReady } of servers.replicas)
       note(name, process.host.name, isReady && !process.isFrozen);
-    const { wanted, connected } = etcd.health;
-    for (const member of wanted) note(member.name, member.host.name, connected.includes(member));
+    const { connected } = etcd.health;
+    for (const member of etcd.members)
+      note(member.name, member.host.name, connected.includes(member));
     this.#sampledNs = nowNs;
   }
 
