@@ -1,5 +1,6 @@
 /** The part of `wavetank review` that runs the drills, and tries remedies for their harm. */
 import { NS_PER_S } from '../../engine/core/index.ts';
+import type { KubernetesScenario } from '../../spec/scenario/index.ts';
 import {
   type Drill,
   drillsOf,
@@ -11,7 +12,6 @@ import {
   type ReviewedDrill,
   type RollStrategy,
 } from '../analyze/index.ts';
-import type { KubernetesScenario } from '../../spec/scenario/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import {
   DRILL_AT_S,

@@ -137,7 +137,10 @@ test('advise lists the changes whose effect is inconclusive', async () => {
 test('sweep estimates a percentile that has few samples', async () => {
   const axes = ['-s', 'thresholds[0].expect=p99 < 1s', '-s', 'network.peerRtt=1ms,20ms'];
   for (const details of [[], ['--details']]) {
-    assert.match((await wavetank('sweep', file, ...axes, ...details)).out, / 20ms [^≈]* ≈ 2\d\.\d ms/);
+    assert.match(
+      (await wavetank('sweep', file, ...axes, ...details)).out,
+      / 20ms [^≈]* ≈ 2\d\.\d ms/,
+    );
   }
 });
 

@@ -9,7 +9,12 @@ import { kubeadm, nodes, webhook } from './repository.ts';
 
 const test = twoLevelSuite('gate: failures', {
   fullOnly: ['exits '],
-  except: ['the removal of the shutdown', 'an election timeout of 30 s', 'an accepted step to one host', 'no exercise tries'],
+  except: [
+    'the removal of the shutdown',
+    'an election timeout of 30 s',
+    'an accepted step to one host',
+    'no exercise tries',
+  ],
 });
 shareRuns(test);
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -36,7 +41,10 @@ const NOT_READY = { kind: 'nodes', reason: 'notReady' } as const;
 const ONCE = ['--seeds', '1'];
 
 const shutdown = (isGraceful: boolean) => {
-  const flags = { 'shutdown-delay-duration': '10s', 'shutdown-watch-termination-grace-period': '5s' };
+  const flags = {
+    'shutdown-delay-duration': '10s',
+    'shutdown-watch-termination-grace-period': '5s',
+  };
   return { 'kubeadm.yaml': kubeadm({ api: isGraceful ? flags : {} }) };
 };
 

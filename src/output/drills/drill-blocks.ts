@@ -36,7 +36,8 @@ const OBSTACLES: Readonly<Record<NonNullable<Drill['obstacle']>, string>> = {
   loads: "a load needs the scenario's own faults. Remove its `after`.",
 };
 const ASSUMPTIONS = {
-  balancer: 'The load balancer is assumed to retry connections. To set yours: docs/guide/failover.md',
+  balancer:
+    'The load balancer is assumed to retry connections. To set yours: docs/guide/failover.md',
   memory: 'Real memory use is often two or three times higher. `size` adds that margin.',
 };
 
