@@ -82,7 +82,7 @@ const WORST = 5;
 const AWAY = 0.5;
 /** Shorter downtime is ignored, because a time series with one-second rows cannot resolve it. */
 const SECONDS_MIN = 0.5;
-const DRILL_LINES = 20;
+const DRILL_LINES = 24;
 const HEADROOM_ROWS = 6;
 const SECONDS_A_DAY = 86_400;
 

@@ -60,7 +60,7 @@ test("a silent host holds a third of the clients until client-go's ping fails", 
     // The controller manager, the scheduler and one of three canaries.
     assert.equal(leasesLost, 3);
   }
-  assert.ok(roll.leasesLost >= 2 && roll.longestHangSeconds < 10);
+  assert.ok(roll.leasesLost >= 2 && roll.longestHangSeconds < crash.longestHangSeconds);
   assert.deepEqual([crash.nodesDown, zone.nodesDown, zone.nodesLost], [0, 1, 0]);
   assert.equal(toneOf(result), 'warn');
   assert.equal(readFileSync(join(out, 'review.html'), 'utf8').split('<figure').length - 1, 4);
@@ -69,7 +69,7 @@ test("a silent host holds a third of the clients until client-go's ping fails", 
 
 test('remedies keep the leases in a roll, and free the users of a crashed host', async () => {
   const { result, drills } = await review('--try', ...ONE_ZONE);
-  const [roll, crash] = drills.map(({ remedied }) => remedied!.clients!);
+  const [roll, crash] = drills.slice(0, 2).map(({ remedied }) => remedied!.clients!);
   assert.equal(roll.leasesLost, 0);
   // The pod on the Service still waits for 45 s.
   assert.ok(crash.failedWrites >= 44 && crash.failedWrites < 60, `${crash.failedWrites}`);

@@ -33,7 +33,7 @@ const FREEZE_SECONDS = 60;
 /** The kubelet kills a static pod this long after SIGTERM. */
 const TERMINATION_SECONDS = 30;
 /** The usual time of one host, besides the shutdown of its API server. */
-const HOST_SECONDS = { inPlace: 20, reboot: 90, replace: 150 } as const;
+const HOST_SECONDS = { inPlace: 24, reboot: 90, replace: 150 } as const;
 /** Only sets the length of a first run: a server of a larger cluster starts more slowly. */
 const CACHED_PODS_PER_SECOND = 4000;
 

@@ -21,7 +21,7 @@ import {
   verbatim,
 } from '../answer.ts';
 import { causeText, tryText } from '../diagnosis/cause-text.ts';
-import { changeText } from '../diagnosis/remedy-text.ts';
+import { changeText, followUpTexts } from '../diagnosis/remedy-text.ts';
 import { untriedParagraphs } from '../diagnosis/trial-text.ts';
 import { counted, formatBytes, inWords } from '../format.ts';
 import { costText, failoverText, IMPACT_NAMES, impactValue } from './impact-text.ts';
@@ -104,9 +104,11 @@ function outageTexts({ drill: { stops }, failover }: ReviewedDrill): string[] {
 }
 
 export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
+  const textOf = (one: Remedy, isTried: boolean): string =>
+    [`${changeText(one)}.`, ...(isTried ? followUpTexts(one) : [])].join(' ');
   const remedyTexts = (isTried: boolean): string[] =>
     shared(drills, ({ remedies = [], remedied }) =>
-      (remedied !== undefined) === isTried ? remedies.map((one) => `${changeText(one)}.`) : [],
+      (remedied !== undefined) === isTried ? remedies.map((one) => textOf(one, isTried)) : [],
     );
   const untried = remedyTexts(false);
   const { diagnosis } = drills.find((one) => one.diagnosis) ?? {};
@@ -114,7 +116,7 @@ export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
   const assumed = drills.find(({ assumes }) => assumes)?.assumes ?? [];
   const nodesDown = drills.at(-1)?.failover?.clients?.nodesDown;
   const zone =
-    nodesDown && `The zone has ${counted(nodesDown, 'node')}. Their pods are not judged.`;
+    nodesDown && `The zone has ${counted(nodesDown, 'node')}. Its pods are not judged.`;
   return [
     drillTable(drills),
     paragraphs('Outage', shared(drills, outageTexts), 'bad'),
