@@ -6,14 +6,14 @@ metadata:
 question: Which settings keep the leaders' leases during an upgrade?
 
 base:
-  horizon: 240s
+  horizon: 180s
   warmup: 5s
   seriesInterval: 10s
   etcd: { version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 8GiB }
-    kubeAPIServer: { healthInterval: 2s, healthThreshold: 3, connectRetries: 0 }
+    kubeAPIServer: { healthInterval: 2s, healthThreshold: 3, connectRetries: 1 }
     nodeGroups: [{ name: worker, count: 10 }]
     load:
       - name: writes
@@ -26,9 +26,12 @@ sweep:
   - name: case
     points:
       no flags: {}
-      retries: { kubernetes.kubeAPIServer.connectRetries: 1 }
       delay: { kubernetes.kubeAPIServer.extraArgs: { shutdown-delay-duration: 10s } }
       delay and grace period:
+        kubernetes.kubeAPIServer.extraArgs:
+          { shutdown-delay-duration: 10s, shutdown-watch-termination-grace-period: 5s }
+      both and all members:
+        kubernetes.controlPlane.etcdEndpoints: all
         kubernetes.kubeAPIServer.extraArgs:
           { shutdown-delay-duration: 10s, shutdown-watch-termination-grace-period: 5s }
 seeds: 5
@@ -38,16 +41,20 @@ thresholds:
   # Open watches keep a server from exiting, and its host's controllers have no other server.
   - metric: wavetank_leader_election_lost_total
     expect: count >= 1
-    where: { case: [no flags, retries, delay] }
+    where: { case: [no flags, delay] }
   - metric: wavetank_leader_election_lost_total
     expect: count == 0
+    where: { case: both and all members }
+  # A stopping member waits 7 s for its API server's watches, and takes no calls meanwhile.
+  - metric: wavetank_load_request_duration_seconds
+    expect: max > 7s
+    where: { case: [no flags, delay, delay and grace period] }
+  - metric: wavetank_load_request_duration_seconds
+    expect: max < 5s
+    where: { case: both and all members }
+  - metric: wavetank_leader_election_lost_total
+    expect: count < 3
     where: { case: delay and grace period }
-  - metric: wavetank_load_requests
-    expect: availability < 99.9%
-    where: { case: no flags }
-  - metric: wavetank_load_requests
-    expect: availability > 99.5%
-    where: { case: [retries, delay, delay and grace period] }
 
 quick:
   sweep:
@@ -58,6 +65,6 @@ quick:
 
 verdict:
   good: >-
-    A shutdown delay or a proxy that retries saves the writes. Only a grace period for watches also
-    saves the leases of the controller manager and the scheduler.
+    A shutdown delay alone saves no lease. A grace period for watches saves most, but writes still
+    hang while a server's only etcd member restarts. With all members as endpoints, none is lost.
   bad: The shutdown flags do not have the effect that they have on real API servers.

@@ -122,6 +122,7 @@ export {
   type ImpactChange,
   type ImpactFigure,
   impactChanges,
+  risksLeases,
 } from './drills/client-impact.ts';
 export {
   DETECTION_SECONDS,

@@ -68,13 +68,19 @@ export function clientImpact(scenario: Scenario, run: RunResult): ClientImpact {
   };
 }
 
-/** Whether anything failed or was lost, or a client waited for longer than a lease allows. */
+/** A default leader renews every 2 s, with a deadline of 10 s. */
+const RISKY_HANG_SECONDS = { from: 8, to: 12 };
+
+/** Whether the longest hang is so near the renew deadline that chance decides about the leases. */
+export function risksLeases({ longestHangSeconds: seconds }: ClientImpact): boolean {
+  return seconds > RISKY_HANG_SECONDS.from && seconds < RISKY_HANG_SECONDS.to;
+}
+
+/** Whether anything failed or was lost, or a client waited long enough to lose a lease. */
 export function harmsClients(impact: ClientImpact): boolean {
-  const { failedWrites, leasesLost } = impact;
-  return (
-    failedWrites + leasesLost > 0 ||
-    IMPACT_FIGURES.some((figure) => impact[figure] > TOLERANCES[figure].absolute)
-  );
+  const { failedWrites, leasesLost, nodesLost, longestHangSeconds, staleSeconds } = impact;
+  const waitSeconds = Math.max(longestHangSeconds, staleSeconds);
+  return failedWrites + leasesLost + nodesLost > 0 || waitSeconds > RISKY_HANG_SECONDS.from;
 }
 
 /** `pairs` has the impact of each seed before and after a change. */

@@ -6,6 +6,7 @@ import {
   type ImpactFigure,
   type Remedy,
   type ReviewedDrill,
+  risksLeases,
 } from '../../analyze/index.ts';
 import {
   type Block,
@@ -103,6 +104,13 @@ function outageTexts({ drill: { stops }, failover }: ReviewedDrill): string[] {
   return failover && failover.outcome !== 'recovered' ? [failoverText(failover)] : [];
 }
 
+function riskTexts({ failover, remedied }: ReviewedDrill): string[] {
+  const isRisky = [failover, remedied].some((one) => one?.clients && risksLeases(one.clients));
+  return isRisky
+    ? ['the hang is near the renew deadline of 10 s, so more leases can be lost.']
+    : [];
+}
+
 export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
   const textOf = (one: Remedy, isTried: boolean): string =>
     [`${changeText(one)}.`, ...(isTried ? followUpTexts(one) : [])].join(' ');
@@ -115,13 +123,13 @@ export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
   const causes = diagnosis?.causes.filter(({ kind }) => kind !== 'fault') ?? [];
   const assumed = drills.find(({ assumes }) => assumes)?.assumes ?? [];
   const nodesDown = drills.at(-1)?.failover?.clients?.nodesDown;
-  const zone =
-    nodesDown && `The zone has ${counted(nodesDown, 'node')}. Its pods are not judged.`;
+  const zone = nodesDown && `The zone has ${counted(nodesDown, 'node')}. Its pods are not judged.`;
   return [
     drillTable(drills),
     paragraphs('Outage', shared(drills, outageTexts), 'bad'),
     paragraphs('Cause', [causeText({ causes })]),
     ...untriedParagraphs(causes),
+    paragraphs('Caution', shared(drills, riskTexts)),
     paragraphs('Remedy', remedyTexts(true)),
     paragraphs('Not tried', untried.length > 0 ? [...untried, 'To try remedies, add --try.'] : []),
     paragraphs(

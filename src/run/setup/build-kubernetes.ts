@@ -89,7 +89,7 @@ import { createAgents, createOperators } from './add-ons.ts';
 import { Canaries } from './canaries.ts';
 import { type ClientPaths, createClientPaths, loadBalancerOf } from './client-paths.ts';
 import { hasDatedCredentials } from './clock-errors.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster, ClusterEnd } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
 import {
   clusterAccess,
@@ -129,7 +129,7 @@ export function buildKubernetes(
   const base = new Base(ctx, { ...declared, kubernetes: cluster });
   const { scenario, kubernetes } = base;
   if (own.length > 0) base.mergeKinds();
-  const { servers, etcd, outages, timeline } = base;
+  const { servers, etcd, timeline } = base;
   const nodes = base.createNodes((node) => base.sign(node, components));
   const cloud = createCloud(ctx, base, nodes);
   const components: Component[] = [...createComponents(ctx, base, plugins), ...cloud.managers];
@@ -172,13 +172,9 @@ export function buildKubernetes(
       faults.start();
     },
     finish: () => ({
-      demand: [...base.hosts.values()].flatMap((host) => host.demand()),
+      ...base.results(),
       benchmark: loads.map((load) => load.report()).find(Boolean),
-      objects: base.objectResults(),
       canaries: canaries?.results(),
-      diskLoad: base.diskLoad?.(),
-      outages: outages.results(ctx.metrics.eventRows),
-      timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
@@ -526,7 +522,17 @@ class Base {
     for (const operator of this.operators) operator.changed(before, after);
   }
 
-  objectResults(): ObjectResults {
+  results(): Omit<ClusterEnd, 'warnings'> {
+    return {
+      demand: [...this.hosts.values()].flatMap((host) => host.demand()),
+      objects: this.#objectResults(),
+      diskLoad: this.diskLoad?.(),
+      outages: this.outages.results(this.#ctx.metrics.eventRows),
+      timeline: this.timeline.report(podsNotCreated(this.etcd)),
+    };
+  }
+
+  #objectResults(): ObjectResults {
     const [server] = this.servers.replicas;
     const workloads = this.#work.touchedWorkloads.map((workload) => ({
       ...workload.outcome(this.#ctx.sim.nowNs),
