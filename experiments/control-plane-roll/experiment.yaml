@@ -47,10 +47,10 @@ thresholds:
     where: { case: both and all members }
   # A stopping member waits 7 s for its API server's watches, and takes no calls meanwhile.
   - metric: wavetank_load_request_duration_seconds
-    expect: max > 7s
+    expect: p99 > 5s
     where: { case: [no flags, delay, delay and grace period] }
   - metric: wavetank_load_request_duration_seconds
-    expect: max < 5s
+    expect: p99 < 1s
     where: { case: both and all members }
   - metric: wavetank_leader_election_lost_total
     expect: count < 3

@@ -1,3 +1,3 @@
-- { title: Longest write, from: thresholds, where: { metric: wavetank_load_request_duration_seconds } }
+- { title: p99 of writes, from: thresholds, where: { metric: wavetank_load_request_duration_seconds } }
 - { title: Leases lost, from: thresholds, where: { metric: wavetank_leader_election_lost_total } }
 - { title: Upgrade, from: estimates, where: { metric: wavetank_step_duration_seconds, figure: mean } }

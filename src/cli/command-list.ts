@@ -76,7 +76,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> 
     },
     {
       name: 'review',
-      summary: "Find a design's single points of failure and worst faults",
+      summary: 'Check an upgrade, the loss of a host or zone, and other faults',
       load: () => import('./commands/review.ts'),
     },
   ],

@@ -132,8 +132,8 @@ export function recoveryLines(
       : `about ${Math.round(seconds)} s`;
   return [
     `Clients need ${time} to list again after a host crash (estimated).`,
-    'Retries and list buffers can add to that; --failover simulate checks them,',
-    'and counts the writes that fail and the leases that are lost.',
+    'Retries and list buffers can add to that; --failover simulate checks them.',
+    'It also counts the writes that fail and the leases that are lost.',
   ];
 }
 
