@@ -99,8 +99,9 @@ function shared(
   );
 }
 
-function outageTexts({ drill: { stops }, failover }: ReviewedDrill): string[] {
-  if (stops) return [stops === 'etcd' ? 'etcd loses its quorum.' : `no ${stops} is left.`];
+function outageTexts({ drill: { stops, hosts }, failover }: ReviewedDrill): string[] {
+  const loss = stops === 'etcd' ? 'etcd has no quorum' : `no ${stops} is left`;
+  if (stops) return [`without ${inWords(hosts)}, ${loss}.`];
   return failover && failover.outcome !== 'recovered' ? [failoverText(failover)] : [];
 }
 
