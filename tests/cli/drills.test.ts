@@ -67,12 +67,12 @@ test("a silent host holds a third of the clients until client-go's ping fails", 
   record(answerText(result));
 });
 
-test('remedies keep the leases in a roll, and free the users of a crashed host', async () => {
+test('remedies keep the leases in a roll, and free the clients of a crashed host', async () => {
   const { result, drills } = await review('--try', ...ONE_ZONE);
   const [roll, crash] = drills.slice(0, 2).map(({ remedied }) => remedied!.clients!);
   assert.equal(roll.leasesLost, 0);
-  // The pod on the Service still waits for 45 s.
-  assert.ok(crash.failedWrites >= 44 && crash.failedWrites < 60, `${crash.failedWrites}`);
+  // No client waits for the ping any more, once the pods use the load balancer too.
+  assert.ok(crash.longestHangSeconds < 10, `${crash.longestHangSeconds}`);
   record(answerText(result));
 });
 

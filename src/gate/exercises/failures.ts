@@ -190,5 +190,6 @@ export function hostFailures(before: JsonMap, after: JsonMap, source: ScenarioSo
   const drills = [...new Set(changed.flatMap((name) => DRILLS[name] ?? []))]
     .filter((kind) => !own.some((one) => one.kind === kind))
     .filter(() => sides.every((side) => side.kubernetes !== undefined));
-  return [...own, ...drills.map((kind) => drillExercise(kind, sides, source))];
+  const rollsOnlyServers = !changed.includes('paths');
+  return [...own, ...drills.map((kind) => drillExercise(kind, sides, source, rollsOnlyServers))];
 }

@@ -26,7 +26,7 @@ export const EXERCISE_NAMES: Readonly<Record<Exercise['kind'], string>> = {
   overlap: 'concurrent runs',
   outage: 'an outage',
   refusal: 'refused connections',
-  roll: 'a roll of the hosts',
+  roll: 'a rolling restart',
   crash: 'a host crash',
   freeze: 'a frozen host',
   zone: 'the loss of a zone',
