@@ -17,7 +17,6 @@ const COMMANDS = [
   CAPACITY,
   'compare typical typical@etcd.disk.fsync=10ms --nodes 1000',
   'capacity typical --nodes 500 --vary etcd.disk.fsync=1ms..500ms',
-  'review typical --nodes 100',
   'sweep burst --nodes 5000 -s kubernetes.kubeScheduler.config.clientConnection.qps=50,200,1000,5000',
 ];
 

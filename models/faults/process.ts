@@ -198,9 +198,12 @@ export function* powerOff(
   world: FaultWorld,
 ): Generator<string, Undo> {
   const processes = graceful ? processesOn(host, world) : [];
-  // The first exit ends all of k3s, so its etcd must hand over before the rest stops.
-  const isK3s = world.kubernetes?.scenario.distribution === 'k3s';
-  const first = processes.filter(({ kind }) => !isK3s || kind === 'member');
+  // The first exit ends all of k3s, so its etcd must hand over before the rest stops. Talos stops
+  // its pods before its services, of which etcd is one (v1alpha1_sequencer.go).
+  const distribution = world.kubernetes?.scenario.distribution;
+  const first = processes.filter(
+    ({ kind }) => distribution !== (kind === 'member' ? 'talos' : 'k3s'),
+  );
   const undos: Undo[] = [];
   for (const group of [first, processes.filter((one) => !first.includes(one))]) {
     const exited = new Set<Target>();

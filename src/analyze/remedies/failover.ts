@@ -72,10 +72,12 @@ function healthChecks(server: ApiServerScenario): Remedy[] {
 }
 
 /** Nothing closes a connection through the Service, so the health checks do not help pods. */
-function podsThroughBalancer({ apiServer, agents, operators = [] }: KubernetesScenario): Remedy[] {
+function podsThroughBalancer(kubernetes: KubernetesScenario): Remedy[] {
+  const { apiServer, agents, operators = [], canaries } = kubernetes;
+  const hasPods = canaries || agents.length + operators.length > 0;
   const hasChecks = ['loadBalancer', 'virtualIP'].includes(apiServer.loadBalancer);
   const usesService = apiServer.paths?.podPath !== 'loadBalancer';
-  if (!hasChecks || !usesService || agents.length + operators.length === 0) return [];
+  if (!hasChecks || !usesService || !hasPods) return [];
   return [
     {
       setting: 'the API address of operators and agents',
