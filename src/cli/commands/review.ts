@@ -13,7 +13,7 @@ import {
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type ReadWith, type Reviewed, review } from '../../study/index.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
-import { quoteCommand } from '../errors.ts';
+import { flagsOf, quoteCommand } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { loadScenario, parseFile } from '../load.ts';
 import {
@@ -58,23 +58,22 @@ function findingsOf(
   file: string,
   options: ReviewCommandOptions,
 ): ReviewFindings {
-  const flag = (flag: string, value?: string): string[] =>
-    value === undefined ? [] : [flag, value];
   const words = (set: readonly string[]): string[] => [
     file,
     ...(options.benchmarks?.words ?? []),
     ...lastOfEach([...options.set, ...set]).flatMap((text) => ['-s', text]),
-    ...flag('--seed', options.seed),
+    ...flagsOf({ seed: options.seed }),
   ];
   const repeat = (set: readonly string[]): string =>
     quoteCommand(['run', ...words(set), '--replications', '1']);
   const mendedSeconds = options.recoveryTimeNs / 1e9;
-  const own = [
-    ...flag('--recovery-time', `${mendedSeconds}s`),
-    ...flag('--scope', options.scope),
-    ...flag('--roll', options.roll),
-    ...(options.try === undefined ? [] : [options.try ? '--try' : '--no-try']),
-  ];
+  const own = flagsOf({
+    'recovery-time': `${mendedSeconds}s`,
+    scope: options.scope,
+    roll: options.roll,
+    try: options.try,
+    'no-try': options.try === false,
+  });
   return {
     name,
     command: quoteCommand(['review', ...words([]), ...own]),
