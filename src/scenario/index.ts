@@ -260,7 +260,7 @@ export {
 } from './csv-table.ts';
 export { volumeRates } from './disk-limits.ts';
 export type { FileReader, Profiles } from './distribution.ts';
-export { readPlain } from './document.ts';
+export { readPlain, TEXT_LENGTH_MAX } from './document.ts';
 export { etcdFlagType, isEtcdFlag } from './etcd-flags.ts';
 export { type Experiment, type ExperimentPoint, expandExperiment } from './experiment.ts';
 export { type Explanation, explain } from './explain.ts';

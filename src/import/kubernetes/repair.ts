@@ -9,6 +9,7 @@ import {
   parseScenario,
   parseScenarioData,
   printYaml,
+  TEXT_LENGTH_MAX,
   type YamlValue,
 } from '../../scenario/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
@@ -20,8 +21,6 @@ import type { ImportTally } from './tally.ts';
 const REPAIRS_MAX = 20;
 /** The error code for a scenario file that exceeds the size limit. */
 const TOO_LARGE = 'WT1013';
-/** Well below that limit. Parsing the text is slow, and adds only the check of its size. */
-const SHORT_TEXT_CHARS = 8_000_000;
 /** Matches the node group index in paths of settings that all groups share (not maxPods). */
 const OF_ALL_GROUPS = /(?<=nodeGroups\[)\d+(?=\]\.(kubelet|kubeProxy)\.(?!maxPods))/;
 
@@ -41,7 +40,8 @@ export function repaired(
   for (let i = 0; i < REPAIRS_MAX; i++) {
     // The cast is safe: `compact` has removed all nulls.
     const text = printYaml(current as YamlValue);
-    if (isValid && text.length < SHORT_TEXT_CHARS) return { yaml: text, value: current };
+    // Parsing the text is slow, and adds only the check of its size.
+    if (isValid && text.length <= TEXT_LENGTH_MAX) return { yaml: text, value: current };
     const { problems } = parseScenario(text, { file: 'the scenario' });
     if (problems.length === 0) return { yaml: text, value: current };
     const objects = listOf(at(current, 'kubernetes', 'objects'));
