@@ -52,6 +52,11 @@ function settingsOf(drill: Drill, horizonS: number, { randomFaults = [] }: Scena
   ];
 }
 
+/** A load that starts late needs the scenario's own length. */
+function wholeSeconds({ quietSeconds }: Drill, { horizonNs }: Scenario): number {
+  return Math.max(quietSeconds, Math.ceil(horizonNs / NS_PER_S));
+}
+
 /** Null if the scenario is invalid with the drill or with the remedies. */
 async function attemptOf(
   { kind }: Drill,
@@ -65,8 +70,7 @@ async function attemptOf(
   if (!drill) return null;
   const at = (horizonS: number): Scenario | null =>
     read([...set, ...settingsOf(drill, horizonS, own)]);
-  // A load that starts late needs the scenario's own length.
-  const whole = at(Math.max(drill.quietSeconds, Math.ceil(own.horizonNs / NS_PER_S)));
+  const whole = at(wholeSeconds(drill, own));
   if (whole === null) return null;
   const options = {
     lasting: (horizonS: number): Scenario => at(horizonS) ?? whole,
@@ -135,7 +139,10 @@ export async function reviewDrills(
   for (const [i, drill] of drills.entries()) {
     const first = attempts[i];
     if (first === null) {
-      reviewed.push({ drill: needsRun(drill) ? { ...drill, obstacle: 'loads' } : drill });
+      const set = settingsOf(drill, wholeSeconds(drill, own), own);
+      reviewed.push(
+        needsRun(drill) ? { drill: { ...drill, obstacle: 'invalid' }, set } : { drill },
+      );
       continue;
     }
     const { scenario, run, failover } = first;

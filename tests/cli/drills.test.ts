@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { drillsOf } from '../../src/analyze/index.ts';
 import type { ReviewFindings } from '../../src/output/index.ts';
 import { readScenario } from '../../src/study/library.ts';
+import { reviewDrills } from '../../src/study/review-drills.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
@@ -73,7 +74,24 @@ test('remedies keep the leases in a roll, and free the clients of a crashed host
   assert.equal(roll.leasesLost, 0);
   // No client waits for the ping any more, once the pods use the load balancer too.
   assert.ok(crash.longestHangSeconds < 10, `${crash.longestHangSeconds}`);
+  for (const { remedies = [], unhelpful = [] } of drills) {
+    const tried = [...remedies, ...unhelpful].map(({ setting }) => setting);
+    assert.deepEqual(tried, [...new Set(tried)], 'a remedy was tried twice');
+  }
   record(answerText(result));
+});
+
+test('a drill that makes the scenario invalid is not run, and keeps its settings', async () => {
+  const drills = await reviewDrills(
+    readScenario(TEXT, {}),
+    { read: () => null },
+    undefined as never,
+  );
+  assert.deepEqual(
+    drills.map(({ drill }) => drill.obstacle),
+    Array(4).fill('invalid'),
+  );
+  for (const { set } of drills) assert.equal(readScenario(TEXT, {}, set).faults.length, 1);
 });
 
 test('a replacement of the hosts finishes, and has the same six writers', async () => {

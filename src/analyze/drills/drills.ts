@@ -19,7 +19,7 @@ export interface Drill {
   /** From its start until every timeout that it triggers has passed. */
   readonly quietSeconds: number;
   /** Why it cannot apply. */
-  readonly obstacle?: 'managed' | 'one zone' | 'loads';
+  readonly obstacle?: 'managed' | 'one zone' | 'invalid';
   /** The component that cannot work without its hosts. */
   readonly stops?: string;
 }

@@ -31,7 +31,12 @@ import {
 import { warnOfOtherLeaders } from '../other-leaders.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { InvalidScenario, loadOne, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
+import {
+  InvalidScenario,
+  onlyScenario,
+  studyIn,
+  type WorkbenchOptions,
+} from '../workbench/study.ts';
 
 export interface ReviewCommandOptions extends WorkbenchOptions, TakesBenchmarks {
   readonly set: readonly string[];
@@ -101,7 +106,7 @@ function reviewCommand(
       io,
     );
     if (source === null) throw new InvalidScenario();
-    const scenario = loadOne('review', file, { set, seed, source }, io);
+    const scenario = onlyScenario('review', file, source);
     const read: ReadWith = (more) =>
       parseFile(file, { set: [...set, ...more], seed, source }).scenario;
     warnOfOtherLeaders(scenario, io);

@@ -9,7 +9,7 @@ import type { ExecuteOptions } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
-import { type LoadOptions, loadScenario } from '../load.ts';
+import { type Loaded, type LoadOptions, loadScenario } from '../load.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { simulatePoints } from './result-set.ts';
@@ -66,6 +66,11 @@ export async function studyIn(
 export function loadOne(command: string, file: string, options: LoadOptions, io: Io): Scenario {
   const loaded = loadScenario(file, options, io);
   if (loaded === null) throw new InvalidScenario();
+  return onlyScenario(command, file, loaded);
+}
+
+/** Refuses an experiment. */
+export function onlyScenario(command: string, file: string, loaded: Loaded): Scenario {
   if (loaded.experiment === null) return loaded.points[0].scenario;
   const message = `'${file}' is an experiment, but ${command} needs a scenario`;
   throw new UserError({

@@ -34,7 +34,7 @@ const OBSTACLES: Readonly<Record<NonNullable<Drill['obstacle']>, string>> = {
   'one zone':
     'all hosts are in one zone, whose loss stops the control plane. If yours are not, set ' +
     '`zones` in kubernetes.controlPlane and in the node groups.',
-  loads: "a load needs the scenario's own faults. Remove its `after`.",
+  invalid: 'the scenario is invalid with this drill. Its command in --details prints the error.',
 };
 const ASSUMPTIONS = {
   balancer:
