@@ -27,7 +27,7 @@ export {
   onProductionDisks,
 } from './production-disks.ts';
 export { RECOVERY_WAIT_S, runUntilRecovery } from './recovery-run.ts';
-export { budgetOf, outcomeOf, type Rerun, type RerunPlan } from './reruns.ts';
+export { budgetOf, outcomeOf, pointOf, type Rerun, type RerunPlan } from './reruns.ts';
 export { localStudy, type ReadScenario, type Study } from './study.ts';
 export {
   checkThresholds,

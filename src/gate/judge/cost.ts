@@ -1,9 +1,10 @@
 /** Chooses the runs from which the cost of a change is read. */
 import { kindIs } from '../../../spec/objects/index.ts';
-import { DEFAULT_TOLERANCES, summarize, type Tolerances } from '../../analyze/index.ts';
+import { DEFAULT_TOLERANCES, type Tolerances } from '../../analyze/index.ts';
 import { type JsonMap, keyOf } from '../../import/index.ts';
 import { isDecline, type ScaleModel, shrunkRuns, simulatedModel } from '../../plan/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import { pointOf } from '../../trial/index.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';
 import { kindOf } from '../cluster/sets.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';
@@ -16,7 +17,7 @@ import { hasOwnLoad } from '../exercises/standard.ts';
 import type { Proposal } from '../proposal/types.ts';
 import { type ChangeComparison, type ChangeStudy, passes } from './comparisons.ts';
 import { nodesIn } from './run-objects.ts';
-import { ABOUT, type SimulatedSide } from './side-checks.ts';
+import type { SimulatedSide } from './side-checks.ts';
 
 /** The larger run of an estimate has this many more nodes. A gate must be quicker than a plan. */
 const MORE_NODES = 40;
@@ -36,8 +37,7 @@ function steadyForm(scenario: JsonMap, count: number): JsonMap {
 
 async function sideOf(scenario: Scenario, study: ChangeStudy): Promise<SimulatedSide> {
   const [runs] = await study.simulate([scenario], 'gate, cost');
-  const [point] = summarize(runs, [{ scenario, axes: {} }], ABOUT).points;
-  return { axes: {}, scenario, runs, point };
+  return { axes: {}, scenario, runs, point: pointOf(scenario, runs) };
 }
 
 /** The smaller runs follow only if the larger ones show added traffic. */
