@@ -14,6 +14,11 @@ interface Gathered {
   readonly points: (readonly [time: number, value: number])[];
 }
 
+/** A gauge or a quantile without observations is NaN. The TTL of an absent certificate is Inf. */
+function meansNone(name: string, value: number): boolean {
+  return Number.isNaN(value) ? !isCounter(name) : name.endsWith('_ttl_seconds');
+}
+
 export class SeriesCollector {
   readonly #series = new Map<string, Gathered>();
   /** The keys of the series with a sample that is no finite number, and their names. */
@@ -29,8 +34,7 @@ export class SeriesCollector {
     if (known === null || this.full) return;
     const key = `${known.name}{${labelsKey(labels)}}`;
     if (!Number.isFinite(value)) {
-      // A gauge or a quantile without observations is NaN.
-      if (isCounter(known.name) || !Number.isNaN(value)) this.#flawed.set(key, known.name);
+      if (!meansNone(known.name, value)) this.#flawed.set(key, known.name);
       return;
     }
     let gathered = this.#series.get(key);
