@@ -251,7 +251,8 @@ test('a missing baseline of results is not the bundled example of that name', as
 });
 
 test('is inconclusive if pods do not fit on nodes whose size is assumed', async () => {
-  const big = file('big.yaml', web({ replicas: 2 }, {}, '12'));
+  // Assumed nodes grow for requests of up to 96 cores.
+  const big = file('big.yaml', web({ replicas: 2 }, {}, '120'));
   const { code, text, printed } = await gate(big, '--nodes', '4', '--profile', 'light');
   assert.equal(code, 98, text);
   assert.equal(proposalOf(printed).doubt?.kind, 'nodes');

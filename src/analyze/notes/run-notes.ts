@@ -253,7 +253,7 @@ function fewSamples(summary: PointSummary, scenario: Scenario): Finding[] {
       code: 'few-samples',
       subject: few.length === 1 ? rarest.labelText : '',
       message:
-        `Only ${count} requests (${rarest.labelText})${others}: the p99 is not printed ` +
+        `Only ${count} requests (${rarest.labelText})${others}: the p99 is uncertain ` +
         `because fewer than ${SAMPLES_BEYOND_MIN} samples lie above it.`,
       hint:
         `Measure about ${times} times as long (${short(seconds)} s after warm-up), or run ` +
