@@ -32,14 +32,14 @@ function findPeer(): string | undefined {
   return directories.map((directory) => resolve(directory, PEER)).find(existsSync);
 }
 
-function burst(nodes: number, pods: number): string {
+function burst(nodes: number, pods: number, disk: string): string {
   return `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: burst }
 horizon: ${20 + pods / 50}s
 warmup: 5s
 replications: 1
-etcd: { version: "3.6", members: 1 }
+etcd: { version: "3.6", members: 1, disk: ${disk} }
 kubernetes:
   controlPlane: { replicas: 1, cores: 32, memory: 128GiB }
   kubeControllerManager: { extraArgs: { kube-api-qps: "100", kube-api-burst: "100" } }
@@ -89,7 +89,9 @@ export function runPeerBench({ quick }: { readonly quick: boolean }): PeerRow[] 
   const [nodes, pods] = quick ? [100, 200] : [5000, 10_000];
   const binary = findPeer();
   const simulators: Record<string, (directory: string) => Usage | string> = {
-    wavetank: (directory) => measureRun(directory, burst(nodes, pods)),
+    'wavetank, default disk': (directory) => measureRun(directory, burst(nodes, pods, '{}')),
+    'wavetank, constant fsync': (directory) =>
+      measureRun(directory, burst(nodes, pods, '{ fsync: 1ms }')),
     kubernetriks: (directory) =>
       binary === undefined ? `${PEER} is not on PATH` : measurePeer(directory, binary, nodes, pods),
   };
