@@ -30,6 +30,7 @@ base:
       - { name: churn, churn: { pods: 1/s, replicas: 1, lifetime: 10s } }
       - name: writes
         user: system:serviceaccount:ci:deployer
+        client: { count: 1 }
         requests: { verb: create, resource: configmaps, rate: 20/s }
   # On all three hosts, as the scheduler could place them without a taint.
   faults:

@@ -15,8 +15,8 @@ base:
     controlPlane: { replicas: 1, cores: 4, memory: 16GiB }
     nodeGroups: [{ name: worker, count: 2 }]
     load:
-      - { name: writes, requests: { verb: create, resource: configmaps, rate: 1/s } }
-      - { name: reads, requests: { verb: list, resource: pods, rate: 1/s } }
+      - { name: writes, client: { count: 1 }, requests: { verb: create, resource: configmaps, rate: 1/s } }
+      - { name: reads, client: { count: 1 }, requests: { verb: list, resource: pods, rate: 1/s } }
   availability:
     period: 365d
     lead: 5s
