@@ -3,15 +3,19 @@
  *
  *   npx tsx validation/load-test/compare.ts
  */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Row, readTable } from '../../scripts/golden/tables.ts';
+import { withPart } from '../../scripts/page-part.ts';
 import { nodeIo } from '../../src/cli/io.ts';
-import { tableWriter } from '../page-table.ts';
+import { markdownTable } from '../../src/output/index.ts';
 
 const ROOT = nodeIo().packageRoot;
 const FOLDER = join(ROOT, 'validation/load-test');
 const TOLERANCE = 2;
 const RUNS = ['blind-5000-whole', 'current-5000-july', 'current-5000-august'];
+/** The model revision that wrote the `current` files. Raise it when you replace them. */
+const STORED_REVISION = 35;
 const runs = new Map(RUNS.map((run) => [run, readTable(FOLDER, run)]));
 
 const text = (value: number | string): string =>
@@ -35,12 +39,20 @@ const THREADS: Readonly<Record<string, string>> = {
   I: 'perf-tests#4264',
 };
 
-const writerOf = (page: string) => tableWriter(join(ROOT, page), 'validation/load-test/compare.ts');
+function writeTable(page: string, name: string, heads: string[], rows: string[][]): void {
+  const path = join(ROOT, page);
+  const table = markdownTable(heads, rows).join('\n');
+  const part = `\n${table}\n\nThe latest stored runs have model revision ${STORED_REVISION}.\n\n`;
+  const script = 'validation/load-test/compare.ts';
+  writeFileSync(path, withPart(readFileSync(path, 'utf8'), name, script, part));
+}
+
 const measured = readTable(FOLDER, 'measured');
 const current = (row: Row) => compared(row, `current-5000-${row.job}`);
 const score = (rows: readonly Row[]): string =>
   `${rows.filter((row) => current(row)?.isClose).length} of ${rows.length}`;
-writerOf('docs/accuracy.md')(
+writeTable(
+  'docs/accuracy.md',
   'load test',
   ['figure', 'source', 'real', 'simulated', 'fitted'],
   [
@@ -55,7 +67,8 @@ writerOf('docs/accuracy.md')(
     ['of those not fitted', '', '', score(measured.filter(({ fitted }) => !fitted)), ''],
   ],
 );
-writerOf('validation/load-test/README.md')(
+writeTable(
+  'validation/load-test/README.md',
   'other figures',
   ['figure', 'source', 'real', 'blind', 'current, July'],
   readTable(FOLDER, 'published').map((row) => [
