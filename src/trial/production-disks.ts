@@ -3,7 +3,6 @@
  * about the few long fsyncs that cause elections, and the default disk has no bandwidth limit.
  */
 import { assert, NS_PER_S } from '../../engine/core/index.ts';
-import { STEP_METRIC } from '../../engine/metrics/index.ts';
 import {
   type DiskDoubt,
   etcdDisks,
@@ -32,7 +31,7 @@ const LIMIT_USE_MIN = 0.5;
 const BULK_FAULTS: readonly string[] = ['defrag', 'snapshotSave', 'compact', 'fillQuota'];
 const DURATIONS = {
   defragmentation: 'etcd_disk_backend_defrag_duration_seconds',
-  'longest step': STEP_METRIC,
+  'longest step': 'wavetank_step_duration_seconds',
 } as const;
 /** A duration is another answer from this factor and this difference on. */
 const LONGER = { factor: 1.5, seconds: 0.25 } as const;
