@@ -36,6 +36,20 @@ test('a virtual IP gets a health check', () => {
   assert.equal(first, 'kubernetes.kubeAPIServer.healthCheck=readyz');
 });
 
+test('a replacement of hosts gets health checks before the shutdown flags', () => {
+  const [first, second] = advised({ restart: 'control-plane/all', strategy: 'replace' });
+  assert.match(first, /closeSessions/);
+  assert.match(second, /shutdown-delay/);
+});
+
+test('GOAWAY is advised for a restarted server, but not for a dead or frozen host', () => {
+  assert.match(advised({ restart: 'kube-apiserver/0' }).join(), /goaway/);
+  assert.match(advised({ kill: 'kube-apiserver/0' }).join(), /goaway/);
+  assert.match(advised({ kill: 'control-plane/0', restartAfter: '5s' }).join(), /goaway/);
+  assert.doesNotMatch(advised({ kill: 'control-plane/0' }).join(), /goaway/);
+  assert.doesNotMatch(advised({ pause: 'control-plane/0', for: '5s' }).join(), /goaway/);
+});
+
 test('a silent connection ends a lease, unless a health check moves the client', () => {
   const agents = [{ name: 'one', kind: 'deployment', leaderElection: {} }];
   for (const healthCheck of ['none', 'readyz']) {

@@ -140,8 +140,9 @@ export function failoverRemedies(
   forLeases = false,
 ): Remedy[] {
   const { kubernetes, faults, etcd } = scenario;
-  const action = faults.find((one) => one.name === name)?.action;
-  if (!kubernetes || !action || !LOSSES.includes(action.kind)) return [];
+  const fault = faults.find((one) => one.name === name);
+  if (!kubernetes || !fault || !LOSSES.includes(fault.action.kind)) return [];
+  const { action } = fault;
   const { apiServer } = kubernetes;
   const targets =
     'groups' in action ? action.groups.flat() : 'target' in action ? [action.target] : [];
@@ -156,12 +157,18 @@ export function failoverRemedies(
   // A list of members in a flag goes stale when they leave.
   const removes =
     action.kind === 'removeMember' || (action.kind === 'restart' && action.strategy === 'replace');
+  const shutdown = hitsServer && isPlanned ? gracefulShutdown(apiServer) : [];
+  const checks = healthChecks(apiServer);
+  // A silent server sends no GOAWAY, and a dead host never takes its share again.
+  const staysDown =
+    action.kind === 'kill' && hits(/^(control-plane|zone)\//) && faultLengthNs(fault) === 0;
+  const rebalancing = isSilent || staysDown ? [] : goaway(apiServer);
   const all = [
-    ...(hitsServer && isPlanned ? gracefulShutdown(apiServer) : []),
-    ...healthChecks(apiServer),
+    // A server whose member is removed fails its clients long before it shuts down.
+    ...(removes ? [...checks, ...shutdown] : [...shutdown, ...checks]),
     ...(hitsMember && !isSilent && !removes ? allMembers(kubernetes) : []),
     ...(isPlanned && !removes ? [] : podsThroughBalancer(kubernetes)),
-    ...(hitsServer && !forLeases ? [...connectRetries(apiServer), ...goaway(apiServer)] : []),
+    ...(hitsServer && !forLeases ? [...connectRetries(apiServer), ...rebalancing] : []),
   ];
   return all.filter((one) => canFollow(one, scenario)).map((one) => installed(one, scenario));
 }
