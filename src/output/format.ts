@@ -82,6 +82,6 @@ export function counted(count: number, noun: string): string {
 }
 
 /** 'a, b and c'. */
-export function inWords(items: readonly string[]): string {
-  return [items.slice(0, -1).join(', '), ...items.slice(-1)].filter(Boolean).join(' and ');
+export function inWords(items: readonly string[], word: 'and' | 'or' = 'and'): string {
+  return [items.slice(0, -1).join(', '), ...items.slice(-1)].filter(Boolean).join(` ${word} `);
 }

@@ -116,10 +116,18 @@ async function tryRemedies(
   };
 }
 
-function assumptionsOf({ apiServer, calibration }: KubernetesScenario): ReviewedDrill['assumes'] {
+function assumptionsOf(
+  { fault }: Drill,
+  { apiServer, calibration, distribution }: KubernetesScenario,
+): ReviewedDrill['assumes'] {
   const isUnknown =
     apiServer.loadBalancer === 'loadBalancer' && apiServer.paths?.connectRetries === undefined;
-  return [...(isUnknown ? ['balancer' as const] : []), ...(calibration ? [] : ['memory' as const])];
+  const sparesEtcd = distribution === 'talos' && fault.strategy === 'inPlace';
+  return [
+    ...(sparesEtcd ? ['no reboot' as const] : []),
+    ...(isUnknown ? ['balancer' as const] : []),
+    ...(calibration ? [] : ['memory' as const]),
+  ];
 }
 
 export async function reviewDrills(
@@ -154,7 +162,7 @@ export async function reviewDrills(
       failover,
       set: settingsOf(drill, seconds, own),
       timeline: { ...run.canaries!, seconds },
-      assumes: assumptionsOf(own.kubernetes!),
+      assumes: assumptionsOf(drill, own.kubernetes!),
       diagnosis: survives ? undefined : judgeRuns(scenario, [run]).summary.diagnosis,
       remedies: isHarmful ? failoverRemedies({ name: drill.kind }, scenario).slice(0, 1) : [],
       ...(isHarmful && tries && (await tryRemedies(drill, first, choices, study))),

@@ -11,7 +11,7 @@ import { answerText } from './answer-text.ts';
 import { call, temporaryFolder } from './support.ts';
 import { jsonOf, toneOf } from './typed-answers.ts';
 
-const test = twoLevelSuite('cli: drills', { fullOnly: ['remedies', 'replacement'] });
+const test = twoLevelSuite('cli: drills', { fullOnly: ['remedies', 'replacement', 'Talos'] });
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
 const [file, out] = ['cluster.yaml', 'out'].map((name) => join(folder, name));
@@ -79,6 +79,19 @@ test('remedies keep the leases in a roll, and free the clients of a crashed host
     assert.deepEqual(tried, [...new Set(tried)], 'a remedy was tried twice');
   }
   record(answerText(result));
+});
+
+test('the answer says so if remedies do not help', async () => {
+  const k3s = ['-s', 'kubernetes.controlPlane.distribution=k3s'];
+  const { result, drills } = await review('--try', ...k3s, ...ONE_ZONE);
+  assert.deepEqual(drills[1].remedies, []);
+  record(answerText(result));
+});
+
+test('a roll of Talos in place says that it reboots no host', async () => {
+  const talos = ['-s', 'kubernetes.controlPlane.distribution=talos'];
+  const { drills } = await review('--no-try', ...talos, ...ONE_ZONE);
+  assert.deepEqual(drills[0].assumes, ['no reboot', 'balancer', 'memory']);
 });
 
 test('a drill that makes the scenario invalid is not run, and keeps its settings', async () => {

@@ -14,7 +14,7 @@ export interface ReviewedDrill {
   readonly repeat?: string;
   readonly timeline?: CanaryResults & { readonly seconds: number };
   /** What the run rests on, and the scenario does not give. */
-  readonly assumes?: readonly ('balancer' | 'memory')[];
+  readonly assumes?: readonly ('no reboot' | 'balancer' | 'memory')[];
   /** Why the cluster did not survive. */
   readonly diagnosis?: Diagnosis;
   /** What to change. Without `remedied`, that was not tried. */

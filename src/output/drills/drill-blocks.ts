@@ -37,13 +37,16 @@ const OBSTACLES: Readonly<Record<NonNullable<Drill['obstacle']>, string>> = {
   invalid: 'the scenario is invalid with this drill. Its command in --details prints the error.',
 };
 const ASSUMPTIONS = {
+  'no reboot':
+    'This roll upgrades Kubernetes, and leaves etcd running. For Talos itself, add --roll reboot.',
   balancer:
     'The load balancer is assumed to retry connections. To set yours: docs/guide/failover.md',
   memory: 'Real memory use is often two or three times higher. `size` adds that margin.',
 };
 
-function namesOf(drills: readonly ReviewedDrill[]): string {
-  return inWords(drills.map(({ drill }) => `a ${LABELS[drill.kind]}`));
+function namesOf(drills: readonly ReviewedDrill[], word?: 'or'): string {
+  const names = drills.map(({ drill }) => `a ${LABELS[drill.kind]}`);
+  return inWords(names, word);
 }
 
 function isFatal({ drill, failover }: ReviewedDrill): boolean {
@@ -53,7 +56,8 @@ function isFatal({ drill, failover }: ReviewedDrill): boolean {
 /** Undefined if no drill applies. */
 export function drillVerdict(drills: readonly ReviewedDrill[]): Span | undefined {
   const fatal = drills.filter(isFatal);
-  if (fatal.length > 0) return span(`The control plane does not survive ${namesOf(fatal)}.`, 'bad');
+  if (fatal.length > 0)
+    return span(`The control plane does not survive ${namesOf(fatal, 'or')}.`, 'bad');
   const impacts = drills.flatMap(({ failover }) => failover?.clients ?? []);
   if (impacts.length === 0) return undefined;
   const survives = `The control plane survives ${namesOf(drills.filter((one) => one.failover))}`;
@@ -112,6 +116,11 @@ function riskTexts({ failover, remedied }: ReviewedDrill): string[] {
     : [];
 }
 
+function noRemedyTexts({ remedied, unhelpful }: ReviewedDrill): string[] {
+  if (remedied !== undefined || unhelpful === undefined) return [];
+  return [unhelpful.length > 0 ? 'no tried setting helped.' : 'no known setting applies.'];
+}
+
 export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
   const textOf = (one: Remedy, isTried: boolean): string =>
     [`${changeText(one)}.`, ...(isTried ? followUpTexts(one) : [])].join(' ');
@@ -132,6 +141,7 @@ export function drillBlocks(drills: readonly ReviewedDrill[]): Block[] {
     ...untriedParagraphs(causes),
     paragraphs('Caution', shared(drills, riskTexts)),
     paragraphs('Remedy', remedyTexts(true)),
+    paragraphs('No remedy', shared(drills, noRemedyTexts)),
     paragraphs('Not tried', untried.length > 0 ? [...untried, 'To try remedies, add --try.'] : []),
     paragraphs(
       'Not run',
