@@ -10,8 +10,9 @@ export function withSimulatedPart(
   name: string,
   writer: string,
   text: string,
+  revision: number = MODEL_REVISION,
 ): string {
-  return withPart(page, name, writer, `${text}Model revision ${MODEL_REVISION}.\n\n`);
+  return withPart(page, name, writer, `${text}Model revision ${revision}.\n\n`);
 }
 
 /** The table of the section `name`, without the revision. */

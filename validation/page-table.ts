@@ -5,10 +5,11 @@ import { markdownTable } from '../src/output/index.ts';
 
 type TableWriter = (name: string, heads: string[], rows: string[][]) => void;
 
-/** `script` is the path that the page names as the table's source. */
-export function tableWriter(page: string, script: string): TableWriter {
+/** `script` is the path that the page names as the table's source. `revision` is for stored runs. */
+export function tableWriter(page: string, script: string, revision?: number): TableWriter {
   return (name, heads, rows) => {
     const part = `\n${markdownTable(heads, rows).join('\n')}\n\n`;
-    writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), name, script, part));
+    const text = readFileSync(page, 'utf8');
+    writeFileSync(page, withSimulatedPart(text, name, script, part, revision));
   };
 }

@@ -3,12 +3,10 @@
  *
  *   npx tsx validation/load-test/compare.ts
  */
-import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Row, readTable } from '../../scripts/golden/tables.ts';
-import { withPart } from '../../scripts/page-part.ts';
 import { nodeIo } from '../../src/cli/io.ts';
-import { markdownTable } from '../../src/output/index.ts';
+import { tableWriter } from '../page-table.ts';
 
 const ROOT = nodeIo().packageRoot;
 const FOLDER = join(ROOT, 'validation/load-test');
@@ -39,20 +37,13 @@ const THREADS: Readonly<Record<string, string>> = {
   I: 'perf-tests#4264',
 };
 
-function writeTable(page: string, name: string, heads: string[], rows: string[][]): void {
-  const path = join(ROOT, page);
-  const table = markdownTable(heads, rows).join('\n');
-  const part = `\n${table}\n\nThe latest stored runs have model revision ${STORED_REVISION}.\n\n`;
-  const script = 'validation/load-test/compare.ts';
-  writeFileSync(path, withPart(readFileSync(path, 'utf8'), name, script, part));
-}
-
+const writerOf = (page: string) =>
+  tableWriter(join(ROOT, page), 'validation/load-test/compare.ts', STORED_REVISION);
 const measured = readTable(FOLDER, 'measured');
 const current = (row: Row) => compared(row, `current-5000-${row.job}`);
 const score = (rows: readonly Row[]): string =>
   `${rows.filter((row) => current(row)?.isClose).length} of ${rows.length}`;
-writeTable(
-  'docs/accuracy.md',
+writerOf('docs/accuracy.md')(
   'load test',
   ['figure', 'source', 'real', 'simulated', 'fitted'],
   [
@@ -67,8 +58,7 @@ writeTable(
     ['of those not fitted', '', '', score(measured.filter(({ fitted }) => !fitted)), ''],
   ],
 );
-writeTable(
-  'validation/load-test/README.md',
+writerOf('validation/load-test/README.md')(
   'other figures',
   ['figure', 'source', 'real', 'blind', 'current, July'],
   readTable(FOLDER, 'published').map((row) => [
