@@ -6,6 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { differences } from '../../validation/twin/compare.ts';
 import { until } from '../../validation/twin/processes/control-plane.ts';
+import { recordings } from '../../validation/twin/recordings.ts';
 import { accepted, Refusal, trial } from '../../validation/twin/trial.ts';
 import { ROOT, temporaryFolder } from '../cli/support.ts';
 import { twoLevelSuite } from '../support/level.ts';
@@ -14,7 +15,7 @@ import { assertNames } from '../support/names.ts';
 process.env.TWIN_ALLOW_BUSY = '1';
 
 const all = twoLevelSuite('twin: real programs', {
-  fullOnly: ['a replaced member', 'a lost host', 'killed rig'],
+  fullOnly: ['a replaced member', 'a lost host', 'a stepped clock', 'killed rig'],
 });
 const test = process.env.KUBERNETES_BIN === undefined ? all.skip : all;
 const HEAD = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'live' } };
@@ -61,6 +62,7 @@ for (const [name, scenario] of Object.entries({
   'a replaced member': ETCD,
   'a drain': KUBERNETES,
   'a lost host': REPLICATED,
+  'a stepped clock': recordings().get('clock-server-certificates')!.scenario,
 })) {
   test(`${name} ends as in the model`, async () => {
     const { figures } = await trial(scenario, ({ tier }) => tier === 'outcomes');

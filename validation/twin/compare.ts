@@ -2,7 +2,7 @@
 import { mean } from 'simple-statistics';
 import type { Observation } from './subject.ts';
 
-export type Tier = keyof Observation;
+export type Tier = Exclude<keyof Observation, 'rig'>;
 
 export interface Figure {
   readonly tier: Tier;
@@ -24,6 +24,7 @@ const TOLERANCES = {
   p50: { floor: 0.02, factor: 1.25 },
   p99: { floor: 0.02, factor: 2 },
   cpuSeconds: { floor: 1, factor: 2 },
+  amounts: { floor: 100, factor: 1.5 },
 } as const;
 
 export function isWithin({ tier, ratio }: Pick<Figure, 'tier' | 'ratio'>): boolean {
@@ -50,7 +51,15 @@ export function compare(real: readonly Observation[], simulated: readonly Observ
       verdict: seen.some((value) => predicted.includes(value)) ? 'agrees' : 'differs',
     };
   });
-  for (const tier of ['hangs', 'counts', 'seconds', 'p50', 'p99', 'cpuSeconds'] as const) {
+  for (const tier of [
+    'hangs',
+    'counts',
+    'seconds',
+    'p50',
+    'p99',
+    'cpuSeconds',
+    'amounts',
+  ] as const) {
     const { floor } = TOLERANCES[tier];
     for (const name of namesOf(tier)) {
       const [seen, predicted] = [real, simulated].map((runs) => {
@@ -97,10 +106,10 @@ export function score(scenarios: readonly (readonly Figure[])[]): string {
   const agreeing = scenarios.filter((figures) =>
     differences(figures).every(({ tier }) => tier === 'counts'),
   );
-  const shares = Object.keys(TOLERANCES).map((tier) => {
+  const shares = Object.keys(TOLERANCES).flatMap((tier) => {
     const judged = scenarios.flat().filter((one) => one.tier === tier && one.verdict !== 'small');
     const within = judged.filter(({ verdict }) => verdict === 'agrees');
-    return `${tier}: ${within.length} of ${judged.length}`;
+    return judged.length > 0 ? `${tier}: ${within.length} of ${judged.length}` : [];
   });
   return (
     `${agreeing.length} of ${scenarios.length} scenarios agree in every outcome and hang.\n` +

@@ -12,6 +12,7 @@ import { replay, shrink, trial } from './trial.ts';
 interface Flags {
   readonly shrink?: string | true;
   readonly keep?: string;
+  readonly record?: string;
   readonly draw?: string;
   readonly batch: string;
   readonly count: number;
@@ -31,7 +32,7 @@ async function runOne(file: string, flags: Flags): Promise<Figure[][]> {
   const known = recordings().get(file);
   let { recording, figures } =
     known === undefined
-      ? await trial(parse(readFileSync(file, 'utf8')))
+      ? await trial(parse(readFileSync(file, 'utf8')), () => !flags.once)
       : { recording: known, figures: replay(known) };
   const name = flags.shrink === true ? differences(figures)[0]?.name : flags.shrink;
   if (name !== undefined) {
@@ -40,7 +41,9 @@ async function runOne(file: string, flags: Flags): Promise<Figure[][]> {
     console.log(JSON.stringify(recording.scenario));
   }
   if (flags.keep !== undefined) keepCase(flags.keep, recording);
+  if (flags.record !== undefined) addToBatch(flags.record, recording);
   console.log(table(figures));
+  for (const { rig } of recording.real) if (rig !== undefined) console.log(rig);
   return [figures];
 }
 
@@ -52,7 +55,7 @@ async function runBatch(subject: string, flags: Flags): Promise<Figure[][]> {
   const seeds = all.filter((seed) => !done.has(seed));
   const results: Figure[][] = [];
   const isDoubted = ({ tier }: Figure): boolean => !flags.once && tier === 'outcomes';
-  await inParallel(seeds.length, flags.jobs, async (i) => {
+  await inParallel(seeds.length, subject === 'large' ? 1 : flags.jobs, async (i) => {
     const seed = seeds[i];
     try {
       const value = { ...SUBJECTS[subject].draw(seed), seed };
@@ -93,11 +96,12 @@ const command: Command = new Command('npm run twin --')
   .argument('[file]', 'a scenario file, or the name of a recording, which is not measured again')
   .option('--shrink [figure]', 'remove what this difference does not need (default: the first)')
   .option('--keep <name>', 'store the scenario and its real result as a test case')
+  .option('--record <batch>', 'add the run and its predictions to a batch, by its seed')
   .addOption(new Option('--draw <subject>', 'draw scenarios').choices(Object.keys(SUBJECTS)))
   .option('--batch <name>', 'the seed of the draws, and the name of their recording', 'local')
   .option('--count <n>', 'scenarios to draw', Number, 10)
-  .option('--jobs <n>', 'real runs at a time', Number, 2)
-  .option('--once', 'do not repeat a drawn scenario whose outcomes differ')
+  .option('--jobs <n>', 'real runs at a time; large clusters always run alone', Number, 2)
+  .option('--once', 'do not repeat a real run that differs from the model')
   .option('--replay <prefix>', 'compare the recordings whose name starts so with the model')
   .option('--coverage', 'print the fields and faults that no recording has')
   .action(main);

@@ -14,6 +14,7 @@ import type { Recording } from './trial.ts';
 
 const BATCHES = fileURLToPath(new URL('batches', import.meta.url));
 const CASES = fileURLToPath(new URL('cases', import.meta.url));
+const LARGE_CASES = fileURLToPath(new URL('large/cases', import.meta.url));
 export const BATCH_CASES = fileURLToPath(new URL('../batch/cases', import.meta.url));
 
 function filesOf(directory: string): string[] {
@@ -37,13 +38,14 @@ export function casesIn(directory: string): [string, Recording][] {
   });
 }
 
-/** All recordings, by the seed of a drawn scenario, by `cases/NAME` or by `batch/NAME`. */
+/** All recordings, by the seed of a batch's scenario, or by `cases/`, `batch/` or `large/NAME`. */
 export function recordings(): Map<string, Recording> {
   const drawn = filesOf(BATCHES).flatMap((file) => linesOf<Recording>(join(BATCHES, file)));
   const all = new Map(drawn.map((recording) => [String(recording.scenario.seed), recording]));
   for (const [name, recording] of casesIn(CASES)) all.set(`cases/${name}`, recording);
-  for (const [name, recording] of casesIn(BATCH_CASES)) {
-    if (recording.real.length > 0) all.set(`batch/${name}`, recording);
+  for (const [prefix, directory] of Object.entries({ batch: BATCH_CASES, large: LARGE_CASES })) {
+    for (const [name, recording] of casesIn(directory))
+      if (recording.real.length > 0) all.set(`${prefix}/${name}`, recording);
   }
   return all;
 }

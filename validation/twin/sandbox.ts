@@ -19,13 +19,15 @@ const NAMESPACES = '--map-root-user --net --mount-proc --pid --fork --kill-child
 const PREPARE = 'ip link set lo up && mount -t tmpfs twin /dev/shm && exec "$@"';
 
 export async function measure(scenario: Scenario): Promise<Observation> {
-  subjectOf(scenario).build?.();
+  const subject = subjectOf(scenario);
+  subject.build?.();
   const node = [process.execPath, '--import', 'tsx', SELF];
   const child = spawn('unshare', [...NAMESPACES, 'sh', '-c', PREPARE, 'sh', ...node], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     serialization: 'advanced',
   });
-  const limitMs = scenario.horizonNs / 1e6 + SET_UP_MS_MAX;
+  const limitMs =
+    (scenario.horizonNs / 1e6 + SET_UP_MS_MAX) * (subject.slownessMax?.(scenario) ?? 1);
   setTimeout(() => child.kill('SIGKILL'), limitMs).unref();
   let observation: Observation | undefined;
   child.once('message', (message: Observation) => {

@@ -16,6 +16,10 @@ export interface Observation {
   p50?: Record<string, number>;
   p99?: Record<string, number>;
   readonly cpuSeconds: Record<string, number>;
+  /** Counts, CPU time, memory and latency of a large cluster, each in the unit that it names. */
+  readonly amounts?: Record<string, number>;
+  /** What a run on a private clock took of the machine. It is not compared. */
+  readonly rig?: Record<string, number>;
 }
 
 export interface Subject {
@@ -34,6 +38,10 @@ export interface Subject {
    */
   measure(scenario: Scenario): Promise<Observation>;
   simulate(scenario: Scenario, seed: string): Observation;
-  /** Returns a small, short scenario that the rig does not refuse. */
+  /** Returns a short scenario that the rig does not refuse. */
   draw(seed: string): Plain;
+  /** The seeds of the model's runs. Default: five. */
+  readonly seeds?: readonly string[];
+  /** The most real seconds that a second of the scenario can take. Default: 1. */
+  slownessMax?(scenario: Scenario): number;
 }

@@ -3,17 +3,21 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { ETCD } from './etcd/subject.ts';
 import { drawSlowStorage } from './kubernetes/draw-slow-storage.ts';
 import { KUBERNETES } from './kubernetes/subject.ts';
+import { LARGE, needsPrivateClock } from './large/subject.ts';
 import { REPLICATED } from './replicated/subject.ts';
 import type { Subject } from './subject.ts';
 
 export const SUBJECTS: Readonly<Record<string, Subject>> = {
   etcd: ETCD,
   kubernetes: KUBERNETES,
+  large: LARGE,
   replicated: REPLICATED,
   storage: { ...KUBERNETES, draw: drawSlowStorage },
 };
 
-export function subjectOf({ kubernetes }: Scenario): Subject {
+export function subjectOf(scenario: Scenario): Subject {
+  const { kubernetes } = scenario;
   if (kubernetes === null) return ETCD;
+  if (needsPrivateClock(scenario)) return LARGE;
   return kubernetes.apiServer.replicas.length > 1 ? REPLICATED : KUBERNETES;
 }

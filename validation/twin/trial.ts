@@ -3,7 +3,7 @@ import type { Plain } from '../../scripts/fuzz-draw.ts';
 import { eventPaths, fewerEvents, without } from '../../scripts/fuzz-minimise.ts';
 import { profilesByName } from '../../src/import/index.ts';
 import { parseScenarioData, type Scenario } from '../../src/scenario/index.ts';
-import { compare, differences, type Figure } from './compare.ts';
+import { compare, differences, type Figure, type Tier } from './compare.ts';
 import { fieldsOf, isAmong } from './fields.ts';
 import { measure } from './sandbox.ts';
 import type { Observation } from './subject.ts';
@@ -12,7 +12,7 @@ import { subjectOf } from './subjects.ts';
 export interface Recording {
   readonly scenario: Plain;
   readonly real: readonly Observation[];
-  /** What the model predicted before the measurement: latencies, or hangs and outcomes. */
+  /** What the model predicted before the measurement: latencies, hangs and outcomes, or all. */
   readonly blind?: readonly Pick<Figure, 'tier' | 'name' | 'simulated'>[];
 }
 
@@ -53,11 +53,20 @@ export function accepted(value: Plain): Scenario {
   return scenario;
 }
 
+function predict(scenario: Scenario, seeds?: readonly string[]): Observation[] {
+  const subject = subjectOf(scenario);
+  return (seeds ?? subject.seeds ?? SEEDS).map((seed) => subject.simulate(scenario, seed));
+}
+
 /** Compares a recording with the present model. Needs no real program. */
-export function replay(recording: Recording, seeds: readonly string[] = SEEDS): Figure[] {
-  const scenario = resolved(recording.scenario);
-  const simulated = seeds.map((seed) => subjectOf(scenario).simulate(scenario, seed));
-  return compare(recording.real, simulated);
+export function replay(recording: Recording, seeds?: readonly string[]): Figure[] {
+  return compare(recording.real, predict(resolved(recording.scenario), seeds));
+}
+
+/** The tiers whose predictions are stored with a recording. */
+function blindTiers({ hangs, amounts }: Observation): Tier[] {
+  if (amounts !== undefined) return ['outcomes', 'seconds', 'amounts'];
+  return hangs === undefined ? ['p50', 'p99'] : ['outcomes', 'hangs'];
 }
 
 /** Measures a scenario, and measures it again if `isDoubted` holds for one of its differences. */
@@ -66,11 +75,11 @@ export async function trial(
   isDoubted: (figure: Figure) => boolean = () => true,
 ): Promise<{ recording: Recording; figures: Figure[] }> {
   const scenario = accepted(value);
-  const simulated = SEEDS.map((seed) => subjectOf(scenario).simulate(scenario, seed));
+  const simulated = predict(scenario);
   const real = [await measure(scenario)];
   if (differences(compare(real, simulated)).some(isDoubted)) real.push(await measure(scenario));
   const figures = compare(real, simulated);
-  const kept = real[0].hangs === undefined ? ['p50', 'p99'] : ['outcomes', 'hangs'];
+  const kept = blindTiers(real[0]);
   const blind = figures.flatMap(({ tier, name, simulated }) =>
     kept.includes(tier) ? { tier, name, simulated } : [],
   );
@@ -99,10 +108,7 @@ export async function shrink(start: Recording, name: string): Promise<Recording>
     const { recording, figures } = await trial(candidate, isIt);
     return differences(figures).some(isIt) ? recording : undefined;
   };
-  const simulate = (value: Plain): Observation[] => {
-    const scenario = resolved(value);
-    return [subjectOf(scenario).simulate(scenario, SEEDS[0])];
-  };
+  const simulate = (value: Plain): Observation[] => predict(resolved(value), [SEEDS[0]]);
   const before = simulate(start.scenario);
   const keepsFigure = (candidate: Plain): boolean =>
     isAccepted(candidate) && compare(before, simulate(candidate)).find(isIt)?.verdict !== 'differs';

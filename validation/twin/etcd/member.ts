@@ -12,6 +12,8 @@ import { delayTable, ENVIRONMENT, injector, program } from './programs.ts';
 interface MemberOptions {
   readonly name: string;
   readonly namespace: string;
+  /** A command that runs etcd. */
+  readonly prefix?: readonly string[];
   readonly clientUrl: string;
   readonly peerUrl: string;
   /** Without TLS, and exempt from the network's delays and faults. */
@@ -66,12 +68,17 @@ export class RealMember {
 
   setFaults(faults: readonly FaultAction[], usualFactor = 1): void {
     this.#faults = faults;
-    const slow = faults.filter((fault) => fault.kind === 'slowDisk').reverse();
+    this.slowDisk(usualFactor);
+    this.process?.kill(this.has('pause') ? 'SIGSTOP' : 'SIGCONT');
+  }
+
+  /** Multiplies the fsync delays, unless a fault has its own factor. */
+  slowDisk(usualFactor: number): void {
+    const slow = this.#faults.filter((fault) => fault.kind === 'slowDisk').reverse();
     const fsync = slow.find((fault) => fault.fsync !== null)?.fsync ?? this.options.fsync;
     const factor = slow.find((fault) => fault.fsync === null)?.factor ?? usualFactor;
     const disk = [Number(this.has('stallDisk')), ...delayTable(fsync).map((ns) => ns * factor)];
     writeSync(this.#disk, Float64Array.from(disk), 0, 8 * disk.length, 0);
-    this.process?.kill(this.has('pause') ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** Starts a program with the member's network and disk. */
@@ -87,13 +94,13 @@ export class RealMember {
 
   start(): void {
     if (this.process !== null || this.role === 'none' || this.has('kill')) return;
-    const { clientUrl, operatorUrl, peerUrl, flags } = this.options;
+    const { clientUrl, operatorUrl, peerUrl, flags, prefix = [] } = this.options;
     const urls = [
       `--listen-client-urls=${clientUrl},${operatorUrl}`,
       `--advertise-client-urls=${clientUrl}`,
       `--listen-peer-urls=${peerUrl}`,
     ];
-    this.process = this.spawn(program('etcd'), ...urls, ...flags, ...this.#identity());
+    this.process = this.spawn(...prefix, program('etcd'), ...urls, ...flags, ...this.#identity());
     this.process.on('exit', () => {
       this.process = null;
     });

@@ -12,7 +12,9 @@ export const PROCESSES = ['apiserver', 'controller-manager', 'scheduler', 'etcd'
 
 const SERVING = '--bind-address=127.0.0.1 --tls-cert-file=cert --tls-private-key-file=key';
 /** Both features need watch progress requests, which etcd has from 3.4.31 on. */
-const GATES = 'WatchList=false,SizeBasedListCostEstimate=false';
+export const GATES = 'WatchList=false,SizeBasedListCostEstimate=false';
+/** An API server derives its identity from the host name, which is the next argument. */
+export const WITH_HOST_NAME = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"'];
 
 function componentFlags(qps: number, burst: number): string {
   return `${SERVING} --authorization-always-allow-paths=/metrics --kube-api-qps=${qps}

@@ -1,65 +1,15 @@
-/** Builds and drives clients/main.go, which runs loads, agents and heartbeats with client-go. */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { appendFileSync, openSync } from 'node:fs';
-import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
-import { resourceOf } from '../../../models/workload/objects.ts';
-import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { ENVIRONMENT } from '../etcd/programs.ts';
+/** Runs the loads, agents and nodes of a replicated scenario, and reads the harm that they feel. */
+import type { ChildProcess } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import { machinesOf, PORT } from '../kubernetes/cluster.ts';
 import { LOAD_USER } from '../kubernetes/figures.ts';
-import { collectionOf, dataOf, manifestsOf } from '../kubernetes/manifests.ts';
+import { type CallEvent, loadPlan, startClients } from '../processes/clients.ts';
 import type { LoadHarm } from './harm.ts';
 import type { RealHosts } from './hosts.ts';
 
-const SOURCE = fileURLToPath(new URL('clients', import.meta.url));
-const PROGRAM = fileURLToPath(new URL('../../../build/twin-clients', import.meta.url));
-
-interface ClientEvent {
-  /** A node or an agent is `ready`, an agent has `lost` its lease, or a call begins or ends. */
-  readonly kind: 'ready' | 'lost' | 'begin' | 'end';
-  readonly name: string;
-  readonly call: number;
-  readonly error?: string;
+interface ClientEvent extends CallEvent {
   readonly atMs: number;
-}
-
-export function buildClients(): void {
-  execFileSync('go', ['build', '-buildvcs=false', '-gcflags=all=-dwarf=false', '-o', PROGRAM], {
-    cwd: SOURCE,
-    env: { ...process.env, CGO_ENABLED: '0' },
-  });
-}
-
-type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
-
-function requestOf({ name, verb, resource, bytes }: Requests, { kubernetes }: Scenario): object {
-  if (verb === 'create') {
-    const object = { metadata: { generateName: `${name}-` }, ...dataOf(resource, bytes) };
-    return {
-      method: 'POST',
-      path: collectionOf(resource, 'default'),
-      body: JSON.stringify(object),
-    };
-  }
-  const set = kubernetes!.objects.find((one) => resourceOf(one).name === resource)!;
-  const [target] = manifestsOf(set, 0);
-  return { method: 'GET', path: `${target.collection}/${target.name}` };
-}
-
-function planOf(load: Requests, scenario: Scenario): object {
-  const { name, startNs, stopNs, client } = load;
-  const periodNs = Math.round(1e9 / load.ratePerSecond);
-  return {
-    ...requestOf(load, scenario),
-    name,
-    startNs,
-    periodNs,
-    calls: Math.ceil((Math.min(stopNs, scenario.horizonNs) - startNs) / periodNs),
-    clients: client?.count,
-    // Infinity becomes null in JSON, which is no timeout in Go.
-    timeoutNs: client?.timeoutNs,
-  };
 }
 
 export class RealClients {
@@ -82,14 +32,15 @@ export class RealClients {
       usesService: kubernetes.apiServer.paths?.podPath !== 'loadBalancer',
       loads: kubernetes.load
         .filter((load) => load.kind === 'requests')
-        .map((load) => planOf(load, scenario)),
+        .map((load) => loadPlan(load, scenario)),
     });
+    const proxyToken = hosts.plane.access('system:kube-proxy').token;
     for (const group of kubernetes.nodeGroups) {
       const nodes = machines
         .filter((machine) => machine.group === group.name)
         .map(({ manifest }) => manifest.metadata?.name)
         .map((name) => ({ name, token: hosts.plane.access(`system:node:${name}`).token }));
-      this.#spawn(`nodes/${group.name}`, { nodes });
+      this.#spawn(`nodes/${group.name}`, { nodes, proxyToken });
     }
   }
 
@@ -127,19 +78,13 @@ export class RealClients {
     const { network } = this.#hosts.etcd;
     const node = network.hosts.findIndex(({ name }) => name === host);
     const server = `https://${network.address(0)}:${PORT}`;
-    const plan = JSON.stringify({ ...this.#hosts.plane.access(LOAD_USER), server, ...clients });
-    const child = spawn('nsenter', [`--net=${network.namespace(node)}`, PROGRAM, plan], {
-      env: ENVIRONMENT,
-      stdio: ['pipe', 'pipe', openSync(`clients-${node}.log`, 'w')],
-    });
-    child.once('exit', (code) => {
-      throw new Error(`the clients exited with ${code}. Set TWIN_LOGS to keep their log`);
-    });
-    createInterface(child.stdout!).on('line', (line) => {
-      const event: ClientEvent = { ...JSON.parse(line), atMs: Date.now() };
+    const plan = { ...this.#hosts.plane.access(LOAD_USER), server, ...clients };
+    const prefix = ['nsenter', `--net=${network.namespace(node)}`];
+    return startClients(prefix, plan, `clients-${node}.log`, (received) => {
+      if (received.kind === 'tick') return;
+      const event = { ...received, atMs: Date.now() };
       this.#events.push(event);
       appendFileSync('client-events.log', `${JSON.stringify(event)}\n`);
     });
-    return child;
   }
 }

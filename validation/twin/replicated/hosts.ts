@@ -7,11 +7,9 @@ import type { RealEtcd } from '../etcd/cluster.ts';
 import { BIN, extraArgs, machinesOf, PORT, USUAL_ELECTION } from '../kubernetes/cluster.ts';
 import { RealComponent } from '../kubernetes/component.ts';
 import { LOAD_USER } from '../kubernetes/figures.ts';
-import { ControlPlane, type Placement, until } from '../processes/control-plane.ts';
+import { ControlPlane, type Placement, until, WITH_HOST_NAME } from '../processes/control-plane.ts';
 
 const ETCD_TLS = '--etcd-cafile=etcd.crt --etcd-certfile=etcd.crt --etcd-keyfile=etcd.key';
-/** An API server derives its identity from the host name, which is the next argument. */
-const WITH_HOST_NAME = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"'];
 /** The node controller writes a node's status only to mark it NotReady. */
 const AUDIT_POLICY = {
   apiVersion: 'audit.k8s.io/v1',

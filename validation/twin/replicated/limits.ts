@@ -1,16 +1,12 @@
 /** The fields and values of a replicated scenario that the rig can reproduce. */
 import { spawnSync } from 'node:child_process';
 import { resourceOf } from '../../../models/workload/objects.ts';
-import type {
-  FaultScenario,
-  KubernetesScenario,
-  LoadScenario,
-  Scenario,
-} from '../../../spec/scenario/index.ts';
+import type { FaultScenario, KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { downNs } from '../etcd/faults.ts';
 import { ENVIRONMENT } from '../etcd/programs.ts';
 import { CLUSTER_FIELDS, clusterRefusals, fieldsUnder } from '../etcd/settings.ts';
 import { versionRefusals } from '../kubernetes/limits.ts';
+import { isSendable, STORED } from '../processes/clients.ts';
 
 const SECTIONS = {
   controlPlane: 'replicas etcdEndpoints distribution zones cores cpuSpeed',
@@ -33,7 +29,6 @@ export const FIELDS: readonly string[] = [
   ...fieldsUnder('faults', 'restart graceful rolling strategy'),
 ];
 
-const STORED = ['configmaps', 'secrets'];
 const LISTED = [...STORED, 'nodes', 'pods', 'services'];
 const TARGET =
   /^(etcd\/.*|(control-plane|kube-(apiserver|scheduler|controller-manager))\/(\d+|all))$/;
@@ -81,13 +76,6 @@ function faultRefusals(fault: FaultScenario, horizonNs: number): string[] {
   return found.map((reason) => `${name}: ${reason}`);
 }
 
-function isSendable(load: LoadScenario, { objects }: KubernetesScenario): boolean {
-  if (load.kind !== 'requests' || !STORED.includes(load.resource)) return false;
-  if (load.client?.count === undefined || load.ratePerSecond === 0) return false;
-  const hasTarget = objects.some((set) => resourceOf(set).name === load.resource);
-  return load.verb === 'create' || (load.verb === 'get' && hasTarget);
-}
-
 function clientRefusals(kubernetes: KubernetesScenario): string[] {
   const { load, objects, agents } = kubernetes;
   return [
@@ -96,7 +84,7 @@ function clientRefusals(kubernetes: KubernetesScenario): string[] {
       .filter((one) => !isSendable(one, kubernetes))
       .map(
         ({ name }) =>
-          `${name}: needs a rate, client.count, and a create or get of ${STORED.join(' or ')}`,
+          `${name}: needs a rate, client.count, and a create, get or update of ${STORED.join(' or ')}`,
       ),
     ...objects
       .filter((set) => !STORED.includes(resourceOf(set).name))

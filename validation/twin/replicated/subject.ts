@@ -2,13 +2,14 @@
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { RealEtcd } from '../etcd/cluster.ts';
 import { runFor } from '../etcd/measure.ts';
-import { machinesOf } from '../kubernetes/cluster.ts';
+import { machinesOf, PORT } from '../kubernetes/cluster.ts';
 import { LOAD_USER } from '../kubernetes/figures.ts';
 import { collectionOf, manifestsOf } from '../kubernetes/manifests.ts';
 import type { Api } from '../processes/api.ts';
+import { buildClients } from '../processes/clients.ts';
 import { until } from '../processes/control-plane.ts';
 import type { Observation, Subject } from '../subject.ts';
-import { buildClients, RealClients } from './clients.ts';
+import { RealClients } from './clients.ts';
 import { draw } from './draw.ts';
 import { applyFault } from './faults.ts';
 import { startHaproxy } from './haproxy.ts';
@@ -54,7 +55,8 @@ async function createObjects(admin: Api, kubernetes: KubernetesScenario): Promis
 async function prepare(scenario: Scenario, hosts: RealHosts): Promise<RealClients> {
   const kubernetes = scenario.kubernetes!;
   for (const server of hosts.servers) await hosts.start(server);
-  startHaproxy(kubernetes.apiServer, hosts.addresses);
+  const endpoints = hosts.addresses.map((address) => `${address}:${PORT}`);
+  startHaproxy(kubernetes.apiServer, endpoints);
   const admin = hosts.plane.client('admin');
   const awaitObject = (path: string): Promise<void> =>
     until(path, async () => (await admin.send('GET', path)).code === 200);

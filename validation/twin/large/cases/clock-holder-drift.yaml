@@ -1,0 +1,20 @@
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata:
+  name: clock-holder-drift
+  description: The leaders' clock is slow, and a standby's is fast. Does it take their lease?
+seed: clock-holder-drift
+horizon: 55s
+warmup: 2s
+network: { peerRtt: 25us, clientRtt: 25us, bandwidth: unlimited }
+etcd: { version: "3.4.16", members: 3, tls: false, disk: { fsync: 1ms } }
+kubernetes:
+  version: "1.34"
+  controlPlane: { replicas: 3, cores: 2, cpuSpeed: 0.3, supervisor: systemd }
+  nodeGroups: [{ name: node, count: 50, objectSize: 4823 }]
+  objects: [{ name: app, copies: 2, replicas: 25, size: 3133, template: { size: 3903 } }]
+  kubeControllerManager:
+    extraArgs: { leader-elect-retry-period: 6s }
+faults:
+  - { clockDrift: control-plane/0, at: 5s, rate: -500000ppm }
+  - { clockDrift: control-plane/1, at: 5s, rate: 1000000ppm }
