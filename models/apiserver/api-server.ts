@@ -1,10 +1,10 @@
 /**
  * Models one kube-apiserver: an API endpoint, its request stages and its lifecycle.
  *
- * After a start it takes time to listen; its watch caches fill during and after that time. Without
- * etcd or its quorum it exits, and its supervisor restarts it. On shutdown /readyz fails at once,
- * and after --shutdown-delay-duration it drains (drain.ts). If it is killed, its connections are
- * reset and no request gets a response.
+ * After a start it binds its port, but takes time to listen. Its watch caches fill during and after
+ * that time. Without etcd or its quorum it exits, and its supervisor restarts it. On shutdown
+ * /readyz fails at once, and after --shutdown-delay-duration it drains (drain.ts). If it is killed,
+ * its connections are reset and no request gets a response.
  */
 import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
 import { raiseOmission } from '../../spec/limits/index.ts';
@@ -29,7 +29,9 @@ import { Drain } from './process/drain.ts';
 import { IdentityLease } from './process/identity-lease.ts';
 import { idleWorkNs, unsimulatedWatches } from './process/idle-resources.ts';
 import { crdCost, InstalledCrds } from './process/installed-crds.ts';
+import { LoopbackConnection } from './process/loopback-connection.ts';
 import { LoopbackInformers } from './process/loopback-informers.ts';
+import type { HookLinks } from './process/role-hook.ts';
 import { ServerMemory } from './process/server-memory.ts';
 import { ServerProcess } from './process/server-process.ts';
 import { transformerOf } from './registry/encryption.ts';
@@ -81,6 +83,8 @@ export class ApiServer implements ApiEndpoint {
   readonly webhooks: WebhookTable;
   readonly metricsServer: MetricsServer;
   state: ServerState = 'down';
+  /** True while a starting process has bound its port, but does not serve yet. */
+  isQueueing = false;
   readonly #shared: ApiServerShared;
   readonly #features: ApiServerFeatures;
   readonly #connections: ServerConnections;
@@ -92,6 +96,7 @@ export class ApiServer implements ApiEndpoint {
   readonly #identity: IdentityLease;
   readonly #boot: BootSequence;
   readonly #informers: LoopbackInformers;
+  readonly #own: HookLinks;
   readonly #listeners: DisconnectListener[] = [];
   readonly #frozenListeners: ((isFrozen: boolean) => void)[] = [];
   readonly #startListeners: (() => void)[] = [];
@@ -151,10 +156,15 @@ export class ApiServer implements ApiEndpoint {
     this.storage = options.createStorage(replicas);
     const { readyWaitsForCaches, wideWatchLists: servesWatchLists } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
-    const own = { storage: this.storage, tasks: this.#timers, version, servesWatchLists };
-    this.#informers = new LoopbackInformers(ctx, { timeoutNs: scenario.requestTimeoutNs, ...own });
-    this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
+    this.#own = {
+      storage: this.storage,
+      tasks: this.#timers,
+      loopback: new LoopbackConnection(ctx, this.#timers, this.#handshakes),
+      timeoutNs: scenario.requestTimeoutNs,
+    };
+    this.#informers = new LoopbackInformers(ctx, { ...this.#own, version, servesWatchLists });
+    this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     const called = calledWebhooks(scenario);
     this.webhooks = new WebhookTable(ctx, name, called, this.storage, options.webhookServices);
     this.metricsServer = new MetricsServer(constants, this.storage);
@@ -215,7 +225,7 @@ export class ApiServer implements ApiEndpoint {
     const { life } = this.process;
     this.#stopping = false;
     this.#path.reset(life);
-    this.#links.gate.start();
+    this.#links.gate.start(preloaded);
     this.#links.audit.reset();
     this.#links.costs.documents.reset(preloaded);
     this.#links.authentication.reset();
@@ -223,7 +233,8 @@ export class ApiServer implements ApiEndpoint {
     this.#links.registry.reset();
     this.#connections.reset();
     this.#crds?.reset();
-    this.storage.start(preloaded);
+    this.#own.loopback.reset(preloaded);
+    if (preloaded) this.storage.start(true);
     this.#boot.start(preloaded);
     this.state = preloaded ? 'running' : 'starting';
     this.#watches.reportUnsimulated(unsimulatedWatches(this.#shared.scenario));
@@ -232,7 +243,23 @@ export class ApiServer implements ApiEndpoint {
     if (preloaded || !this.process.alive) return;
     for (const listener of this.#startListeners) listener();
     this.#startedNs = sim.nowNs + Math.round(constants.get('apiserver.startNs'));
-    this.process.execute(constants.get('apiserver.startCpuNs'), this.#listenType, life, 0);
+    this.#setUp(life);
+  }
+
+  /** Runs the serial part of a start: it binds the port, creates the storage, and listens. */
+  #setUp(life: number): void {
+    const { constants } = this.#shared;
+    const [boundNs, storageNs, listenNs] = ['bindShare', 'cacheShare', 'listenShare'].map(
+      (share) => constants.get('apiserver.startCpuNs') * constants.get(`apiserver.${share}`),
+    );
+    this.#timers.run(boundNs, () => {
+      this.isQueueing = true;
+      this.#handshakes.bind();
+      this.#timers.run(Math.max(0, storageNs - boundNs), () => {
+        this.storage.start(false);
+        this.process.execute(Math.max(0, listenNs - storageNs), this.#listenType, life, 0);
+      });
+    });
   }
 
   /** Call it once, when the cluster gets its first CRD object. `initial` are installed already. */
@@ -393,7 +420,7 @@ export class ApiServer implements ApiEndpoint {
 
   #listen(): void {
     if (this.state !== 'starting') return;
-    const { sim } = this.#shared;
+    const { sim, constants } = this.#shared;
     if (sim.nowNs < this.#startedNs) {
       sim.scheduleAt(this.#startedNs, this.#listenType, this.process.life, 0);
       return;
@@ -405,8 +432,16 @@ export class ApiServer implements ApiEndpoint {
       return;
     }
     this.state = 'running';
-    this.#boot.listen(this.#timers, () => this.#end(false));
-    this.#informers.start();
+    this.isQueueing = false;
+    this.#handshakes.accept();
+    const restShare = 1 - constants.get('apiserver.listenShare');
+    if (restShare > 0)
+      this.#timers.run(restShare * constants.get('apiserver.startCpuNs'), () => {});
+    this.#informers.start(() => this.#links.gate.flowControl?.configure());
+    this.#boot.listen(this.#own, this.#informers, (hook) => {
+      this.#shared.metrics.event(sim.nowNs, 'startHookFailed', this.name, hook);
+      this.#end(false);
+    });
     this.#startCrdControllers();
     this.#shared.metrics.event(sim.nowNs, 'apiserverListening', this.name, '');
     this.#recordReady();
@@ -437,6 +472,7 @@ export class ApiServer implements ApiEndpoint {
   #end(drained: boolean): void {
     if (this.state === 'down') return;
     this.state = 'down';
+    this.isQueueing = false;
     this.#drain = null;
     this.#timers.reset();
     this.#identity.stop();
@@ -497,6 +533,7 @@ export class ApiServer implements ApiEndpoint {
         this.process.host.clock,
       ),
       informers: this.#informers,
+      loopback: this.#own.loopback,
       boot: this.#boot,
       webhooks: this.webhooks,
       metricsServer: this.metricsServer,
@@ -532,6 +569,10 @@ export class ApiServer implements ApiEndpoint {
       }),
       serveWatch: (request) => handler.serve(request),
       streamEnded: (connection) => this.#streamEnded(connection),
+      onUnauthenticated: (connection) => {
+        const closes = this.#features.closesUnauthenticated && connection >= 0;
+        if (closes) this.#tell('goaway', connection);
+      },
       health: (call) => this.#health(call),
       onIdle: () => this.#drain?.onProgress(),
       memory: this.#memory,

@@ -24,6 +24,8 @@ export interface ApiServerFeatures {
   readonly mutatingSeatsByWatchers: boolean;
   /** Large responses are compressed (APIResponseCompression, 1.16). */
   readonly compressedResponses: boolean;
+  /** A 401 comes with a GOAWAY (1.29, UnauthenticatedHTTP2DOSMitigation). */
+  readonly closesUnauthenticated: boolean;
 }
 
 const gated: Readonly<Record<ApiServerGate, keyof ApiServerFeatures>> = {
@@ -73,6 +75,7 @@ export function featuresOf(
     readyWaitsForCaches: minor >= 36,
     mutatingSeatsByWatchers: minor >= 23,
     compressedResponses: minor >= 16,
+    closesUnauthenticated: minor >= 29,
   };
   for (const [gate, feature] of Object.entries(gated)) {
     // The cast is safe: every key of `gated` is a feature gate.

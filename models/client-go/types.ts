@@ -282,6 +282,8 @@ export interface ComponentProcessOptions {
   readonly probes?: ProbesScenario;
   /** Extra CPU time of the first job after 1 ms idle. Default `component.coldNs`. */
   readonly coldNs?: number;
+  /** The same for its informers, which then do not warm the rest. Default: one for both. */
+  readonly cacheColdNs?: number;
   /** Memory with empty caches; absent: component.memoryBytes. */
   readonly idleBytes?: number;
 }

@@ -19,6 +19,17 @@ export const controllerConstants: readonly ConstantEntry[] = [
       'validation/control-plane: CPU of kube-controller-manager under churn of hundreds of ' +
       'pods; extra cost of the first work after 1 ms idle, like etcd.coldNs',
   },
+  {
+    name: 'controllers.cacheColdNs',
+    value: 35_000,
+    unit: 'ns',
+    low: 15_000,
+    high: 60_000,
+    mark: 'fitted',
+    source:
+      'validation/twin/large: steady state of 1,000 and 5,000 nodes; as controllers.coldNs, for ' +
+      'an event of an informer, before any controller syncs',
+  },
   idle('controllers.timersNs', 10.5e6, 'ns', 'CPU per second of the timers of idle controllers'),
   idle('controllers.memoryBytes', 46e6, 'bytes', 'memory of idle controllers'),
   idle('controllers.crdMemoryBytes', 110e3, 'bytes', 'memory of the informer of one CRD'),

@@ -55,8 +55,10 @@ export class ControllerManager {
     o: ControllerManagerOptions,
   ) {
     this.name = component.name;
-    const coldNs = o.library.ctx.constants.get('controllers.coldNs');
-    this.process = o.library.process(o.host, { ...component, coldNs });
+    const { constants } = o.library.ctx;
+    const coldNs = constants.get('controllers.coldNs');
+    const cacheColdNs = constants.get('controllers.cacheColdNs');
+    this.process = o.library.process(o.host, { ...component, coldNs, cacheColdNs });
     this.#hooks = o.hooks ?? {};
     this.#runtime = new ManagerRuntime(ctx, this.process, scenario, o);
     this.#term = this.#newTerm();

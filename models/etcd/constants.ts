@@ -180,6 +180,18 @@ export const etcdConstants: readonly ConstantEntry[] = [
     'measured',
     'bare.csv: puts at a 50 ms sync',
   ),
+  {
+    ...entry(
+      'etcd.evictionRatio',
+      16,
+      5,
+      25,
+      'fitted',
+      'validation/twin/large: CPU time per write at 1,000 and 5,000 nodes; the idle time that cools ' +
+        'the CPU caches as much as one unit of work of an API server on each core',
+    ),
+    unit: 'ratio',
+  },
   entry(
     'etcd.backlogNs',
     28_000,

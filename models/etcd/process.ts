@@ -35,6 +35,9 @@ export class EtcdProcess {
   readonly #sim: Simulation;
   readonly #coldNs: number;
   readonly #coldIdleMaxNs: number;
+  readonly #eviction: number;
+  /** `Cpu.serverWorkNs` at the last job. */
+  #serverWorkNs = 0;
   readonly #backlogNs: number;
   readonly #wakeNs: number;
   readonly #wakes: Stream;
@@ -64,6 +67,7 @@ export class EtcdProcess {
     this.#speed = host.cpu.speedOf(name);
     this.#coldNs = ctx.constants.get('etcd.coldNs');
     this.#coldIdleMaxNs = ctx.constants.get('etcd.coldIdleMaxNs');
+    this.#eviction = ctx.constants.get('etcd.evictionRatio');
     this.#backlogNs = ctx.constants.get('etcd.backlogNs');
     this.#wakeNs = ctx.constants.get('etcd.wakeNs');
     this.#wakes = ctx.sim.stream(`${name}/wake`);
@@ -115,8 +119,10 @@ export class EtcdProcess {
       // There is no thread to wake while all are busy (runtime/proc.go `wakep`).
       const wakes = cpu.hasIdleThread(this.#id);
       if (wakes) work += this.#wakeNs * this.#wakes.exponential();
-      work += coldWorkNs(idleNs, this.#coldNs, this.#coldIdleMaxNs);
+      const evictedNs = (this.#eviction * (cpu.serverWorkNs - this.#serverWorkNs)) / cpu.cores;
+      work += coldWorkNs(Math.max(idleNs, evictedNs), this.#coldNs, this.#coldIdleMaxNs);
     }
+    this.#serverWorkNs = cpu.serverWorkNs;
     work = Math.round(work);
     // Assume one core. With more, the work ends sooner, but the threads keep spinning.
     this.#busyUntilNs = Math.max(this.#busyUntilNs, now) + work / this.#speed;

@@ -16,7 +16,14 @@
  * Source: tests/models/machine/cpu.test.ts (M/M/1-PS closed form), cpu-oracle.test.ts.
  */
 
-import { assert, type EventId, grown, NO_EVENT, type Simulation } from '../../engine/core/index.ts';
+import {
+  assert,
+  DOUBLE_ZERO,
+  type EventId,
+  grown,
+  NO_EVENT,
+  type Simulation,
+} from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { calibrationOfProcess } from '../../spec/scenario/index.ts';
@@ -49,6 +56,8 @@ export class Cpu {
   readonly name: string;
   readonly cores: number;
   readonly speed: number;
+  /** The work of API servers so far, at speed 1. It evicts their neighbours from the caches. */
+  serverWorkNs = DOUBLE_ZERO;
   private readonly calibration: CpuOptions['calibration'];
   private readonly speeds: number[] = [];
   private readonly sim: Simulation;

@@ -30,6 +30,7 @@ function exponentialBuckets(start: number, factor: number, count: number): numbe
 
 export class SchedulerMetrics {
   readonly algorithm: Tally;
+  readonly twoWorkers: Tally;
   readonly inCycle: ProcessTime;
   /** The time of the plugins that scan all pods, for the diagnosis, and their places. */
   readonly #plugins: WaitProfile;
@@ -73,6 +74,9 @@ export class SchedulerMetrics {
     this.#podAffinity = metrics.waits.place('plugin', 'InterPodAffinity');
     this.algorithm = metrics.tally('scheduler_scheduling_algorithm_duration_seconds', labels, {
       buckets,
+    });
+    this.twoWorkers = metrics.tally('wavetank_scheduler_two_worker_cycle_seconds', labels, {
+      help: 'CPU-bound time of a scheduling cycle if more than two workers did not speed it up.',
     });
     this.preemptionVictims = metrics.tally('scheduler_preemption_victims', labels, {
       unit: '1',

@@ -38,6 +38,9 @@ import {
 } from './state.ts';
 import type { SchedulerFeatures } from './versions.ts';
 
+/** Real schedulers were measured on this many cores. The gain from more is Amdahl's, at best. */
+const MEASURED_WORKERS = 2;
+
 export interface LoopOptions {
   readonly process: ComponentProcess;
   readonly client: ApiClient;
@@ -186,6 +189,8 @@ export class SchedulingLoop implements BinderOwner {
     const isEven = firstNs === Math.round(parallelNs / workers);
     const shareNs = isEven ? firstNs : Math.round(Math.max(0, parallelNs - firstNs) / workers);
     this.#workers = workers;
+    const slowNs = serialNs + Math.max(firstNs, parallelNs / MEASURED_WORKERS);
+    this.#o.metrics.twoWorkers.record(Math.round(slowNs / process.host.cpu.speedOf(process.name)));
     process.execute(Math.round(serialNs) + firstNs, this.#cycleType, process.life, 0);
     // With a core for each worker, the first one ends last.
     this.#workersLeft = process.chargeAbreast(shareNs, workers - 1, this.#cycleType) ? 1 : workers;

@@ -11,6 +11,12 @@ export const MODEL_OMISSIONS = {
     bias: 'unknown',
     topics: ['go-runtime', 'seats', 'requests', 'pods'],
   },
+  'restart-herd': {
+    text: "A starting API server's own TLS handshake waited behind its clients'. In such a storm, a real server can take almost twice as long to be ready, and can exit when the simulated one does not.",
+    hint: 'Add cores, or an API server that keeps serving.',
+    bias: 'optimistic',
+    topics: ['cpu', 'requests'],
+  },
   'quota-without-values': {
     text: 'A container lacks a request or limit that this quota counts. A real API server refuses its pod, unless a LimitRange adds the value.',
     bias: 'optimistic',

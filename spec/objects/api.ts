@@ -278,6 +278,8 @@ export interface ApiEndpoint {
   readonly networkHost: string;
   /** True if the process is listening, so a dial succeeds. */
   readonly isListening: boolean;
+  /** True if a starting process has bound its port. TLS handshakes wait until it listens. */
+  readonly isQueueing?: boolean;
   /** True if its machine is deleted or not yet created, so that nobody has its address. */
   readonly isAbsent?: boolean;
   /** Runs TLS handshakes. `done` gets false if the process exits first. Absent: they are free. */

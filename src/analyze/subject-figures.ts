@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import { mergeHistograms, parseSelector, STEP_METRIC } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { REJECTED_CALLS, type Scenario, stepName } from '../scenario/index.ts';
-import { bindingRate } from './binding-rate.ts';
+import { bindingRate, lowBindingRate } from './binding-rate.ts';
 import {
   apiOutage,
   apiTrouble,
@@ -295,6 +295,13 @@ export const SUBJECT_FIGURES: Readonly<Record<FigureSubject, readonly SubjectFig
       title: 'Pods bound per second while pods wait',
       unit: '1/s',
       measure: perRun(bindingRate),
+    },
+    {
+      name: 'pods_bound_low',
+      label: 'low estimate of pods bound',
+      title: 'Pods bound per second if more than two cores do not speed up a scheduling cycle',
+      unit: '1/s',
+      measure: perRun(lowBindingRate),
     },
     {
       name: 'scheduling_mean',

@@ -5,7 +5,9 @@
  * - Steady, with one host down. The headroom must stay free.
  * - A rolling restart. Connections do not move back to a restarted API server, so one server can
  *   have every client. Its start costs CPU time too, for CRDs and for filling its caches. The
- *   lists of its clients hold memory, as many at once as flow control admits.
+ *   lists of its clients hold memory, as many at once as flow control admits. If it is the only
+ *   server, every watch dials it while it starts. It must end those handshakes within their
+ *   timeout, because its own waits behind them.
  * - A crash. The clients of the lost server notice it after 45 s, and then list again. With H hosts
  *   and R CPU seconds for all clients to list, each remaining host has R / (H (H - 1)) to do. It
  *   must be done 300 s after the crash, which takes R / (255 H (H - 1)) cores beyond steady use.
@@ -35,6 +37,8 @@ import { relistBytes } from './relist-memory.ts';
 
 /** An API server should start within this time, a quarter of kubeadm's start-up probe. */
 const START_SECONDS = 60;
+/** client-go's TLS handshake timeout. Real servers exited by themselves at twice this work. */
+const HERD_SECONDS = 10;
 const { cpu: CPU_ERROR } = MODEL_ERROR;
 
 export interface Load {
@@ -219,6 +223,7 @@ export function peakOf(
   const up = Math.max(1, servers - 1);
   const slowness = serverSlowness(scenario);
   const startSeconds = slowness * countOf(demand, 'start');
+  const herdSeconds = servers === 1 ? slowness * countOf(demand, 'herd') : 0;
   const relistSeconds = (slowness * totalOf(demand.relists)) / (servers * up);
   const relistCores = relistSeconds / (RECOVERY_SECONDS_MAX - DETECTION_SECONDS);
   const steady = placeDemand(demand, scenario, up);
@@ -226,7 +231,7 @@ export function peakOf(
     demand,
     scenario,
     1,
-    startSeconds / START_SECONDS,
+    Math.max(startSeconds / START_SECONDS, herdSeconds / HERD_SECONDS),
     relistBytes(demand, scenario),
   );
   const crash = placeDemand(demand, scenario, up, relistCores);

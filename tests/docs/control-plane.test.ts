@@ -56,6 +56,8 @@ function switches(): Map<string, number> {
 const described: Readonly<Record<string, string>> = {
   consistentListFromCache:
     'kube-apiserver: lists without a resourceVersion come from the watch cache (ConsistentListFromCache)',
+  closesUnauthenticated:
+    'kube-apiserver: a 401 closes its connection (UnauthenticatedHTTP2DOSMitigation)',
   PODS_BY_GRAPH_MINOR:
     'kube-apiserver: a kubelet can read only the pods of its node (AuthorizeNodeWithSelectors)',
   RESILIENT_MINOR:

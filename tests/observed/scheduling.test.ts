@@ -16,6 +16,8 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('a real kube-scheduler');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const START_S = 10;
+/** The `cpuSpeed` of the machine that measured cycle.csv. */
+const CYCLE_SPEED = 0.28;
 
 interface Setting {
   readonly version: string;
@@ -25,6 +27,8 @@ interface Setting {
   /** bystanders.csv only: 'other' if existing and new pods are in different namespaces. */
   readonly namespace?: string;
   readonly budgets: number;
+  /** cycle.csv only: nodes that one pod has filled. */
+  readonly fullNodes: number;
   readonly pods: number;
   /** Pods per second. 0 means as fast as 16 clients can create them. */
   readonly rate: number;
@@ -32,6 +36,8 @@ interface Setting {
   readonly fitted: string;
   readonly cpuUs: number;
   readonly algorithmUs: number;
+  /** cycle.csv only: the CPU time of the cycle's own goroutine, over that with its workers. */
+  readonly serialShare: number;
 }
 
 function settings(file: string, settingOf: (row: MeasuredRow) => string): Setting[] {
@@ -40,14 +46,16 @@ function settings(file: string, settingOf: (row: MeasuredRow) => string): Settin
     version: first.version ?? '1.34',
     kind: first.kind,
     nodes: Number(first.nodes),
-    existing: Math.round(of('existing')),
+    existing: Math.round(of('existing')) || 0,
     namespace: first.namespace,
     budgets: Number(first.budgets ?? 0),
+    fullNodes: Number(first.full_nodes ?? 0),
     pods: Number(first.pods),
-    rate: Number(first.rate),
+    rate: Number(first.rate ?? 0),
     fitted: first.fitted,
     cpuUs: of('scheduler_us'),
     algorithmUs: of('algorithm_us'),
+    serialShare: of('serial_us') / (of('serial_us') + of('parallel_us')),
   }));
 }
 
@@ -76,7 +84,7 @@ function templateOf(kind: string): string {
 }
 
 /** Returns the initial objects and the load of a setting, as in measure/surroundings.ts. */
-function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Setting) {
+function worldOf({ kind, nodes, existing, namespace, budgets, fullNodes, pods, rate }: Setting) {
   const stream = (template: string) => [
     `{ name: asked, start: ${START_S}s, rate: ${rate || 300}/s, create: { kind: Pod, copies: ${pods}, template: ${template} } }`,
   ];
@@ -103,6 +111,10 @@ function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Sett
     });
     return { objects: ['{ kind: StorageClass, name: standard }', claims, running], load };
   }
+  if (fullNodes > 0) {
+    const filling = `{ kind: Pod, name: base, copies: ${fullNodes}, template: { ${small}, cpu: 64 } }`;
+    return { objects: [filling], load: stream(templateOf(kind)) };
+  }
   const asked =
     kind === 'device' ? `{ ${small}, cpu: 10m, devices: { gpu: 1 } }` : templateOf(kind);
   return { objects: base(templateOf('plain').replace('app: x', 'app: base')), load: stream(asked) };
@@ -112,7 +124,7 @@ function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Sett
  * The measurement had Node objects but no kubelets or controllers, so faults kill both before the
  * load starts. The controller manager stays up only for device claims, which need it.
  */
-function simulate(setting: Setting): RunResult {
+function simulate(setting: Setting, cores = 2): RunResult {
   const { version, kind, nodes, pods, rate } = setting;
   const { objects, load } = worldOf(setting);
   const text = `apiVersion: wavetank/v1alpha1
@@ -124,7 +136,7 @@ replications: 1
 etcd: { tls: false, version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
 kubernetes:
   version: "${version}"
-  controlPlane: { replicas: 1, cores: 2, memory: 24GiB }
+  controlPlane: { replicas: 1, cores: ${cores}, memory: 24GiB }
   kubeScheduler: { config: { clientConnection: { qps: 5000, burst: 5000 } } }
   nodeGroups:
     - name: node
@@ -236,6 +248,38 @@ test('scheduler CPU time matches with up to 150,000 existing pods', () => {
   const missed = missesOf('bystanders', keys, 'pods | nodes | existing | their namespace');
   // The README discusses this known mismatch.
   assertNoNewMiss(missed, ['plain | 5000 | 150000 | same']);
+});
+
+/** A cycle takes serial + parallel / 16 on many cores, and serial + parallel / 2 on two. */
+function serialShareOf({ metrics }: RunResult): number {
+  const [wide, narrow] = [
+    'scheduler_scheduling_algorithm_duration_seconds',
+    'wavetank_scheduler_two_worker_cycle_seconds',
+  ].map((wanted) => meanOf(metrics.tallies.find(({ name }) => name === wanted)!.perSegment[0]));
+  const parallel = (narrow - wide) / (1 / 2 - 1 / 16);
+  const serial = narrow - parallel / 2;
+  return serial / (serial + parallel);
+}
+
+test('no more of a real cycle is serial than of a simulated one, within tolerance', () => {
+  const all = settings('cycle.csv', ({ kind, nodes, full_nodes }) =>
+    [kind, nodes, full_nodes].join(),
+  );
+  const isShort = ({ kind, nodes }: Setting) => kind === 'plain' && nodes === 1000;
+  const lines = casesOfLevel(all, isShort).map((setting) => {
+    const { kind, nodes, fullNodes, pods, cpuUs, serialShare } = setting;
+    const result = simulate(setting, 64);
+    const share = serialShareOf(result);
+    assert.ok(serialShare < 1.5 * share, `${kind}, ${nodes}: ${serialShare} and ${share}`);
+    const cpuMs = [figures(result, pods)[0], CYCLE_SPEED * cpuUs].map((us) =>
+      (us / 1e3).toFixed(1),
+    );
+    const shares = [share, serialShare].map((one) => (100 * one).toFixed(0));
+    return `| ${kind} | ${nodes} | ${fullNodes} | ${cpuMs.join(' / ')} ms | ${shares.join(' / ')} |`;
+  });
+  const heads = '| pods | nodes | full nodes | CPU, predicted / measured | serial, % |';
+  const page = new URL('README.md', FOLDER);
+  assertNoWorse(page, 'cycle', 'tests/observed/scheduling.test.ts', [heads, ...lines], 3);
 });
 
 test.run();

@@ -76,6 +76,16 @@ test('the peak includes the CPU time of a start, and of the lists after a crash'
   near(crash.recoverySeconds(crash.needed.cores), 300);
 });
 
+test('a single API server must end the handshakes of all watches within their timeout', () => {
+  const quiet = { ...cluster(20), relists: [], counts: [] };
+  const herd = { ...quiet, counts: [cause('herd', 30)] };
+  const added = (servers: number): number =>
+    peakOf(herd, scenario, servers, 0.3).peak.cores -
+    peakOf(quiet, scenario, servers, 0.3).peak.cores;
+  near(added(1), 3);
+  assert.equal(added(3), 0);
+});
+
 test('recommends a sufficient etcd quota, --kube-api-qps and number of workers', () => {
   assert.deepEqual(planHosts(cluster(100), scenario, choices).settings, []);
   const { settings } = planHosts(cluster(3500), scenario, choices);

@@ -53,6 +53,12 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     load('requests: {verb: create, resource: services, clients: 4}'),
     `${API}.extraArgs.contention-profiling=true`,
   ],
+  'restart-herd': [
+    'horizon=8s',
+    'kubernetes.controlPlane.cores=1',
+    fault('kill: kube-apiserver/0, restartAfter: 100ms'),
+    `${NODES}.count=300`,
+  ],
   'quota-without-values': [
     objects('{kind: ResourceQuota, hard: {cpu: 10}}'),
     load('create: {kind: Pod}'),

@@ -15,7 +15,7 @@ import {
   isBundle,
   type KubeObject,
   NONE,
-  nodeNameOf,
+  type Pod,
   type ResourceInfo,
   type ResourceName,
   reportedAs,
@@ -208,7 +208,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   }
 
   candidates(scope: Scope): Iterable<KubeObject> {
-    return this.#objects.candidates(scope);
+    return this.#objects.candidates(scope, this.#info.namespaced);
   }
 
   /** Retry-After for requests rejected while the cache is not ready. */
@@ -353,9 +353,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   }
 
   #noteNodes(event: KeyEvent): void {
-    for (const pod of [currentOf(event), previousOf(event)]) {
-      if (pod !== null) this.#changedOn.set(nodeNameOf(pod), event.revision);
-    }
+    // This cache has pods.
+    const [pod, previous] = [currentOf(event), previousOf(event)] as (Pod | null)[];
+    if (pod !== null) this.#changedOn.set(pod.nodeName, event.revision);
+    if (previous !== null) this.#changedOn.set(previous.nodeName, event.revision);
+    const isBound = pod !== null && pod.nodeName !== '' && pod.nodeName !== previous?.nodeName;
+    this.#shared.onPodEvent?.(isBound ? pod : null, !this.#shared.cpu.hasFreeCore);
   }
 
   onProgress(revision: number): void {
@@ -475,6 +478,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       budgetAfter: (delayNs) => sim.schedule(delayNs, budgetType, this.index, this.life),
       cancel: (event) => sim.cancel(event),
       hasFreeCore: () => this.#shared.cpu.hasFreeCore,
+      isCrowded: () => this.#shared.isCrowded,
       onDispatched: (revision, tookNs) => {
         this.#dispatched = revision;
         this.#dispatchTally.record(tookNs);

@@ -6,6 +6,8 @@ import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaCpu } from '../storage/types.ts';
 import type { WatchCache } from './cacher.ts';
 import { CacherCosts, coldWriteShare } from './cacher-costs.ts';
+import { LOCAL_GOROUTINES } from './dispatcher.ts';
+import type { PodEventListener } from './types.ts';
 import type { CacheWatcher } from './watcher.ts';
 
 /** Bookmarks per CPU job, if there are enough cores. */
@@ -37,6 +39,10 @@ export class Cachers {
   readonly #free: number[] = [];
   /** Open watches, counting each client that a watch represents. */
   members = 0;
+  onPodEvent: PodEventListener | null = null;
+  /** The goroutines that wait for a core or write: of each slot's watch, and of all. */
+  readonly #writers: number[] = [];
+  #allWriters = 0;
   // State of the once-per-second bookmark tick.
   readonly #secondType: number;
   readonly #bookmarkedType: number;
@@ -80,6 +86,7 @@ export class Cachers {
     this.#watchers[slot] = watcher;
     this.#lives[slot] = ((this.#lives[slot] ?? 0) + 1) | 0;
     this.#jobs[slot] = 0;
+    this.#writers[slot] = 0;
     watcher.slot = slot;
     this.members += watcher.members;
     this.#tick();
@@ -89,9 +96,20 @@ export class Cachers {
     const { slot } = watcher;
     if (slot < 0 || this.#watchers[slot] !== watcher) return;
     this.members -= watcher.members;
+    this.#setWriters(slot, 0);
     this.#watchers[slot] = null;
     this.#lives[slot] = (this.#lives[slot] + 1) | 0;
     this.#free.push(slot);
+  }
+
+  /** Whether the cores are busy, and a fan-out has spilled into Go's global run queue. */
+  get isCrowded(): boolean {
+    return this.#allWriters > LOCAL_GOROUTINES && !this.cpu.hasFreeCore;
+  }
+
+  #setWriters(slot: number, count: number): void {
+    this.#allWriters += count - this.#writers[slot];
+    this.#writers[slot] = count;
   }
 
   get #coldWriteNs(): number {
@@ -113,6 +131,7 @@ export class Cachers {
     const isFanOut =
       parts >= this.cores &&
       this.cpu.fanOut?.(workNs * members, this.#watcherType, slot, life, account) === true;
+    this.#setWriters(slot, members);
     this.#jobs[slot] = isFanOut ? 1 : parts;
     const serialNs = this.cpu.runtime?.pass(members * (1 + BURST_SHARE * (watcher.sending - 1)));
     watcher.isQueued = (serialNs ?? 0) > rounds * partNs;
@@ -127,6 +146,7 @@ export class Cachers {
 
   #onWatcher(slot: number, life: number): void {
     if (this.#lives[slot] !== life || --this.#jobs[slot] > 0) return;
+    this.#setWriters(slot, 0);
     this.#watchers[slot]?.onDone();
   }
 
@@ -159,6 +179,7 @@ export class Cachers {
   reset(): void {
     this.#life++;
     this.members = 0;
+    this.#allWriters = 0;
     this.#ticking = false;
     for (let slot = 0; slot < this.#watchers.length; slot++) {
       if (this.#watchers[slot] === null) continue;

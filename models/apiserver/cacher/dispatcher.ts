@@ -7,8 +7,10 @@
  * resource.
  *
  * When goroutines wait for cores, those woken by the dispatcher run as soon as it blocks (Go's
- * local run queue). So CPU shortage never makes a few watches too slow, but it does with many, as
- * they spill into the global queue. Source: validation/api-server/costs.md.
+ * local run queue). So CPU shortage alone never makes a few watches too slow. It does once many
+ * watches, of any resource, have spilled into the global queue, because each write then waits
+ * there.
+ * Sources: validation/api-server/costs.md, validation/twin/large/README.md.
  *
  * Not modelled: the limit of 100 events awaiting dispatch, which would block the reflector.
  */
@@ -20,7 +22,7 @@ import type { CacheWatcher } from './watcher.ts';
 import type { Watchers } from './watchers.ts';
 
 /** Goroutines left in a local run queue after overflow (Go runtime/proc.go `runqputslow`). */
-const LOCAL_GOROUTINES = 128;
+export const LOCAL_GOROUTINES = 128;
 
 export interface DispatcherHost {
   readonly clock: { readonly nowNs: number };
@@ -30,6 +32,8 @@ export interface DispatcherHost {
     readonly dispatchWatcherNs: number;
   };
   hasFreeCore(): boolean;
+  /** See `Cachers.isCrowded`. */
+  isCrowded?(): boolean;
   /** Runs a CPU job of the dispatch goroutine, then calls `onWorked`. */
   execute(workNs: number, events: number): void;
   /** Schedules `onBudgetSpent`. */
@@ -131,7 +135,8 @@ export class Dispatcher {
   /** Whether dispatch blocks on a watcher. `goroutines` counts all watchers of the event. */
   #waitsFor(watcher: CacheWatcher, goroutines: number): boolean {
     if (!watcher.isFull) return false;
-    return watcher.isHeldUp || goroutines > LOCAL_GOROUTINES || this.#host.hasFreeCore();
+    if (watcher.isHeldUp || goroutines > LOCAL_GOROUTINES) return true;
+    return this.#host.hasFreeCore() || this.#host.isCrowded?.() === true;
   }
 
   /** Called when a watcher has buffer space again or has closed. */

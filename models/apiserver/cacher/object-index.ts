@@ -40,14 +40,15 @@ export class ObjectIndex {
     this.bytes = 0;
   }
 
-  /** Returns a superset of the objects in the scope. */
-  candidates(scope: Scope): Iterable<KubeObject> {
+  /** Returns a superset of the objects in the scope. One name is one key (`MatchesSingle`). */
+  candidates(scope: Scope, isNamespaced: boolean): Iterable<KubeObject> {
     const { fieldSelector, namespace } = scope;
     if (fieldSelector?.field === 'spec.nodeName') {
       return fieldSelector.value === '' ? [] : this.byPath.withKey(nodeNameOf, fieldSelector.value);
     }
-    if (fieldSelector?.field === 'metadata.name' && namespace !== '') {
-      const object = this.byPath.get(`${namespace}/${fieldSelector.value}`);
+    if (fieldSelector?.field === 'metadata.name' && (namespace !== '' || !isNamespaced)) {
+      const { value } = fieldSelector;
+      const object = this.byPath.get(namespace === '' ? value : `${namespace}/${value}`);
       return object === undefined ? [] : [object];
     }
     if (namespace === '') return this.byPath.values();

@@ -2,7 +2,7 @@
  * Defines the interface of one replica's watch cache of one resource (kubernetes/apiserver
  * pkg/storage/cacher).
  */
-import type { KubeObject, ResourceName, WatchEvent } from '../../../spec/objects/index.ts';
+import type { KubeObject, Pod, ResourceName, WatchEvent } from '../../../spec/objects/index.ts';
 import type { Scope } from './scope.ts';
 
 export interface Cacher {
@@ -48,3 +48,6 @@ export interface CacheWatch {
   /** See `ServedWatch.lastBookmark`. A closed watch returns its final bookmark. */
   lastBookmark(): WatchEvent | null;
 }
+
+/** `bound` is the pod if the event gives it its node. `isBusy`: no core is free. */
+export type PodEventListener = (bound: Pod | null, isBusy: boolean) => void;

@@ -31,7 +31,7 @@ const BATCH_OBJECTS = 256;
  * A real goroutine blocks on every write, and a write carries about two events of a burst. That
  * matters only if it then queues in the runtime: its buffer fills, and the watch can be terminated.
  */
-const QUEUED_BATCH_EVENTS = 2;
+export const QUEUED_BATCH_EVENTS = 2;
 /** A batch ends on reaching this size, which is small compared with an HTTP/2 window. */
 const BATCH_BYTES = 256 * 1024;
 /** Size of a watch event's framing and type, excluding the object. */

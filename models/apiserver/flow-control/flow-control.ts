@@ -1,6 +1,8 @@
 /**
  * Models one server's API Priority and Fairness (kubernetes/apiserver pkg/util/flowcontrol
  * apf_controller.go, apf_filter.go; KEP-1040). Priority levels lend and borrow seats every 10 s.
+ * Until a starting server has listed its configuration, it has only `exempt` and `catch-all`.
+ * `catch-all` then has all seats, and rejects what exceeds them (`newTestableController`).
  *
  * Not modelled: the API objects that configure it (the configuration is fixed for a run) and their
  * status writes; debug endpoints; the queue wait limit before 1.26.
@@ -71,6 +73,8 @@ export class FlowControl {
   #life = 0;
   /** Counter that gives each queue wait an ID. It is not reset on restart. */
   #waits = 0;
+  /** The flow of all requests that are not exempt, until `configure`; otherwise null. */
+  #catchAll: Flow | null = null;
 
   constructor(
     ctx: ModelContext,
@@ -120,8 +124,9 @@ export class FlowControl {
   }
 
   /** Frees all seats when the process starts, and runs the first reallocation. */
-  start(): void {
+  start(isConfigured = true): void {
     this.#life++;
+    this.#catchAll = isConfigured ? null : this.#catchAllFlow();
     this.#lingerLevel.length = 0;
     this.#lingerQueue.length = 0;
     this.#lingerSeats.length = 0;
@@ -147,9 +152,23 @@ export class FlowControl {
       this.#sim.schedule(this.#warmupNs, this.#borrowType, this.#life, ONCE);
   }
 
+  /** Applies the flow schemas and priority levels, after a start without them. */
+  configure(): void {
+    this.#catchAll = null;
+    this.#borrow(this.#life, ONCE);
+  }
+
+  #catchAllFlow(): Flow | null {
+    const { levels, schemas } = this.#options;
+    const level = levels.findIndex(({ name, queues }) => name === 'catch-all' && queues === 0);
+    const schema = schemas.findIndex(({ name }) => name === 'catch-all');
+    return level < 0 || schema < 0 ? null : { schema, level, hand: null };
+  }
+
   /** `kind` is the call's `RequestKind.index`. */
   classify(user: User, call: ApiCall, kind: number, speaker: ClassificationCache | null): Flow {
-    return this.#classifier.classify(user, call, kind, speaker);
+    const flow = this.#classifier.classify(user, call, kind, speaker);
+    return this.#catchAll === null || this.isExempt(flow.level) ? flow : this.#catchAll;
   }
 
   /** Cap of a request's seats on this level. */
@@ -323,7 +342,8 @@ export class FlowControl {
     });
     const limits = limitsOf(needs);
     this.#levels.forEach((level, i) => {
-      if (limits !== null) level.queues.setLimit(nowNs, limits[i]);
+      if (i === this.#catchAll?.level) level.queues.setLimit(nowNs, this.seats);
+      else if (limits !== null) level.queues.setLimit(nowNs, limits[i]);
       level.metrics.currentSeats.set(nowNs, level.queues.limit);
       this.#note(level);
     });

@@ -2,8 +2,9 @@
  * Models the post-start hooks that /livez and /readyz wait for (kubernetes/apiserver
  * pkg/server/hooks.go, `AddBootSequenceHealthChecks`). Since 1.36 one hook waits for the watch
  * caches, for at most --storage-initialization-timeout. Before 1.36 hooks wait for their own lists,
- * of which only priority classes are modelled (pkg/registry/scheduling/rest). One hook exits the
- * process if etcd has not responded for a minute (kubernetes pkg/registry/core/rest,
+ * of which only priority classes are modelled (pkg/registry/scheduling/rest). One hook reads the
+ * default roles (role-hook.ts). Another exits the process if it could not check the addresses of
+ * all Services within a minute (kubernetes pkg/registry/core/rest,
  * `start-service-ip-repair-controllers`). Others wait for CRDs to be listed and discovered
  * (apiextensions-apiserver `crd-informer-synced`).
  *
@@ -14,9 +15,10 @@
 import { NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
-import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage } from '../storage/types.ts';
 import { crdCost } from './installed-crds.ts';
+import type { LoopbackInformers } from './loopback-informers.ts';
+import { type HookLinks, RoleHook } from './role-hook.ts';
 
 const REPAIR_NS_MAX = 60 * NS_PER_S;
 /**
@@ -35,6 +37,8 @@ export class BootSequence {
   readonly #crdHookNs: number;
   #awaitsCrds = false;
   #isDone = false;
+  #roles: RoleHook | null = null;
+  #isRepaired = false;
   /** What waits for the storage of the CRDs; null once it exists. */
   #awaitingStorage: (() => void)[] | null = null;
   #listenNs = 0;
@@ -56,17 +60,22 @@ export class BootSequence {
   /** If `preloaded`, the hooks count as finished. */
   start(preloaded: boolean): void {
     this.#isDone = preloaded;
+    this.#roles = null;
+    this.#isRepaired = false;
     this.#awaitsCrds = this.#crdNs > 0;
     this.#awaitingStorage = this.#awaitsCrds && !preloaded ? [] : null;
   }
 
   /** Starts the post-start hooks. Call it when the server begins to listen. */
-  listen(timers: CpuTasks, onFailure: () => void): void {
+  listen(links: HookLinks, informers: LoopbackInformers, onFailure: (hook: string) => void): void {
+    const { tasks: timers } = links;
     this.#listenNs = this.#sim.nowNs;
+    this.#roles = new RoleHook(this.#sim, links, () => onFailure('rbac/bootstrap-roles'));
     const look = () => {
-      if (this.#storage.etcdHealthy) return;
-      if (this.#sim.nowNs - this.#listenNs >= REPAIR_NS_MAX) onFailure();
-      else timers.after(NS_PER_S, look);
+      this.#isRepaired = this.#storage.etcdHealthy && informers.has('services');
+      if (this.#isRepaired) return;
+      if (this.#sim.nowNs - this.#listenNs < REPAIR_NS_MAX) timers.after(NS_PER_S, look);
+      else onFailure('start-service-ip-repair-controllers');
     };
     look();
     if (!this.#awaitsCrds) return;
@@ -103,6 +112,7 @@ export class BootSequence {
   #hooksAreDone(): boolean {
     const waitedNs = this.#sim.nowNs - this.#listenNs;
     if (waitedNs < HOOKS_NS_MIN || this.#awaitsCrds) return false;
+    if (this.#roles?.isDone !== true || !this.#isRepaired) return false;
     if (!this.#waitsForCaches) return this.#storage.isCacheReady('priorityclasses');
     return this.#storage.isReady || waitedNs >= this.#scenario.storageInitializationTimeoutNs;
   }

@@ -3,9 +3,9 @@
  * list over loopback when it starts listening (kubernetes/apiserver pkg/server/config.go
  * `generic-apiserver-start-informers`), and /readyz waits for all of them (`informer-sync`).
  *
- * They are modelled as storage lists plus the CPU time of both ends, not as clients. Their memory
- * is part of apiserver.cacheMemoryRatio, and their later events are part of the measured write
- * costs.
+ * They wait for the loopback connection. Each list is then a storage call, plus the CPU time and
+ * the waits of both ends. Their memory is part of apiserver.cacheMemoryRatio, and their later
+ * events are part of the measured write costs. graph-lag.ts has the delay of the pod events.
  *
  * Not modelled: their requests in the metrics; a reflector's growing back-off; the wait of
  * admission, whose few objects arrive with those of RBAC.
@@ -20,12 +20,13 @@ import {
 } from '../../../spec/objects/index.ts';
 import { Encoder } from '../request/encoder.ts';
 import type { Request } from '../request/request.ts';
-import type { CpuTasks } from '../storage/cpu-tasks.ts';
-import type { ListOptions, ReplicaStorage, StoreResult } from '../storage/types.ts';
+import type { ListOptions, StoreResult } from '../storage/types.ts';
+import { GraphLag } from './graph-lag.ts';
+import type { HookLinks } from './role-hook.ts';
 
 /** kubernetes plugin/pkg/auth/authorizer/node/graph_populator.go `AddGraphEventHandlers`. */
 const OF_GRAPH: readonly ResourceName[] = ['pods', 'persistentvolumes', 'volumeattachments'];
-/** These also represent ClusterRoles and their bindings, which authorize the control plane. */
+/** These also represent ClusterRoles, their bindings, and the configuration of flow control. */
 const OF_RBAC: readonly ResourceName[] = ['roles', 'rolebindings'];
 /** Informers of 1.35 whose size grows with the cluster. The rest are in apiserver.startCpuNs. */
 const LISTED: readonly ResourceName[] = [
@@ -56,15 +57,10 @@ const PODS_BY_GRAPH_MINOR = 32;
 /** client-go tools/pager `defaultPageSize`. */
 const PAGE_OBJECTS = 500;
 
-export interface OwnInformersLinks {
-  readonly storage: ReplicaStorage;
-  /** Tasks that are cancelled when the process exits. */
-  readonly tasks: CpuTasks;
+export interface OwnInformersLinks extends HookLinks {
   readonly version: string;
   /** Whether the server streams lists. Default true. */
   readonly servesWatchLists?: boolean;
-  /** --request-timeout. */
-  readonly timeoutNs: number;
 }
 
 export class LoopbackInformers {
@@ -75,6 +71,8 @@ export class LoopbackInformers {
   readonly #streams: boolean;
   /** Informers that have not synced. */
   readonly #missing = new Set<ResourceName>();
+  readonly #graph: GraphLag;
+  #onFlowSchemas: () => void = () => {};
 
   constructor(ctx: ModelContext, links: OwnInformersLinks) {
     this.#ctx = ctx;
@@ -82,12 +80,28 @@ export class LoopbackInformers {
     this.#encoder = new Encoder(ctx.constants);
     this.#minor = minorVersion(links.version);
     this.#streams = this.#minor >= WATCH_LIST_SINCE && (links.servesWatchLists ?? true);
+    this.#graph = new GraphLag(links.tasks, ctx.constants.get('apiserver.requestTrips'));
+    links.storage.onPodEvent?.((bound, isBusy) => this.#graph.onPodEvent(bound, isBusy));
   }
 
   /** Starts all informers when the server begins to listen. */
-  start(): void {
+  start(onFlowSchemas: () => void): void {
+    this.#onFlowSchemas = onFlowSchemas;
+    this.#graph.reset();
     for (const resource of LISTED) this.#missing.add(resource);
-    for (const resource of LISTED) this.#list(resource, 0);
+    this.#connect();
+  }
+
+  #connect(): void {
+    const { loopback, tasks } = this.#links;
+    loopback.connect((isConnected) => {
+      if (isConnected) for (const resource of LISTED) this.#request(resource, 0);
+      else tasks.after(NS_PER_S, () => this.#connect());
+    });
+  }
+
+  has(resource: ResourceName): boolean {
+    return !this.#missing.has(resource);
   }
 
   get haveSynced(): boolean {
@@ -96,13 +110,17 @@ export class LoopbackInformers {
 
   /** Whether unsynced informers cause a 403. RBAC and the Node authorizer do not wait for sync. */
   forbids(request: Request): boolean {
-    if (this.haveSynced) return false;
+    if (this.haveSynced && !this.#graph.isBehind) return false;
     const { call, user } = request;
     if (!user.groups.includes('system:nodes')) return this.#lacks(OF_RBAC) && !request.isOfMaster;
-    if (!this.#lacks(OF_GRAPH)) return false;
+    if (!this.#lacks(OF_GRAPH) && !this.#graph.lacks(user, call)) return false;
     if (call.resource !== 'pods') return BY_GRAPH.includes(call.resource);
     const isGet = call.verb === 'get' && call.subresource === undefined;
     return isGet && this.#minor >= PODS_BY_GRAPH_MINOR;
+  }
+
+  #request(resource: ResourceName, continueAt: number): void {
+    this.#links.loopback.call(() => this.#list(resource, continueAt));
   }
 
   /**
@@ -125,7 +143,8 @@ export class LoopbackInformers {
     };
     storage.of(resource).list(options, (result) => {
       if (result.code === 'ok') this.#transfer(resource, result);
-      else tasks.after(Math.max(1, result.retryAfterS) * NS_PER_S, () => this.#list(resource, 0));
+      else
+        tasks.after(Math.max(1, result.retryAfterS) * NS_PER_S, () => this.#request(resource, 0));
     });
   }
 
@@ -142,9 +161,14 @@ export class LoopbackInformers {
     // The sender and receiver of a streamed list run concurrently.
     if (this.#streams) tasks.run(Math.min(sendNs, readNs), () => {});
     tasks.run(this.#streams ? Math.max(sendNs, readNs) : sendNs + readNs, () => {
-      if (continueAt > 0) this.#list(resource, continueAt);
-      else this.#missing.delete(resource);
+      if (continueAt > 0) this.#request(resource, continueAt);
+      else this.#synced(resource);
     });
+  }
+
+  #synced(resource: ResourceName): void {
+    this.#missing.delete(resource);
+    if (OF_RBAC.includes(resource) && !this.#lacks(OF_RBAC)) this.#onFlowSchemas();
   }
 
   #lacks(resources: readonly ResourceName[]): boolean {

@@ -152,6 +152,7 @@ export class ServerProcess implements ReplicaCpu {
     const workNs = measuredNs - this.#savedNs(measuredNs);
     const totalNs = this.#coldStart.workNs(workNs, cpu.isHeld(this.#cpu));
     this.demand.charge(workNs, totalNs, doneType, account);
+    cpu.serverWorkNs += totalNs;
     return totalNs + this.collector.adjust(workNs, totalNs);
   }
 

@@ -91,9 +91,9 @@ export class FlowGate {
         : null;
   }
 
-  start(): void {
+  start(isConfigured: boolean): void {
     this.#locks?.reset();
-    this.flowControl?.start();
+    this.flowControl?.start(isConfigured);
     this.#inFlight.reset();
   }
 

@@ -1,6 +1,11 @@
 /**
  * Models the TLS handshakes of one server. They come before flow control, so nothing limits them,
- * and the server completes its part even if the client has stopped waiting.
+ * and the server completes its part even if the client has stopped waiting. A starting
+ * server binds its port long before it serves. The kernel queues the connections meanwhile, and
+ * their handshakes all begin at once.
+ *
+ * Not modelled: the limit of that queue (net.core.somaxconn), beyond which clients repeat their
+ * SYN.
  */
 import type { Counter } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
@@ -17,6 +22,8 @@ export class Handshakes {
   readonly #total: Counter;
   #open = new Map<number, (isAccepted: boolean) => void>();
   #serial = 0;
+  /** What waits for `accept`; null while the server serves. */
+  #queued: [count: number, done: (isAccepted: boolean) => void][] | null = null;
 
   constructor({ sim, metrics, constants }: ModelContext, process: ServerProcess, workNs: number) {
     this.#process = process;
@@ -34,8 +41,27 @@ export class Handshakes {
     });
   }
 
+  /** Queues all handshakes until `accept`. */
+  bind(): void {
+    this.#queued = [];
+  }
+
+  accept(): void {
+    for (const [count, done] of this.#takeQueued()) this.start(count, done);
+  }
+
+  #takeQueued(): readonly [number, (isAccepted: boolean) => void][] {
+    const queued = this.#queued ?? [];
+    this.#queued = null;
+    return queued;
+  }
+
   /** Spreads `count` handshakes over the cores. */
   start(count: number, done: (isAccepted: boolean) => void): void {
+    if (this.#queued !== null) {
+      this.#queued.push([count, done]);
+      return;
+    }
     const process = this.#process;
     const parts = Math.min(count, process.host.cpu.cores);
     const partNs = (count * this.#workNs) / parts;
@@ -61,5 +87,6 @@ export class Handshakes {
     const open = this.#open;
     this.#open = new Map();
     for (const done of open.values()) done(false);
+    for (const [, done] of this.#takeQueued()) done(false);
   }
 }

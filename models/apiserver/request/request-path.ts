@@ -10,11 +10,12 @@
 import type { Simulation } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import type { ApiCall, KubeObject, ServerRequest } from '../../../spec/objects/index.ts';
+import type { ApiCall, KubeObject, ServerRequest, User } from '../../../spec/objects/index.ts';
 import type { QuotaAdmission } from '../admission/quota.ts';
 import type { WebhookTable } from '../admission/webhooks.ts';
 import type { Costs } from '../costs.ts';
 import type { BootSequence } from '../process/boot-sequence.ts';
+import type { LoopbackConnection } from '../process/loopback-connection.ts';
 import type { LoopbackInformers } from '../process/loopback-informers.ts';
 import type { ServerMemory } from '../process/server-memory.ts';
 import type { ServerProcess } from '../process/server-process.ts';
@@ -44,6 +45,7 @@ export interface PathLinks {
   readonly kinds: RequestKinds;
   readonly authentication: Authentication;
   readonly informers: LoopbackInformers;
+  readonly loopback: LoopbackConnection;
   readonly boot: Pick<BootSequence, 'awaitsCrdStorage' | 'afterCrdStorage'>;
   readonly webhooks: WebhookTable;
   readonly audit: Audit;
@@ -56,6 +58,8 @@ export interface PathLinks {
   serveWatch(request: Request): void;
   /** Releases a stream when its response is complete. */
   streamEnded(connection: number): void;
+  /** Called before a request on this connection gets 401. */
+  onUnauthenticated(connection: number): void;
   /** Returns the result of a health probe. */
   health(call: ApiCall): boolean;
   /** Called when the last in-flight request ends. */
@@ -69,6 +73,8 @@ export interface PathLinks {
  * write that conflicts calls the webhooks again.
  */
 const NOT_REVIEWED = 'wavetank: webhooks have seen another version';
+
+const hasToken = ({ authentication }: User): boolean => authentication === 'serviceAccountToken';
 
 export class RequestPath implements RequestDriver {
   readonly #sim: Simulation;
@@ -157,6 +163,10 @@ export class RequestPath implements RequestDriver {
     if (authentication.waitNs > 0) {
       this.#sim.schedule(authentication.waitNs, this.#authnWaitType, request.slot, this.#life);
       request.authnNs = authnNs;
+      return request;
+    }
+    if (!links.loopback.isOpen && source.connection >= 0 && hasToken(source.user)) {
+      this.#awaitAccount(request, authnNs);
       return request;
     }
     if (authentication.refuses(source)) {
@@ -353,6 +363,19 @@ export class RequestPath implements RequestDriver {
     }
   }
 
+  /**
+   * Without its informers, a server reads a token's service account over loopback
+   * (kubernetes pkg/controller/serviceaccount/tokengetter.go). If that fails, so does the token.
+   */
+  #awaitAccount(request: Request, authnNs: number): void {
+    const { loopback, authentication } = this.#links();
+    request.authnNs = authnNs;
+    loopback.connect((isConnected) => {
+      if (!isConnected || authentication.refuses(request.source!)) request.code = 401;
+      this.#reviewed(request);
+    });
+  }
+
   #reviewed(request: Request): void {
     const workNs = request.authnNs;
     this.#waits.enter(request, this.#waits.process);
@@ -369,6 +392,7 @@ export class RequestPath implements RequestDriver {
     request.authnNs = this.#sim.nowNs - request.stepNs;
     request.stepNs = this.#sim.nowNs;
     if (request.code === 401) {
+      this.#links().onUnauthenticated(request.source!.connection);
       this.#respond(request, 401, 'Unauthorized', null);
       return;
     }

@@ -31,6 +31,12 @@ export class CpuTasks {
     else this.run(workNs, task, account);
   }
 
+  /** Like `run`, for a chain of goroutines that makes `trips` through the run queue. */
+  chain(workNs: number, trips: number, task: () => void): void {
+    const slot = this.#take(task);
+    this.#cpu.execute(workNs, this.#type, slot, this.#life, undefined, trips, Math.round(trips));
+  }
+
   /** Calls `task` after a delay, without using CPU. */
   after(delayNs: number, task: () => void): void {
     this.#sim.schedule(Math.round(delayNs), this.#delayType, this.#take(task), this.#life);

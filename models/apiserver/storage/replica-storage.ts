@@ -26,6 +26,7 @@ import type { ProcessDemand } from '../../machine/index.ts';
 import { WatchCache } from '../cacher/cacher.ts';
 import { Cachers } from '../cacher/cachers.ts';
 import { checkedPageBytes } from '../cacher/consistency-check.ts';
+import type { PodEventListener } from '../cacher/types.ts';
 import { featuresOf } from '../features.ts';
 import { etcdIdleBytes } from '../process/idle-resources.ts';
 import { Compactor } from './compactor.ts';
@@ -252,6 +253,10 @@ export class EtcdReplicaStorage implements ReplicaStorage {
 
   onReady(listener: () => void): void {
     this.#listeners.push(listener);
+  }
+
+  onPodEvent(listener: PodEventListener): void {
+    this.#cachers.onPodEvent = listener;
   }
 
   #onChange(): void {

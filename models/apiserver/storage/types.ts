@@ -20,7 +20,7 @@ import type {
 } from '../../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { Account, ProcessDemand } from '../../machine/index.ts';
-import type { Cacher, CacheWatch } from '../cacher/types.ts';
+import type { Cacher, CacheWatch, PodEventListener } from '../cacher/types.ts';
 
 /** The replica's CPU. A job fires an event when it finishes, unless the process exits first. */
 export interface ReplicaCpu {
@@ -262,6 +262,8 @@ export interface ReplicaStorage {
   checkedPageBytes?(): number;
   /** Called when the process starts. If `preloaded`, caches start full at no cost. */
   start(preloaded: boolean): void;
+  /** Sets the listener for the pod events of the watch cache. */
+  onPodEvent?(listener: PodEventListener): void;
   /** Drops caches, watches and in-flight calls without callbacks when the process exits. */
   stop(): void;
 }

@@ -77,6 +77,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     this.#process = process;
     this.#objects = process?.demand.memory('objects', resource);
     this.#loop = loop;
+    if (loop !== null) loop.isCacheOnly = true;
     this.#costs = costs;
     this.#onSynced = onSynced;
   }
@@ -164,7 +165,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
       count += copies;
     }
     this.#loop?.account?.add(0, count);
-    if (count > events.length) this.#process?.omitWakeUps(count - events.length);
+    if (count > events.length) this.#process?.omitWakeUps(count - events.length, true);
     const workNs = count * this.#eventNs + bytes * this.#costs.byteNs;
     this.#work(workNs, () => this.#apply(events));
   }

@@ -38,6 +38,8 @@ export class ComponentProcess {
   readonly #ctx: ModelContext;
   readonly #cpu: ProcessId;
   readonly #coldStart: ColdStart;
+  /** Of the informers. Their short code path does not warm that of the workers. */
+  readonly #cacheColdStart: ColdStart;
   readonly #memory: MemoryId;
   readonly #baseBytes: number;
   readonly #runner: ProcessRunner;
@@ -75,12 +77,10 @@ export class ComponentProcess {
     });
     this.#baseBytes = o.idleBytes ?? ctx.constants.get('component.memoryBytes');
     this.#runner = new ProcessRunner(ctx.sim, this);
-    this.#coldStart = new ColdStart(
-      ctx.sim,
-      ctx.constants,
-      o.coldNs ?? ctx.constants.get('component.coldNs'),
-      host.cpu.speedOf(o.name),
-    );
+    const coldStart = (perMsNs: number): ColdStart =>
+      new ColdStart(ctx.sim, ctx.constants, perMsNs, host.cpu.speedOf(o.name));
+    this.#coldStart = coldStart(o.coldNs ?? ctx.constants.get('component.coldNs'));
+    this.#cacheColdStart = o.cacheColdNs === undefined ? this.#coldStart : coldStart(o.cacheColdNs);
     this.#startType = ctx.sim.eventType(`${o.name}/start`, () => this.#start());
     this.#healthzType = ctx.sim.eventType(`${o.name}/healthz`, () => this.#healthz.shift()?.());
     this.#probes = o.probes === undefined ? null : new ContainerProbes(ctx, o.probes, this);
@@ -138,13 +138,24 @@ export class ComponentProcess {
   }
 
   /** Runs `workNs` of CPU time in parallel with other jobs, then fires event (doneType, a, b). */
-  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void {
+  execute(
+    workNs: number,
+    doneType: number,
+    a: number,
+    b: number,
+    account?: Account,
+    isCacheOnly = false,
+  ): void {
     if (!this.#isUp) assert(false, `${this.name} is down and cannot execute`);
     const { cpu } = this.host;
     this.#timers.charge();
-    const totalNs = this.#coldStart.workNs(workNs, cpu.isHeld(this.#cpu));
+    const totalNs = this.#coldStartOf(isCacheOnly).workNs(workNs, cpu.isHeld(this.#cpu));
     this.demand.charge(workNs, totalNs, doneType, account);
     cpu.execute(this.#cpu, totalNs, doneType, a, b);
+  }
+
+  #coldStartOf(isCacheOnly: boolean): ColdStart {
+    return isCacheOnly ? this.#cacheColdStart : this.#coldStart;
   }
 
   /** Charges `count` equal jobs of `type` without events. Returns false if cores are scarce. */
@@ -164,9 +175,9 @@ export class ComponentProcess {
   }
 
   /** Accounts for `count` more wake-ups, whose work is merged into the current job. */
-  omitWakeUps(count: number): void {
+  omitWakeUps(count: number, isCacheOnly = false): void {
     this.demand.wakeUps.add(0, count);
-    this.host.cpu.spin(this.#cpu, this.#coldStart.omit(count));
+    this.host.cpu.spin(this.#cpu, this.#coldStartOf(isCacheOnly).omit(count));
   }
 
   /** Like `execute`, for generators: `yield component.work(50_000)`. */

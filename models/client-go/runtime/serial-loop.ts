@@ -9,6 +9,8 @@ import type { ComponentProcess } from './process.ts';
 
 export class SerialLoop {
   readonly account: Account | undefined;
+  /** Its jobs only update an informer's cache. */
+  isCacheOnly = false;
   readonly #process: ComponentProcess;
   readonly #doneType: number;
   readonly #workNs: number[] = [];
@@ -52,6 +54,7 @@ export class SerialLoop {
       this.#process.life,
       0,
       this.account,
+      this.isCacheOnly,
     );
   }
 

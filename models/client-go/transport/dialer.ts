@@ -257,7 +257,7 @@ export class Dialer {
       if (nowNs >= this.#connectDeadlineNs) this.#notAccepted(port, true);
       else this.#syn();
     } else if (this.#state === 'syn') this.#handshake(port);
-    else if (!port.endpoint.isListening) this.#notAccepted(port, false);
+    else if (!this.#isAccepting(port)) this.#notAccepted(port, false);
     else if (port.isFrozen) this.#awaitTls();
     else if (!port.isTrusted(this.owner, this.#host.credentials)) this.#refused('Untrusted');
     else this.#beginTls(port);
@@ -271,6 +271,12 @@ export class Dialer {
       if (connection.isUsable && connection.streams < streamsMax) return connection;
     }
     return null;
+  }
+
+  /** Whether the server's kernel accepts the connection, and a request can wait for TLS on it. */
+  #isAccepting({ endpoint }: EndpointPort): boolean {
+    if (endpoint.isListening) return true;
+    return endpoint.isQueueing === true && this.#host.tls && this.#waiting !== null;
   }
 
   /** A client that is cut off from every server is taken to be cut off from their proxy too. */
@@ -341,7 +347,7 @@ export class Dialer {
 
   #handshake(port: EndpointPort): void {
     const { to } = port.lanes(this.hostId);
-    const trips = port.endpoint.isListening ? this.#host.dialRoundTrips : 1;
+    const trips = this.#isAccepting(port) ? this.#host.dialRoundTrips : 1;
     this.#state = 'answer';
     this.#host.later(this, this.#host.nowNs + Math.round(trips * to.rttNs), this.#sequence);
   }
@@ -357,7 +363,7 @@ export class Dialer {
     const host = this.#host;
     const waiting = this.#waiting;
     const isFree = !host.tls || !port.endpoint.shakeHands || (this.isPool && this.isConnected);
-    if (isFree || waiting === null) {
+    if (waiting === null || (isFree && port.endpoint.isListening)) {
       this.#established(port);
       return;
     }

@@ -186,7 +186,7 @@ function componentConditions(kubernetes: KubernetesScenario, scenario: Scenario)
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
       isMet: subjectsOf([scenario]).includes('scheduler'),
       bias: 'optimistic',
-      text: 'Peak scheduler throughput can be too high. On scheduler_perf, real schedulers reached 35 to 120 % of it.',
+      text: 'Peak scheduler throughput can be too high. On scheduler_perf and on large hosts, real schedulers reached 35 to 120 % of it.',
     },
   ];
 }

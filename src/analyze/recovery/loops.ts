@@ -63,13 +63,18 @@ function busiestClients(
   );
 }
 
+/** By the kind of the event. */
+const KILLERS: Readonly<Record<string, Extract<Loop, { kind: 'kills' }>['by']>> = {
+  oomKill: 'memory',
+  unhealthy: 'probes',
+  startHookFailed: 'hooks',
+};
+
 /** The kills of the server that was killed most often after `fromNs`, if more than once. */
 export function repeatedKills({ metrics }: RunResult, fromNs: number): EventRow[] {
   const kills = metrics.events.filter(
     ({ kind, subject, timeNs }) =>
-      (kind === 'oomKill' || kind === 'unhealthy') &&
-      timeNs > fromNs &&
-      /^(kube-apiserver|etcd)/.test(subject),
+      kind in KILLERS && timeNs > fromNs && /^(kube-apiserver|etcd)/.test(subject),
   );
   const [most = []] = groupsBy(kills, ({ subject }) => subject).sort((a, b) => b.length - a.length);
   return most.length > 1 ? most : [];
@@ -81,7 +86,7 @@ export function killLoops(aftermath: Aftermath): Loop[] {
     kind: 'kills',
     clients: busiestClients(aftermath),
     process: subject,
-    by: kind === 'oomKill' ? 'memory' : 'probes',
+    by: KILLERS[kind],
     count: kills.length,
   }));
 }

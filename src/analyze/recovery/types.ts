@@ -17,7 +17,7 @@ export type Loop = {
   | {
       readonly kind: 'kills';
       readonly process: string;
-      readonly by: 'memory' | 'probes';
+      readonly by: 'memory' | 'probes' | 'hooks';
       readonly count: number;
     }
   | {

@@ -30,6 +30,14 @@ export function isFelt({ subject }: Pick<ShownFigure, 'subject'>): boolean {
 
 const isBindingRate = ({ name }: ShownFigure): boolean => name === 'pods_bound';
 
+/** It is shown with the binding rate, as a range. */
+const LOW_RATE = 'pods_bound_low';
+
+function rangeText(point: PointSummary, figure: ShownFigure): string {
+  const low = isBindingRate(figure) ? figureOf(point, LOW_RATE) : undefined;
+  return low ? `${figureText(low).replace('/s', '')}-${figureText(figure)}` : figureText(figure);
+}
+
 function limitText({ scaleUp, schedulerLimit }: PointSummary): string {
   const limit = scaleUp?.limit ?? schedulerLimit;
   return limit ? POD_LIMITS[limit] : NONE;
@@ -67,8 +75,11 @@ export function askedRows(point: PointSummary): CheckRow[] {
   const limit = own ? `, limited by ${POD_LIMITS[own]}` : '';
   return (point.figures ?? [])
     .filter(({ subject }) => ['clock', 'scheduler', 'operator'].includes(subject))
-    .filter(({ name }) => name !== 'pod_startup_p99')
-    .map((figure) => rowOf(figure, isBindingRate(figure) ? `while pods wait${limit}` : ''));
+    .filter(({ name }) => name !== 'pod_startup_p99' && name !== LOW_RATE)
+    .map((figure) => ({
+      ...rowOf(figure, isBindingRate(figure) ? `while pods wait${limit}` : ''),
+      value: rangeText(point, figure),
+    }));
 }
 
 /** What the API server and etcd use, one row for each. */
@@ -96,7 +107,7 @@ export function useRows(point: PointSummary): CheckRow[] {
 /** One entry for each figure that any point has. The longest label has every qualifier. */
 export function sweptFigures(points: readonly PointSummary[]): ShownFigure[] {
   const fullestFirst = points
-    .map(({ figures = [] }) => figures)
+    .map(({ figures = [] }) => figures.filter(({ name }) => name !== LOW_RATE))
     .sort((a, b) => b.length - a.length);
   return groupsBy(fullestFirst.flat(), ({ name }) => name).map((group) =>
     group.reduce((a, b) => (b.label.length > a.label.length ? b : a)),
@@ -131,7 +142,7 @@ export function leadingFigure(points: readonly PointSummary[]): ShownFigure | un
 export function figureColumnsOf(figure: ShownFigure): PointColumn[] {
   const cell: PointColumn['cell'] = (point) => {
     const own = figureOf(point, figure.name);
-    return own ? span(figureText(own)) : span(NONE, 'dim');
+    return own ? span(rangeText(point, own)) : span(NONE, 'dim');
   };
   const limit: PointColumn = { head: 'limited by', cell: (point) => span(limitText(point)) };
   return [{ head: figure.label, cell }, ...(isBindingRate(figure) ? [limit] : [])];

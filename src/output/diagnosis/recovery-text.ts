@@ -68,9 +68,11 @@ function loopSteps(loop: Loop): string {
   const fail = 'after' in loop && loop.after === 'rejection' ? 'are rejected (429)' : 'time out';
   switch (loop.kind) {
     case 'kills':
-      return loop.by === 'memory'
-        ? `${loop.process} is OOM-killed, restarts, and gets all waiting calls of ${who} at once (${loop.count} kills)`
-        : `${loop.process} fails its probes, is killed, and starts again (${loop.count} kills)`;
+      return {
+        memory: `${loop.process} is OOM-killed, restarts, and gets all waiting calls of ${who} at once (${loop.count} kills)`,
+        probes: `${loop.process} fails its probes, is killed, and starts again (${loop.count} kills)`,
+        hooks: `${loop.process} exits because a start-up hook times out behind the TLS handshakes of ${who}, and starts again (${loop.count} exits)`,
+      }[loop.by];
     case 'relists':
       return `the lists of ${who} ${fail} and start again`;
     case 'redials':

@@ -27,6 +27,8 @@ export type Counted =
   | 'seats'
   /** CPU seconds for the start of an API server. */
   | 'start'
+  /** CPU seconds for a TLS handshake of each watch, as they all dial a starting API server. */
+  | 'herd'
   /** By load: the requests per second of a closed loop. */
   | 'closed loop'
   | 'pod rate'
@@ -125,6 +127,10 @@ export function countsOf(
     get('apiserver.startCpuNs') +
     crdCost({ get }, kubernetes.apiServer, 'StartNs') +
     get('storage.decodeByteNs') * countOf({ counts: types }, 'stored');
+  const watches = (run.demand ?? [])
+    .flatMap(({ relists = [] }) => relists)
+    .reduce((sum, { detail, count }) => sum + (detail === '' ? count : 0), 0);
+  const handshakeNs = kubernetes.apiServer.tls ? get('apiserver.tlsHandshakeNs') : 0;
   const podRate = isSteady
     ? podsPerSecondOf(scenario) + cronLoadOf(scenario).meanPodsPerSecond
     : Math.max(0, ...metricValues(summary, 'wavetank_pods_started_total', 'rate'));
@@ -143,6 +149,7 @@ export function countsOf(
       counted('workers', used * size * meanShare(scenario, name), name, size),
     ),
     counted('start', startNs / NS_PER_S),
+    counted('herd', (watches * handshakeNs) / NS_PER_S),
     counted('pod rate', podRate),
     counted('endpoints', endpoints(kubernetes)),
   ];

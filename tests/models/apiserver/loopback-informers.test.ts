@@ -15,6 +15,7 @@ function restarted(version: string): TestServers {
     ...serverCosts({ encodeNs: MS }),
     'cacher.watcherBatchNs': 0,
     'clientGo.eventNs': 0,
+    'clientGo.resultNs': 0,
     'clientGo.decodeByteNs': 400,
   };
   const t = new TestServers({ version, constants });

@@ -2,13 +2,15 @@
  * Measures the latency and the CPU time of scheduling, on Node objects without kubelets. Each row
  * has a new cluster. Without a `rate`, 16 clients create the pods as fast as they can.
  *
- *   tsx scheduling.ts BIN [alike|profile] < ../data/scheduling.csv
+ *   tsx scheduling.ts BIN [alike] < ../data/scheduling.csv
  *
  * With `alike`, the existing pods are of the row's kind, and the scheduler places them.
- * With `profile`, the scheduler runs on core 0, and its CPU profile is written to NODES.pprof.
+ * A row with the column `serial_us` also gets a CPU profile, which needs Go.
  */
 import { execFileSync } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Pod } from 'kubernetes-types/core/v1.js';
 import { quantile } from 'simple-statistics';
@@ -45,33 +47,52 @@ async function schedule(world: Surroundings, waitsMs: number[], from: number, co
   if (Number(rate) > 0) await openLoop(Number(rate), (i) => i < count, create);
   else await inParallel(count, 16, create);
   const endMs = performance.now() + (NEVER_BOUND.includes(kind) ? 1000 : 100_000);
-  while (waitsMs.length < count && performance.now() < endMs) await sleep(10);
+  // The watch can be terminated in a burst, and then misses bindings.
+  for (let turn = 1; waitsMs.length < count && performance.now() < endMs; turn++) {
+    await sleep(10);
+    if (turn % 50 === 0 && !(await world.hasPendingPods())) return;
+  }
 }
 
-async function profile(plane: ControlPlane, file: string): Promise<void> {
+/**
+ * Returns the shares of the scheduler's CPU time in the goroutine of the scheduling cycle, and in
+ * its workers. The rest is bindings, informers, Go's scheduler and garbage collection.
+ */
+async function profile(plane: ControlPlane): Promise<{ serial: number; parallel: number }> {
+  const directory = await mkdtemp(join(tmpdir(), 'wavetank-profile-'));
+  const file = join(directory, 'cpu.pprof');
   const scheduler = plane.client('admin', PORT + 2);
-  await writeFile(file, await scheduler.open('GET', '/debug/pprof/profile?seconds=10'));
+  await writeFile(file, await scheduler.open('GET', '/debug/pprof/profile?seconds=12'));
+  const words = ['tool', 'pprof', '-traces', '-unit=ms', file];
+  const traces = execFileSync('go', words, { encoding: 'utf8', maxBuffer: Infinity });
+  await rm(directory, { recursive: true });
+  const stacks = traces.split(/^-+\+-+$/m).slice(1);
+  const msOf = (pattern: RegExp): number =>
+    stacks.reduce((sum, stack) => sum + (pattern.test(stack) ? parseFloat(stack) : 0), 0);
+  return {
+    serial: msOf(/\(\*Scheduler\)\.ScheduleOne$/m) / msOf(/\dms/),
+    parallel: msOf(/ParallelizeUntil\.func/) / msOf(/\dms/),
+  };
 }
 
 async function measure(plane: ControlPlane, row: DataRow): Promise<void> {
-  const [existing, pods] = [Number(row.existing ?? 0), Number(row.pods)];
+  const [existing, pods] = [Number(row.existing ?? row.full_nodes ?? 0), Number(row.pods)];
   const world = new Surroundings(plane.client('admin'), row);
   const waitsMs = watchBindings(plane);
   plane.startScheduler(QPS, QPS, '--authorization-always-allow-paths=/debug/*');
   await world.prepare(mode === 'alike' ? 0 : existing);
   if (mode === 'alike') await schedule(world, waitsMs, 0, existing);
-  if (mode === 'profile') execFileSync('taskset', ['-apc', '0', `${plane.pid('scheduler')}`]);
   await until('an idle scheduler', async () => {
     const cpu = cpuMeter(plane);
     return sleep(2000).then(() => cpu()[3] < 0.05);
   });
   const before = await plane.scrape('scheduler');
-  const profiled = mode === 'profile' && profile(plane, `${row.nodes}.pprof`);
+  const profiled = 'serial_us' in row && profile(plane);
   const [cpu, startMs] = [cpuMeter(plane), performance.now()];
   await schedule(world, waitsMs, existing, pods);
   const seconds = (performance.now() - startMs) / 1000;
   const [apiUs, etcdUs, clientUs, schedulerUs] = cpu().map((s) => Math.round((1e6 * s) / pods));
-  const [after] = await Promise.all([plane.scrape('scheduler'), profiled]);
+  const [after, shares] = await Promise.all([plane.scrape('scheduler'), profiled]);
   const meanUs = (name: string, labels = ''): number | string => {
     const [sum, count] = ['sum', 'count']
       .map((part) => `scheduler_${name}_duration_seconds_${part}${labels}`)
@@ -88,6 +109,8 @@ async function measure(plane: ControlPlane, row: DataRow): Promise<void> {
     wait_p50_ms: waitMs(0.5),
     wait_p99_ms: waitMs(0.99),
     scheduler_us: schedulerUs,
+    serial_us: shares && Math.round(shares.serial * schedulerUs),
+    parallel_us: shares && Math.round(shares.parallel * schedulerUs),
     api_us: apiUs,
     etcd_us: etcdUs,
     client_us: clientUs,

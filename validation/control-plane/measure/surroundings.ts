@@ -75,6 +75,12 @@ export class Surroundings {
     });
   }
 
+  async hasPendingPods(): Promise<boolean> {
+    const path = '/api/v1/pods?fieldSelector=spec.nodeName%3D&resourceVersion=0';
+    const { text } = await this.#api.send('GET', path);
+    return text.includes('registry.example');
+  }
+
   createPod(i: number): Promise<void> {
     return this.#pod(i, 'measured', this.row.namespace ?? 'same', KINDS[this.row.kind](i));
   }
@@ -86,6 +92,7 @@ export class Surroundings {
     if (kind === 'full' || kind === 'preempting') {
       cpu = `${Math.floor((1000 * Number(CAPACITY.cpu) * Number(nodes)) / Number(existing))}m`;
     }
+    if ('full_nodes' in this.row && app === 'base') cpu = CAPACITY.cpu;
     const resources = { requests: { cpu, memory: '10Mi' } };
     const spec = { containers: [{ name: 'c', image: 'registry.example/app:1', resources }] };
     const metadata = { name: `pod-${i}`, labels: { app, i: `${i}` } };

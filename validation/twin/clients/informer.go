@@ -107,7 +107,9 @@ func (i *informer) list(client *rest.RESTClient, options meta.ListOptions) (runt
 	return list, nil
 }
 
-func (i *informer) watch(client *rest.RESTClient, options meta.ListOptions) (watch.Interface, error) {
+func (i *informer) watch(
+	client *rest.RESTClient, options meta.ListOptions,
+) (watch.Interface, error) {
 	// client-go treats a watch that ends within a second as a failure.
 	const secondsMin = 3
 	options.Watch = true

@@ -113,7 +113,8 @@ func (c leasesOnly) CoordinationV1() coordination.CoordinationV1Interface { retu
 func (k *kubelet) renewLease(p process) {
 	config := rest.CopyConfig(p.config)
 	config.ContentType = runtime.ContentTypeProtobuf
-	client := leasesOnly{leases: must(coordination.NewForConfigAndClient(config, p.httpClient(heartbeat)))}
+	leases := must(coordination.NewForConfigAndClient(config, p.httpClient(heartbeat)))
+	client := leasesOnly{leases: leases}
 	onFailures := func() { utilnet.CloseIdleConnectionsFor(p.transport) }
 	time.Sleep(within(heartbeat))
 	lease.NewController(clock.RealClock{}, client, k.name, leaseSeconds, onFailures,

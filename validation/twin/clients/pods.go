@@ -110,8 +110,9 @@ func (k *kubelet) startPod(pod core.ObjectReference) {
 func (k *kubelet) sendEvent(pod core.ObjectReference, reason string) {
 	k.eventLock.Lock()
 	defer k.eventLock.Unlock()
+	name := fmt.Sprintf("%s.%x", pod.Name, time.Now().UnixNano())
 	event := &core.Event{
-		ObjectMeta:          meta.ObjectMeta{Name: fmt.Sprintf("%s.%x", pod.Name, time.Now().UnixNano())},
+		ObjectMeta:          meta.ObjectMeta{Name: name},
 		InvolvedObject:      pod,
 		Reason:              reason,
 		Message:             reason + " container main",
@@ -149,7 +150,8 @@ func podStatus(isRunning bool) object {
 	}
 	conditions := []object{{"type": "Initialized", "status": "True", "lastTransitionTime": now}}
 	for _, kind := range []string{"PodReadyToStartContainers", "ContainersReady", "Ready"} {
-		conditions = append(conditions, object{"type": kind, "status": ready, "lastTransitionTime": now})
+		condition := object{"type": kind, "status": ready, "lastTransitionTime": now}
+		conditions = append(conditions, condition)
 	}
 	status["conditions"] = conditions
 	return status

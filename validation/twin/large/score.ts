@@ -1,6 +1,6 @@
 /**
- * Decides which figures the rig can score, from the runs of cases/instrument.yaml. Prints that table,
- * or the score of a batch's blind predictions. It simulates nothing.
+ * Decides which figures the rig can score, from the runs of cases/instrument.yaml. Prints that
+ * table, or the score of a batch's blind predictions. It simulates nothing.
  *
  *   npx tsx validation/twin/large/score.ts [PREFIX]
  */
