@@ -74,6 +74,8 @@ const DIAL_PERIOD_NS = NS_PER_S;
 const LEAVE_NS_MAX = 20 * NS_PER_S;
 /** The resolution of the `apiserverReady` event. */
 const READY_POLL_NS = NS_PER_S / 4;
+/** A real start that meets a storm this long can take much longer than the simulated one. */
+const STORM_NS_MIN = 3 * NS_PER_S;
 
 export class ApiServer implements ApiEndpoint {
   readonly name: string;
@@ -447,10 +449,13 @@ export class ApiServer implements ApiEndpoint {
     this.#recordReady();
   }
 
-  #recordReady(): void {
+  /** `stormNs` is how long handshakes have kept all cores of the unready server busy. */
+  #recordReady(stormNs = 0): void {
     const { metrics, sim } = this.#shared;
+    if (stormNs >= STORM_NS_MIN) raiseOmission(metrics, 'restart-herd');
+    const addedNs = this.#handshakes.arePending && !this.process.hasFreeCore ? READY_POLL_NS : 0;
     if (this.isReady) metrics.event(sim.nowNs, 'apiserverReady', this.name, '');
-    else this.#timers.after(READY_POLL_NS, () => this.#recordReady());
+    else this.#timers.after(READY_POLL_NS, () => this.#recordReady(stormNs + addedNs));
   }
 
   #beginDrain(): void {

@@ -12,7 +12,7 @@ export const MODEL_OMISSIONS = {
     topics: ['go-runtime', 'seats', 'requests', 'pods'],
   },
   'restart-herd': {
-    text: "A starting API server's own TLS handshake waited behind its clients'. In such a storm, a real server can take almost twice as long to be ready, and can exit when the simulated one does not.",
+    text: "A starting API server waited behind its clients' TLS handshakes. In such a storm, a real server can take almost twice as long to be ready, and can exit when the simulated one does not.",
     hint: 'Add cores, or an API server that keeps serving.',
     bias: 'optimistic',
     topics: ['cpu', 'requests'],

@@ -88,6 +88,17 @@ test('a sweep of the scheduler shows its rate and its limit, and a run no headro
   assert.deepEqual([point.schedulerLimit, point.diagnosis.room.used], ['rate-limit', 1]);
 });
 
+test('many cores give the rate of bindings as a range, and two cores do not', async () => {
+  const ratesOn = async (cores: number) => {
+    const command = `run FILE -s burst=600 -s schedulerQps=5000 -s cores=${cores} --no-try -o json`;
+    const [point] = JSON.parse((await ask(CLUSTER.replace('3 }', '5000 }'), command)).out).points;
+    return ['pods_bound_low', 'pods_bound'].map((name) => figureOf(point, name)?.value);
+  };
+  const [low, high] = await ratesOn(16);
+  assert.ok(low! > high! / 8 && low! < high!, `${low} to ${high}`);
+  assert.equal((await ratesOn(2))[0], undefined);
+});
+
 test('metrics.csv estimates a p99 of few samples', async () => {
   const { folder } = await ask(etcd('1ms'), 'run FILE');
   const rows: Record<string, string>[] = parse(readFileSync(join(folder, 'metrics.csv')), {

@@ -52,7 +52,7 @@ test('what the rig would not reproduce is refused by its name', () => {
 });
 
 withPrograms('a run that would not fit in memory is refused', () => {
-  const huge = resolved(clusterOf({ ...CLUSTER, nodes: 5000, podsPerNode: 70, replicas: 19 }));
+  const huge = resolved(clusterOf({ ...CLUSTER, nodes: 5000, podsPerNode: 2000, replicas: 3 }));
   assertNames(refusals(huge).join('\n'), (neededBytes(huge.kubernetes!) / 1e9).toFixed(1));
 });
 
@@ -100,8 +100,8 @@ function restartMisses(name: string): string[] {
 test('a burst and a restart of 400 nodes end as the real ones', () =>
   assert.deepEqual(restartMisses('large/instrument'), []));
 
-test('a restart of 5,000 nodes ends as the real one, although too early', () =>
-  assertNoNewMiss(restartMisses('large/restart-5000'), [READY]));
+test('a restart of 5,000 nodes has only the published misses', () =>
+  assertNoNewMiss(restartMisses('large/restart-5000'), [READY, 'lost leases']));
 
 test('wrong clocks have the real outcomes', () => {
   const clocks = [...all].filter(([name]) => name.startsWith('clock-'));

@@ -41,6 +41,10 @@ export class Handshakes {
     });
   }
 
+  get arePending(): boolean {
+    return this.#open.size > 0;
+  }
+
   /** Queues all handshakes until `accept`. */
   bind(): void {
     this.#queued = [];

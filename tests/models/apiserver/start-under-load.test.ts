@@ -88,6 +88,17 @@ test('a herd that ends within the handshake timeout only delays readiness', () =
   assert.deepEqual([server.isReady, eventsOf(t, 'startHookFailed')], [true, []]);
 });
 
+test('a storm that begins after the server has connected to itself is reported too', () => {
+  const isReportedAfter = (handshakes: number): boolean => {
+    const { t, server } = restarted();
+    t.until(4500 * MS);
+    for (let i = 0; i < handshakes; i++) server.shakeHands(1, () => {});
+    t.until(30 * S);
+    return t.metrics.omissions.has('restart-herd');
+  };
+  assert.deepEqual([50, 600].map(isReportedAfter), [false, true]);
+});
+
 test('a token gets 401 without the loopback connection, with a GOAWAY from 1.29', () => {
   for (const [version, expected] of [
     ['1.34', ['goaway']],
