@@ -7,6 +7,7 @@
  * its connections are reset and no request gets a response.
  */
 import { DOUBLE_ZERO, NS_PER_S } from '../../engine/core/index.ts';
+import type { ModelContext } from '../../engine/resource/index.ts';
 import { raiseOmission } from '../../spec/limits/index.ts';
 import type {
   ApiCall,
@@ -159,12 +160,7 @@ export class ApiServer implements ApiEndpoint {
     const { readyWaitsForCaches, wideWatchLists: servesWatchLists } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
-    this.#own = {
-      storage: this.storage,
-      tasks: this.#timers,
-      loopback: new LoopbackConnection(ctx, this.#timers, this.#handshakes),
-      timeoutNs: scenario.requestTimeoutNs,
-    };
+    this.#own = this.#createOwnLinks(ctx, scenario.requestTimeoutNs);
     this.#informers = new LoopbackInformers(ctx, { ...this.#own, version, servesWatchLists });
     this.#connections = new ServerConnections(sim, name, scenario.goawayChance);
     const called = calledWebhooks(scenario);
@@ -246,6 +242,12 @@ export class ApiServer implements ApiEndpoint {
     for (const listener of this.#startListeners) listener();
     this.#startedNs = sim.nowNs + Math.round(constants.get('apiserver.startNs'));
     this.#setUp(life);
+  }
+
+  /** What the server needs as its own client. */
+  #createOwnLinks(ctx: ModelContext, timeoutNs: number): HookLinks {
+    const loopback = new LoopbackConnection(ctx, this.#timers, this.#handshakes);
+    return { storage: this.storage, tasks: this.#timers, loopback, timeoutNs };
   }
 
   /** Runs the serial part of a start: it binds the port, creates the storage, and listens. */

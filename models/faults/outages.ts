@@ -6,7 +6,12 @@
 
 import type { Simulation } from '../../engine/core/index.ts';
 import type { EventRow } from '../../engine/metrics/index.ts';
-import { type ApiCall, type ApiResult, isServedFromMemory } from '../../spec/objects/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  isServedFromMemory,
+  NOT_IN_GRAPH,
+} from '../../spec/objects/index.ts';
 import { Outcome, type OutcomeCode, outcomeNames } from '../etcd/index.ts';
 
 /** One fault (or other disturbance) as clients saw it; a row of outages.csv. */
@@ -155,7 +160,8 @@ export class OutageTracker {
   ): void {
     if (isServedFromMemory(call)) return;
     const now = this.#sim.nowNs;
-    const isAnswer = (code >= 200 && code < 429 && code !== 401 && code !== 403) || code === 501;
+    const isRefused = code === 401 || (code === 403 && reason !== NOT_IN_GRAPH);
+    const isAnswer = (code >= 200 && code < 429 && !isRefused) || code === 501;
     this.#ended(isAnswer, sentNs, startNs);
     const outage = this.#outages.at(-1);
     if (outage === undefined) return;

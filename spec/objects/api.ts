@@ -141,6 +141,9 @@ export interface ApiCall {
   readonly isRoutine?: boolean;
 }
 
+/** The reason of a 403 for a kubelet that knows of a pod before the Node authorizer does. */
+export const NOT_IN_GRAPH = 'NoRelationship';
+
 /** The reason of a 404 for a create. */
 export const NAMESPACE_NOT_FOUND = 'its namespace does not exist';
 

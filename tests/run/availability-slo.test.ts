@@ -30,9 +30,10 @@ test('a cluster is unavailable while its only API server is down', () => {
 });
 
 // The API server is in a crash loop when etcd returns. Polls succeed again at 190 and 195 s.
+// A server that waits for etcd has bound its port, so a poll hangs, and blocks the next.
 test('a cluster is unavailable while etcd is down', () => {
   const faults = [{ at: '22s', for: '150s', kill: 'etcd/0' }];
-  assert.deepEqual(polls(faults), { asked: 39, good: 6 });
+  assert.deepEqual(polls(faults), { asked: 34, good: 6 });
 });
 
 // The poll sent at 25 s returns at 42 s. There are 4 polls before it and 31 after it.

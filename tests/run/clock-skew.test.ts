@@ -25,12 +25,15 @@ test('new pods get 401 from an API server that is over a minute behind the issue
     nodeGroups: [{ name: 'node', count: 20 }],
     agents: [{ ...task, relist: '2s', backoff: '2s' }],
   };
-  const ahead = (by: string): number =>
-    rejected(
-      simulate(clusterOf(cluster, { horizon: '60s', faults: [step('control-plane/1', by)] })),
-    );
+  const ahead = (by: string, version = '1.28'): number => {
+    const faults = [step('control-plane/1', by)];
+    return rejected(simulate(clusterOf({ ...cluster, version }, { horizon: '60s', faults })));
+  };
   const count = ahead('90s');
   assert.ok(count >= 5 * 14 && count <= 5 * 16, `${count}`);
+  // From 1.29 a 401 closes the connection, and the next one can reach the other server.
+  const redialed = ahead('90s', '1.34');
+  assert.ok(redialed >= 5 && redialed < count / 2, `${redialed}`);
   assert.equal(ahead('55s'), 0);
 });
 

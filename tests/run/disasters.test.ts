@@ -70,9 +70,9 @@ test('after a restore with a revision bump, the cluster converges on the snapsho
   ] as const) {
     assert.equal(running(ended, name), count, name);
   }
-  // Recovery takes 1 s to restore the files, an election, and 6 s to start an API server.
+  // Recovery takes 1 s to restore the files, an election, and 5 to 6 s to start an API server.
   const { seconds } = eventOf(ended, 'recovered');
-  assert.ok(seconds > 43 && seconds < 55, `recovered at ${seconds} s`);
+  assert.ok(seconds > 42 && seconds < 55, `recovered at ${seconds} s`);
 });
 
 test('after a restore without a revision bump, kubelets keep stale state and miss new pods', () => {

@@ -10,7 +10,13 @@
 import type { Simulation } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import type { ApiCall, KubeObject, ServerRequest, User } from '../../../spec/objects/index.ts';
+import {
+  type ApiCall,
+  type KubeObject,
+  NOT_IN_GRAPH,
+  type ServerRequest,
+  type User,
+} from '../../../spec/objects/index.ts';
 import type { QuotaAdmission } from '../admission/quota.ts';
 import type { WebhookTable } from '../admission/webhooks.ts';
 import type { Costs } from '../costs.ts';
@@ -496,7 +502,7 @@ export class RequestPath implements RequestDriver {
       return;
     }
     if (request.code === 403) {
-      this.#respond(request, 403, 'Forbidden', null);
+      this.#respond(request, 403, links.informers.haveSynced ? NOT_IN_GRAPH : 'Forbidden', null);
       return;
     }
     if (nowNs > request.deadlineNs) {

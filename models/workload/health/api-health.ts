@@ -4,15 +4,22 @@
  */
 import { type RequestHealth, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { type ApiCall, type ApiResult, isServedFromMemory } from '../../../spec/objects/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  isServedFromMemory,
+  NOT_IN_GRAPH,
+} from '../../../spec/objects/index.ts';
 import { LIST_NS_MAX } from '../accounts/open-calls.ts';
 
 /** The errors that describe the request or its object, and not the state of the control plane. */
 const ABOUT_THE_REQUEST = [400, 404, 405, 409, 410, 413, 422, 501];
 
 /** Whether a healthy cluster gives this answer too. Any other code is a failure. */
-function isServed({ verb, subresource }: ApiCall, { code }: ApiResult): boolean {
+function isServed({ verb, subresource }: ApiCall, { code, reason }: ApiResult): boolean {
   if (code < 400) return code >= 200;
+  // A kubelet tries again, and the delay shows in the start-up of its pod.
+  if (reason === NOT_IN_GRAPH) return true;
   // A quota or a terminating namespace refuses a creation, and a disruption budget an eviction.
   if (code === 403) return verb === 'create';
   if (code === 429) return subresource === 'eviction';
