@@ -216,8 +216,11 @@ export interface CapacityStep {
   /** The last value of the varied field before it happens, and the node count there. */
   readonly value: string;
   readonly nodes: number;
-  /** Margin and headroom are used up; work slows down; or the limit itself is reached. */
-  readonly effect: 'margin' | 'slows' | 'full';
+  /**
+   * Margin and headroom are used up; work slows down; the limit itself is reached; or the only API
+   * server cannot start again.
+   */
+  readonly effect: 'margin' | 'slows' | 'full' | 'restart';
   readonly limit: PlanLimit | ManagedLimit;
 }
 

@@ -148,10 +148,12 @@ export class CapacityEstimate {
   steps(): CapacityStep[] {
     const { range } = this.#question;
     const step = (effect: CapacityStep['effect'], passes: (one: PlanLimit) => boolean) => {
-      const nodes = this.growth.largest(passes);
+      const limitsAt = (nodes: number): readonly PlanLimit[] =>
+        effect === 'restart' ? this.growth.restartLimitsAt(nodes) : this.growth.limitsAt(nodes);
+      const nodes = this.growth.largest(passes, limitsAt);
       if (nodes >= Math.max(STEP_NODES_MAX, this.nodesAt(range.high))) return [];
       const value = Math.max(0, this.#valueAt(nodes));
-      const limit = this.growth.limitsAt(nodes + 1).find((one) => !passes(one));
+      const limit = limitsAt(nodes + 1).find((one) => !passes(one));
       const at = { value: valueText(range, value), nodes: value && this.nodesAt(value) };
       return limit === undefined ? [] : { ...at, effect, limit };
     };
@@ -164,7 +166,8 @@ export class CapacityEstimate {
         limit.kind === 'disk' ? [] : step('full', below('required')),
       ].flat();
     });
-    return [step('margin', holds), each.sort((a, b) => a.nodes - b.nodes)].flat();
+    const later = [...each, step('restart', holds)].flat().sort((a, b) => a.nodes - b.nodes);
+    return [step('margin', holds), later].flat();
   }
 
   /** Finds the limit for each sample of the constants. Undefined if latency sets the limit. */

@@ -9,6 +9,7 @@ import { planTier } from './managed.ts';
 import { GIB, OS_GIB } from './margin.ts';
 import { type Peak, peakOf, replicasOf } from './peak.ts';
 import type { CloudProvider, ManagedProvider } from './providers/index.ts';
+import { restartLimits } from './restart-limit.ts';
 import { runtimeLimits } from './runtime-limit.ts';
 
 export interface GrowthCurve {
@@ -84,13 +85,21 @@ export class GrowthModel {
     return limits;
   }
 
+  /** A provider's servers are not known. */
+  restartLimitsAt(nodes: number): readonly PlanLimit[] {
+    const { scenario, managed } = this.supply;
+    return managed === undefined ? restartLimits(demandAt(this.model, nodes), scenario) : [];
+  }
+
   /**
    * The node count up to which every limit passes; 0 if none does. A provider can raise a limit
    * for larger clusters, so this climbs from today's size to the first failure, and bisects there.
    */
-  largest(passes: (limit: PlanLimit) => boolean): number {
-    const all = (nodes: number): boolean =>
-      nodes <= NODES_MAX && this.limitsAt(nodes).every(passes);
+  largest(
+    passes: (limit: PlanLimit) => boolean,
+    limitsAt = (nodes: number) => this.limitsAt(nodes),
+  ): number {
+    const all = (nodes: number): boolean => nodes <= NODES_MAX && limitsAt(nodes).every(passes);
     let [good, bad] = [0, this.#from];
     while (all(bad)) [good, bad] = [bad, Math.ceil(bad * SCAN_RATIO)];
     while (bad - good > 1) {

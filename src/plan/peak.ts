@@ -213,6 +213,11 @@ export function serverSlowness(scenario: Scenario): number {
   );
 }
 
+/** The CPU seconds of one TLS handshake for each watch. */
+export function herdSecondsOf(demand: ClusterDemand, scenario: Scenario): number {
+  return serverSlowness(scenario) * countOf(demand, 'herd');
+}
+
 /** `servers` counts the API servers with all hosts up. `headroom` is a share, 0..1. */
 export function peakOf(
   demand: ClusterDemand,
@@ -223,7 +228,7 @@ export function peakOf(
   const up = Math.max(1, servers - 1);
   const slowness = serverSlowness(scenario);
   const startSeconds = slowness * countOf(demand, 'start');
-  const herdSeconds = servers === 1 ? slowness * countOf(demand, 'herd') : 0;
+  const herdSeconds = servers === 1 ? herdSecondsOf(demand, scenario) : 0;
   const relistSeconds = (slowness * totalOf(demand.relists)) / (servers * up);
   const relistCores = relistSeconds / (RECOVERY_SECONDS_MAX - DETECTION_SECONDS);
   const steady = placeDemand(demand, scenario, up);

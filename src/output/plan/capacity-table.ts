@@ -19,6 +19,7 @@ interface Row {
 }
 
 const USED_UP = 'margin and headroom are used up';
+const RESTART = { what: 'a restart of the API server fails', lift: 'more vCPUs, or three hosts' };
 const HARDWARE: Partial<Record<PlanLimit['kind'], readonly [what: string, lift: string]>> = {
   cpu: ['the CPU is saturated', 'more vCPUs'],
   memory: ['out of memory', 'more memory'],
@@ -42,6 +43,7 @@ function flagText(remedy: Remedy): string {
 }
 
 function rowOf({ value, nodes, effect, limit }: CapacityStep): Row {
+  if (effect === 'restart') return { value, nodes, ...RESTART };
   if ('reduce' in limit) {
     const { name, boundedBy, condition, liftedBy, reduce, isAdvice } = limit;
     const note = boundedBy ? `the limit of ${boundedBy}` : condition;
@@ -97,8 +99,8 @@ function laterRows(answer: CapacityAnswer): Row[] {
   const reached = steps.filter(({ effect }) => effect !== 'margin');
   const searchEnd = { ...end, what: 'the search ends; nothing fails', lift: '' };
   if (managed) return [...(row.bad === '' ? [searchEnd] : []), ...reached.map(rowOf)];
-  const slower = reached.filter(({ effect, nodes }) => effect === 'slows' && nodes < end.nodes!);
-  if (row.bad === '') return [...slower.map(rowOf), searchEnd];
+  const earlier = reached.filter(({ effect, nodes }) => effect !== 'full' && nodes < end.nodes!);
+  if (row.bad === '') return [...earlier.map(rowOf), searchEnd];
   const full = isEstimate ? reached.find(({ effect }) => effect === 'full') : undefined;
   const failing = { value: row.bad, nodes: end.nodes, isBeyond: row.good !== '' };
   const last = full ? rowOf(full) : { ...failing, ...failure(answer) };
@@ -106,7 +108,7 @@ function laterRows(answer: CapacityAnswer): Row[] {
   const top = full && Number(full.value) > Number(row.high) ? full.value : row.high;
   const [low, high] = [row.low, top].map((value) => valueText(row, value));
   const range = low !== '' && low !== high ? ` (${low} to ${high})` : '';
-  return [...slower.map(rowOf), { ...last, what: `${last.what}${range}` }];
+  return [...earlier.map(rowOf), { ...last, what: `${last.what}${range}` }];
 }
 
 export function stepsTable(answer: CapacityAnswer): Block[] {

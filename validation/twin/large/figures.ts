@@ -35,8 +35,9 @@ export interface Trace {
   readonly elections: number;
 }
 
+export const EXITS = 'exits of API servers';
 export const READY = 'until the API server is ready';
-const WATCHES_BACK = 'until 90 % of the lost watches are back';
+export const WATCHES_BACK = 'until 90 % of the lost watches are back';
 
 /** Steady latencies are compared if nothing happens for this long. */
 const QUIET_NS_MIN = 15e9;
@@ -74,7 +75,7 @@ const someOrNone = (count: number): string => (count > 0 ? 'some' : 'none');
 
 export function observationOf(scenario: Scenario, trace: Trace): Observation {
   const outcomes: Record<string, string> = {
-    'exits of API servers': someOrNone(trace.serverExits),
+    [EXITS]: someOrNone(trace.serverExits),
     'lost leases': someOrNone(trace.leasesLost),
     'lost nodes': someOrNone(trace.nodesLost),
     'etcd elections': someOrNone(trace.elections),

@@ -1,0 +1,22 @@
+/**
+ * Estimates whether the only API server can start again. Every watch dials it while it starts, and
+ * its own handshake waits behind theirs. If that goes on for too long, a start-up hook ends it.
+ */
+import type { Scenario } from '../scenario/index.ts';
+import type { ClusterDemand } from './demand/demand.ts';
+import { limitOf, type PlanLimit } from './limits.ts';
+import { hostOf } from './lookups.ts';
+import { herdSecondsOf, replicasOf } from './peak.ts';
+
+/** Seconds of all cores. Real servers recovered from 12 s of handshakes, and exited at 20 s. */
+const HERD_SECONDS_MAX = 15;
+
+/** The limit without a margin. With several servers there is none: the herd goes to the others. */
+export function restartLimits(demand: ClusterDemand, scenario: Scenario): PlanLimit[] {
+  const servers = replicasOf(scenario, 'kube-apiserver');
+  if (servers.length !== 1) return [];
+  const [{ host, cpuQuotaCores }] = servers;
+  const cores = Math.min(hostOf(scenario, host).cores, cpuQuotaCores);
+  const needed = herdSecondsOf(demand, scenario) / HERD_SECONDS_MAX;
+  return [limitOf({ kind: 'cpu', name: host, unit: 'cores' }, cores, needed, needed)];
+}

@@ -1,0 +1,75 @@
+/**
+ * Tests plans end to end. For hosts of three speeds, `capacity` gives a planned count and the limit
+ * of a restart. The real cluster is then restarted at that count, and at 1.5 times that limit.
+ *
+ *   npx tsx validation/twin/large/plans.ts
+ *
+ * It measures the runs that are not recorded yet, and prints the table.
+ */
+import { fileURLToPath } from 'node:url';
+import { stringify } from 'yaml';
+import { findCapacity } from '../../../src/index.ts';
+import { addToBatch, recordings } from '../recordings.ts';
+import type { Observation } from '../subject.ts';
+import { resolved, trial } from '../trial.ts';
+import { CRASH, clusterOf } from './draw.ts';
+import { EXITS, READY, WATCHES_BACK } from './figures.ts';
+import { nodesOf } from './limits.ts';
+
+export const SPEEDS = [0.3, 0.45, 0.6];
+const KINDS = ['planned', 'beyond'] as const;
+type Kind = (typeof KINDS)[number];
+
+const BATCH = 'plan-large';
+const BEYOND = 1.5;
+const HORIZONS_S: Readonly<Record<Kind, number>> = { planned: 65, beyond: 185 };
+const HOST = { podsPerNode: 5, replicas: 1, fsync: '1ms' };
+
+const planName = (cpuSpeed: number, kind: Kind): string => `${BATCH}-${cpuSpeed}-${kind}`;
+
+/** The node counts of `wavetank capacity --estimate`: its plan, and where a restart fails. */
+export async function plannedNodes(cpuSpeed: number): Promise<{ plan: number; limit: number }> {
+  const today = clusterOf({ ...HOST, cpuSpeed, nodes: 100, horizonS: 30 });
+  const vary = 'kubernetes.nodeGroups.node.count=50..5000';
+  const options = { vary, scaleWorkload: true, estimate: true };
+  const [{ recommended, steps = [] }] = await findCapacity(stringify(today), options);
+  return {
+    plan: Number(recommended),
+    limit: steps.find(({ effect }) => effect === 'restart')!.nodes,
+  };
+}
+
+/** The API server starts at the first attempt, and has its watches back within `waitS`. */
+function survives({ outcomes, seconds }: Observation, waitS: number): boolean {
+  return outcomes[EXITS] === 'none' && Math.max(seconds[READY], seconds[WATCHES_BACK]) < waitS;
+}
+
+async function measure(cpuSpeed: number, kind: Kind): Promise<void> {
+  const seed = planName(cpuSpeed, kind);
+  const { plan, limit } = await plannedNodes(cpuSpeed);
+  const nodes = kind === 'planned' ? plan : Math.ceil(BEYOND * limit);
+  const cluster = clusterOf({ ...HOST, cpuSpeed, nodes, horizonS: HORIZONS_S[kind] });
+  const scenario = { ...cluster, metadata: { name: seed }, faults: [CRASH], seed };
+  addToBatch(BATCH, (await trial(scenario, () => false)).recording);
+}
+
+/** What happened in a recorded run. */
+export function planResult(cpuSpeed: number, kind: Kind) {
+  const { scenario, real } = recordings().get(planName(cpuSpeed, kind))!;
+  const { kubernetes, horizonNs, warmupNs } = resolved(scenario);
+  const hasSurvived = survives(real[0], (horizonNs - warmupNs) / 1e9);
+  return { nodes: nodesOf(kubernetes!), hasSurvived, ...real[0] };
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  console.log('| speed | count | nodes | survives | ready, s | server exits | leases lost |');
+  console.log('|---|---|---|---|---|---|---|');
+  for (const cpuSpeed of SPEEDS) {
+    for (const kind of KINDS) {
+      if (!recordings().has(planName(cpuSpeed, kind))) await measure(cpuSpeed, kind);
+      const { nodes, hasSurvived, seconds, outcomes } = planResult(cpuSpeed, kind);
+      const result = [hasSurvived ? 'yes' : 'no', seconds[READY], outcomes[EXITS]];
+      console.log(`| ${[cpuSpeed, kind, nodes, ...result, outcomes['lost leases']].join(' | ')} |`);
+    }
+  }
+}
