@@ -115,6 +115,21 @@ github_merge_parent() {
   [ $# -eq 2 ] && echo "$1"
 }
 
+# Prints the commit on which GitHub's merge queue has put the change.
+github_queue_base() {
+  [ "${GITHUB_EVENT_NAME:-}" = merge_group ] || return
+  node -p 'JSON.parse(fs.readFileSync(process.argv[1], "utf8")).merge_group.base_sha' \
+    "${GITHUB_EVENT_PATH:-}" 2>/dev/null
+}
+
+# On pull_request_target, GitHub checks out the base branch unless the job names another ref.
+is_base_checkout() {
+  local head
+  head=$(git rev-parse HEAD)
+  [ "${GITHUB_EVENT_NAME:-}" = pull_request_target ] &&
+    [[ $head == "$1" || $head == "${GITHUB_SHA:-}" ]] && git diff --quiet HEAD
+}
+
 # A shallow clone can hide a later merge base, unless it has all commits since the one it found.
 has_merge_base() {
   is_shallow || return 0
@@ -140,12 +155,16 @@ find_base() {
   if [ -z "${BASE_REF:-}" ]; then
     # GitLab names the first parent of a merged result, or else the merge base.
     exact=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
-    exact=${exact:-$(github_merge_parent)}
+    exact=${exact:-$(github_merge_parent || github_queue_base)}
   fi
   ref=${BASE_REF:-${exact:-${GITHUB_BASE_REF:+origin/$GITHUB_BASE_REF}}}
   [ -n "$ref" ] || fail "this is no pull request" "Set BASE_REF (base-ref) or BASELINE (baseline)."
   tip=$(commit_of "$ref") || fail "cannot fetch the base '$ref' from origin" \
     "Check BASE_REF (base-ref), and that the job has a git checkout that may fetch."
+  if is_base_checkout "$tip"; then
+    fail "the checkout is the base branch, so the job does not see the change" \
+      "Run it on the event pull_request, and not on pull_request_target."
+  fi
   base=$tip
   if [ -n "$exact" ]; then return; fi
   if ! deepen_to_merge_base "$tip" || ! base=$(git merge-base HEAD "$tip"); then

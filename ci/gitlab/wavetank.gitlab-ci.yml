@@ -6,6 +6,11 @@
 #     variables: { WAVETANK_PROJECT: GROUP/wavetank }
 #     rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
 #
+# If wavetank's project is private, add yours to its CI/CD job token allowlist.
+#
+# A `ref` of the include pins only this template. To pin the simulator too, and so its verdicts, set
+# WAVETANK_REF to the same branch or tag.
+#
 # An inconclusive gate (exit 98) is a warning. To fail the job instead, extend .wavetank-strict.
 #
 # Charts need helm on the PATH, and overlays need kustomize or kubectl. The image has none of them.
@@ -34,7 +39,7 @@
     MAX_CHANGE: "5"
     MINIMAL: "false"
   script:
-    - git clone --depth 1 "${CI_SERVER_URL%%://*}://gitlab-ci-token:$CI_JOB_TOKEN@${CI_SERVER_URL#*://}/$WAVETANK_PROJECT.git" .wavetank
+    - git clone --depth 1 ${WAVETANK_REF:+--branch "$WAVETANK_REF"} "${CI_SERVER_URL%%://*}://gitlab-ci-token:$CI_JOB_TOKEN@${CI_SERVER_URL#*://}/$WAVETANK_PROJECT.git" .wavetank
     - bash .wavetank/ci/check.sh
   allow_failure:
     exit_codes: 98

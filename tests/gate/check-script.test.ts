@@ -95,6 +95,23 @@ test("GitHub's merge commit needs only one more commit", () => {
   assert.equal(git(checkout, 'rev-list --count HEAD FETCH_HEAD'), '2');
 });
 
+test("GitHub's merge queue is compared with the base of its group", () => {
+  const event = { merge_group: { base_sha: git(ORIGIN, 'rev-parse merge^') } };
+  writeFileSync(at('event.json'), JSON.stringify(event));
+  const queue = { GITHUB_EVENT_NAME: 'merge_group', GITHUB_EVENT_PATH: at('event.json') };
+  assert.equal(check(clone('merge'), { ...queue, GITHUB_BASE_REF: '' }).stdout, 'second\n');
+});
+
+test('on pull_request_target, a checkout of the base is an error, and one of the change is judged', () => {
+  const job = { GITHUB_EVENT_NAME: 'pull_request_target' };
+  for (const variables of [job, { ...job, BASE_REF: 'main' }]) {
+    const { status, step } = check(clone('main'), variables);
+    assert.equal(status, 2);
+    assertNames(step, 'pull_request_target');
+  }
+  assert.equal(check(clone('change'), job).stdout, 'fork\n');
+});
+
 test('finds the merge base of a commit that the job made', () => {
   const checkout = clone('change');
   git(checkout, 'commit -q --allow-empty -m local');
