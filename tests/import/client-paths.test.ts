@@ -1,6 +1,7 @@
 /** Tests what the import finds about the paths to the API servers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { pathsOfPod } from '../../src/import/kubernetes/client-paths.ts';
 import { publicList } from '../../src/import/kubernetes/public-objects.ts';
 import { assertShape } from '../support/shape.ts';
 import { importText, list, node, scenarioOf } from './dumps.ts';
@@ -38,6 +39,49 @@ test('a Talos configuration gives its virtual IP, KubePrism and shutdown flags',
       goawayChance: 0.001,
     },
   });
+});
+
+const talosDocument = (kind: string, fields: object) =>
+  JSON.stringify({ apiVersion: 'v1alpha1', kind, ...fields });
+
+test("Talos's documents are read in any order, and in the output of talosctl", () => {
+  const documents = [
+    JSON.stringify({ version: 'v1alpha1', machine: { ca: { crt: 'placeholder' } } }),
+    talosDocument('KubePrismConfig', { port: 7445 }),
+    talosDocument('Layer2VIPConfig', { name: '192.0.2.1', link: 'eth0' }),
+    talosDocument('KubeAPIServerConfig', {
+      image: 'registry.k8s.io/kube-apiserver:v1.36.2',
+      extraArgs: { 'goaway-chance': '0.001' },
+    }),
+    talosDocument('KubeControllerManagerConfig', { extraArgs: { 'kube-api-qps': '70' } }),
+    talosDocument('KubeSchedulerConfig', { config: { clientConnection: { qps: 80 } } }),
+    talosDocument('KubeletConfig', { config: { kubeAPIQPS: 9 } }),
+    talosDocument('KubeProxyConfig', {}),
+  ];
+  const [inOrder, reversed] = [documents, documents.toReversed()].map((all) => all.join('\n---\n'));
+  const resource = { metadata: { type: 'MachineConfigs.config.talos.dev' }, spec: inOrder };
+  for (const text of [inOrder, reversed, JSON.stringify(resource)]) {
+    const { nodeGroups, ...found } = scenarioOf(importText(`${text}\n---\n${list([node('a')])}`));
+    assertShape(found, {
+      version: '1.36',
+      apiServer: { loadBalancer: 'virtualIP', goawayChance: 0.001 },
+      controllerManager: { qps: 70 },
+      scheduler: { qps: 80 },
+    });
+    assertShape(nodeGroups[0], { kubelet: { qps: 9 }, kubeProxy: { mode: 'nftables' } });
+    assert.notEqual(found.apiServer.paths?.nodePath, 'loadBalancer');
+  }
+  const withoutPrism = scenarioOf(importText(documents[0]));
+  assert.equal(withoutPrism.apiServer.paths?.nodePath, 'loadBalancer');
+});
+
+test("kube-vip's default lease follows its version", () => {
+  const env = [{ name: 'cp_enable', value: 'true' }];
+  const leases = [':v0.8.0', ':v1.0.4', ':v1.1.0', ':latest', ''].map((tag) => {
+    const containers = [{ image: `registry.example:5000/kube-vip${tag}`, env }];
+    return pathsOfPod({ spec: { containers } }).healthThreshold;
+  });
+  assert.deepEqual(leases, [5, 5, 15, 15, 15]);
 });
 
 test('kube-vip is a virtual IP only if it serves the control plane, also in a capture', () => {

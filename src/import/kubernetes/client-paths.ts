@@ -8,8 +8,10 @@ import {
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
 import type { NodeManifest } from './manifests/node.ts';
 
-/** The default of kube-vip's `vip_leaseduration`, in seconds. */
-const KUBE_VIP_LEASE_S = 5;
+/** The default of `vip_leaseduration`: 5 s before kube-vip 1.1.0 (kube-vip/kube-vip#1429). */
+function kubeVipLeaseS(image: string): number {
+  return /:v?(0\.|1\.0\.)[^/]*$/.test(image) ? 5 : 15;
+}
 
 export function distributionOfNode({ status }: NodeManifest): KubernetesScenario['distribution'] {
   const { kubeletVersion = '', osImage = '' } = status?.nodeInfo ?? {};
@@ -37,7 +39,8 @@ export function pathsOfPod(pod: Json | undefined): JsonMap {
     );
   // With BGP, every host announces the address.
   if (variable('cp_enable') !== 'true' || variable('bgp_enable') === 'true') return {};
-  return virtualIP(Number(variable('vip_leaseduration')) || KUBE_VIP_LEASE_S);
+  const leaseS = Number(variable('vip_leaseduration'));
+  return virtualIP(leaseS || kubeVipLeaseS(textOf(at(container, 'image'))));
 }
 
 /** Whether `pathsOfPod` reads the variable, and its value can hold no secret. */
@@ -53,11 +56,12 @@ export function pathsOfTalos(machine: Json | undefined): JsonMap {
     one,
     ...listOf(at(one, 'vlans')),
   ]);
-  // A whole configuration has a CA, and must turn KubePrism on. A patch leaves it as it is.
-  const hasPrism =
-    at(machine, 'features', 'kubePrism', 'enabled') ?? at(machine, 'ca') === undefined;
-  return {
-    ...(links.some((one) => isMap(at(one, 'vip'))) && virtualIP(TALOS_LEASE_S)),
-    ...(hasPrism === false && { nodePath: 'loadBalancer' }),
-  };
+  return links.some((one) => isMap(at(one, 'vip'))) ? virtualIP(TALOS_LEASE_S) : {};
+}
+
+/** A whole configuration has a CA, and KubePrism is off unless it or a patch turns that on. */
+export function kubePrismOf(machine: Json | undefined, before?: boolean): boolean | undefined {
+  const enabled = at(machine, 'features', 'kubePrism', 'enabled');
+  if (typeof enabled === 'boolean') return enabled;
+  return at(machine, 'ca') === undefined ? before : (before ?? false);
 }

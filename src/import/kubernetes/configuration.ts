@@ -84,6 +84,8 @@ export class Configuration {
   distribution: 'k3s' | 'rke2' | 'talos' | undefined;
   /** The fields of `kubeAPIServer` that say how clients reach it. */
   readonly paths: Record<string, Json> = {};
+  /** Undefined until a Talos configuration decides it. */
+  hasKubePrism: boolean | undefined;
   supervisor: 'systemd' | undefined;
   /** The managed control plane that a provisioning tool asks for. */
   provider: ManagedProvider | undefined;

@@ -52,9 +52,10 @@ export class HostFiles {
   }
 
   add(kind: string, value: JsonMap, note: NoteTaker): void {
-    if (INSTALLER_KINDS.includes(kind))
-      applyInstaller(kind, mapOf(value.file), this.#configuration, note);
-    else if (kind === K3S) this.#k3sFiles.push(value);
+    if (INSTALLER_KINDS.includes(kind)) {
+      for (const file of listOf(value.files))
+        applyInstaller(kind, mapOf(file), this.#configuration, note);
+    } else if (kind === K3S) this.#k3sFiles.push(value);
     else if (value.units === undefined) this.#etcdFiles.push(value);
     else {
       // The cast is safe, because `hostObjectOfText` created this list.

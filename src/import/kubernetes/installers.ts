@@ -1,16 +1,18 @@
 /** Imports the cluster configurations of Talos, k0s and RKE, which list flags by component. */
 
 import { parseManifest } from '../../scenario/index.ts';
-import { pathsOfTalos } from './client-paths.ts';
+import { kubePrismOf, pathsOfTalos } from './client-paths.ts';
 import { extraArgsOf } from './command-flags.ts';
 import type { Configuration } from './configuration.ts';
 import { asEnvironment } from './container-command.ts';
 import { at, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import { groupOf } from './kinds.ts';
+import { PROXY_CONFIGURATION } from './manifests/kube-proxy-configuration.ts';
 import { KUBELET_CONFIGURATION } from './manifests/kubelet-configuration.ts';
 import { settingsOf } from './manifests/program-settings.ts';
 import { SCHEDULER_CONFIGURATION } from './manifests/scheduler-configuration.ts';
 import type { NoteTaker } from './tally.ts';
+import { patchOfTalosDocument } from './talos-documents.ts';
 
 const TALOS = 'Talos configuration';
 const K0S = 'k0s configuration';
@@ -79,26 +81,30 @@ const partsOf = (file: Json, { programs }: Installer) =>
   Object.entries(programs).map(([name, path]) => [name, at(file, ...path.split('.'))] as const);
 
 /** `talosctl get machineconfig -o yaml` wraps the file in a resource, as text or as a mapping. */
-function talosFileOf(value: JsonMap): JsonMap {
-  if (!textOf(at(value, 'metadata', 'type')).startsWith('MachineConfigs.')) return value;
-  if (typeof value.spec !== 'string') return mapOf(value.spec);
+function talosFilesOf(value: JsonMap): JsonMap[] {
+  if (!textOf(at(value, 'metadata', 'type')).startsWith('MachineConfigs.')) return [value];
+  if (typeof value.spec !== 'string') return [mapOf(value.spec)];
   const documents = value.spec.split(/^---.*$/m).map((text) => mapOf(parseManifest(text).value));
-  return documents.find(({ machine }) => isMap(machine)) ?? value;
+  const file = documents.find(({ machine }) => isMap(machine)) ?? value;
+  return [file, ...documents.map(patchOfTalosDocument).filter((patch) => patch !== null)];
 }
 
 /** Converts one of these files to an object for the collector, or returns null. */
 export function installerObjectOf(value: JsonMap): JsonMap | null {
   if (value.kind === 'ClusterConfig' && groupOf(value) === 'k0s.k0sproject.io') {
-    return { kind: K0S, file: value };
+    return { kind: K0S, files: [value] };
   }
+  const patch = patchOfTalosDocument(value);
+  if (patch !== null) return { kind: TALOS, files: [patch] };
   if (textOf(value.kind) !== '') return null;
-  const file = talosFileOf(value);
+  const files = talosFilesOf(value);
+  const [file] = files;
   const has = (kind: string) => partsOf(file, INSTALLERS[kind]).some(([, part]) => isMap(part));
   const isTalos = file.version === 'v1alpha1' && isMap(file.machine ?? file.cluster);
-  if (isTalos || has(TALOS)) return { kind: TALOS, file };
+  if (isTalos || has(TALOS)) return { kind: TALOS, files };
   // Compose files also have `services`, and can name one etcd.
   const isRke = listOf(file.nodes).length > 0 || isMap(at(file, 'services', 'kube-api'));
-  return isRke && has(RKE) ? { kind: RKE, file } : null;
+  return isRke && has(RKE) ? { kind: RKE, files } : null;
 }
 
 export function applyInstaller(
@@ -126,6 +132,12 @@ function restOfTalos(
 ): void {
   configuration.distribution = 'talos';
   Object.assign(configuration.paths, pathsOfTalos(machine));
+  configuration.hasKubePrism = kubePrismOf(machine, configuration.hasKubePrism);
+  if (configuration.hasKubePrism === false) configuration.paths.nodePath = 'loadBalancer';
+  else delete configuration.paths.nodePath;
+  const proxy = at(cluster, 'proxy', 'config');
+  if (isMap(proxy))
+    configuration.kubeProxyConfiguration(settingsOf(PROXY_CONFIGURATION, proxy, note), note);
   const kubelet = at(machine, 'kubelet', 'extraConfig');
   if (isMap(kubelet))
     configuration.kubeletConfiguration(settingsOf(KUBELET_CONFIGURATION, kubelet, note));
