@@ -17,15 +17,17 @@ import { ROUNDS } from './median-run.ts';
 
 const MACHINE = `node ${process.version}, ${cpus().length} x ${cpus()[0]?.model ?? 'unknown CPU'}`;
 
-/** Writes a result into docs/speed.md, if the page has a part for it. */
+const PAGES = ['../docs/speed.md', 'README.md'].map((path) => new URL(path, import.meta.url));
+const CHART = new URL('../docs/images/scale.svg', import.meta.url);
+
+/** Writes a result into the page that has a part for it. */
 function updatePage(name: string, { table, svg }: BenchResult): void {
-  const docs = new URL('../docs/', import.meta.url);
-  const page = readFileSync(new URL('speed.md', docs), 'utf8');
-  if (!page.includes(`<!-- end of ${name} -->`)) return;
+  const page = PAGES.find((one) => readFileSync(one, 'utf8').includes(`<!-- end of ${name} -->`));
+  if (page === undefined) return;
   const once = ROUNDS === 1 ? ', one run of each case' : '';
   const text = `\n${table.trimEnd()}\n\nModel revision ${MODEL_REVISION}, ${MACHINE}${once}.\n\n`;
-  writeFileSync(new URL('speed.md', docs), withPart(page, name, 'npm run bench', text));
-  if (svg !== undefined) writeFileSync(new URL('images/scale.svg', docs), svg);
+  writeFileSync(page, withPart(readFileSync(page, 'utf8'), name, 'npm run bench', text));
+  if (svg !== undefined) writeFileSync(CHART, svg);
 }
 
 async function runBenches(
@@ -68,7 +70,7 @@ const program = new Command('npm run bench --')
     ).choices(Object.keys(BENCHES)),
   )
   .option('--quick', 'fewer and smaller cases', false)
-  .addOption(new Option('--update', 'write the tables into docs/speed.md').conflicts('quick'))
+  .addOption(new Option('--update', 'write the tables into their pages').conflicts('quick'))
   .option('--nodes <file>', 'cluster: nodes of the trace openb (alibaba/clusterdata)')
   .option('--trace <file>', 'cluster: its pods; or WAVETANK_OPENB names the directory of both')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? EXIT.good : EXIT.usage))

@@ -1,4 +1,4 @@
-# A density benchmark in steps (docs/guide/steps.md): 30 pods per node are created, rolled out,
+# A density benchmark in steps (docs/reference/loads.md): 30 pods per node are created, rolled out,
 # scaled and deleted. The load follows the node count: -s kubernetes.nodeGroups[0].count=100
 # Above 100 nodes, also raise `horizon` and the limits below.
 apiVersion: wavetank/v1alpha1

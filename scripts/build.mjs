@@ -142,7 +142,7 @@ export async function declareTypes(outdir = join(ROOT, 'build/types')) {
 
 /** Tags each name of `export { ... }`. An editor ignores a tag on the whole statement. */
 function withDeprecations(declarations) {
-  const tag = '/** @deprecated Not in the library guide. It keeps working. */';
+  const tag = '/** @deprecated Not in the library reference. It keeps working. */';
   return declarations.replace(/^(export (?:type )?\{)([^}]*)\}/gm, (_, start, list) => {
     const names = list.split(',').filter((name) => name.trim() !== '');
     return `${start}\n${names.map((name) => `  ${tag}\n  ${name.trim()},\n`).join('')}}`;

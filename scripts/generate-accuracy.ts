@@ -1,5 +1,5 @@
 /**
- * Writes the summaries of docs/accuracy.md and the README's headline figures:
+ * Writes the summaries of docs/accuracy.md, the page of limitations and the README's table:
  * `npx tsx scripts/generate-accuracy.ts`. It simulates nothing. It reads the committed results of
  * `npm run validate` and the tables that tests write into the pages under validation/.
  */
@@ -14,6 +14,7 @@ import { KNOWN_CLUSTERS } from '../validation/fleet/known.ts';
 import { predictions } from '../validation/operators/measured.ts';
 import { errorOf, errorRange, typicalError } from './error-words.ts';
 import { type Row, readTable } from './golden/tables.ts';
+import { cautionList, headlineTable, limitationTable } from './limitation-tables.ts';
 import { withPart } from './page-part.ts';
 import { simulatedTable } from './simulated-part.ts';
 
@@ -193,12 +194,13 @@ function totalOf(table: string, column: string): string {
   return rows[rows.length - 1][rows[0].indexOf(column)];
 }
 
-const link = (text: string, part: string): string => `[${text}](docs/accuracy.md#${part})`;
+const link = (text: string, part: string): string => `[${text}](#${part})`;
 const closeShare = (close: number, all: number): string =>
   `${Math.round((100 * close) / all)} % of ${all} figures within a factor of 1.5`;
 
-/** The README's rows on whole clusters. Each keeps the worst miss of its evidence. */
-function planningRows(root: string, forecasts: readonly Row[]): string[][] {
+/** The rows on whole clusters. Each keeps the worst miss of its evidence. */
+function planningRows(root: string): string[][] {
+  const forecasts = readTable(join(root, 'validation/own-cluster'), 'forecasts');
   const fleet = (title: string, resource: string): string[] => [
     link(title, 'published-clusters'),
     ...['current', 'first-run']
@@ -226,17 +228,23 @@ function planningRows(root: string, forecasts: readonly Row[]): string[][] {
   ];
 }
 
-/** The README's table. `page` is docs/accuracy.md, whose tables have the scores. */
-function headline(
+/** The rows of the overload table whose outcome in this column is the real one. */
+function sameOutcomes(table: string, column: number): string {
+  const rows = table.split('\n').slice(2);
+  const same = rows.filter((row) => row.split('|')[column + 1].trim() === 'same');
+  return `${same.length} of ${rows.length} outcomes right`;
+}
+
+/** The scores of docs/accuracy.md. `stored` reads a generated table of a page under validation/. */
+function scoreTable(
   root: string,
   load: readonly Row[],
-  forecasts: readonly Row[],
   components: readonly Ratios[],
-  page: string,
+  stored: (page: string, part: string) => string,
 ): string[] {
-  const [benchmarks, disks] = ['benchmarks', 'slow storage'].map((one) =>
-    simulatedTable(page, one),
-  );
+  const benchmarks = stored('benchmarks/README.md', 'benchmarks');
+  const disks = stored('twin/slow-disks.md', 'slow storage');
+  const overloads = stored('overload/README.md', 'overload');
   const [p99, saturated] = etcdRatios(load, 'p99_ms');
   const all = components.flatMap(([, ratios]) => ratios);
   const score = (column: string): string =>
@@ -248,7 +256,11 @@ function headline(
         (column) => `${totalOf(disks, column)} cases within tolerance`,
       ),
     ],
-    ...planningRows(root, forecasts),
+    ...planningRows(root),
+    [
+      link('Recovery from an overload', 'herds-and-retry-storms'),
+      ...[4, 3].map((column) => sameOutcomes(overloads, column)),
+    ],
     [
       link('kube-burner and ClusterLoader2 results', 'benchmarks-of-the-real-tools'),
       score('current'),
@@ -265,7 +277,7 @@ function headline(
       '',
     ],
   ];
-  return markdownTable(['simulated figure', 'error to expect (current)', 'blind'], rows);
+  return markdownTable(['simulated figure', 'current', 'blind'], rows);
 }
 
 /** The generated pages of the project at `root`, by path. */
@@ -273,11 +285,14 @@ export function accuracyPages(root: string): Map<string, string> {
   const read = (path: string): string => readFileSync(join(root, path), 'utf8');
   const results = join(root, 'results/golden/validation-etcd');
   const load = readTable(results, 'load');
-  const forecasts = readTable(join(root, 'validation/own-cluster'), 'forecasts');
-  const components = COMPARISONS.map(([title, page, part, columns, rows]): Ratios => {
-    const table = simulatedTable(read(`validation/${page}`), part);
-    return [`[${title}](../validation/${page})`, ratiosOf(table, columns, rows)];
-  });
+  const stored = (page: string, part: string): string =>
+    simulatedTable(read(`validation/${page}`), part);
+  const components = COMPARISONS.map(
+    ([title, page, part, columns, rows]): Ratios => [
+      `[${title}](${page})`,
+      ratiosOf(stored(page, part), columns, rows),
+    ],
+  );
   const filled = (path: string, parts: Readonly<Record<string, string[]>>): [string, string] => [
     path,
     Object.entries(parts).reduce(
@@ -287,16 +302,18 @@ export function accuracyPages(root: string): Map<string, string> {
   ];
   return new Map([
     filled('docs/accuracy.md', {
+      scores: scoreTable(root, load, components, stored),
       fleet: fleetTable(root),
-      operators: operatorTable(root),
-      batch: simulatedTable(read('validation/batch/README.md'), 'score').split('\n'),
       etcd: etcdTable(load),
       'etcd events': ratioTable(otherEtcdRatios(results)),
-      components: ratioTable(components),
     }),
-    filled('README.md', {
-      accuracy: headline(root, load, forecasts, components, read('docs/accuracy.md')),
+    filled('validation/operators/README.md', { operators: operatorTable(root) }),
+    filled('validation/README.md', { components: ratioTable(components) }),
+    filled('docs/guide/limitations.md', {
+      limitations: limitationTable(),
+      cautions: cautionList(),
     }),
+    filled('README.md', { accuracy: headlineTable() }),
   ]);
 }
 

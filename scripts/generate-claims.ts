@@ -1,5 +1,5 @@
 /**
- * Writes docs/reference/claims.md: `npx tsx scripts/generate-claims.ts`. Claims come from the
+ * Writes experiments/claims.md: `npx tsx scripts/generate-claims.ts`. Claims come from the
  * experiment files, and their figures from results/golden/NAME.csv. A claim whose threshold failed
  * or did not run is marked "not shown".
  */
@@ -71,7 +71,7 @@ export function claimsPage(root: string, io: Io): string {
       const { claim, verdict, figures } = judgeClaim(each, thresholds);
       return [wrap(`**${claim}**`), wrap(`Verdict: ${verdict}`), list(figures)].join('\n\n');
     });
-    return [`## [${name}](../../experiments/${name}/README.md)`, ...claims].join('\n\n');
+    return [`## [${name}](${name}/README.md)`, ...claims].join('\n\n');
   });
   return `${HEAD}\n${sections.join('\n\n')}\n`;
 }
@@ -125,5 +125,5 @@ export function experimentNames(root: string): string[] {
 
 if (process.argv[1]?.endsWith('generate-claims.ts')) {
   const io = nodeIo();
-  writeFileSync(join(io.packageRoot, 'docs/reference/claims.md'), claimsPage(io.packageRoot, io));
+  writeFileSync(join(io.packageRoot, 'experiments/claims.md'), claimsPage(io.packageRoot, io));
 }

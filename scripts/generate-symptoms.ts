@@ -1,5 +1,5 @@
 /**
- * Writes docs/reference/symptoms.md: `npx tsx scripts/generate-symptoms.ts`. Symptoms and causes
+ * Writes experiments/symptoms.md: `npx tsx scripts/generate-symptoms.ts`. Symptoms and causes
  * come from the experiment files, and their figures from results/golden/NAME.csv.
  */
 import { writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ export function symptomSection(symptom: Symptom, rows: readonly Row[], from: str
     const texts = figures.map((figure) => judgeFigure(figure, rows).text);
     return `${list([`**${cause}**`])}\n${list(texts, '  ')}`;
   });
-  const link = `[${from}](../../experiments/${from}/README.md)`;
+  const link = `[${from}](${from}/README.md)`;
   return `\n## ${symptom.symptom}\n\n${causes.join('\n')}\n\nFrom ${link}.\n`;
 }
 
@@ -41,8 +41,5 @@ export function symptomsPage(root: string, io: Io): string {
 
 if (process.argv[1]?.endsWith('generate-symptoms.ts')) {
   const io = nodeIo();
-  writeFileSync(
-    join(io.packageRoot, 'docs/reference/symptoms.md'),
-    symptomsPage(io.packageRoot, io),
-  );
+  writeFileSync(join(io.packageRoot, 'experiments/symptoms.md'), symptomsPage(io.packageRoot, io));
 }

@@ -51,7 +51,7 @@ const { commands } = await createProgram({} as CommandIo, async () => undefined)
 function conditionsPage(): string[] {
   return [
     '# Conditions',
-    '[The guide](../guide/conditions.md) explains the conditions and their roles. `experiment` is an\n' +
+    '[The model page](../models/conditions.md) explains the conditions and their roles. `experiment` is an\n' +
       'experiment file of several points, in `run` or `sweep`.',
     table(
       ['command', ...POLICIES.map(({ condition }) => condition.name)],

@@ -111,7 +111,7 @@ thresholds:
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: count > 30
     symptom: refused
-    cause: one of three API servers has crashed, and the load balancer has not detected it
+    cause: one of three API servers has crashed, and a load balancer that does not retry (connectRetries 0) has not detected it
     shows: refused commands (one third)
     where: { cause: dead backend }
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'

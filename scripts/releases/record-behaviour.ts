@@ -21,7 +21,7 @@ function textsIn(folder: string, ending: string): [name: string, text: string][]
 
 /** The guide's program, and that program with each of the guide's plugins as its scheduler. */
 function guideExamples(source: string): [name: string, text: string][] {
-  const page = ['docs/guide', 'docs']
+  const page = ['docs/reference', 'docs/guide', 'docs']
     .map((one) => join(source, one, 'library.md'))
     .find(existsSync);
   const [program, ...plugins] = readFileSync(page!, 'utf8').match(

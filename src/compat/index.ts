@@ -1,5 +1,5 @@
 /**
- * Exports that the library guide does not document. They are released, so they must stay.
+ * Exports that the library reference does not document. They are released, so they must stay.
  * scripts/build.mjs marks each one as deprecated in the type declarations.
  */
 

@@ -50,7 +50,7 @@ export function calibrateFiles(
       file: '',
       message: 'no file was given',
       expected: 'at least one file of latencies',
-      hint: 'docs/guide/calibrate.md shows how to measure a disk.',
+      hint: 'docs/reference/inputs.md shows how to measure a disk.',
     });
   }
   const measurements = measurementsOf(inputs, options, report);

@@ -308,7 +308,7 @@ function reviewBuckets(input: CalibrateInput, fsync: Latencies, report: Diagnost
       input.name,
       `${formatShare(share)} of the fsyncs are in the first bucket (up to ` +
         `${formatNs(fsync.uppersNs[0])}): their distribution is unknown${known}`,
-      'A fast disk is better measured with fio: see docs/guide/calibrate.md.',
+      'A fast disk is better measured with fio: see docs/reference/inputs.md.',
       'first-bucket',
     );
   }

@@ -22,7 +22,7 @@ export interface Table {
   readonly rows: readonly (readonly Span[])[];
 }
 
-/** Every label that a paragraph can have; '' for none. docs/guide/run.md explains them. */
+/** Every label that a paragraph can have; '' for none. docs/reference/answers.md explains them. */
 export type Label =
   | ''
   | 'Cause'

@@ -218,7 +218,7 @@ export interface CapacityStep {
   readonly nodes: number;
   /**
    * Margin and headroom are used up; work slows down; the limit itself is reached; or the only API
-   * server cannot start again.
+   * server can fail to start again.
    */
   readonly effect: 'margin' | 'slows' | 'full' | 'restart';
   readonly limit: PlanLimit | ManagedLimit;

@@ -8,8 +8,8 @@ import { limitOf, type PlanLimit } from './limits.ts';
 import { hostOf } from './lookups.ts';
 import { herdSecondsOf, replicasOf } from './peak.ts';
 
-/** Seconds of all cores. Real servers recovered from 12 s of handshakes, and exited at 20 s. */
-const HERD_SECONDS_MAX = 15;
+/** Seconds of all cores: the least at which a real server exited (validation/twin/large). */
+const HERD_SECONDS_MAX = 20;
 
 /** The limit without a margin. With several servers there is none: the herd goes to the others. */
 export function restartLimits(demand: ClusterDemand, scenario: Scenario): PlanLimit[] {

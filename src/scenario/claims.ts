@@ -4,7 +4,7 @@ import type { ExperimentValue, VERDICTS } from './fields/experiment.ts';
 import { nearestName } from './nearest.ts';
 import type { AxisStep } from './sweep.ts';
 
-/** A claim and the thresholds that test it. Used to generate docs/reference/claims.md. */
+/** A claim and the thresholds that test it. Used to generate experiments/claims.md. */
 export interface Claim {
   readonly name: string;
   readonly claim: string;

@@ -35,7 +35,7 @@ function fsyncNotes(root: MapNode): FieldNote[] {
     return [];
   const text =
     "The disk has limits but no fsync time, so a fast SSD's is assumed. A test without " +
-    'fdatasync does not show it: docs/guide/calibrate.md has the fio command that does.';
+    'fdatasync does not show it: docs/guide/own-cluster.md has the fio command that does.';
   return [{ path: 'etcd.disk.fsync', kind: 'approximated', text }];
 }
 

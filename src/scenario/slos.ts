@@ -11,7 +11,7 @@
  * Availability is not an official SLO. It follows the same load test: the share of /readyz polls
  * that return 200 (models/workload/readyz-poller.ts).
  *
- * healthy allows no ill health of any kind (docs/guide/health.md).
+ * healthy allows no ill health of any kind (docs/reference/answers.md).
  */
 
 import { HEALTH_METRIC, STEP_WORK, WORK_METRIC } from '../../engine/metrics/index.ts';

@@ -5,7 +5,7 @@ import type { Checker } from './checker.ts';
 import { type ClaimFigure, checkNames, type Where } from './claims.ts';
 import type { ExperimentValue } from './fields/experiment.ts';
 
-/** An observable symptom and its possible causes. Used to generate docs/reference/symptoms.md. */
+/** An observable symptom and its possible causes. Used to generate experiments/symptoms.md. */
 export interface Symptom {
   readonly name: string;
   readonly symptom: string;

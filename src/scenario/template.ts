@@ -117,7 +117,7 @@ thresholds:
 `;
 
 const training = `# A node of a training job on 4,000 nodes fails. How long until all pods run again?
-# Run it with \`wavetank run FILE\`. It takes about a minute. See docs/guide/training-jobs.md.
+# Run it with \`wavetank run FILE\`. It takes about a minute. See docs/guide/scenario.md.
 apiVersion: ${API_VERSION}
 kind: Scenario
 metadata: { name: my-training-job }

@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { suite } from 'uvu';
 import { parseScenario, renderProblem } from '../../src/scenario/index.ts';
-import { assertNone, type Finding, ROOT, read } from '../tidy/sources.ts';
+import { assertNone, type Finding, paths, ROOT, read } from '../tidy/sources.ts';
 import {
   anchors,
   blocks,
@@ -32,6 +32,22 @@ function missing(page: Page): Finding[] {
 test('every file that a page names or links to exists, and so do the headings', () => {
   assert.ok(all.length >= 8);
   assertNone(all.flatMap(missing));
+});
+
+test('every page that the sources and examples name exists, and so do the headings', () => {
+  const files = paths().filter((path) =>
+    /^(src|spec|web|ci|examples)\/.*\.(ts|yaml|sh)$/.test(path),
+  );
+  const named = files.flatMap((path) =>
+    [...read(path).matchAll(/(?<![\w/.-])docs\/(\w+\/[\w-]+|accuracy|speed)\.md(#[\w-]+)?/g)].map(
+      ([link]) => ({
+        path,
+        text: `[page](${posix.relative(posix.dirname(path), link)})`,
+      }),
+    ),
+  );
+  assert.ok(named.length > 20);
+  assertNone(named.flatMap(missing));
 });
 
 test('detects dead links, dead anchors and missing files', () => {

@@ -1,30 +1,52 @@
-/** The example of docs/guide/library.md: it is the code that is type checked and run here. */
+/** Runs the examples of the library's guide and reference. */
 import * as assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
-import { read } from '../tidy/sources.ts';
+import { temporaryFolder } from '../cli/support.ts';
+import { ROOT, read } from '../tidy/sources.ts';
 import { blocks } from './markdown.ts';
 
 const test = suite('docs: library');
 
-const page = { path: 'docs/guide/library.md', text: read('docs/guide/library.md') };
+const [guide, reference] = ['guide', 'reference']
+  .map((directory) => `docs/${directory}/library.md`)
+  .map((path) => blocks({ path, text: read(path) }));
 const EXAMPLE = 'tests/docs/library-example.ts';
 
-test('the library guide shows the same code as the tested example', () => {
-  const [shown] = blocks(page).filter(({ language }) => language === 'ts');
-  assert.equal(shown.text, read(EXAMPLE).replace("'../../src/index.ts'", "'wavetank'"));
-});
+const shownOutput = (page: typeof guide) =>
+  page.find(({ comment }) => comment === 'output of the example')?.text;
 
-test('the example prints what the page says', async () => {
-  const [expected] = blocks(page).filter(({ comment }) => comment === 'output of the example');
+async function outputOf(load: () => Promise<unknown>): Promise<string> {
   const printed: string[] = [];
   const { log } = console;
   console.log = (line: string) => printed.push(line);
   try {
-    await import('./library-example.ts');
+    await load();
   } finally {
     console.log = log;
   }
-  assert.equal(`${printed.join('\n')}\n`, expected.text);
+  return `${printed.join('\n')}\n`;
+}
+
+test('the reference shows the same code as the tested example', () => {
+  const [shown] = reference.filter(({ language }) => language === 'ts');
+  assert.equal(shown.text, read(EXAMPLE).replace("'../../src/index.ts'", "'wavetank'"));
+});
+
+test('the example prints what the reference says', async () => {
+  assert.equal(await outputOf(() => import('./library-example.ts')), shownOutput(reference));
+});
+
+test("the guide's program prints what the guide says", async () => {
+  const [{ text }] = guide.filter(({ language }) => language === 'js');
+  const { path, remove } = temporaryFolder();
+  const file = join(path, 'program.mjs');
+  writeFileSync(file, text.replace('wavetank', pathToFileURL(join(ROOT, 'build/index.mjs')).href));
+  const printed = await outputOf(() => import(pathToFileURL(file).href));
+  remove();
+  assert.equal(printed, shownOutput(guide));
 });
 
 test.run();

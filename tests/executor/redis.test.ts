@@ -297,8 +297,8 @@ redisTest('a worker rejects invalid jobs and keeps running', async (redis) => {
   record(...reasons);
 });
 
-redisTest('the commands in many-machines.md work', async (redis) => {
-  const path = 'docs/guide/many-machines.md';
+redisTest('the commands in the guide to many machines work', async (redis) => {
+  const path = 'docs/guide/library.md';
   const lines = commands({ path, text: readFileSync(join(ROOT, path), 'utf8') });
   const here = lines
     .map(({ argv }) => argv.map((word) => word.replace(/^redis:.*6379$/, redis.url)))

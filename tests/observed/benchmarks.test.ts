@@ -62,7 +62,7 @@ test('85 % of the scored figures are within tolerance, and none gets worse', () 
     [line('case', 'figure', 'unit', 'simulated / real', 'scored'), ...rows.map(figureLine)],
     1,
   );
-  publish(new URL('../../docs/accuracy.md', FOLDER), 'benchmarks', WRITER, [
+  publish(new URL('README.md', FOLDER), 'benchmarks', WRITER, [
     line('case', 'figures', 'blind', 'current', 'counts', 'lowest ratio', 'highest ratio'),
     ...names.map((name) =>
       scoreLine(

@@ -6,7 +6,7 @@ import { measuredRows, type Repeated, repeated } from '../support/measured.ts';
 
 const test = twoLevelSuite('observed: block writes', { fullOnly: ['a cluster makes'] });
 const WRITER = 'tests/observed/block-writes.test.ts';
-const PAGE = new URL('../../docs/accuracy.md', import.meta.url);
+const PAGE = new URL('../../validation/disk/README.md', import.meta.url);
 /** The real client and machine add this much to a p99. */
 const NOISE_MS = 50;
 const rowsOf = (name: string) =>

@@ -62,7 +62,7 @@ test('an outcome that was predicted rightly stays right', () => {
     }),
   );
   const heads = '| series | case | real outcome | blind | current | peak GB, blind | current |';
-  assertNoWorse(new URL('../../docs/accuracy.md', FOLDER), 'overload', WRITER, [heads, ...lines]);
+  assertNoWorse(new URL('README.md', FOLDER), 'overload', WRITER, [heads, ...lines]);
 });
 
 test.run();

@@ -1,4 +1,4 @@
-/** The example of docs/guide/library.md, and what a plugin changes. */
+/** The example of docs/reference/library.md, and what a plugin changes. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createRun, type SchedulerPlugin } from '../../src/run/index.ts';

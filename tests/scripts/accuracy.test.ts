@@ -2,6 +2,8 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { errorRange, typicalError } from '../../scripts/error-words.ts';
 import { accuracyPages, ratiosOf } from '../../scripts/generate-accuracy.ts';
+import { partOf } from '../../scripts/page-part.ts';
+import { LIMITATIONS } from '../../src/analyze/notes/limitations.ts';
 import { ROOT, read } from '../tidy/sources.ts';
 
 const test = suite('scripts/generate-accuracy');
@@ -28,6 +30,18 @@ test('errors in words keep their direction and the worst miss', () => {
 
 test('the accuracy page and the README agree with the committed comparisons', () => {
   for (const [path, text] of accuracyPages(ROOT)) assert.equal(read(path), text, path);
+});
+
+test('each blind error of the limitations that has stored figures is the one in their score', () => {
+  const scores = partOf(read('docs/accuracy.md'), 'scores');
+  const { disk, memory, cpu, growth, rate, overload, benchmark } = LIMITATIONS;
+  for (const { section, blind } of [disk, memory, cpu, growth, rate, overload, benchmark]) {
+    const rows = scores.split('\n').filter((row) => row.includes(`#${section})`));
+    assert.ok(
+      rows.some((row) => row.endsWith(`| ${blind} |`)),
+      blind,
+    );
+  }
 });
 
 test.run();

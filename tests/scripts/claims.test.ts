@@ -67,9 +67,9 @@ test('rejects a claim without thresholds, an unknown claim and a missing conditi
   ]);
 });
 
-test('docs/reference/claims.md is as scripts/generate-claims.ts writes it.', () => {
+test('experiments/claims.md is as scripts/generate-claims.ts writes it.', () => {
   const io = nodeIo();
-  const page = readFileSync(join(io.packageRoot, 'docs/reference/claims.md'), 'utf8');
+  const page = readFileSync(join(io.packageRoot, 'experiments/claims.md'), 'utf8');
   assert.equal(page, claimsPage(io.packageRoot, io));
 });
 

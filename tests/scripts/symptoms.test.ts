@@ -75,9 +75,9 @@ test('rejects an unknown symptom and a symptom without a cause', () => {
   assert.deepEqual(symptomsOf(unknown).codes, ['WT1606', 'WT1605', 'WT1605', 'WT1605']);
 });
 
-test('docs/reference/symptoms.md is as scripts/generate-symptoms.ts writes it.', () => {
+test('experiments/symptoms.md is as scripts/generate-symptoms.ts writes it.', () => {
   const io = nodeIo();
-  const page = readFileSync(join(io.packageRoot, 'docs/reference/symptoms.md'), 'utf8');
+  const page = readFileSync(join(io.packageRoot, 'experiments/symptoms.md'), 'utf8');
   assert.equal(page, symptomsPage(io.packageRoot, io));
 });
 

@@ -4,9 +4,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { simulatedTable, withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { IS_FULL } from './level.ts';
 
-const MANUAL = new URL('../../docs/', import.meta.url);
-const PREDICTIONS = new URL('../../validation/predictions.md', import.meta.url);
-
 /** How much the error factor of a prediction may grow before the table must be regenerated. */
 const SLACK = 1.15;
 
@@ -58,7 +55,6 @@ export function publish(
 /**
  * Asserts that the stored table `name` has this header, as many rows, and no better predictions.
  * WAVETANK_UPDATE=1 with --full stores the table instead. `writer` is the path of the calling test.
- * The manual is only written: its predictions are stored in validation/predictions.md.
  * If the short run simulates only some rows, the first `keyColumns` cells identify each.
  */
 export function assertNoWorse(
@@ -68,11 +64,10 @@ export function assertNoWorse(
   table: readonly string[],
   keyColumns?: number,
 ): void {
-  const store = page.href.startsWith(MANUAL.href) ? PREDICTIONS : page;
-  for (const one of new Set([page, store])) publish(one, name, writer, table);
+  publish(page, name, writer, table);
   if (isUpdate()) return;
   const [heads, ...rows] = table;
-  const [storedHeads, , ...all] = simulatedTable(readFileSync(store, 'utf8'), name).split('\n');
+  const [storedHeads, , ...all] = simulatedTable(readFileSync(page, 'utf8'), name).split('\n');
   const stored = IS_FULL || keyColumns === undefined ? all : rowsLike(all, rows, keyColumns);
   const hint = `The table '${name}' changed. To store it: WAVETANK_UPDATE=1 npm test -- --full ${writer}`;
   assert.deepEqual([heads, rows.length], [storedHeads, stored.length], hint);

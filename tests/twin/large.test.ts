@@ -1,12 +1,14 @@
 /** Tests the rig for large clusters and wrong clocks, and replays its recordings. */
 import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { LIMITATIONS } from '../../src/analyze/notes/limitations.ts';
 import { differences, isWithin } from '../../validation/twin/compare.ts';
 import { program } from '../../validation/twin/etcd/programs.ts';
 import { PrivateClock } from '../../validation/twin/large/clock.ts';
 import { CRASH, clusterOf, draw } from '../../validation/twin/large/draw.ts';
 import { READY } from '../../validation/twin/large/figures.ts';
 import { neededBytes, refusals, scenarioRefusals } from '../../validation/twin/large/limits.ts';
+import { plannedNodes, planResults, SPEEDS } from '../../validation/twin/large/plans.ts';
 import { blindScore, instrumentRows } from '../../validation/twin/large/score.ts';
 import { LARGE } from '../../validation/twin/large/subject.ts';
 import { recordings } from '../../validation/twin/recordings.ts';
@@ -102,6 +104,30 @@ test('a burst and a restart of 400 nodes end as the real ones', () =>
 
 test('a restart of 5,000 nodes has only the published misses', () =>
   assertNoNewMiss(restartMisses('large/restart-5000'), [READY, 'lost leases']));
+
+test('the published blind score is that of the recorded draws', () => {
+  const rows = instrumentRows(all.get('large/instrument')!.real);
+  const scored = new Set(rows.filter((row) => row.isScored).map(({ name }) => name));
+  const drawn = [...all].filter(([name]) => name.startsWith('thousands-'));
+  const scores = drawn.map(([, recording]) => blindScore(recording, scored));
+  const ratios = scores.flatMap((one) => Object.values(one.ratios));
+  const counts = [
+    scores.filter(({ wrongOutcomes }) => wrongOutcomes.length === 0),
+    scores,
+    ratios.filter((ratio) => isWithin({ tier: 'amounts', ratio })),
+    ratios,
+  ].map(({ length }) => `${length}`);
+  assert.deepEqual(LIMITATIONS.nodes.blind.match(/\d+/g), counts);
+});
+
+test('a plan is no larger than one that survived, and no real restart failed below its limit', async () => {
+  const [speed] = SPEEDS;
+  const { plan, limit } = await plannedNodes(speed);
+  const runs = planResults().filter(({ cpuSpeed }) => cpuSpeed === speed);
+  assert.ok(runs.some(({ nodes, hasSurvived }) => hasSurvived && nodes >= plan));
+  assert.ok(runs.every(({ nodes, hasSurvived }) => hasSurvived || nodes > limit));
+  assert.ok(plan < limit);
+});
 
 test('wrong clocks have the real outcomes', () => {
   const clocks = [...all].filter(([name]) => name.startsWith('clock-'));

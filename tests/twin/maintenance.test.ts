@@ -10,8 +10,8 @@ import type { Observation } from '../../validation/twin/subject.ts';
 import { assertNoWorse } from '../support/accuracy-table.ts';
 import { measuredRows } from '../support/measured.ts';
 
-const PAGE = new URL('../../docs/accuracy.md', import.meta.url);
 const DATA = new URL('../../validation/twin/maintenance/', import.meta.url);
+const PAGE = new URL('README.md', DATA);
 const SEEDS = ['1', '2', '3'];
 
 const read = (file: string): string => readFileSync(new URL(file, DATA), 'utf8');

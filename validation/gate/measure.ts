@@ -4,7 +4,7 @@
  *
  *     npx tsx validation/gate/measure.ts [TRIALS] [CACHE]
  *
- * It adds the missing trials to trials.csv, then writes counts.csv and a part of docs/accuracy.md.
+ * It adds the missing trials to trials.csv, then writes counts.csv and a part of README.md.
  * Delete trials.csv to measure again. The directory CACHE keeps the runs, so that a changed gate
  * can judge them again. Empty it after a change to the template or the models.
  */
@@ -29,7 +29,7 @@ import type { ResultSet } from '../../src/study/index.ts';
 
 const TRIALS = 'validation/gate/trials.csv';
 const COUNTS = 'validation/gate/counts.csv';
-const PAGE = 'docs/accuracy.md';
+const PAGE = 'validation/gate/README.md';
 const CACHE = process.argv[3];
 const CHANGES: Readonly<Record<string, string>> = {
   'one more node': 'kubernetes.nodeGroups.worker.count=11',

@@ -1,5 +1,5 @@
 /**
- * Simulates the runs of published.yaml and writes a table of docs/accuracy.md.
+ * Simulates the runs of published.yaml and writes a table of README.md.
  *
  *   npx tsx validation/kubernetes/compare.ts
  */
@@ -71,7 +71,7 @@ const table = markdownTable(
   ['figure', 'source', 'published', 'simulated', 'ratio', 'fitted'],
   rows,
 );
-const page = new URL('../../docs/accuracy.md', import.meta.url);
+const page = new URL('README.md', import.meta.url);
 const writer = 'validation/kubernetes/compare.ts';
 const text = `\n${table.join('\n')}\n\n`;
 writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'kubernetes', writer, text));

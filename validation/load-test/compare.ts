@@ -37,13 +37,13 @@ const THREADS: Readonly<Record<string, string>> = {
   I: 'perf-tests#4264',
 };
 
-const writerOf = (page: string) =>
-  tableWriter(join(ROOT, page), 'validation/load-test/compare.ts', STORED_REVISION);
+const PAGE = join(FOLDER, 'README.md');
+const write = tableWriter(PAGE, 'validation/load-test/compare.ts', STORED_REVISION);
 const measured = readTable(FOLDER, 'measured');
 const current = (row: Row) => compared(row, `current-5000-${row.job}`);
 const score = (rows: readonly Row[]): string =>
   `${rows.filter((row) => current(row)?.isClose).length} of ${rows.length}`;
-writerOf('docs/accuracy.md')(
+write(
   'load test',
   ['figure', 'source', 'real', 'simulated', 'fitted'],
   [
@@ -58,7 +58,7 @@ writerOf('docs/accuracy.md')(
     ['of those not fitted', '', '', score(measured.filter(({ fitted }) => !fitted)), ''],
   ],
 );
-writerOf('validation/load-test/README.md')(
+write(
   'other figures',
   ['figure', 'source', 'real', 'blind', 'current, July'],
   readTable(FOLDER, 'published').map((row) => [

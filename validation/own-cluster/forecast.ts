@@ -1,6 +1,6 @@
 /**
  * Imports the smaller capture of each measured cluster, grows it to the size of the larger one, and
- * compares the two. Writes forecasts.csv and a table of docs/accuracy.md.
+ * compares the two. Writes forecasts.csv and a table of README.md.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -98,7 +98,7 @@ const columns = [
   'plan from metrics alone',
 ];
 writeFileSync(join(directory, 'forecasts.csv'), stringify([columns, ...rows]));
-const page = join(io.packageRoot, 'docs/accuracy.md');
+const page = join(directory, 'README.md');
 const headings = [...columns.slice(0, 3), 'blind', 'current', ...columns.slice(5)];
 const table = `\n${markdownTable(headings, rows).join('\n')}\n\n`;
 writeFileSync(

@@ -1,5 +1,5 @@
 /**
- * Simulates every public report of reports.csv and writes the table of docs/accuracy.md.
+ * Simulates every public report of reports.csv and writes the table of README.md.
  *
  *   npx tsx validation/reports/generate.ts
  */
@@ -97,6 +97,6 @@ An outcome matches if it happens.
 ${table.map((cells) => `| ${cells.join(' | ')} |`).join('\n')}
 
 `;
-const page = new URL('../../docs/accuracy.md', import.meta.url);
+const page = new URL('README.md', import.meta.url);
 const writer = 'validation/reports/generate.ts';
 writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'reports', writer, text));

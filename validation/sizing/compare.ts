@@ -1,5 +1,5 @@
 /**
- * Runs `size` under the load of each row of published.csv, and writes a table of docs/accuracy.md.
+ * Runs `size` under the load of each row of published.csv, and writes a table of README.md.
  *
  *   npx tsx validation/sizing/compare.ts
  */
@@ -38,6 +38,6 @@ const text = `
 ${lines.join('\n')}
 
 `;
-const page = new URL('../../docs/accuracy.md', import.meta.url);
+const page = new URL('README.md', import.meta.url);
 const writer = 'validation/sizing/compare.ts';
 writeFileSync(page, withSimulatedPart(readFileSync(page, 'utf8'), 'sizing', writer, text));

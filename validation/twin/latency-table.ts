@@ -8,7 +8,7 @@ import { recordings } from './recordings.ts';
 import { type Recording, replay, resolved } from './trial.ts';
 
 const TIERS = ['p50', 'p99'] as const;
-const PAGE = fileURLToPath(new URL('../../docs/accuracy.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('slow-disks.md', import.meta.url));
 
 type Ratio = Pick<Figure, 'tier' | 'ratio'>;
 

@@ -5,6 +5,7 @@ import { callGroupSize, hasProduction, isOpenEnded, type Scenario } from '../../
 import { nodeCount } from '../planning/scale-load.ts';
 import { subjectsOf } from '../subjects.ts';
 import { SUPPORTED_LIMITS } from '../supported-limits.ts';
+import { cautionOf, LIMITATIONS } from './limitations.ts';
 import type { Condition, ScenarioUse } from './model-notes.ts';
 
 /** From this node count on, a scenario is assumed to plan a real cluster, which has add-ons. */
@@ -16,10 +17,6 @@ const LARGE_BENCHMARK_NODES = 1000;
 
 const BARE_NODES =
   'The nodes run no DaemonSets or agents (CNI, logging). Real nodes cost several times more: set `kubernetes.production: true`.';
-
-/** The evidence is in validation/fleet. */
-const NO_MARGIN =
-  'Real API servers often use several times the simulated CPU and memory. Only `size` and `capacity` add a margin for that.';
 
 function hasBareNodes({ objects, agents, calibration }: KubernetesScenario): boolean {
   // A calibration covers whatever runs on the real nodes.
@@ -34,10 +31,8 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
   return [
     kwokCondition(kubernetes),
     {
-      kind: 'large-benchmark',
+      ...cautionOf(LIMITATIONS.benchmark, 'large-benchmark'),
       applies: isOpenEnded(scenario) && nodeCount(scenario) >= LARGE_BENCHMARK_NODES,
-      bias: 'optimistic',
-      text: 'In a real benchmark of 5,000 nodes, more requests were rejected and more watchers terminated than simulated. A pass here does not show that a real run passes.',
     },
     ...clusterConditions(kubernetes, nodeCount(scenario), use),
     ...componentConditions(kubernetes, scenario),
@@ -115,10 +110,8 @@ function clusterConditions(
       text: BARE_NODES,
     },
     {
-      kind: 'no-margin',
+      ...cautionOf(LIMITATIONS.cpu, 'no-margin'),
       applies: hasProduction(kubernetes) && kubernetes.calibration === undefined,
-      bias: 'optimistic',
-      text: NO_MARGIN,
     },
     {
       kind: 'kubernetes-costs',
@@ -139,10 +132,8 @@ function clusterConditions(
       text: 'On a busy control plane, real controllers merge more updates of a status or of endpoints, and send fewer of these writes.',
     },
     {
-      kind: 'many-nodes',
+      ...cautionOf(LIMITATIONS.nodes, 'many-nodes'),
       applies: nodes > SUPPORTED_LIMITS.nodes,
-      bias: 'optimistic',
-      text: 'Kubernetes supports up to 5,000 nodes. A larger real cluster can hit limits that are not modelled.',
     },
     {
       kind: 'heartbeat-cohorts',
@@ -176,17 +167,13 @@ function componentConditions(kubernetes: KubernetesScenario, scenario: Scenario)
       text: MODEL_OMISSIONS['contention-profiling'].text,
     },
     {
-      kind: 'large-lists',
+      ...cautionOf(LIMITATIONS.rate, 'large-lists'),
       applies: hasFrequentLists(kubernetes),
-      bias: 'optimistic',
-      text: 'Large LISTs delay writes more than simulated. One real core held about two thirds of the simulated LIST rate.',
     },
     {
-      kind: 'scheduler-throughput',
+      ...cautionOf(LIMITATIONS.scheduler, 'scheduler-throughput'),
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
       isMet: subjectsOf([scenario]).includes('scheduler'),
-      bias: 'optimistic',
-      text: 'Peak scheduler throughput can be too high. On scheduler_perf and on large hosts, real schedulers reached 35 to 120 % of it.',
     },
   ];
 }

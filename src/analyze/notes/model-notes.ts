@@ -10,6 +10,7 @@ import { isNodeCount } from '../planning/scale-load.ts';
 import type { ScenarioPoint } from '../summary.ts';
 import { gapText, importGaps } from './gap-notes.ts';
 import { kubernetesConditions } from './kubernetes-notes.ts';
+import { cautionOf, distanceCaution, LIMITATIONS, VALIDATED } from './limitations.ts';
 import type { Finding, NoteCode } from './note.ts';
 import { omissionFinding } from './omission-notes.ts';
 
@@ -36,22 +37,6 @@ export const NODES_WITHOUT_LOAD =
   'Pods and load do not grow with the added nodes. Use --grow or kubernetes.grow for that.';
 /** Beyond this multiple of the observed size, a calibration is weak evidence. */
 const EXTRAPOLATION_MAX = 5;
-
-const MS = 1e6;
-/** The settings that the measurements in validation/etcd and validation/twin cover. */
-const VALIDATED = {
-  version: /^3\.[456](\.|$)/,
-  members: [1, 3],
-  fsyncNs: 60 * MS,
-  peerRttNs: 220 * MS,
-  /** Large transfers were measured only this far apart. */
-  transferRttNs: 20 * MS,
-  valueBytes: 1024,
-  clients: 256,
-  watchers: 100,
-  heartbeatNs: 100 * MS,
-  electionNs: 1000 * MS,
-} as const;
 
 /** Loads from which the model underestimates the cost of TLS: validation/etcd/tls.md. */
 const BUSY = { clients: 16, ratePerSecond: 2000 } as const;
@@ -194,10 +179,8 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       text: 'etcd.tls is off. With TLS, real etcd needs up to twice the CPU time per request.',
     },
     {
-      kind: 'slow-fsync',
+      ...cautionOf(LIMITATIONS.disk, 'slow-fsync'),
       applies: disks.some((disk) => quantile(disk.fsync, 0.5) > VALIDATED.fsyncNs),
-      bias: 'optimistic',
-      text: 'The median fsync is above the validated 60 ms. In a compaction, a real p99 can be six times as high, and writes can time out.',
     },
     {
       kind: 'variable-fsync',
@@ -218,10 +201,9 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       text: 'The disk starts with full burst credits. A real disk that has spent them is slower.',
     },
     {
-      kind: 'distant-members',
+      ...cautionOf(LIMITATIONS.link, 'distant-members'),
       applies: votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > validatedRttNs),
-      bias: 'optimistic',
-      text: `A round trip is above the validated ${validatedRttNs / MS} ms. Real large transfers can be slower.`,
+      text: distanceCaution(validatedRttNs),
     },
     {
       kind: 'peer-bytes',
@@ -232,10 +214,8 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       text: 'Real etcd members sent 0.7 to 1.6 times the simulated bytes to their peers. That matters on a narrow link.',
     },
     {
-      kind: 'packet-loss',
+      ...cautionOf(LIMITATIONS.link, 'packet-loss'),
       applies: [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0),
-      bias: 'optimistic',
-      text: 'Packet loss was not validated. Real losses come in bursts, so stalls can be longer.',
     },
   ];
 }

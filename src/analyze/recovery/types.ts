@@ -35,7 +35,7 @@ export type Loop = {
     }
 );
 
-/** Worst first. docs/guide/recovery.md defines them. */
+/** Worst first. docs/reference/answers.md defines them. */
 export const RECOVERY_STATES = [
   'collapsed',
   'stuck',

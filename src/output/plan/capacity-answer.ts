@@ -114,7 +114,7 @@ function evidenceText(answer: CapacityAnswer): string {
   if (row.good === '') return '';
   const failovers = isConfirmed ? survivalText(plan?.failovers) : '';
   const runs = ladder
-    ? 'The plan has a margin for model error.'
+    ? 'The plan has a margin, but a real limit can differ by a factor of two.'
     : 'The last row comes from full runs.';
   return `${runs} ${failovers}`.trim();
 }

@@ -19,7 +19,10 @@ interface Row {
 }
 
 const USED_UP = 'margin and headroom are used up';
-const RESTART = { what: 'a restart of the API server fails', lift: 'more vCPUs, or three hosts' };
+const RESTART = {
+  what: 'a restart of the API server can fail',
+  lift: 'more vCPUs, or three hosts',
+};
 const HARDWARE: Partial<Record<PlanLimit['kind'], readonly [what: string, lift: string]>> = {
   cpu: ['the CPU is saturated', 'more vCPUs'],
   memory: ['out of memory', 'more memory'],

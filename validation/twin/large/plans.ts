@@ -9,6 +9,7 @@
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { findCapacity } from '../../../src/index.ts';
+import { markdownTable } from '../../../src/output/index.ts';
 import { addToBatch, recordings } from '../recordings.ts';
 import type { Observation } from '../subject.ts';
 import { resolved, trial } from '../trial.ts';
@@ -24,6 +25,16 @@ const BATCH = 'plan-large';
 const BEYOND = 1.5;
 const HORIZONS_S: Readonly<Record<Kind, number>> = { planned: 65, beyond: 185 };
 const HOST = { podsPerNode: 5, replicas: 1, fsync: '1ms' };
+
+export interface PlanResult {
+  readonly cpuSpeed: number;
+  readonly kind: string;
+  readonly nodes: number;
+  readonly hasSurvived: boolean;
+  readonly real: Observation;
+  /** What a full simulation predicted, by figure. */
+  readonly blind: Readonly<Record<string, string>>;
+}
 
 const planName = (cpuSpeed: number, kind: Kind): string => `${BATCH}-${cpuSpeed}-${kind}`;
 
@@ -53,23 +64,33 @@ async function measure(cpuSpeed: number, kind: Kind): Promise<void> {
   addToBatch(BATCH, (await trial(scenario, () => false)).recording);
 }
 
-/** What happened in a recorded run. */
-export function planResult(cpuSpeed: number, kind: Kind) {
-  const { scenario, real } = recordings().get(planName(cpuSpeed, kind))!;
-  const { kubernetes, horizonNs, warmupNs } = resolved(scenario);
-  const hasSurvived = survives(real[0], (horizonNs - warmupNs) / 1e9);
-  return { nodes: nodesOf(kubernetes!), hasSurvived, ...real[0] };
+/** The recorded runs, by speed and size. */
+export function planResults(): PlanResult[] {
+  const recorded = [...recordings()].filter(([name]) => name.startsWith(BATCH));
+  const results = recorded.map(([name, { scenario, real, blind = [] }]): PlanResult => {
+    const { hosts, kubernetes, horizonNs, warmupNs } = resolved(scenario);
+    return {
+      cpuSpeed: hosts[0].cpuSpeed ?? 1,
+      kind: name.slice(name.lastIndexOf('-') + 1),
+      nodes: nodesOf(kubernetes!),
+      hasSurvived: survives(real[0], (horizonNs - warmupNs) / 1e9),
+      real: real[0],
+      blind: Object.fromEntries(blind.map((one) => [one.name, one.simulated])),
+    };
+  });
+  return results.sort((a, b) => a.cpuSpeed - b.cpuSpeed || a.nodes - b.nodes);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  console.log('| speed | count | nodes | survives | ready, s | server exits | leases lost |');
-  console.log('|---|---|---|---|---|---|---|');
   for (const cpuSpeed of SPEEDS) {
-    for (const kind of KINDS) {
+    for (const kind of KINDS)
       if (!recordings().has(planName(cpuSpeed, kind))) await measure(cpuSpeed, kind);
-      const { nodes, hasSurvived, seconds, outcomes } = planResult(cpuSpeed, kind);
-      const result = [hasSurvived ? 'yes' : 'no', seconds[READY], outcomes[EXITS]];
-      console.log(`| ${[cpuSpeed, kind, nodes, ...result, outcomes['lost leases']].join(' | ')} |`);
-    }
   }
+  const heads = ['speed', 'count', 'nodes', 'survives', 'ready, s', 'server exits', 'lost leases'];
+  const rows = planResults().map(({ cpuSpeed, kind, nodes, hasSurvived, real, blind }) => [
+    ...[cpuSpeed, kind, nodes, hasSurvived ? 'yes' : 'no'].map(String),
+    `${real.seconds[READY]} (${blind[READY]})`,
+    ...[EXITS, 'lost leases'].map((name) => `${real.outcomes[name]} (${blind[name]})`),
+  ]);
+  console.log(markdownTable(heads, rows).join('\n'));
 }

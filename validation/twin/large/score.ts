@@ -79,6 +79,7 @@ function printBatch(prefix: string, rows: readonly InstrumentRow[]): void {
   const scored = new Set(rows.flatMap(({ name, isScored }) => (isScored ? name : [])));
   console.log('| scenario | wrong outcomes | figures within tolerance | ready, ratio | misses |');
   console.log('|---|---|---|---|---|');
+  const total = { within: 0, figures: 0 };
   for (const [name, recording] of recordings()) {
     if (!name.startsWith(prefix)) continue;
     const { wrongOutcomes, ratios } = blindScore(recording, scored);
@@ -86,10 +87,13 @@ function printBatch(prefix: string, rows: readonly InstrumentRow[]): void {
     const misses = all.flatMap(([figure, ratio]) =>
       isClose(ratio) ? [] : `${figure}: ${ratio.toFixed(2)}`,
     );
+    total.within += all.length - misses.length;
+    total.figures += all.length;
     const within = `${all.length - misses.length} of ${all.length}`;
     const cells = [name, wrongOutcomes.join(', '), within, ratios[READY]?.toFixed(2) ?? ''];
     console.log(`| ${cells.join(' | ')} | ${misses.join('; ')} |`);
   }
+  console.log(`| all | | ${total.within} of ${total.figures} | | |`);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
