@@ -165,7 +165,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   }
   const fault =
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
-  const read = forPlanning(fault ? (set) => withoutTriggers(written(set), fault) : written);
+  const read = forPlanning(fault ? withoutTriggers(written, fault) : written);
   const { uncertainty, samplesAlways, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const slos = impliedSlos(read([]));

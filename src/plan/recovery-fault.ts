@@ -38,10 +38,17 @@ export function recoveryFault(text: string, read: ReadScenario): Fault {
   return fault;
 }
 
-/** Keeps only the other faults that hold from the start, such as a host that is down. */
-export function withoutTriggers(scenario: Scenario, fault: Fault): Scenario {
-  const faults = scenario.faults.filter(({ name, atNs }) => atNs === 0 && name !== fault.name);
-  return { ...scenario, faults };
+/**
+ * Keeps only the file's other faults that hold from the start, such as a host that is down. A drill
+ * replaces all faults with its own, which stays.
+ */
+export function withoutTriggers(read: ReadScenario, fault: Fault): ReadScenario {
+  return (set) => {
+    const scenario = read(set);
+    if (set.some((assignment) => assignment.startsWith('faults='))) return scenario;
+    const faults = scenario.faults.filter(({ name, atNs }) => atNs === 0 && name !== fault.name);
+    return { ...scenario, faults };
+  };
 }
 
 /** The scenario with the fault, until `afterS` after its end. Thresholds play no part. */

@@ -1,0 +1,23 @@
+/** The faults that a search with `--recovers-from` keeps. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { drillsOf, needsRun } from '../../src/analyze/index.ts';
+import { drillSettings } from '../../src/assess/faults/drill.ts';
+import { recoveryFault, withoutTriggers } from '../../src/plan/recovery-fault.ts';
+import { readScenario } from '../../src/study/library.ts';
+import { TEXT } from './constructed.ts';
+
+const test = suite('plan: the fault of --recovers-from');
+
+test('the steady runs lose the trigger, and each drill keeps its own fault', () => {
+  const text = `${TEXT}faults: [{ name: crash, at: 5s, pause: etcd/all, for: 2s }]\n`;
+  const written = (set: readonly string[]) => readScenario(text, {}, set);
+  const read = withoutTriggers(written, recoveryFault('crash', written));
+  const steady = read([]);
+  assert.deepEqual(steady.faults, []);
+  const drills = drillsOf(steady).filter(needsRun);
+  assert.ok(drills.length >= 2);
+  for (const drill of drills) assert.equal(read(drillSettings(drill, 60, steady)).faults.length, 1);
+});
+
+test.run();
