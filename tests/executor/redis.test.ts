@@ -24,7 +24,7 @@ import { wordingOf } from '../support/wording.ts';
 import { hasRedis, makeCertificate, redisTests } from './redis-server.ts';
 
 const test = twoLevelSuite('executor: Redis', {
-  fullOnly: ['Redis restart', 'Redis is lost', 'Ctrl-C', 'many-machines.md'],
+  fullOnly: ['Redis restart', 'Redis is lost', 'Ctrl-C', 'guide to many machines'],
 });
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
 const { path: folder, remove } = temporaryFolder();
