@@ -1,4 +1,4 @@
-/** The library's entry point, safe in a browser. docs/reference/library.md documents these names. */
+/** The library's entry point, safe in a browser. docs/reference/library.md has these names. */
 
 export { isSuccess, Workers } from '../models/client-go/index.ts';
 export {
