@@ -1,6 +1,6 @@
 /**
  * The one loop over seeds, and the rule of `replications: auto` for when it ends.
- * docs/models/conditions.md describes the rule, and docs/accuracy.md compares it with five seeds.
+ * docs/models/conditions.md describes the rule.
  */
 import {
   estimateOf,

@@ -147,9 +147,11 @@ export class CapacityEstimate {
   /** Where the margin is used up, and where each limit is reached. */
   steps(): CapacityStep[] {
     const { range } = this.#question;
-    const step = (effect: CapacityStep['effect'], passes: (one: PlanLimit) => boolean) => {
-      const limitsAt = (nodes: number): readonly PlanLimit[] =>
-        effect === 'restart' ? this.growth.restartLimitsAt(nodes) : this.growth.limitsAt(nodes);
+    const step = (
+      effect: CapacityStep['effect'],
+      passes: (one: PlanLimit) => boolean,
+      limitsAt = (nodes: number) => this.growth.limitsAt(nodes),
+    ) => {
       const nodes = this.growth.largest(passes, limitsAt);
       if (nodes >= Math.max(STEP_NODES_MAX, this.nodesAt(range.high))) return [];
       const value = Math.max(0, this.#valueAt(nodes));
@@ -166,7 +168,8 @@ export class CapacityEstimate {
         limit.kind === 'disk' ? [] : step('full', below('required')),
       ].flat();
     });
-    const later = [...each, step('restart', holds)].flat().sort((a, b) => a.nodes - b.nodes);
+    const restart = step('restart', holds, (nodes) => this.growth.restartLimitsAt(nodes));
+    const later = [...each, restart].flat().sort((a, b) => a.nodes - b.nodes);
     return [step('margin', holds), later].flat();
   }
 

@@ -9,7 +9,7 @@ import { CRASH, clusterOf, draw } from '../../validation/twin/large/draw.ts';
 import { READY } from '../../validation/twin/large/figures.ts';
 import { neededBytes, refusals, scenarioRefusals } from '../../validation/twin/large/limits.ts';
 import { plannedNodes, planResults, SPEEDS } from '../../validation/twin/large/plans.ts';
-import { blindScore, instrumentRows } from '../../validation/twin/large/score.ts';
+import { blindScore, instrumentRows, scoredFigures } from '../../validation/twin/large/score.ts';
 import { LARGE } from '../../validation/twin/large/subject.ts';
 import { recordings } from '../../validation/twin/recordings.ts';
 import { subjectOf } from '../../validation/twin/subjects.ts';
@@ -106,8 +106,7 @@ test('a restart of 5,000 nodes has only the published misses', () =>
   assertNoNewMiss(restartMisses('large/restart-5000'), [READY, 'lost leases']));
 
 test('the published blind score is that of the recorded draws', () => {
-  const rows = instrumentRows(all.get('large/instrument')!.real);
-  const scored = new Set(rows.filter((row) => row.isScored).map(({ name }) => name));
+  const scored = scoredFigures(instrumentRows(all.get('large/instrument')!.real));
   const drawn = [...all].filter(([name]) => name.startsWith('thousands-'));
   const scores = drawn.map(([, recording]) => blindScore(recording, scored));
   const ratios = scores.flatMap((one) => Object.values(one.ratios));

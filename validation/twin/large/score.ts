@@ -39,6 +39,10 @@ export function instrumentRows(runs: readonly Observation[]): InstrumentRow[] {
   });
 }
 
+export function scoredFigures(rows: readonly InstrumentRow[]): Set<string> {
+  return new Set(rows.flatMap(({ name, isScored }) => (isScored ? name : [])));
+}
+
 export interface BlindScore {
   /** The outcomes that no seed had. */
   readonly wrongOutcomes: readonly string[];
@@ -76,7 +80,7 @@ function printInstrument(rows: readonly InstrumentRow[]): void {
 }
 
 function printBatch(prefix: string, rows: readonly InstrumentRow[]): void {
-  const scored = new Set(rows.flatMap(({ name, isScored }) => (isScored ? name : [])));
+  const scored = scoredFigures(rows);
   console.log('| scenario | wrong outcomes | figures within tolerance | ready, ratio | misses |');
   console.log('|---|---|---|---|---|');
   const total = { within: 0, figures: 0 };
