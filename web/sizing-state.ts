@@ -1,4 +1,5 @@
 /** The inputs of the sizing view, their URL fragment, and the command for the same cluster. */
+import { commandText } from '../engine/core/index.ts';
 import type { Profile, Provider } from '../src/plan/index.ts';
 
 export const NODES_MAX = 20_000;
@@ -90,8 +91,5 @@ export function sizeCommand(
     ...flag('--provider', provider),
     ...(isFile ? [] : podSettings(cluster).flatMap((setting) => flag('-s', setting))),
   ];
-  const quoted = words.map((word) =>
-    /[^\w=./-]/.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : word,
-  );
-  return `npx wavetank size ${quoted.join(' ')}`;
+  return commandText(['size', ...words]);
 }

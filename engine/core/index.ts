@@ -25,7 +25,7 @@ export { hashSeed, hashText } from './hash.ts';
 export * from './math.ts';
 export { type KeyIndex, OverlayMap } from './overlay-map.ts';
 export { permutation } from './permutation.ts';
-export { shellWord } from './shell-word.ts';
+export { commandText, shellWord } from './shell-word.ts';
 export {
   type EventHandler,
   type EventId,

@@ -2,3 +2,8 @@
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
+
+/** A wavetank command as it can be pasted into a POSIX shell. */
+export function commandText(words: readonly string[]): string {
+  return ['npx wavetank', ...words.map(shellWord)].join(' ');
+}

@@ -6,10 +6,10 @@ import type { ApiCall, FieldSelector } from './api.ts';
 import { type ResourceName, resourcesWith } from './kinds.ts';
 import { waitConditionOf } from './kubectl-conditions.ts';
 import {
-  type CommandLine,
   commandLineOf,
   flagDurationNs,
   IGNORED_FLAGS,
+  type KubectlLine,
   shellWords,
 } from './kubectl-flags.ts';
 import { hasKubectlOutline } from './kubectl-outline.ts';
@@ -162,7 +162,7 @@ function verbProblem([verb = '', first, ...others]: readonly string[]): string |
 }
 
 /** Checks how names, selectors and `--all` are combined (cli-runtime resource.Builder). */
-function choiceProblem({ words, flags }: CommandLine, targets: readonly KubectlTarget[]) {
+function choiceProblem({ words, flags }: KubectlLine, targets: readonly KubectlTarget[]) {
   const [verb] = words;
   const selects = Boolean(flags.get('selector') || flags.get('field-selector'));
   const isAll = flags.get('all') === 'true';
@@ -178,7 +178,7 @@ function choiceProblem({ words, flags }: CommandLine, targets: readonly KubectlT
   return needsName ? `kubectl ${verb} takes a resource and a name, -l or --all` : null;
 }
 
-function valueProblems({ words: [verb], flags }: CommandLine): (string | false)[] {
+function valueProblems({ words: [verb], flags }: KubectlLine): (string | false)[] {
   const text = (name: string) => flags.get(name) ?? '';
   const fields = parseFieldSelector(text('field-selector'));
   const isForced = text('force') === 'true';
@@ -207,7 +207,7 @@ function valueProblems({ words: [verb], flags }: CommandLine): (string | false)[
   ];
 }
 
-function approximationsOf({ words, flags }: CommandLine, targets: readonly KubectlTarget[]) {
+function approximationsOf({ words, flags }: KubectlLine, targets: readonly KubectlTarget[]) {
   const [verb, first] = words;
   const isSet = (name: string) => flags.get(name) === 'true';
   const fields = flags.get('field-selector') ?? '';
@@ -226,7 +226,7 @@ function approximationsOf({ words, flags }: CommandLine, targets: readonly Kubec
 }
 
 /** kubectl pkg/cmd/delete `Complete`: only `--force` deletes at once. */
-function graceNsOf({ words: [verb], flags }: CommandLine): number {
+function graceNsOf({ words: [verb], flags }: KubectlLine): number {
   const seconds = flags.get('now') === 'true' ? 1 : Number(flags.get('grace-period') ?? -1);
   if (verb === 'delete' && flags.get('force') === 'true') return Math.max(0, seconds) * 1e9;
   if (seconds < 0) return Number.NaN;
@@ -234,7 +234,7 @@ function graceNsOf({ words: [verb], flags }: CommandLine): number {
 }
 
 /** `kubectl wait` gives up after 30 s by default, checks once with 0, and waits a week below 0. */
-function timeoutNsOf({ words: [verb], flags }: CommandLine): number {
+function timeoutNsOf({ words: [verb], flags }: KubectlLine): number {
   const timeoutNs = flagDurationNs(flags.get('timeout') ?? (verb === 'wait' ? '30s' : '0'));
   if (verb !== 'wait') return timeoutNs || Number.POSITIVE_INFINITY;
   return timeoutNs < 0 ? 168 * 3600e9 : timeoutNs;
@@ -245,7 +245,7 @@ function selectorIn(text = ''): LabelSelector | undefined {
   return selector?.requirements.length ? selector : undefined;
 }
 
-function argumentsOf(line: CommandLine): KubectlArguments {
+function argumentsOf(line: KubectlLine): KubectlArguments {
   const { words, flags } = line;
   const equal = (selectorIn(flags.get('selector'))?.requirements ?? []).filter(
     ({ operator, values }) => operator === 'In' && values.length === 1,

@@ -108,7 +108,7 @@ const INSTEAD: readonly (readonly [flag: RegExp, hint: string])[] = [
 const TRUE = /^(1|t|T|true|True|TRUE)$/;
 const FALSE = /^(0|f|F|false|False|FALSE)$/;
 
-export interface CommandLine {
+export interface KubectlLine {
   /** The verb and the positional arguments. */
   readonly words: string[];
   /** Values by long name. The last occurrence wins, and booleans are 'true' or 'false'. */
@@ -163,7 +163,7 @@ function expectedOf({ type }: Flag, value: string): string | null {
 }
 
 /** Reads the flag in `word`, and takes its value from `rest` if it needs one. */
-function readFlag(word: string, rest: string[], line: CommandLine): void {
+function readFlag(word: string, rest: string[], line: KubectlLine): void {
   const isLong = word.startsWith('--');
   const written = isLong ? word.split('=')[0] : word.slice(0, 2);
   const flag = flagOf(written, line.words[0]);
@@ -185,8 +185,8 @@ function readFlag(word: string, rest: string[], line: CommandLine): void {
 }
 
 /** A leading 'kubectl' is optional. */
-export function commandLineOf(command: readonly string[]): CommandLine {
-  const line: CommandLine = { words: [], flags: new Map(), problems: [] };
+export function commandLineOf(command: readonly string[]): KubectlLine {
+  const line: KubectlLine = { words: [], flags: new Map(), problems: [] };
   const rest = command.slice(command[0] === 'kubectl' ? 1 : 0);
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word === '--') {

@@ -11,7 +11,7 @@ import {
 } from '../import/index.ts';
 import { type Answer, paragraphs, right, span, table } from '../output/index.ts';
 import { printable } from '../scenario/index.ts';
-import { quoteCommand } from './errors.ts';
+import { CommandLine } from './command-line.ts';
 
 const LEVELS: Readonly<Record<VerdictLevel, string>> = {
   good: 'good',
@@ -35,7 +35,7 @@ function trial(level: VerdictLevel, disk: string): string[] {
   return [
     level === 'good' ? '' : guidance,
     'Simulate it with your number of nodes:',
-    quoteCommand(['run', 'typical', '--nodes', '50', '-s', `disk=${disk}`]),
+    CommandLine.of('run', ['typical'], { nodes: 50, set: `disk=${disk}` }).text,
   ];
 }
 

@@ -1,4 +1,5 @@
 /** Defines a command's access to the outside world, so that tests can replace all of it. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -6,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
 import { type Interrupts, watchInterrupts } from '../host/index.ts';
 import type { Answer } from '../output/index.ts';
+import type { CommandLine } from './command-line.ts';
 import { EXIT } from './exit-codes.ts';
 
 export type TerminalColors = ReturnType<typeof pc.createColors>;
@@ -33,6 +35,8 @@ export interface Streams extends Io {
 
 /** What a command gets. It returns its result, and cannot print it. */
 export interface CommandIo extends Io {
+  /** What the user typed. */
+  readonly typed: () => CommandLine;
   /**
    * Shows the start of the answer, or raw text, before slow work. A terminal does not repeat it
    * when the answer follows. With another --output, it goes to standard error.

@@ -32,8 +32,8 @@ import {
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';
+import { CommandLine } from './command-line.ts';
 import { correctedSettings } from './corrected-settings.ts';
-import { quoteCommand } from './errors.ts';
 import { findPackageRoot, type Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 import { inItsLayer, readerBeside, recording } from './scenario-file.ts';
@@ -198,7 +198,7 @@ function pointToImport(
   if (!isManifest && !isPasted([kind])) return problems;
   const known = unusable(isManifest ? 'manifest' : kind, file);
   const message = `${known.message}, not a scenario`;
-  const convert = `convert it: ${quoteCommand(['import', file, '--out', 'cluster.yaml'])}`;
+  const convert = `convert it: ${CommandLine.of('import', [file], { out: 'cluster.yaml' }).text}`;
   const hint = isManifest ? convert : known.hint;
   return [{ ...problems[0], code: 'WT1016', message, hint, nearest: '', expected: '', found: '' }];
 }

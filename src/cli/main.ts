@@ -1,6 +1,9 @@
 /** Runs the command line: takes argv and returns an exit code. Tests call it in-process. */
+
 import { type Command, CommanderError } from 'commander';
-import { hidingPasswords, quoteCommand, reportError } from './errors.ts';
+import { CommandLine } from './command-line.ts';
+import { hidingCredentials } from './credentials.ts';
+import { reportError } from './errors.ts';
 import { EXIT } from './exit-codes.ts';
 import type { CommandIo, Streams } from './io.ts';
 import type { Finish } from './options.ts';
@@ -14,8 +17,11 @@ export async function main(
   onReply?: (reply: Reply) => void,
 ): Promise<number> {
   const commandLine = { words: argv };
-  const io = hidingPasswords({ ...given, commandLine }, argv);
+  const io = hidingCredentials({ ...given, commandLine }, argv);
   let program: Command | undefined;
+  const definitionOf = (name: string): Command | undefined =>
+    program?.commands.find((one) => [one.name(), ...one.aliases()].includes(name));
+  const typed = (): CommandLine => CommandLine.parse(argv, definitionOf(argv[0]));
   let printer: Printer | undefined;
   const early: CommandIo['early'] = (start) => printer?.early(start);
   let exitCode: number = EXIT.good;
@@ -28,7 +34,7 @@ export async function main(
     exitCode = reply.code ?? EXIT.good;
   };
   try {
-    program = await createProgram({ ...io, early }, finish, argv, io.out);
+    program = await createProgram({ ...io, early, typed }, finish, argv, io.out);
     // Help needs no renderer, so they load only when a command runs.
     program.hook('preAction', async (_, command) => {
       printer = new (await import('./reply.ts')).Printer(io, command.opts());
@@ -48,7 +54,7 @@ export async function main(
       commandLine.words = (await import('./corrected-flags.ts')).correctedFlags(argv, command);
     return error.exitCode === 0 ? EXIT.good : EXIT.usage;
   } finally {
-    const [typed, meant] = [argv, commandLine.words].map(quoteCommand);
-    if (meant !== typed) io.err(`Did you mean:\n  ${meant}\n`);
+    const meant = CommandLine.parse(commandLine.words, definitionOf(argv[0])).text;
+    if (meant !== typed().text) io.err(`Did you mean:\n  ${meant}\n`);
   }
 }

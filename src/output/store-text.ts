@@ -1,4 +1,5 @@
 /** Words the forecast of etcd's database: when it is full, of what, and what fixes it. */
+import { shellWord } from '../../engine/core/index.ts';
 import { FORECAST_SECONDS_MAX, type StoreForecast, type StoreLimit } from '../analyze/index.ts';
 import { ledBy, lines, type Paragraphs, paragraphs, type Section } from './answer.ts';
 import { grouped } from './cluster-lines.ts';
@@ -82,7 +83,7 @@ function fixTexts({ full, fix }: StoreForecast): string[] {
   );
   return [
     `${[...new Set(changes)].join(', ')}. The database then settles at ${sizeText(fix.settledBytes)}.`,
-    ...fix.changes.map(({ set }) => `-s ${set}`),
+    ...fix.changes.map(({ set }) => `-s ${shellWord(set)}`),
   ];
 }
 

@@ -1,4 +1,5 @@
 /** Holds the command and the library to what scripts/record-release.ts recorded of each release. */
+
 import * as assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -13,6 +14,7 @@ import {
   type Release,
 } from '../../scripts/releases/outcome.ts';
 import { type TemplateFacts, templateFacts } from '../../scripts/releases/templates.ts';
+import { CommandLine } from '../../src/cli/command-line.ts';
 import { createProgram } from '../../src/cli/program.ts';
 import { runsHash } from '../../src/cli/workbench/shards.ts';
 import * as library from '../../src/index.ts';
@@ -110,7 +112,7 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
     );
     const io = testIo({ out: () => undefined, signal: new AbortController().signal });
     const { commands } = await createProgram(
-      { ...io, early: () => undefined },
+      { ...io, early: () => undefined, typed: () => CommandLine.parse([]) },
       async () => undefined,
     );
     for (const [name, released] of Object.entries(flags)) {

@@ -2,8 +2,8 @@ import * as assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { CommandLine } from '../../src/cli/command-line.ts';
 import { COMMAND_GROUPS } from '../../src/cli/command-list.ts';
-import { quoteCommand } from '../../src/cli/errors.ts';
 import { EXIT_TEXT } from '../../src/cli/exit-codes.ts';
 import { wantsColor } from '../../src/cli/io.ts';
 import { formatDuration } from '../../src/cli/progress.ts';
@@ -105,7 +105,7 @@ test('uses colour only on a terminal, unless NO_COLOR or FORCE_COLOR overrides i
 
 test('printed commands are quoted for a POSIX shell', () => {
   assert.strictEqual(
-    quoteCommand(['run', 'my file.yaml', '-s', "name=it's", '--seed', 'a$b']),
+    CommandLine.of('run', ['my file.yaml'], { set: "name=it's", seed: 'a$b' }).text,
     "npx wavetank run 'my file.yaml' -s 'name=it'\\''s' --seed 'a$b'",
   );
 });

@@ -338,6 +338,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'cli-progress': ['src/cli/progress.ts'],
   commander: [
     'src/cli/benchmark/flags.ts',
+    'src/cli/command-line.ts',
     'src/cli/command-list.ts',
     'src/cli/commands/',
     'src/cli/corrected-flags.ts',

@@ -3,7 +3,7 @@ import { readTextFile, sizeOfFile, UserError } from '../../host/index.ts';
 import { type Diagnostic, keyOf, Redaction } from '../../import/index.ts';
 import { counted, span } from '../../output/index.ts';
 import { benchmarkOf, setsVariable, type TemplateValues, toolOf } from '../../scenario/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
@@ -31,7 +31,7 @@ export function isBenchmarkImport(
   files: readonly string[],
   { benchmarks }: TakesBenchmarks,
 ): boolean {
-  if (benchmarks?.words.length) return true;
+  if (benchmarks?.hasFlags) return true;
   if (files.length !== 1 || !/\.ya?ml$/.test(files[0]) || sizeOfFile(files[0]) === 0) return false;
   try {
     return toolOf(readTextFile(files[0], { bytesMax: CONFIG_BYTES_MAX, what: 'file' })) !== null;
@@ -93,5 +93,7 @@ export function importBenchmark(
   const { plan, files: read, given: variables } = benchmarkOf(loaded.points[0].scenario)!;
   const parts = `${counted(Object.keys(read).length, 'file')} and ${counted(Object.keys(variables).length, 'variable')}`;
   const verdict = span(`Imported a ${plan.tool} benchmark with ${parts}.`);
-  return { answers: [{ verdict, footer: `Wrote ${out}. Next: ${quoteCommand(['run', out])}` }] };
+  return {
+    answers: [{ verdict, footer: `Wrote ${out}. Next: ${CommandLine.of('run', [out]).text}` }],
+  };
 }

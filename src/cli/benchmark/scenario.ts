@@ -13,7 +13,7 @@ import {
   topLevelValues,
 } from '../../scenario/index.ts';
 import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
-import { flagsOf } from '../errors.ts';
+import { type FlagValues, flagsOf } from '../command-line.ts';
 import { findPackageRoot } from '../io.ts';
 import { readerBeside, readerOfLayers, type ScenarioFile } from '../scenario-file.ts';
 import { benchmarkError } from './error.ts';
@@ -97,20 +97,24 @@ export class Benchmarks {
     return this.#bundled.get(name)?.fits === false;
   }
 
-  /** The flags that are not about the cluster, for a command that repeats the run. */
-  get toolWords(): string[] {
+  /** The flags that are not about the cluster. */
+  get toolFlags(): FlagValues {
     const { userData, testoverrides, allowMissing, allowSkipped } = this.#flags;
-    return flagsOf({
+    return {
       'user-data': userData,
       testoverrides,
       'allow-missing': allowMissing,
       'allow-skipped': allowSkipped,
-    });
+    };
   }
 
-  get words(): string[] {
+  get clusterFlags(): FlagValues {
     const { over, nodes, profile } = this.#flags;
-    return [...flagsOf({ over, nodes, profile }), ...this.toolWords];
+    return { over, nodes, profile, ...this.toolFlags };
+  }
+
+  get hasFlags(): boolean {
+    return flagsOf(this.clusterFlags).length > 0;
   }
 
   /** What was assumed, as a line of text. Later calls return ''. */
@@ -122,12 +126,12 @@ export class Benchmarks {
   }
 
   /** Call it for a file that is not a configuration. */
-  refuseFlags(file: string, words?: readonly string[]): void {
+  refuseFlags(file: string, among?: FlagValues): void {
     const { over, profile } = this.#flags;
-    const [flag] = words ?? [...flagsOf({ over, profile }), ...this.toolWords];
+    const [flag] = flagsOf(among ?? { over, profile, ...this.toolFlags });
     if (flag === undefined) return;
     throw benchmarkError(
-      `${flag} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,
+      `--${flag.name} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,
       'A configuration has `jobs` or `steps`. To change a scenario, use -s path=value.',
     );
   }

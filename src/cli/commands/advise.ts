@@ -12,7 +12,7 @@ import {
   remedyHarms,
   remedyTrialOf,
 } from '../../study/index.ts';
-import { quoteCommand } from '../errors.ts';
+import type { CommandLine } from '../command-line.ts';
 import type { CommandIo } from '../io.ts';
 import { parseFile } from '../load.ts';
 import {
@@ -42,11 +42,17 @@ export interface AdviseCommandOptions {
 }
 
 /** Returns the `compare` command that reproduces the effect of one change. */
-function repeatOf(file: string, set: readonly string[], options: AdviseCommandOptions): string {
-  const setting = [file, ...options.set].join('@');
-  const seed = options.seed === undefined ? [] : ['--seed', options.seed];
-  const changed = [setting, ...set].join('@');
-  return quoteCommand(['compare', setting, changed, '--seeds', `${options.seeds}`, ...seed]);
+function comparing(
+  typed: CommandLine,
+  set: readonly string[],
+  options: AdviseCommandOptions,
+): string {
+  const before = [...typed.operands, ...options.set].join('@');
+  const after = [before, ...set].join('@');
+  return typed
+    .sameCluster('compare', [])
+    .as('compare', [before, after])
+    .with({ seeds: options.seeds }).text;
 }
 
 function adviseCommand(
@@ -60,9 +66,8 @@ function adviseCommand(
     const parse = (set: readonly string[]): ParseResult =>
       parseFile(file, { ...load, set: [...load.set, ...set], listsSettings: set.length === 0 });
     const diagnosis = await explainFirstRun(scenario, parse, study);
-    const settings = options.set.flatMap((text) => ['-s', text]);
-    const seed = options.seed === undefined ? [] : ['--seed', options.seed];
-    const firstRun = quoteCommand(['run', file, ...settings, ...seed, '--replications', '1']);
+    const typed = io.typed();
+    const firstRun = typed.sameCluster('run', options.set).with({ replications: 1 }).text;
     const remedy = remedyTrialOf(diagnosis);
     const harms = await remedyHarms(scenario, remedy, parse, study);
     const lead = diagnosis.trial && remedyAnswer(diagnosis, firstRun, harms);
@@ -72,12 +77,11 @@ function adviseCommand(
     const goals = await adviseOn(scenario, possible, options.uncertainty, study);
     const repeats = possible.map(({ change }) => [
       change.name,
-      repeatOf(file, change.set, options),
+      comparing(typed, change.set, options),
     ]);
-    const argv = ['advise', file, ...settings, '--seeds', `${options.seeds}`];
     const advice = {
       name: scenario.name,
-      command: quoteCommand([...argv, '--uncertainty', `${options.uncertainty}`]),
+      command: typed.repeated(options.set).text,
       seeds: options.seeds,
       samples: options.uncertainty,
       remedy,

@@ -26,10 +26,9 @@ import type { ResultSet, Study } from '../../study/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { flagsOf, quoteCommand } from '../errors.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo } from '../io.ts';
 import { refuseOtherGrowth } from '../node-count.ts';
 import {
   ALL_FORMATS,
@@ -48,7 +47,6 @@ import {
   estimatePrinter,
   PLAN_EXITS,
   type PlanFlags,
-  planFlags,
   planOptions,
   withPlanFlags,
 } from '../workbench/plan-flags.ts';
@@ -62,27 +60,6 @@ export interface CapacityCommandOptions
     PlanFlags {
   readonly vary?: string;
   readonly tier?: string;
-}
-
-function repeatOf(file: string, options: CapacityCommandOptions): string {
-  const { vary, varyAlso, search, scaleWorkload, tier, tolerance, uncertainty } = options;
-  const own = flagsOf({
-    vary,
-    'vary-also': varyAlso,
-    search: search === 'predict' ? undefined : search,
-    'scale-workload': scaleWorkload,
-    tier,
-    tolerance,
-    uncertainty: options.samplesAlways ? uncertainty : undefined,
-    'recovers-from': options.recoversFrom,
-  });
-  return quoteCommand([
-    'capacity',
-    file,
-    ...(options.benchmarks?.words ?? []),
-    ...own,
-    ...planFlags(options),
-  ]);
 }
 
 /** Collects the results of all tried values. The runs are stored, so none is simulated again. */
@@ -101,7 +78,7 @@ async function resultsOf(
 function capacityCommand(
   file: string,
   options: CapacityCommandOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const search = {
@@ -133,7 +110,7 @@ function capacityCommand(
     const files = writeAnswerFiles(options.out, csv, pictures);
     const scenario = scenarioAt(range.low);
     const { name } = scenario;
-    const command = repeatOf(file, shownOptions(options, [{ scenario }]));
+    const command = io.typed().repeated(shownOptions(options, [{ scenario }]).set).text;
     const plot = picture?.plot ?? [];
     const findings = { name, command, answers, plot, constants: knownConstants(), briefFor: files };
     const whole = { answer: capacityAnswer(findings), pictures, tables: [csv] };
@@ -153,7 +130,7 @@ function capacityCommand(
 
 const CAPACITY_FOLDER = 'results/capacity';
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   withBenchmarks(command)
     .description(
       'Finds the largest value of a parameter at which every threshold passes, and the bottleneck. ' +

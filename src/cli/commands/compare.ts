@@ -31,11 +31,10 @@ import {
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import type { Loaded } from '../load.ts';
 import {
   ALL_FORMATS,
@@ -82,17 +81,6 @@ function checkSelectors(texts: readonly string[]): void {
     path: '',
     hint: 'examples: wavetank_client_requests, wavetank_client_requests{op="put"}',
   });
-}
-
-function repeatOf(names: readonly string[], options: CompareCommandOptions): string {
-  const { set, seeds, seed, antithetic, uncertainty, gate } = options;
-  const flags = { s: set, seeds, seed, antithetic, uncertainty: uncertainty || undefined, gate };
-  return quoteCommand([
-    'compare',
-    ...names,
-    ...(options.benchmarks?.words ?? []),
-    ...flagsOf(flags),
-  ]);
 }
 
 /** Warns if the results come from different model revisions, which can itself cause differences. */
@@ -145,7 +133,7 @@ function withSameClients(
 async function compareCommand(
   names: readonly string[],
   options: CompareCommandOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   if (names.length < 2) {
     throw new UserError({
@@ -206,7 +194,7 @@ async function tell(
   sets: readonly ResultSet[],
   compared: readonly Compared[],
   options: CompareCommandOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   tellRevisions(sets, io);
   reportSizes(sets, io);
@@ -232,10 +220,11 @@ async function tell(
     options.out,
     tables.map((csv) => ({ name: csv.name, text: csv.chunks() })),
   );
+  const repeated = io.typed().repeated(options.set);
   const trying = (against: string, set: readonly string[]): string =>
     // A result directory takes no settings.
     sets[names.indexOf(against)].command === ''
-      ? repeatOf([against, [against, ...set].join('@')], { ...options, gate: [] })
+      ? repeated.as('compare', [against, [against, ...set].join('@')]).without(['gate']).text
       : '';
   const answer = comparisonAnswer(found, { ...options, trying });
   const status = exitStatusOf(found.gates.map(({ verdict }) => verdict));
@@ -250,14 +239,14 @@ async function tell(
     csv: () => pointsCsv(allOf(sets)),
   };
   return withExtras(reply, options, ({ exportStudy }) => {
-    const set = { ...allOf(sets), command: repeatOf(names, options) };
+    const set = { ...allOf(sets), command: repeated.as('compare', names).text };
     return exportStudy({ answer, pictures: [], tables }, set, options, io);
   });
 }
 
 const COMPARE_FOLDER = 'results/compare';
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   withBenchmarks(command)
     .description(
       'Compares the first scenario with each of the others in paired runs (same seeds). ' +

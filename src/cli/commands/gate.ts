@@ -18,7 +18,8 @@ import { PROFILES } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
-import { flagsOf, InvalidScenario, quoteCommand, reportError } from '../errors.ts';
+import type { CommandLine } from '../command-line.ts';
+import { InvalidScenario, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
 import { isBenchmarkSide, onCluster } from '../gate/benchmark-sides.ts';
@@ -35,7 +36,7 @@ import {
 } from '../gate/reports.ts';
 import { readSide, readSideAt, type Side } from '../gate/sides.ts';
 import { GateSimulation, type SimulationFlags } from '../gate/simulation.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import {
   collect,
   detailsOption,
@@ -121,21 +122,9 @@ function isProposal(
   });
 }
 
-function repeatOf(paths: readonly string[], options: GateCommandOptions): string {
-  const { baseline, baseRef, over, nodes, profile, thresholds, seeds, seed, set } = options;
-  const flags = { baseline, 'base-ref': baseRef, over, nodes, profile, thresholds, seeds, seed };
-  const { cluster, skipCluster, exclude, fetchCharts } = options;
-  const selection = { cluster, 'skip-cluster': skipCluster, exclude, 'fetch-charts': fetchCharts };
-  return quoteCommand([
-    'gate',
-    ...paths,
-    ...flagsOf({ ...flags, ...selection, s: set }),
-    ...(options.benchmarks?.toolWords ?? []),
-  ]);
-}
-
 async function judged(
   paths: readonly string[],
+  typed: CommandLine,
   options: GateCommandOptions,
   simulation: GateSimulation,
   io: Io,
@@ -159,7 +148,7 @@ async function judged(
       io,
     );
   }
-  if (options.over.length === 0) benchmarks?.refuseFlags(head.name, benchmarks.toolWords);
+  if (options.over.length === 0) benchmarks?.refuseFlags(head.name, benchmarks.toolFlags);
   if (!isProposal(head, base, options, io))
     return judgeAsWritten(head, base, options, simulation, io);
   if (typeof base === 'string') {
@@ -182,7 +171,7 @@ async function judged(
     await simulation.write(
       [standard.after],
       [standard.before],
-      repeatOf(paths, shownOptions(options, [standard.after])),
+      typed.repeated(shownOptions(options, [standard.after]).set).text,
     );
   const isRefused =
     options.strict && report.proposal?.unjudged.length && gateStatus(report) === EXIT.good;
@@ -195,7 +184,7 @@ async function judged(
 async function gateCommand(
   paths: readonly string[],
   given: GateCommandOptions,
-  plain: Io,
+  plain: CommandIo,
 ): Promise<CommandOutcome> {
   const log = new ErrorLog(
     plain,
@@ -209,7 +198,7 @@ async function gateCommand(
     const tolerances = given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES);
     const needsDurations = (given.benchmark ?? given.bencher) !== undefined;
     const options = { ...given, tolerances, needsDurations };
-    const report = await judged(paths, options, simulation, io);
+    const report = await judged(paths, plain.typed(), options, simulation, io);
     writeReports(report, options);
     return {
       code: gateStatus(report),
@@ -265,7 +254,7 @@ function withSides(command: Command): Command {
     .option('--strict', 'exit with 98 if any change is not judged');
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   withBenchmarks(withRendering(withSides(command)))
     .description(
       'Judges a change against a baseline. Renders what a repository deploys (Flux, Argo CD, ' +

@@ -14,7 +14,8 @@ import { isInside } from '../../repository/index.ts';
 import { printable } from '../../scenario/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { importBenchmark, isBenchmarkImport } from '../benchmark/import.ts';
-import { Interrupted, quoteCommand } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
+import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf, manifestFiles } from '../inputs.ts';
 import type { Io } from '../io.ts';
@@ -31,7 +32,7 @@ import {
   fetchSources,
   loadObservation,
   type SourceOptions,
-  sourceWords,
+  sourceLine,
 } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
 import { withSource } from '../observed/source-options.ts';
@@ -100,17 +101,13 @@ function printSaved(
   io: Io,
 ): void {
   const { last, elapsed, label } = options;
-  const forFiles = [
-    ...sourceWords([], { last, elapsed, label }),
-    ...(options.partial ? ['--partial'] : []),
-  ];
-  const again = quoteCommand([
-    'import',
-    directory,
-    ...files,
-    ...(files.length > 0 ? forFiles : []),
-  ]);
-  io.err(`import: saved the capture. To import it again: ${again}\n`);
+  const again =
+    files.length > 0
+      ? sourceLine('import', [directory, ...files], [], { last, elapsed, label }).with({
+          partial: options.partial,
+        })
+      : CommandLine.of('import', [directory]);
+  io.err(`import: saved the capture. To import it again: ${again.text}\n`);
   if (files.length === 0) return;
   const message = `--save did not copy ${listed(files)}, as your own files can hold credentials`;
   const hint = `Without them, ${directory} gives another scenario.`;
@@ -184,7 +181,8 @@ export async function importCommand(
   const { out, fromPrometheus = [] } = options;
   if (out !== '-') refuseOtherFiles(out, 'Scenario');
   if (isBenchmarkImport(files, options)) return importBenchmark(files, options, io);
-  if (options.set?.length) options.benchmarks?.refuseFlags(files[0] ?? 'the cluster', ['--set']);
+  if (options.set?.length)
+    options.benchmarks?.refuseFlags(files[0] ?? 'the cluster', { set: true });
   const name = options.name ?? (basename(out).replace(/\.ya?ml$|^-$/, '') || 'imported');
   if (options.save !== undefined) checkSavable(options.save);
   const inputs = await readInputs(files, name, options, io).catch((error) => {
@@ -216,10 +214,13 @@ export async function importCommand(
   if (fitted === null) return refuse();
   if (out === '-') return { ...importReply(dump, fitted), raw: fitted.text, isAside: true };
   writeWithBackup(out, fitted.text, io);
-  const next = fitted.draft.nodes > 0 ? ['size', out, '--grow', '3'] : ['run', out];
-  const compare = quoteCommand(['compare-cluster', out, ...sourceWords(fromPrometheus, options)]);
+  const next =
+    fitted.draft.nodes > 0
+      ? CommandLine.of('size', [out], { grow: 3 })
+      : CommandLine.of('run', [out]);
+  const compare = sourceLine('compare-cluster', [out], fromPrometheus, options).text;
   return importReply(dump, fitted, [
-    `Wrote ${out}. Next: ${quoteCommand(next)}`,
+    `Wrote ${out}. Next: ${next.text}`,
     fromPrometheus.length > 0 ? `To check its accuracy: ${compare}` : '',
   ]);
 }

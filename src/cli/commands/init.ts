@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { createTextFile } from '../../host/index.ts';
 import { span } from '../../output/index.ts';
 import { initTemplate, type TemplateName } from '../../scenario/index.ts';
-import { quoteCommand } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 import type { Reply } from '../reply.ts';
@@ -12,7 +12,9 @@ import type { Reply } from '../reply.ts';
 function initCommand(file: string, template: TemplateName): Reply {
   if (file === '-') return { raw: initTemplate(template) };
   createTextFile(file, initTemplate(template));
-  return { answers: [{ verdict: span(`Wrote ${file}. Next: ${quoteCommand(['run', file])}`) }] };
+  return {
+    answers: [{ verdict: span(`Wrote ${file}. Next: ${CommandLine.of('run', [file]).text}`) }],
+  };
 }
 
 export function define(command: Command, _: Io, finish: Finish): void {

@@ -122,7 +122,7 @@ async function mergeCommand(
     if (!isSameOrigin(first, THIS_VERSION)) {
       io.err(`wavetank: these are results of ${originText(first)}, which simulated the shards\n`);
     }
-    const command = sweepCommandLine(first.file, first.plan);
+    const command = sweepCommandLine(first.file, first.plan).text;
     const given = { loaded, folder, store, keys, command, interrupted: false };
     const wallMs = progress.elapsedMs();
     const { summary, replyTo } = finishSweep({ ...given, files: options.files, wallMs }, io);

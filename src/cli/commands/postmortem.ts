@@ -35,9 +35,9 @@ import {
 } from '../../output/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { InvalidScenario, quoteCommand } from '../errors.ts';
+import { InvalidScenario } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
 import { loadObservation, type SourceOptions } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
@@ -75,7 +75,7 @@ const SHOWN_LOG = 0.4;
 async function postmortemCommand(
   given: string | undefined,
   options: PostmortemOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   if (given === undefined) refuseOtherFiles(options.out, 'Scenario');
   const observation = await loadObservation(
@@ -103,7 +103,7 @@ async function postmortemCommand(
     };
     const when = `${times.from} to ${times.to}, ${Math.round(incident.to - incident.from)} s`;
     const repeat = (fit: IncidentFit): string =>
-      quoteCommand(['run', file, ...simulator.settings(fit).flatMap((setting) => ['-s', setting])]);
+      io.typed().sameCluster('run', simulator.settings(fit)).as('run', [file]).text;
     return {
       code: CODES[found.verdict],
       answers: [postmortemAnswer(found, when, repeat)],
@@ -317,7 +317,7 @@ function timeRange(text: string): [number, number] {
   throw new InvalidArgumentError('Expected two times, FROM..TO.');
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'Simulates candidate faults at several severities and ranks them by how much of the ' +

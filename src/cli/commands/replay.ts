@@ -22,7 +22,6 @@ import {
   type Scenario,
   userOf,
 } from '../../scenario/index.ts';
-import { flagsOf, quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf } from '../inputs.ts';
 import type { CommandIo, Io } from '../io.ts';
@@ -104,7 +103,7 @@ async function replayCommand(
   const [{ horizonNs, warmupNs }] = loaded.points.map(({ scenario }) => scenario);
   const late = trace.pods.filter(({ atNs }) => warmupNs + atNs >= horizonNs).length;
   if (late > 0) io.err(`  ${late} pods arrive after the horizon and are not created\n`);
-  const command = repeatCommand(given ?? files.trace, options);
+  const command = io.typed().repeated(options.set).without(['minimal']).text;
   const ran = await runLoaded(withTrace(loaded, trace), command, options, io);
   const { results = [] } = ran;
   const replays = results.map((result) => replayOutcome(result, trace));
@@ -250,23 +249,6 @@ function countsText({ counts, pods, loads }: Trace): string {
   return [`${rows} rows, ${used} used: ${pods.length} pods, ${loads.length} loads`, ...left].join(
     '\n  ',
   );
-}
-
-function repeatCommand(trace: string, options: ReplayCommandOptions): string {
-  const { nodes, scenario, window, timeScale, scale, set, seed, replications } = options;
-  const ends = window?.map((ns) => (Number.isFinite(ns) ? `${ns / NS_PER_S}s` : ''));
-  const flags = flagsOf({
-    nodes,
-    scenario,
-    window: ends?.join('..'),
-    'time-scale': timeScale !== 1 && timeScale,
-    scale: scale !== 1 && scale,
-    'arrivals-only': options.arrivalsOnly,
-    s: set,
-    seed,
-    replications,
-  });
-  return quoteCommand(['replay', trace, ...flags]);
 }
 
 /** Parses a range such as '1h..2h' into ns. Either end may be omitted. */

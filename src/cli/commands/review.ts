@@ -15,8 +15,9 @@ import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type ReadWith, type Reviewed, review } from '../../study/index.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { flagsOf, InvalidScenario, quoteCommand } from '../errors.ts';
-import type { Io } from '../io.ts';
+import type { CommandLine } from '../command-line.ts';
+import { InvalidScenario } from '../errors.ts';
+import type { CommandIo } from '../io.ts';
 import { loadScenario, parseFile } from '../load.ts';
 import {
   detailsOption,
@@ -56,28 +57,17 @@ function lastOfEach(set: readonly string[]): string[] {
 function findingsOf(
   name: string,
   { drills = [], faults, fewer, recoveries = [], ...rest }: Reviewed,
-  file: string,
+  typed: CommandLine,
   options: ReviewCommandOptions,
 ): ReviewFindings {
-  const words = (set: readonly string[], seed = options.seed): string[] => [
-    file,
-    ...(options.benchmarks?.words ?? []),
-    ...lastOfEach([...options.set, ...set]).flatMap((text) => ['-s', text]),
-    ...flagsOf({ seed }),
-  ];
-  const repeat = (set: readonly string[], seed?: string): string =>
-    quoteCommand(['run', ...words(set, seed), '--replications', '1']);
+  const repeat = (set: readonly string[], seed = options.seed): string =>
+    typed.sameCluster('run', lastOfEach([...options.set, ...set])).with({ seed, replications: 1 })
+      .text;
   const mendedSeconds = options.recoveryTimeNs / 1e9;
-  const own = flagsOf({
-    'recovery-time': `${mendedSeconds}s`,
-    scope: options.scope,
-    roll: options.roll,
-    try: options.try,
-    'no-try': options.try === false,
-  });
+  const reruns = { try: options.try, 'no-try': options.try === false };
   return {
     name,
-    command: quoteCommand(['review', ...words([]), ...own]),
+    command: typed.repeated(options.set).with(reruns).text,
     mendedSeconds,
     drills: drills.map((one) => ({ ...one, repeat: one.set && repeat(one.set, one.seed) })),
     faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
@@ -90,7 +80,7 @@ function findingsOf(
 function reviewCommand(
   file: string,
   options: ReviewCommandOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   return studyIn(options, io, async (study) => {
     const { set, seed, recoveryTimeNs, roll, benchmarks, out } = options;
@@ -115,7 +105,7 @@ function reviewCommand(
     const findings = findingsOf(
       scenario.name,
       await review(scenario, choices, study),
-      file,
+      io.typed(),
       options,
     );
     const pictures = (findings.drills ?? []).flatMap(({ drill, timeline }) => {
@@ -132,7 +122,7 @@ function reviewCommand(
   });
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   const recoveryTime = (flag: string): Option => {
     const option = new Option(`${flag} <duration>`, 'time until a lasting failure is repaired');
     option.attributeName = () => 'recoveryTimeNs';

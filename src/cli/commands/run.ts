@@ -20,7 +20,6 @@ import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
-import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -54,12 +53,7 @@ import {
 import { type Runner, withRunner } from '../runner.ts';
 import { withEnoughTime } from '../workbench/lasting.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
-import {
-  type UntilOptions,
-  untilArguments,
-  untilDecided,
-  withAutoDecided,
-} from '../workbench/stopping-rule.ts';
+import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
 import { storeAnswer } from '../workbench/stored-answer.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
@@ -111,19 +105,6 @@ export function checkFileNames(names: readonly string[]): void {
     path: '',
     hint: `valid names: ${known.join(', ')}`,
   });
-}
-
-/** Returns the command for manifest.json. It has only the options that affect the results. */
-function repeatCommand(file: string, options: RunCommandOptions, isAuto: boolean): string {
-  const argv = ['run', file, ...(options.benchmarks?.words ?? [])];
-  for (const assignment of options.set) argv.push('-s', assignment);
-  if (options.seed !== undefined) argv.push('--seed', options.seed);
-  if (options.replications !== undefined) argv.push('--replications', `${options.replications}`);
-  if (options.antithetic) argv.push('--antithetic');
-  argv.push(...untilArguments(options));
-  if (options.quick) argv.push('--quick');
-  if (options.minimal && isAuto) argv.push('--minimal');
-  return quoteCommand(argv);
 }
 
 async function simulate(
@@ -230,7 +211,11 @@ async function runCommand(
     io,
   );
   const isAuto = loaded.points.some(({ scenario }) => scenario.addsSeeds);
-  const command = repeatCommand(file, shownOptions(options, loaded.points), isAuto);
+  // --minimal changes the results only through the number of seeds.
+  const command = io
+    .typed()
+    .repeated(shownOptions(options, loaded.points).set)
+    .with({ minimal: options.minimal && isAuto }).text;
   return runLoaded(loaded, command, options, io);
 }
 

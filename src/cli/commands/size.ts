@@ -26,11 +26,11 @@ import {
 } from '../../plan/index.ts';
 import { initTemplate } from '../../scenario/index.ts';
 import type { ReadScenario } from '../../study/index.ts';
+import { CommandLine } from '../command-line.ts';
 import { runInsteadOfSize, setsHosts } from '../corrected-flags.ts';
-import { flagsOf, quoteCommand } from '../errors.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo } from '../io.ts';
 import {
   examples,
   type Finish,
@@ -46,7 +46,6 @@ import {
   estimatePrinter,
   PLAN_EXITS,
   type PlanFlags,
-  planFlags,
   planOptions,
   withPlanFlags,
 } from '../workbench/plan-flags.ts';
@@ -60,15 +59,12 @@ export interface SizeCommandOptions extends WorkbenchOptions, PlanFlags, ExtraOu
   readonly hosts?: string;
 }
 
-function repeatOf(file: string | undefined, options: SizeCommandOptions): string {
-  const { nodes, profile, hosts } = options;
-  const pods = options.pods && `${options.pods.count}${options.pods.isPerNode ? '/node' : ''}`;
-  const own = flagsOf({ nodes: nodes?.join(), pods, profile, hosts });
-  return quoteCommand(['size', ...(file ? [file] : []), ...own, ...planFlags(options)]);
-}
-
 /** One reader for each cluster size. */
-function readersOf(file: string | undefined, options: SizeCommandOptions, io: Io): ReadScenario[] {
+function readersOf(
+  file: string | undefined,
+  options: SizeCommandOptions,
+  io: CommandIo,
+): ReadScenario[] {
   const { nodes, pods, profile, set } = options;
   const filled = (read: ReadScenario) => (pods ? withPods(pods, read, file === undefined) : read);
   if (file !== undefined) {
@@ -86,10 +82,10 @@ function readersOf(file: string | undefined, options: SizeCommandOptions, io: Io
 }
 
 /** A plan would replace these settings in silence. */
-function refuseGivenHosts(set: readonly string[], { commandLine }: Io): void {
+function refuseGivenHosts(set: readonly string[], { commandLine }: CommandIo): void {
   const given = set.find(setsHosts);
   if (given === undefined) return;
-  const toCheck = `To check these: ${quoteCommand(runInsteadOfSize(commandLine?.words ?? []))}`;
+  const toCheck = `To check these: ${CommandLine.parse(runInsteadOfSize(commandLine?.words ?? [])).text}`;
   throw new UserError({
     code: 'WT8041',
     message: `size chooses the hosts and their disks, so it does not take ${given}`,
@@ -101,7 +97,7 @@ function refuseGivenHosts(set: readonly string[], { commandLine }: Io): void {
 function sizeCommand(
   file: string | undefined,
   options: SizeCommandOptions,
-  io: Io,
+  io: CommandIo,
 ): Promise<CommandOutcome> {
   if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false) {
     throw new UserError({
@@ -113,7 +109,7 @@ function sizeCommand(
   }
   refuseGivenHosts(options.set, io);
   return studyIn(options, io, async (study) => {
-    const command = repeatOf(file, options);
+    const command = io.typed().repeated(options.set).text;
     const plan = {
       ...planOptions(options, study),
       hosts: Number(options.hosts) || undefined,
@@ -152,7 +148,7 @@ function nodeCounts(text: string): number[] {
   return [...new Set(text.split(',').map((one) => integerBetween(1, NODES_MAX)(one.trim())))];
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'Finds the smallest control-plane hosts that meet the thresholds with one host down and ' +

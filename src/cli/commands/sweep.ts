@@ -39,12 +39,7 @@ import { type Runner, withRunner } from '../runner.ts';
 import { withEnoughTime } from '../workbench/lasting.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
-import {
-  type UntilOptions,
-  untilArguments,
-  untilDecided,
-  withAutoDecided,
-} from '../workbench/stopping-rule.ts';
+import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
 import { storeAnswer } from '../workbench/stored-answer.ts';
 import {
   loadSweep,
@@ -110,11 +105,11 @@ async function simulate(
   // The runs that decided the number of seeds were stored just now.
   const reused = Math.min(ran.reused, keysOf(plans).filter((key) => earlier.has(key)).length);
   tellReused(reused, plans.length, io);
-  const command = sweepCommandLine(
-    file,
-    { ...options, set: shown.of(options.set) },
-    untilArguments(options),
-  );
+  // `merge` builds the same command from its shards, so that the files are equal.
+  const command = sweepCommandLine(file, { ...options, set: shown.of(options.set) }).with({
+    until: options.until?.text,
+    'seeds-max': options.until && options.seedsMax,
+  }).text;
   const given = { loaded, folder, store, command, interrupted };
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.

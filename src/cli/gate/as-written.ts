@@ -19,7 +19,8 @@ import { type ResultSet, simulatedSet, summarizeSet } from '../../study/index.ts
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { Benchmarks } from '../benchmark/scenario.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
-import { flagsOf, InvalidScenario, quoteCommand } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
+import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { loadScenario, printProblems } from '../load.ts';
 import { readResults } from '../workbench/result-set.ts';
@@ -52,12 +53,12 @@ async function resultsOf(
       ? [{ axes: {}, scenario }]
       : [];
   const points = written.map((point) => ({ ...point, scenario: withSeeds(point.scenario, seeds) }));
-  const command = quoteCommand([
-    'run',
-    side.name,
-    ...(side.variables ? (benchmarks?.words ?? []) : []),
-    ...flagsOf({ s: shownOptions(flags, points).set, seed, replications: seeds }),
-  ]);
+  const command = CommandLine.of('run', [side.name], {
+    ...(side.variables && benchmarks?.clusterFlags),
+    set: shownOptions(flags, points).set,
+    seed,
+    replications: seeds,
+  }).text;
   return { ...(await simulatedSet({ name: side.name, points }, simulation)), command };
 }
 

@@ -19,8 +19,7 @@ export function isBenchmarkSide(side: Side, io: Io): boolean {
 
 /** Each side keeps its own templates. `path` is its file, without a git ref. */
 export function onCluster(side: Side, path: string, benchmarks: Benchmarks, io: Io): Side {
-  if (side.kind !== 'scenario' || (toolOf(side.text) === null && benchmarks.words.length === 0))
-    return side;
+  if (side.kind !== 'scenario' || (toolOf(side.text) === null && !benchmarks.hasFlags)) return side;
   const composed = benchmarks.compose(side, path);
   printProblems(composed.problems, io);
   if (composed.problems.length > 0) throw new InvalidScenario();

@@ -1,7 +1,7 @@
 /** Keeps what a gate prints on standard error, so that the reports of CI show its errors too. */
 import { stripVTControlCharacters } from 'node:util';
 import { errorMarkdown } from '../../gate/index.ts';
-import { hidingPasswords } from '../errors.ts';
+import { hidingCredentials } from '../credentials.ts';
 import type { Io } from '../io.ts';
 
 const LINES_MAX = 40;
@@ -16,7 +16,7 @@ export class ErrorLog {
       // GitHub's runner reads these as commands, also in a file name.
       io.err(isOnGithub ? text.replaceAll('##[', '## [').replace(/^(\s*):(?=:)/gm, '$1: ') : text);
     };
-    this.io = hidingPasswords({ ...io, err }, words);
+    this.io = hidingCredentials({ ...io, err }, words);
   }
 
   markdown(code: number): string {

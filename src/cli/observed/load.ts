@@ -7,7 +7,7 @@ import {
   type ScrapedLabels,
   type TextInput,
 } from '../../import/index.ts';
-import { flagsOf } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { savedCaptures } from '../live/saved.ts';
 import { printNotes } from '../notes.ts';
@@ -90,17 +90,21 @@ export async function loadObservation(
   return observation;
 }
 
-/** Command-line arguments that select the same metrics, without passwords. */
-export function sourceWords(sources: readonly string[], options: SourceOptions): string[] {
+/** A command that selects the same metrics, without passwords. */
+export function sourceLine(
+  command: string,
+  files: readonly string[],
+  sources: readonly string[],
+  options: SourceOptions,
+): CommandLine {
   const { last, from, to, step, elapsed, tokenFile, label } = options;
   const live = sources.some(isAddress);
   const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
   const range = { last: live && from === undefined && seconds(last), from, to };
   const times = { ...range, step: seconds(step), elapsed: seconds(elapsed) };
-  return [
-    ...sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source)),
-    ...flagsOf({ ...times, 'token-file': tokenFile, tenant: options.tenant, label }),
-  ];
+  const shown = sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source));
+  const flags = { ...times, 'token-file': tokenFile, tenant: options.tenant, label };
+  return CommandLine.of(command, [...files, ...shown], flags);
 }
 
 function rangeOf(options: SourceOptions): RangeOptions {

@@ -9,7 +9,6 @@ import {
 } from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import type { Study } from '../../study/index.ts';
-import { flagsOf } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import {
@@ -79,12 +78,6 @@ export function withPlanFlags(command: Command, formats?: readonly OutputFormat[
 
 export function planOptions(flags: PlanFlags, study: Study): PlannerOptions {
   return { ...flags, study, headroom: flags.headroom / 100 };
-}
-
-export function planFlags(flags: PlanFlags): string[] {
-  const { provider, headroom, estimate, failover, seeds, seed, seedsMax, set } = flags;
-  const chosen = { provider, headroom, estimate, failover: failover !== 'auto' && failover };
-  return flagsOf({ ...chosen, seeds, seed, 'seeds-max': seedsMax, s: set });
 }
 
 /** Prints an estimate, or the reason for none, to standard error, so that the answer is first. */

@@ -7,6 +7,7 @@ import { DATA_BYTES_MAX, isDirectory, readTextFile, UserError } from '../../host
 import type { RunResult } from '../../run/index.ts';
 import type { FileReader, Scenario } from '../../scenario/index.ts';
 import type { ResultSet } from '../../study/index.ts';
+import { writingTo } from '../command-line.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import type { Io } from '../io.ts';
 import {
@@ -77,7 +78,7 @@ function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
       code: 'WT8034',
       message: `cannot read the scenario in '${folder}': ${problems[0]?.message}`,
       path: folder,
-      hint: `It was written by version ${manifest.version}; run it again: ${manifest.command}`,
+      hint: `It was written by version ${manifest.version}; run it again: ${writingTo(folder, manifest.command)}`,
     });
   });
 }
@@ -90,6 +91,7 @@ export function storedScenario(folder: string): { name: string; text: string; re
 
 /** Describes missing runs, by comparing the manifest's planned scenarios with the stored runs. */
 function whatIsMissing(
+  folder: string,
   manifest: Manifest,
   scenarios: readonly Scenario[],
   runs: ReadonlyMap<number, readonly RunResult[]>,
@@ -99,7 +101,7 @@ function whatIsMissing(
   const whole = scenarios.map((_, i) => (runs.get(i) ?? []).filter((r) => !r.interrupted).length);
   const missing = scenarios.map(({ replications }, i) => Math.max(0, replications - whole[i]));
   const count = counted ? missing.reduce((sum, n) => sum + n, 0) : 0;
-  const again = `To complete them: ${manifest.command}`;
+  const again = `To complete them: ${writingTo(folder, manifest.command)}`;
   if (count === 0)
     return manifest.interrupted ? `The command was interrupted. ${again}` : undefined;
   const planned = scenarios.reduce((sum, { replications }) => sum + replications, 0);
@@ -122,13 +124,13 @@ export function readResults(folder: string, io: Io): ResultSet {
         code: 'WT8035',
         message: `'${folder}' has no run for point ${point}, replication ${replication}`,
         path: store.pathOf(key),
-        hint: `Run it again: ${manifest.command}`,
+        hint: `Run it again: ${writingTo(folder, manifest.command)}`,
       });
     }
     runs.set(point, [...(runs.get(point) ?? []), { ...read.result, point, replication }]);
   }
   const { modelRevision, version, command } = manifest;
-  const incomplete = whatIsMissing(manifest, scenarios, runs);
+  const incomplete = whatIsMissing(folder, manifest, scenarios, runs);
   if (incomplete) io.err(`wavetank: the results in '${folder}' are incomplete. ${incomplete}\n`);
   const answer = storedAnswer(manifest);
   return {

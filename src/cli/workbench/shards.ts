@@ -51,7 +51,7 @@ export function runsHash(keys: readonly string[]): string {
 }
 
 export function shardCommand({ file, plan }: ShardFile, { index, count }: Shard): string {
-  return sweepCommandLine(file, plan, ['--shard', `${index}/${count}`]);
+  return sweepCommandLine(file, plan).with({ shard: `${index}/${count}` }).text;
 }
 
 export function writeShardFile(

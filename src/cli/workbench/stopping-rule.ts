@@ -30,12 +30,6 @@ export interface UntilOptions {
   readonly seedsMax?: number;
 }
 
-export function untilArguments({ until, seedsMax }: UntilOptions): string[] {
-  if (until === undefined) return [];
-  const most = seedsMax === undefined ? [] : ['--seeds-max', `${seedsMax}`];
-  return ['--until', until.text, ...most];
-}
-
 /** Growth factor of the replications. Testing rarely keeps the interval's coverage near 95 %. */
 const GROWTH = 1.5;
 const FIRST = 5;

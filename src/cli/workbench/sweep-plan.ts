@@ -2,7 +2,7 @@
 import { latinHypercube, sobol } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
-import { flagsOf, quoteCommand } from '../errors.ts';
+import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, type LoadedSource, loadScenario } from '../load.ts';
 
@@ -58,15 +58,18 @@ export function loadSweep(
   return loadScenario(file, { ...options, hasRun: source !== undefined }, io);
 }
 
-/** Returns the command for manifest.json. It has only the options that affect the results. */
-export function sweepCommandLine(
-  file: string,
-  plan: SweepPlan,
-  more: readonly string[] = [],
-): string {
-  const { set, seeds, seed, antithetic, quick } = plan;
+/** The command of a stored plan, which has no command line of its own. */
+export function sweepCommandLine(file: string, plan: SweepPlan): CommandLine {
+  const { nodes, set, seeds, seed, antithetic, quick } = plan;
   const sample = plan.sample && `${plan.sample.kind}:${plan.sample.points}`;
-  const flags = flagsOf({ s: set, seeds, seed, antithetic, sample, quick });
-  const cluster = plan.benchmarks?.words ?? flagsOf({ nodes: plan.nodes });
-  return quoteCommand(['sweep', file, ...cluster, ...flags, ...more]);
+  const cluster = plan.benchmarks?.clusterFlags ?? { nodes };
+  return CommandLine.of('sweep', [file], {
+    ...cluster,
+    set,
+    seeds,
+    seed,
+    antithetic,
+    sample,
+    quick,
+  });
 }

@@ -4,9 +4,11 @@
  * runs and resubmits lost ones, for example after a Redis restart. A run that was simulated twice
  * counts once, and both results must be byte-identical.
  */
+
 import { createHash, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Queue } from 'bullmq';
+import { commandText } from '../../../engine/core/index.ts';
 import { UserError } from '../../host/index.ts';
 import { contentKey, RunFailure, type RunPlan } from '../../run/index.ts';
 import { benchmarkOf } from '../../scenario/index.ts';
@@ -195,7 +197,7 @@ class Sweep {
   #tellWho(ours: readonly WorkerMember[], all: readonly WorkerMember[]): void {
     const { name } = this.#link.address;
     if (ours.length === 0) {
-      const command = `npx wavetank worker --executor ${name}`;
+      const command = commandText(['worker', '--executor', name]);
       this.#tellOnce('none', `waiting for workers; start one on any machine with: ${command}`);
     }
     for (const worker of all) {
