@@ -10,6 +10,7 @@ import type {
   Scenario,
   WorkloadScenario,
 } from '../../spec/scenario/index.ts';
+import { withAutoHorizon, withAutoMembers } from './auto-values.ts';
 import { withBenchmarkChecks } from './benchmark/thresholds.ts';
 import { changedSettings } from './changed-settings.ts';
 import type { Checker } from './checker.ts';
@@ -23,7 +24,7 @@ import { withFieldNotes } from './field-notes.ts';
 import type { ClockValue, HostValue } from './fields/machine.ts';
 import type { BaseValue, MetadataValue } from './fields/scenario.ts';
 import type { WorkloadValue } from './fields/workload.ts';
-import { AUTO_HORIZON_NS, estimatedHorizonNs } from './horizon.ts';
+import { AUTO_HORIZON_NS } from './horizon.ts';
 import { withGrownPreload } from './kubernetes/grow.ts';
 import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
@@ -43,8 +44,6 @@ const SHARED_HOST = 'host/0';
 /** Enough that clients never wait for their own CPU. */
 const CLIENT_CORES = 64;
 const CORES = 4;
-const MEMBERS = 3;
-const MEMBERS_MAX = 7;
 const MEMORY_BYTES = 16 * 1024 * 1024 * 1024;
 
 export interface BuildInput {
@@ -58,24 +57,21 @@ export interface BuildInput {
 
 /** Always returns a scenario, but it is valid only if the checker reported no problem. */
 export function buildScenario(given: BuildInput, checker: Checker): Scenario {
-  const written = withPresets(withPingLoss(given.base, checker), checker);
-  const base = withBenchmarkDefaults(withMembers(written), checker);
+  const base = withPresets(withPingLoss(given.base, checker), checker);
+  const build = (members: number, by: Checker): Scenario =>
+    buildWithMembers({ ...given, base: { ...base, etcd: { ...base.etcd, members } } }, by);
   // The reader gives Infinity for `auto`.
-  if (base.horizon < Infinity) return buildTimed({ ...given, base }, checker);
-  const warmup = base.warmup ?? defaultWarmupNs(AUTO_HORIZON_NS.min);
-  const lasting = (horizon: number): Scenario =>
-    buildTimed({ ...given, base: { ...base, horizon, warmup } }, checker);
-  const longest = lasting(AUTO_HORIZON_NS.max);
-  if (checker.reader.options.problems.any) return longest;
-  return { ...lasting(estimatedHorizonNs(longest)), isHorizonAuto: true };
+  if (base.etcd.members < Infinity) return build(base.etcd.members, checker);
+  return withAutoMembers(base, build, checker);
 }
 
-/** Resolves `etcd.members: auto`. */
-function withMembers(base: BaseValue): BaseValue {
-  if (base.etcd.members < Infinity) return base;
-  const plane = base.kubernetes?.controlPlane;
-  const members = plane?.topology === 'stacked' ? Math.min(plane.replicas, MEMBERS_MAX) : MEMBERS;
-  return { ...base, etcd: { ...base.etcd, members } };
+function buildWithMembers(given: BuildInput, checker: Checker): Scenario {
+  const base = withBenchmarkDefaults(given.base, checker);
+  if (base.horizon < Infinity) return buildTimed({ ...given, base }, checker);
+  const warmup = base.warmup ?? defaultWarmupNs(AUTO_HORIZON_NS.min);
+  const build = (horizon: number, by: Checker): Scenario =>
+    buildTimed({ ...given, base: { ...base, horizon, warmup } }, by);
+  return withAutoHorizon(build, checker);
 }
 
 function buildTimed(input: BuildInput, checker: Checker): Scenario {

@@ -6,8 +6,8 @@ import type { ProblemCode } from './codes.ts';
 import { headSpan } from './descriptions.ts';
 import type { DocumentNode, MapEntry, MapNode } from './document.ts';
 import { nearestName } from './nearest.ts';
-import type { ProblemDetails, SourceSpan } from './problem.ts';
-import type { Reader } from './read.ts';
+import { type ProblemDetails, ProblemList, type SourceSpan } from './problem.ts';
+import { Reader } from './read.ts';
 
 /** The unit of each model constant, by name. */
 export type KnownConstants = Readonly<Record<string, { readonly unit: string }>>;
@@ -60,6 +60,12 @@ export class Checker {
     this.#root = root;
     this.reader = reader;
     this.#constants = constants;
+  }
+
+  /** A checker of the same file, whose problems are not reported. */
+  trial(): Checker {
+    const reader = new Reader({ ...this.reader.options, problems: new ProblemList() });
+    return new Checker(this.#root, reader, this.#constants);
   }
 
   /** The first one counts, because a distribution's default replaces the component's. */

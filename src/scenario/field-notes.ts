@@ -9,7 +9,7 @@ import { controlPlaneFields } from './fields/kubernetes.ts';
 import type { BaseValue } from './fields/scenario.ts';
 import { pingCautions } from './ping.ts';
 import type { Reader } from './read.ts';
-import { nodeAt } from './short-names/short-name.ts';
+import { nodeAt, textAt } from './short-names/short-name.ts';
 import { walkWritten } from './written-fields.ts';
 
 /** kubeadm puts a member on each stacked host, but the two fields are independent. */
@@ -17,6 +17,12 @@ function memberNotes(root: MapNode, { etcd, kubernetes }: BaseValue): FieldNote[
   const plane = kubernetes?.controlPlane;
   const statesHosts = nodeAt(root, 'kubernetes.controlPlane.replicas') !== undefined;
   if (plane?.topology !== 'stacked' || !statesHosts || plane.replicas === etcd.members) return [];
+  if (textAt(root, 'etcd.members') === 'auto' && `${etcd.members}` === etcdFields.members.default) {
+    const text =
+      `etcd has ${etcd.members} members instead of one on each host, ` +
+      'because other settings are valid only with that number';
+    return [{ path: 'etcd.members', kind: 'approximated', text }];
+  }
   // A printed scenario states both defaults.
   const areDefaults =
     `${plane.replicas}` === controlPlaneFields.replicas.default &&

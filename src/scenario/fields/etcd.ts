@@ -85,7 +85,8 @@ export const etcdFields = {
   }),
   members: field.integer({
     description:
-      'Voting members: etcd/0, etcd/1 and so on. `auto` is one on each stacked control-plane host.',
+      'Voting members: etcd/0, etcd/1 and so on. `auto` is one on each stacked control-plane ' +
+      'host, or 3 if the scenario is valid only then.',
     infinite: 'auto',
     default: '3',
     min: '1',
