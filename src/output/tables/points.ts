@@ -13,6 +13,7 @@ import {
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
+import { ADDED, withAddedLast } from './added-columns.ts';
 import { numericAxes } from './numeric-axes.ts';
 
 interface Row {
@@ -53,6 +54,15 @@ const verdictColumn = column<Row>(
   ({ verdict }) => verdict,
 );
 
+/** The verdict follows the figures of 0.8.0, and later figures follow the verdict. */
+function resultColumns(
+  figures: readonly SubjectFigure[],
+  columnsOf: (figure: SubjectFigure) => CsvColumn<Row>[],
+): CsvColumn<Row>[] {
+  const groups = figures.map((figure) => ({ source: figure.name, columns: columnsOf(figure) }));
+  return withAddedLast([...groups, { source: 'verdict', columns: [verdictColumn] }], ADDED.figures);
+}
+
 /** Every figure that the file can have, for the reference. */
 export const pointsTable: ResultTable<Row> = {
   file: 'points.csv',
@@ -68,12 +78,9 @@ export const pointsTable: ResultTable<Row> = {
     'interval is the range of the runs. If a run ended too early for one, a column such as ' +
     '`all_pods_running_is_lower_bound` says so.',
   order: 'point',
-  columns: [
-    ...Object.values(SUBJECT_FIGURES)
-      .flat()
-      .map((figure) => figureColumn(figure, 'value')),
-    verdictColumn,
-  ],
+  columns: resultColumns(Object.values(SUBJECT_FIGURES).flat(), (figure) => [
+    figureColumn(figure, 'value'),
+  ]),
 };
 
 /** Collects the rows point by point, so that a sweep need not keep its runs in memory. */
@@ -102,13 +109,12 @@ export class PointRows {
   }
 
   table(): ResultTable<Row> {
-    const figures = this.#figures
-      .flatMap((figure) => [
-        ...PARTS.map((part) => figureColumn(figure, part)),
-        boundColumn(figure, this.rows),
-      ])
-      .filter(({ cell }) => this.rows.some((row) => cell(row) !== null));
-    const results = [...figures, verdictColumn];
+    const hasValue = ({ cell }: CsvColumn<Row>): boolean =>
+      this.rows.some((row) => cell(row) !== null);
+    const results = resultColumns(this.#figures, (figure) => {
+      const parts = PARTS.map((part) => figureColumn(figure, part));
+      return [...parts, boundColumn(figure, this.rows)].filter(hasValue);
+    });
     const taken = results.map(({ name }) => name);
     return { ...pointsTable, columns: [...numericAxes(this.rows, taken), ...results] };
   }
