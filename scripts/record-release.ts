@@ -3,22 +3,14 @@
  * Usage: npx tsx scripts/record-release.ts [--ci] [--behaviour] [--commands] COMMIT...
  * The flags select parts of the record. The default is all three.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { ROOT } from './build.mjs';
+import { builtCommit } from './releases/builds.ts';
 import { CAPTURE, COMMANDS, STORING } from './releases/commands.ts';
 import {
   copyInputs,
@@ -58,25 +50,6 @@ case "$5" in
 esac
 `;
 
-/** Uses the installed packages, and installs those that only the release has. */
-async function buildIn(temporary: string, commit: string): Promise<string> {
-  const source = join(temporary, 'source');
-  mkdirSync(source);
-  const input = execFileSync('git', ['archive', commit], {
-    cwd: ROOT,
-    maxBuffer: OUTPUT_BYTES_MAX,
-  });
-  execFileSync('tar', ['-x', '-C', source], { input });
-  symlinkSync(join(ROOT, 'node_modules'), join(source, 'node_modules'));
-  const { dependencies } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
-  const missing = Object.keys(dependencies)
-    .filter((name) => !existsSync(join(ROOT, 'node_modules', name)))
-    .map((name) => `${name}@${dependencies[name]}`);
-  if (missing.length > 0) execFileSync('npm', ['install', '--prefix', temporary, ...missing]);
-  await (await import(pathToFileURL(join(source, 'scripts/build.mjs')).href)).build();
-  return source;
-}
-
 async function flagsOf(run: Run): Promise<Release['flags']> {
   const flags: Record<string, string[]> = {};
   for (const command of (await run(['--help', '--all'])).out.match(
@@ -86,6 +59,16 @@ async function flagsOf(run: Run): Promise<Release['flags']> {
       (await run([command, '--help'])).out.match(/(?<=^ {2}(-\w, )?)-[\w-]+/gm) ?? [];
   }
   return flags;
+}
+
+function documentedColumns(source: string): Release['columns'] {
+  const sections = readFileSync(join(source, 'docs/reference/outputs.md'), 'utf8').split(/^## /m);
+  return Object.fromEntries(
+    sections.flatMap((section) => {
+      const [file] = /^\S+\.csv$/m.exec(section) ?? [];
+      return file === undefined ? [] : [[file, section.match(/(?<=^\| `)[^`]+/gm) ?? []]];
+    }),
+  );
 }
 
 /** The release's examples and experiments, what it generated, and the variants of the fixtures. */
@@ -141,6 +124,7 @@ async function record(temporary: string, source: string, commit: string): Promis
     outcomes,
     exports: Object.keys(await import(pathToFileURL(join(source, 'build/index.mjs')).href)),
     flags: await flagsOf(run),
+    columns: documentedColumns(source),
     answers,
     accepted,
     files: Object.fromEntries(
@@ -159,7 +143,7 @@ const wants = (part: string): boolean => parts.length === 0 || parts.includes(pa
 for (const commit of process.argv.slice(2).filter((word) => !parts.includes(word))) {
   const temporary = mkdtempSync(join(tmpdir(), 'wavetank-release-'));
   try {
-    const source = await buildIn(temporary, commit);
+    const source = await builtCommit(commit);
     if (wants('--ci')) {
       const facts = templateFacts(source, join(temporary, 'ci'), join(ROOT, FIXTURES, 'tiny.yaml'));
       writeFileSync(

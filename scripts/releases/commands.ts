@@ -67,6 +67,7 @@ export const COMMANDS = [
   'explain etcd.disk',
   'explain no.such.field',
   'list profiles',
+  'list metrics',
   'schema',
   'cpu-speed',
   // These take minutes or need a server, so only their flags and a refusal are recorded.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 export interface Outcome {
   readonly code: number;
-  /** Files, JSON keys, CSV columns and scenario fields. */
+  /** Files, JSON keys, CSV columns in their order, scenario fields and metrics. */
   readonly names: readonly string[];
 }
 
@@ -13,6 +13,8 @@ export interface Release {
   readonly exports: readonly string[];
   /** By command. */
   readonly flags: Readonly<Record<string, readonly string[]>>;
+  /** The columns in its reference, by file. Recorded from 0.8.0, which fixed their order. */
+  readonly columns?: Readonly<Record<string, readonly string[]>>;
   /** The JSON that the storing commands printed. */
   readonly answers: readonly string[];
   /** The scenarios that its `validate` accepted: paths in `files`. */
@@ -43,7 +45,7 @@ export function filesIn(folder: string): string[] {
 const MAPS = /\.(constants|labels|repeats|eventsByType)$/;
 
 /** `a.b[].c`, and `a.b[].c: number` for a scalar. */
-function keysOf(value: unknown, path: string): string[] {
+export function keysOf(value: unknown, path: string): string[] {
   if (value === null) return [path];
   if (typeof value !== 'object') return [path, `${path}: ${typeof value}`];
   if (Array.isArray(value))
@@ -69,6 +71,7 @@ function fieldsOf(schema: unknown, path: string): string[] {
 
 function printedNames(line: string, out: string): string[] {
   if (line === 'schema') return fieldsOf(JSON.parse(out), '');
+  if (line === 'list metrics') return out.match(/(?<=^ {2})\w+/gm) ?? [];
   return /^[{[]/.test(out) ? keysOf(JSON.parse(out), 'stdout') : [];
 }
 

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { COMMANDS, OPENING, STORING } from '../../scripts/releases/commands.ts';
+import { isSeriesColumn, misplacedColumns } from '../../scripts/releases/lines/differences.ts';
 import {
   copyInputs,
   FIXTURES,
@@ -18,6 +19,8 @@ import { CommandLine } from '../../src/cli/command-line.ts';
 import { createProgram } from '../../src/cli/program.ts';
 import { runsHash } from '../../src/cli/workbench/shards.ts';
 import * as library from '../../src/index.ts';
+import { tables } from '../../src/output/csv-files.ts';
+import { ADDED } from '../../src/output/tables/added-columns.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
 import { assertRefused, notesOf } from './typed-answers.ts';
@@ -78,6 +81,18 @@ function rendered(text: string): unknown {
     sizes: () => answer.sizes.map((one: library.SizeFindings) => library.sizeReport(one)),
   };
   return readers[answer.kind.split('/')[1]]();
+}
+
+/** The columns of each CSV file that a command wrote, in their order. */
+function headersOf({ names }: Outcome): Map<string, string[]> {
+  const headers = new Map<string, string[]>();
+  for (const name of names) {
+    const [, file, column] = /^(\S+\.csv) (.*)/.exec(name) ?? [];
+    // The names of series are cut at the commas between their labels.
+    if (file === undefined || (file.endsWith('/runs.csv') && /[{}=]/.test(column))) continue;
+    if (!isSeriesColumn(column)) headers.set(file, [...(headers.get(file) ?? []), column]);
+  }
+  return headers;
 }
 
 test.before(async () => {
@@ -199,6 +214,36 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
       assert.doesNotMatch(shown, /undefined|NaN/);
     });
   }
+}
+
+for (const [commit, { outcomes, columns }] of RELEASES) {
+  if (columns === undefined) continue;
+
+  test(`${commit}: its columns keep their places, and new ones go last`, () => {
+    const listed = tables.filter(({ file }) => file in columns);
+    assert.equal(listed.length, Object.keys(columns).length);
+    for (const table of listed) {
+      const names = table.columns.map(({ name }) => name);
+      const hint = `${table.file}: for a figure, see src/output/tables/added-columns.ts`;
+      assert.deepEqual(names.slice(0, columns[table.file].length), columns[table.file], hint);
+    }
+    for (const [line, then] of Object.entries(outcomes)) {
+      const headers = headersOf(now.get(line) ?? assert.fail(`not run: ${line}`));
+      for (const [file, header] of headersOf(then))
+        assert.deepEqual(misplacedColumns(header, headers.get(file) ?? []), [], file);
+    }
+  });
+
+  test(`${commit}: the metrics that it lacks are the last in runs.csv`, () => {
+    const released = outcomes['list metrics'].names;
+    assert.ok(released.includes('etcd_server_has_leader'));
+    const added = now.get('list metrics')?.names.filter((name) => !released.includes(name)) ?? [];
+    assert.deepEqual(
+      ADDED.metrics.slice(ADDED.metrics.length - added.length).sort(),
+      added.sort(),
+      `append to src/output/tables/added-columns.ts: ${added.join(', ')}`,
+    );
+  });
 }
 
 test('every kubectl load that a release accepted also runs', async () => {

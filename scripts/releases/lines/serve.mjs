@@ -1,0 +1,22 @@
+// Answers command lines with one build's own entry point. Only that small module is evaluated
+// again for each line: the chunks that it imports stay loaded and optimized.
+import { pathToFileURL } from 'node:url';
+
+const [node, , entry] = process.argv;
+let count = 0;
+
+function capture(stream) {
+  const texts = [];
+  stream.removeAllListeners('error');
+  stream.write = (text) => texts.push(text) > 0;
+  return texts;
+}
+
+process.on('message', async (argv) => {
+  const [out, err] = [process.stdout, process.stderr].map(capture);
+  process.argv = [node, entry, ...argv];
+  process.exitCode = undefined;
+  await import(`${pathToFileURL(entry)}?${count++}`);
+  process.send({ code: process.exitCode, out: out.join(''), err: err.join('') });
+});
+process.on('disconnect', () => process.exit());
