@@ -19,6 +19,8 @@ import { shellText } from './releases/lines/line.ts';
 import { vocabularyOf } from './releases/lines/vocabulary.ts';
 import { FIXTURES } from './releases/outcome.ts';
 
+const PROGRESS_DRAWS = 50;
+
 const { values: options } = parseArgs({
   options: {
     from: { type: 'string' },
@@ -59,6 +61,7 @@ async function compare(older: BuildProcess, newer: BuildProcess, release: string
   const open = new Set<string>();
   const decided = new Map<Decision, Set<number>>();
   for (let draw = first; draw <= last; draw++) {
+    if (draw % PROGRESS_DRAWS === 0) console.error(`${draw} of ${last}`);
     const dice = new Dice(`${options.seed}/${draw}`);
     const kind = drawKind(dice);
     if (kind === 'simulated' && options['no-runs']) continue;

@@ -79,6 +79,6 @@ export async function builtWorkingTree(folder: string): Promise<string> {
   for (const name of readdirSync(ROOT)) {
     if (name !== 'build') symlinkSync(join(ROOT, name), join(folder, name));
   }
-  await build({ outdir: join(folder, 'build') });
+  await build({ outdir: join(folder, 'build'), only: 'node' });
   return folder;
 }

@@ -27,6 +27,8 @@ export function scenarioIn(reply: Reply): Tree {
 
 /** The exit code of Node after an uncaught error. */
 const CRASHED = 1;
+/** For a line that waits without using the CPU. */
+const HANG_MS = 600_000;
 const REPLIES_MAX = 500;
 
 export class BuildProcess {
@@ -45,11 +47,11 @@ export class BuildProcess {
   }
 
   /** Undefined if the line does not end in time. */
-  async ask(argv: readonly string[], secondsMax: number): Promise<Reply | undefined> {
+  async ask(argv: readonly string[], cpuSecondsMax: number): Promise<Reply | undefined> {
     const key = JSON.stringify(argv);
     const known = this.#replies.get(key);
     if (known !== undefined) return known;
-    const printed = await this.#send(argv, secondsMax);
+    const printed = await this.#send(argv, cpuSecondsMax);
     const files = this.#takeResults();
     if (printed === undefined) return undefined;
     const reply = { ...printed, files };
@@ -64,7 +66,7 @@ export class BuildProcess {
   }
 
   #start(): ChildProcess {
-    const script = new URL('serve.mjs', import.meta.url);
+    const script = new URL('serve-lines.mjs', import.meta.url);
     // Without PATH and the user's variables, a line finds no kubectl, helm or credentials.
     return fork(script, [join(this.root, 'build/cli.mjs')], {
       cwd: this.#folder,
@@ -74,26 +76,23 @@ export class BuildProcess {
     });
   }
 
-  #send(argv: readonly string[], secondsMax: number): Promise<Printed | undefined> {
+  #send(argv: readonly string[], cpuSecondsMax: number): Promise<Printed | undefined> {
     this.#child ??= this.#start();
     const child = this.#child;
     return new Promise((resolve) => {
-      let isLate = false;
-      const timer = setTimeout(() => {
-        isLate = true;
-        this.close();
-      }, secondsMax * 1000);
+      const timer = setTimeout(() => child.kill('SIGALRM'), HANG_MS);
       const end = (printed: Printed | undefined): void => {
         clearTimeout(timer);
         child.removeAllListeners('message').removeAllListeners('exit');
         resolve(printed);
       };
-      child.on('message', (printed: Printed) => isLate || end(printed));
-      child.on('exit', (code) => {
+      child.on('message', end);
+      child.on('exit', (code, signal) => {
         this.#child = undefined;
-        end(isLate ? undefined : { code: code ?? CRASHED, out: '', err: 'The process ended.' });
+        const crash = { code: code ?? CRASHED, out: '', err: 'The process ended.' };
+        end(signal === 'SIGALRM' ? undefined : crash);
       });
-      child.send(argv);
+      child.send({ argv, cpuSecondsMax });
     });
   }
 

@@ -14,7 +14,7 @@ export interface Finding extends Difference {
 }
 
 /** The release's limit only leaves out a line that is not tiny. The newer build gets far more. */
-const SECONDS_MAX = { older: 6, newer: 120 };
+const CPU_SECONDS_MAX = { older: 4, newer: 60 };
 const FOLLOW_UPS_MAX = 6;
 
 /** The first two steps of its path. */
@@ -87,10 +87,12 @@ export class Comparison {
   }
 
   async #differences(line: Line): Promise<Difference[] | undefined> {
-    const then = await this.#older.ask(argvOf(line), SECONDS_MAX.older);
+    const then = await this.#older.ask(argvOf(line), CPU_SECONDS_MAX.older);
     if (then === undefined) return undefined;
-    const now = await this.#newer.ask(argvOf(line), SECONDS_MAX.newer);
+    const now = await this.#newer.ask(argvOf(line), CPU_SECONDS_MAX.newer);
     if (now !== undefined) return differences(line, then, now);
-    return [{ kind: 'refused', subject: 'no answer', detail: `after ${SECONDS_MAX.newer} s` }];
+    return [
+      { kind: 'refused', subject: 'no answer', detail: `after ${CPU_SECONDS_MAX.newer} CPU s` },
+    ];
   }
 }

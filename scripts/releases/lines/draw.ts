@@ -18,7 +18,7 @@ export type LineKind = 'resolved' | 'simulated' | 'lookup';
 /** In tests/testdata/released: etcd alone, and a cluster of 3 nodes. */
 export const TINY_FILES = ['tiny.yaml', 'cluster.yaml'];
 
-const SECONDS_MAX = 60;
+const CPU_SECONDS_MAX = 60;
 const SIMULATED_SHARE = 0.15;
 const LOOKUP_SHARE = 0.03;
 const BUNDLED_SHARE = 0.45;
@@ -55,7 +55,7 @@ export function settingPart({ path, text }: Field): Part {
 
 /** Undefined if the build refuses the line. */
 export async function resolvedBy(build: BuildProcess, line: Line): Promise<Tree | undefined> {
-  const reply = await build.ask(argvOf(line), SECONDS_MAX);
+  const reply = await build.ask(argvOf(line), CPU_SECONDS_MAX);
   return reply?.code === 0 ? scenarioIn(reply) : undefined;
 }
 
@@ -68,7 +68,7 @@ function drawBase({ words, dice }: Drawing, files: readonly string[], tail: Part
 /** Removes the settings that the release's errors quote, or else any one, until it accepts. */
 async function accepted(drawing: Drawing, line: Line): Promise<Line> {
   const { release, dice } = drawing;
-  const reply = await release.ask(argvOf(line), SECONDS_MAX);
+  const reply = await release.ask(argvOf(line), CPU_SECONDS_MAX);
   if (reply?.code === 0 || line.parts.length === 0) return line;
   const quoted = line.parts.filter((part) => reply?.err.includes(`${part.join(' ')}\n`));
   const refused = quoted.length > 0 ? quoted : [dice.pick(line.parts)];

@@ -41,7 +41,7 @@ export interface Vocabulary {
   readonly shownFlags: Values;
 }
 
-const SECONDS_MAX = 120;
+const CPU_SECONDS_MAX = 120;
 const COMMON_SHARE = 0.25;
 const HEAD = ['apiVersion', 'kind', 'metadata'];
 const SETTING = /(?:-s |--vary |@|`)'?([a-zA-Z][\w./+[\]-]*)=([^\s'`@]+)/g;
@@ -92,7 +92,7 @@ function listedNames(list: string): [name: string, value: string][] {
 export async function vocabularyOf(build: BuildProcess): Promise<Vocabulary> {
   const { root } = build;
   const printed = async (...argv: string[]): Promise<string> => {
-    const reply = await build.ask(argv, SECONDS_MAX);
+    const reply = await build.ask(argv, CPU_SECONDS_MAX);
     if (reply === undefined) throw new Error(`The release does not answer: ${argv.join(' ')}`);
     return reply.out;
   };
@@ -116,7 +116,7 @@ export async function vocabularyOf(build: BuildProcess): Promise<Vocabulary> {
   for (const setting of shown.filter((one) => !isField(one))) {
     const reply = await build.ask(
       ['validate', 'cluster.yaml', '-s', setting.join('=')],
-      SECONDS_MAX,
+      CPU_SECONDS_MAX,
     );
     if (reply?.code === 0) names.push(setting);
   }
