@@ -18,6 +18,7 @@ export const GAP_KINDS = [
   'not-modelled',
   'poor-fit',
   'other',
+  'trouble',
 ] as const;
 
 export type GapKind = (typeof GAP_KINDS)[number];

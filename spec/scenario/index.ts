@@ -92,8 +92,11 @@ export interface ChangedSetting {
 
 export interface FieldNote {
   readonly path: string;
-  readonly kind: 'without-effect' | 'approximated' | 'mismatched';
-  /** What the field needs to have an effect, what is simulated instead, or what does not match. */
+  readonly kind: 'without-effect' | 'approximated' | 'mismatched' | 'trouble';
+  /**
+   * What the field needs to have an effect, what is simulated instead, what does not match, or the
+   * trouble that its file shows.
+   */
   readonly text: string;
 }
 

@@ -7,11 +7,13 @@ import {
   logText,
   quantileText,
   summaryLine,
+  troublesOf,
   type VerdictLevel,
 } from '../import/index.ts';
 import { type Answer, paragraphs, right, span, table } from '../output/index.ts';
 import { printable } from '../scenario/index.ts';
 import { CommandLine } from './command-line.ts';
+import { ledByTrouble } from './trouble-answer.ts';
 
 const LEVELS: Readonly<Record<VerdictLevel, string>> = {
   good: 'good',
@@ -20,13 +22,26 @@ const LEVELS: Readonly<Record<VerdictLevel, string>> = {
   unknown: 'unknown',
 };
 
-function rowOf({ name, summary, log, verdict }: DiskReport): string[] {
-  const quantiles = [0.5, 0.99].map((p) => {
-    const row = summary?.quantiles.find((one) => one.p === p);
-    return row === undefined ? '–' : quantileText(row);
-  });
+function rowOf({ name, place, format, summary, log, verdict }: DiskReport): string[] {
+  const [p50, p99] = [0.5, 0.99].map((p) => summary?.quantiles.find((one) => one.p === p));
+  const printedNs = format === 'etcd-perf' ? verdict.rules[0].estimateNs : null;
   const maxNs = summary?.maxNs ?? log?.slowFsyncs.maxNs;
-  return [printable(name), ...quantiles, maxNs ? formatNs(maxNs) : '–', LEVELS[verdict.level]];
+  const time = (ns: number | null | undefined): string => (ns ? formatNs(ns) : '–');
+  return [
+    printable(place === undefined ? name : `${name} (${place})`),
+    p50 === undefined ? '–' : quantileText(p50),
+    p99 === undefined ? time(printedNs) : quantileText(p99),
+    time(maxNs),
+    LEVELS[verdict.level],
+  ];
+}
+
+/** What each log has, under its name if there are several. */
+function logLines({ log, reports = [] }: Calibration): string[] {
+  const logs = reports.flatMap((one) =>
+    one.log === undefined ? [] : `${printable(one.name)} has ${logText(one.log)}.`,
+  );
+  return logs.length > 1 || log === undefined ? logs : [`The log has ${logText(log)}.`];
 }
 
 function trial(level: VerdictLevel, disk: string): string[] {
@@ -44,11 +59,11 @@ export function calibrationAnswer(
   calibration: Calibration,
   { footer, disk }: { readonly footer?: string; readonly disk?: string } = {},
 ): Answer {
-  const { format, summary, commit, log, reports, findings } = calibration;
+  const { format, summary, commit, reports, findings, accounts } = calibration;
   const { level, rules, remarks } = calibration.verdict!;
   const tone = level === 'good' || level === 'bad' ? level : 'warn';
   const heads = ['report', ...['p50', 'p99', 'longest'].map(right), 'verdict'];
-  return {
+  const answer: Answer = {
     verdict: span(`Verdict: ${LEVELS[level]}`, tone),
     diagnosis: [paragraphs('', [...rules.map(({ text }) => text), ...remarks])],
     blocks: [
@@ -58,12 +73,16 @@ export function calibrationAnswer(
         `Read as ${FORMAT_NAMES[format]}.`,
         summary === null ? '' : summaryLine('fsync', summary),
         commit === null ? '' : summaryLine('commit', commit),
-        log === undefined ? '' : `The log has ${logText(log)}.`,
+        ...logLines(calibration),
       ]),
-      ...findings.map(({ level, input, message, hint }) =>
-        paragraphs(level === 'warning' ? 'Caution' : 'Note', [`${input}: ${message}`, hint]),
+      ...findings.map(({ id, level, input, message, hint }) =>
+        paragraphs(level === 'warning' ? 'Caution' : 'Note', [
+          printable(id === 'left-out' ? message : `${input}: ${message}`),
+          hint,
+        ]),
       ),
     ],
     footer,
   };
+  return ledByTrouble(answer, troublesOf(accounts));
 }

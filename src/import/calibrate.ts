@@ -10,9 +10,10 @@ import { Diagnostics } from './diagnostics.ts';
 import { evidenceGaps } from './evidence.ts';
 import { distributionOf, interpolatedQuantileNs, summarizeLatencies } from './latencies.ts';
 import { type MeasuredDisk, type Measurement, measurementsOf } from './measure.ts';
-import type { EtcdLog } from './pasted/etcd-log.ts';
+import { withAccounts } from './pasted/file-remarks.ts';
 import { ASSUMED_BODY, logText, logVerdict, stallOfLog } from './pasted/log-disk.ts';
-import { type PastedFile, pastedText } from './pasted/pasted-file.ts';
+import { baseName, type PastedFile, pastedText } from './pasted/pasted-file.ts';
+import { perfDisk } from './pasted/perf-disk.ts';
 import { findingsOf, problemsOf } from './problems.ts';
 import { fitStalls, type SeriesFit, stallThresholdNs, withoutStalls } from './stalls.ts';
 import type { CalibrateFormat, CalibrateInput, CalibrateOptions, Calibration } from './types.ts';
@@ -42,6 +43,11 @@ export function calibrateFiles(
   inputs: readonly PastedFile[],
   options: FileOptions = {},
 ): Calibration {
+  return withAccounts(judgeDisks(inputs, options), inputs);
+}
+
+/** Leaves out what the files say besides the disk, and their unread lines. */
+export function judgeDisks(inputs: readonly PastedFile[], options: FileOptions): Calibration {
   const report = new Diagnostics();
   checkOptions(options, report);
   if (inputs.length === 0) {
@@ -67,30 +73,63 @@ export function calibrateFiles(
     const measured = { ...raw, kind, observedFsyncsPerSecond: observed };
     judged.push({
       name: measurement.name,
+      place: measurement.line === undefined ? undefined : `line ${measurement.line}`,
       calibration: finish(measurement, measured, options, own),
       severity: raw.durable ? interpolatedQuantileNs(raw.latencies, 0.99) : 0,
     });
   }
-  for (const { name, log } of inputs) if (log !== null) judged.push(judgeLog(name, log, options));
-  return worstOfReports(judged);
+  for (const file of inputs) judged.push(...judgePerfs(file, options), ...judgeLogs(file, options));
+  if (judged.length > 0) return worstOfReports(judged);
+  report.problem({
+    code: 'WT6003',
+    file: inputs[0].name,
+    message: 'no figure of a disk could be read',
+    expected: 'whole lines, as the program wrote them',
+    hint: 'Copy the output again.',
+  });
+  return failure('unknown', report);
 }
 
-function judgeLog(file: string, log: EtcdLog, options: FileOptions): JudgedReport {
-  const report = new Diagnostics();
-  const stall = stallOfLog(file, log, options.elapsedSeconds, report);
-  const profile: DiskProfile | null = stall && {
-    name: nameOf(file, options),
-    description: options.description ?? logText(log.summary),
-    kind: options.kind ?? 'service',
-    fsync: { kind: 'mixture', body: ASSUMED_BODY, stall },
-    source: `etcd's log (${baseName(file)})`,
-    stallsAssumed: false,
-    observedFsyncsPerSecond: null,
-  };
-  const verdict = logVerdict(log.summary);
-  const calibration = { ...failure('etcd-log', report), profile, log: log.summary, verdict };
-  const stalledNs = log.stalls.totalNs / Math.max(1, log.stalls.count);
-  return { name: file, calibration, severity: (stall?.startPerSecond ?? 0) * stalledNs };
+function judgePerfs({ name, etcdPerfs }: PastedFile, options: FileOptions): JudgedReport[] {
+  return etcdPerfs.map((perf, i) => {
+    const report = new Diagnostics();
+    const { fsync, description, verdict } = perfDisk(name, perf, report);
+    const profile: DiskProfile = {
+      name: nameOf(name, options),
+      description: options.description ?? description,
+      kind: options.kind ?? 'service',
+      fsync,
+      source: `etcd-perf (${baseName(name)})`,
+      stallsAssumed: true,
+      observedFsyncsPerSecond: null,
+    };
+    const calibration = { ...failure('etcd-perf', report), profile, verdict };
+    const own = { name: `${name}, summary ${i + 1}`, place: `line ${perf.line}` };
+    return { ...(etcdPerfs.length > 1 ? own : { name }), calibration, severity: perf.p99Ns };
+  });
+}
+
+function judgeLogs({ name, logs, account }: PastedFile, options: FileOptions): JudgedReport[] {
+  return logs.map((log, i) => {
+    const report = new Diagnostics();
+    const stall = stallOfLog(name, log, options.elapsedSeconds, report);
+    const profile: DiskProfile | null = stall && {
+      name: nameOf(name, options),
+      description: options.description ?? logText(log.summary),
+      kind: options.kind ?? 'service',
+      fsync: { kind: 'mixture', body: ASSUMED_BODY, stall },
+      source: `etcd's log (${baseName(name)})`,
+      stallsAssumed: false,
+      observedFsyncsPerSecond: null,
+    };
+    const verdict = logVerdict(log.summary, account.unread.count === 0);
+    const calibration = { ...failure('etcd-log', report), profile, log: log.summary, verdict };
+    const stalledNs = log.stalls.totalNs / Math.max(1, log.stalls.count);
+    const severity = (stall?.startPerSecond ?? 0) * stalledNs;
+    const place = `${log.source === undefined ? '' : `${log.source}, `}line ${log.line}`;
+    const own = { name: `${name}, member ${i + 1}`, place };
+    return { ...(logs.length > 1 ? own : { name }), calibration, severity };
+  });
 }
 
 function failure(format: CalibrateFormat, report: Diagnostics): Calibration {
@@ -160,6 +199,7 @@ function finish(
       commit: measured.commit,
       stalls: fitted?.fit ?? null,
       durable: measured.durable,
+      isCountKnown: !measured.isCountAssumed,
       doubts: evidenceGaps(latencies, findingsOf(report)),
       kind: measured.kind,
       fsyncsPerSecond: measured.observedFsyncsPerSecond,
@@ -229,10 +269,6 @@ function describe({ latencies, kind, isCountAssumed }: MeasuredDisk): string {
   const average = sumNs === null ? '' : `, mean ${formatNs(sumNs / count)}`;
   const state = kind === 'service' ? 'on an idle disk' : 'on a disk in use by etcd';
   return `${isCountAssumed ? '' : `${formatCount(count)} `}fsyncs ${state}${average}`;
-}
-
-export function baseName(path: string): string {
-  return path.split(/[\\/]/).at(-1) ?? path;
 }
 
 /** Derives a profile name from a path: 'runs/My disk.json' -> 'my-disk'. */

@@ -3,13 +3,22 @@
 import { shellWord } from '../../engine/core/index.ts';
 import { jsonStart, plainText } from '../scenario/index.ts';
 import { looksLikeCsv } from './csv-latencies.ts';
+import { FIO_JSON } from './fio-json.ts';
 import { looksLikeFioLog } from './fio-log.ts';
 import { FIO_COMMAND } from './fio-review.ts';
 import { RENDER_HINT } from './kubernetes/parse-errors.ts';
 import { looksLikeCheckPerf } from './pasted/check-perf.ts';
-import { looksLikeEndpointStatus } from './pasted/endpoint-status.ts';
-import { looksLikeEtcdLog } from './pasted/etcd-log-lines.ts';
-import { looksLikePing } from './pasted/ping.ts';
+import { looksLikeEndpointHealth } from './pasted/endpoint-health.ts';
+import { looksLikeAlarmList } from './pasted/endpoint-status.ts';
+import { isOfEtcd } from './pasted/etcd-log-lines.ts';
+import { looksLikeEtcdPerf } from './pasted/etcd-perf.ts';
+import { unescaped } from './pasted/log-wrapping.ts';
+import { looksLikeMtr } from './pasted/mtr.ts';
+import { isOnlyPeerHistogram } from './pasted/peer-histogram.ts';
+import { looksLikePing } from './pasted/ping-lines.ts';
+import { withoutQuotation } from './pasted/records.ts';
+import { looksLikeEndpointStatus, looksLikeTalosStatus } from './pasted/status-lines.ts';
+import { SCRAPE } from './prometheus-text.ts';
 
 const CALIBRATE = 'To judge the disk: wavetank calibrate FILE';
 const IMPORT = 'To build a scenario from it: wavetank import FILE';
@@ -21,12 +30,18 @@ const KINDS = {
   'fio-text': { is: 'fio’s text output', hint: CALIBRATE },
   'fio-json': { is: 'fio’s JSON output', hint: CALIBRATE },
   'fio-log': { is: 'a fio latency log', hint: CALIBRATE },
+  'etcd-perf': { is: 'the summary of etcd-perf', hint: CALIBRATE },
   'etcd-log': { is: 'an etcd log', hint: CALIBRATE },
   prometheus: { is: '/metrics output', hint: IMPORT },
   'prometheus-query': { is: 'a Prometheus query response', hint: IMPORT },
   'endpoint-status': { is: 'the output of etcdctl endpoint status', hint: IMPORT },
+  'talos-status': { is: 'the output of talosctl etcd status', hint: IMPORT },
+  'endpoint-health': { is: 'the output of etcdctl endpoint health', hint: IMPORT },
+  'alarm-list': { is: 'the output of etcdctl alarm list', hint: IMPORT },
   'check-perf': { is: 'the output of etcdctl check perf', hint: IMPORT },
   ping: { is: 'the output of ping', hint: IMPORT },
+  mtr: { is: 'a report of mtr', hint: IMPORT },
+  'peer-histogram': { is: 'etcd’s histogram of round trips to its peers', hint: IMPORT },
   csv: {
     is: 'a CSV',
     hint: 'For latencies: wavetank calibrate FILE. For a trace: wavetank replay FILE',
@@ -62,6 +77,10 @@ const KINDS = {
     hint: 'Remove the line; `2>` keeps such lines out of the file.',
   },
   'kubectl-table': { is: "kubectl's table output", hint: 'Add -o json.' },
+  'kubectl-top': {
+    is: 'the output of kubectl top: the use of whole nodes or pods at one moment',
+    hint: `For CPU and memory: wavetank import --cluster. For nodes and pods: ${DUMP}`,
+  },
   template: { is: 'a template', hint: RENDER_HINT },
   'etcd-benchmark': {
     is: 'the output of etcd’s benchmark tool: latencies of requests, not of fsyncs',
@@ -104,17 +123,8 @@ export const DETECT_CHARS = 1024 * 1024;
 const HEAD_CHARS = 65_536;
 const TOP_CHARS = 8192;
 
-const NAME = '[a-zA-Z_:][\\w:]*';
-const VALUE = '(?:[-+]?[\\d.]+(?:[eE][-+]?\\d+)?|NaN|[-+]?Inf)(?: [\\d.]+)?(?: # .*|[ \\t]*)$';
-/** Unindented, so that a ConfigMap with metrics in it does not match. A YAML key ends in ':'. */
-const SCRAPE = new RegExp(
-  `^(?:# TYPE \\S+ (?:counter|gauge|histogram|summary|untyped|unknown)\\s*$|# HELP [a-z]+_\\w+ |` +
-    `${NAME}\\{.*\\}[ \\t]+${VALUE}|(?=\\S*_)${NAME}(?<!:)[ \\t]+${VALUE})`,
-  'm',
-);
 const PASTED_BUCKET = /^[ \t]*etcd_\w+_bucket\{/m;
 const QUERY_RESPONSE = /^[\s[]*\{[^[]{0,200}"resultType"\s*:/;
-const FIO_JSON = /"(fio version|jobs|client_stats)"\s*:\s*("fio|\[)/;
 const FIO_TEXT = /\(groupid=\d+, jobs=\d+\)|\b(sync|c?lat) (percentiles )?\([num]sec\) ?:/;
 /** Objects and units can quote any other format, as in a ConfigMap or a pod's last message. */
 const QUOTING = new RegExp(
@@ -126,11 +136,17 @@ const QUOTING = new RegExp(
 /** One file can hold several of these, as when a terminal is copied. */
 const OUTPUTS: readonly (readonly [InputKind, (head: string) => boolean])[] = [
   ['fio-json', (head) => jsonStart(head) >= 0 && FIO_JSON.test(head)],
-  ['fio-text', (head) => FIO_TEXT.test(head) && !FIO_JSON.test(head)],
+  ['fio-text', (head) => FIO_TEXT.test(head)],
+  ['etcd-perf', looksLikeEtcdPerf],
   ['prometheus', (head) => SCRAPE.test(head) || PASTED_BUCKET.test(head)],
   ['endpoint-status', looksLikeEndpointStatus],
+  ['talos-status', looksLikeTalosStatus],
+  ['endpoint-health', looksLikeEndpointHealth],
+  ['alarm-list', looksLikeAlarmList],
   ['check-perf', looksLikeCheckPerf],
   ['ping', looksLikePing],
+  ['mtr', looksLikeMtr],
+  ['peer-histogram', isOnlyPeerHistogram],
 ];
 
 const BY_TOP: readonly (readonly [InputKind, RegExp])[] = [
@@ -142,6 +158,7 @@ const BY_TOP: readonly (readonly [InputKind, RegExp])[] = [
   ['kubectl-error', /^(error: |Error from server|Unable to connect|The connection to the server)/],
   ['kubectl-message', /^(Warning: |No resources found|[WE]\d{4} \d\d:)/],
   ['template', /^\s*\{\{/],
+  ['kubectl-top', /^\W*(NAMESPACE +)?(POD +)?NAME +CPU\(cores\) /m],
   ['kubectl-table', /^(NAMESPACE|NAME) +(NAME|READY|STATUS|TYPE|AGE|DATA)/],
   ['audit-log', /^\s*\{.{0,200}"apiVersion":\s*"audit\.k8s\.io/s],
   ['wavetank', /^apiVersion:\s*wavetank/m],
@@ -158,8 +175,9 @@ export function detect(start: string): readonly InputKind[] {
   if (text.trim() === '') return ['empty'];
   const head = text.trimStart().slice(0, HEAD_CHARS);
   if (!QUOTING.test(head)) {
-    const kinds = OUTPUTS.filter(([, isIn]) => isIn(head)).map(([kind]) => kind);
-    if (looksLikeEtcdLog(text)) kinds.push('etcd-log');
+    const output = withoutQuotation(head);
+    const kinds = OUTPUTS.filter(([, isIn]) => isIn(output)).map(([kind]) => kind);
+    if (isOfEtcd(unescaped(text))) kinds.push('etcd-log');
     if (kinds.length > 0) return kinds;
   }
   const top = text.slice(0, TOP_CHARS);

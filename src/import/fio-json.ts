@@ -22,6 +22,7 @@ import {
 } from './fio-stat.ts';
 import { reviewTimeSpent, withSlowWrites } from './fio-writes.ts';
 import { type Latencies, mergeLatencies } from './latencies.ts';
+import type { Line, LineReader, LineUse } from './pasted/account.ts';
 import type { CalibrateInput, CalibrateOptions } from './types.ts';
 
 export interface FioRun {
@@ -52,10 +53,36 @@ interface JobLatencies {
   readonly isCountAssumed?: boolean;
 }
 
-/** Number of syncs in the standard fio test for etcd: 22 MB in writes of 2300 bytes. */
+export const FIO_JSON = /"(fio version|jobs|client_stats)"\s*:\s*("fio|\[)/;
+/** Stands in for an unknown number of syncs. It is the least that resolves fio's p99.99. */
 const COUNT_ASSUMED = 10_000;
 /** fio's reports of one run give its start to the second. */
 const SAME_START_SECONDS = 2;
+
+/** Finds fio's objects among other output. `parseFioJson` says what is wrong with a broken one. */
+export class FioJsonReader implements LineReader<string> {
+  readonly #texts: string[] = [];
+  #lastP99sNs: number[] = [];
+
+  read({ text }: Line): LineUse | undefined {
+    if (!FIO_JSON.test(text) || !/^\s*[[{]/.test(text)) return undefined;
+    this.#texts.push(text);
+    const reports = parseFioJson({ name: '', text }, new Diagnostics());
+    this.#lastP99sNs = reports
+      .flatMap(({ jobs }) => (Array.isArray(jobs) ? jobs : []))
+      .map((job) => numberAt(job, 'sync', 'lat_ns', 'percentile', '99.000000'));
+    return reports.length > 0 ? 'read' : 'unread';
+  }
+
+  /** Whether the last object is whole, and has a job with this p99. */
+  endsWithP99(ns: number): boolean {
+    return this.#lastP99sNs.includes(ns);
+  }
+
+  finish(): string[] {
+    return this.#texts;
+  }
+}
 
 /** Returns the reports in a text, and ignores the text around them. Reports an error if none. */
 export function parseFioJson(input: CalibrateInput, report: Diagnostics): FioObject[] {
@@ -326,7 +353,9 @@ function withWrites(
     ['numjobs', 'iodepth'].every((key) => Number(options[key] ?? 1) === 1) &&
     !PACING.some((key) => isOn(options[key]));
   if (sync.isCountAssumed) return latencies;
-  if (seconds !== null && isSerial) reviewTimeSpent(input.name, latencies, seconds * 1e9, report);
+  const hasMean = latencies.sumNs !== null;
+  if (seconds !== null && isSerial && hasMean)
+    reviewTimeSpent(input.name, latencies, seconds * 1e9, report);
   else if (writes === null) {
     const message = 'the latencies of the writes are missing, and a disk can be slow there';
     report.warn(input.name, message, 'Pass fio’s whole output.', 'writes-unknown');
@@ -349,7 +378,8 @@ function syncLatencies(
   const counted = readStat(input, where, sync, ['lat'], report);
   if (counted !== null) return { latencies: counted, from: 'sync' };
   const stat = sync.lat_ns;
-  if (report.failed || !isObject(stat) || !(Number(stat.max) > 0)) return null;
+  if (report.failed || !isObject(stat)) return null;
+  if (!(Number(stat.max) > 0) && stat.hasOnlyPercentiles !== true) return null;
   const every = Number(job.options.fdatasync) || Number(job.options.fsync) || 1;
   const known = Math.ceil(writesOf(job) / every);
   const section = { lat_ns: { ...stat, N: known || COUNT_ASSUMED } };
@@ -358,7 +388,7 @@ function syncLatencies(
   if (known === 0) {
     report.warn(
       input.name,
-      'the number of samples is unknown: the intervals assume 10,000, as in the usual test',
+      'the number of samples is unknown, so the figures have no confidence intervals',
       'Pass fio’s whole output, including the line "issued rwts".',
       'count-unknown',
     );

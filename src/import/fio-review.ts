@@ -86,7 +86,8 @@ export function reviewOptions(
     );
   }
   // Skip this check for a pasted excerpt of fio's text output, which has no job options.
-  if (Object.keys(options).some((key) => key !== 'numjobs')) reviewWrites(name, options, report);
+  const isExcerpt = Object.keys(options).every((key) => key === 'numjobs' || key === 'fdatasync');
+  if (!isExcerpt) reviewWrites(name, options, report);
 }
 
 function reviewWrites(

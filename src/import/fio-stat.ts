@@ -67,7 +67,8 @@ export function readStat(
       if (!isObject(stat)) continue;
       const count = stat.N ?? stat.samples ?? section.total_ios;
       const path = `${where}.${name}${suffix}`;
-      const latencies = latenciesOfStat(input, path, stat, { unitNs, count }, report);
+      const read = stat.hasOnlyPercentiles === true ? latenciesOfTable : latenciesOfStat;
+      const latencies = read(input, path, stat, { unitNs, count }, report);
       if (latencies !== null) return latencies;
     }
   }
@@ -138,6 +139,14 @@ function latenciesOfStat(
   });
   return { ...latencies, printedNs: printedOf(stat, o.unitNs), hasOnlyPercentiles: !bins.length };
 }
+
+/** An excerpt of text output can lack the line with the minimum, the maximum and the mean. */
+const latenciesOfTable: typeof latenciesOfStat = (input, where, stat, o, report) => {
+  const values = percentilesOf(stat.percentile).map(([, value]) => Number(value));
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const latencies = latenciesOfStat(input, where, { ...stat, min, max, mean: min }, o, report);
+  return latencies && { ...latencies, sumNs: null, minNs: null, maxNs: null };
+};
 
 function printedOf(stat: FioObject, unitNs: number): Record<string, number> {
   return Object.fromEntries(

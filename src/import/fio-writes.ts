@@ -37,9 +37,9 @@ export function withSlowWrites(
     'slow-writes',
   );
   const sum = latenciesOf(addByRank(syncs, writes), {
-    sumNs: (meanOf(syncs) + meanOf(writes)) * syncs.count,
-    minNs: (syncs.minNs ?? 0) + (writes.minNs ?? 0),
-    maxNs: (syncs.maxNs ?? 0) + (writes.maxNs ?? 0),
+    sumNs: syncs.sumNs && (meanOf(syncs) + meanOf(writes)) * syncs.count,
+    minNs: syncs.minNs === null ? null : syncs.minNs + (writes.minNs ?? 0),
+    maxNs: syncs.maxNs === null ? null : syncs.maxNs + (writes.maxNs ?? 0),
   });
   const printed = Object.entries(syncs.printedNs ?? {}).flatMap(([p, ns]) => {
     const writeNs = writes.printedNs?.[p];

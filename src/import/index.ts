@@ -56,6 +56,7 @@ export type { Rejection } from './kubernetes/tally.ts';
 export { admitsPodsOf, podStartVerbs, servicePathOf } from './kubernetes/webhook-servers.ts';
 export { maySkipMore } from './kubernetes/webhooks.ts';
 export { listed } from './listed.ts';
+export { troublesOf } from './pasted/file-remarks.ts';
 export { logText } from './pasted/log-disk.ts';
 export {
   measuredText,

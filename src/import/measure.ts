@@ -2,13 +2,13 @@
 
 import { readCsv } from './csv-latencies.ts';
 import { type InputKind, unusable } from './detect.ts';
-import type { Diagnostics } from './diagnostics.ts';
+import { Diagnostics } from './diagnostics.ts';
 import { readEtcdMetrics } from './etcd-metrics.ts';
 import { parseFioJson, readFioJson, separateJobs } from './fio-json.ts';
 import { parseFioLog, readFioLog } from './fio-log.ts';
 import { reviewRuntime } from './fio-review.ts';
 import type { FioObject } from './fio-stat.ts';
-import { parseFioReports } from './fio-text.ts';
+import { usableFioReports } from './fio-text.ts';
 import { type Latencies, mergeLatencies } from './latencies.ts';
 import type { PastedFile } from './pasted/pasted-file.ts';
 import type { CalibrateCode } from './problems.ts';
@@ -32,6 +32,8 @@ export interface MeasuredDisk {
 export interface Measurement {
   /** The file's name, with a number if the file has several reports. */
   readonly name: string;
+  /** Where the report starts, if the file has several. */
+  readonly line?: number;
   readonly format: CalibrateFormat;
   readonly inputs: readonly CalibrateInput[];
   readonly read: (report: Diagnostics) => MeasuredDisk | null;
@@ -39,6 +41,7 @@ export interface Measurement {
 
 interface FioReport {
   readonly name: string;
+  readonly line?: number;
   readonly format: 'fio-json' | 'fio-text';
   readonly input: CalibrateInput;
   readonly json: FioObject;
@@ -50,6 +53,7 @@ const DISK_KINDS: readonly InputKind[] = [
   'fio-text',
   'fio-log',
   'json',
+  'etcd-perf',
   'etcd-log',
   'prometheus',
   'csv',
@@ -60,14 +64,18 @@ const CODES: Partial<Record<InputKind, CalibrateCode>> = {
   'prometheus-query': 'WT6011',
 };
 
-/** etcd's logs are left out, because they hold no distribution. */
+export function hasDisk({ kinds, fioTexts, fioObjects, etcdPerfs }: PastedFile): boolean {
+  const reports = fioTexts.length + fioObjects.length + etcdPerfs.length;
+  return reports > 0 || kinds.some((kind) => DISK_KINDS.includes(kind));
+}
+
+/** etcd's logs and etcd-perf's summaries are left out, because they hold no distribution. */
 export function measurementsOf(
   files: readonly PastedFile[],
   options: CalibrateOptions,
   report: Diagnostics,
 ): Measurement[] {
-  for (const { name, kinds } of files) {
-    if (kinds.some((kind) => DISK_KINDS.includes(kind))) continue;
+  for (const { name, kinds } of files.filter((file) => !hasDisk(file))) {
     report.problem({
       code: CODES[kinds[0]] ?? 'WT6003',
       file: name,
@@ -82,7 +90,10 @@ export function measurementsOf(
     const read = (own: Diagnostics) => measureCsv(input, options, own);
     found.push({ name: input.name, format: 'csv', inputs: [input], read });
   }
-  const scrapes = having('prometheus');
+  // Next to a report of a disk, the histogram of the peers is no scrape that lacks the fsyncs.
+  const scrapes = having('prometheus').filter(
+    ({ kinds }) => !kinds.includes('peer-histogram') || kinds.length === 2,
+  );
   if (scrapes.length > 0) {
     const read = (own: Diagnostics) => measureEtcd(scrapes, options, own);
     found.push({ name: scrapes[0].name, format: 'prometheus', inputs: scrapes, read });
@@ -95,21 +106,41 @@ function fioReportsOf(
   options: CalibrateOptions,
   report: Diagnostics,
 ): FioReport[] {
-  const isText = input.kinds.includes('fio-text');
-  if (!isText && !input.kinds.some((kind) => kind === 'fio-json' || kind === 'json')) return [];
-  const documents = isText ? parseFioReports(input, report) : parseFioJson(input, report);
-  const all = documents.flatMap((json) => separateJobs(json, options));
+  const all = documentsOf(input, report).flatMap((one) =>
+    separateJobs(one.json, options).map((json) => ({ ...one, json })),
+  );
   const selected = all.filter(
-    ({ jobs }) => Array.isArray(jobs) && jobs.some((job) => job?.jobname === options.job),
+    ({ json: { jobs } }) => Array.isArray(jobs) && jobs.some((job) => job?.jobname === options.job),
   );
   return (selected.length > 0 && options.job !== undefined ? selected : all).map(
-    (json, i, used) => ({
-      name: used.length > 1 ? `${input.name}, report ${i + 1}` : input.name,
-      format: isText ? 'fio-text' : 'fio-json',
-      input,
-      json,
-    }),
+    ({ line, ...one }, i, used) =>
+      used.length > 1
+        ? { ...one, input, name: `${input.name}, report ${i + 1}`, line }
+        : { ...one, input, name: input.name },
   );
+}
+
+function documentsOf(
+  { name, text, kinds, fioTexts, fioObjects, etcdPerfs }: PastedFile,
+  report: Diagnostics,
+): Pick<FioReport, 'json' | 'format' | 'line'>[] {
+  // etcd-perf's summary stands in for a report that is cut off. The account has its lines.
+  const ofJson = etcdPerfs.length > 0 ? new Diagnostics() : report;
+  const isJson = kinds.includes('fio-json') || kinds.includes('json');
+  const objects = fioObjects.length > 0 ? fioObjects.join('\n') : text;
+  const parts = ofJson === report ? [objects] : fioObjects;
+  const jsons =
+    isJson || fioObjects.length > 0
+      ? parts.flatMap((part) => parseFioJson({ name, text: part }, ofJson))
+      : [];
+  const isText = kinds.includes('fio-text') || fioTexts.length > 0;
+  const isOnly = jsons.length + etcdPerfs.length === 0;
+  const hasSyncs = fioTexts.some(({ json }) => json !== 'unsynced');
+  const texts = isText && (isOnly || hasSyncs) ? usableFioReports(name, fioTexts, report) : [];
+  return [
+    ...jsons.map((json) => ({ json, format: 'fio-json' as const })),
+    ...texts.map((one) => ({ ...one, format: 'fio-text' as const })),
+  ];
 }
 
 /** Latency logs belong to the report that comes with them, so they form one measurement. */
@@ -126,6 +157,7 @@ function fioMeasurements(
   }
   return groups.map((group) => ({
     name: group[0]?.name ?? logs[0].name,
+    line: group[0]?.line,
     format: group[0]?.format ?? 'fio-log',
     inputs: [...new Set(group.map(({ input }) => input)), ...logs],
     read: (own) => measureFio(group, logs, options, own),

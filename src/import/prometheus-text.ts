@@ -13,6 +13,19 @@ export interface PrometheusSample {
   readonly timestampMs: number | null;
 }
 
+const NAME = '[a-zA-Z_:][\\w:]*';
+const VALUE = '(?:[-+]?[\\d.]+(?:[eE][-+]?\\d+)?|NaN|[-+]?Inf)(?: [\\d.]+)?(?: # .*|[ \\t]*)$';
+/** Unindented, so that a ConfigMap with metrics in it does not match. A YAML key ends in ':'. */
+export const SCRAPE = new RegExp(
+  `^(?:# TYPE \\S+ (?:counter|gauge|histogram|summary|untyped|unknown)\\s*$|# HELP [a-z]+_\\w+ |` +
+    `${NAME}\\{.*\\}[ \\t]+${VALUE}|(?=\\S*_)${NAME}(?<!:)[ \\t]+${VALUE})`,
+  'm',
+);
+
+export function isScrapeLine(line: string): boolean {
+  return SCRAPE.test(line.trimStart()) || /^up [01]\b/.test(line);
+}
+
 /** Matches a sample line: name, labels in braces, value, timestamp, and an exemplar after '#'. */
 const SAMPLE = new RegExp(
   String.raw`^([a-zA-Z_:][\w:]*)\s*(?:\{((?:[^"}]|"(?:[^"\\]|\\.)*")*)\})?` +

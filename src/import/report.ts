@@ -1,5 +1,6 @@
 /** Renders a calibration as plain text without colour, leaving line wrapping to the terminal. */
 import { printable } from '../scenario/index.ts';
+import { troublesOf } from './pasted/file-remarks.ts';
 import { logText } from './pasted/log-disk.ts';
 import type { CalibrateProblem, Calibration, DiskFinding, QuantileRow } from './types.ts';
 import { formatCount, formatNs } from './units.ts';
@@ -10,6 +11,7 @@ export const FORMAT_NAMES = {
   'fio-log': 'fio latency log',
   prometheus: 'etcd /metrics output',
   'etcd-log': 'etcd log',
+  'etcd-perf': 'summary of etcd-perf',
   csv: 'CSV of latencies',
   unknown: 'unknown format',
 } as const;
@@ -30,7 +32,7 @@ export function quantileText(row: QuantileRow): string {
 /** Renders a calibration with its problems, for the library and for input that is refused. */
 export function calibrationText(calibration: Calibration): string {
   const { summary, commit, verdict, findings, problems } = calibration;
-  const lines: string[] = [];
+  const lines = troublesOf(calibration.accounts).map((text) => `trouble: ${text}`);
   if (summary !== null) {
     lines.push(`Read as ${FORMAT_NAMES[calibration.format]}.`, '');
     lines.push(summaryLine('fsync ', summary));

@@ -1,5 +1,6 @@
 /** Defines the input and output data of `calibrate`. Nothing here does I/O. */
 import type { DiskProfile } from '../scenario/index.ts';
+import type { PasteAccount } from './pasted/account.ts';
 import type { CalibrateCode } from './problems.ts';
 
 /** One input text; `name` is what messages call it, usually the file name. */
@@ -41,6 +42,7 @@ export type CalibrateFormat =
   | 'prometheus'
   | 'csv'
   | 'etcd-log'
+  | 'etcd-perf'
   | 'unknown';
 
 /** A note or warning about an input. The profile is still usable. */
@@ -159,6 +161,12 @@ export interface DiskReport {
   readonly log?: EtcdLogSummary;
   readonly verdict: DiskVerdict;
   readonly findings: readonly DiskFinding[];
+  /** Where it starts in a file that has several, such as 'line 40' or '10.0.0.2, line 2'. */
+  readonly place?: string;
+}
+
+export interface NamedAccount extends PasteAccount {
+  readonly file: string;
 }
 
 export interface Calibration {
@@ -176,4 +184,6 @@ export interface Calibration {
   readonly verdict: DiskVerdict | null;
   readonly findings: readonly DiskFinding[];
   readonly problems: readonly CalibrateProblem[];
+  /** What became of the lines of each pasted file, and the trouble that it shows. */
+  readonly accounts?: readonly NamedAccount[];
 }

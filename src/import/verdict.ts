@@ -32,6 +32,8 @@ export interface DiskMeasurements {
   readonly stalls: StallFit | null;
   /** False if the input did not measure durable writes. The verdict is then 'unknown'. */
   readonly durable: boolean;
+  /** If false, only the shares of `fsync` are measured. */
+  readonly isCountKnown?: boolean;
   /** Reasons why the evidence is incomplete or impossible. Any of them rules out 'good'. */
   readonly doubts: readonly string[];
   readonly kind: 'service' | 'response';
@@ -70,6 +72,12 @@ function rareRule(judged: DiskMeasurements): VerdictRule {
     text: 'WAL fsync p99.99: too few samples; 100,000 are needed.',
   };
   if (!judged.durable) return { ...unknown, text: 'WAL fsync p99.99: not checked.' };
+  if (judged.isCountKnown === false) {
+    // In a short run, fio prints the longest fsync as the p99.99.
+    const isOver = countAbove(judged.fsync, RARE_NS - 1).atMost > 0;
+    const text = 'WAL fsync p99.99: it cannot be judged without the number of samples.';
+    return { ...unknown, level: isOver ? 'uncertain' : 'unknown', text };
+  }
   const { lowNs, highNs } = quantileInterval(judged.fsync, RARE_QUANTILE);
   const level = levelOf(lowNs, highNs, RARE_NS);
   const { estimateNs } = quantileRow(judged.fsync, RARE_QUANTILE);
@@ -116,6 +124,7 @@ function rule(
   }
   const { lowNs, highNs, estimateNs } = quantileRow(latencies, 0.99);
   const printedNs = printedQuantileNs(latencies, 0.99);
+  if (judged.isCountKnown === false && printedNs !== undefined) return printedP99Rule(printedNs);
   if (lowNs === null || highNs === null) {
     const printed = printedNs === undefined ? '' : ` fio printed ${formatNs(printedNs)}.`;
     return unknown(
@@ -137,6 +146,20 @@ function rule(
     text:
       `${what} p99 is ${figure}; ` +
       ruleText(level, limitNs, dashboardNs, isCoarse(latencies, limitNs)),
+  };
+}
+
+/** Judges a p99 that a program printed without the number of samples. */
+export function printedP99Rule(ns: number): VerdictRule {
+  const level = levelOf(ns, ns, WAL_FSYNC_P99_NS);
+  return {
+    rule: 'wal-fsync-p99',
+    limitNs: WAL_FSYNC_P99_NS,
+    lowNs: ns,
+    highNs: ns,
+    estimateNs: ns,
+    level,
+    text: `WAL fsync p99 is ${formatNs(ns)}; ${ruleText(level, WAL_FSYNC_P99_NS, null, false)}`,
   };
 }
 
@@ -181,7 +204,8 @@ function remarksOf(judged: DiskMeasurements): string[] {
     'each one can cause an election at the default timeouts (1 s, heartbeat 100 ms).',
   );
   const stalled = (stalls?.episodes.length ?? 0) > 0;
-  if (!stalled && countAbove(fsync, HEARTBEAT_WARNING_NS).atMost === 0) {
+  const isCalm = !stalled && countAbove(fsync, HEARTBEAT_WARNING_NS).atMost === 0;
+  if (isCalm && judged.isCountKnown !== false) {
     const bound = RULE_OF_THREE / fsync.count;
     remarks.push(
       `None of ${formatCount(fsync.count)} fsyncs took longer than ` +
@@ -217,6 +241,9 @@ function overText(judged: DiskMeasurements, limitNs: number): string {
     atLeast === atMost
       ? formatShare(atMost / fsync.count)
       : `${formatShare(atLeast / fsync.count)} to ${formatShare(atMost / fsync.count)}`;
+  if (judged.isCountKnown === false) {
+    return `${share} of the fsyncs took longer than ${formatNs(limitNs)}`;
+  }
   const perHour = (n: number): string =>
     significant((n / fsync.count) * (fsyncsPerSecond ?? 0) * 3600);
   const hourly = atLeast === atMost ? perHour(atMost) : `${perHour(atLeast)} to ${perHour(atMost)}`;

@@ -5,8 +5,8 @@ const MINORS = { Kubernetes: [1, 28, 37], etcd: [3, 4, 7] } as const;
 export interface NearestVersion {
   /** The version as given, up to its build information. */
   readonly real: string;
-  /** Such as '1.28'. */
-  readonly minor: string;
+  /** The value of the field. etcd's models differ by patch, so it has one: '1.28', '3.5.9'. */
+  readonly modelled: string;
   /** The comment of the field, or '' if the real version is modelled. */
   readonly assumed: string;
   /** The sentence of the gap, or ''. */
@@ -22,10 +22,11 @@ export function nearestVersion(of: keyof typeof MINORS, full: string): NearestVe
   const given = +match[1] === major ? +match[2] : (+match[1] - major) * Infinity;
   const used = Math.min(last, Math.max(first, given));
   const minor = `${major}.${used}`;
-  if (used === given) return { real, minor, assumed: '', gap: '' };
+  const modelled = of === 'etcd' ? real.replace(/^v/, '') : minor;
+  if (used === given) return { real, modelled, assumed: '', gap: '' };
   return {
     real,
-    minor,
+    modelled: minor,
     assumed: `Assumed: the cluster runs ${real}, and this is the nearest supported version.`,
     gap: `The cluster runs ${of} ${match[1]}.${match[2]}, which is simulated as ${minor}.`,
   };

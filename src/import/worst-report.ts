@@ -1,9 +1,11 @@
 /** Joins the calibrations of several reports into that of the worst disk. */
 import { WAL_FSYNC_P99_NS } from '../scenario/index.ts';
+import { baseName } from './pasted/pasted-file.ts';
 import type { Calibration, DiskFinding, DiskReport, VerdictLevel } from './types.ts';
 
 export interface JudgedReport {
   readonly name: string;
+  readonly place?: string;
   /** It has a verdict. */
   readonly calibration: Calibration;
   /** The p99 in ns, or for a log the ns of stalls per second. */
@@ -20,7 +22,8 @@ const CAUTIONS: readonly string[] = [
   'body-assumed',
   'stalls-from-log',
   'log-excerpt',
-  'log-lines-cut',
+  'median-assumed',
+  'several-writes-per-sync',
   'stalls-from-heartbeats',
   'several-members',
 ];
@@ -30,7 +33,10 @@ const levelOf = ({ calibration }: JudgedReport): VerdictLevel => calibration.ver
 /** A disk that misses the guidance is worse than one that meets it, whatever their p99. */
 function slowest(all: readonly JudgedReport[]): JudgedReport | undefined {
   const missing = all.filter((one) => levelOf(one) === 'bad' || one.severity >= WAL_FSYNC_P99_NS);
-  return (missing.length > 0 ? missing : all).toSorted((a, b) => b.severity - a.severity)[0];
+  const rank = (one: JudgedReport): number => WORST_FIRST.indexOf(levelOf(one));
+  const worstFirst = (a: JudgedReport, b: JudgedReport): number =>
+    b.severity - a.severity || rank(a) - rank(b);
+  return (missing.length > 0 ? missing : all).toSorted(worstFirst)[0];
 }
 
 function warning(id: string, input: string, message: string, hint = ''): DiskFinding {
@@ -43,9 +49,20 @@ export function worstOfReports(all: readonly JudgedReport[]): Calibration {
   const disk = slowest(measured);
   const log = slowest(logs);
   const joined = disk && log ? withLog(disk, log) : alone((disk ?? log)!);
-  const [first, peers] = disk === undefined ? [log!, logs] : [disk, measured];
-  const message = `of ${peers.length} reports, the slowest is used: ${first.name}`;
-  const choice = peers.length > 1 ? [warning('several-reports', first.name, message)] : [];
+  const choiceOf = (id: string, used: JudgedReport | undefined, count: number, noun: string) =>
+    used === undefined || count < 2
+      ? []
+      : [
+          warning(
+            id,
+            used.name,
+            `of ${count} ${noun}, the slowest is used: ${baseName(used.name)}`,
+          ),
+        ];
+  const choice = [
+    ...choiceOf('several-reports', disk, measured.length, 'reports'),
+    ...choiceOf('several-members', log, logs.length, 'logs'),
+  ];
   const findings = [...choice, ...joined.findings];
   const cautions = findings.filter(({ id }) => CAUTIONS.includes(id)).map((one) => one.message);
   const profile = joined.profile && { ...joined.profile, ...(cautions.length > 0 && { cautions }) };
@@ -88,7 +105,15 @@ function withLog(
   };
 }
 
-function reportOf({ name, calibration }: JudgedReport): DiskReport {
+function reportOf({ name, place, calibration }: JudgedReport): DiskReport {
   const { format, summary, log, verdict, findings } = calibration;
-  return { name, format, summary, ...(log && { log }), verdict: verdict!, findings };
+  return {
+    name,
+    format,
+    summary,
+    ...(log && { log }),
+    verdict: verdict!,
+    findings,
+    ...(place && { place }),
+  };
 }

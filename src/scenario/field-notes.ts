@@ -61,8 +61,7 @@ export function withFieldNotes(
       fieldNotes.push({ path, kind: 'approximated', text });
     if (field.type === 'distribution') {
       // The cast is safe: the reader gives each value the type of its field.
-      for (const text of cautionsOf(value as DistributionValue, own.loss))
-        fieldNotes.push({ path, kind: 'approximated', text });
+      fieldNotes.push(...measurementNotes(path, value as DistributionValue, own.loss));
     }
     if (!(field.needs ?? field.approximations)) return true;
     // A printed scenario spells out every default.
@@ -81,9 +80,20 @@ export function withFieldNotes(
   return fieldNotes.length === 0 ? scenario : { ...scenario, fieldNotes };
 }
 
-/** What was chosen or assumed when a measurement was read. `loss` is the field next to it. */
-function cautionsOf({ profile, ping }: DistributionValue, loss: unknown): readonly string[] {
-  return ping === undefined ? (profile?.cautions ?? []) : pingCautions(ping, loss);
+/**
+ * What a measurement's file showed, and what was chosen or assumed when it was read. A screen has
+ * room for one note, so the cautions share one. `loss` is the field next to the value.
+ */
+function measurementNotes(
+  path: string,
+  { profile, ping }: DistributionValue,
+  loss: unknown,
+): FieldNote[] {
+  const cautions = ping === undefined ? (profile?.cautions ?? []) : pingCautions(ping, loss);
+  const troubles = (ping ?? profile)?.troubles ?? [];
+  const notes: FieldNote[] = troubles.map((text) => ({ path, kind: 'trouble', text }));
+  if (cautions.length === 0) return notes;
+  return [...notes, { path, kind: 'approximated', text: cautions.join('; ') }];
 }
 
 /** In a sweep, a field has an effect if it has one at any point. */

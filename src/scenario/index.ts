@@ -327,6 +327,7 @@ export { printYaml, type YamlValue } from './print-yaml.ts';
 export { type Problem, renderProblem } from './problem.ts';
 export {
   type DiskProfile,
+  P99_PER_MEDIAN,
   parseDiskProfile,
   printDiskProfile,
   WAL_FSYNC_P99_NS,

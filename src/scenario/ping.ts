@@ -10,12 +10,15 @@ import type { Reader } from './read.ts';
 export interface PingValue {
   readonly file: string;
   readonly rtt: DistributionSpec;
-  /** The share of round trips that failed. */
-  readonly lost: number;
+  /** The share of round trips that failed. Absent if the file does not show it. */
+  readonly lost?: number;
   /** The probability of loss in each direction that gives `lost`. */
-  readonly loss: number;
-  /** The number of pings in the file. The figures are the worst of them. */
+  readonly loss?: number;
+  /** The number of reports in the file. The figures are the worst of them. */
   readonly runs: number;
+  /** What could not be read, and the faults that the file shows. Absent in older results. */
+  readonly cautions?: readonly string[];
+  readonly troubles?: readonly string[];
 }
 
 type Ping = Omit<PingValue, 'rtt'>;
@@ -43,7 +46,8 @@ export function pingValue(
     return undefined;
   }
   const { rtt, ...ping }: PingValue = JSON.parse(file.text);
-  return { spec: rtt, profile: null, ping: { ...ping, loss: Math.min(LOSS_MAX, ping.loss) } };
+  const loss = ping.loss === undefined ? undefined : Math.min(LOSS_MAX, ping.loss);
+  return { spec: rtt, profile: null, ping: { ...ping, loss } };
 }
 
 /** Gives each `loss` that is not set the loss of the ping next to it. */
@@ -59,9 +63,13 @@ export function withPingLoss(base: BaseValue, checker: Checker): BaseValue {
 const percent = (share: number): string => `${Number((share * 100).toPrecision(2))} %`;
 
 /** `simulated` is the value of the `loss` field next to the round trip. */
-export function pingCautions({ file, lost, loss, runs }: Ping, simulated: unknown): string[] {
-  const cautions = runs > 1 ? [`${file} has ${runs} pings, and the worst figures are used`] : [];
-  if (lost === 0) return cautions;
+export function pingCautions(ping: Ping, simulated: unknown): string[] {
+  const { file, lost, loss, runs } = ping;
+  const cautions = [
+    ...(ping.cautions ?? []),
+    ...(runs > 1 ? [`${file} has ${runs} round trips, and the worst figures are used`] : []),
+  ];
+  if (lost === undefined || loss === undefined || lost === 0) return cautions;
   const use =
     simulated === loss
       ? `which is simulated as a loss of ${percent(loss)} in each direction`

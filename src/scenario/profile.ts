@@ -34,10 +34,15 @@ export interface DiskProfile {
   readonly volume?: VolumeName;
   /** What was chosen or assumed when the measurement was read. Every answer repeats it. */
   readonly cautions?: readonly string[];
+  /** Faults of the real cluster that the measurement's file shows. */
+  readonly troubles?: readonly string[];
 }
 
 /** etcd's guidance for the p99 of WAL fsyncs (https://etcd.io/docs/v3.6/faq/). */
 export const WAL_FSYNC_P99_NS = 10e6;
+
+/** A p99 without a median gets the shape of the built-in cloud volumes. */
+export const P99_PER_MEDIAN = 4;
 
 /** Suffix for the name of a profile whose assumed stalls are disabled. */
 export const WITHOUT_STALLS = ', without stalls';
@@ -82,6 +87,10 @@ const profileFields = {
     description: 'What was chosen or assumed when the measurement was read. Answers repeat it.',
     example: '[the slowest of 2 reports is used]',
   }),
+  troubles: field.list(field.string({ description: 'One sentence.' }), {
+    description: 'Faults of the real cluster that the measurement showed. Answers repeat them.',
+    example: '[etcd had no leader]',
+  }),
 };
 
 export const profileGroup: Group<typeof profileFields> = {
@@ -119,6 +128,7 @@ export function parseDiskProfile(
     observedFsyncsPerSecond: value.observedFsyncsPerSecond ?? null,
     ...(value.volume === undefined ? {} : { volume: value.volume }),
     ...(value.cautions.length > 0 && { cautions: value.cautions }),
+    ...(value.troubles.length > 0 && { troubles: value.troubles }),
   };
   return { profile, problems: [] };
 }
@@ -136,6 +146,7 @@ export function printDiskProfile(profile: DiskProfile): string {
     ...(observed === null ? {} : { observedFsyncsPerSecond: observed }),
     ...(profile.volume === undefined ? {} : { volume: profile.volume }),
     ...(profile.cautions && { cautions: [...profile.cautions] }),
+    ...(profile.troubles && { troubles: [...profile.troubles] }),
     fsync: distributionNode(profile.fsync, 'duration'),
   };
   return printYaml(value);

@@ -3,7 +3,8 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { parseScenario } from '../../src/index.ts';
+import { parseScenario, type Scenario } from '../../src/index.ts';
+import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 import { notesOf } from './typed-answers.ts';
@@ -18,7 +19,7 @@ test('import builds a scenario from pasted files, and copies only their numbers'
   const { scenario } = parseScenario(out, { file: 'imported' });
   assertShape(scenario, {
     // 16 MB in keys of 2,048 bytes.
-    etcd: { version: '3.4', members: [{}, {}, {}], preloadKeys: 7813 },
+    etcd: { version: '3.4.23', members: [{}, {}, {}], preloadKeys: 7813 },
     workload: [{ op: 'put', ratePerSecond: 112 }],
     network: { peerRtt: { kind: 'histogram' } },
   });
@@ -55,6 +56,76 @@ test('a run notes a disk above the guidance, and its results do not need the fil
   } finally {
     remove();
   }
+});
+
+/** Calls `use` with the paths of files that have these texts, and one more for a scenario. */
+async function withFiles(texts: readonly string[], use: (paths: string[]) => Promise<void>) {
+  const { path, remove } = temporaryFolder();
+  try {
+    const paths = texts.map((_, i) => join(path, `${i}.txt`));
+    for (const [i, text] of texts.entries()) writeFileSync(paths[i], text);
+    await use([...paths, join(path, 'scenario.yaml')]);
+  } finally {
+    remove();
+  }
+}
+
+const textOf = (name: string): string => readFileSync(sample(name), 'utf8');
+const SHORT = ['-s', 'horizon=2s', '-s', 'warmup=0s', '--seeds', '1', '--jobs', '1', '--no-try'];
+const DEAD = '3 packets transmitted, 0 received, 100% packet loss, time 2ms\n';
+
+test('trouble leads an import, and a run of its scenario repeats it', async () => {
+  await withFiles([textOf('status-no-quorum')], async ([status, scenario]) => {
+    const imported = await call(['import', status, '--out', scenario]);
+    assertNames(imported.out.split('\n')[0], 'NOSPACE');
+    const run = await call(['run', scenario, ...SHORT, '--out', `${scenario}.out`]);
+    assertShape(notesOf(run)[0], { code: 'real-trouble' });
+    assert.ok(notesOf(run)[0].clause);
+  });
+});
+
+test('trouble and unread lines reach a run through a disk, a profile or a round trip', async () => {
+  const mixed = [textOf('fio'), 'it is 9 ms at night\n', textOf('mtr'), DEAD].join('');
+  await withFiles([mixed], async ([paste, profile]) => {
+    const calibrated = await call(['calibrate', paste, '--out', profile]);
+    assertNames(calibrated.out.split('\n')[0], '100');
+    for (const set of [`disk=${paste}`, `disk=${profile}`, `rtt=${paste}`, `nodeRtt=${paste}`]) {
+      const { out, code } = await call(['validate', 'light', '-s', set]);
+      assert.equal(code, 0);
+      assertNames(out.replace(/\s+/g, ' '), '100', '39');
+    }
+  });
+});
+
+async function importOf(...texts: string[]): Promise<Scenario | null> {
+  let scenario: Scenario | null = null;
+  await withFiles(texts, async (paths) => {
+    const { out } = await call(['import', ...paths.slice(0, -1), '--out', '-']);
+    scenario = parseScenario(out, { file: 'imported' }).scenario;
+  });
+  return scenario;
+}
+
+const statusRow = (id: number, sizes: string, errors = ''): string =>
+  `a:2379, 8e9e05c52164694${id}, 3.6.4, 3.6.0, ${sizes}, ${id % 3 === 0}, false, 9, 9, 9, ${errors}, , false\n`;
+
+test('a full file keeps its free pages, and an alarm bounds the quota', async () => {
+  // 2.1 GB in keys of 2,048 bytes.
+  assertShape(await importOf(statusRow(0, '2.1 GB, 210 MB, 90%, 2.1 GB')), {
+    etcd: { preloadKeys: 1_025_391, quotaBackendBytes: 2.1e9 },
+  });
+  assertShape(await importOf(statusRow(0, '2.2 GB', 'memberID:1 alarm:NOSPACE ')), {
+    etcd: { quotaBackendBytes: 2.2e9 },
+  });
+});
+
+test('members that were asked in turn are one cluster, and two clusters are not added', async () => {
+  const rows = [0, 1, 2, 3, 4, 5].map((id) => statusRow(id, `${id + 1} MB`));
+  assertShape(await importOf(...rows.slice(0, 3)), { etcd: { members: [{}, {}, {}] } });
+  assertShape(await importOf(rows.slice(0, 3).join(''), rows.slice(3).join('')), {
+    // 6 MB in keys of 2,048 bytes.
+    etcd: { members: [{}, {}, {}], preloadKeys: 2930, gaps: [{ kind: 'partial-input' }] },
+  });
 });
 
 test.run();

@@ -241,7 +241,7 @@ test('the kubeadm etcd version defaults from the Kubernetes version', () => {
   );
   const local = { imageTag: '3.6.4-0', extraArgs: { 'snapshot-count': '77' } };
   assert.equal(of('v1.33.2', { local }), {
-    version: '3.6',
+    version: '3.6.4',
     members: 1,
     extraArgs: local.extraArgs,
   });

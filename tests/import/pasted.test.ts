@@ -5,11 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { mean, quantile } from '../../engine/dist/index.ts';
-import { calibrate, detect } from '../../src/import/index.ts';
-import { readCheckPerf } from '../../src/import/pasted/check-perf.ts';
-import { readEndpointStatus } from '../../src/import/pasted/endpoint-status.ts';
-import { readEtcdLog } from '../../src/import/pasted/etcd-log.ts';
-import { readPing } from '../../src/import/pasted/ping.ts';
+import { calibrate, detect, pastedText } from '../../src/import/index.ts';
 import { parseScenario } from '../../src/index.ts';
 import { assertShape } from '../support/shape.ts';
 import { example, file, profileOf, text } from './support.ts';
@@ -17,6 +13,8 @@ import { example, file, profileOf, text } from './support.ts';
 const test = suite('pasted output');
 
 const sample = (name: string): string => file(`tests/testdata/pasted/${name}.txt`).text;
+const paste = (content: string) => pastedText(text('paste', content));
+const readEndpointStatus = (content: string) => paste(content).statuses[0];
 const FIO = sample('fio');
 /** Ten times the latencies and the run time of `FIO`, with the same process ID. */
 const SLOW_FIO = FIO.replace(/sync \(usec\).*?(?= {2}cpu)/s, (section) =>
@@ -152,7 +150,7 @@ test('a log without stalls gives no disk, and never the verdict good', () => {
 
 test('keeps a bounded sample of the stalls of a long log', () => {
   const chunks = Array(50).fill('sync duration of 2s, expected less than 1s\n'.repeat(1000));
-  const { stalls } = readEtcdLog(chunks);
+  const { stalls } = paste(chunks.join('')).logs[0];
   assert.equal(stalls.count, 50_000);
   assert.ok(stalls.lengthsNs.length <= 20_000);
 });
@@ -190,9 +188,9 @@ test('every format of endpoint status gives the same members', () => {
 
 test('check perf gives the rate and the slowest request', () => {
   const passed = 'PASS: Throughput is 150 writes/s\nPASS: Slowest request took 0.087509s\n';
-  assert.deepEqual(readCheckPerf(sample('check-perf') + passed), [
-    { writesPerSecond: 112, isSaturated: true, slowestSeconds: 2.568857 },
-    { writesPerSecond: 150, isSaturated: false, slowestSeconds: 0.087509 },
+  assertShape(paste(sample('check-perf') + passed).checks, [
+    { writesPerSecond: 112, hasFailed: true, slowestSeconds: 2.568857 },
+    { writesPerSecond: 150, hasFailed: false, slowestSeconds: 0.087509 },
   ]);
 });
 
@@ -214,15 +212,15 @@ test('ping gives the mean round trip and the loss, on each system', () => {
   const cases: readonly (readonly [string, number, number])[] = [
     [sample('ping-linux'), 0.0496, 0],
     [sample('ping-busybox'), 0.08225, 0],
-    [`${reply(0)}...\n${MAC_SUMMARY}`, 50, 0.19],
+    [`${reply(0).replace('2.0', '41')}...\n${MAC_SUMMARY}`, 50, 0.19],
     [WINDOWS, 1.75, 0.5],
     [reply(1) + reply(2) + reply(4), 2, 0.25],
   ];
   for (const [output, meanMs, lost] of cases) {
-    const [run, ...others] = readPing(output);
+    const [run, ...others] = paste(output).roundTrips;
     assert.deepEqual(others, []);
-    assert.ok(Math.abs(mean(run.rtt!) / 1e6 / meanMs - 1) < 0.01, output);
-    assert.ok(Math.abs(run.lost - lost) < 1e-9, output);
+    assert.ok(Math.abs(mean(run.times!.rtt) / 1e6 / meanMs - 1) < 0.01, output);
+    assert.ok(Math.abs(run.lost! - lost) < 1e-9, output);
   }
 });
 

@@ -43,7 +43,7 @@ const scrape = (second: number, lines: readonly string[], start = 1000): string 
 test('etcd and API server scrapes together give a full cluster scenario', () => {
   const { scenario, text } = drafted([...ETCD, ...API]);
   const { kubernetes, etcd } = scenario;
-  assert.equal(etcd.version, '3.5');
+  assert.equal(etcd.version, '3.5.16');
   assert.equal(etcd.members.length, 1);
   assert.equal(kubernetes?.version, '1.31');
   assert.equal(kubernetes?.nodeGroups[0].count, 12);

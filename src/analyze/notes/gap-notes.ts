@@ -6,6 +6,27 @@ export function importGaps({ kubernetes, etcd }: Scenario): CaptureGap[] {
   return [...(kubernetes?.gaps ?? []), ...(etcd.gaps ?? [])];
 }
 
+/** The gaps that limit what the scenario can show. Trouble has a note of its own. */
+export function openGaps(scenario: Scenario): CaptureGap[] {
+  return importGaps(scenario).filter(({ kind }) => kind !== 'trouble');
+}
+
+/** The faults that an imported or measured file showed. A run need not reproduce them. */
+export function troubleWarnings(scenario: Scenario): RunWarning[] {
+  const texts = [...importGaps(scenario), ...(scenario.fieldNotes ?? [])]
+    .filter(({ kind }) => kind === 'trouble')
+    .map(({ text }) => printable(text).replace(/\.$/, ''));
+  if (texts.length === 0) return [];
+  return [
+    {
+      code: 'real-trouble',
+      message: `The real cluster was in trouble: ${[...new Set(texts)].join('; ')}.`,
+      hint: 'This result does not rule that out.',
+      clause: 'the real cluster was in trouble',
+    },
+  ];
+}
+
 export function gapText({ text }: Pick<CaptureGap, 'text'>): string {
   return `Import gap: ${printable(text)}`;
 }
@@ -18,7 +39,7 @@ export function hasObservedHosts({ kubernetes }: Scenario): boolean {
 
 /** The gaps as `validate` reports them. */
 export function gapWarnings(scenario: Scenario): RunWarning[] {
-  const texts = importGaps(scenario).map(gapText);
+  const texts = openGaps(scenario).map(gapText);
   const clause = `the import has ${texts.length === 1 ? 'a gap' : `${texts.length} gaps`}`;
   return texts.map((message) => ({ code: 'import-gap', message, hint: '', clause }));
 }

@@ -20,7 +20,9 @@ export function guidanceFindings(
     const isSlow = isReal && p99Ns > WAL_FSYNC_P99_NS;
     const { cautions = [] } = profiles.find(({ name }) => name === profile) ?? {};
     // A stored scenario has the numbers of its disk, and no notes on their file.
-    const isNoted = cautions.every((one) => scenario.fieldNotes?.some(({ text }) => text === one));
+    const isNoted = cautions.every((one) =>
+      scenario.fieldNotes?.some(({ text }) => text.includes(one)),
+    );
     if (!isSlow && isNoted) return [];
     const above = `its fsync p99 of ${inMs(p99Ns)} is above etcd's guidance of 10 ms`;
     const facts = [...(isSlow ? [above] : []), ...cautions].join('; ');

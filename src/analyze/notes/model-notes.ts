@@ -8,7 +8,7 @@ import { hasProduction, type Scenario } from '../../scenario/index.ts';
 import { timesObservedSize } from '../planning/forecast.ts';
 import { isNodeCount } from '../planning/scale-load.ts';
 import type { ScenarioPoint } from '../summary.ts';
-import { gapText, importGaps } from './gap-notes.ts';
+import { gapText, openGaps } from './gap-notes.ts';
 import { kubernetesConditions } from './kubernetes-notes.ts';
 import { cautionOf, LIMITATIONS, VALIDATED } from './limitations.ts';
 import type { Finding, NoteCode } from './note.ts';
@@ -47,7 +47,7 @@ const MEMBER_LEAVES: readonly string[] = ['removeMember', 'replaceMember'];
 
 export function conditionsFor(scenario: Scenario, use: ScenarioUse = {}): Condition[] {
   return [
-    ...importGaps(scenario).map(
+    ...openGaps(scenario).map(
       (gap: Omission, i): Condition => ({
         ...gap,
         kind: 'import-gap',

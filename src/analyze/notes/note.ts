@@ -38,6 +38,7 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 /** The codes of each scope, most important first. */
 const CODES = {
   file: [
+    'real-trouble',
     'refused-by-tool',
     'measured-disk',
     'too-large',

@@ -3,6 +3,7 @@ import { groupsBy } from '../../../engine/core/index.ts';
 import type { RunResult, RunWarning } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import type { PointSummary } from '../summary.ts';
+import { troubleWarnings } from './gap-notes.ts';
 import type { Finding } from './note.ts';
 import { versionWarnings } from './version-notes.ts';
 
@@ -56,7 +57,8 @@ function schemaWarning(names: readonly string[]): RunWarning {
 
 /** Fields with the same reason share a warning. */
 function fieldWarnings({ fieldNotes = [] }: Scenario): RunWarning[] {
-  return groupsBy(fieldNotes, ({ kind, text }) => `${kind} ${text}`).map((notes) => {
+  const ofFields = fieldNotes.filter(({ kind }) => kind !== 'trouble');
+  return groupsBy(ofFields, ({ kind, text }) => `${kind} ${text}`).map((notes) => {
     const [{ kind, text }] = notes;
     const paths = listed(notes.map(({ path }) => path));
     if (kind === 'mismatched') {
@@ -96,7 +98,12 @@ function flagWarnings({ etcd, kubernetes }: Scenario): (RunWarning & { subject: 
 
 /** The warnings about fields and flags that need no run. */
 export function settingWarnings(scenario: Scenario): RunWarning[] {
-  return [...versionWarnings(scenario), ...fieldWarnings(scenario), ...flagWarnings(scenario)];
+  return [
+    ...troubleWarnings(scenario),
+    ...versionWarnings(scenario),
+    ...fieldWarnings(scenario),
+    ...flagWarnings(scenario),
+  ];
 }
 
 /** The flow schemas and webhooks that no request reached. */

@@ -112,7 +112,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
   command
     .description(
       'Builds a disk profile from measured fsync latencies and compares the disk with etcd’s ' +
-        'guidance. Reads fio output (text or JSON), fio latency logs, etcd’s log, CSV, and ' +
+        'guidance. Reads fio output (text or JSON), fio latency logs, etcd-perf’s summary, etcd’s log, CSV, and ' +
         'etcd /metrics output (with two scrapes, it uses the difference). Judges each report. With ' +
         '--from-prometheus, builds a scenario from the metrics of a whole cluster.',
     )

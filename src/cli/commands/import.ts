@@ -231,7 +231,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
       'Builds a scenario that is ready to run. Reads a live cluster, kubectl output, manifests, ' +
         'charts, overlays, Flux and Argo CD repositories, ' +
         'component configuration, /metrics output, Prometheus, etcd’s log, and the output of ' +
-        'fio, ping and etcdctl, in any combination. With ' +
+        'fio, ping, mtr, etcdctl and talosctl, in any combination. With ' +
         'metrics, it fits the load, CPU and memory to them. Lists what it had to assume.',
     )
     .argument('[file...]', "files or directories, gzipped or not; '-' reads standard input")

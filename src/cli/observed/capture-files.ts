@@ -43,7 +43,8 @@ export function* onlyObjects(
     if (isPasted(file.kinds) && !input.isInDirectory) {
       const pasted = pastedOf(file, 'file');
       others.pasted.push(pasted);
-      if (isMetrics(file.kinds)) others.metrics.push(pasted);
+      const isScrape = isMetrics(file.kinds) && !file.kinds.includes('peer-histogram');
+      if (isScrape) others.metrics.push(pasted);
     } else if (isMetrics(file.kinds)) others.metrics.push(metricsInput(input.name, file.chunks));
     else yield { ...input, chunks: file.chunks };
     input.chunks.return(undefined);

@@ -16,6 +16,7 @@ import {
 import { printable } from '../../scenario/index.ts';
 import type { FittedCluster } from '../../study/index.ts';
 import type { Reply } from '../reply.ts';
+import { ledByTrouble } from '../trouble-answer.ts';
 import { figureText, mark, nameOf } from './cluster-answer.ts';
 
 /** Maximum summary rows for custom kinds. A cluster with a few operators has hundreds of kinds. */
@@ -82,7 +83,9 @@ function fitBlocks({ draft, figures, cautions }: FittedCluster): Block[] {
   return [
     paragraphs(
       'Detail',
-      draft.pasted.map(({ file, text }) => printable(`${file}: ${text}`)),
+      draft.pasted.map(({ file, place, text }) =>
+        printable(`${file}${place === undefined ? '' : ` (${place})`}: ${text}`),
+      ),
     ),
     table(['figure', ...['real', 'unfitted', 'fitted', ''].map(right)], rows),
     paragraphs(
@@ -93,7 +96,7 @@ function fitBlocks({ draft, figures, cautions }: FittedCluster): Block[] {
       'Caution',
       ledBy(
         'gaps:',
-        gaps.map(({ text }) => text),
+        gaps.filter(({ kind }) => kind !== 'trouble').map(({ text }) => text),
       ),
     ),
     paragraphs('Assumed', assumptions),
@@ -109,7 +112,7 @@ export function importReply(
 ): Reply {
   const { kinds = [], notes = [], omissions = [] } = dump ?? {};
   const {
-    draft: { nodes = 0, assumptions = [], gaps = [], growth = [], pasted = [] } = {},
+    draft: { nodes = 0, assumptions = [], gaps = [], growth = [], pasted = [], accounts = [] } = {},
     cautions = [],
     figures = [],
   } = fit ?? {};
@@ -117,14 +120,26 @@ export function importReply(
   const verdict = fit
     ? span(`The scenario has ${size}.`)
     : span('The input gives no scenario.', 'bad');
+  const troubles = gaps.filter(({ kind }) => kind === 'trouble').map(({ text }) => text);
   const blocks = [
     ...(dump ? dumpBlocks(dump) : []),
     ...(fit ? fitBlocks(fit) : []),
     lines(...next),
   ];
   return {
-    answers: [{ verdict, blocks }],
+    answers: [ledByTrouble({ verdict, blocks }, troubles)],
     json: () =>
-      jsonText({ kinds, notes, gaps, assumptions, cautions, figures, growth, omissions, pasted }),
+      jsonText({
+        kinds,
+        notes,
+        gaps,
+        assumptions,
+        cautions,
+        figures,
+        growth,
+        omissions,
+        pasted,
+        accounts,
+      }),
   };
 }

@@ -152,7 +152,7 @@ function versionOf(
     tally.assumptions.set(`${of.toLowerCase()}.version`, version.assumed);
     tally.gap('not-modelled', version.gap, []);
   }
-  return version?.minor;
+  return version?.modelled;
 }
 
 function agentsOf({ leases, tally }: Collector): readonly JsonMap[] {

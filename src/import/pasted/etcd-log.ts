@@ -1,117 +1,97 @@
-/** Sums up an etcd log of any size in bounded memory: its stalls, slow applies and elections. */
+/** Sums up an etcd log of any size in bounded memory, for each member that wrote it. */
 import { NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
-import { plainText } from '../../scenario/index.ts';
-import { LATENCY_NS_MAX } from '../latencies.ts';
-import { linesOfChunks } from '../replay/lines.ts';
 import type { EtcdLogSummary, LoggedDelays } from '../types.ts';
-import { eventOf, type LogEvent, type LogSettings, sourceOf, timeOf } from './etcd-log-lines.ts';
+import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import {
+  eventOf,
+  hasSeveralDelays,
+  isError,
+  isOfEtcd,
+  type LogEvent,
+  type LogSettings,
+} from './etcd-log-lines.ts';
+import { Stalls } from './log-stalls.ts';
+import {
+  type CsvHeader,
+  csvHeaderOf,
+  type LogTime,
+  recordsInLine,
+  sourceOf,
+  timeOf,
+  unescaped,
+  withColumnNames,
+} from './log-wrapping.ts';
 
 export interface EtcdLog {
+  /** The member's first line. */
+  readonly line: number;
+  /** The host or pod in the prefix. It is shown, and never stored. */
+  readonly source: string | undefined;
   readonly summary: EtcdLogSummary;
   readonly settings: LogSettings;
-  /** The stalls of the member that stalled longest. */
   readonly stalls: Stalls;
-  /** The number of members that logged a stall. */
-  readonly members: number;
-  readonly unreadableLines: number;
 }
 
-const MEMBERS_MAX = 16;
-const LENGTHS_KEPT_MAX = 20_000;
-/** Lines of one record that a tool such as jq has indented. */
-const RECORD_LINES_MAX = 60;
+const MEMBERS_MAX = 64;
 /** The first election of a new cluster starts term 2. */
 const FIRST_TERM = 2;
 const YEAR_NS = 366 * NS_PER_DAY;
-/** Lines about one stall end this close together, and so do their lengths. */
-const SAME_STALL_NS = 100e6;
-/** journald's times are whole seconds. */
-const JOURNAL_RESOLUTION_NS = NS_PER_S;
+/** syslog's times are whole seconds. */
+const SYSLOG_RESOLUTION_NS = NS_PER_S;
+/** Records of one log are out of order by less than this. */
+const DISORDER_NS_MAX = 60 * NS_PER_S;
+const KLOG = /(?:^|\s)[IWEF]\d{4} \d\d:\d\d:\d\d/;
+/** Records whose time is not read: klog's, raft's up to etcd 3.4, and journald's own. */
+const OTHER_RECORD = new RegExp(
+  `${KLOG.source}|${/\braft\d{4}\/|^-- .* --$|^Trace\[\d+\]: |"level"\s*:/.source}`,
+);
+/** A JSON record without its whole message, or a warning that a pager has shortened. */
+const CUT_OFF = /\d W \| .*(?:\S>|…|\.{3})$|\{\s*"level"(?!.*"msg"\s*:\s*"[^"]*")/;
 
-interface Stall {
-  /** NaN if the line has no time. */
-  readonly endNs: number;
-  readonly lengthNs: number;
-  readonly isFsync: boolean;
-}
-
-/** One stall gives a slow fdatasync, and a late heartbeat for each follower. It counts once. */
-export class Stalls {
-  count = 0;
-  totalNs = 0;
-  /** The stalls that only a late heartbeat shows. */
-  withoutFsync = 0;
-  /** The length of every `#stride`th stall. */
-  lengthsNs: number[] = [];
-  #stride = 1;
-  #open: Stall | null = null;
-
-  add(stall: Stall, resolutionNs: number): void {
-    const open = this.#open;
-    if (open === null || !isSameStall(open, stall, resolutionNs)) {
-      this.close();
-      this.#open = stall;
-    } else if (!open.isFsync && (stall.isFsync || stall.lengthNs > open.lengthNs)) {
-      this.#open = stall;
-    }
-  }
-
-  close(): void {
-    if (this.#open === null) return;
-    const { lengthNs, isFsync } = this.#open;
-    this.#open = null;
-    if (this.count % this.#stride === 0) this.lengthsNs.push(Math.min(LATENCY_NS_MAX, lengthNs));
-    this.count++;
-    this.totalNs += lengthNs;
-    if (!isFsync) this.withoutFsync++;
-    if (this.lengthsNs.length < LENGTHS_KEPT_MAX) return;
-    this.lengthsNs = this.lengthsNs.filter((_, i) => i % 2 === 0);
-    this.#stride *= 2;
-  }
-}
-
-function isSameStall(earlier: Stall, later: Stall, resolutionNs: number): boolean {
-  if (earlier.isFsync && later.isFsync) return false;
-  const apartNs = Math.abs(later.endNs - earlier.endNs);
-  if (Number.isNaN(apartNs)) {
-    return (
-      Math.abs(later.lengthNs - earlier.lengthNs) <= Math.max(SAME_STALL_NS, later.lengthNs / 5)
-    );
-  }
-  return apartNs <= Math.max(SAME_STALL_NS, resolutionNs);
-}
-
-/** The earliest and the latest time of one clock. */
+/** The earliest and the latest time of one calendar. */
 class Span {
-  lines = 0;
+  records = 0;
   fromNs = Number.POSITIVE_INFINITY;
   toNs = Number.NEGATIVE_INFINITY;
 
   add(ns: number): void {
-    this.lines++;
+    this.records++;
     this.fromNs = Math.min(this.fromNs, ns);
     this.toNs = Math.max(this.toNs, ns);
   }
 }
 
-/** Yields each record as one line. */
-function* recordsOf(chunks: Iterable<string>): Generator<string> {
-  let record: string[] = [];
-  for (const raw of linesOfChunks(chunks)) {
-    const line = /[^\t -~]|^`/.test(raw) ? plainText(raw) : raw;
-    if (record.length === 0 && !/^\s*\{\s*$/.test(line)) yield line;
-    else if (record.push(line) === RECORD_LINES_MAX || /^\s*\},?\s*$/.test(line)) {
-      yield record.join(' ');
-      record = [];
-    }
+/** The output of one command. The members in it were observed for the same time. */
+class Excerpt {
+  readonly section: number;
+  readonly #spans = new Map<LogTime['calendar'], Span>();
+
+  constructor(section: number) {
+    this.section = section;
   }
-  yield record.join(' ');
+
+  /** Returns the time in ns. syslog's times continue into the next or the previous year. */
+  add({ ns, calendar }: LogTime): number {
+    const span = this.#spans.get(calendar) ?? new Span();
+    if (this.#spans.size < MEMBERS_MAX) this.#spans.set(calendar, span);
+    const wraps = calendar === 'syslog' && span.records > 0;
+    const years = wraps ? Math.round((span.toNs - ns) / YEAR_NS) : 0;
+    span.add(ns + years * YEAR_NS);
+    return ns + years * YEAR_NS;
+  }
+
+  /** Calendars cannot be compared, so the one with most records counts. */
+  get seconds(): number | undefined {
+    const [span] = [...this.#spans.values()].sort((a, b) => b.records - a.records);
+    return span && (span.toNs - span.fromNs) / NS_PER_S;
+  }
 }
 
-class LogReader {
-  readonly #dated = new Span();
-  readonly #undated = new Span();
-  readonly #stalls = new Map<string, Stalls>();
+class Member {
+  readonly line: number;
+  readonly source: string | undefined;
+  readonly excerpts = new Set<Excerpt>();
+  readonly #stalls = new Stalls();
   readonly #delays: Record<'slow-fsync' | 'slow-apply' | 'late-heartbeat', LoggedDelays> = {
     'slow-fsync': { count: 0, maxNs: 0 },
     'slow-apply': { count: 0, maxNs: 0 },
@@ -120,25 +100,29 @@ class LogReader {
   #settings: LogSettings = {};
   #term = FIRST_TERM;
   #elections = 0;
-  #unreadableLines = 0;
+  #latest: LogTime | undefined;
+  /** 1 if the oldest record comes first, -1 if the newest does. */
+  #direction: number | undefined;
 
-  read(line: string): void {
-    const time = timeOf(line);
-    let ns = time?.ns ?? Number.NaN;
-    if (time?.hasYear === false && ns < this.#undated.toNs - YEAR_NS / 2) ns += YEAR_NS;
-    if (time !== null) (time.hasYear ? this.#dated : this.#undated).add(ns);
-    const event = eventOf(line);
-    if (event === null) return;
-    this.#count(event);
-    if (event.kind !== 'slow-fsync' && event.kind !== 'late-heartbeat') return;
-    const stall = { endNs: ns, lengthNs: event.ns, isFsync: event.kind === 'slow-fsync' };
-    this.#stallsOf(sourceOf(line)).add(stall, time?.hasYear ? 0 : JOURNAL_RESOLUTION_NS);
+  constructor(line: number, source: string | undefined) {
+    this.line = line;
+    this.source = source;
   }
 
-  #count(event: LogEvent): void {
+  /** Whether the time turns round, as where the logs of two members were joined. */
+  turnsAt(time: LogTime): boolean {
+    const latest = this.#latest;
+    this.#latest = time;
+    if (latest?.calendar !== time.calendar) return false;
+    const stepNs = time.ns - latest.ns;
+    if (Math.abs(stepNs) < DISORDER_NS_MAX || Math.abs(stepNs) > YEAR_NS / 2) return false;
+    this.#direction ??= Math.sign(stepNs);
+    return this.#direction !== Math.sign(stepNs);
+  }
+
+  add(event: LogEvent, endNs: number | undefined, resolutionNs: number): void {
     switch (event.kind) {
       case 'unreadable':
-        this.#unreadableLines++;
         return;
       case 'start':
         this.#settings = { ...this.#settings, ...event.settings };
@@ -155,41 +139,115 @@ class LogReader {
         if (event.kind === 'late-heartbeat' && this.#settings.heartbeatNs === undefined) {
           this.#settings = { ...this.#settings, heartbeatNs: event.intervalNs };
         }
+        if (event.kind === 'slow-apply') return;
+        const stall = { endNs, lengthNs: event.ns, isFsync: event.kind === 'slow-fsync' };
+        this.#stalls.add(stall, resolutionNs);
       }
     }
   }
 
-  #stallsOf(source: string): Stalls {
-    const key = this.#stalls.has(source) || this.#stalls.size < MEMBERS_MAX ? source : '';
-    const stalls = this.#stalls.get(key) ?? new Stalls();
-    this.#stalls.set(key, stalls);
-    return stalls;
-  }
-
   finish(): EtcdLog {
-    const all = [...this.#stalls.values()];
-    for (const stalls of all) stalls.close();
-    const stalls = all.reduce((a, b) => (b.totalNs > a.totalNs ? b : a), new Stalls());
-    const span = this.#undated.lines > this.#dated.lines ? this.#undated : this.#dated;
+    this.#stalls.close();
+    const spans = [...this.excerpts].flatMap(({ seconds }) => seconds ?? []);
     return {
+      line: this.line,
+      source: this.source,
       summary: {
-        seconds: span.lines === 0 ? null : (span.toNs - span.fromNs) / NS_PER_S,
+        seconds: spans.length === 0 ? null : spans.reduce((sum, seconds) => sum + seconds),
         slowFsyncs: this.#delays['slow-fsync'],
         slowApplies: this.#delays['slow-apply'],
         lateHeartbeats: this.#delays['late-heartbeat'],
-        stalls: stalls.count,
+        stalls: this.#stalls.count,
         elections: this.#elections,
       },
       settings: this.#settings,
-      stalls,
-      members: all.length,
-      unreadableLines: this.#unreadableLines,
+      stalls: this.#stalls,
     };
   }
 }
 
-export function readEtcdLog(chunks: Iterable<string>): EtcdLog {
-  const reader = new LogReader();
-  for (const line of recordsOf(chunks)) reader.read(line);
-  return reader.finish();
+export class LogReader implements LineReader<EtcdLog> {
+  readonly #account: LineAccount;
+  readonly #members: Member[] = [];
+  /** Without a prefix, each excerpt is of another member. */
+  readonly #bySource = new Map<string | Excerpt, Member>();
+  #excerpt = new Excerpt(0);
+  #header: CsvHeader | undefined;
+
+  constructor(account: LineAccount) {
+    this.#account = account;
+  }
+
+  /** Reads a line that only etcd can have written. Those of Kubernetes are most of a k3s log. */
+  read(line: Line): LineUse | undefined {
+    const text = this.#unwrapped(line);
+    return isOfEtcd(text) || (this.#members.length > 0 && KLOG.test(text))
+      ? this.#readRecords(text, line)
+      : undefined;
+  }
+
+  /** Reads a line that no other reader knows. Only in etcd's log does its time count. */
+  readOther(line: Line, hasLog: boolean): LineUse | undefined {
+    const text = this.#unwrapped(line);
+    if (!hasLog) return /^\W*\{"level":.*\}\s*$/.test(text) ? 'other-log-record' : undefined;
+    const header = csvHeaderOf(line.text);
+    if (header !== undefined) {
+      this.#header = header;
+      return 'caption';
+    }
+    const isRecord = timeOf(text) !== undefined || OTHER_RECORD.test(text);
+    return isRecord && !/^\s*#/.test(text) ? this.#readRecords(text, line) : undefined;
+  }
+
+  #unwrapped({ text }: Line): string {
+    return unescaped(this.#header === undefined ? text : withColumnNames(text, this.#header));
+  }
+
+  #readRecords(text: string, line: Line): LineUse {
+    let source: string | undefined;
+    const uses = recordsInLine(text).map((record) => {
+      // Some exports name the source once, before its records.
+      source = sourceOf(record) ?? source;
+      return this.#readRecord(record, source, line);
+    });
+    return uses.includes('unread') ? 'unread' : uses.includes('read') ? 'read' : 'other-log-record';
+  }
+
+  #readRecord(record: string, source: string | undefined, line: Line): LineUse {
+    if (this.#excerpt.section !== line.section) this.#excerpt = new Excerpt(line.section);
+    const time = timeOf(record);
+    const event = eventOf(record);
+    const isOwn = (event !== undefined && event.kind !== 'unreadable') || isOfEtcd(record);
+    const isStall = event?.kind === 'slow-fsync' || event?.kind === 'late-heartbeat';
+    const member = isOwn ? this.#memberOf(source, isStall ? time : undefined, line) : undefined;
+    const ns = time && this.#excerpt.add(time);
+    if (isOwn && isError(record)) this.#account.trouble(line, 'error', 'etcd logged errors');
+    if (event === undefined) return CUT_OFF.test(record) ? 'unread' : 'other-log-record';
+    if (member === undefined) return 'unread';
+    member.add(event, ns, time?.calendar === 'dated' ? 0 : SYSLOG_RESOLUTION_NS);
+    if (isStall && time === undefined) this.#account.caution(line, 'a stall has no readable time');
+    return event.kind === 'unreadable' || hasSeveralDelays(record) ? 'unread' : 'read';
+  }
+
+  /** Undefined if there are too many. */
+  #memberOf(source: string | undefined, stallTime: LogTime | undefined, line: Line) {
+    let member = this.#bySource.get(source ?? this.#excerpt);
+    if (source === undefined && stallTime !== undefined && member?.turnsAt(stallTime)) {
+      this.#excerpt = new Excerpt(line.section);
+      member = undefined;
+    }
+    if (member === undefined) {
+      if (this.#members.length === MEMBERS_MAX) return undefined;
+      member = new Member(line.first, source);
+      if (stallTime !== undefined) member.turnsAt(stallTime);
+      this.#members.push(member);
+      this.#bySource.set(source ?? this.#excerpt, member);
+    }
+    member.excerpts.add(this.#excerpt);
+    return member;
+  }
+
+  finish(): EtcdLog[] {
+    return this.#members.map((member) => member.finish());
+  }
 }

@@ -40,11 +40,15 @@ export function logText(log: EtcdLogSummary): string {
   return `${counts.join(', ')}${log.seconds === null ? '' : ` in ${spanText(log.seconds)}`}`;
 }
 
-export function logVerdict(log: EtcdLogSummary): DiskVerdict {
+/** `isWhole`: every line of the file was read. */
+export function logVerdict(log: EtcdLogSummary, isWhole: boolean): DiskVerdict {
   const { slowFsyncs, lateHeartbeats, slowApplies, elections } = log;
   const hasSymptoms = lateHeartbeats.count + slowApplies.count + elections > 0;
   const isSlow = slowFsyncs.count > 0;
   const level = isSlow ? 'bad' : hasSymptoms ? 'uncertain' : 'unknown';
+  const none = isWhole
+    ? 'No WAL fsync took over 1 s.'
+    : 'Some lines could not be read, so it is unknown whether a WAL fsync took over 1 s.';
   const rule: VerdictRule = {
     rule: 'wal-fsync-max',
     limitNs: SLOW_FSYNC_NS,
@@ -55,7 +59,7 @@ export function logVerdict(log: EtcdLogSummary): DiskVerdict {
     text: isSlow
       ? `The longest WAL fsync took ${formatNs(slowFsyncs.maxNs)}; etcd expects less than 1 s: ` +
         'too slow. On the leader, such a stall can cause an election.'
-      : 'No WAL fsync took over 1 s. etcd does not log shorter ones, so the p99 is unknown.',
+      : `${none} etcd does not log shorter ones, so the p99 is unknown.`,
   };
   const otherCauses =
     'Late heartbeats, slow applies and elections can come from the disk, but also from a lack ' +
@@ -71,22 +75,20 @@ export function logVerdict(log: EtcdLogSummary): DiskVerdict {
 /** Null if the log has no stall. `elapsedSeconds` replaces the time that the log covers. */
 export function stallOfLog(
   file: string,
-  { stalls, summary, members, unreadableLines }: EtcdLog,
+  { stalls, summary }: EtcdLog,
   elapsedSeconds: number | undefined,
   report: Diagnostics,
 ): StallSpec | null {
-  if (unreadableLines > 0) {
-    const message = `${times(unreadableLines, 'line')} about a stall had no readable duration`;
-    report.warn(file, message, 'Copy whole lines: journalctl --no-pager', 'log-lines-cut');
-  }
   if (stalls.count === 0) return null;
   const seconds = elapsedSeconds ?? summary.seconds ?? 0;
   const calmSeconds = seconds - stalls.totalNs / NS_PER_S;
   const isExcerpt = calmSeconds < CALM_SECONDS_MIN;
   const startPerSecond = stalls.count / (isExcerpt ? CALM_SECONDS_MIN : calmSeconds);
   if (isExcerpt) {
+    const isUntimed = (elapsedSeconds ?? summary.seconds) === null;
     const message =
-      'the log is too short to show how often the disk stalls, so the simulation assumes ' +
+      `the log ${isUntimed ? 'has no times' : 'is too short'} to show how often the disk stalls, ` +
+      'so the simulation assumes ' +
       `${times(stalls.count, 'stall')} per minute`;
     const hint = 'Pass the whole log, or give calibrate the time that it covers: --elapsed 24h.';
     report.warn(file, message, hint, 'log-excerpt');
@@ -96,10 +98,6 @@ export function stallOfLog(
       `only a late heartbeat shows ${formatCount(stalls.withoutFsync)} of ` +
       `${times(stalls.count, 'stall')}; the simulation blames the disk, but a lack of CPU looks the same`;
     report.warn(file, message, '', 'stalls-from-heartbeats');
-  }
-  if (members > 1) {
-    const message = `${members} members logged stalls, and those of the worst are used`;
-    report.warn(file, message, '', 'several-members');
   }
   return {
     startPerSecond: Number(startPerSecond.toPrecision(4)),

@@ -8,11 +8,12 @@ import {
   parseScenario,
   printDiskProfile,
 } from '../../scenario/index.ts';
-import { baseName, calibrateFiles } from '../calibrate.ts';
+import { calibrateFiles } from '../calibrate.ts';
 import { unusable } from '../detect.ts';
 import { FIO_COMMAND } from '../fio-review.ts';
-import { type PastedFile, pastedText } from './pasted-file.ts';
-import { lossEachWay, readPing, worstOf } from './ping.ts';
+import { accountsOf, cautionsOf, troublesOf } from './file-remarks.ts';
+import { baseName, type PastedFile, pastedText } from './pasted-file.ts';
+import { lossEachWay, worstOf } from './round-trip.ts';
 
 type Read = ReturnType<FileReader>;
 
@@ -24,7 +25,8 @@ export function storedName(path: string, use: FileUse): string {
 export function measuredText(file: PastedFile, use: FileUse): Read {
   if (use === 'disk' && isProfile(file)) return { text: file.text };
   const read = use === 'disk' ? diskText(file) : pingText(file);
-  return 'error' in read ? read : { ...read, storedAs: storedName(file.name, use) };
+  if ('text' in read) return { ...read, storedAs: storedName(file.name, use) };
+  return { ...read, error: [...troublesOf(accountsOf([file])), read.error].join('; ') };
 }
 
 /** A profile with mistakes counts too, so that its parser reports them. */
@@ -37,34 +39,41 @@ function diskText(file: PastedFile): Read {
   const { profile, problems } = calibrateFiles([file], { keepsFileName: true });
   if (profile !== null) return { text: printDiskProfile(profile) };
   if (problems.length === 0) {
-    const error = 'this etcd log has no slow fdatasync or late heartbeat, so it gives no disk';
-    return { error, hint: `Measure the disk: ${FIO_COMMAND}` };
+    const none = 'no slow fdatasync or late heartbeat was found in this log, so it gives no disk';
+    return {
+      error: [...cautionsOf(file), none].join('; '),
+      hint: `Measure the disk: ${FIO_COMMAND}`,
+    };
   }
   const [{ line, message, hint }] = problems;
   const options = / --[a-z]/.test(hint) ? ' Options belong to `wavetank calibrate`.' : '';
   return { error: line === null ? message : `line ${line}: ${message}`, hint: hint + options };
 }
 
-function pingOf({ name, text }: PastedFile): PingValue | null {
-  const runs = readPing(text);
-  const worst = worstOf(runs);
-  if (worst === null) return null;
-  const { rtt, lost } = worst;
-  return { file: baseName(name), rtt, lost, loss: lossEachWay(lost), runs: runs.length };
-}
-
-export const NO_REPLY = {
-  error: 'a ping in this file has no reply with a time',
+export const NO_ROUND_TRIP = {
+  error: 'no round-trip time could be read',
   hint: 'Ping an address that answers, and copy the whole output: ping -c 100 HOST',
 };
 
 function pingText(file: PastedFile): Read {
-  if (!file.kinds.includes('ping')) {
-    const { message, hint } = unusable(file.kinds[0], file.name);
-    return { error: `${message}, and the output of ping is expected`, hint };
+  const { name, kinds, roundTrips } = file;
+  if (roundTrips.length === 0 && !kinds.includes('ping')) {
+    const { message, hint } = unusable(kinds[0], name);
+    const expected = 'ping, mtr or etcd_network_peer_round_trip_time_seconds is expected';
+    return { error: `${message}, and the output of ${expected}`, hint };
   }
-  const ping = pingOf(file);
-  return ping === null ? NO_REPLY : { text: JSON.stringify(ping) };
+  const worst = worstOf(roundTrips);
+  if (worst === undefined) return NO_ROUND_TRIP;
+  const { rtt, lost } = worst;
+  const ping: PingValue = {
+    file: baseName(name),
+    rtt,
+    ...(lost !== undefined && { lost, loss: lossEachWay(lost) }),
+    runs: roundTrips.length,
+    cautions: cautionsOf(file, 'round trip'),
+    troubles: troublesOf(accountsOf([file])),
+  };
+  return { text: JSON.stringify(ping) };
 }
 
 /** Makes a reader of plain texts read measurements. */

@@ -2,34 +2,49 @@
 import { plainText } from '../../scenario/index.ts';
 import { type DetectedInput, detected, type InputKind } from '../detect.ts';
 import type { CalibrateInput } from '../types.ts';
-import { type EtcdLog, readEtcdLog } from './etcd-log.ts';
+import { type Paste, readPaste } from './paste.ts';
 
-export interface PastedFile extends CalibrateInput {
+/** Of a streamed log, `text` is only the start. */
+export interface PastedFile extends CalibrateInput, Paste {
   readonly kinds: readonly InputKind[];
-  /** Null unless the file is etcd's log. Of a streamed log, `text` is only the start. */
-  readonly log: EtcdLog | null;
 }
 
-const PASTED: readonly InputKind[] = [
+const READ_BY_LINE: readonly InputKind[] = [
   'fio-text',
   'fio-json',
-  'fio-log',
+  'etcd-perf',
   'etcd-log',
   'endpoint-status',
+  'talos-status',
+  'endpoint-health',
+  'alarm-list',
   'check-perf',
   'ping',
+  'mtr',
+  'peer-histogram',
 ];
 
 export function isPasted(kinds: readonly InputKind[]): boolean {
-  return kinds.some((kind) => PASTED.includes(kind));
+  return kinds.some((kind) => kind === 'fio-log' || READ_BY_LINE.includes(kind));
+}
+
+/** A CSV or a latency log has one format throughout, and its reader names each faulty row. */
+function pasteOf(kinds: readonly InputKind[], chunks: Iterable<string>): Paste {
+  const hasMetrics = kinds.includes('prometheus');
+  const isRead = hasMetrics || kinds.some((kind) => READ_BY_LINE.includes(kind));
+  return readPaste(isRead ? chunks : [], { hasLog: kinds.includes('etcd-log'), hasMetrics });
 }
 
 export function pastedLog({ name, kinds, head, chunks }: DetectedInput): PastedFile {
-  return { name, kinds, text: plainText(head), log: readEtcdLog(chunks) };
+  return { name, kinds, text: plainText(head), ...pasteOf(kinds, chunks) };
 }
 
 export function pastedText({ name, text }: CalibrateInput): PastedFile {
-  const file = detected(name, [text]);
-  if (file.kinds.includes('etcd-log')) return pastedLog(file);
-  return { name, kinds: file.kinds, text: plainText(text), log: null };
+  const { kinds } = detected(name, [text]);
+  return { name, kinds, text: plainText(text), ...pasteOf(kinds, [text]) };
+}
+
+/** The file's name without its directory, which results must not store. */
+export function baseName(path: string): string {
+  return path.split(/[\\/]/).at(-1) ?? path;
 }

@@ -1,116 +1,239 @@
-/** Reads the output of ping on Linux, BusyBox, macOS and Windows. Addresses are not kept. */
-import type { DistributionSpec } from '../../../engine/dist/index.ts';
+/** Collects the lines of ping into one report for each run. */
+import { NS_PER_MS, NS_PER_S } from '../../../engine/core/index.ts';
 import { distributionOf, latenciesOfSamples } from '../latencies.ts';
+import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import {
+  addressOf,
+  countsOf,
+  hasHops,
+  hasSeveralReplies,
+  isErrorReply,
+  isStart,
+  isTimeout,
+  type PingCounts,
+  replyNsOf,
+  sequenceOf,
+  summaryOf,
+} from './ping-lines.ts';
+import {
+  noteRoundTrip,
+  type RoundTrip,
+  type RoundTripTimes,
+  type TimeSummary,
+  timesOfSummary,
+} from './round-trip.ts';
 
-export interface PingRun {
-  /** Null if no reply came. */
-  readonly rtt: DistributionSpec | null;
-  readonly meanNs: number;
-  readonly sent: number;
-  /** The share of requests without a reply. */
-  readonly lost: number;
-}
+const INTERRUPT = /^\W*(?:\^C|Control-C|STRG[-+]C|Ctrl\+C)/i;
+const CAPTION = /^\W*--.*--\s*$|(?:stat|stad|стат|统计|統計|통계).*[:：]\s*$/i;
+/** The second line of Windows' counts. */
+const PERCENTAGE = /^\s*\([^\d]*\d+ ?%[^\d]*$/;
+/** A reply can overtake this many earlier ones. */
+const REORDERED_MAX = 10;
+/** Pings that run side by side in one terminal. */
+const INTERLEAVED_MAX = 16;
 
-interface Summary {
-  readonly minNs: number;
-  readonly meanNs: number;
-  readonly maxNs: number;
-  readonly deviationNs: number;
-}
+class Run {
+  readonly start: Line;
+  address: string | undefined;
+  readonly timesNs: number[] = [];
+  readonly answered = new Set<number>();
+  /** Requests that the numbers of the lines show. Those behind a mark of omission are unknown. */
+  numbered = 0;
+  highest: { readonly sequence: number; readonly omissions: number } | undefined;
+  timeouts = 0;
+  errors = 0;
+  isInterrupted = false;
+  counts: PingCounts | undefined;
+  summary: TimeSummary | undefined;
 
-const MS = '(\\d+(?:[.,]\\d+)?)';
-/** Windows translates its words, but not `TTL`. Its replies over IPv6 have no TTL. */
-const REPLY = new RegExp(
-  `\\b(?:ttl|hlim)=\\d+ +time([=<])${MS} ?ms|([=<]) ?${MS} ?ms +TTL=|Reply from \\S+ time([=<])${MS}ms`,
-);
-const START = /^(?=[^\w\n]*(?:PING6?[ (]|Pinging ))/m;
-const COUNTS = /(\d+) packets transmitted, +(\d+) (?:packets )?received/;
-const WINDOWS_COUNTS = /: \S+ = (\d+), \S+ = (\d+), \S+ = \d+\s+\(/;
-const TIMES = new RegExp(`min/avg/max\\S* = ${MS}/${MS}/${MS}(?:/${MS})?`);
-const WINDOWS_TIMES = /Minimum = (\d+) ?ms, Maximum = (\d+) ?ms, \S+ = (\d+) ?ms/;
-/** Windows counts such an error as a reply. */
-const WINDOWS_ERROR = /^.*Reply from \S+ (Destination|TTL expired)/gm;
-const ELLIPSIS = /^\W*(\.\.\.|…|snip)\W*$/m;
-/** Windows prints whole milliseconds, and `time<1ms` or 0 for less. */
-const BELOW_ONE_MS_NS = 500_000;
-/** A smaller shape would put the whole mean into values that a run never draws. */
-const SHAPE_MIN = 0.05;
-
-const nsOf = (text: string): number => Math.round(Number(text.replace(',', '.')) * 1e6);
-
-export function looksLikePing(text: string): boolean {
-  return [REPLY, COUNTS, WINDOWS_COUNTS, TIMES].some((pattern) => pattern.test(text));
-}
-
-/** The probability of loss in each direction, at which this share of round trips fails. */
-export function lossEachWay(lost: number): number {
-  return Number((1 - Math.sqrt(1 - lost)).toPrecision(3));
-}
-
-export function readPing(text: string): PingRun[] {
-  return text
-    .split(START)
-    .flatMap((part) => part.split(/(?<=min\/avg\/max.*\n)/))
-    .filter(looksLikePing)
-    .map(runOf);
-}
-
-/** The longest round trip and the highest loss of several runs. Null if no reply came in one. */
-export function worstOf(runs: readonly PingRun[]): (PingRun & { rtt: DistributionSpec }) | null {
-  if (runs.length === 0 || runs.some(({ rtt }) => rtt === null)) return null;
-  const slowest = runs.reduce((a, b) => (b.meanNs > a.meanNs ? b : a));
-  const lost = runs.reduce((most, run) => Math.max(most, run.lost), 0);
-  return { ...slowest, rtt: slowest.rtt!, lost };
-}
-
-function runOf(text: string): PingRun {
-  const replies = text.split('\n').filter((line) => REPLY.test(line) && !line.includes('DUP!'));
-  const timesNs = replies.map((line) => {
-    const [sign, ms] = REPLY.exec(line)!.slice(1).filter(Boolean);
-    return sign === '<' ? nsOf(ms) / 2 : nsOf(ms);
-  });
-  const { sent, received } = countsOf(text, replies);
-  const lost = sent === 0 ? 0 : Math.max(0, 1 - received / sent);
-  const summary = summaryOf(text);
-  // People often paste only some replies. The summary then covers more.
-  if (summary !== null && (timesNs.length < received || timesNs.length === 0)) {
-    return { rtt: fitted(summary), meanNs: summary.meanNs, sent, lost };
+  constructor(start: Line) {
+    this.start = start;
   }
-  if (timesNs.length === 0) return { rtt: null, meanNs: 0, sent, lost };
-  const meanNs = timesNs.reduce((sum, ns) => sum + ns, 0) / timesNs.length;
-  return { rtt: distributionOf(latenciesOfSamples(timesNs)), meanNs, sent, lost };
+
+  get hasEnded(): boolean {
+    return this.counts !== undefined || this.summary !== undefined;
+  }
+
+  addRequest(sequence: number, { omissions }: Line): void {
+    const { highest } = this;
+    if (highest !== undefined && sequence <= highest.sequence) return;
+    this.numbered += highest?.omissions === omissions ? sequence - highest.sequence : 1;
+    this.highest = { sequence, omissions };
+  }
+
+  isRestartedBy(sequence: number): boolean {
+    return this.answered.has(sequence) || sequence < (this.highest?.sequence ?? 0) - REORDERED_MAX;
+  }
 }
 
-/** Without a summary, a gap in the sequence numbers is a loss, unless the user left lines out. */
-function countsOf(text: string, replies: readonly string[]): { sent: number; received: number } {
-  const counts = COUNTS.exec(text) ?? WINDOWS_COUNTS.exec(text);
-  const errors = text.match(WINDOWS_ERROR)?.length ?? 0;
-  if (counts !== null) return { sent: Number(counts[1]), received: Number(counts[2]) - errors };
-  const received = replies.length;
-  const timeouts = text.match(/Request timed out|Request timeout/g)?.length ?? 0;
-  const [first, last] = [replies[0], replies.at(-1)].map((line = '') =>
-    Number(/seq=(\d+)/.exec(line)?.[1]),
-  );
-  const spanned = ELLIPSIS.test(text) ? 0 : last - first + 1 || 0;
-  return { sent: Math.max(spanned, received + timeouts + errors), received };
+export class PingReader implements LineReader<RoundTrip> {
+  readonly #account: LineAccount;
+  readonly #runs: Run[] = [];
+  #current: Run | undefined;
+
+  constructor(account: LineAccount) {
+    this.#account = account;
+  }
+
+  read(line: Line): LineUse | undefined {
+    const { text } = line;
+    if (this.#current?.start.section !== line.section) this.#current = undefined;
+    if (text.length > 2000) return undefined;
+    const isInterrupt = this.#current !== undefined && INTERRUPT.test(text);
+    if (isInterrupt) this.#current!.isInterrupted = true;
+    const replyNs = replyNsOf(text);
+    if (replyNs !== undefined) return this.#addReply(line, replyNs);
+    if (isStart(text)) {
+      this.#begin(line).address = addressOf(text);
+      return 'read';
+    }
+    return (
+      this.#addSummary(line) ?? this.#addMiss(line) ?? (isInterrupt ? 'read' : this.#rest(line))
+    );
+  }
+
+  #begin(line: Line): Run {
+    this.#current = new Run(line);
+    this.#runs.push(this.#current);
+    return this.#current;
+  }
+
+  /** The run in progress for this address, or else a new one. */
+  #runOf(line: Line, address: string | undefined): Run {
+    const isOpen = (run: Run): boolean => !run.hasEnded && run.start.section === line.section;
+    const current = this.#current && isOpen(this.#current) ? this.#current : undefined;
+    const fits = address === undefined || (current?.address ?? address) === address;
+    const recent = (): Run[] => this.#runs.slice(-INTERLEAVED_MAX).filter(isOpen);
+    this.#current = (fits && current) || recent().findLast((one) => one.address === address);
+    return this.#current ?? this.#begin(line);
+  }
+
+  #addReply(line: Line, ns: number): LineUse {
+    if (/\(DUP/.test(line.text)) return 'repeated';
+    const address = addressOf(line.text);
+    const sequence = sequenceOf(line.text);
+    let run = this.#runOf(line, address);
+    if (sequence !== undefined) {
+      if (run.isRestartedBy(sequence)) run = this.#begin(line);
+      run.addRequest(sequence, line);
+      run.answered.add(sequence);
+    }
+    run.address ??= address;
+    run.timesNs.push(ns);
+    // Where line ends were lost, the summary is often on the same line.
+    this.#addSummary(line);
+    return hasSeveralReplies(line.text) ? 'unread' : 'read';
+  }
+
+  #addSummary(line: Line): LineUse | undefined {
+    const counts = countsOf(line.text);
+    const summary = summaryOf(line.text);
+    if (counts === undefined && summary === undefined) return undefined;
+    const current = this.#current;
+    const isTaken = current?.summary !== undefined || (counts && current?.counts) !== undefined;
+    const run = current === undefined || isTaken ? this.#begin(line) : current;
+    run.counts ??= counts;
+    run.summary = summary;
+    return 'read';
+  }
+
+  #addMiss(line: Line): LineUse | undefined {
+    const { text } = line;
+    const sequence = sequenceOf(text);
+    if (sequence !== undefined && /icmp_seq|seq=/.test(text)) {
+      const run = this.#runOf(line, undefined);
+      run.addRequest(sequence, line);
+      if (!hasHops(text)) return 'read';
+      // A reply came, but its time is cut off.
+      run.answered.add(sequence);
+      return 'unread';
+    }
+    if (isTimeout(text)) this.#runOf(line, undefined).timeouts++;
+    else if (this.#current?.hasEnded === false && isErrorReply(text)) this.#current.errors++;
+    else return undefined;
+    return 'read';
+  }
+
+  #rest(line: Line): LineUse | undefined {
+    const run = this.#current;
+    if (run === undefined) return undefined;
+    if (!run.hasEnded && CAPTION.test(line.text)) {
+      const address = addressOf(line.text);
+      if (address !== undefined) this.#runOf(line, address);
+      return 'caption';
+    }
+    if (run.counts === undefined) return undefined;
+    if (/^\s*pipe \d+\s*$/.test(line.text)) return 'other-figure';
+    if (!run.counts.includesErrors || run.summary !== undefined) return undefined;
+    if (PERCENTAGE.test(line.text)) return 'repeated';
+    return run.counts.received > 0 && /^\D*[:：]\s*$/.test(line.text) ? 'caption' : undefined;
+  }
+
+  finish(): RoundTrip[] {
+    return this.#runs.flatMap(withoutForeignSummary).map((run) => {
+      const report = {
+        format: 'ping',
+        line: run.start.first,
+        times: timesOf(run),
+        lost: this.#lostOf(run),
+      } as const;
+      noteRoundTrip(report, run.start, this.#account);
+      return report;
+    });
+  }
+
+  #lostOf(run: Run): number | undefined {
+    const { counts, timeouts, errors, timesNs, numbered, answered } = run;
+    if (counts !== undefined) {
+      const inFlight = inFlightOf(run, counts);
+      if (inFlight > 0) {
+        this.#account.caution(run.start, 'a request in flight at Ctrl-C does not count as lost');
+      }
+      const received = counts.received - (counts.includesErrors ? errors : 0);
+      return Math.min(1, 1 - received / (counts.sent - inFlight));
+    }
+    // A summary of times covers requests that the pasted lines do not show.
+    const lost = numbered > 0 ? numbered - answered.size : timeouts + errors;
+    if (lost <= 0) return numbered > 1 && run.summary === undefined ? 0 : undefined;
+    return lost / (lost + Math.max(answered.size, timesNs.length));
+  }
 }
 
-function summaryOf(text: string): Summary | null {
-  const unix = TIMES.exec(text);
-  const windows = WINDOWS_TIMES.exec(text);
-  const figures = unix?.slice(1, 4) ?? (windows && [windows[1], windows[3], windows[2]]);
-  if (figures === null) return null;
-  const [minNs, meanNs, maxNs] = figures.map((ms) => nsOf(ms) || (unix ? 0 : BELOW_ONE_MS_NS));
-  // Without a deviation, the range is taken as four of them.
-  const deviationNs = unix?.[4] === undefined ? (maxNs - minNs) / 4 : nsOf(unix[4]);
-  return { minNs, meanNs, maxNs, deviationNs };
+/** The replies of one run and the summary of the next meet if the lines between are left out. */
+function withoutForeignSummary(run: Run): Run[] {
+  const { summary, counts, timesNs } = run;
+  // ping rounds the time of a reply to three digits, and Windows to milliseconds.
+  const isInside = (ns: number): boolean =>
+    summary === undefined ||
+    (ns >= 0.99 * summary.minNs - NS_PER_MS && ns <= 1.01 * summary.maxNs + NS_PER_MS);
+  if (timesNs.every(isInside) && timesNs.length <= (counts?.received ?? Infinity)) return [run];
+  const other = new Run(run.start);
+  [other.counts, other.summary] = [counts, summary];
+  [run.counts, run.summary] = [undefined, undefined];
+  return [run, other];
 }
 
-/** The minimum plus a gamma distribution, with the summary's mean and deviation. */
-function fitted({ minNs, meanNs, deviationNs }: Summary): DistributionSpec {
-  const mean = meanNs - minNs;
-  if (mean <= 0 || deviationNs <= 0) return { kind: 'constant', value: meanNs };
-  const shape = Math.max(SHAPE_MIN, (mean * mean) / (deviationNs * deviationNs));
-  const of = { kind: 'gamma', mean, shape: Number(shape.toPrecision(3)) } as const;
-  return { kind: 'shifted', by: minNs, of };
+/** iputils and BSD print their summary at once on Ctrl-C, and count a pending request as lost. */
+function inFlightOf(
+  { isInterrupted, highest, answered, summary, timesNs }: Run,
+  counts: PingCounts,
+) {
+  if (!isInterrupted || highest === undefined || !answered.has(highest.sequence)) return 0;
+  const { sent, received, elapsedNs } = counts;
+  const last = sent - 1 + (answered.has(0) ? 0 : counts.firstSequence);
+  const pending = last - highest.sequence;
+  const intervalNs = elapsedNs !== undefined && sent > 1 ? elapsedNs / (sent - 1) : NS_PER_S;
+  const pendingMax = Math.ceil((summary?.maxNs ?? timesNs.at(-1) ?? 0) / intervalNs);
+  return pending > 0 && pending <= Math.min(pendingMax, sent - received) ? pending : 0;
+}
+
+function timesOf({ timesNs, summary, counts, errors }: Run): RoundTripTimes | undefined {
+  // People often paste only some replies. The summary then covers more.
+  const received = counts && counts.received - (counts.includesErrors ? errors : 0);
+  if (summary !== undefined && timesNs.length < (received ?? Infinity)) {
+    return timesOfSummary(summary);
+  }
+  if (timesNs.length === 0) return undefined;
+  const typicalNs = timesNs.reduce((sum, ns) => sum + ns, 0) / timesNs.length;
+  return { rtt: distributionOf(latenciesOfSamples(timesNs)), typicalNs };
 }

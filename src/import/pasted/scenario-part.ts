@@ -1,40 +1,29 @@
 /** Puts what pasted files say into an imported scenario. */
 import { distributionNode, formatUnit, LOSS_MAX } from '../../scenario/index.ts';
-import { calibrateFiles } from '../calibrate.ts';
-import { type InputKind, kindName } from '../detect.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { membersOfText } from '../kubernetes/etcd-settings.ts';
-import { at, listOf, numberOf } from '../kubernetes/json.ts';
-import { assumeQuota, FILLER_FILE_BYTES, putFiller } from '../prometheus/database.ts';
-import type { Draft } from '../prometheus/draft.ts';
+import { judgeDisks } from '../calibrate.ts';
+import { kindName } from '../detect.ts';
+import { hasDisk } from '../measure.ts';
 import { summaryLine } from '../report.ts';
-import { formatCount, formatNs, formatShare, significant } from '../units.ts';
-import { nearestVersion } from '../versions.ts';
-import { readCheckPerf } from './check-perf.ts';
-import { type EndpointStatus, readEndpointStatus } from './endpoint-status.ts';
+import type { DiskReport } from '../types.ts';
+import { formatCount, formatNs, formatShare } from '../units.ts';
+import type { CheckPerf } from './check-perf.ts';
+import { USUAL_MEMBERS } from './endpoint-status.ts';
+import type { LogSettings } from './etcd-log-lines.ts';
+import { accountsOf, cautionsOf, troublesOf } from './file-remarks.ts';
+import {
+  type ImportTarget,
+  type PastedReading,
+  putVersion,
+  reading,
+  readingsOf,
+} from './import-target.ts';
 import { logText } from './log-disk.ts';
-import { NO_REPLY } from './measured-files.ts';
+import { NO_ROUND_TRIP } from './measured-files.ts';
 import type { PastedFile } from './pasted-file.ts';
-import { lossEachWay, readPing, worstOf } from './ping.ts';
-
-export interface PastedReading {
-  readonly file: string;
-  readonly kind: InputKind;
-  /** The kind of the file, and its figures. */
-  readonly text: string;
-}
-
-interface Target {
-  readonly draft: Draft;
-  readonly notes: Diagnostics;
-  readonly isKubernetes: boolean;
-  /** The size of the objects that the scenario already stores. */
-  readonly storedBytes: number;
-}
+import { lossEachWay, type RoundTrip, worstOf } from './round-trip.ts';
+import { addStatus } from './status-part.ts';
 
 export const ASSUMED_DISK = 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.';
-const DISK_KINDS: readonly InputKind[] = ['fio-text', 'fio-json', 'fio-log', 'etcd-log'];
-const USUAL_MEMBERS = 3;
 const USUAL_HEARTBEAT_NS = 100e6;
 /** The writes of a small Kubernetes cluster. */
 const USUAL_WRITES = '50/s';
@@ -46,22 +35,26 @@ const PERF_LOADS = [
   { rate: 15_000, clients: 1000 },
 ];
 
-function reading(file: string, kind: InputKind, figures: string): PastedReading {
-  return { file, kind, text: `${kindName(kind)}: ${figures}.` };
-}
+const sentence = (clause: string): string =>
+  `${clause.replace(/^(?!etcd)./, (c) => c.toUpperCase())}.`;
 
-export function addPasted(files: readonly PastedFile[], target: Target): PastedReading[] {
+export function addPasted(files: readonly PastedFile[], target: ImportTarget): PastedReading[] {
   if (files.length === 0) return [];
-  const having = (...wanted: readonly InputKind[]): PastedFile[] =>
-    files.filter(({ kinds }) => kinds.some((kind) => wanted.includes(kind)));
-  const { draft, isKubernetes } = target;
+  const { draft, notes, isKubernetes } = target;
+  for (const text of troublesOf(accountsOf(files))) notes.gap('trouble', sentence(text), []);
+  for (const text of files.flatMap((file) => cautionsOf(file))) {
+    notes.gap('partial-input', sentence(text), []);
+  }
   const readings = [
-    ...addStatus(having('endpoint-status'), target),
-    ...addDisk(having(...DISK_KINDS), target),
-    ...addPing(having('ping'), target),
-    ...addCheckPerf(having('check-perf'), target),
+    ...addStatus(files, target),
+    ...addDisk(files, target),
+    ...addRoundTrips(files, target),
+    ...addCheckPerf(files, target),
   ];
-  for (const file of files) addLogSettings(file, target);
+  for (const { logs } of files) {
+    addLogSettings(Object.assign({}, ...logs.map(({ settings }) => settings)), target);
+  }
+  refuseEmpty(files, target);
   if (isKubernetes) return readings;
   const members = 'Assumed: 3 members. Also import `etcdctl endpoint status --cluster`.';
   draft.putIfAbsent('etcd.members', USUAL_MEMBERS, members);
@@ -71,88 +64,51 @@ export function addPasted(files: readonly PastedFile[], target: Target): PastedR
   return readings;
 }
 
-function putVersion(real: string, source: string, { draft, notes }: Target): void {
-  const version = nearestVersion('etcd', real);
-  if (version === null) return;
-  draft.put('etcd.version', version.minor, version.assumed || `${source}: ${version.real}.`);
-  if (version.gap !== '') notes.gap('not-modelled', version.gap, []);
-}
-
-function addStatus(files: readonly PastedFile[], target: Target): PastedReading[] {
-  const byId = new Map<string, EndpointStatus>();
-  let unreachable = 0;
-  const readings = files.flatMap(({ name, text }) => {
-    const { endpoints, failed } = readEndpointStatus(text);
-    if (endpoints.length === 0) {
-      target.notes.fail(name, 'the status of the endpoint is incomplete', 'Copy the whole output.');
-      return [];
-    }
-    for (const endpoint of endpoints) byId.set(endpoint.id, endpoint);
-    unreachable = Math.max(unreachable, failed);
-    const count = new Set(endpoints.map(({ id }) => id)).size;
-    const { version, databaseBytes } = largestOf(endpoints);
-    const figures =
-      `${count} ${count === 1 ? 'member' : 'members'}` +
-      `${failed > 0 ? ` and ${failed} without an answer` : ''}, etcd ${version}, ` +
-      `a database of ${significant(databaseBytes / 1e6)} MB`;
-    return reading(name, 'endpoint-status', figures);
-  });
-  const members = [...byId.values()];
-  if (members.length === 0) return [];
-  const listed = files.flatMap(({ text }) => listOf(membersOfText(text)?.members));
-  const listedVoters = listed.filter((one) => at(one, 'isLearner') !== true).length;
-  putMembers(members, Math.max(unreachable, listedVoters - members.length), target);
-  putVersion(largestOf(members).version, 'etcdctl endpoint status', target);
-  putDatabase(largestOf(members), target);
-  return readings;
-}
-
-function largestOf(endpoints: readonly EndpointStatus[]): EndpointStatus {
-  return endpoints.reduce((a, b) => (b.databaseBytes > a.databaseBytes ? b : a));
-}
-
-/** etcdctl asks only the endpoints that it was given, so the status can lack members. */
-function putMembers(members: readonly EndpointStatus[], others: number, { draft }: Target): void {
-  const learners = members.filter(({ isLearner }) => isLearner).length;
-  const voters = members.length - learners + others;
-  if (learners > 0) draft.put('etcd.learners', learners, 'etcdctl endpoint status.');
-  if (voters <= numberOf(draft.get('etcd.members'), 0)) return;
-  const lacksLeader = others === 0 && !members.some(({ isLeader }) => isLeader);
-  const all = 'For all members, add --cluster to etcdctl.';
-  if (lacksLeader && voters < USUAL_MEMBERS) {
-    const text = `Assumed: 3 members, because the status lacks the leader. ${all}`;
-    draft.put('etcd.members', USUAL_MEMBERS, text);
-  } else {
-    const text = voters === 1 ? `Assumed: the one endpoint is the only member. ${all}` : '';
-    draft.put('etcd.members', voters, text || 'etcdctl endpoint status.');
-  }
-}
-
-function putDatabase(status: EndpointStatus, { draft, notes, storedBytes }: Target): void {
-  const { databaseBytes, inUseBytes, quotaBytes } = status;
-  if (quotaBytes !== null) {
-    draft.putIfAbsent('etcd.extraArgs.quota-backend-bytes', `${quotaBytes}`);
-  }
-  assumeQuota(draft, databaseBytes);
-  // Compaction frees up to about half of a file. More free space is left from an earlier peak.
-  const bytes = Math.min(databaseBytes, 2 * (inUseBytes ?? databaseBytes));
-  const keys = Math.round((bytes - storedBytes) / FILLER_FILE_BYTES);
-  if (keys > 0 && draft.get('etcd.preload') === undefined) putFiller(draft, keys);
-  if (bytes === databaseBytes) return;
-  const sizes = `${significant(bytes / 1e6)} of ${significant(databaseBytes / 1e6)} MB`;
-  notes.gap('not-modelled', `Most of the database file is free, so it has only ${sizes} here.`, []);
-}
-
-function addDisk(files: readonly PastedFile[], { draft, notes }: Target): PastedReading[] {
-  if (files.length === 0) return [];
-  // A histogram in the same file has already been read as metrics.
-  const calibration = calibrateFiles(
-    files.map((file) => ({ ...file, kinds: file.kinds.filter((kind) => kind !== 'prometheus') })),
-    { keepsFileName: true },
+function hasFigures(file: PastedFile): boolean {
+  return (
+    hasDisk(file) ||
+    file.healths.length > 0 ||
+    file.statuses.some(({ endpoints }) => endpoints.length > 0) ||
+    file.checks.some(({ writesPerSecond }) => writesPerSecond !== undefined) ||
+    worstOf(file.roundTrips) !== undefined
   );
-  const { profile, problems, reports = [{ ...calibration, name: files[0].name }] } = calibration;
-  for (const { input, message, hint } of problems) notes.fail(input, message, hint);
-  if (problems.length > 0) return [];
+}
+
+/** A file that shows only trouble adds to other files, but gives no scenario by itself. */
+function refuseEmpty(files: readonly PastedFile[], { notes, isKubernetes }: ImportTarget): void {
+  const hasOthers = isKubernetes || files.some(hasFigures);
+  for (const file of files.filter((one) => !hasFigures(one))) {
+    const troubles = troublesOf(accountsOf([file]));
+    if (hasOthers && troubles.length > 0) continue;
+    const { error, hint } =
+      file.roundTrips.length > 0
+        ? NO_ROUND_TRIP
+        : {
+            error: `${kindName(file.kinds[0])} has no figure for a scenario`,
+            hint: 'Copy the whole output, or add that of `etcdctl endpoint status --cluster`.',
+          };
+    notes.fail(file.name, [...troubles, ...cautionsOf(file), error].join('; '), hint);
+  }
+}
+
+function diskText({ summary, log, verdict }: DiskReport): string {
+  if (log !== undefined) return logText(log);
+  if (summary !== null) return summaryLine('fsync', summary);
+  return `an fsync p99 of ${formatNs(verdict.rules[0].estimateNs!)}`;
+}
+
+function addDisk(all: readonly PastedFile[], { draft, notes }: ImportTarget): PastedReading[] {
+  // A histogram in the same file has already been read as metrics.
+  const files = all
+    .map((file) => ({ ...file, kinds: file.kinds.filter((kind) => kind !== 'prometheus') }))
+    .filter(hasDisk);
+  if (files.length === 0) return [];
+  const calibration = judgeDisks(files, { keepsFileName: true });
+  const { profile, problems, verdict } = calibration;
+  for (const { input, line, message, hint } of problems) {
+    notes.fail(input, line === null ? message : `line ${line}: ${message}`, hint);
+  }
+  if (verdict === null) return [];
   if (profile !== null && draft.get('etcd.walDisk') !== undefined) {
     notes.warn(files[0].name, 'not used for the disk, because etcd’s metrics show it under load');
   } else if (profile !== null) {
@@ -166,15 +122,15 @@ function addDisk(files: readonly PastedFile[], { draft, notes }: Target): Pasted
       notes.gap('other', `For etcd's disk, ${caution}.`, []);
     }
   }
-  return reports.map(({ name, format, summary, log }) => {
-    const figures = log === undefined ? summaryLine('fsync', summary!) : logText(log);
-    return reading(name, format, figures);
-  });
+  const reports: readonly DiskReport[] = calibration.reports ?? [
+    { ...calibration, verdict, name: files[0].name },
+  ];
+  return reports.map((one) => reading(one.name, one.format, diskText(one), one.place));
 }
 
-function addLogSettings({ log }: PastedFile, target: Target): void {
+function addLogSettings(settings: LogSettings, target: ImportTarget): void {
   const { draft } = target;
-  const { version, heartbeatNs = USUAL_HEARTBEAT_NS, electionNs } = log?.settings ?? {};
+  const { version, heartbeatNs = USUAL_HEARTBEAT_NS, electionNs } = settings;
   if (version !== undefined) putVersion(version, 'etcd’s log', target);
   const [heartbeat, election] = ['heartbeat-interval', 'election-timeout'].map(
     (flag) => `etcd.extraArgs.${flag}`,
@@ -187,37 +143,64 @@ function addLogSettings({ log }: PastedFile, target: Target): void {
   draft.put(election, `${Math.round(timeoutNs / 1e6)}`, assumed);
 }
 
-function addPing(files: readonly PastedFile[], { draft, notes }: Target): PastedReading[] {
-  const read = files.map(({ name, text }) => ({ name, runs: readPing(text) }));
-  for (const { name, runs } of read) {
-    if (worstOf(runs) === null) notes.fail(name, NO_REPLY.error, NO_REPLY.hint);
-  }
-  const all = read.flatMap(({ runs }) => runs);
+function roundTripText({ format, times, lost }: RoundTrip): string {
+  const average = format === 'peer-histogram' ? 'typical' : 'mean';
+  const time = times && `a ${average} round trip of ${formatNs(times.typicalNs)}`;
+  const loss = lost === undefined ? 'loss unknown' : `${formatShare(lost)} lost`;
+  return `${time ?? 'no round-trip time'}${format === 'mtr' ? ' to the last hop' : ''}, ${loss}`;
+}
+
+/** The histogram of the peers in a whole scrape has already been read as metrics. */
+function roundTripsOf({ kinds, roundTrips }: PastedFile): readonly RoundTrip[] {
+  if (kinds.includes('peer-histogram') || !kinds.includes('prometheus')) return roundTrips;
+  return roundTrips.filter(({ format }) => format !== 'peer-histogram');
+}
+
+function addRoundTrips(files: readonly PastedFile[], { draft }: ImportTarget): PastedReading[] {
+  const all = files.flatMap(roundTripsOf);
   const worst = worstOf(all);
-  if (worst === null) return [];
-  const which = all.length > 1 ? `the slowest of ${all.length} pings` : 'the ping';
-  const text = `Assumed: ${which} ran between control-plane hosts, and holds for all of them.`;
-  draft.put('network.peerRtt', distributionNode(worst.rtt, 'duration'), text);
-  if (worst.lost > 0) {
+  if (worst !== undefined) {
+    const which = all.length > 1 ? `the slowest of ${all.length} round trips` : 'the round trip';
+    const text = `Assumed: ${which} is between control-plane hosts, and holds for all of them.`;
+    draft.put('network.peerRtt', distributionNode(worst.rtt, 'duration'), text);
+  }
+  if (worst?.lost !== undefined && worst.lost > 0) {
     const loss = formatUnit('ratio', Math.min(LOSS_MAX, lossEachWay(worst.lost)));
-    const lost = `ping lost ${formatShare(worst.lost)} of its round trips.`;
+    const lost = `${formatShare(worst.lost)} of the round trips were lost.`;
     draft.put('network.loss', loss, `${lost} Assumed: equal in both directions and on all links.`);
   }
-  return read.flatMap(({ name, runs }) =>
-    runs.map(({ meanNs, lost }) =>
-      reading(name, 'ping', `a mean round trip of ${formatNs(meanNs)}, ${formatShare(lost)} lost`),
-    ),
+  return files.flatMap((file) =>
+    readingsOf(file, roundTripsOf(file), (one) => [one.format, roundTripText(one)]),
   );
 }
 
-function addCheckPerf(files: readonly PastedFile[], target: Target): PastedReading[] {
-  const { draft, notes, isKubernetes } = target;
-  const runs = files.flatMap(({ name, text }) => {
-    const own = readCheckPerf(text);
-    if (own.length === 0) notes.fail(name, 'the throughput is missing', 'Copy the whole output.');
-    return own.map((run) => ({ ...run, name }));
-  });
-  if (runs.length === 0) return [];
+function checkText({ writesPerSecond, slowestSeconds, errors, hasFailed }: CheckPerf): string {
+  return [
+    writesPerSecond === undefined
+      ? 'no throughput'
+      : `${formatCount(writesPerSecond)} writes per second`,
+    ...(slowestSeconds === undefined ? [] : [`the slowest in ${formatNs(slowestSeconds * 1e9)}`]),
+    ...(errors === undefined ? [] : [`${formatCount(errors)} errors`]),
+    ...(hasFailed ? ['failed'] : []),
+  ].join(', ');
+}
+
+function addCheckPerf(files: readonly PastedFile[], target: ImportTarget): PastedReading[] {
+  const runs = files.flatMap(({ name, checks }) =>
+    checks.flatMap(({ writesPerSecond }) =>
+      writesPerSecond === undefined ? [] : { name, writesPerSecond },
+    ),
+  );
+  if (runs.length > 0) putCheckedRate(runs, target);
+  return files.flatMap((file) =>
+    readingsOf(file, file.checks, (one) => ['check-perf', checkText(one)]),
+  );
+}
+
+function putCheckedRate(
+  runs: readonly { readonly name: string; readonly writesPerSecond: number }[],
+  { draft, notes, isKubernetes }: ImportTarget,
+): void {
   const fastest = runs.reduce((a, b) => (b.writesPerSecond > a.writesPerSecond ? b : a));
   if (isKubernetes || draft.get('workload') !== undefined) {
     notes.warn(fastest.name, 'a benchmark is not the load of the cluster, so it is not simulated');
@@ -227,19 +210,10 @@ function addCheckPerf(files: readonly PastedFile[], target: Target): PastedReadi
     const { clients } = PERF_LOADS.find((load) => rate <= 1.05 * load.rate) ?? PERF_LOADS[3];
     const sizes = { keySize: '256', valueSize: '1024' };
     const puts = { name: 'puts', op: 'put', rate: `${rate}/s`, connections: clients, ...sizes };
-    draft.put('workload', [puts], 'The rate that `etcdctl check perf` reached, with its sizes.');
+    const text =
+      runs.length > 1
+        ? `Assumed: the highest rate of ${runs.length} runs of \`etcdctl check perf\`, with its sizes.`
+        : 'The rate that `etcdctl check perf` reached, with its sizes.';
+    draft.put('workload', [puts], text);
   }
-  if (fastest.isSaturated || (fastest.slowestSeconds ?? 0) > 0.5) {
-    const text = 'The real cluster failed `etcdctl check perf`, whose output does not show why.';
-    notes.gap('other', text, []);
-  }
-  return runs.map(({ name, writesPerSecond, slowestSeconds }) => {
-    const slowest =
-      slowestSeconds === null ? '' : `, the slowest in ${formatNs(slowestSeconds * 1e9)}`;
-    return reading(
-      name,
-      'check-perf',
-      `${formatCount(writesPerSecond)} writes per second${slowest}`,
-    );
-  });
 }

@@ -10,8 +10,11 @@ import { putGrowth } from '../growth/accumulation.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import type { ClusterImport } from '../kubernetes/index.ts';
 import { numberOf } from '../kubernetes/json.ts';
+import { accountsOf } from '../pasted/file-remarks.ts';
+import type { PastedReading } from '../pasted/import-target.ts';
 import type { PastedFile } from '../pasted/pasted-file.ts';
-import { ASSUMED_DISK, addPasted, type PastedReading } from '../pasted/scenario-part.ts';
+import { ASSUMED_DISK, addPasted } from '../pasted/scenario-part.ts';
+import type { NamedAccount } from '../types.ts';
 import { addCalibration } from './calibration.ts';
 import { type ComponentLoad, callRate, REQUESTS, type Servers } from './calls.ts';
 import { observedUse } from './components.ts';
@@ -69,6 +72,7 @@ export class ClusterDraft {
   readonly steps: readonly FitStep[] = [];
   /** What each pasted file says. */
   readonly pasted: readonly PastedReading[];
+  readonly accounts: readonly NamedAccount[];
 
   constructor(observation: Observation | null, options: ClusterOptions) {
     const { name, dump, apiServers = 0, gaps = [], pasted = [] } = options;
@@ -78,6 +82,7 @@ export class ClusterDraft {
     const ask = new Questions(observation ?? NOTHING, notes);
     this.#draft = draft;
     this.#ask = ask;
+    this.accounts = accountsOf(pasted);
     this.#dumpedGrowth = dump?.growth ?? [];
     for (const [path, text] of dump?.assumptions ?? []) draft.comment(path, text);
     for (const gap of [...gaps, ...(dump?.gaps ?? []), ...(observation?.gaps ?? [])])

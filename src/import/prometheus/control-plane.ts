@@ -110,7 +110,7 @@ function addVersion(draft: Draft, ask: Questions, notes: Diagnostics): void {
   }
   draft.put(
     'kubernetes.version',
-    version.minor,
+    version.modelled,
     version.assumed || `kubernetes_build_info: ${version.real}.`,
   );
   if (version.gap !== '') notes.gap('not-modelled', version.gap, []);

@@ -5,7 +5,7 @@ import type { Draft } from './draft.ts';
 export const FILLER_BYTES = 1900;
 /** Two such keys fill a page of 4 KiB. */
 export const FILLER_FILE_BYTES = 2048;
-const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
+export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 
 export function assumeQuota(draft: Draft, databaseBytes: number): void {
   if (databaseBytes <= DEFAULT_QUOTA_BYTES) return;

@@ -50,7 +50,7 @@ function addVersion(draft: Draft, ask: Questions, notes: Diagnostics): void {
     return;
   }
   const text = version.assumed || `etcd_server_version: ${version.real}.`;
-  draft.put('etcd.version', version.minor, text);
+  draft.put('etcd.version', version.modelled, text);
   if (version.gap !== '') notes.gap('not-modelled', version.gap, []);
 }
 

@@ -13,7 +13,11 @@ const objectGroup = {
 };
 
 const fields = {
-  kind: field.choice(GAP_KINDS, { description: 'The kind of gap.', default: 'other' }),
+  kind: field.choice(GAP_KINDS, {
+    description:
+      'The kind of gap. `trouble`: the real cluster had a fault, which the first line of a run mentions.',
+    default: 'other',
+  }),
   text: field.string({
     description: 'One sentence: what was skipped, assumed or seen only in part.',
     required: true,

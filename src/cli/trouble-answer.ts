@@ -1,0 +1,22 @@
+/** Puts the trouble that a user's files show before the answer that was built from them. */
+import { type Answer, paragraphs, span } from '../output/index.ts';
+import { printable } from '../scenario/index.ts';
+
+/** The worst of `troubles` comes first. */
+export function ledByTrouble(answer: Answer, troubles: readonly string[]): Answer {
+  if (troubles.length === 0) return answer;
+  const [worst, ...others] = troubles.map((text) => printable(text).replace(/\.?$/, '.'));
+  return {
+    ...answer,
+    verdict: span(`Trouble: ${worst}`, 'bad'),
+    diagnosis: [
+      paragraphs(
+        '',
+        others.map((text) => `Also: ${text}`),
+        'bad',
+      ),
+      paragraphs('', [answer.verdict.text]),
+      ...(answer.diagnosis ?? []),
+    ],
+  };
+}

@@ -1,0 +1,135 @@
+/**
+ * Reads mtr's report, its screen, its CSV and its JSON. Only the last hop counts, because routers
+ * on the way answer late or not at all. Source: the output of mtr 0.95.
+ */
+import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import { commonRuleOf } from './common-lines.ts';
+import { noteRoundTrip, nsOfMs, type RoundTrip, timesOfSummary } from './round-trip.ts';
+
+/** The figures of a hop, by the name of their column. */
+type Figures = Readonly<Record<string, string | undefined>>;
+
+interface Hop {
+  readonly line: Line;
+  readonly number: number;
+  readonly figures: Figures;
+  /** Lines below it were left out. */
+  isCutOff?: boolean;
+}
+
+const USUAL_COLUMNS = ['Loss%', 'Snt', 'Last', 'Avg', 'Best', 'Wrst', 'StDev'];
+const CSV_COLUMNS = ['Loss%', 'Snt', 'Drop', 'Last', 'Avg', 'Best', 'Wrst', 'StDev'];
+const COLUMN = /\b(?:Loss%|Drop|Rcv|Snt|Last|Best|Avg|Wrst|StDev|Gmean|Jttr|Javg|Jmax|Jint)(?!\w)/g;
+const HEADER = /\b(?:HOST:|Host\b).*(?:Loss%|\bAvg\b)/;
+const HOP = /^\s*(\d{1,3})\.(?:[|`]--| +(?=\S))/;
+const REPORT_HOP = /^\s*\d{1,3}\.\|-- /m;
+const SCREEN_HOP = /^\s*\d{1,3}\. +\S.* [\d.]+% +\d+(?: +[\d.]+){5}\s*$/m;
+const CSV_HOP = /^\s*MTR\.[\w.]+,\d+,\w+,[^,]*,(\d+),[^,]*,(?:AS[^,]*,)?(.*)/m;
+const JSON_HOPS = /"hubs"\s*:\s*\[/;
+const CAPTION =
+  /^\s*(?:Start: |My traceroute|Keys: +Help|Packets +Pings|\S+ \(\S+\)(?: -> \S+.*)? +\d{4}-)/;
+/** A further address of the hop above. */
+const OTHER_PATH = /^\s+(?:\| +[|`]+-- )?(?:AS\S+ +)?[\w-]+[.:][\w.:-]+(?: \(\S+\))?\s*$/;
+const FIGURE = /^\d+(?:[.,]\d+)?%?$/;
+/** The report has one decimal, and prints 0.0 for less. */
+const BELOW_RESOLUTION_NS = 25_000;
+
+export function looksLikeMtr(text: string): boolean {
+  const isJson = JSON_HOPS.test(text) && text.includes('"Loss%"');
+  return isJson || [REPORT_HOP, SCREEN_HOP, CSV_HOP].some((pattern) => pattern.test(text));
+}
+
+export class MtrReader implements LineReader<RoundTrip> {
+  readonly #account: LineAccount;
+  /** The last hop of each report. */
+  readonly #hops: Hop[] = [];
+  #columns: readonly string[] | undefined;
+  /** The section of the report in progress. */
+  #section: number | undefined;
+  #isNew = true;
+
+  constructor(account: LineAccount) {
+    this.#account = account;
+  }
+
+  read(line: Line): LineUse | undefined {
+    const { text } = line;
+    if (JSON_HOPS.test(text)) return this.#readJson(line);
+    if (CAPTION.test(text)) return 'caption';
+    if (HEADER.test(text)) {
+      this.#columns = text.includes('Mtr_Version') ? undefined : (text.match(COLUMN) ?? undefined);
+      this.#section = line.section;
+      this.#isNew = true;
+      return 'caption';
+    }
+    const csv = CSV_HOP.exec(text);
+    if (csv !== null)
+      return this.#add(line, csv[1], CSV_COLUMNS, csv[2].split(',').filter(Boolean));
+    const isOpen = this.#section === line.section;
+    const hop = HOP.exec(text);
+    if (hop === null) return isOpen ? this.#readBelowHop(line) : undefined;
+    if (!isOpen && !REPORT_HOP.test(text) && !SCREEN_HOP.test(text)) return undefined;
+    const columns = (isOpen ? this.#columns : undefined) ?? USUAL_COLUMNS;
+    if (/\?\?\?\s*$|\(waiting for reply\)/.test(text))
+      return this.#add(line, hop[1], ['Loss%'], ['100']);
+    // The first word is the host, which can be a number.
+    const words = text.slice(hop[0].length).trim().split(/\s+/).slice(1);
+    const figures = words.slice(words.findLastIndex((word) => !FIGURE.test(word)) + 1);
+    return this.#add(line, hop[1], columns, figures);
+  }
+
+  #readBelowHop(line: Line): LineUse | undefined {
+    const last = this.#hops.at(-1);
+    if (last !== undefined && commonRuleOf(line) === 'omission-mark') last.isCutOff = true;
+    return OTHER_PATH.test(line.text) ? 'other-figure' : undefined;
+  }
+
+  #add(line: Line, hop: string, columns: readonly string[], cells: readonly string[]): LineUse {
+    const isWhole = cells.length === columns.length && cells.every((cell) => FIGURE.test(cell));
+    const figures = isWhole ? Object.fromEntries(columns.map((name, i) => [name, cells[i]])) : {};
+    const before = this.#hops.at(-1);
+    const continues = !this.#isNew && before?.line.section === line.section;
+    if (continues && before.number < Number(hop)) this.#hops.pop();
+    this.#hops.push({ line, number: Number(hop), figures });
+    this.#section = line.section;
+    this.#isNew = false;
+    return isWhole ? 'read' : 'unread';
+  }
+
+  #readJson(line: Line): LineUse {
+    for (const report of line.text.split(JSON_HOPS).slice(1)) {
+      const last = report.split(']', 1)[0].split('{').at(-1) ?? '';
+      const pairs = [...last.matchAll(/"([\w%]+)"\s*:\s*"?([\d.]+)"?\s*[,}]/g)];
+      const isWhole = report.includes(']');
+      const figures = isWhole ? Object.fromEntries(pairs.map((pair) => pair.slice(1))) : {};
+      this.#hops.push({ line, number: Infinity, figures });
+    }
+    return 'read';
+  }
+
+  finish(): RoundTrip[] {
+    return this.#hops.map(({ line, figures, isCutOff }) => {
+      if (isCutOff) this.#account.caution(line, 'mtr’s last hop may not be its destination');
+      const report = roundTripOf(line.first, figures);
+      noteRoundTrip(report, line, this.#account);
+      return report;
+    });
+  }
+}
+
+function roundTripOf(line: number, figures: Figures): RoundTrip {
+  const percent = Number(figures['Loss%']?.replace('%', '').replace(',', '.'));
+  const lost = percent <= 100 ? percent / 100 : undefined;
+  const [meanNs, minNs, maxNs, deviationNs] = ['Avg', 'Best', 'Wrst', 'StDev'].map((name) => {
+    const text = figures[name];
+    return text === undefined ? undefined : nsOfMs(text);
+  });
+  if (meanNs === undefined || lost === 1) return { format: 'mtr', line, times: undefined, lost };
+  const times = timesOfSummary({
+    meanNs: Math.max(BELOW_RESOLUTION_NS, meanNs),
+    minNs: minNs ?? meanNs,
+    maxNs: maxNs ?? meanNs,
+    deviationNs,
+  });
+  return { format: 'mtr', line, times, lost };
+}

@@ -1,0 +1,90 @@
+/**
+ * Reads pasted output in one pass. Each line is offered to the reader of every format, so a file
+ * can mix them. A line that no reader and no rule takes is unread.
+ */
+import { FioJsonReader } from '../fio-json.ts';
+import { FioTextReader, type FioTextReport } from '../fio-text.ts';
+import { isScrapeLine } from '../prometheus-text.ts';
+import { type Line, LineAccount, type LineUse, type PasteAccount } from './account.ts';
+import { type CheckPerf, CheckPerfReader } from './check-perf.ts';
+import { commonRuleOf, hasPrompt, isBlank, noteError, noteEtcdTrouble } from './common-lines.ts';
+import { HealthReader, type HealthReport } from './endpoint-health.ts';
+import { type ClusterStatus, StatusReader } from './endpoint-status.ts';
+import { type EtcdLog, LogReader } from './etcd-log.ts';
+import { type EtcdPerf, EtcdPerfReader } from './etcd-perf.ts';
+import { MtrReader } from './mtr.ts';
+import { PeerHistogramReader } from './peer-histogram.ts';
+import { PingReader } from './ping.ts';
+import { recordsOf } from './records.ts';
+import type { RoundTrip } from './round-trip.ts';
+
+/** The reports of a file, by format. */
+export interface Paste {
+  readonly account: PasteAccount;
+  readonly fioTexts: readonly FioTextReport[];
+  /** The text of each JSON object of fio. It can be cut off. */
+  readonly fioObjects: readonly string[];
+  readonly etcdPerfs: readonly EtcdPerf[];
+  /** One for each member. */
+  readonly logs: readonly EtcdLog[];
+  readonly statuses: readonly ClusterStatus[];
+  readonly healths: readonly HealthReport[];
+  readonly checks: readonly CheckPerf[];
+  readonly roundTrips: readonly RoundTrip[];
+}
+
+/** The formats whose ordinary lines could be anything in another file. */
+export interface KnownFormats {
+  readonly hasLog: boolean;
+  readonly hasMetrics: boolean;
+}
+
+export function readPaste(chunks: Iterable<string>, { hasLog, hasMetrics }: KnownFormats): Paste {
+  const account = new LineAccount();
+  const log = new LogReader(account);
+  const fioText = new FioTextReader(account);
+  const fioJson = new FioJsonReader();
+  const etcdPerf = new EtcdPerfReader(fioJson);
+  const status = new StatusReader(account);
+  const health = new HealthReader(account);
+  const check = new CheckPerfReader(account);
+  const peers = new PeerHistogramReader(account);
+  const links = [new MtrReader(account), new PingReader(account)];
+  const readers = [log, fioJson, etcdPerf, status, health, check, fioText, ...links];
+
+  function useOf(line: Line): LineUse {
+    if (isBlank(line)) return 'blank';
+    if (hasPrompt(line)) return 'command';
+    const ofPeers = peers.read(line);
+    if (ofPeers !== undefined) return ofPeers;
+    // The readers of metrics report their own errors.
+    if (hasMetrics && isScrapeLine(line.text)) return 'read';
+    let use: LineUse | undefined;
+    for (const reader of readers) use ??= reader.read(line);
+    use ??= log.readOther(line, hasLog) ?? commonRuleOf(line);
+    if (use === 'command') return use;
+    const isTrouble = noteEtcdTrouble(line, account) || (!use && noteError(line, account));
+    return use ?? (isTrouble ? 'read' : 'unread');
+  }
+
+  let section = 0;
+  let omissions = 0;
+  for (const { text, first, last } of recordsOf(chunks)) {
+    const line = { text, first, last, section, omissions };
+    const use = useOf(line);
+    account.count(line, use);
+    if (use === 'command' || use === 'heading') section++;
+    if (use === 'omission-mark') omissions++;
+  }
+  const reports = {
+    fioTexts: fioText.finish(),
+    fioObjects: fioJson.finish(),
+    etcdPerfs: etcdPerf.finish(),
+    logs: log.finish(),
+    statuses: status.finish(),
+    healths: health.finish(),
+    checks: check.finish(),
+    roundTrips: [...links, peers].flatMap((one) => one.finish()).sort((a, b) => a.line - b.line),
+  };
+  return { ...reports, account: account.finish() };
+}

@@ -1,0 +1,226 @@
+/**
+ * Tests pasted output in other languages and wrappings, with several hosts, and with trouble. The
+ * texts in this file are written after real output.
+ */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { calibrate, detect, pastedText } from '../../src/import/index.ts';
+import { assertShape } from '../support/shape.ts';
+import { file, idsOf, text } from './support.ts';
+
+const test = suite('pasted output: languages, wrappings and trouble');
+
+const sample = (name: string): string => file(`tests/testdata/pasted/${name}.txt`).text;
+const paste = (...lines: string[]) => pastedText(text('paste', lines.join('\n')));
+const troubles = (...lines: string[]) => paste(...lines).account.troubles.map(({ kind }) => kind);
+/** The round trip in ms and the loss in percent, for each report. */
+const links = (...lines: string[]) =>
+  paste(...lines).roundTrips.map(({ times, lost }) => [
+    times && Number((times.typicalNs / 1e6).toPrecision(3)),
+    lost && Math.round(100 * lost),
+  ]);
+const reply = (seq: number, ms = 151, host = '192.0.2.2'): string =>
+  `64 bytes from ${host}: icmp_seq=${seq} ttl=52 time=${ms} ms`;
+
+test('ping is read in any language', () => {
+  const outputs = [
+    `64 Bytes von 192.0.2.2: icmp_seq=1 ttl=57 Zeit=40,0 ms
+4 Pakete übertragen, 3 empfangen, 25% Paketverlust, Zeit 3004ms
+rtt min/avg/max/mdev = 39,001/40,000/41,120/0,865 ms`,
+    `已发送 4 个包， 已接收 3 个包, 25% packet loss, time 3004ms
+rtt min/avg/max/mdev = 39.001/40.000/41.120/0.865 ms`,
+    `Statistiques Ping pour 192.0.2.2:
+    Paquets : envoyés = 4, reçus = 3, perdus = 1 (perte 25%),
+Durée approximative des boucles en millisecondes :
+    Minimum = 39ms, Maximum = 41ms, Moyenne = 40ms`,
+    `${'Ответ от 192.0.2.2: число байт=32 время=40мс TTL=57\n'.repeat(3)}Превышен интервал ожидания`,
+    '192.0.2.2 : xmt/rcv/%loss = 4/3/25%, min/avg/max = 39.0/40.0/41.1',
+  ];
+  for (const output of outputs) assert.deepEqual(links(output), [[40, 25]], output);
+});
+
+test('a loss that the lines do not show is absent', () => {
+  const times = 'rtt min/avg/max/mdev = 1.0/2.0/3.0/0.5 ms';
+  for (const lines of [[times], ['4 packets transmitted, 4 received, 25% packet loss', times]]) {
+    assert.deepEqual(links(...lines), [[2, undefined]]);
+    assert.equal(paste(...lines).account.cautions.length, 1);
+  }
+  assert.deepEqual(links(reply(1), reply(2), '[...]', reply(99)), [[151, 0]]);
+});
+
+test('the pings of several hosts stay apart, also side by side or without their middle', () => {
+  const other = (seq: number): string => reply(seq, 2, '192.0.2.3');
+  assert.deepEqual(links(reply(1), other(1), other(2), reply(3), other(3)), [
+    [151, 33],
+    [2, 0],
+  ]);
+  const summary = '9 packets transmitted, 9 received\nrtt min/avg/max/mdev = 1.0/2.0/3.0/0.5 ms';
+  assert.deepEqual(links(reply(1), reply(2), '...', summary), [
+    [151, 0],
+    [2, 0],
+  ]);
+});
+
+test('only the request in flight at Ctrl-C is no loss', () => {
+  const counts = (sent: number, received: number): string =>
+    `${sent} packets transmitted, ${received} received`;
+  assert.deepEqual(links(reply(1), reply(2), '^C', counts(3, 2)), [[151, 0]]);
+  assert.deepEqual(links(reply(1), reply(2), counts(3, 2)), [[151, 33]]);
+  assert.deepEqual(links(reply(1), reply(2), '^C', counts(4, 2)), [[151, 50]]);
+  assert.deepEqual(links(reply(1), reply(3), '^C', counts(4, 2)), [[151, 33]]);
+});
+
+test('mtr gives its last hop, and the histogram of the peers each median', () => {
+  const json = '{"report":{"hubs":[{"Loss%":60.0,"Avg":95},{"Loss%":2.0,"Avg":32.5,"Best":30}]}}';
+  const csv = 'MTR.0.95,1799083175,OK,a,1,192.0.2.1,2.00,100,2,31.0,32.5,30.1,60.2,3.1';
+  for (const output of [sample('mtr'), json, csv]) assert.deepEqual(links(output), [[32.5, 2]]);
+  assert.deepEqual(troubles(...sample('mtr').split('\n', 4)), ['no-reply']);
+  const bucket = (le: string, count: number): string =>
+    `etcd_network_peer_round_trip_time_seconds_bucket{To="a",le="${le}"} ${count}`;
+  // Probe 50 of 100 is halfway through the 80 between 12.8 and 25.6 ms.
+  const buckets = [bucket('0.0128', 10), bucket('0.0256', 90), bucket('+Inf', 100)];
+  assert.deepEqual(links(...buckets), [[19.2, undefined]]);
+  assert.deepEqual(links(...buckets.slice(0, 2)), [[undefined, undefined]]);
+});
+
+const stall = (hour: number): string =>
+  `{"level":"warn","ts":"2026-10-03T${hour}:00:00.000Z","msg":"slow fdatasync","took":"2.5s"}`;
+const TEXT_STALL = 'sync duration of 2.5s, expected less than 1s';
+const HOURS = [10, 11, 12];
+
+test('a log gives the same stalls in any wrapping', () => {
+  const records = HOURS.map(stall);
+  const journal = (month: string) =>
+    HOURS.map((hour) => `${month} 03 ${hour}:00:00 cp1 etcd[8]: ${TEXT_STALL}`).join('\n');
+  const logs = [
+    `Time,Line\n${records.map((one) => `x,"${one.replaceAll('"', '""')}"`).join('\n')}`,
+    `time;msg;took\n${HOURS.map((hour) => `2026-10-03 ${hour}:00:00;slow fdatasync;2.5s`).join('\n')}`,
+    `[${records}]`,
+    JSON.stringify(JSON.parse(`[${records}]`), null, 2),
+    JSON.stringify({ events: records.toReversed().map((message) => ({ message })) }, null, 2),
+    JSON.stringify({ values: records.map((one) => ['1790000000000000000', one]) }),
+    ...['Mär', 'févr.', 'окт', '10月', 'Xyz'].map(journal),
+  ];
+  for (const log of logs) {
+    assertShape(paste(log), {
+      logs: [{ summary: { seconds: 7200, stalls: 3 } }],
+      account: { unread: { count: 0 } },
+    });
+  }
+});
+
+test('each member of a log has its own result, and the worst gives the disk', () => {
+  const prefixes = [
+    (host: number) => `192.0.2.${host}: `,
+    (host: number) => `fd00::${host}: `,
+    (host: number) => `[pod/etcd-${host}/etcd] `,
+    (host: number) => `etcd-${host}  | `,
+    (host: number) => `Okt 03 10:00:00 cp${host} etcd[8]: `,
+  ];
+  for (const prefix of prefixes) {
+    const log = HOURS.map((hour, i) => prefix(i === 0 ? 1 : 2) + stall(hour)).join('\n');
+    assertShape(calibrate([text('log', log)]), {
+      log: { stalls: 2, seconds: 7200 },
+      reports: [{ log: { stalls: 1 } }, { log: { stalls: 2 } }],
+    });
+  }
+  assert.equal(paste(...[...HOURS, ...HOURS].map(stall)).logs.length, 2);
+});
+
+test('a stall that is cut off is unread, and one without a time is named', () => {
+  assertShape(paste(stall(10), stall(11).slice(0, -9), stall(12).slice(0, 50)), {
+    logs: [{ summary: { stalls: 1 } }],
+    account: { unread: { ranges: [[2, 3]] } },
+  });
+  assertShape(paste(TEXT_STALL), {
+    logs: [{ summary: { seconds: null } }],
+    account: { cautions: [{}] },
+  });
+});
+
+const row = (id: number, isLeader: boolean, rest = '9, 100, 100, '): string =>
+  `192.0.2.${id}:2379, 8e9e05c52164694${id}, 3.5.9, 25 MB, ${isLeader}, false, ${rest}`;
+
+test('trouble is found in every form of a status', () => {
+  const json = (more: string): string =>
+    `[{"Status":{"header":{"member_id":1},"version":"3.5.9","dbSize":9,"raftIndex":9${more}}}]`;
+  const talos = sample('talos-status').split('\n')[1];
+  const cases = [
+    [[sample('status-no-quorum')], ['no-space', 'no-leader', 'unreachable']],
+    [[row(1, false), row(2, false), row(3, false)], ['no-leader']],
+    [[row(1, true, '9, 100, 100, something new')], ['error']],
+    [[json('')], ['no-leader']],
+    [[json(',"leader":1,"errors":["memberID:1 alarm:CORRUPT "]')], ['corrupt']],
+    [[json(',"leader":1,"dbSizeQuota":10')], ['full-quota']],
+    [[sample('status-fields').replace('[]', '[etcdserver: no leader]')], ['no-leader']],
+    [[`${talos}  memberID:1 alarm:NOSPACE`], ['no-space']],
+    [[talos, ' * 192.0.2.4: rpc error: code = Unavailable'], ['error']],
+    [['a:2379 is unhealthy: failed to commit proposal', 'Error: unhealthy cluster'], ['unhealthy']],
+    [['| a:2379 |  false | 1.0004s | context deadline exceeded |'], ['unhealthy']],
+    [['memberID:1 alarm:NOSPACE'], ['no-space']],
+    [['$ grep NOSPACE etcd.log', sample('status-table'), sample('health'), talos], []],
+  ];
+  for (const [lines, kinds] of cases) assert.deepEqual(troubles(...lines), kinds, lines[0]);
+});
+
+test('rows with two leaders are two clusters', () => {
+  const far = '4, 900000, 900000, ';
+  const { statuses } = paste(row(1, true), row(2, false), row(3, false, far), row(4, true, far));
+  assertShape(statuses, [{ endpoints: [{}, {}] }, { endpoints: [{}, {}], line: 3 }]);
+});
+
+test('talosctl’s table gives the members, and an older one no version', () => {
+  assertShape(paste(sample('talos-status')).statuses[0].endpoints, [
+    { version: '3.6.4', databaseBytes: 243e6, inUseBytes: 90e6, isLeader: true },
+    { isLeader: false },
+    { isLeader: false },
+  ]);
+  const [older] = paste(sample('talos-status').replaceAll(/3\.6\.\d/g, '')).statuses[0].endpoints;
+  assert.equal(older.version, undefined);
+});
+
+test('check perf with errors has failed, whatever its throughput', () => {
+  const lines = [
+    'FAIL: ERROR(a) -> 400',
+    'FAIL: ERROR(b) -> 12',
+    'PASS: Throughput is 144 writes/s',
+  ];
+  assertShape(paste(...lines).checks, [{ errors: 412, writesPerSecond: 144, hasFailed: true }]);
+  assert.deepEqual(troubles(...lines), ['failed-check']);
+});
+
+test('fio’s syncs are counted, and an excerpt has only its printed percentiles', () => {
+  const seldom = calibrate([text('fio', sample('fio-every-32'))]);
+  assert.equal(seldom.summary?.count, 28);
+  assert.ok(idsOf(seldom).includes('several-writes-per-sync'));
+  const section = sample('fio').split('\n').slice(19, 26);
+  const slow = section.slice(1).map((line) => line.replace('usec', 'msec'));
+  assertShape(calibrate([text('fio', [...section, ...slow].join('\n'))]).reports, [
+    { verdict: { level: 'uncertain', rules: [{ lowNs: 8.979e6, highNs: 8.979e6 }, {}, {}] } },
+    { verdict: { level: 'bad' }, summary: { isCountAssumed: true, meanNs: null, maxNs: null } },
+  ]);
+});
+
+test('etcd-perf’s summary gives a p99, unless fio’s whole report is above it', () => {
+  const { verdict, profile } = calibrate([text('perf', sample('etcd-perf'))]);
+  assertShape(
+    { verdict, profile },
+    { verdict: { level: 'bad' }, profile: { fsync: { p99: 15.9e6 } } },
+  );
+  const json = file('tests/testdata/calibrate/fio-percentiles.json').text;
+  const p99 = JSON.parse(json).jobs[0].sync.lat_ns.percentile['99.000000'];
+  const summary = `\n99th percentile of fsync is ${p99} ns`;
+  const formatOf = (above: string) => calibrate([text('perf', above + summary)]);
+  assertShape(formatOf(json), { format: 'fio-json', reports: undefined });
+  assertShape(formatOf(json.slice(0, 600)), {
+    format: 'etcd-perf',
+    findings: [{ id: 'left-out' }, {}],
+  });
+});
+
+test('names the output of kubectl top', () => {
+  const top = '$ kubectl top nodes\nNAME  CPU(cores)  CPU%  MEMORY(bytes)\na  250m  12%  1200Mi';
+  assert.deepEqual(detect(top), ['kubectl-top']);
+});
+
+test.run();
