@@ -3,3 +3,12 @@
   kind: order
   subject: .*
   reason: 0.7.0 and 0.8.0 order columns differently, and the order of 0.8.0 holds.
+- releases: [0cbdcc1]
+  kind: resolved
+  subject: .*
+  # A short name, then a field, then a short name.
+  line: >-
+    -s '?(?!horizon|warmup)\w+=[^[{].*
+    -s '?(etcd|faults|hosts|kubernetes|network|thresholds)[.[=].*
+    -s '?(?!horizon|warmup)\w+=[^[{]
+  reason: 0.8.0 moved a short name ahead of an earlier field, which then erased it.
