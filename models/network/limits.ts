@@ -56,8 +56,13 @@ function timerAdvice({ scenario }: Binding): string | undefined {
 }
 
 /** The ends of the links that lose packets; '' if the whole network does, and null if none does. */
-export function lossyLink({ lossProbability, pairs }: NetworkScenario): string | null {
+export function lossyLink({
+  lossProbability,
+  peerLossProbability = 0,
+  pairs,
+}: NetworkScenario): string | null {
   if (lossProbability > 0) return '';
+  if (peerLossProbability > 0) return 'the hosts';
   const lossy = pairs.filter((pair) => pair.lossProbability > 0);
   return namesText(lossy.map(({ between }) => between.join(' and '))) || null;
 }

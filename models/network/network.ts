@@ -307,13 +307,14 @@ export class Network {
       links.splice(1, 0, wire);
       this.wires.push(wire);
     }
+    const peerLoss = client ? undefined : options.peerLossProbability;
     const rtt = pair?.rtt ?? (client ? options.clientRtt : options.peerRtt);
     return new Path({
       from,
       to,
       rtt,
       waits: waitsOf(rtt),
-      lossProbability: pair?.lossProbability ?? options.lossProbability,
+      lossProbability: pair?.lossProbability ?? peerLoss ?? options.lossProbability,
       links,
     });
   }

@@ -221,6 +221,8 @@ export interface NetworkScenario {
   readonly bandwidthBytesPerSecond: number;
   /** Probability that a segment is lost, in each direction. */
   readonly lossProbability: number;
+  /** Replaces it on the links that have `peerRtt`. */
+  readonly peerLossProbability?: number;
   /** Of all hosts. Absent: CUBIC. */
   readonly congestionControl?: 'bbr';
   readonly pairs: readonly NetworkPairScenario[];

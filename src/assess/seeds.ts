@@ -2,6 +2,7 @@
  * The one loop over seeds, and the rule of `replications: auto` for when it ends.
  * docs/models/conditions.md describes the rule.
  */
+
 import {
   estimateOf,
   hasFaults,
@@ -18,7 +19,7 @@ import {
   toleratedStallSeconds,
 } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
-import { isHealthThreshold, type Scenario, withSeeds } from '../scenario/index.ts';
+import { hasLoss, isHealthThreshold, type Scenario, withSeeds } from '../scenario/index.ts';
 import { isCheap } from './budgets.ts';
 import type { Assessed } from './outcome.ts';
 
@@ -62,7 +63,7 @@ export async function withEnoughSeeds<Result>(
 /** Elections, retransmissions and the victims of a fault differ from seed to seed. */
 export function dependsOnChance(scenario: Scenario): boolean {
   const { network } = scenario;
-  return hasFaults(scenario) || [network, ...network.pairs].some((one) => one.lossProbability > 0);
+  return hasFaults(scenario) || hasLoss(network);
 }
 
 function isFar(threshold: ThresholdResult, distance: number): boolean {

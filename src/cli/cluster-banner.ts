@@ -1,6 +1,7 @@
 /** Prints which cluster runs, where the user has written no file that says so. */
+import { profilesByName } from '../import/index.ts';
 import { clusterDescription, SCREEN_COLUMNS, wrapped } from '../output/index.ts';
-import { type Scenario, shortNameOf } from '../scenario/index.ts';
+import { askedIn, type Scenario } from '../scenario/index.ts';
 import type { TakesBenchmarks } from './benchmark/flags.ts';
 import { isBundledCluster } from './bundled.ts';
 import type { Io } from './io.ts';
@@ -18,10 +19,10 @@ export function printCluster(
   { set, benchmarks, label = file }: Described,
   io: Io,
 ): void {
-  const hasShortName = set.some((one) => shortNameOf(one.split('=')[0]));
+  const asked = askedIn(set, scenarios[0], Object.keys(profilesByName));
   const isBundled = isBundledCluster(file) || scenarios[0].name.split(' ')[0] === 'burst';
-  if (!isBundled && !hasShortName) return;
+  if (!isBundled && asked.shortNames.length + asked.settings.length === 0) return;
   const caution = benchmarks?.isTooLarge(file) ? ' Even the largest hosts are too small.' : '';
-  const text = `'${label}' is ${clusterDescription(scenarios)}${caution}`;
+  const text = `'${label}' is ${clusterDescription(scenarios, asked)}${caution}`;
   io.err(`${wrapped(`wavetank: ${text}`, SCREEN_COLUMNS).join('\n')}\n`);
 }

@@ -20,6 +20,13 @@ export type FlagValues = Readonly<
   Record<string, string | number | boolean | readonly string[] | undefined>
 >;
 
+/** A command that the user may have meant. */
+export interface Correction {
+  readonly line: CommandLine;
+  /** What its corrected parts mean, where the command does not show it. */
+  readonly meanings: readonly string[];
+}
+
 const SHORT_FLAGS: ReadonlyMap<string, string> = new Map([
   ['set', '-s'],
   ['output', '-o'],

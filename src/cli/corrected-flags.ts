@@ -1,32 +1,40 @@
-/** Finds the command line that a user meant by an unknown flag. */
-import type { Command } from 'commander';
+/** Finds the command lines that a user can have meant by an unknown flag. */
+import { profilesByName } from '../import/index.ts';
 import {
-  guessedShortName,
   initTemplate,
-  nearestName,
-  type Problem,
+  type ParseOptions,
+  type ParseResult,
   parseScenario,
+  typosOf,
 } from '../scenario/index.ts';
-import { correctedSettings } from './corrected-settings.ts';
+import type { CommandLine, Correction, Flag } from './command-line.ts';
+import {
+  correctedSettings,
+  correctedToSweep,
+  type SettingsCheck,
+  sweepCheck,
+} from './corrected-settings.ts';
+import { isCredential } from './credentials.ts';
 
-/** The flags that users expect, with the words that do the same. */
-const USUAL_FLAGS: Readonly<Record<string, (value: string) => string[]>> = {
-  '--workers': (count) => ['--nodes', count],
-  '--threshold': () => ['-s', 'slos=[sig-scalability]'],
-  '--slo': () => ['-s', 'slos=[sig-scalability]'],
-  '--duration': (time) => ['-s', `horizon=${time}`],
-  '--horizon': (time) => ['-s', `horizon=${time}`],
-  '--csv': (file) => ['--out', file.replace(/\.csv$/, '')],
-};
+/** The flags that users expect, with the flag that does the same. */
+const USUAL_FLAGS: ReadonlyMap<string, (value: string) => Flag> = new Map([
+  ['workers', (value: string): Flag => ({ name: 'nodes', value })],
+  ['slo', (name: string): Flag => ({ name: 'set', value: `slos=[${name}]` })],
+  ['csv', (file: string): Flag => ({ name: 'out', value: file.replace(/\.csv$/, '') })],
+  ['token', (): Flag => ({ name: 'token-file', value: 'FILE' })],
+]);
 
-function meant(flag: string, value: string, flags: readonly string[]): string[] | null {
-  const short = guessedShortName(flag);
-  const isExact = short?.name.toLowerCase() === flag.replaceAll('-', '').toLowerCase();
-  const nearest = isExact ? '' : nearestName(flag, flags);
-  const takesSettings = flags.includes('--set') && value !== '';
-  if (takesSettings && Object.hasOwn(USUAL_FLAGS, flag)) return USUAL_FLAGS[flag](value);
-  if (nearest !== '') return value === '' ? [nearest] : [nearest, value];
-  return short && takesSettings ? ['-s', `${short.name}=${value}`] : null;
+/** Anything else becomes a setting, whose name is then checked like any other. */
+function readingsOf(flag: Flag, known: readonly string[]): Flag[] {
+  const { name, value } = flag;
+  if (known.includes(name)) return [flag];
+  const [usualName = name] = typosOf(name, [...USUAL_FLAGS.keys()]);
+  const usual = value === undefined ? undefined : USUAL_FLAGS.get(usualName)?.(value);
+  if (usual && known.includes(usual.name)) return [usual];
+  if (isCredential(name, value ?? '')) return [];
+  const typos = typosOf(name, known).map((other) => ({ name: other, value }));
+  if (typos.length > 0 || value === undefined || !known.includes('set')) return typos;
+  return [{ name: 'set', value: `${name}=${value}` }];
 }
 
 /** Whether a setting has a short name for what `size` chooses itself. */
@@ -34,51 +42,63 @@ export function setsHosts(setting: string): boolean {
   return /^((instance|cores|memory|disk)=|hosts=\d|sites=.*\+)/.test(setting);
 }
 
-/** `size` chooses the hosts, so given ones are a question for `run`. */
-export function runInsteadOfSize(words: readonly string[]): string[] {
-  const after = (flag: string): string[] => words.filter((_, i) => words[i - 1] === flag);
-  const [file] = words.slice(1, 2).filter((word) => !word.startsWith('-'));
-  const [nodes] = after('--nodes').map((counts) => counts.split(',')[0]);
+/** `size` chooses the hosts, so given ones are a question for `run`. There is one for each size. */
+export function runsInsteadOfSize(line: CommandLine): CommandLine[] {
+  const [file] = line.operands;
+  const [profile] = line.valuesOf('profile');
   const set = [
-    ...after('--hosts').map((hosts) => `hosts=${hosts}`),
-    ...after('--pods').map((pods) => `pods=${pods}`),
-    ...after('-s'),
-    ...after('--set'),
+    ...(file && profile ? [`kubernetes.production.profile=${profile}`] : []),
+    ...['hosts', 'pods'].flatMap((name) => line.valuesOf(name).map((value) => `${name}=${value}`)),
+    ...line.valuesOf('set'),
   ];
-  const cluster = file ?? after('--profile')[0] ?? 'typical';
-  return [
-    'run',
-    cluster,
-    ...(nodes ? ['--nodes', nodes] : []),
-    ...set.flatMap((one) => ['-s', one]),
-  ];
+  const run = line
+    .as('run', [file ?? profile ?? 'typical'])
+    .without([
+      'hosts',
+      'pods',
+      'profile',
+      'provider',
+      'headroom',
+      'estimate',
+      'failover',
+      'seeds-max',
+    ])
+    .with({ set });
+  const sizes = line.valuesOf('nodes').flatMap((counts) => counts.split(','));
+  return sizes.length === 0 ? [run] : sizes.map((nodes) => run.with({ nodes }));
 }
 
-/** No file has been read yet, so a template stands in for it. */
-function withKnownFields(words: readonly string[]): readonly string[] {
-  const settings = words.filter((_, i) => ['-s', '--set'].includes(words[i - 1]));
-  const unknownFields = (overrides: readonly string[]): readonly Problem[] =>
-    parseScenario(initTemplate('capacity'), { file: '', overrides }).problems.filter(
-      ({ code }) => code === 'WT1502',
+/** No file has been read yet, so a template stands in for it, and files are taken on trust. */
+function onTemplate(settings: Pick<ParseOptions, 'overrides' | 'sweep'>): ParseResult {
+  const options = { file: '', profiles: profilesByName, ...settings };
+  const result = parseScenario(initTemplate('capacity'), options);
+  return { ...result, problems: result.problems.filter(({ code }) => code !== 'WT1401') };
+}
+
+const asRun: SettingsCheck = (overrides) => onTemplate({ overrides });
+const asSweep = sweepCheck((axes) => onTemplate({ sweep: { axes } }), asRun);
+
+/** `known` has the names of the command's flags. Empty if an unknown flag resembles nothing. */
+export function correctedFlags(typed: CommandLine, known: readonly string[]): Correction[] {
+  let lines = [typed];
+  for (const flag of typed.flags) {
+    const readings = readingsOf(flag, known);
+    lines = lines.flatMap((line) =>
+      readings.map((other) => line.mapFlags((one) => (one === flag ? other : one))),
     );
-  return correctedSettings(words, settings, unknownFields);
-}
-
-/** The words stay as they are if an unknown flag resembles nothing. */
-export function correctedFlags(argv: readonly string[], command: Command): readonly string[] {
-  const flags = command.options.flatMap(({ long }) => long ?? []);
-  const words: string[] = [];
-  for (let i = 0; i < argv.length; i++) {
-    const [flag, attached] = argv[i].split(/=(.*)/s);
-    if (!flag.startsWith('--') || flags.includes(flag)) {
-      words.push(argv[i]);
-      continue;
-    }
-    const hasValue = attached === undefined && /^([^-]|-\d)/.test(argv[i + 1] ?? '');
-    const others = meant(flag, hasValue ? argv[++i] : (attached ?? ''), flags);
-    if (others === null) return argv;
-    words.push(...others);
   }
-  const isOfRun = command.name() === 'size' && words.some(setsHosts);
-  return withKnownFields(isOfRun ? runInsteadOfSize(words) : words);
+  return lines.flatMap((line) => {
+    // The user's own settings can be about a file that the template does not resemble.
+    const added = line.valuesOf('set').filter((one) => !typed.valuesOf('set').includes(one));
+    if (added.length === 0) return [{ line, meanings: [] }];
+    if (line.command === 'sweep') return correctedSettings(line, added, asSweep);
+    const own = correctedSettings(line, added, asRun);
+    if (line.command === 'run') return [...own, ...correctedToSweep(line, added, asSweep)];
+    if (line.command !== 'size') return own;
+    return own.flatMap((one) =>
+      one.line.valuesOf('set').some(setsHosts)
+        ? runsInsteadOfSize(one.line).map((run) => ({ ...one, line: run }))
+        : [one],
+    );
+  });
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
 import { type Interrupts, watchInterrupts } from '../host/index.ts';
 import type { Answer } from '../output/index.ts';
-import type { CommandLine } from './command-line.ts';
+import type { CommandLine, Correction } from './command-line.ts';
 import { EXIT } from './exit-codes.ts';
 
 export type TerminalColors = ReturnType<typeof pc.createColors>;
@@ -23,8 +23,8 @@ export interface Io {
   readonly interrupts: (onFirst: () => void) => Interrupts;
   /** The directory of package.json, used to find bundled experiments, examples and data. */
   readonly packageRoot: string;
-  /** The command line. A loader corrects the settings that it refuses, for `main` to suggest. */
-  readonly commandLine?: { words: readonly string[] };
+  /** Offers the command lines that `correct` makes of the user's, after the error. */
+  readonly suggest?: (correct: (typed: CommandLine) => readonly Correction[]) => void;
 }
 
 /** What the process gives to `main`. Only the `Printer` uses standard output. */

@@ -32,8 +32,13 @@ import {
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';
-import { CommandLine } from './command-line.ts';
-import { correctedSettings } from './corrected-settings.ts';
+import { CommandLine, type Correction } from './command-line.ts';
+import {
+  correctedSettings,
+  correctedToSweep,
+  type SettingsCheck,
+  sweepCheck,
+} from './corrected-settings.ts';
 import { findPackageRoot, type Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 import { inItsLayer, readerBeside, recording } from './scenario-file.ts';
@@ -291,16 +296,21 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   printProblems(problems, io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);
   // A benchmark's variables can be credentials.
-  if (io.commandLine && !source.composed)
-    io.commandLine.words = corrected(file, { ...options, source }, io.commandLine.words);
+  if (!source.composed) io.suggest?.((typed) => corrected(file, { ...options, source }, typed));
   return null;
 }
 
-function corrected(file: string, options: LoadOptions, argv: readonly string[]): readonly string[] {
+function corrected(file: string, options: LoadOptions, typed: CommandLine): Correction[] {
   const { set, sweep } = options;
-  const asSweep = (axes: readonly string[]): readonly Problem[] =>
-    parseFile(file, { ...options, set: [], sweep: { ...sweep, axes } }).problems;
-  if (sweep !== undefined) return correctedSettings(argv, sweep.axes, asSweep);
-  const check = (other: readonly string[]) => parseFile(file, { ...options, set: other }).problems;
-  return correctedSettings(argv, set, check, asSweep);
+  const asRun: SettingsCheck = (other) =>
+    parseFile(file, { ...options, set: other, sweep: undefined });
+  const asSweep = sweepCheck(
+    (axes) => parseFile(file, { ...options, set: [], sweep: { ...sweep, axes } }),
+    asRun,
+  );
+  if (sweep !== undefined) return correctedSettings(typed, sweep.axes, asSweep);
+  return [
+    ...correctedSettings(typed, set, asRun),
+    ...(typed.command === 'run' ? correctedToSweep(typed, set, asSweep) : []),
+  ];
 }

@@ -1,14 +1,19 @@
 /** Runs the command line: takes argv and returns an exit code. Tests call it in-process. */
 
 import { type Command, CommanderError } from 'commander';
-import { CommandLine } from './command-line.ts';
+import { CommandLine, type Correction } from './command-line.ts';
+import { correctionsText, flagNamesOf } from './corrections.ts';
 import { hidingCredentials } from './credentials.ts';
 import { reportError } from './errors.ts';
 import { EXIT } from './exit-codes.ts';
-import type { CommandIo, Streams } from './io.ts';
+import type { CommandIo, Io, Streams } from './io.ts';
 import type { Finish } from './options.ts';
 import { createProgram } from './program.ts';
 import type { Printer, Reply } from './reply.ts';
+
+function definitionIn(program: Command | undefined, name: string): Command | undefined {
+  return program?.commands.find((one) => [one.name(), ...one.aliases()].includes(name));
+}
 
 /** `onReply` gets the command's result as data, before it is printed. */
 export async function main(
@@ -16,12 +21,13 @@ export async function main(
   given: Streams,
   onReply?: (reply: Reply) => void,
 ): Promise<number> {
-  const commandLine = { words: argv };
-  const io = hidingCredentials({ ...given, commandLine }, argv);
   let program: Command | undefined;
-  const definitionOf = (name: string): Command | undefined =>
-    program?.commands.find((one) => [one.name(), ...one.aliases()].includes(name));
-  const typed = (): CommandLine => CommandLine.parse(argv, definitionOf(argv[0]));
+  const typed = (): CommandLine => CommandLine.parse(argv, definitionIn(program, argv[0]));
+  let corrections: readonly Correction[] = [];
+  const suggest: Io['suggest'] = (correct) => {
+    corrections = correct(typed());
+  };
+  const io = hidingCredentials({ ...given, suggest }, argv);
   let printer: Printer | undefined;
   const early: CommandIo['early'] = (start) => printer?.early(start);
   let exitCode: number = EXIT.good;
@@ -49,12 +55,16 @@ export async function main(
   } catch (error) {
     // commander has printed the help, the version or what is wrong with the command line.
     if (!(error instanceof CommanderError)) return reportError(error, argv, io);
-    const command = program?.commands.find((one) => one.name() === argv[0]);
+    const command = definitionIn(program, argv[0]);
     if (command && error.code === 'commander.unknownOption')
-      commandLine.words = (await import('./corrected-flags.ts')).correctedFlags(argv, command);
+      corrections = (await import('./corrected-flags.ts')).correctedFlags(
+        typed(),
+        flagNamesOf(command),
+      );
     return error.exitCode === 0 ? EXIT.good : EXIT.usage;
   } finally {
-    const meant = CommandLine.parse(commandLine.words, definitionOf(argv[0])).text;
-    if (meant !== typed().text) io.err(`Did you mean:\n  ${meant}\n`);
+    const define = async (name: string): Promise<Command | undefined> =>
+      definitionIn(await createProgram({ ...io, early, typed }, finish, [name]), name);
+    if (corrections.length > 0) io.err(await correctionsText(typed(), corrections, define));
   }
 }

@@ -96,7 +96,7 @@ export function examples(lines: ReadonlyArray<readonly [command: string, what: s
 
 /** Splits `FILE@path=value@path=value` into the file and its overrides. */
 export function splitOverrides(text: string): { file: string; set: string[] } {
-  const [file, ...set] = text.split(/@(?=[A-Za-z][^@]*=)/);
+  const [file, ...set] = text.split(/@(?=(?:--)?[A-Za-z][^@]*=)/);
   return { file, set };
 }
 

@@ -24,6 +24,11 @@ function shortHelp(program: Command, helper: Help): string {
   return `${text}\n'wavetank help --all' lists ${rare.length} more commands.\n`;
 }
 
+/** The value of an unknown flag can be a credential. */
+function outputError(text: string, write: (text: string) => void): void {
+  write(text.replace(/^(error: unknown option '--[^=']*)=.*'/, "$1'"));
+}
+
 /** With `argv`, only the command that it names gets its flags. Without, every command does. */
 export async function createProgram(
   io: CommandIo,
@@ -36,7 +41,7 @@ export async function createProgram(
     .version(VERSION, '-V, --version')
     .exitOverride()
     .showHelpAfterError('(wavetank --help, or wavetank COMMAND --help)')
-    .configureOutput({ writeOut: writeHelp, writeErr: io.err })
+    .configureOutput({ writeOut: writeHelp, writeErr: io.err, outputError })
     .addHelpText(
       'after',
       `\nExit codes:\n${EXIT_TEXT.map((e) => `  ${String(e.code).padStart(3)}  ${e.text}`).join('\n')}`,

@@ -1,15 +1,27 @@
 /** Describes the cluster that runs, from its resolved scenario. */
-import { NS_PER_S } from '../../engine/core/index.ts';
-import { mean, quantile } from '../../engine/dist/index.ts';
-import { clusterSize, etcdDisks, hasCompaction } from '../analyze/index.ts';
+
+import { groupsBy, NS_PER_S } from '../../engine/core/index.ts';
+import { type DistributionSpec, isRandom, mean, quantile } from '../../engine/dist/index.ts';
+import { clusterSize, hasCompaction } from '../analyze/index.ts';
 import {
+  ALL_NODES,
+  type AskedSettings,
   AUTO_HORIZON_NS,
   type DiskScenario,
   type HostScenario,
   instanceType,
+  type LatencyStatistic,
   type Scenario,
 } from '../scenario/index.ts';
-import { counted, formatBytes, formatCount, formatSeconds, formatShare } from './format.ts';
+import { askedTexts } from './asked-description.ts';
+import {
+  counted,
+  formatBytes,
+  formatCount,
+  formatSeconds,
+  formatShare,
+  inWords,
+} from './format.ts';
 
 const time = (ns: number): string => formatSeconds(ns / NS_PER_S);
 const unique = (texts: readonly string[]): string[] => [...new Set(texts)];
@@ -23,30 +35,101 @@ function sizeText({ cores, memoryBytes, cpuSpeed, disks }: HostScenario): string
   const size = `${counted(cores, 'vCPU')} and ${formatBytes(memoryBytes).replace(/\.0+ /, ' ')}`;
   const instance = disks.find(({ product }) => product?.instance)?.product?.instance ?? '';
   const type = instanceType(instance);
-  if (type?.cores !== cores) return `of ${size}`;
+  if (type === null) return `of ${size}`;
+  if (type.cores !== cores) return `of ${size}, with the disk limits of ${instance}`;
   const isAtBaseline = type.cpuBaseline < 1 && cpuSpeed === type.cpuBaseline;
   const baseline = `, without CPU credits: ${formatShare(type.cpuBaseline)} of each vCPU`;
   return `of type ${instance} (${size}${isAtBaseline ? baseline : ''})`;
 }
 
-function diskText({ fsync, profile, product, iops }: DiskScenario): string {
-  // Rare stalls move neither percentile.
-  const body = fsync.kind === 'mixture' ? fsync.body : fsync;
-  const [p50, p99] = [0.5, 0.99].map((share) => time(quantile(body, share)));
-  const latency = p50 === p99 ? `fsync ${p50}` : `fsync p50 ${p50}, p99 ${p99}`;
-  const isOtherVolume = product?.volume !== undefined && !profile.startsWith(product.volume);
-  const limit = `${formatCount(iops)} IOPS${isOtherVolume ? ` as on ${product.volume}` : ''}`;
-  return [profile, latency, iops < Infinity && limit].filter(Boolean).join(', ');
+/** A quantile needs a share strictly between 0 and 1. */
+const SHARE_MIN = 1e-12;
+
+function statisticText(fsync: DistributionSpec, statistic: LatencyStatistic): string {
+  if (statistic === 'mean') return `mean ${time(mean(fsync))}`;
+  const share = Math.min(1 - SHARE_MIN, Math.max(SHARE_MIN, statistic / 100));
+  const name = statistic === 0 ? 'min' : statistic === 100 ? 'max' : `p${statistic}`;
+  return `${name} ${time(quantile(fsync, share))}`;
 }
 
-function linkText({ network }: Scenario): string {
+function latencyText({ fsync, profile }: DiskScenario, given: readonly LatencyStatistic[]): string {
+  // Rare stalls move neither percentile.
+  const body = fsync.kind === 'mixture' ? fsync.body : fsync;
+  if (!isRandom(body)) return `fsync ${time(mean(body))}`;
+  const own = profile === '' ? given : [];
+  const rank = (statistic: LatencyStatistic): number => (statistic === 'mean' ? -1 : statistic);
+  const figures = [...new Set([50, 99, ...own])]
+    .sort((a, b) => rank(a) - rank(b))
+    .map(
+      (one) =>
+        statisticText(body, one) + (own.length > 0 && !own.includes(one) ? ' (assumed)' : ''),
+    );
+  return `fsync ${figures.join(', ')}`;
+}
+
+function diskText(disk: DiskScenario, asked: AskedSettings): string {
+  const { profile, product, iops, capacityBytes, bandwidthBytesPerSecond: bandwidth } = disk;
+  const isOtherVolume = product?.volume !== undefined && !profile.startsWith(product.volume);
+  const { statistics, limits } = asked.disk;
+  return [
+    profile,
+    limits.includes('capacity') && capacityBytes < Infinity && formatBytes(capacityBytes),
+    latencyText(disk, statistics),
+    limits.includes('bandwidth') && bandwidth < Infinity && `${formatCount(bandwidth / 1e6)} MB/s`,
+    iops < Infinity &&
+      `${formatCount(iops)} IOPS${isOtherVolume ? ` as on ${product.volume}` : ''}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Names the members if their disks differ. */
+function disksText({ etcd, hosts }: Scenario, asked: AskedSettings): string {
+  const members = etcd.members.map(({ name, host, walDisk, backendDisk }) => {
+    const disks = hosts.find((one) => one.name === host)?.disks ?? [];
+    const own = [walDisk, backendDisk].flatMap(
+      (disk) => disks.find((one) => one.name === disk) ?? [],
+    );
+    return { name, text: unique(own.map((disk) => diskText(disk, asked))).join('; database on ') };
+  });
+  const groups = groupsBy(members, ({ text }) => text);
+  if (groups.length === 1) return ` etcd's disk: ${members[0].text}.`;
+  return groups
+    .map((alike) => ` Disk of ${inWords(alike.map(({ name }) => name))}: ${alike[0].text}.`)
+    .join('');
+}
+
+function roundTripText({ network }: Scenario, { shortNames }: AskedSettings): string {
   const links = network.pairs.map(({ between, rtt, lossProbability }) => {
     const loss = lossProbability > 0 ? ` with ${formatShare(lossProbability)} loss` : '';
     return `${between.join(' to ')} ${time(mean(rtt))}${loss}`;
   });
-  const isDistant = mean(network.peerRtt) >= 1e6;
-  const all = [...(isDistant ? [`between hosts ${time(mean(network.peerRtt))}`] : []), ...links];
+  const isShown =
+    mean(network.peerRtt) >= 1e6 ||
+    (shortNames.includes('rtt') &&
+      network.pairs.every(({ between }) => between.includes(ALL_NODES)));
+  const all = [...(isShown ? [`between hosts ${time(mean(network.peerRtt))}`] : []), ...links];
   return all.length === 0 ? '' : ` Round trips: ${all.join(', ')}.`;
+}
+
+function lossText({ network: { lossProbability, peerLossProbability } }: Scenario): string {
+  const all = [
+    ...(peerLossProbability === undefined
+      ? []
+      : [`${formatShare(peerLossProbability)} between the hosts`]),
+    ...(lossProbability > 0
+      ? [
+          `${formatShare(lossProbability)} on ${peerLossProbability === undefined ? 'all' : 'other'} links`,
+        ]
+      : []),
+  ];
+  return all.length === 0 ? '' : ` Packet loss: ${all.join(', ')}.`;
+}
+
+function sitesText(hosts: readonly HostScenario[]): string {
+  const counts = groupsBy(hosts, ({ zone }) => zone).map(({ length }) => length);
+  const shares = counts.some((count) => count > 1) ? ` (${counts.join('+')})` : '';
+  return counts.length > 1 ? ` in ${counts.length} sites${shares}` : '';
 }
 
 function lengthText({ horizonNs, isHorizonAuto }: Scenario): string {
@@ -57,17 +140,17 @@ function lengthText({ horizonNs, isHorizonAuto }: Scenario): string {
 /** Each part, or '' where the scenarios differ. */
 function sharedParts(
   scenarios: readonly Scenario[],
+  asked: AskedSettings,
 ): Record<keyof ReturnType<typeof partsOf>, string> {
-  const [first, ...others] = scenarios.map(partsOf);
+  const [first, ...others] = scenarios.map((one) => partsOf(one, asked));
   const differs = (key: string): boolean =>
     others.some((one) => Object(one)[key] !== Object(first)[key]);
   const varied = Object.keys(first).filter(differs);
   return { ...first, ...Object.fromEntries(varied.map((key) => [key, ''])) };
 }
 
-function partsOf(scenario: Scenario) {
+function partsOf(scenario: Scenario, asked: AskedSettings) {
   const hosts = serverHosts(scenario);
-  const sites = unique(hosts.map(({ zone }) => zone)).length;
   const size = clusterSize(scenario);
   const isCompacted = hasCompaction(scenario);
   return {
@@ -75,19 +158,24 @@ function partsOf(scenario: Scenario) {
     pods: size?.pods ? `with ${counted(size.pods, 'pod')} ` : '',
     hosts: counted(hosts.length, 'host'),
     size: ` ${unique(hosts.map(sizeText)).join(', or ')}`,
-    sites: sites > 1 ? ` in ${sites} sites` : '',
+    sites: sitesText(hosts),
     members: ` of ${counted(scenario.etcd.members.length, 'member')}`,
     compaction: isCompacted ? ' with a compaction' : '',
-    disks: ` etcd's disk: ${unique(etcdDisks(scenario).map(diskText)).join('; or ')}.`,
-    links: linkText(scenario),
+    disks: disksText(scenario, asked),
+    links: roundTripText(scenario, asked),
+    loss: lossText(scenario),
     length: lengthText(scenario),
   };
 }
 
 /** What the scenarios have in common. What a sweep or a search varies is left out. */
-export function clusterDescription(scenarios: readonly Scenario[]): string {
-  const { nodes, pods, hosts, size, sites, members, compaction, disks, links, length } =
-    sharedParts(scenarios);
+export function clusterDescription(scenarios: readonly Scenario[], asked: AskedSettings): string {
+  const { nodes, pods, hosts, size, sites, members, compaction, disks, links, loss, length } =
+    sharedParts(scenarios, asked);
   const servers = `${nodes && `${nodes}${pods}on `}${hosts || 'hosts'}${size}${sites}`;
-  return `${servers}, and an etcd${members}${compaction}.${disks}${links}${length}`;
+  const [first, ...others] = scenarios.map((one) => askedTexts(one, asked));
+  const own = first
+    .filter((text) => others.every((texts) => texts.includes(text)))
+    .map((text) => ` ${text}`);
+  return `${servers}, and an etcd${members}${compaction}.${disks}${links}${loss}${own.join('')}${length}`;
 }

@@ -23,7 +23,13 @@ function voterTraits(scenario: Scenario): string[] {
       const pair = pairBetween(network.pairs, ends[i], end);
       const rtt = pair?.rtt ?? (end.client ? network.clientRtt : network.peerRtt);
       const { lossProbability, bandwidthBytesPerSecond } = pair ?? network;
-      return JSON.stringify([end.client, rtt, lossProbability, bandwidthBytesPerSecond]);
+      const peerLoss = pair || end.client ? undefined : network.peerLossProbability;
+      return JSON.stringify([
+        end.client,
+        rtt,
+        peerLoss ?? lossProbability,
+        bandwidthBytesPerSecond,
+      ]);
     });
     // Core counts are left out: a member beside an API server has more by default.
     const cpu = [host?.cpuSpeed, member.cpuQuotaCores];

@@ -6,9 +6,11 @@
  *     path=lin(a,b), log(a,b), a..b a range, for --sample
  *     zip(p=a,b,q=c,d)              axes that advance together
  */
-import { type DocumentNode, type MapNode, parseTree, type ScalarNode } from './document.ts';
+
+import type { DocumentNode, MapNode, ScalarNode } from './document.ts';
 import type { ProblemList, Source, SourceSpan } from './problem.ts';
 import { numberAt, type Range, readRange, type Scale, valueText } from './range.ts';
+import { settingValue } from './short-names/setting-value.ts';
 
 export interface TextAxis {
   readonly path: string;
@@ -112,9 +114,8 @@ function parseOne(
   const values: DocumentNode[] = [];
   for (const piece of pieces) {
     if (piece.text.trim() === '') return bad(value, 'a value is missing', problems);
-    // Pad with spaces, so that error positions refer to the whole option.
-    const padded = { file: source.file, text: ' '.repeat(piece.start) + piece.text };
-    const node = parseTree(padded, problems, source);
+    const end = piece.start + piece.text.length;
+    const node = settingValue(path, { source, start: piece.start, end }, problems);
     if (node === null) return null;
     values.push(node);
   }

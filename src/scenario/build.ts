@@ -30,7 +30,7 @@ import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
 import { withPresets } from './kubernetes/presets.ts';
 import { withRequiredSteps } from './kubernetes/steps.ts';
-import { CLIENT_HOST, networkOf } from './network.ts';
+import { CLIENT_HOST, hasLoss, networkOf } from './network.ts';
 import { OPEN_HORIZON_NS } from './open-ended.ts';
 import { checkOrder } from './order.ts';
 import { withPingLoss } from './ping.ts';
@@ -193,8 +193,8 @@ function hasChance(scenario: Scenario): boolean {
     scenario.randomFaults !== undefined ||
     isRandom(network.peerRtt) ||
     isRandom(network.clientRtt) ||
-    network.lossProbability > 0 ||
-    network.pairs.some((pair) => isRandom(pair.rtt) || pair.lossProbability > 0) ||
+    hasLoss(network) ||
+    network.pairs.some((pair) => isRandom(pair.rtt)) ||
     hosts.some((h) => h.clock.shape === 'noisy' || h.disks.some((disk) => isRandom(disk.fsync))) ||
     workload.some(
       (w) =>

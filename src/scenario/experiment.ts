@@ -12,7 +12,7 @@ import { type ExperimentValue, experimentGroup } from './fields/experiment.ts';
 import { baseGroup } from './fields/scenario.ts';
 import type { ParseOptions } from './index.ts';
 import { nearestName } from './nearest.ts';
-import { type Override, parseOverride } from './path.ts';
+import { isInside, type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList, problemKey } from './problem.ts';
 import { Reader } from './read.ts';
 import { withSeeds } from './seeds.ts';
@@ -217,8 +217,7 @@ function checkAxes(
 
 /** Whether two field paths are equal or one contains the other. */
 function meet(a: string, b: string): boolean {
-  const inside = (x: string, y: string) => x.startsWith(`${y}.`) || x.startsWith(`${y}[`);
-  return a === b || inside(a, b) || inside(b, a);
+  return a === b || isInside(a, b) || isInside(b, a);
 }
 
 function conditionalThresholds(

@@ -170,6 +170,10 @@ export function allPaths(root: Group): readonly PathEntry[] {
   return paths;
 }
 
+export function isFieldPath(path: string): boolean {
+  return allPaths(scenarioGroup).some((entry) => entry.path === path);
+}
+
 /** Finds all fields with this name, shortest path first. Users often omit the middle of a path. */
 function pathsEndingIn(name: string): readonly PathEntry[] {
   const entries = Object.entries(roots).flatMap(([root, group]) =>

@@ -54,7 +54,7 @@ export function withFieldNotes(
 ): Scenario {
   if (reader.options.problems.any) return scenario;
   const fieldNotes: FieldNote[] = scenario.kubernetes ? acceptedAnyway(scenario.kubernetes) : [];
-  fieldNotes.push(...memberNotes(root, base), ...fsyncNotes(root));
+  fieldNotes.push(...reader.notes, ...memberNotes(root, base), ...fsyncNotes(root));
   walkWritten(root, base, ({ field, value, own, path, node }) => {
     const isCount = node.kind === 'scalar' && (field.type === 'integer' || field.type === 'rate');
     for (const text of isCount ? separatorWarnings(node.text) : [])

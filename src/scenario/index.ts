@@ -18,6 +18,7 @@ import { parseDiskProfile } from './profile.ts';
 import { Reader } from './read.ts';
 import { withSeeds } from './seeds.ts';
 import { applySettings } from './short-names/apply.ts';
+import { settingsNamed } from './short-names/components.ts';
 import { shortNameOf } from './short-names/table.ts';
 import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
@@ -98,7 +99,9 @@ type RootOf = (problems: ProblemList) => ReturnType<typeof parseTree>;
 /** With a benchmark, a short name is one of its variables, unless it has no such variable. */
 function parseRoot(rootOf: RootOf, options: ParseOptions): ParseResult {
   const first = parseOnce(rootOf, options, []);
-  const unused = first.problems.filter(({ code, path }) => code === 'WT1502' && shortNameOf(path));
+  const unused = first.problems.filter(
+    ({ code, path }) => code === 'WT1502' && (shortNameOf(path) || settingsNamed(path).length > 0),
+  );
   const notVariables = unused.map(({ path }) => path);
   return unused.length === 0 ? first : parseOnce(rootOf, options, notVariables);
 }
@@ -239,6 +242,7 @@ export {
 } from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
+  ALL_NODES,
   COMPONENT_FIELDS,
   COMPONENTS,
   componentOfProcess,
@@ -317,7 +321,8 @@ export { type ReadPodSpec, readPodSpec } from './kubernetes/pod-spec-value.ts';
 export { JOB_RUNS_NS } from './kubernetes/pods.ts';
 export { milliOf, parseQuantity, QUANTITY_MAX, unitsOf } from './kubernetes/quantity.ts';
 export { type Sleep, sleepOf } from './kubernetes/sleep.ts';
-export { nearestName } from './nearest.ts';
+export { nearestName, typosOf } from './nearest.ts';
+export { hasLoss } from './network.ts';
 export { asRun, isOpenEnded, nominalHorizonNs } from './open-ended.ts';
 export { OPERATION_POOLS, OPERATIONS, type Operation } from './operations.ts';
 export { LOSS_MAX, type PingValue } from './ping.ts';
@@ -337,9 +342,13 @@ export { numberAt, parseUnitValue, type Range, readRange, valueText } from './ra
 export { referencePages } from './reference.ts';
 export { jsonStart, plainText, plainYaml, printable } from './saved-text.ts';
 export { withSeeds } from './seeds.ts';
-export { corrections } from './short-names/corrections.ts';
-export { REJECTED_CALLS } from './short-names/faults.ts';
-export { guessedShortName, SHORT_NAMES, shortNameOf } from './short-names/table.ts';
+export { type AskedSettings, askedIn, namesClusterSetting } from './short-names/asked.ts';
+export { OUTAGE_NAME, REJECTED_CALLS, SKEW_NAME } from './short-names/faults.ts';
+export type { LatencyStatistic } from './short-names/latency.ts';
+export { nameReadings, type SettingReading } from './short-names/name-readings.ts';
+export { ROLLED_NAME } from './short-names/pods.ts';
+export { SHORT_NAMES, shortNameOf } from './short-names/table.ts';
+export { valueReadings } from './short-names/value-readings.ts';
 export type { SweepOptions } from './sweep-file.ts';
 export { initTemplate, type TemplateName } from './template.ts';
 export { type VolumeName, volumeLimits } from './volumes.ts';

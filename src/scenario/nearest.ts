@@ -26,7 +26,7 @@ export function editDistance(a: string, b: string, bound: number): number {
 }
 
 /** Removes case and separators, so that `heartbeatInterval` matches `heartbeat-interval`. */
-function fold(name: string): string {
+export function fold(name: string): string {
   return name.toLowerCase().replace(/[-_ .]/g, '');
 }
 
@@ -51,4 +51,20 @@ export function nearestName(name: string, candidates: readonly string[]): string
   // Fall back to a unique substring match, such as `timeout` in `election-timeout`.
   const containing = candidates.filter((c) => fold(c).includes(word));
   return containing.length === 1 ? containing[0] : '';
+}
+
+/**
+ * The candidates of which a word is most likely a typo; several if they are equally close. Another
+ * digit makes another product or size, so it is no typo.
+ */
+export function typosOf(name: string, candidates: readonly string[]): string[] {
+  const word = fold(name);
+  if (word.length > LENGTH_MAX) return [];
+  const bound = word.length < 3 ? 0 : word.length < 9 ? 1 : 2;
+  const digitsOf = (text: string): string => text.replace(/\D/g, '');
+  const close = [...new Set(candidates)]
+    .filter((candidate) => digitsOf(candidate) === digitsOf(word))
+    .map((candidate) => ({ candidate, distance: editDistance(word, fold(candidate), bound) }));
+  const least = Math.min(bound, ...close.map(({ distance }) => distance));
+  return close.filter(({ distance }) => distance === least).map(({ candidate }) => candidate);
 }

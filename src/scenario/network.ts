@@ -44,7 +44,7 @@ export function networkOf(
       between: pair.between,
       rtt: pair.rtt?.spec ?? (isOfClients ? network.clientRtt.spec : network.peerRtt.spec),
       bandwidthBytesPerSecond: pair.bandwidth ?? network.bandwidth,
-      lossProbability: pair.loss ?? network.loss,
+      lossProbability: pair.loss ?? (isOfClients ? undefined : network.peerLoss) ?? network.loss,
     };
   });
   return {
@@ -52,7 +52,19 @@ export function networkOf(
     clientRtt: network.clientRtt.spec,
     bandwidthBytesPerSecond: network.bandwidth,
     lossProbability: network.loss,
+    ...(network.peerLoss !== undefined && { peerLossProbability: network.peerLoss }),
     ...(network.congestionControl === 'bbr' && { congestionControl: 'bbr' }),
     pairs,
   };
+}
+
+/** Whether any link loses packets. */
+export function hasLoss({
+  lossProbability,
+  peerLossProbability = 0,
+  pairs,
+}: NetworkScenario): boolean {
+  return (
+    lossProbability > 0 || peerLossProbability > 0 || pairs.some((pair) => pair.lossProbability > 0)
+  );
 }

@@ -1,12 +1,13 @@
 /** Parses field paths, as in `-s etcd.disk.fsync.constant=25ms`, and sets the value at a path. */
 
 import { fullPath } from './benchmark/short-names.ts';
-import { type DocumentNode, entryOf, type ListNode, type MapNode, parseTree } from './document.ts';
+import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
 import type { Field, Group } from './field.ts';
 import { distributionGroup } from './fields/distribution.ts';
-import { nearestName } from './nearest.ts';
+import { nearestName, typosOf } from './nearest.ts';
 import type { ProblemList, Source, SourceSpan } from './problem.ts';
 import { groupOf, wrapShorthand } from './read.ts';
+import { settingValue } from './short-names/setting-value.ts';
 
 /** One path segment. `rest` is the path from this segment on, for keys that contain dots. */
 interface Step {
@@ -37,11 +38,17 @@ export function splitPath(path: string): readonly Step[] | null {
   return steps.length === 0 ? null : steps;
 }
 
+/** Whether a path leads to a field or an item inside another. */
+export function isInside(path: string, outer: string): boolean {
+  return path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
+}
+
 /** Explains why a field path cannot be resolved. */
 export interface PathError {
   readonly message: string;
   readonly expected: string;
   readonly nearest: string;
+  readonly hint?: string;
 }
 
 export type SetResult = { readonly root: MapNode } | { readonly error: PathError };
@@ -62,6 +69,13 @@ export function setAtPath(
   if (steps === null) {
     const expected = 'a dotted path, such as etcd.disk.fsync.constant';
     return { error: { message: `\`${path}\` is not a path`, expected, nearest: '' } };
+  }
+  if (!Object.hasOwn(group.fields, steps[0].name)) {
+    const message = `\`${steps[0].name}\` is not a short name, a field or a setting of a component`;
+    const [nearest = ''] = typosOf(steps[0].name, Object.keys(group.fields));
+    const hint =
+      '`wavetank list names` has the short names, and `wavetank explain WORD` finds the others';
+    return { error: { message, expected: '', nearest, hint } };
   }
   const result = setInGroup(root, group, steps, { value, span });
   if ('error' in result) return result;
@@ -261,8 +275,6 @@ export function parseOverride(text: string, problems: ProblemList): Override | n
     );
     return null;
   }
-  // Replace the path with spaces, so that error positions refer to the whole override.
-  const padded = { file: source.file, text: ' '.repeat(equals + 1) + text.slice(equals + 1) };
-  const value = parseTree(padded, problems, source);
+  const value = settingValue(path, { source, start: equals + 1, end: text.length }, problems);
   return value === null ? null : { path, value, pathSpan };
 }

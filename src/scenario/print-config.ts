@@ -209,6 +209,9 @@ function networkNode(network: NetworkScenario): Mapping {
     clientRtt: latency(network.clientRtt),
     bandwidth: limited('bandwidth', network.bandwidthBytesPerSecond),
     loss: formatUnit('ratio', network.lossProbability),
+    ...(network.peerLossProbability !== undefined && {
+      peerLoss: formatUnit('ratio', network.peerLossProbability),
+    }),
     ...(network.congestionControl && { congestionControl: network.congestionControl }),
     pairs: network.pairs.map((pair) => ({
       between: [...pair.between],

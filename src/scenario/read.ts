@@ -3,7 +3,7 @@
  * in.
  */
 
-import type { TemplateValues } from '../../spec/scenario/index.ts';
+import type { FieldNote, TemplateValues } from '../../spec/scenario/index.ts';
 import { parseUnit, type UnitKind, unitNames } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
 import { describeNode, headSpan, typeWords } from './descriptions.ts';
@@ -45,6 +45,7 @@ const NAMES_SHOWN = 14;
 
 export class Reader {
   readonly options: ReadOptions;
+  readonly notes: FieldNote[] = [];
   /** True while parsing a distribution, whose durations and sizes are not rounded. */
   #exact = false;
   readonly #unreadable = new Set<DocumentNode>();
@@ -55,6 +56,12 @@ export class Reader {
 
   constructor(options: ReadOptions) {
     this.options = options;
+  }
+
+  /** Records that a setting is not used as it was given. */
+  note(note: FieldNote): void {
+    if (!this.notes.some(({ path, text }) => path === note.path && text === note.text))
+      this.notes.push(note);
   }
 
   problem(

@@ -18,6 +18,8 @@ import {
   SHORT_NAMES,
 } from '../../src/scenario/index.ts';
 
+import { assertShape } from '../support/shape.ts';
+
 const test = suite('short names');
 const GIB = 1024 * 1024 * 1024;
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: own }\n';
@@ -52,8 +54,8 @@ function link(scenario: Scenario, from: string, to: string) {
   return pair && [quantile(pair.rtt, 0.5) / 1e6, pair.lossProbability];
 }
 
-test('there are at most 20, and every example is valid on any cluster', () => {
-  assert.ok(SHORT_NAMES.length <= 20);
+test('there are at most 21, and every example is valid on any cluster', () => {
+  assert.ok(SHORT_NAMES.length <= 21);
   for (const { name, examples, needsKubernetes } of SHORT_NAMES) {
     for (const value of examples.filter((one) => !one.endsWith('.txt'))) {
       const set = [`${name}=${value}`, ...(value.startsWith('site') ? ['sites=3'] : [])];
@@ -69,6 +71,61 @@ test('their order does not matter', () => {
   set.push('replicas=9', 'sites=2+2+1', 'down=1m');
   const [first, second] = [set, set.toReversed()].map((one) => read(PRINTED, ...one));
   assert.equal(canonicalScenario(first), canonicalScenario(second));
+});
+
+test('a name is not undone by a list that was set before it', () => {
+  const fault = 'faults=[{ name: own, at: 6s, kill: node/worker-0 }]';
+  for (const earlier of ['burst=5', 'schedulerQps=5', 'skew=1s']) {
+    const { faults, thresholds } = read(CLUSTER, earlier, fault, 'thresholds=[]', 'skew=90s');
+    assert.deepEqual(
+      faults.map(({ name }) => name),
+      ['own', 'wavetank-skew'],
+      earlier,
+    );
+    assertShape(faults[1].action, { byNs: 90e9 });
+    assert.equal(thresholds.length, 1, earlier);
+  }
+  const loads = read(CLUSTER, 'schedulerQps=5', 'kubernetes.load=[]', 'burst=5').kubernetes!.load;
+  assert.equal(loads.length, 1);
+});
+
+test('a field keeps its value when the name before it is repeated, or comes after it', () => {
+  const lasts = 'faults.wavetank-skew.for=2s';
+  for (const set of [
+    ['skew=1s', lasts, 'skew=9s'],
+    [lasts, 'skew=9s'],
+  ])
+    assertShape(read(CLUSTER, ...set).faults[0], { forNs: 2e9, action: { byNs: 9e9 } });
+});
+
+test('a name that another setting replaces gets a note', () => {
+  const noted = (...set: string[]) => read(CLUSTER, ...set).fieldNotes?.map(({ path }) => path);
+  assert.deepEqual(noted('skew=90s', 'faults=[]'), ['skew']);
+  assert.deepEqual(noted('burst=5', 'replicas=9'), ['burst']);
+  assert.deepEqual(noted('replicas=9', 'placement=daemonSet'), ['replicas']);
+  assert.deepEqual(noted('nodeLoss=0.5'), ['nodeLoss']);
+  assert.equal(
+    noted('faults=[]', 'skew=90s', 'replicas=9', 'rollout=1', 'nodeLoss=0.5%'),
+    undefined,
+  );
+});
+
+test('a count that its field refuses does not build that many hosts', () => {
+  for (const path of ['kubernetes.controlPlane.replicas', 'etcd.members'])
+    assert.equal(parsed(CLUSTER, [`${path}=1e8`, 'cores=4']).problems[0].code, 'WT1007');
+});
+
+test('`loss` reaches the links between hosts and between sites, and not those of the nodes', () => {
+  const { network } = read(CLUSTER, 'loss=3%');
+  assert.deepEqual([network.peerLossProbability, network.lossProbability], [0.03, 0]);
+  const apart = read(CLUSTER, 'loss=3%', 'rtt=2ms/40ms/41ms', 'nodeRtt=9ms');
+  assert.deepEqual(link(apart, 'etcd/0', 'etcd/2'), [40, 0.03]);
+  assert.deepEqual(link(apart, 'worker-3@a', 'etcd/1'), [9, 0]);
+});
+
+test('a second `disk` changes the first', () => {
+  const [{ fsync, iops }] = etcdDisks(read(CLUSTER, 'disk=P10', 'disk=20ms'));
+  assert.deepEqual([quantile(fsync, 0.5), iops], [20e6, 500]);
 });
 
 test('members follow the hosts, and new hosts are like the others', () => {

@@ -341,7 +341,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'src/cli/command-line.ts',
     'src/cli/command-list.ts',
     'src/cli/commands/',
-    'src/cli/corrected-flags.ts',
+    'src/cli/corrections.ts',
     'src/cli/help.ts',
     'src/cli/main.ts',
     'src/cli/observed/source-options.ts',

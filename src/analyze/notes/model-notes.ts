@@ -2,9 +2,10 @@
  * Lists what a scenario depends on that is not modelled or is outside the validated range. Each
  * note names the direction in which a real cluster will differ.
  */
+
 import { quantile } from '../../../engine/dist/index.ts';
 import type { Omission } from '../../../spec/scenario/index.ts';
-import { hasProduction, type Scenario } from '../../scenario/index.ts';
+import { hasLoss, hasProduction, type Scenario } from '../../scenario/index.ts';
 import { timesObservedSize } from '../planning/forecast.ts';
 import { isNodeCount } from '../planning/scale-load.ts';
 import type { ScenarioPoint } from '../summary.ts';
@@ -213,7 +214,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
     },
     {
       ...cautionOf(LIMITATIONS.transfer, 'packet-loss'),
-      applies: [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0),
+      applies: hasLoss(network),
     },
   ];
 }

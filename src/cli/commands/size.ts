@@ -26,8 +26,7 @@ import {
 } from '../../plan/index.ts';
 import { initTemplate } from '../../scenario/index.ts';
 import type { ReadScenario } from '../../study/index.ts';
-import { CommandLine } from '../command-line.ts';
-import { runInsteadOfSize, setsHosts } from '../corrected-flags.ts';
+import { runsInsteadOfSize, setsHosts } from '../corrected-flags.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo } from '../io.ts';
@@ -82,10 +81,11 @@ function readersOf(
 }
 
 /** A plan would replace these settings in silence. */
-function refuseGivenHosts(set: readonly string[], { commandLine }: CommandIo): void {
+function refuseGivenHosts(set: readonly string[], io: CommandIo): void {
   const given = set.find(setsHosts);
   if (given === undefined) return;
-  const toCheck = `To check these: ${CommandLine.parse(runInsteadOfSize(commandLine?.words ?? [])).text}`;
+  const runs = runsInsteadOfSize(io.typed()).map(({ text }) => `\n    ${text}`);
+  const toCheck = `To check these:${runs.join('')}`;
   throw new UserError({
     code: 'WT8041',
     message: `size chooses the hosts and their disks, so it does not take ${given}`,

@@ -10,6 +10,7 @@ import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../r
 import {
   initialObjects,
   isShortName,
+  namesClusterSetting,
   type ParseOptions,
   type Problem,
   parseScenario,
@@ -35,8 +36,6 @@ export interface SimulationFlags {
 }
 
 const OF_THE_RUN = /^(horizon|warmup|thresholds|slos|faults|randomFaults|kubernetes\.load)\b/;
-const isOfTheRun = (setting: string): boolean =>
-  OF_THE_RUN.test(setting) || isShortName(setting.split('=')[0]);
 const MERGED = 'the manifests and the scenario below them';
 
 /** A gate asks for few runs at a time. In so small a cluster, a thread's warm-up outlasts them. */
@@ -71,12 +70,22 @@ export class GateSimulation implements ChangeStudy {
     tuneCompiler('brief');
   }
 
+  /** With a benchmark, any short name can be one of its variables. */
+  #isOfTheRun(setting: string): boolean {
+    const [path] = setting.split('=');
+    const hasBenchmark = this.sources.some(({ variables }) => variables !== undefined);
+    return (
+      OF_THE_RUN.test(setting) ||
+      (isShortName(path) && (hasBenchmark || !namesClusterSetting(path)))
+    );
+  }
+
   get setsOwnRun(): boolean {
-    return this.#flags.set.some((one) => isOfTheRun(one));
+    return this.#flags.set.some((one) => this.#isOfTheRun(one));
   }
 
   get setsCluster(): boolean {
-    return this.#flags.set.some((one) => !isOfTheRun(one));
+    return this.#flags.set.some((one) => !this.#isOfTheRun(one));
   }
 
   get storesRuns(): boolean {
@@ -108,7 +117,7 @@ export class GateSimulation implements ChangeStudy {
     const key = JSON.stringify([value, isOwnRun]);
     const known = this.#read.get(key);
     if (known !== undefined) return known;
-    const set = this.#flags.set.filter((one) => isOwnRun || !isOfTheRun(one));
+    const set = this.#flags.set.filter((one) => isOwnRun || !this.#isOfTheRun(one));
     const { scenario } = parseScenarioData(value, this.#parseOptions(MERGED, this.sources, set));
     if (scenario === null) {
       // Only a text gives the problems their excerpts.

@@ -361,6 +361,14 @@ export const networkFields = {
     max: '90%',
     example: '0.01%',
   }),
+  peerLoss: field.ratio({
+    description:
+      'The same between the hosts of members and of the control plane, and between zones.',
+    defaultNote: 'loss',
+    min: '0',
+    max: '90%',
+    example: '1%',
+  }),
   congestionControl: field.choice(['cubic', 'bbr'], {
     description: "TCP's congestion control on all hosts. It matters on long or lossy links.",
     default: 'cubic',

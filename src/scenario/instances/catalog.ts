@@ -85,8 +85,16 @@ export function instanceNames(): string[] {
   return [...new Set([...Object.keys(DISK_CAPS), ...Object.keys(AZURE_BURSTABLE), ...planned])];
 }
 
+/** A name in any case, and Azure's without `Standard_`, as the cloud spells it. */
+export function spelledInstance(written: string): string {
+  const lower = written.toLowerCase();
+  const [, azure] = /^(?:standard[_ ])?([a-z]\d+[a-z]*(?:_v\d)?)$/.exec(lower) ?? [];
+  return azure === undefined ? lower : `Standard_${azure[0].toUpperCase()}${azure.slice(1)}`;
+}
+
 /** Null for a name that is in no table and follows no rule. */
-export function instanceType(name: string): InstanceType | null {
+export function instanceType(written: string): InstanceType | null {
+  const name = spelledInstance(written);
   if (Object.hasOwn(AZURE_BURSTABLE, name)) return AZURE_BURSTABLE[name];
   const size = offered().find((one) => one.name === name) ?? sizeOfMachineType(name);
   const [, cpuBaseline = 1] = CPU_BASELINES.find(([pattern]) => pattern.test(name)) ?? [];
@@ -101,7 +109,8 @@ export function sustainedBitsPerSecond(name: string): number | null {
 }
 
 /** Null if they are not known. */
-export function knownDiskCaps(name: string): VolumeLimits | null {
+export function knownDiskCaps(written: string): VolumeLimits | null {
+  const name = spelledInstance(written);
   if (Object.hasOwn(DISK_CAPS, name)) {
     const [iops, peakIops, megabytes, peakMegabytes] = DISK_CAPS[name];
     const bandwidth = bursting(megabytes * MB, peakMegabytes * MB);

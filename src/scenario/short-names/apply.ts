@@ -3,29 +3,28 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { formatUnit, parseUnit } from '../../../spec/units/index.ts';
 import { mapNode, scalar } from '../axis-text.ts';
-import { fullPath } from '../benchmark/short-names.ts';
 import { defaultWarmupNs } from '../build.ts';
 import type { DocumentNode, MapNode } from '../document.ts';
 import type { Group } from '../field.ts';
 import { AUTO_HORIZON_NS } from '../horizon.ts';
 import { lostWaits } from '../lost-waits.ts';
-import { setAtPath } from '../path.ts';
+import { isInside, setAtPath } from '../path.ts';
 import type { SourceSpan } from '../problem.ts';
 import type { Reader } from '../read.ts';
 import type { Setting } from '../sweep.ts';
+import { inOwnUnit, pathsOf } from './components.ts';
+import { fittingElectionTimeout, HEARTBEAT_PATH } from './links.ts';
+import { inOrder, type NamedSetting, namedSetting } from './named-settings.ts';
 import {
+  type Expansion,
   type FieldValue,
   hasKubernetes,
   type ShortName,
+  type ShortNameContext,
   ShortValueError,
   textAt,
   textOf,
 } from './short-name.ts';
-import { SHORT_NAMES, shortNameOf } from './table.ts';
-
-interface NamedSetting extends Setting {
-  readonly short?: ShortName;
-}
 
 function isNode(value: object): value is DocumentNode {
   return 'span' in value && 'kind' in value;
@@ -44,6 +43,14 @@ function nodeOf(value: FieldValue, span: SourceSpan): DocumentNode {
   );
 }
 
+function settingsOf(fields: Expansion, { value, span }: Setting): Setting[] {
+  return Object.entries(fields).map(([path, one]) => ({
+    path,
+    value: nodeOf(one, value.span),
+    span,
+  }));
+}
+
 /** One second after the warm-up that the scenario has once all settings apply. */
 function startNsOf(root: MapNode, settings: readonly Setting[]): number {
   const [warmupNs, horizonNs] = ['warmup', 'horizon'].map((key) => {
@@ -56,61 +63,124 @@ function startNsOf(root: MapNode, settings: readonly Setting[]): number {
   return (warmupNs ?? defaultWarmupNs(horizonNs ?? Infinity)) + NS_PER_S;
 }
 
-/** `hosts` is also a list of the scenario. A benchmark's variable of that name comes first. */
-function shortNameIn(
-  { path, value }: Setting,
-  root: MapNode,
-  { options }: Reader,
-): ShortName | undefined {
-  const short = shortNameOf(path);
-  const isOfList = path === 'hosts' && (value.kind !== 'scalar' || value.isNull);
-  if (short === undefined || isOfList) return undefined;
-  const isVariable = fullPath(root, path) !== path && !options.notVariables?.includes(path);
-  return isVariable ? undefined : short;
-}
-
-/** A short name keeps only its last value, and moves ahead of the names that depend on it. */
-function inOrder(settings: readonly NamedSetting[]): NamedSetting[] {
-  const rankOf = ({ short }: NamedSetting): number => (short ? SHORT_NAMES.indexOf(short) : -1);
-  const ordered: NamedSetting[] = [];
-  for (const setting of settings) {
-    const same = ordered.findIndex(({ short }) => short && short === setting.short);
-    const later = ordered.findIndex((one) => setting.short && rankOf(one) > rankOf(setting));
-    if (same >= 0) ordered[same] = setting;
-    else ordered.splice(later < 0 ? ordered.length : later, 0, setting);
-  }
-  return ordered;
+function contextOf(
+  { path }: Setting,
+  tree: MapNode,
+  all: readonly NamedSetting[],
+  reader: Reader,
+): ShortNameContext {
+  const { profiles, reader: read } = reader.options;
+  return {
+    tree,
+    start: formatUnit('duration', startNsOf(tree, all)),
+    profiles,
+    given: (name) => {
+      const other = all.findLast(({ short }) => short?.name === name);
+      return other && textOf(other.value);
+    },
+    isNamed: (field) => all.some(({ component }) => component?.path === field),
+    isFile: (file) => 'text' in read(file, undefined, 'disk'),
+    note: (kind, text) => reader.note({ path, kind, text }),
+  };
 }
 
 function expanded(
+  short: ShortName,
+  setting: Setting,
+  context: ShortNameContext,
+  reader: Reader,
+): Setting[] {
+  const { value } = setting;
+  try {
+    if (textOf(value) === '') throw new ShortValueError('a single value is expected');
+    if (short.needsKubernetes && !hasKubernetes(context.tree))
+      throw new ShortValueError('this scenario has no Kubernetes, only etcd');
+    return settingsOf(short.expand(textOf(value), context), setting);
+  } catch (error) {
+    if (!(error instanceof ShortValueError)) throw error;
+    const { typos = [], ...own } = error.details;
+    const details = {
+      expected: `such as ${short.examples.join(', ')}`,
+      nearest: typos.join(' or '),
+      ...own,
+    };
+    reader.problem('WT1006', short.name, value.span, error.message, details);
+    return [];
+  }
+}
+
+/** The ordinary fields that a setting stands for. */
+function fieldsOf(
   setting: NamedSetting,
   tree: MapNode,
   all: readonly NamedSetting[],
   reader: Reader,
 ): Setting[] {
-  const { short, value, span } = setting;
+  const { short, component, value, replaced } = setting;
+  if (component !== undefined) {
+    const text = textOf(value);
+    const own = text === '' ? value : scalar(inOwnUnit(component, text), value.span);
+    return pathsOf(component, tree).map((path) => ({ ...setting, path, value: own }));
+  }
   if (short === undefined) return [setting];
-  const given = (name: string): string | undefined => {
-    const other = all.find((one) => one.short?.name === name);
-    return other && textOf(other.value);
-  };
-  const start = formatUnit('duration', startNsOf(tree, all));
-  const profileNames = Object.keys(reader.options.profiles);
-  try {
-    if (textOf(value) === '') throw new ShortValueError('a single value is expected');
-    if (short.needsKubernetes && !hasKubernetes(tree))
-      throw new ShortValueError('this scenario has no Kubernetes, only etcd');
-    const fields = short.expand(textOf(value), { tree, start, profileNames, given });
-    return Object.entries(fields).map(([path, one]) => ({
-      path,
-      value: nodeOf(one, value.span),
-      span,
-    }));
-  } catch (error) {
-    if (!(error instanceof ShortValueError)) throw error;
-    const details = { expected: `such as ${short.examples.join(', ')}`, ...error.details };
-    reader.problem('WT1006', short.name, value.span, error.message, details);
-    return [];
+  const fields = expanded(short, setting, contextOf(setting, tree, all, reader), reader);
+  return replaced
+    ? fields.filter(({ path }) => replaced.some((one) => isInside(path, one)))
+    : fields;
+}
+
+class SettingsApplier {
+  tree: MapNode;
+  readonly #group: Group;
+  readonly #reader: Reader;
+  /** The fields that each short name has set, and that no later setting has replaced. */
+  readonly #ofShortNames = new Map<string, string[]>();
+  /** For each short name, the later setting that replaced a list or a group with its fields. */
+  readonly #replacedBy = new Map<string, string>();
+
+  constructor(root: MapNode, group: Group, reader: Reader) {
+    this.tree = root;
+    this.#group = group;
+    this.#reader = reader;
+  }
+
+  apply(all: readonly NamedSetting[]): void {
+    const failed: Setting[] = [];
+    for (const setting of all) {
+      const fields = fieldsOf(setting, this.tree, all, this.#reader);
+      failed.push(...fields.filter((field) => !this.#set(field, false)));
+      this.#track(setting, fields);
+    }
+    // A setting can name an item that a later short name adds.
+    for (const field of failed) this.#set(field, true);
+    const heartbeat = all.findLast(({ component }) => component?.path === HEARTBEAT_PATH);
+    if (heartbeat !== undefined) {
+      const timeout = fittingElectionTimeout(contextOf(heartbeat, this.tree, all, this.#reader));
+      for (const field of settingsOf(timeout, heartbeat)) this.#set(field, true);
+    }
+    for (const [path, later] of this.#replacedBy) {
+      const text = `the later setting ${later} replaces what it set there`;
+      this.#reader.note({ path, kind: 'approximated', text });
+    }
+  }
+
+  #set({ path, value, span }: Setting, reports: boolean): boolean {
+    const result = setAtPath(this.tree, this.#group, path, value, span);
+    if ('root' in result) this.tree = result.root;
+    else if (reports)
+      this.#reader.problem('WT1502', path, span, result.error.message, result.error);
+    return 'root' in result;
+  }
+
+  #track({ short, path }: NamedSetting, fields: readonly Setting[]): void {
+    if (short !== undefined) {
+      const earlier = this.#ofShortNames.get(short.name) ?? [];
+      this.#ofShortNames.set(short.name, [...earlier, ...fields.map((field) => field.path)]);
+      this.#replacedBy.delete(short.name);
+      return;
+    }
+    for (const [name, paths] of this.#ofShortNames)
+      if (paths.some((one) => isInside(one, path))) this.#replacedBy.set(name, path);
   }
 }
 
@@ -121,15 +191,9 @@ export function applySettings(
   settings: readonly Setting[],
   reader: Reader,
 ): MapNode {
-  const all = inOrder(settings.map((one) => ({ ...one, short: shortNameIn(one, root, reader) })));
-  let tree = root;
-  for (const setting of all) {
-    for (const { path, value, span } of expanded(setting, tree, all, reader)) {
-      const result = setAtPath(tree, group, path, value, span);
-      if ('root' in result) tree = result.root;
-      else reader.problem('WT1502', path, span, result.error.message, result.error);
-    }
-  }
+  const applier = new SettingsApplier(root, group, reader);
+  applier.apply(inOrder(settings.flatMap((one) => namedSetting(one, root, group, reader) ?? [])));
+  const { tree } = applier;
   const repairs = lostWaits(root, tree);
   return repairs.length === 0 ? tree : applySettings(tree, group, repairs, reader);
 }

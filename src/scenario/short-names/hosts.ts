@@ -1,10 +1,11 @@
 /** The short names for the hosts of the control plane: their number and their size. */
+
 import type { DocumentNode, MapNode } from '../document.ts';
 import { etcdFields } from '../fields/etcd.ts';
-import { instanceNames, instanceType } from '../instances/catalog.ts';
-import { nearestName } from '../nearest.ts';
+import { controlPlaneFields } from '../fields/kubernetes.ts';
+import { instanceNames, instanceType, spelledInstance } from '../instances/catalog.ts';
+import { typosOf } from '../nearest.ts';
 import {
-  countOf,
   type Expansion,
   entriesAt,
   type FieldValue,
@@ -16,18 +17,21 @@ import {
   ShortValueError,
   textAt,
 } from './short-name.ts';
+import { countOf, partsOf, quantityOf, readParts, required, withMegabytes } from './value-parts.ts';
 
 const PLANE = 'kubernetes.controlPlane';
 const MEMBERS_USUAL = 3;
 const MEMBERS_MAX = Number(etcdFields.members.max);
+const HOSTS_MAX = Math.max(MEMBERS_MAX, Number(controlPlaneFields.replicas.max));
 const NUMBERED = /^(control-plane|etcd)\/(\d+)$/;
 
 function isStacked(tree: MapNode): boolean {
   return hasKubernetes(tree) && textAt(tree, `${PLANE}.topology`) !== 'external';
 }
 
+/** The fields refuse a larger count later. */
 function numbered(kind: string, count: number): string[] {
-  return Array.from({ length: count }, (_, i) => `${kind}/${i}`);
+  return Array.from({ length: Math.min(count, HOSTS_MAX) }, (_, i) => `${kind}/${i}`);
 }
 
 export function planeHosts(tree: MapNode): string[] {
@@ -113,12 +117,26 @@ export function hostCount(tree: MapNode, count: number): Expansion {
   return { ...fields, hosts: Object.values(resized(hosts, before, count)) };
 }
 
+/** Other words for the hosts of the control plane. */
+export const HOST_WORDS = ['host', 'hosts', 'master', 'masters', 'server', 'servers'];
+const OF_HOSTS = [...HOST_WORDS, 'controlPlane', 'cp', 'per'];
+
 export const HOSTS: ShortName = {
   name: 'hosts',
   examples: ['5'],
   description: 'control-plane hosts, each with an etcd member',
-  guesses: ['masters', 'controlPlanes', 'controlPlaneNodes', 'servers', 'members'],
-  expand: (text, { tree }) => hostCount(tree, countOf(text)),
+  guesses: [
+    ...HOST_WORDS,
+    'members',
+    'controlPlane',
+    'controlPlanes',
+    'controlPlaneNodes',
+    'controlPlaneReplicas',
+    'masterNodes',
+  ],
+  qualifiers: ['count', 'num', 'number'],
+  comesFirst: true,
+  expand: (text, { tree }) => hostCount(tree, countOf(text, ...HOST_WORDS)),
 };
 
 /** Sets fields of etcd's disks. A member can use a disk of its host, which then gets them. */
@@ -137,19 +155,24 @@ export const INSTANCE: ShortName = {
   examples: ['m5.xlarge', 'n2-standard-4', 'Standard_D4s_v5'],
   description: 'instance type of those hosts; a burstable one runs at its baseline',
   guesses: ['instanceType', 'machine', 'machineType', 'vm', 'vmSize', 'flavor'],
+  qualifiers: OF_HOSTS,
+  comesFirst: true,
   expand(text, { tree }) {
-    const type = instanceType(text);
+    const instance = spelledInstance(text);
+    const type = instanceType(instance);
     if (type === null) {
-      const names = instanceNames();
+      // Another family is other hardware, however similar its name is.
+      const familyOf = (name: string): string => name.toLowerCase().replace(/\.[^.]*$/, '');
+      const ofFamily = instanceNames().filter((name) => familyOf(name) === familyOf(text));
       throw new ShortValueError(`there is no instance type \`${text}\``, {
         found: text,
-        nearest: nearestName(text, names) || nearestName(`Standard_${text}`, names),
+        typos: typosOf(text, ofFamily),
         hint: 'for other hosts, use -s cores=4 -s memory=16GiB',
       });
     }
     const { cores, memoryGiB, cpuBaseline } = type;
     return {
-      ...onEveryDisk(tree, { instance: text }),
+      ...onEveryDisk(tree, { instance }),
       ...onEveryHost(tree, {
         cores,
         memory: `${memoryGiB}GiB`,
@@ -159,12 +182,16 @@ export const INSTANCE: ShortName = {
   },
 };
 
+const CORE_WORDS = ['core', 'cores', 'cpu', 'cpus', 'vcpu', 'vcpus'];
+
 export const CORES: ShortName = {
   name: 'cores',
   examples: ['4'],
   description: 'vCPUs of each host',
-  guesses: ['cpu', 'cpus', 'vcpu', 'vcpus'],
-  expand: (cores, { tree }) => onEveryHost(tree, { cores }),
+  guesses: CORE_WORDS,
+  qualifiers: OF_HOSTS,
+  expand: (text, { tree }) =>
+    onEveryHost(tree, { cores: quantityOf(text, 'number', ...CORE_WORDS) }),
 };
 
 export const MEMORY: ShortName = {
@@ -172,6 +199,17 @@ export const MEMORY: ShortName = {
   examples: ['16GiB'],
   description: 'memory of each host',
   guesses: ['ram', 'mem'],
-  unit: 'GiB',
-  expand: (memory, { tree }) => onEveryHost(tree, { memory }),
+  qualifiers: OF_HOSTS,
+  units: [
+    ['GiB', 0.5, 511],
+    ['MiB', 512, 2e6],
+  ],
+  expand(text, { tree }) {
+    const memory = readParts(withMegabytes(partsOf(text)), (parts) => {
+      parts.skip('ram', 'memory');
+      // A bare number is bytes, of which the field refuses too few.
+      return parts.one('size', 'the memory') ?? parts.one('number', 'the memory');
+    });
+    return onEveryHost(tree, { memory: required(memory, 'a size') });
+  },
 };

@@ -1,41 +1,77 @@
 /** The short names for distance: sites, the links between them, and the link to the nodes. */
+
 import { NS_PER_MS } from '../../../engine/core/index.ts';
 import { ALL_NODES, CONTROL_PLANE } from '../../../spec/scenario/index.ts';
+import { valueOfUnit } from '../../../spec/units/index.ts';
 import type { MapNode } from '../document.ts';
-import { hostCount, memberHosts, planeHosts } from './hosts.ts';
+import { modelledFlags } from '../etcd-flags.ts';
+import { HOST_WORDS, hostCount, memberHosts, planeHosts } from './hosts.ts';
 import {
-  amountOf,
-  countOf,
   type Expansion,
   type FieldValue,
   hasKubernetes,
   itemsAt,
+  nodeAt,
+  type PlausibleUnit,
   type ShortName,
   type ShortNameContext,
   ShortValueError,
   textAt,
   textOf,
 } from './short-name.ts';
+import { countOf, quantityOf, readParts, required } from './value-parts.ts';
 
 const SITE_NAMES = [...'abcdefg'];
 /** etcd's tuning guide: the election timeout is at least ten heartbeats. */
 const HEARTBEATS_PER_ELECTION = 10;
+/** etcd refuses to start with fewer. */
+const HEARTBEATS_PER_ELECTION_MIN = 5;
+export const HEARTBEAT_PATH = 'etcd.extraArgs.heartbeat-interval';
+const ELECTION_PATH = 'etcd.extraArgs.election-timeout';
+const MILLISECONDS: readonly PlausibleUnit[] = [['ms', 0, 1e4]];
+const PERCENT: readonly PlausibleUnit[] = [['%', 0, 100]];
+const LOSS_WORDS = ['packet', 'loss', 'lost'];
+const SITE_WORDS = [
+  'site',
+  'sites',
+  'zone',
+  'zones',
+  'datacenters',
+  'regions',
+  'locations',
+  'az',
+  'azs',
+];
 
-function roundTrips(text: string): string[] {
-  return /^\d/.test(text) && !isFile(text) ? text.split(/\s*[/,]\s*/) : [text];
+interface LinkValue {
+  readonly roundTrips: readonly FieldValue[];
+  readonly loss?: string;
 }
 
-function isFile(text: string): boolean {
-  return /\.[a-z]+$|^\.?\//i.test(text);
+function linkOf(text: string): LinkValue {
+  if (/\.[a-z]+$|^\.{0,2}\//i.test(text)) return { roundTrips: [{ ping: text }] };
+  const link = readParts(text, (parts) => {
+    const loss = parts.one('percent', 'the loss');
+    parts.skip('rtt', ...(loss === undefined ? [] : [...LOSS_WORDS, 'with', 'and']));
+    return { roundTrips: parts.all('duration').map((part) => part.text), loss };
+  });
+  required(link.roundTrips[0], 'a round-trip time');
+  return link;
 }
 
-function roundTripOf(text: string): FieldValue {
-  return isFile(text) ? { ping: text } : text;
+/** Refuses a loss that the short name `other` gives too. */
+function lossOnce(
+  { loss }: LinkValue,
+  other: string,
+  { given }: ShortNameContext,
+): string | undefined {
+  if (loss === undefined || given(other) === undefined) return loss;
+  throw new ShortValueError(`\`${loss}\` and \`${other}\` both give the loss`);
 }
 
 /** The site of each host, or of each in turn. */
 function siteList(text: string): string[] {
-  const counts = text.split('+').map(countOf);
+  const counts = text.split('+').map((count) => countOf(count, ...SITE_WORDS));
   const sites = counts.length === 1 ? counts[0] : counts.length;
   if (sites > SITE_NAMES.length)
     throw new ShortValueError(`there can be at most ${SITE_NAMES.length} sites`);
@@ -70,12 +106,14 @@ export const SITES: ShortName = {
   name: 'sites',
   examples: ['3', '2+2+1'],
   description: 'sites a, b, c that share the hosts and nodes, or the hosts in each',
-  guesses: ['zones', 'datacenters', 'regions', 'locations', 'azs'],
+  guesses: SITE_WORDS,
+  qualifiers: ['count', 'num', 'availability'],
+  comesFirst: true,
   expand(text, { tree, given }) {
     const sites = siteList(text);
     if (!text.includes('+')) return inSites(tree, sites);
     const hosts = given('hosts');
-    if (hosts !== undefined && Number(hosts) !== sites.length)
+    if (hosts !== undefined && countOf(hosts, ...HOST_WORDS) !== sites.length)
       throw new ShortValueError(`these sites have ${sites.length} hosts, not ${hosts}`);
     return { ...hostCount(tree, sites.length), ...inSites(tree, sites, sites.length) };
   },
@@ -97,8 +135,7 @@ function onPairs(
   return Object.fromEntries(settings);
 }
 
-function expandRoundTrip(text: string, { tree, given }: ShortNameContext): Expansion {
-  const times = roundTrips(text).map(roundTripOf);
+function betweenHosts(times: readonly FieldValue[], { tree, given }: ShortNameContext): Expansion {
   const written = given('sites');
   if (written === undefined && times.length === 1) return { 'network.peerRtt': times[0] };
   const sites = [...new Set(siteList(written ?? '3'))];
@@ -112,13 +149,47 @@ function expandRoundTrip(text: string, { tree, given }: ShortNameContext): Expan
   return { ...(written === undefined && inSites(tree, sites)), ...onPairs(tree, pairs) };
 }
 
+const OF_PEERS = [
+  'network',
+  'net',
+  'etcd',
+  'peer',
+  'host',
+  'hosts',
+  'site',
+  'zone',
+  'az',
+  'inter',
+  'cross',
+  'wan',
+];
+const OF_NODES = ['network', 'net', 'node', 'nodes', 'worker', 'workers', 'edge', 'kubelet'];
+const DISTANCE_WORDS = ['rtt', 'latency', 'ping', 'delay', 'distance', 'roundTrip'];
+
 export const RTT: ShortName = {
   name: 'rtt',
-  examples: ['50ms', '2ms/40ms/40ms', 'ping.txt'],
+  examples: ['50ms', '2ms/40ms/40ms', '50ms:1%', 'ping.txt'],
   description: 'round trip between the hosts, or between the sites: a-b/a-c/b-c',
-  guesses: ['peerRtt', 'latency', 'ping', 'delay', 'distance'],
-  unit: 'ms',
-  expand: expandRoundTrip,
+  guesses: DISTANCE_WORDS,
+  qualifiers: OF_PEERS,
+  units: MILLISECONDS,
+  expand(text, context) {
+    const link = linkOf(text);
+    const loss = lossOnce(link, 'loss', context);
+    return { ...betweenHosts(link.roundTrips, context), ...(loss && { 'network.peerLoss': loss }) };
+  },
+};
+
+export const LOSS: ShortName = {
+  name: 'loss',
+  examples: ['1%'],
+  description: 'packet loss between the hosts, or between the sites',
+  guesses: ['packetLoss'],
+  qualifiers: OF_PEERS,
+  units: PERCENT,
+  expand: (text) => ({
+    'network.peerLoss': text === '0' ? text : quantityOf(text, 'percent', ...LOSS_WORDS),
+  }),
 };
 
 export const ELECTION_TIMEOUT: ShortName = {
@@ -126,35 +197,67 @@ export const ELECTION_TIMEOUT: ShortName = {
   examples: ['5s'],
   description: "etcd's election timeout, with a tenth of it as the heartbeat interval",
   guesses: ['election'],
-  unit: 'ms',
-  expand(text) {
-    const timeoutMs = Math.round(amountOf('duration', text) / NS_PER_MS);
+  qualifiers: ['etcd', 'raft'],
+  units: [
+    ['s', 0.1, 50],
+    ['ms', 100, 50_000],
+  ],
+  expand(text, { isNamed }) {
+    const timeoutMs = Math.round(valueOfUnit('duration', quantityOf(text, 'duration')) / NS_PER_MS);
     const heartbeatMs = Math.max(1, Math.floor(timeoutMs / HEARTBEATS_PER_ELECTION));
     return {
-      'etcd.extraArgs.election-timeout': timeoutMs,
-      'etcd.extraArgs.heartbeat-interval': heartbeatMs,
+      [ELECTION_PATH]: timeoutMs,
+      ...(!isNamed(HEARTBEAT_PATH) && { [HEARTBEAT_PATH]: heartbeatMs }),
     };
   },
 };
+
+/** Raises the default election timeout if etcd would not start with the heartbeat interval. */
+export function fittingElectionTimeout({ tree, note }: ShortNameContext): Expansion {
+  const heartbeatMs = Number(textAt(tree, HEARTBEAT_PATH));
+  const defaultMs = Number(modelledFlags['election-timeout'].value);
+  const isTooLong = HEARTBEATS_PER_ELECTION_MIN * heartbeatMs > defaultMs;
+  if (!isTooLong || nodeAt(tree, ELECTION_PATH) !== undefined) return {};
+  note(
+    'approximated',
+    `etcd does not start with heartbeats above ${defaultMs / HEARTBEATS_PER_ELECTION_MIN} ms and ` +
+      `its default election timeout, so election-timeout is ${HEARTBEATS_PER_ELECTION} heartbeats`,
+  );
+  return { [ELECTION_PATH]: HEARTBEATS_PER_ELECTION * heartbeatMs };
+}
 
 const TO_NODES = [ALL_NODES, CONTROL_PLANE];
 
 export const NODE_RTT: ShortName = {
   name: 'nodeRtt',
-  examples: ['600ms', 'ping.txt'],
+  examples: ['600ms', '600ms:5%', 'ping.txt'],
   description: 'round trip between the nodes and the control plane',
-  guesses: ['workerRtt', 'nodeLatency', 'workerLatency', 'edgeRtt'],
-  unit: 'ms',
+  guesses: DISTANCE_WORDS,
+  qualifiers: OF_NODES,
+  units: MILLISECONDS,
   needsKubernetes: true,
-  expand: (text, { tree }) => onPairs(tree, [[TO_NODES, { rtt: roundTripOf(text) }]]),
+  expand(text, context) {
+    const link = linkOf(text);
+    const [rtt, other] = link.roundTrips;
+    if (other !== undefined) throw new ShortValueError('all nodes have one round-trip time');
+    const loss = lossOnce(link, 'nodeLoss', context);
+    return onPairs(context.tree, [[TO_NODES, { rtt, ...(loss && { loss }) }]]);
+  },
 };
 
 export const NODE_LOSS: ShortName = {
   name: 'nodeLoss',
   examples: ['5%'],
   description: 'packet loss between the nodes and the control plane',
-  guesses: ['loss', 'packetLoss', 'workerLoss'],
-  unit: '%',
+  guesses: ['loss', 'packetLoss'],
+  qualifiers: OF_NODES,
+  units: PERCENT,
   needsKubernetes: true,
-  expand: (loss, { tree }) => onPairs(tree, [[TO_NODES, { loss }]]),
+  expand(text, { tree, note }) {
+    const ratio = valueOfUnit('number', text);
+    if (ratio > 0 && ratio < 1)
+      note('approximated', `${text} is read as a ratio, not as ${text} %. Write the % sign`);
+    const loss = Number.isNaN(ratio) ? quantityOf(text, 'percent', ...LOSS_WORDS) : text;
+    return onPairs(tree, [[TO_NODES, { loss }]]);
+  },
 };

@@ -1,11 +1,11 @@
 /** The short names for work on pods, and for the rate limits that pace it. */
+
+import { valueOfUnit } from '../../../spec/units/index.ts';
 import { BURST_NAME } from '../kubernetes/grow.ts';
-import { nearestName } from '../nearest.ts';
 import {
-  amountOf,
-  countOf,
   type Expansion,
   entriesAt,
+  ifReadable,
   inGroups,
   itemsAt,
   nodeAt,
@@ -14,18 +14,18 @@ import {
   ShortValueError,
   textAt,
   textOf,
-  wordsOf,
 } from './short-name.ts';
+import { countOf, quantityOf, readParts, required, spellings } from './value-parts.ts';
 
 const LOAD = `kubernetes.load.+${BURST_NAME}`;
-const ROLLED_NAME = 'wavetank-rollout';
+export const ROLLED_NAME = 'wavetank-rollout';
 const ROLLED = `kubernetes.objects.+${ROLLED_NAME}`;
 /** Without a probe a pod is ready at once. A short period adds little to the given time. */
 const PROBE_PERIOD = '1s';
 /** The pods of a `placement` that has no burst. */
 const PODS_USUAL = 100;
 
-const PER_NODE = /\/node$/;
+const PER_NODE = /(\/|[\s:-]*per[\s:-]*)\s*(node|worker)$/i;
 /** The most that Kubernetes is tested with. */
 const NAMESPACE_PODS_MAX = 3000;
 
@@ -37,16 +37,44 @@ const PLACEMENTS: Readonly<Record<string, Expansion>> = {
   affinity: { affinity: 'zone' },
 };
 const EVERY_NODE = 'daemonSet';
+const PLACEMENT_NAMES = spellings({
+  none: '',
+  spread: 'topologySpread',
+  zoneSpread: 'spreadZone spreadZones',
+  anti: 'antiAffinity podAntiAffinity onePerNode',
+  affinity: 'podAffinity',
+  [EVERY_NODE]: '',
+});
 
-function created(kind: string, counts: Expansion, { start, given }: ShortNameContext): Expansion {
-  const isDaemonSet = given('placement') === EVERY_NODE;
-  const own = isDaemonSet ? {} : counts;
+function placementOf(text: string): string {
+  return required(
+    readParts(text, (parts) => parts.choice(PLACEMENT_NAMES, 'the rule')),
+    'a rule',
+  );
+}
+
+function isOnEveryNode({ given }: ShortNameContext): boolean {
+  const placement = given('placement');
+  return placement !== undefined && ifReadable(() => placementOf(placement)) === EVERY_NODE;
+}
+
+const podCountOf = (text: string): string => quantityOf(text, 'number', 'pod', 'pods', 'replicas');
+
+/** The names that set the same pods. With any of them, a count is not used. */
+function isOverruled(others: readonly string[], context: ShortNameContext): boolean {
+  const other = isOnEveryNode(context) ? `placement=${EVERY_NODE}` : others.find(context.given);
+  if (other !== undefined)
+    context.note('without-effect', `a command without ${other}, which sets the same pods`);
+  return other !== undefined;
+}
+
+function created(kind: string, counts: Expansion, { start }: ShortNameContext): Expansion {
   return {
     [`${LOAD}.start`]: start,
-    [`${LOAD}.create.kind`]: isDaemonSet ? 'DaemonSet' : kind,
+    [`${LOAD}.create.kind`]: kind,
     [`${LOAD}.create.name`]: BURST_NAME,
-    [`${LOAD}.create.copies`]: own.copies ?? null,
-    [`${LOAD}.create.replicas`]: own.replicas ?? null,
+    [`${LOAD}.create.copies`]: counts.copies ?? null,
+    [`${LOAD}.create.replicas`]: counts.replicas ?? null,
   };
 }
 
@@ -56,7 +84,7 @@ function expandPods(text: string, { tree }: ShortNameContext): Expansion {
   const nodes = groups.reduce((sum, group) => sum + Number(textAt(group, 'count')), 0);
   if (!(nodes > 0)) throw new ShortValueError('the cluster has no nodes');
   const grownNodes = Math.round(nodes * Number(textAt(tree, 'kubernetes.grow') || 1));
-  const count = countOf(text.replace(PER_NODE, ''));
+  const count = countOf(text.replace(PER_NODE, ''), 'pod', 'pods');
   const perNode = PER_NODE.test(text) ? count : Math.ceil(count / grownNodes);
   const production = nodeAt(tree, 'kubernetes.production');
   if (production !== undefined && textOf(production) !== 'false')
@@ -76,7 +104,7 @@ export const PODS: ShortName = {
   name: 'pods',
   examples: ['400', '30/node'],
   description: 'application pods that already run',
-  guesses: ['podCount', 'runningPods'],
+  guesses: ['podCount', 'numPods', 'totalPods', 'runningPods'],
   needsKubernetes: true,
   expand: expandPods,
 };
@@ -87,7 +115,11 @@ export const BURST: ShortName = {
   description: 'pods that are created at once, without a controller',
   guesses: ['newPods'],
   needsKubernetes: true,
-  expand: (copies, context) => created('Pod', { copies }, context),
+  isOfRun: true,
+  expand(text, context) {
+    const copies = podCountOf(text);
+    return isOverruled(['replicas', 'rollout'], context) ? {} : created('Pod', { copies }, context);
+  },
 };
 
 export const REPLICAS: ShortName = {
@@ -96,24 +128,24 @@ export const REPLICAS: ShortName = {
   description: 'one Deployment is scaled from 0 to this many pods',
   guesses: ['scale', 'deployment'],
   needsKubernetes: true,
-  // With `rollout`, the Deployment exists already.
-  expand: (replicas, context) =>
-    context.given('rollout') ? {} : created('Deployment', { replicas }, context),
+  isOfRun: true,
+  expand(text, context) {
+    const replicas = podCountOf(text);
+    // With `rollout`, the Deployment exists already.
+    if (isOverruled([], context) || context.given('rollout')) return {};
+    return created('Deployment', { replicas }, context);
+  },
 };
 
 function expandPlacement(text: string, context: ShortNameContext): Expansion {
-  if (text === EVERY_NODE) return context.given('rollout') ? {} : created('', {}, context);
-  if (!Object.hasOwn(PLACEMENTS, text)) {
-    const names = [...Object.keys(PLACEMENTS), EVERY_NODE];
-    const [word = text] = /anti|spread/i.exec(text) ?? [];
-    const details = { found: text, nearest: nearestName(word, names) };
-    throw new ShortValueError(`there is no placement \`${text}\``, details);
-  }
+  const placement = placementOf(text);
+  if (placement === EVERY_NODE)
+    return context.given('rollout') ? {} : created('DaemonSet', {}, context);
   const loads = itemsAt(context.tree, 'kubernetes.load').map((load) => textAt(load, 'name'));
   const hasPods =
     loads.includes(BURST_NAME) || ['burst', 'replicas', 'rollout'].some(context.given);
   const template = `${context.given('rollout') ? ROLLED : `${LOAD}.create`}.template`;
-  const rules = { spreadOver: null, antiAffinity: null, affinity: null, ...PLACEMENTS[text] };
+  const rules = { spreadOver: null, antiAffinity: null, affinity: null, ...PLACEMENTS[placement] };
   return {
     ...(!hasPods && created('Pod', { copies: PODS_USUAL }, context)),
     ...inGroups([template], rules),
@@ -126,6 +158,7 @@ export const PLACEMENT: ShortName = {
   description: 'rule for those pods: spread over nodes or zones, one per node, or a DaemonSet',
   guesses: ['affinity', 'antiAffinity', 'spread', 'topologySpread', 'constraints'],
   needsKubernetes: true,
+  isOfRun: true,
   expand: expandPlacement,
 };
 
@@ -136,13 +169,25 @@ export const ROLLOUT: ShortName = {
     'updates a DaemonSet, or `replicas`: maxUnavailable, and the time until a pod is ready',
   guesses: ['maxUnavailable', 'rollingUpdate', 'update'],
   needsKubernetes: true,
-  expand(text, { start, given }) {
-    const [maxUnavailable, readyAfter = null] = wordsOf(text);
-    const replicas = given('placement') === EVERY_NODE ? undefined : given('replicas');
+  units: [['s', 0, 3600]],
+  isOfRun: true,
+  expand(text, context) {
+    const { start, given } = context;
+    const { maxUnavailable, readyAfter = null } = readParts(text, (parts) => {
+      parts.skip('maxunavailable', 'ready', 'after', 'readyafter');
+      const first = parts.left.find(({ kind }) => kind === 'number' || kind === 'percent');
+      if (first !== undefined) parts.take(first);
+      return {
+        maxUnavailable: first?.text,
+        readyAfter: parts.one('duration', 'the time until a pod is ready'),
+      };
+    });
+    const count = isOnEveryNode(context) ? undefined : given('replicas');
+    const replicas = count && ifReadable(() => podCountOf(count));
     return {
       [`${ROLLED}.kind`]: replicas === undefined ? 'DaemonSet' : 'Deployment',
       [`${ROLLED}.replicas`]: replicas ?? null,
-      [`${ROLLED}.maxUnavailable`]: maxUnavailable,
+      [`${ROLLED}.maxUnavailable`]: required(maxUnavailable, 'maxUnavailable, such as 1 or 10%'),
       [`${ROLLED}.template.readyAfter`]: readyAfter,
       [`${ROLLED}.template.readinessProbe`]: readyAfter && PROBE_PERIOD,
       [`${LOAD}.start`]: start,
@@ -154,28 +199,40 @@ export const ROLLOUT: ShortName = {
 /** The scheduler's default has this burst for each call per second. */
 const BURST_PER_QPS = 2;
 
-function rateLimit(text: string, group: string, qpsKey: string, burstKey: string): Expansion {
-  const qps = amountOf('number', text);
+function rateLimit(
+  text: string,
+  qpsPath: string,
+  burstPath: string,
+  { isNamed }: ShortNameContext,
+): Expansion {
+  const qps = valueOfUnit('number', quantityOf(text.replace(/\/s$/i, ''), 'number', 'qps'));
   const burst = Math.max(1, Math.ceil(BURST_PER_QPS * qps));
-  return { [`${group}.${qpsKey}`]: text, [`${group}.${burstKey}`]: burst };
+  return { [qpsPath]: qps, ...(!isNamed(burstPath) && { [burstPath]: burst }) };
 }
+
+const CONNECTION = 'kubernetes.kubeScheduler.config.clientConnection';
+const CONTROLLER_FLAGS = 'kubernetes.kubeControllerManager.extraArgs';
 
 export const SCHEDULER_QPS: ShortName = {
   name: 'schedulerQps',
   examples: ['200'],
   description: "the scheduler's API rate limit (default 50), with twice that as its burst",
-  guesses: ['qps', 'schedulerRate'],
+  guesses: ['schedulerRate', 'schedulerRateLimit'],
   needsKubernetes: true,
-  expand: (text) =>
-    rateLimit(text, 'kubernetes.kubeScheduler.config.clientConnection', 'qps', 'burst'),
+  expand: (text, context) => rateLimit(text, `${CONNECTION}.qps`, `${CONNECTION}.burst`, context),
 };
 
 export const CONTROLLER_QPS: ShortName = {
   name: 'controllerQps',
   examples: ['100'],
   description: 'the same for each controller of the controller manager (default 20)',
-  guesses: ['kcmQps', 'controllerManagerQps', 'kubeApiQps'],
+  guesses: ['kcmQps', 'controllerManagerQps'],
   needsKubernetes: true,
-  expand: (text) =>
-    rateLimit(text, 'kubernetes.kubeControllerManager.extraArgs', 'kube-api-qps', 'kube-api-burst'),
+  expand: (text, context) =>
+    rateLimit(
+      text,
+      `${CONTROLLER_FLAGS}.kube-api-qps`,
+      `${CONTROLLER_FLAGS}.kube-api-burst`,
+      context,
+    ),
 };

@@ -1,6 +1,8 @@
 /** The type of a short name, and what its expansion uses to read a value and a scenario. */
-import { parseUnit, type UnitKind } from '../../../spec/units/index.ts';
+
+import type { FieldNote } from '../../../spec/scenario/index.ts';
 import { childOf } from '../benchmark/short-names.ts';
+import type { Profiles } from '../distribution.ts';
 import type { DocumentNode, MapNode } from '../document.ts';
 import type { ProblemDetails } from '../problem.ts';
 
@@ -21,10 +23,18 @@ export interface ShortNameContext {
   readonly tree: MapNode;
   /** When a burst or a fault starts, as a duration. */
   readonly start: string;
-  readonly profileNames: readonly string[];
+  readonly profiles: Profiles;
   /** The text of any short name, also of a later one, so that their order does not matter. */
   given(name: string): string | undefined;
+  /** Whether the user sets this field under its component's name. A derived value yields to it. */
+  isNamed(path: string): boolean;
+  /** Whether a measurement of a disk has this path. */
+  isFile(path: string): boolean;
+  /** Tells the user that a part of the setting is not used as it was given. */
+  note(kind: FieldNote['kind'], text: string): void;
 }
+
+export type PlausibleUnit = readonly [unit: string, min: number, max: number];
 
 export interface ShortName {
   readonly name: string;
@@ -33,19 +43,42 @@ export interface ShortName {
   readonly description: string;
   /** Other words for it. An error suggests the name for these. */
   readonly guesses: readonly string[];
-  /** An error suggests this unit for a bare number. */
-  readonly unit?: string;
+  /** Words that can stand beside the name or a guess, and leave its meaning as it is. */
+  readonly qualifiers?: readonly string[];
+  /** An error offers a bare number in each of these units in whose range it lies. */
+  readonly units?: readonly PlausibleUnit[];
+  /** The names after it in the table read what it sets. */
+  readonly comesFirst?: boolean;
+  /** A second value changes the first, and does not replace it. */
+  readonly isCumulative?: boolean;
+  /** It adds a fault or a load, and leaves the cluster as it is. */
+  readonly isOfRun?: boolean;
   readonly needsKubernetes?: boolean;
   /** Throws `ShortValueError`. The fields check whatever is passed on to them. */
   expand(text: string, context: ShortNameContext): Expansion;
 }
 
-export class ShortValueError extends Error {
-  readonly details: ProblemDetails;
+export interface ShortValueDetails extends ProblemDetails {
+  /** The words of which `found` can be a typo. */
+  readonly typos?: readonly string[];
+}
 
-  constructor(message: string, details: ProblemDetails = {}) {
+export class ShortValueError extends Error {
+  readonly details: ShortValueDetails;
+
+  constructor(message: string, details: ShortValueDetails = {}) {
     super(message);
     this.details = details;
+  }
+}
+
+/** Reads the value of another short name, which reports its own errors. */
+export function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ShortValueError) return undefined;
+    throw error;
   }
 }
 
@@ -86,25 +119,4 @@ export function inGroups(groups: readonly string[], fields: Expansion): Expansio
 
 export function hasKubernetes(tree: MapNode): boolean {
   return childOf(tree, 'kubernetes') !== undefined;
-}
-
-/** A colon separates words too, so that a value needs no quotes. */
-export function wordsOf(text: string): string[] {
-  return text.split(/[\s:]+/).filter(Boolean);
-}
-
-export function hasUnit(kind: UnitKind, text: string): boolean {
-  return 'value' in parseUnit(kind, text);
-}
-
-export function amountOf(kind: UnitKind, text: string): number {
-  const parsed = parseUnit(kind, text);
-  if ('value' in parsed) return parsed.value;
-  const fault = parsed.error === 'missing-unit' ? 'has no unit' : `is not a ${kind}`;
-  throw new ShortValueError(`\`${text}\` ${fault}`, { found: text });
-}
-
-export function countOf(text: string): number {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new ShortValueError(`\`${text}\` is not a whole number above 0`, { found: text });
 }

@@ -1,9 +1,8 @@
 /** The short names. Each works like a field, and stands for ordinary fields that go together. */
-import { nearestName } from '../nearest.ts';
 import { DISK } from './disk.ts';
 import { DOWN, LOSE, SKEW } from './faults.ts';
 import { CORES, HOSTS, INSTANCE, MEMORY } from './hosts.ts';
-import { ELECTION_TIMEOUT, NODE_LOSS, NODE_RTT, RTT, SITES } from './links.ts';
+import { ELECTION_TIMEOUT, LOSS, NODE_LOSS, NODE_RTT, RTT, SITES } from './links.ts';
 import {
   BURST,
   CONTROLLER_QPS,
@@ -24,6 +23,7 @@ export const SHORT_NAMES: readonly ShortName[] = [
   MEMORY,
   DISK,
   RTT,
+  LOSS,
   ELECTION_TIMEOUT,
   NODE_RTT,
   NODE_LOSS,
@@ -41,11 +41,4 @@ export const SHORT_NAMES: readonly ShortName[] = [
 
 export function shortNameOf(name: string): ShortName | undefined {
   return SHORT_NAMES.find((one) => one.name === name);
-}
-
-/** The short name that a misspelled or guessed word means. */
-export function guessedShortName(word: string): ShortName | undefined {
-  const words = SHORT_NAMES.flatMap(({ name, guesses }) => [name, ...guesses]);
-  const nearest = nearestName(word, words);
-  return shortNameOf(nearest) ?? SHORT_NAMES.find(({ guesses }) => guesses.includes(nearest));
 }

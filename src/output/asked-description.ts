@@ -1,0 +1,114 @@
+/** Describes the timers, faults and pods that short names have set, from the resolved scenario. */
+import { groupsBy, NS_PER_S } from '../../engine/core/index.ts';
+import {
+  type AskedSettings,
+  BURST_NAME,
+  type KubernetesScenario,
+  type ObjectSetScenario,
+  OUTAGE_NAME,
+  ROLLED_NAME,
+  type Scenario,
+  SKEW_NAME,
+} from '../scenario/index.ts';
+import { counted, formatCount, formatSeconds, formatShare, inWords } from './format.ts';
+
+const RUNNING_PODS = /^(wavetank-pods|production-app)/;
+
+const time = (ns: number): string => formatSeconds(ns / NS_PER_S);
+
+function lasting(forNs: number | null): string {
+  return forNs === null || forNs === Infinity ? 'until the end' : `for ${time(forNs)}`;
+}
+
+function timersText({ etcd }: Scenario): string {
+  return `Election timeout ${time(etcd.electionTimeoutNs)}, heartbeat interval ${time(etcd.heartbeatIntervalNs)}.`;
+}
+
+function skewText({ faults }: Scenario): string | undefined {
+  const fault = faults.find(({ name }) => name === SKEW_NAME);
+  if (fault?.action.kind !== 'clockStep') return undefined;
+  const { target, byNs } = fault.action;
+  return `The clock of ${target} is ${time(Math.abs(byNs))} ${byNs < 0 ? 'behind' : 'ahead'} ${lasting(fault.forNs)}.`;
+}
+
+function outageText({ faults }: Scenario): string | undefined {
+  const outages = faults.filter(({ name }) => name.startsWith(OUTAGE_NAME));
+  const targets = outages.flatMap(({ action }) => (action.kind === 'kill' ? action.target : []));
+  if (targets.length === 0) return undefined;
+  return `Down ${lasting(outages[0].forNs)}: ${inWords(targets)}.`;
+}
+
+function runningText({ objects, nodeGroups }: KubernetesScenario): string {
+  const sets = objects.filter(({ kind, name }) => kind === 'Deployment' && RUNNING_PODS.test(name));
+  const pods = sets.reduce((sum, { copies, replicas }) => sum + copies * replicas, 0);
+  const nodes = nodeGroups.reduce((sum, { count }) => sum + count, 0);
+  return `Application pods: ${pods}, or ${formatCount(pods / nodes)} per node.`;
+}
+
+function placementText({ template }: ObjectSetScenario): string {
+  const { affinity, topologySpread = [] } = template?.spec ?? {};
+  const over = (key: string): string => (key.endsWith('zone') ? 'zone' : 'node');
+  const rules = [
+    ...topologySpread.map(({ topologyKey }) => `spread over ${over(topologyKey)}s`),
+    ...(affinity?.antiRequired ?? []).map(
+      ({ topologyKey }) => `at most one per ${over(topologyKey)}`,
+    ),
+    ...(affinity?.podRequired ?? []).map(({ topologyKey }) => `all in one ${over(topologyKey)}`),
+  ];
+  return rules.map((rule) => `, ${rule}`).join('');
+}
+
+function setText(set: ObjectSetScenario): string {
+  if (set.kind === 'Pod') return `${counted(set.copies, 'pod')}${placementText(set)}`;
+  const size = set.kind === 'DaemonSet' ? '' : ` of ${counted(set.replicas, 'pod')}`;
+  return `a ${set.kind}${size}${placementText(set)}`;
+}
+
+function burstText({ load, objects }: KubernetesScenario): string | undefined {
+  const burst = load.find(({ name }) => name === BURST_NAME);
+  if (burst?.kind === 'create') return `Created at once: ${setText(burst.set)}.`;
+  const rolled = objects.find(({ name }) => name === ROLLED_NAME);
+  if (burst?.kind !== 'rollout' || rolled === undefined) return undefined;
+  const { kind, value } = rolled.maxUnavailable;
+  const readyAfterNs = rolled.template?.spec.containers[0].behaviour.readyAfterNs ?? 0;
+  const ready = readyAfterNs > 0 ? `, each pod ready after ${time(readyAfterNs)}` : '';
+  return `Rollout: ${setText(rolled)}, maxUnavailable ${kind === 'fraction' ? formatShare(value) : value}${ready}.`;
+}
+
+function rateText(
+  name: string,
+  { qps, burst }: { readonly qps: number; readonly burst: number },
+): string {
+  return `Rate limit of ${name}: ${formatCount(qps)}/s, burst ${formatCount(burst)}.`;
+}
+
+/** Each text with the names that ask for it. */
+function shortNameTexts(scenario: Scenario): [names: string[], text: () => string | undefined][] {
+  const { kubernetes } = scenario;
+  const ofAny: ReturnType<typeof shortNameTexts> = [
+    [['electionTimeout', 'heartbeat-interval'], () => timersText(scenario)],
+    [['skew'], () => skewText(scenario)],
+    [['lose', 'down'], () => outageText(scenario)],
+  ];
+  if (kubernetes === null) return ofAny;
+  return [
+    ...ofAny,
+    [['pods'], () => runningText(kubernetes)],
+    [['burst', 'replicas', 'rollout', 'placement'], () => burstText(kubernetes)],
+    [['schedulerQps'], () => rateText('the scheduler', kubernetes.scheduler)],
+    [['controllerQps'], () => rateText('each controller', kubernetes.controllerManager)],
+  ];
+}
+
+/** One sentence for each subject of the user's settings. */
+export function askedTexts(scenario: Scenario, { shortNames, settings }: AskedSettings): string[] {
+  const given = [...shortNames, ...settings.map(({ name }) => name)];
+  const ofShortNames = shortNameTexts(scenario).flatMap(([names, text]) =>
+    names.some((name) => given.includes(name)) ? (text() ?? []) : [],
+  );
+  const ofComponents = groupsBy(settings, ({ component }) => component).map(
+    (all) =>
+      `Set for ${all[0].component}: ${all.map(({ name, value }) => `${name}=${value}`).join(', ')}.`,
+  );
+  return [...ofShortNames, ...ofComponents];
+}

@@ -1,0 +1,97 @@
+/** Tests that a flag or a configuration field works under the name that its component gives it. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { modelledFlags } from '../../src/scenario/etcd-flags.ts';
+import { expandExperiment, parseScenario } from '../../src/scenario/index.ts';
+import { componentSettings, settingsNamed } from '../../src/scenario/short-names/components.ts';
+
+const test = suite('component names');
+const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: own }\n';
+const CLUSTER = `${HEAD}kubernetes: { nodeGroups: [{ name: a, count: 2 }, { name: b, count: 2 }] }\n`;
+
+const parsed = (text: string, ...overrides: string[]) =>
+  parseScenario(text, { file: '', overrides });
+
+function read(...set: string[]) {
+  const { scenario, problems } = parsed(CLUSTER, ...set);
+  assert.deepEqual(problems, []);
+  return scenario!;
+}
+
+test('every setting has a name that means only it', () => {
+  const all = componentSettings();
+  for (const name of Object.keys(modelledFlags))
+    assert.ok(
+      all.some((one) => one.name === name),
+      name,
+    );
+  // Finding a name takes milliseconds, so the flags are sampled.
+  for (const one of all.filter(({ path }, i) => !path.includes('extraArgs') || i % 20 === 0))
+    assert.deepEqual(settingsNamed(`${one.component}.${one.name}`), [one]);
+});
+
+test('a name sets the same as the path of its field', () => {
+  const pairs = [
+    ['heartbeat-interval=50', 'etcd.extraArgs.heartbeat-interval=50'],
+    ['--election-timeout=5s', 'etcd.extraArgs.election-timeout=5000'],
+    ['ETCD_QUOTA_BACKEND_BYTES=8GiB', 'etcd.extraArgs.quota-backend-bytes=8589934592'],
+    ['max-requests-inflight=100', 'kubernetes.kubeAPIServer.extraArgs.max-requests-inflight=100'],
+    [
+      'etcd-compaction-interval=1m',
+      'kubernetes.kubeAPIServer.extraArgs.etcd-compaction-interval=1m',
+    ],
+    ['GOGC=50', 'kubernetes.kubeAPIServer.gogc=50'],
+    [
+      'nodeMonitorGracePeriod=2m',
+      'kubernetes.kubeControllerManager.extraArgs.node-monitor-grace-period=2m',
+    ],
+    ['kube-scheduler.kube-api-qps=9', 'kubernetes.kubeScheduler.extraArgs.kube-api-qps=9'],
+    ['percentageOfNodesToScore=9', 'kubernetes.kubeScheduler.config.percentageOfNodesToScore=9'],
+  ];
+  for (const [named, path] of pairs) assert.deepEqual(read(named), read(path), named);
+});
+
+test('a setting of the kubelet or of kube-proxy reaches every node group', () => {
+  const groups = read('kubeAPIQPS=5', 'max-pods=30', 'proxy-mode=ipvs').kubernetes!.nodeGroups;
+  const values = groups.map(({ kubelet, kubeProxy }) => [
+    kubelet.qps,
+    kubelet.maxPods,
+    kubeProxy.mode,
+  ]);
+  assert.deepEqual(values, Array(2).fill([5, 30, 'ipvs']));
+});
+
+test('a name of several components, of an absent one, or of one common word is refused', () => {
+  for (const setting of [
+    'kube-api-qps=9',
+    'feature-gates=A=true',
+    'scan-interval=5s',
+    'version=3.5',
+  ])
+    assert.equal(parsed(CLUSTER, setting).problems[0]?.code, 'WT1502', setting);
+  assert.equal(parsed(HEAD, 'kubeAPIQPS=5').problems[0]?.code, 'WT1502');
+});
+
+test('a value that a short name derives yields to the named one, in any order', () => {
+  const set = ['heartbeat-interval=100', 'electionTimeout=5s'];
+  for (const order of [set, set.toReversed()]) {
+    const { heartbeatIntervalNs, electionTimeoutNs } = read(...order).etcd;
+    assert.deepEqual([heartbeatIntervalNs, electionTimeoutNs], [100e6, 5e9]);
+  }
+});
+
+test('a heartbeat with which etcd would not start raises the default timeout, with a note', () => {
+  const sweep = { axes: ['heartbeat-interval=200,500'] };
+  const points = expandExperiment(parseScenario(CLUSTER, { file: '', sweep }).experiment!);
+  assert.deepEqual(
+    points.map(({ scenario }) => [scenario.etcd.electionTimeoutNs, scenario.fieldNotes?.length]),
+    [
+      [1e9, undefined],
+      [5e9, 1],
+    ],
+  );
+  const both = parsed(CLUSTER, 'heartbeat-interval=500', 'election-timeout=1000');
+  assert.equal(both.problems[0].code, 'WT1103');
+});
+
+test.run();
