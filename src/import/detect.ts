@@ -37,6 +37,7 @@ const KINDS = {
   'endpoint-status': { is: 'the output of etcdctl endpoint status', hint: IMPORT },
   'talos-status': { is: 'the output of talosctl etcd status', hint: IMPORT },
   'endpoint-health': { is: 'the output of etcdctl endpoint health', hint: IMPORT },
+  'member-list': { is: 'the output of etcdctl member list', hint: IMPORT },
   'alarm-list': { is: 'the output of etcdctl alarm list', hint: IMPORT },
   'check-perf': { is: 'the output of etcdctl check perf', hint: IMPORT },
   ping: { is: 'the output of ping', hint: IMPORT },

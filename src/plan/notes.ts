@@ -56,10 +56,12 @@ export function notesOn(
   const facts = answerFacts(points, varied);
   const limiting = [...facts.limiting, ...nearlyFull(headroom)];
   const decisive = decisiveNotes(notes, { ...facts, limiting, passes: true });
+  const isTrouble = (note: Note): boolean => hasCode(note, 'real-trouble');
   const warnings = [
+    ...decisive.filter(isTrouble).map(textOf),
     ...reactionFindings(0, scenario, false).slice(0, 1).map(textOf),
     ...own,
-    ...decisive.map(textOf),
+    ...decisive.filter((note) => !isTrouble(note)).map(textOf),
   ];
   const others = notes.filter(({ bias, isMet }) => isMet || bias === 'optimistic').map(textOf);
   return {

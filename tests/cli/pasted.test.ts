@@ -4,6 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { parseScenario, type Scenario } from '../../src/index.ts';
+import { notesOn } from '../../src/plan/notes.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
@@ -81,6 +82,8 @@ test('trouble leads an import, and a run of its scenario repeats it', async () =
     const run = await call(['run', scenario, ...SHORT, '--out', `${scenario}.out`]);
     assertShape(notesOf(run)[0], { code: 'real-trouble' });
     assert.ok(notesOf(run)[0].clause);
+    const parsed = parseScenario(readFileSync(scenario, 'utf8'), { file: scenario }).scenario!;
+    assertNames(notesOn(parsed, ['other']).warnings[0], 'NOSPACE');
   });
 });
 
@@ -126,6 +129,13 @@ test('members that were asked in turn are one cluster, and two clusters are not 
     // 6 MB in keys of 2,048 bytes.
     etcd: { members: [{}, {}, {}], preloadKeys: 2930, gaps: [{ kind: 'partial-input' }] },
   });
+});
+
+test('a member list beside other output gives the members', async () => {
+  const list = [1, 2, 3, 4, 5].map(
+    (id) => `8e9e05c52164694${id}, started, m, https://p, https://c\n`,
+  );
+  assert.equal((await importOf(list.join('') + textOf('mtr')))?.etcd.members.length, 5);
 });
 
 test.run();

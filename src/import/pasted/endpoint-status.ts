@@ -7,7 +7,7 @@ import { NO_LEADER, noteEtcdTrouble } from './common-lines.ts';
 import { type EndpointStatus, etcdctlRowOf, recordOf, talosRowOf } from './status-lines.ts';
 
 export interface ClusterStatus {
-  readonly format: 'endpoint-status' | 'talos-status';
+  readonly format: 'endpoint-status' | 'talos-status' | 'member-list';
   readonly line: number;
   readonly endpoints: readonly EndpointStatus[];
   /** The number of endpoints that did not answer. */
@@ -49,6 +49,7 @@ export class StatusReader implements LineReader<ClusterStatus> {
   #fields: Line[] = [];
   /** The IDs in `etcdctl member list`, by section. */
   readonly #voters = new Map<number, Set<string>>();
+  #firstListed: Line | undefined;
   #isAfterHeader = false;
 
   constructor(account: LineAccount) {
@@ -80,12 +81,14 @@ export class StatusReader implements LineReader<ClusterStatus> {
     return this.#addListed(line);
   }
 
-  #addListed({ text, section }: Line): LineUse | undefined {
+  #addListed(line: Line): LineUse | undefined {
+    const { text, section } = line;
     const [member] = listOf(membersOfText(text)?.members);
     if (member === undefined) return undefined;
     const voters = this.#voters.get(section) ?? new Set();
     if (at(member, 'isLearner') !== true) voters.add(/[\da-f]{8,16}/.exec(text)![0]);
     this.#voters.set(section, voters);
+    this.#firstListed ??= line;
     return 'read';
   }
 
@@ -159,6 +162,9 @@ export class StatusReader implements LineReader<ClusterStatus> {
 
   finish(): ClusterStatus[] {
     this.#endFields();
+    if (this.#reports.length === 0 && this.#firstListed !== undefined) {
+      this.#reportOf(this.#firstListed, () => true).format = 'member-list';
+    }
     const lists = [...this.#voters.values()].map(({ size }) => size);
     return this.#reports.flatMap(byLeader).map(({ format, start, members, failed }) => {
       if (members.length >= USUAL_MEMBERS && members.every(isLeaderless)) {

@@ -42,8 +42,18 @@ export function readingsOf<Report extends { readonly line: number }>(
   );
 }
 
-export function putVersion(real: string, source: string, { draft, notes }: ImportTarget): void {
-  const version = nearestVersion('etcd', real);
+/** All members of a scenario have one version: the first of `reals`. */
+export function putVersions(
+  reals: readonly string[],
+  source: string,
+  { draft, notes }: ImportTarget,
+): void {
+  const all = [...new Set(reals)];
+  if (all.length > 1) {
+    const text = `The members run etcd ${all.join(' and ')}. All are simulated as the first.`;
+    notes.gap('not-modelled', text, []);
+  }
+  const version = all.length === 0 ? null : nearestVersion('etcd', all[0]);
   if (version === null) return;
   draft.put('etcd.version', version.modelled, version.assumed || `${source}: ${version.real}.`);
   if (version.gap !== '') notes.gap('not-modelled', version.gap, []);

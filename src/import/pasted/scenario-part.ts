@@ -13,7 +13,7 @@ import { accountsOf, cautionsOf, troublesOf } from './file-remarks.ts';
 import {
   type ImportTarget,
   type PastedReading,
-  putVersion,
+  putVersions,
   reading,
   readingsOf,
 } from './import-target.ts';
@@ -51,6 +51,10 @@ export function addPasted(files: readonly PastedFile[], target: ImportTarget): P
     ...addRoundTrips(files, target),
     ...addCheckPerf(files, target),
   ];
+  const logged = files.flatMap(({ logs }) =>
+    logs.flatMap(({ settings }) => settings.version ?? []),
+  );
+  putVersions(logged, 'etcd’s log', target);
   for (const { logs } of files) {
     addLogSettings(Object.assign({}, ...logs.map(({ settings }) => settings)), target);
   }
@@ -130,8 +134,7 @@ function addDisk(all: readonly PastedFile[], { draft, notes }: ImportTarget): Pa
 
 function addLogSettings(settings: LogSettings, target: ImportTarget): void {
   const { draft } = target;
-  const { version, heartbeatNs = USUAL_HEARTBEAT_NS, electionNs } = settings;
-  if (version !== undefined) putVersion(version, 'etcd’s log', target);
+  const { heartbeatNs = USUAL_HEARTBEAT_NS, electionNs } = settings;
   const [heartbeat, election] = ['heartbeat-interval', 'election-timeout'].map(
     (flag) => `etcd.extraArgs.${flag}`,
   );

@@ -8,7 +8,7 @@ import {
 } from '../prometheus/database.ts';
 import { formatShare, significant } from '../units.ts';
 import { type ClusterStatus, FULL_SHARE, USUAL_MEMBERS } from './endpoint-status.ts';
-import { type ImportTarget, type PastedReading, putVersion, readingsOf } from './import-target.ts';
+import { type ImportTarget, type PastedReading, putVersions, readingsOf } from './import-target.ts';
 import type { PastedFile } from './pasted-file.ts';
 import type { EndpointStatus } from './status-lines.ts';
 
@@ -16,6 +16,7 @@ const QUOTA = 'etcd.extraArgs.quota-backend-bytes';
 const SOURCES = {
   'endpoint-status': 'etcdctl endpoint status',
   'talos-status': 'talosctl etcd status',
+  'member-list': 'etcdctl member list',
 };
 
 const megabytes = (bytes: number): string => significant(bytes / 1e6);
@@ -36,13 +37,16 @@ export function addStatus(files: readonly PastedFile[], target: ImportTarget): P
     const text = `The status is of ${answered.length} clusters, and the one with the largest database is used.`;
     target.notes.gap('partial-input', text, []);
   }
-  const checked = files.flatMap(({ healths }) => healths.map(({ endpoints }) => endpoints));
-  const checkedMax = checked.reduce((a, b) => Math.max(a, b), 0);
+  const most = (counts: readonly number[]): number => counts.reduce((a, b) => Math.max(a, b), 0);
+  const checkedMax = most(files.flatMap(({ healths }) => healths.map((one) => one.endpoints)));
+  const listedMax = most(clusters.flat().flatMap(({ listedVoters }) => listedVoters ?? []));
   if (used !== undefined) {
     const hasAlarm = files.some(({ account }) =>
       account.troubles.some(({ kind }) => kind === 'no-space'),
     );
     putCluster(used, { checked: answered.length > 1 ? 0 : checkedMax, hasAlarm }, target);
+  } else if (listedMax > 0) {
+    target.draft.putIfAbsent('etcd.members', listedMax, 'etcdctl member list.');
   } else if (checkedMax >= USUAL_MEMBERS) {
     target.draft.putIfAbsent('etcd.members', checkedMax, 'etcdctl endpoint health.');
   }
@@ -55,7 +59,8 @@ export function addStatus(files: readonly PastedFile[], target: ImportTarget): P
   ]);
 }
 
-function statusText({ endpoints, failed }: ClusterStatus): string {
+function statusText({ format, endpoints, failed, listedVoters }: ClusterStatus): string {
+  if (format === 'member-list') return `${listedVoters} voting`;
   const members = `${endpoints.length} ${endpoints.length === 1 ? 'member' : 'members'}`;
   const count = `${members}${failed > 0 ? ` and ${failed} without an answer` : ''}`;
   if (endpoints.length === 0) return count;
@@ -108,7 +113,7 @@ function putCluster(
     const text = 'The status of a member is given more than once, and the last is used.';
     target.notes.gap('partial-input', text, []);
   }
-  const source = SOURCES[reports[0].format];
+  const source = SOURCES[reports.find(({ endpoints }) => endpoints.length > 0)!.format];
   const learners = members.filter(({ isLearner }) => isLearner).length;
   const counts = reports.flatMap(({ endpoints, failed, listedVoters }) => [
     endpoints.length + failed - learners,
@@ -122,17 +127,9 @@ function putCluster(
   putVoters(voters, members, source, target);
   const largest = largestOf(members);
   const versions = versionsOf([largest, ...members]);
-  if (versions.length > 0) putVersion(versions[0], source, target);
-  else
-    target.draft.putIfAbsent(
-      'etcd.version',
-      '3.6',
-      'Assumed: 3.6, because the status has no version.',
-    );
-  if (versions.length > 1) {
-    const text = `The members run etcd ${versions.join(' and ')}. All are simulated as the first.`;
-    target.notes.gap('not-modelled', text, []);
-  }
+  putVersions(versions, source, target);
+  const unknown = 'Assumed: 3.6, because the status has no version.';
+  target.draft.putIfAbsent('etcd.version', '3.6', unknown);
   putDatabase(largest, hasAlarm, target);
 }
 
