@@ -5,7 +5,7 @@
   reason: 0.7.0 and 0.8.0 order columns differently, and the order of 0.8.0 holds.
 - releases: [0cbdcc1]
   kind: resolved
-  subject: .*
+  subject: faults|thresholds|kubernetes\.(load|agents|objects)|network\..*
   # A short name, then a field, then a short name.
   line: >-
     -s '?(?!horizon|warmup)\w+=[^[{].*
