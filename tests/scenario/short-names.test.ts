@@ -123,6 +123,14 @@ test('`loss` reaches the links between hosts and between sites, and not those of
   assert.deepEqual(link(apart, 'worker-3@a', 'etcd/1'), [9, 0]);
 });
 
+test('the disk of one member is an exception to `disk`, in any order', () => {
+  const set = ['etcd.overrides.etcd/2.disk.fsync=60ms', 'disk=1ms'];
+  for (const order of [set, set.toReversed()]) {
+    const fsyncs = etcdDisks(read(CLUSTER, ...order)).map(({ fsync }) => quantile(fsync, 0.5));
+    assert.deepEqual(fsyncs, [1e6, 1e6, 60e6]);
+  }
+});
+
 test('a second `disk` changes the first', () => {
   const [{ fsync, iops }] = etcdDisks(read(CLUSTER, 'disk=P10', 'disk=20ms'));
   assert.deepEqual([quantile(fsync, 0.5), iops], [20e6, 500]);

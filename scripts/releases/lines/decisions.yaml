@@ -12,3 +12,9 @@
     -s '?(etcd|faults|hosts|kubernetes|network|thresholds)[.[=].*
     -s '?(?!horizon|warmup)\w+=[^[{]
   reason: 0.8.0 moved a short name ahead of an earlier field, which then erased it.
+- releases: [0cbdcc1]
+  kind: resolved
+  subject: (etcd|hosts)\b.*
+  line: >-
+    etcd\.(overrides\S*\.(disk|walDisk|backendDisk)|walDisk|backendDisk)\b.*[ '@]disk=
+  reason: In 0.8.0, `disk` erased the disk that an earlier setting gave to one member.

@@ -64,12 +64,15 @@ function startNsOf(root: MapNode, settings: readonly Setting[]): number {
 }
 
 function contextOf(
-  { path }: Setting,
+  setting: NamedSetting,
   tree: MapNode,
   all: readonly NamedSetting[],
   reader: Reader,
 ): ShortNameContext {
   const { profiles, reader: read } = reader.options;
+  const earlier = all
+    .slice(0, all.indexOf(setting))
+    .filter(({ short, component }) => !short && !component);
   return {
     tree,
     start: formatUnit('duration', startNsOf(tree, all)),
@@ -78,9 +81,10 @@ function contextOf(
       const other = all.findLast(({ short }) => short?.name === name);
       return other && textOf(other.value);
     },
+    earlier: Object.fromEntries(earlier.map(({ path, value }) => [path, value])),
     isNamed: (field) => all.some(({ component }) => component?.path === field),
     isFile: (file) => 'text' in read(file, undefined, 'disk'),
-    note: (kind, text) => reader.note({ path, kind, text }),
+    note: (kind, text) => reader.note({ path: setting.path, kind, text }),
   };
 }
 

@@ -18,6 +18,8 @@ type DiskFields = Record<string, FieldValue | undefined>;
 type WrittenDisk = Record<string, DocumentNode | undefined>;
 
 const MEMBER_DISKS = ['disk', 'walDisk', 'backendDisk'];
+/** A setting for one member's disk, or for the log's alone, is an exception to `disk`. */
+const OF_SOME_DISKS = /^etcd\.(overrides\b.*\.(disk|walDisk|backendDisk)|walDisk|backendDisk)\b/;
 
 /** Every member gets the disk of the cluster again. */
 function withoutOwnDisks(tree: MapNode): Expansion {
@@ -70,8 +72,14 @@ function expand(text: string, context: ShortNameContext): Expansion {
   const [first] = disks;
   if ((first.type ?? first.fsync) === undefined) return onEveryDisk(tree, first.limits);
   const before = logDisk(tree);
-  if (disks.length === 1)
-    return { ...withoutOwnDisks(tree), 'etcd.disk': diskFields(first, before, context) };
+  if (disks.length === 1) {
+    const exceptions = Object.entries(context.earlier).filter(([path]) => OF_SOME_DISKS.test(path));
+    return {
+      ...withoutOwnDisks(tree),
+      'etcd.disk': diskFields(first, before, context),
+      ...Object.fromEntries(exceptions),
+    };
+  }
   const own = disks.map((disk, i) => [
     `etcd.overrides${pathStep(members[i])}.disk`,
     diskFields(disk, before, context),
