@@ -1,6 +1,8 @@
 /** Reads a latency from a value's parts: a constant, p50/p99, or any percentiles that fio prints. */
+
 import { exp, log, normalCdf, normalQuantile } from '../../../engine/core/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
+import { P99_PER_MEDIAN } from '../profile.ts';
 import { AZURE_PREMIUM_GIB } from '../volumes.ts';
 import { type FieldValue, ShortValueError } from './short-name.ts';
 import { isOfKind, onlyOne, type PartReader, type ValuePart } from './value-parts.ts';
@@ -29,9 +31,8 @@ const NAMED: ReadonlyMap<string, LatencyStatistic> = new Map<string, LatencyStat
   ['average', 'mean'],
 ]);
 
-/** Where the figures end, the disk has the shape of the built-in cloud volumes. */
-const P99_PER_MEDIAN = 4;
 const Z_99 = normalQuantile(0.99);
+/** Where the figures end, the disk has the shape of the built-in cloud volumes. */
 const SIGMA_USUAL = log(P99_PER_MEDIAN) / Z_99;
 
 function statisticOf({ kind, text }: ValuePart): LatencyStatistic | undefined {
