@@ -125,10 +125,11 @@ function asFlag(candidate: Candidate, wrong: string): Candidate[] {
   const { path, value } = readingOf(wrong);
   const name = FLAG_OF_NAME.get(path.toLowerCase());
   const isSetting = candidate.line.valuesOf('set').includes(wrong);
-  if (name === undefined || !isSetting || !/^\d+$/.test(value)) return [];
+  const count = value.replace(/[.,](?=\d{3}\b)/g, '').replace(/k$/i, '000');
+  if (name === undefined || !isSetting || !/^\d+$/.test(count)) return [];
   const line = candidate.line
     .mapFlags((flag) => (flag.name === 'set' && flag.value === wrong ? [] : flag))
-    .with({ [name]: value });
+    .with({ [name]: count });
   return [{ ...candidate, line, set: candidate.set.filter((one) => one !== wrong) }];
 }
 

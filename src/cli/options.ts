@@ -76,7 +76,7 @@ export function collect(text: string, earlier: readonly string[]): string[] {
 }
 
 export function assignment(text: string, earlier: readonly string[]): string[] {
-  if (!/^[^=\s]+=/.test(text)) {
+  if (!/^[^=\s][^=]*=/.test(text)) {
     throw new InvalidArgumentError('Expected path=value, for example etcd.members=5.');
   }
   return collect(text, earlier);

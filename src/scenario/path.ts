@@ -4,10 +4,11 @@ import { fullPath } from './benchmark/short-names.ts';
 import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
 import type { Field, Group } from './field.ts';
 import { distributionGroup } from './fields/distribution.ts';
-import { nearestName, typosOf } from './nearest.ts';
+import { fold, nearestName, typosOf } from './nearest.ts';
 import type { ProblemList, Source, SourceSpan } from './problem.ts';
 import { groupOf, wrapShorthand } from './read.ts';
 import { settingValue } from './short-names/setting-value.ts';
+import { SHORT_NAMES } from './short-names/table.ts';
 
 /** One path segment. `rest` is the path from this segment on, for keys that contain dots. */
 interface Step {
@@ -72,7 +73,8 @@ export function setAtPath(
   }
   if (!Object.hasOwn(group.fields, steps[0].name)) {
     const message = `\`${steps[0].name}\` is not a short name, a field or a setting of a component`;
-    const [nearest = ''] = typosOf(steps[0].name, Object.keys(group.fields));
+    const short = SHORT_NAMES.find(({ name }) => fold(name) === fold(path));
+    const [nearest = ''] = short ? [short.name] : typosOf(steps[0].name, Object.keys(group.fields));
     const hint =
       '`wavetank list names` has the short names, and `wavetank explain WORD` finds the others';
     return { error: { message, expected: '', nearest, hint } };

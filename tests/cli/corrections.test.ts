@@ -18,7 +18,7 @@ async function suggested(typed: string): Promise<string[]> {
 const COMMANDS = [
   ['run burst --rtt 5ms', 'run burst -s rtt=5ms'],
   ['run burst --node 5', 'run burst --nodes 5'],
-  ['run burst -s nodes=5', 'run burst --nodes 5'],
+  ['run burst -s nodes=1.000', 'run burst --nodes 1000'],
   ['run burst --heartbeat-interval 50 --jobs 1', 'run burst -s heartbeat-interval=50 --jobs 1'],
   [
     'review burst -s controlPlane.replicas=1 --down 10m',
@@ -59,6 +59,8 @@ const SETTINGS = [
   ['electionTimeout=5000', 'electionTimeout=5000ms'],
   ['down=10', 'down=10s', 'down=10m'],
   ['fsyncP99=42ms', 'disk=p99:42ms'],
+  ['wal_fsync_p99=0.016', 'disk=p99:0.016s'],
+  ['rtt=0.2', 'rtt=0.2ms', 'rtt=0.2s'],
   ['latency=50ms', 'disk=50ms', 'rtt=50ms', 'nodeRtt=50ms'],
   ['packetLoss=5', 'loss=5%', 'nodeLoss=5%'],
   ['kubeletQps=5', 'kubeAPIQPS=5', 'eventRecordQPS=5', 'registryPullQPS=5'],
@@ -73,6 +75,7 @@ const SETTINGS = [
   // Each of these resembles something that means something else.
   ['disk=P3'],
   ['disk=io1'],
+  ['disk=<10ms'],
   ['instance=d3.xlarge'],
   ['deployments=500'],
   ['etcd.overrides.etcd/6.disk.fsync=20ms'],

@@ -158,6 +158,17 @@ test('trouble is found in every form of a status', () => {
     [['a:2379 is unhealthy: failed to commit proposal', 'Error: unhealthy cluster'], ['unhealthy']],
     [['| a:2379 |  false | 1.0004s | context deadline exceeded |'], ['unhealthy']],
     [['memberID:1 alarm:NOSPACE'], ['no-space']],
+    [['etcd_server_has_leader 0'], ['no-leader']],
+    [
+      ['etcd_debugging_server_alarms{alarm_type="NOSPACE"} 1', 'etcd_server_has_leader 1'],
+      ['no-space'],
+    ],
+    [['etcd_debugging_server_alarms{alarm_type="NOSPACE"} 0', 'etcd_server_has_leader 1'], []],
+    [
+      ['etcd_mvcc_db_total_size_in_bytes 2e9', 'etcd_server_quota_backend_bytes 2.1e9'],
+      ['full-quota'],
+    ],
+    [['etcd_mvcc_db_total_size_in_bytes 2e8', 'etcd_server_quota_backend_bytes 2.1e9'], []],
     [['$ grep NOSPACE etcd.log', sample('status-table'), sample('health'), talos], []],
   ];
   for (const [lines, kinds] of cases) assert.deepEqual(troubles(...lines), kinds, lines[0]);

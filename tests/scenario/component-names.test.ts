@@ -40,6 +40,10 @@ test('a name sets the same as the path of its field', () => {
       'etcd-compaction-interval=1m',
       'kubernetes.kubeAPIServer.extraArgs.etcd-compaction-interval=1m',
     ],
+    [
+      'kube-controller-manager --kube-api-qps=9',
+      'kubernetes.kubeControllerManager.extraArgs.kube-api-qps=9',
+    ],
     ['GOGC=50', 'kubernetes.kubeAPIServer.gogc=50'],
     [
       'nodeMonitorGracePeriod=2m',
@@ -59,6 +63,12 @@ test('a setting of the kubelet or of kube-proxy reaches every node group', () =>
     kubeProxy.mode,
   ]);
   assert.deepEqual(values, Array(2).fill([5, 30, 'ipvs']));
+});
+
+test('a sync period of kube-proxy applies only in its mode', () => {
+  assert.deepEqual(read('iptables.minSyncPeriod=9s'), read('minSyncPeriod=9s'));
+  const { fieldNotes, ...idle } = read('ipvs.minSyncPeriod=9s');
+  assert.deepEqual([idle, fieldNotes?.[0].kind], [read(), 'without-effect']);
 });
 
 test('a name of several components, of an absent one, or of one common word is refused', () => {

@@ -1,4 +1,5 @@
 /** The lines that can stand in the output of any program, or around it. */
+import { formatShare } from '../units.ts';
 import type { IrrelevanceRule, Line, LineAccount, TroubleKind } from './account.ts';
 
 /** A shell's prompt: `$`, `user@host:~#`, `[user@host dir]$`, `sh-5.1#`, `/ #` or `PS C:\>`. */
@@ -68,6 +69,20 @@ export function noteEtcdTrouble(line: Line, account: LineAccount): boolean {
     if (pattern.test(line.text)) account.trouble(line, kind, text);
   }
   return true;
+}
+
+/** From this share of its quota, one compaction interval of writes can fill a database. */
+export const FULL_SHARE = 0.9;
+
+export function noteFullQuota(
+  line: Line,
+  { databaseBytes, quotaBytes }: { readonly databaseBytes: number; readonly quotaBytes: number },
+  account: LineAccount,
+): void {
+  // A negative quota turns the limit off.
+  if (!(quotaBytes > 0 && databaseBytes >= FULL_SHARE * quotaBytes)) return;
+  const share = formatShare(Math.round((100 * databaseBytes) / quotaBytes) / 100);
+  account.trouble(line, 'full-quota', `etcd's database file is at ${share} of its quota`);
 }
 
 /** Returns whether a line that no reader knows is an error message. */

@@ -1,9 +1,8 @@
 /** Collects the status of etcd's members into one report for each time that it was asked for. */
 import { membersOfText } from '../kubernetes/etcd-settings.ts';
 import { at, listOf } from '../kubernetes/json.ts';
-import { formatShare } from '../units.ts';
 import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
-import { NO_LEADER, noteEtcdTrouble } from './common-lines.ts';
+import { NO_LEADER, noteEtcdTrouble, noteFullQuota } from './common-lines.ts';
 import { type EndpointStatus, etcdctlRowOf, recordOf, talosRowOf } from './status-lines.ts';
 
 export interface ClusterStatus {
@@ -16,8 +15,6 @@ export interface ClusterStatus {
   readonly listedVoters: number | undefined;
 }
 
-/** From this share of its quota, one compaction interval of writes can fill a database. */
-export const FULL_SHARE = 0.9;
 export const USUAL_MEMBERS = 3;
 
 const HEADER = /\bDB SIZE\b.*\b(?:LEADER|RAFT)\b/;
@@ -155,9 +152,7 @@ export class StatusReader implements LineReader<ClusterStatus> {
     const isAlarm = noteEtcdTrouble({ ...line, text: errors }, account) || /memberID/.test(errors);
     if (errors !== '' && !isAlarm) account.trouble(line, 'error', 'an etcd member reported errors');
     if (leaderId === '0') account.trouble(line, 'no-leader', NO_LEADER);
-    if (quotaBytes === undefined || databaseBytes < FULL_SHARE * quotaBytes) return;
-    const share = formatShare(Math.round((100 * databaseBytes) / quotaBytes) / 100);
-    account.trouble(line, 'full-quota', `etcd's database file is at ${share} of its quota`);
+    if (quotaBytes !== undefined) noteFullQuota(line, { databaseBytes, quotaBytes }, account);
   }
 
   finish(): ClusterStatus[] {

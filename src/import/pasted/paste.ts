@@ -2,6 +2,7 @@
  * Reads pasted output in one pass. Each line is offered to the reader of every format, so a file
  * can mix them. A line that no reader and no rule takes is unread.
  */
+
 import { FioJsonReader } from '../fio-json.ts';
 import { FioTextReader, type FioTextReport } from '../fio-text.ts';
 import { isScrapeLine } from '../prometheus-text.ts';
@@ -17,6 +18,7 @@ import { PeerHistogramReader } from './peer-histogram.ts';
 import { PingReader } from './ping.ts';
 import { recordsOf } from './records.ts';
 import type { RoundTrip } from './round-trip.ts';
+import { ScrapeTrouble } from './scrape-trouble.ts';
 
 /** The reports of a file, by format. */
 export interface Paste {
@@ -49,6 +51,7 @@ export function readPaste(chunks: Iterable<string>, { hasLog, hasMetrics }: Know
   const health = new HealthReader(account);
   const check = new CheckPerfReader(account);
   const peers = new PeerHistogramReader(account);
+  const scrape = new ScrapeTrouble(account);
   const links = [new MtrReader(account), new PingReader(account)];
   const readers = [log, fioJson, etcdPerf, status, health, check, fioText, ...links];
 
@@ -58,7 +61,10 @@ export function readPaste(chunks: Iterable<string>, { hasLog, hasMetrics }: Know
     const ofPeers = peers.read(line);
     if (ofPeers !== undefined) return ofPeers;
     // The readers of metrics report their own errors.
-    if (hasMetrics && isScrapeLine(line.text)) return 'read';
+    if (hasMetrics && isScrapeLine(line.text)) {
+      scrape.read(line);
+      return 'read';
+    }
     let use: LineUse | undefined;
     for (const reader of readers) use ??= reader.read(line);
     use ??= log.readOther(line, hasLog) ?? commonRuleOf(line);

@@ -1,4 +1,5 @@
 /** Puts the status of etcd's members into an imported scenario. */
+
 import { numberOf } from '../kubernetes/json.ts';
 import {
   assumeQuota,
@@ -7,7 +8,8 @@ import {
   putFiller,
 } from '../prometheus/database.ts';
 import { formatShare, significant } from '../units.ts';
-import { type ClusterStatus, FULL_SHARE, USUAL_MEMBERS } from './endpoint-status.ts';
+import { FULL_SHARE } from './common-lines.ts';
+import { type ClusterStatus, USUAL_MEMBERS } from './endpoint-status.ts';
 import { type ImportTarget, type PastedReading, putVersions, readingsOf } from './import-target.ts';
 import type { PastedFile } from './pasted-file.ts';
 import type { EndpointStatus } from './status-lines.ts';

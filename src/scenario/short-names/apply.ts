@@ -124,7 +124,12 @@ function fieldsOf(
   if (component !== undefined) {
     const text = textOf(value);
     const own = text === '' ? value : scalar(inOwnUnit(component, text), value.span);
-    return pathsOf(component, tree).map((path) => ({ ...setting, path, value: own }));
+    const paths = pathsOf(component, tree);
+    if (paths.length === 0) {
+      const text = `kube-proxy.mode=${component.mode} before it`;
+      reader.note({ path: setting.path, kind: 'without-effect', text });
+    }
+    return paths.map((path) => ({ ...setting, path, value: own }));
   }
   if (short === undefined) return [setting];
   const fields = expanded(short, setting, contextOf(setting, tree, all, reader), reader);

@@ -15,7 +15,7 @@ import { scenarioGroup } from '../fields/scenario.ts';
 import { flagNamesOf } from '../kubernetes/flags.ts';
 import { fold } from '../nearest.ts';
 import { COMPONENTS } from '../search-fields.ts';
-import { itemsAt, nodeAt } from './short-name.ts';
+import { itemsAt, nodeAt, textAt } from './short-name.ts';
 
 export interface ComponentSetting {
   readonly component: string;
@@ -25,6 +25,8 @@ export interface ComponentSetting {
   readonly path: string;
   /** The unit of a plain number, if the real flag takes no other. */
   readonly unit?: 'ms' | 'bytes' | 's';
+  /** kube-proxy reads it only in this mode. */
+  readonly mode?: string;
 }
 
 interface Component {
@@ -55,6 +57,9 @@ const CONFIGURATIONS: ReadonlyArray<readonly [group: string, component: string]>
   ['kubernetes.kubeScheduler.config.', 'kube-scheduler'],
 ];
 
+/** Each has its own sync periods in kube-proxy's configuration. The first is the default. */
+const PROXY_MODES = ['iptables', 'ipvs', 'nftables'];
+
 function etcdUnit(flag: string): ComponentSetting['unit'] {
   if (flag === 'heartbeat-interval' || flag === 'election-timeout') return 'ms';
   return flag.endsWith('-bytes') ? 'bytes' : undefined;
@@ -66,7 +71,11 @@ function ofField(path: string, { type, flag = '' }: Field): ComponentSetting[] {
   if (group !== undefined && component !== undefined) {
     const own = path.slice(group.length);
     const real = Object.hasOwn(NODE_FIELD_NAMES, own) ? NODE_FIELD_NAMES[own] : own;
-    return [{ component, name: real, path }];
+    const modes = component === 'kube-proxy' && /syncPeriod$/i.test(own) ? PROXY_MODES : [];
+    return [
+      { component, name: real, path },
+      ...modes.map((mode) => ({ component, name: `${mode}.${own}`, path, mode })),
+    ];
   }
   if (path.startsWith(AUTOSCALER) && flag.startsWith('--')) {
     const unit = flag.endsWith('-sec') ? 's' : undefined;
@@ -117,7 +126,7 @@ export function settingsNamed(written: string): ComponentSetting[] {
   if (bare.length > 0) return exact.length > 0 ? exact : bare;
   return all.filter(({ component, name }) =>
     namesOfComponent(component).some((start) =>
-      [name, name.replace(/^.*\./, '')].some((end) => fold(start + end) === wanted),
+      [name, name.replace('clientConnection.', '')].some((end) => fold(start + end) === wanted),
     ),
   );
 }
@@ -135,11 +144,16 @@ export function isRunIn({ component }: ComponentSetting, { kubernetes }: Scenari
 }
 
 /** A field of a list is set in every item. */
-export function pathsOf({ path }: ComponentSetting, tree: MapNode): string[] {
+export function pathsOf({ path, mode }: ComponentSetting, tree: MapNode): string[] {
   const [list, field] = path.split('[]');
   if (field === undefined) return [path];
   const items = Math.max(1, itemsAt(tree, list).length);
-  return Array.from({ length: items }, (_, i) => `${list}[${i}]${field}`);
+  const applies = (i: number): boolean =>
+    mode === undefined ||
+    mode === (textAt(itemsAt(tree, list)[i], 'kubeProxy.mode') || PROXY_MODES[0]);
+  return Array.from({ length: items }, (_, i) => i)
+    .filter(applies)
+    .map((i) => `${list}[${i}]${field}`);
 }
 
 /** Converts 500ms or 8GiB for a flag that takes a plain number. Any other text stays as it is. */

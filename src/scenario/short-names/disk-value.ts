@@ -31,9 +31,16 @@ interface DiskType {
 }
 
 /** What users call the built-in profiles. */
-const USUAL_NAMES = { nvme: 'nvme-plp', ssd: 'cloud-ssd', sd: 'sd-card' };
+const USUAL_NAMES = {
+  nvme: 'nvme-plp',
+  ssd: 'cloud-ssd',
+  sd: 'sd-card',
+  localNvme: 'nvme-plp',
+  premiumSsd: 'azure-premium',
+};
 const NAMING_WORDS = `fsync fdatasync latency percentile size throughput bandwidth type disk volume
   with and of`.split(/\s+/);
+const VENDORS = ['aws', 'ebs', 'azure', 'gcp', 'google'];
 const LIKE_A_PATH = /[^\d][./\\]|\.[a-z]/i;
 const FILE_NAME = /^[^/\\]+\.[a-z]\w*$/i;
 /** A slash that is not the one of MB/s. */
@@ -43,8 +50,10 @@ function typesOf(profileNames: readonly string[]): Map<string, DiskType> {
   return new Map<string, DiskType>([
     ...profileNames.map((profile) => [profile, { profile }] as const),
     ...Object.entries(USUAL_NAMES).map(([name, profile]) => [name, { profile }] as const),
-    ...[...AZURE_PREMIUM_GIB].map(
-      ([tier, size]) => [tier, { profile: 'azure-premium', capacity: `${size}GiB` }] as const,
+    ...[...AZURE_PREMIUM_GIB].flatMap(([tier, size]) =>
+      [tier, `premiumSsd${tier}`].map(
+        (name) => [name, { profile: 'azure-premium', capacity: `${size}GiB` }] as const,
+      ),
     ),
   ]);
 }
@@ -55,6 +64,7 @@ function oneDisk(text: string, profileNames: readonly string[]): DiskValue {
     parts.skip(...NAMING_WORDS);
     const latency = takeLatency(parts);
     const type = parts.choice(typesOf(profileNames), 'the type');
+    if (type !== undefined) parts.skip(...VENDORS);
     const capacity = parts.one('size', 'the size');
     if (capacity !== undefined && type?.capacity !== undefined && capacity !== type.capacity) {
       const hint = `for another size, write azure-premium:${capacity}`;

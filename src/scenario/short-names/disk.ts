@@ -120,7 +120,8 @@ export const DISK: ShortName = {
   qualifiers: ['etcd', 'wal'],
   units: [
     ['us', 100, 1e5],
-    ['ms', 0, 1e4],
+    ['ms', 0.1, 1e4],
+    ['s', 0, 0.99],
     ['GiB', 10, 65_536],
     ['iops', 100, 1e6],
   ],

@@ -57,12 +57,15 @@ interface Loss {
 /** One thing, such as `site`, `2 hosts`, `node for 10m` or any target of a fault. */
 function lossOf(text: string, tree: MapNode): Loss {
   if (text.includes('/')) return { targets: [text.replace(/^site\//, 'zone/')] };
-  const { kind, count, isAll, lasts } = readParts(text, (parts) => ({
-    lasts: parts.labelled(['for'], 'duration') ?? parts.one('duration', 'the time'),
-    kind: parts.choice(LOSSES, 'what is lost'),
-    count: parts.one('number', 'the count'),
-    isAll: parts.choice(spellings({ all: '' }), 'the count') !== undefined,
-  }));
+  const { kind, count, isAll, lasts } = readParts(
+    text.replace(/^(the|an?|one)\s/i, ''),
+    (parts) => ({
+      lasts: parts.labelled(['for'], 'duration') ?? parts.one('duration', 'the time'),
+      kind: parts.choice(LOSSES, 'what is lost'),
+      count: parts.one('number', 'the count'),
+      isAll: parts.choice(spellings({ all: '' }), 'the count') !== undefined,
+    }),
+  );
   required(kind ?? count ?? (isAll || undefined), 'what is lost');
   if (isAll && count !== undefined)
     throw new ShortValueError(`\`all\` and \`${count}\` both give the count`);

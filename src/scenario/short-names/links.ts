@@ -28,7 +28,11 @@ const HEARTBEATS_PER_ELECTION = 10;
 const HEARTBEATS_PER_ELECTION_MIN = 5;
 export const HEARTBEAT_PATH = 'etcd.extraArgs.heartbeat-interval';
 const ELECTION_PATH = 'etcd.extraArgs.election-timeout';
-const MILLISECONDS: readonly PlausibleUnit[] = [['ms', 0, 1e4]];
+/** Prometheus shows seconds. */
+const ROUND_TRIP_UNITS: readonly PlausibleUnit[] = [
+  ['ms', 0.05, 1e4],
+  ['s', 0, 0.99],
+];
 const PERCENT: readonly PlausibleUnit[] = [['%', 0, 100]];
 const LOSS_WORDS = ['packet', 'loss', 'lost'];
 const SITE_WORDS = [
@@ -172,7 +176,7 @@ export const RTT: ShortName = {
   description: 'round trip between the hosts, or between the sites: a-b/a-c/b-c',
   guesses: DISTANCE_WORDS,
   qualifiers: OF_PEERS,
-  units: MILLISECONDS,
+  units: ROUND_TRIP_UNITS,
   expand(text, context) {
     const link = linkOf(text);
     const loss = lossOnce(link, 'loss', context);
@@ -234,7 +238,7 @@ export const NODE_RTT: ShortName = {
   description: 'round trip between the nodes and the control plane',
   guesses: DISTANCE_WORDS,
   qualifiers: OF_NODES,
-  units: MILLISECONDS,
+  units: ROUND_TRIP_UNITS,
   needsKubernetes: true,
   expand(text, context) {
     const link = linkOf(text);

@@ -23,6 +23,8 @@ export interface SettingReading {
 
 type Name = Omit<SettingReading, 'value'>;
 
+/** These fields record a real cluster's figures, and do not change the cluster. */
+const OBSERVED = 'kubernetes.calibration.';
 const OF_ANY_NAME = ['kubernetes', 'k8s', 'cluster'];
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['worker', 'node'],
@@ -75,7 +77,7 @@ function plainFields(): Name[] {
       path: path.replace('nodeGroups[]', 'nodeGroups[0]'),
       meaning: firstClause(field.description),
     }))
-    .filter(({ path }) => !/\[]|\*/.test(path));
+    .filter(({ path }) => !/\[]|\*/.test(path) && !path.startsWith(OBSERVED));
 }
 
 function fieldsWithWords(written: string): Name[] {

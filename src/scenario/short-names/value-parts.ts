@@ -49,8 +49,8 @@ const UNITS: readonly Unit[] = [
   ]),
 ];
 
-/** `<` is how a guarantee gives a percentile, and brackets are how fio prints one. */
-const SEPARATORS = /[\s:,;=<≤~≈@/|()[\]]*/y;
+/** fio prints a percentile in brackets, and a guarantee gives one as `p99 < 10ms`. */
+const SEPARATORS = /(?:[\s:,;=~≈@/|()[\]]|(?<=p[\d.]+\s*)[<≤])*/iy;
 const NUMBER = /[+−-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?/iy;
 const UNIT = /\s*(%|k(?=iops)|[a-zµμ]+(\/s\b)?)/iy;
 const WORD = /[a-zµμ][\w.-]*/iy;
@@ -192,7 +192,10 @@ export class PartReader {
 
   /** Throws if a part is left. */
   finish(): void {
-    const part = this.left.find(({ kind }) => kind === 'number') ?? this.left.at(0);
+    const part =
+      this.left.find(isUnknownWord) ??
+      this.left.find(({ kind }) => kind === 'number') ??
+      this.left.at(0);
     if (part === undefined) return;
     const { kind, written } = part;
     const details = { found: written, typos: kind === 'word' ? typosOf(written, this.#known) : [] };
@@ -203,6 +206,11 @@ export class PartReader {
 }
 
 const WORDS_MAX = 3;
+
+/** A percentile is left over because its number lacks a unit. */
+function isUnknownWord({ kind, text }: ValuePart): boolean {
+  return kind === 'word' && !/^p\d/.test(text);
+}
 
 function lettersOf(name: string): string {
   return name.toLowerCase().replace(/[-_]/g, '');

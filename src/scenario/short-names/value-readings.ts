@@ -5,7 +5,7 @@ import type { PlausibleUnit } from './short-name.ts';
 import { shortNameOf } from './table.ts';
 
 /** A number with no unit after it, and no name such as `gp` or `p` before it. */
-const BARE_NUMBER = /(?<=^|[,/:=\s]|\.\.)-?\d+(\.\d+)?(?=$|[,/:]|\.\.|\s+(?:\d|p\d))/g;
+const BARE_NUMBER = /(?<=^|[,/:=[\s]|\.\.)-?\d+(\.\d+)?(?=$|[,/:\]]|\.\.|\s+(?:\d|p\d))/g;
 const THOUSANDS = /(?<![\w.,])[1-9]\d{0,2}([, _']\d{3})+(?![\d,])/g;
 const DECIMAL_COMMA = /(?<![\d.,]|[a-oq-z])(\d+),(\d+)(?![\d,.])/gi;
 const JOINERS: ReadonlyMap<string, string> = new Map([
@@ -14,6 +14,10 @@ const JOINERS: ReadonlyMap<string, string> = new Map([
   ['sites', '+'],
 ]);
 const IN_DISTRIBUTION = /\.(constant|p50|p99|mean)$/;
+const LATENCY_UNITS: readonly PlausibleUnit[] = [
+  ['ms', 0.05, Infinity],
+  ['s', 0, 0.99],
+];
 const FIELD_UNITS: readonly PlausibleUnit[] = [
   ['ms', 0, Infinity],
   ['s', 0, 1e5],
@@ -64,7 +68,7 @@ function meanOfPing(path: string, value: string): string[] {
 /** The values are equally likely, and need not be valid. */
 export function valueReadings(path: string, value: string, problem: Problem): string[] {
   const short = shortNameOf(path);
-  const ofField = IN_DISTRIBUTION.test(problem.path) ? FIELD_UNITS.slice(0, 1) : FIELD_UNITS;
+  const ofField = IN_DISTRIBUTION.test(problem.path) ? LATENCY_UNITS : FIELD_UNITS;
   const units = short === undefined ? ofField : (short.units ?? []);
   // The 000 of 3,000 is no value of a list.
   const isGrouped = /\d,0\d/.test(value);
