@@ -174,6 +174,40 @@ test('trouble is found in every form of a status', () => {
   for (const [lines, kinds] of cases) assert.deepEqual(troubles(...lines), kinds, lines[0]);
 });
 
+test('a log keeps its trouble, its other warnings, its terms and its database', () => {
+  const record = (level: string, message: string, more = '') =>
+    `{"level":"${level}","ts":"2026-03-11T08:01:12Z","caller":"etcdserver/a.go:1","msg":"${message}"${more}}`;
+  assert.deepEqual(troubles(record('warn', 'slow fdatasync', ',"took":"2s"')), ['stall']);
+  assert.deepEqual(troubles(record('warn', 'prober found high clock drift')), ['clock']);
+  assertShape(paste(record('warn', 'dropped internal Raft message')).account, {
+    cautions: [{}],
+    troubles: [],
+  });
+  const elections = (...messages: string[]) =>
+    paste(...messages.map((one) => record('info', one))).logs[0].summary.elections;
+  const follower = 'a became follower at term 15';
+  assert.equal(elections(follower), 1);
+  assert.equal(elections(follower, 'a elected leader b at term 15'), 1);
+  assert.equal(elections(follower, 'newRaft a [peers: [], term: 15'), 0);
+  const compacted = record(
+    'info',
+    'finished scheduled compaction',
+    ',"current-db-size-bytes":88000000',
+  );
+  assert.equal(paste(compacted).logs[0].settings.database?.databaseBytes, 88e6);
+});
+
+test('a long tail of the round trips to a peer gets a caution', () => {
+  const cautions = (...counts: number[]) =>
+    paste(
+      ...['0.01', '0.1', '+Inf'].map(
+        (le, i) =>
+          `etcd_network_peer_round_trip_time_seconds_bucket{To="a",le="${le}"} ${counts[i]}`,
+      ),
+    ).account.cautions.length;
+  assert.deepEqual([cautions(900, 950, 1000), cautions(999, 1000, 1000)], [1, 0]);
+});
+
 test('rows with two leaders are two clusters', () => {
   const far = '4, 900000, 900000, ';
   const { statuses } = paste(row(1, true), row(2, false), row(3, false, far), row(4, true, far));

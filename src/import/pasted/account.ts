@@ -43,6 +43,8 @@ export type TroubleKind =
   | 'unreachable'
   | 'unhealthy'
   | 'full-quota'
+  | 'stall'
+  | 'clock'
   | 'failed-check'
   | 'no-reply'
   | 'error';
@@ -54,6 +56,8 @@ const WORST_FIRST: readonly TroubleKind[] = [
   'unreachable',
   'unhealthy',
   'full-quota',
+  'stall',
+  'clock',
   'failed-check',
   'no-reply',
   'error',

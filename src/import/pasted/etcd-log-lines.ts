@@ -9,14 +9,16 @@ import { nsPer, unitOf } from '../units.ts';
 export type LogEvent =
   | { readonly kind: 'slow-fsync' | 'slow-apply'; readonly ns: number }
   | { readonly kind: 'late-heartbeat'; readonly ns: number; readonly intervalNs: number }
-  | { readonly kind: 'leader' | 'restart'; readonly term: number }
-  | { readonly kind: 'start'; readonly settings: LogSettings }
+  | { readonly kind: 'leader' | 'restart' | 'new-term'; readonly term: number }
+  | { readonly kind: 'settings'; readonly settings: LogSettings }
   | { readonly kind: 'unreadable' };
 
 export interface LogSettings {
   readonly version?: string;
   readonly heartbeatNs?: number;
   readonly electionNs?: number;
+  /** From the last compaction. */
+  readonly database?: { readonly databaseBytes: number; readonly inUseBytes?: number };
 }
 
 const DURATION = '((?:\\d+(?:\\.\\d+)?(?:h|m?s|m|[nuµμ]s))+)';
@@ -31,6 +33,7 @@ const EXCEEDED = field('exceeded-duration');
 const HEARTBEAT = field('heartbeat-interval');
 const ELECTION = field('election-timeout');
 const VERSION = field('etcd-version', '(\\d\\.\\d+\\.\\d+)[\\w.+-]*');
+const IN_USE = /current-db-size-in-use-bytes"\s*:\s*(\d+)/;
 const SYNC_TEXT = new RegExp(`sync duration of ${DURATION},`);
 const APPLY_TEXT = new RegExp(`took too long [([]${DURATION}[) ]`);
 const HEARTBEAT_TEXT = new RegExp(`exceeded the ${DURATION} timeout for ${DURATION}[,)]`);
@@ -42,6 +45,8 @@ const EVENT = new RegExp(
     '(?<apply>apply (?:request|entries) took too long|request "|took too long \\(\\d)',
     '(?<heartbeat>failed to send out heartbeat on time)',
     '(?:elected leader \\w+|became leader|changed leader from \\w+ to \\w+) at term (?<term>\\d+)',
+    'became (?:follower|candidate) at term (?<newTerm>\\d+)',
+    'current-db-size-bytes"\\s*:\\s*(?<database>\\d+)',
     'newRaft \\w+ \\[peers: \\[[\\w,]*\\], term: (?<restart>\\d+)',
     '(?<start>starting an etcd server|etcd Version: |\\b(?:heartbeat|election) = \\d+ms)',
   ].join('|'),
@@ -68,6 +73,8 @@ const OF_ETCD = new RegExp(
 /** What is left of a warning about a delay, if its message is damaged. */
 const OF_DELAY = /expected-duration|exceeded-duration|expected less than|slow fd|sync duration/;
 const ERROR_LEVEL = /level"\s*:\s*"(?:error|panic|fatal)"|\d [CE] \| |\t(?:error|panic|fatal)\t/i;
+const WARNING_LEVEL = /level"\s*:\s*"warn|\d W \| |\twarn\t/i;
+const CLOCK_DIFFERENCE = /clock difference against peer|found high clock drift/;
 const DELAYS = /slow fdatasync|sync duration of |send out heartbeat|(?:request|entries) took too/g;
 
 export function isOfEtcd(record: string): boolean {
@@ -76,6 +83,15 @@ export function isOfEtcd(record: string): boolean {
 
 export function isError(record: string): boolean {
   return ERROR_LEVEL.test(record);
+}
+
+export function isWarning(record: string): boolean {
+  return WARNING_LEVEL.test(record);
+}
+
+/** etcd logs it from a difference of 1 s (rafthttp/probing_status.go). */
+export function isAboutClocks(record: string): boolean {
+  return CLOCK_DIFFERENCE.test(record);
 }
 
 /** A wrapper can repeat the message of its record, but not with another duration. */
@@ -103,8 +119,17 @@ export function eventOf(record: string): LogEvent | undefined {
   const groups = EVENT.exec(record)?.groups;
   if (groups === undefined) return OF_DELAY.test(record) ? UNREADABLE : undefined;
   if (groups.term !== undefined) return { kind: 'leader', term: Number(groups.term) };
+  if (groups.newTerm !== undefined) return { kind: 'new-term', term: Number(groups.newTerm) };
+  if (groups.database !== undefined) {
+    const inUse = captured(IN_USE, record);
+    const database = {
+      databaseBytes: Number(groups.database),
+      ...(inUse && { inUseBytes: Number(inUse) }),
+    };
+    return { kind: 'settings', settings: { database } };
+  }
   if (groups.restart !== undefined) return { kind: 'restart', term: Number(groups.restart) };
-  if (groups.start !== undefined) return { kind: 'start', settings: settingsOf(record) };
+  if (groups.start !== undefined) return { kind: 'settings', settings: settingsOf(record) };
   if (groups.apply !== undefined) {
     const isZap = groups.apply === 'apply request took too long';
     const ns = durationNs(captured(isZap ? TOOK : APPLY_TEXT, record));

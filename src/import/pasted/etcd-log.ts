@@ -5,8 +5,10 @@ import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 import {
   eventOf,
   hasSeveralDelays,
+  isAboutClocks,
   isError,
   isOfEtcd,
+  isWarning,
   type LogEvent,
   type LogSettings,
 } from './etcd-log-lines.ts';
@@ -99,6 +101,8 @@ class Member {
   };
   #settings: LogSettings = {};
   #term = FIRST_TERM;
+  /** The highest term of any record. Above `#term`, the log lacks the result of its election. */
+  #begunTerm = FIRST_TERM;
   #elections = 0;
   #latest: LogTime | undefined;
   /** 1 if the oldest record comes first, -1 if the newest does. */
@@ -124,8 +128,11 @@ class Member {
     switch (event.kind) {
       case 'unreadable':
         return;
-      case 'start':
+      case 'settings':
         this.#settings = { ...this.#settings, ...event.settings };
+        return;
+      case 'new-term':
+        this.#begunTerm = Math.max(this.#begunTerm, event.term);
         return;
       // A member that restarts logs the leader of the term that it already knows.
       case 'restart':
@@ -158,7 +165,7 @@ class Member {
         slowApplies: this.#delays['slow-apply'],
         lateHeartbeats: this.#delays['late-heartbeat'],
         stalls: this.#stalls.count,
-        elections: this.#elections,
+        elections: this.#elections + (this.#begunTerm > this.#term ? 1 : 0),
       },
       settings: this.#settings,
       stalls: this.#stalls,
@@ -221,12 +228,23 @@ export class LogReader implements LineReader<EtcdLog> {
     const isStall = event?.kind === 'slow-fsync' || event?.kind === 'late-heartbeat';
     const member = isOwn ? this.#memberOf(source, isStall ? time : undefined, line) : undefined;
     const ns = time && this.#excerpt.add(time);
-    if (isOwn && isError(record)) this.#account.trouble(line, 'error', 'etcd logged errors');
+    if (isOwn) this.#noteTrouble(record, event, line);
     if (event === undefined) return CUT_OFF.test(record) ? 'unread' : 'other-log-record';
     if (member === undefined) return 'unread';
     member.add(event, ns, time?.calendar === 'dated' ? 0 : SYSLOG_RESOLUTION_NS);
     if (isStall && time === undefined) this.#account.caution(line, 'a stall has no readable time');
     return event.kind === 'unreadable' || hasSeveralDelays(record) ? 'unread' : 'read';
+  }
+
+  #noteTrouble(record: string, event: LogEvent | undefined, line: Line): void {
+    const account = this.#account;
+    if (isError(record)) account.trouble(line, 'error', 'etcd logged errors');
+    else if (event?.kind === 'slow-fsync')
+      account.trouble(line, 'stall', 'etcd logged WAL fsyncs of over 1 s');
+    else if (isAboutClocks(record))
+      account.trouble(line, 'clock', 'the clocks of etcd’s members differed by over 1 s');
+    else if (event === undefined && isWarning(record))
+      account.caution(line, 'etcd logged other warnings, which are not simulated');
   }
 
   /** Undefined if there are too many. */

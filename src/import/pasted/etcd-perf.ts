@@ -2,7 +2,7 @@
 import type { FioJsonReader } from '../fio-json.ts';
 import { LATENCY_NS_MAX } from '../latencies.ts';
 import { nsPer, unitOf } from '../units.ts';
-import type { Line, LineReader, LineUse } from './account.ts';
+import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 
 export interface EtcdPerf {
   readonly line: number;
@@ -23,11 +23,13 @@ export function looksLikeEtcdPerf(text: string): boolean {
 
 export class EtcdPerfReader implements LineReader<EtcdPerf> {
   readonly #fio: FioJsonReader;
+  readonly #account: LineAccount;
   readonly #reports: EtcdPerf[] = [];
   /** The last p99, and whether fio's whole report above it has it too. */
   #last: { readonly report: EtcdPerf; readonly isRepeat: boolean } | undefined;
 
-  constructor(fio: FioJsonReader) {
+  constructor(fio: FioJsonReader, account: LineAccount) {
+    this.#account = account;
     this.#fio = fio;
   }
 
@@ -37,6 +39,8 @@ export class EtcdPerfReader implements LineReader<EtcdPerf> {
     if (match === null) {
       const verdict = VERDICT.exec(line.text);
       if (verdict === null) return undefined;
+      if (verdict[0].includes('greater'))
+        this.#account.trouble(line, 'failed-check', 'etcd-perf found the disk too slow');
       const isNew = verdict[1] !== undefined && Number(verdict[1]) !== this.#last?.report.p99Ns;
       if (isNew && !line.text.includes('99.9')) return this.#add(line, Number(verdict[1]));
       return this.#last === undefined ? 'unread' : 'repeated';

@@ -46,7 +46,7 @@ export function readPaste(chunks: Iterable<string>, { hasLog, hasMetrics }: Know
   const log = new LogReader(account);
   const fioText = new FioTextReader(account);
   const fioJson = new FioJsonReader();
-  const etcdPerf = new EtcdPerfReader(fioJson);
+  const etcdPerf = new EtcdPerfReader(fioJson, account);
   const status = new StatusReader(account);
   const health = new HealthReader(account);
   const check = new CheckPerfReader(account);

@@ -2,14 +2,20 @@
  * Reads etcd's histogram of the round trips to each peer. It takes the median, as the import of
  * metrics does, because the slowest probes waited for a busy or restarting member.
  */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { interpolatedQuantileNs, latenciesOf } from '../latencies.ts';
 import { isScrapeLine, parsePrometheus, parseValue } from '../prometheus-text.ts';
+import { formatNs } from '../units.ts';
 import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 import type { RoundTrip } from './round-trip.ts';
 
 const NAME = 'etcd_network_peer_round_trip_time_seconds';
 const SAMPLE = new RegExp(`${NAME}_(bucket|sum|count)\\b.*`);
+
+/** A tail below these is ordinary jitter, or a small part of a heartbeat interval. */
+const TAIL_PER_MEDIAN = 2;
+const TAIL_NS_MIN = 10e6;
 
 interface Series {
   readonly start: Line;
@@ -65,6 +71,11 @@ export class PeerHistogramReader implements LineReader<RoundTrip> {
       if (typicalNs === undefined) {
         this.#account.caution(series.start, 'the histogram of a peer is empty or incomplete');
       }
+      const tailNs = tailNsOf(series);
+      if (typicalNs !== undefined && tailNs > Math.max(TAIL_PER_MEDIAN * typicalNs, TAIL_NS_MIN)) {
+        const text = `1 % of the round trips to a peer took over ${formatNs(tailNs)}, and only the median is used`;
+        this.#account.caution(series.start, text);
+      }
       const times =
         typicalNs === undefined
           ? undefined
@@ -72,6 +83,12 @@ export class PeerHistogramReader implements LineReader<RoundTrip> {
       return { format: 'peer-histogram', line: series.start.first, times, lost: undefined };
     });
   }
+}
+
+/** The highest bound that 1 % of the round trips exceed; 0 if they exceed none. */
+function tailNsOf({ buckets, count = buckets.get(Infinity) ?? 0 }: Series): number {
+  const exceeded = [...buckets].filter(([, upTo]) => upTo <= 0.99 * count);
+  return Math.max(0, ...exceeded.map(([bound]) => (bound < Infinity ? bound * NS_PER_S : 0)));
 }
 
 /** The median, or the mean if only the sum and the count were pasted. */

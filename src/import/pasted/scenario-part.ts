@@ -21,7 +21,7 @@ import { logText } from './log-disk.ts';
 import { NO_ROUND_TRIP } from './measured-files.ts';
 import type { PastedFile } from './pasted-file.ts';
 import { lossEachWay, type RoundTrip, worstOf } from './round-trip.ts';
-import { addStatus } from './status-part.ts';
+import { addStatus, putDatabase } from './status-part.ts';
 
 export const ASSUMED_DISK = 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.';
 const USUAL_HEARTBEAT_NS = 100e6;
@@ -58,6 +58,7 @@ export function addPasted(files: readonly PastedFile[], target: ImportTarget): P
   for (const { logs } of files) {
     addLogSettings(Object.assign({}, ...logs.map(({ settings }) => settings)), target);
   }
+  addLoggedDatabase(files, target);
   refuseEmpty(files, target);
   if (isKubernetes) return readings;
   const members = 'Assumed: 3 members. Also import `etcdctl endpoint status --cluster`.';
@@ -66,6 +67,16 @@ export function addPasted(files: readonly PastedFile[], target: ImportTarget): P
   const load = 'Assumed: the writes of a small Kubernetes cluster, and no reads.';
   draft.putIfAbsent('workload', [{ name: 'puts', op: 'put', rate: USUAL_WRITES }], load);
   return readings;
+}
+
+/** A status is newer than a log's last compaction, and has the quota too. */
+function addLoggedDatabase(files: readonly PastedFile[], target: ImportTarget): void {
+  if (files.some(({ statuses }) => statuses.some(({ endpoints }) => endpoints.length > 0))) return;
+  const logged = files.flatMap(({ logs }) =>
+    logs.flatMap(({ settings }) => settings.database ?? []),
+  );
+  const [largest] = logged.sort((a, b) => b.databaseBytes - a.databaseBytes);
+  if (largest !== undefined) putDatabase(largest, false, target);
 }
 
 function hasFigures(file: PastedFile): boolean {

@@ -158,7 +158,11 @@ function putVoters(
   } else draft.put('etcd.members', voters, `${source}.`);
 }
 
-function putDatabase(status: EndpointStatus, hasAlarm: boolean, target: ImportTarget): void {
+export function putDatabase(
+  status: Pick<EndpointStatus, 'databaseBytes' | 'inUseBytes' | 'quotaBytes'>,
+  hasAlarm: boolean,
+  target: ImportTarget,
+): void {
   const { draft, notes, storedBytes } = target;
   const { databaseBytes, inUseBytes = databaseBytes, quotaBytes } = status;
   if (quotaBytes !== undefined) draft.putIfAbsent(QUOTA, `${quotaBytes}`);
@@ -171,7 +175,7 @@ function putDatabase(status: EndpointStatus, hasAlarm: boolean, target: ImportTa
   assumeQuota(draft, databaseBytes);
   if (draft.get(QUOTA) === undefined && isNearDefault) {
     const share = formatShare(Math.round((100 * databaseBytes) / DEFAULT_QUOTA_BYTES) / 100);
-    const text = `etcd's database file is at ${share} of the default quota, and the status shows no other.`;
+    const text = `etcd's database file is at ${share} of the default quota, and no input shows another.`;
     notes.gap('trouble', text, []);
   }
   // The quota counts the free pages too, so a file near it keeps its whole size.

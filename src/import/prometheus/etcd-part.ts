@@ -4,6 +4,7 @@ import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { distributionNode, formatUnit } from '../../scenario/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { distributionOf, interpolatedQuantileNs, type Latencies, meanNs } from '../latencies.ts';
+import { USUAL_MEMBERS } from '../pasted/endpoint-status.ts';
 import { formatCount, formatNs, significant } from '../units.ts';
 import { nearestVersion } from '../versions.ts';
 import type { Draft } from './draft.ts';
@@ -70,8 +71,12 @@ function addMembers(draft: Draft, ask: Questions, notes: Diagnostics): void {
   const why =
     told > seen
       ? `${seen} of them reported metrics; the others are their peers in ${PEER_RTT}.`
-      : `Processes with ${HAS_LEADER}.`;
-  if (members >= Number(draft.get('etcd.members') ?? 0)) draft.put('etcd.members', members, why);
+      : `Processes with ${metric}.`;
+  // One member's fsync histogram is an excerpt, which says nothing about the others.
+  if (told === 1 && metric !== HAS_LEADER)
+    draft.putIfAbsent('etcd.members', USUAL_MEMBERS, 'Assumed: 3 members. Import whole scrapes.');
+  else if (members >= Number(draft.get('etcd.members') ?? 0))
+    draft.put('etcd.members', members, why);
   if (learners > 0) draft.put('etcd.learners', learners, 'etcd_server_is_learner.');
   const all = Math.max(told, Number(draft.get('etcd.members')));
   if (all > seen) {
