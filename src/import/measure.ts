@@ -12,6 +12,7 @@ import { usableFioReports } from './fio-text.ts';
 import { type Latencies, mergeLatencies } from './latencies.ts';
 import type { PastedFile } from './pasted/pasted-file.ts';
 import type { CalibrateCode } from './problems.ts';
+import { scrapesIn } from './prometheus-text.ts';
 import type { LatencySeries } from './stalls.ts';
 import type { CalibrateFormat, CalibrateInput, CalibrateOptions } from './types.ts';
 import { significant } from './units.ts';
@@ -94,7 +95,20 @@ export function measurementsOf(
   const scrapes = having('prometheus').filter(
     ({ kinds }) => !kinds.includes('peer-histogram') || kinds.length === 2,
   );
-  if (scrapes.length > 0) {
+  const joined = scrapes.length === 1 ? scrapesIn(scrapes[0].text) : [];
+  if (joined.length > 1) {
+    for (const [i, { line, text }] of joined.entries()) {
+      const inputs = [{ ...scrapes[0], text }];
+      const read = (own: Diagnostics) => measureEtcd(inputs, options, own);
+      found.push({
+        name: `${scrapes[0].name}, scrape ${i + 1}`,
+        line,
+        format: 'prometheus',
+        inputs,
+        read,
+      });
+    }
+  } else if (scrapes.length > 0) {
     const read = (own: Diagnostics) => measureEtcd(scrapes, options, own);
     found.push({ name: scrapes[0].name, format: 'prometheus', inputs: scrapes, read });
   }

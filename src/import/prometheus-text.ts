@@ -75,6 +75,35 @@ export function parsePrometheus(
   return samples;
 }
 
+export interface PastedScrape {
+  readonly line: number;
+  /** Empty lines stand for the earlier scrapes, so that line numbers are those of the file. */
+  readonly text: string;
+}
+
+/** A sample without a timestamp. With one, a series can repeat within one input. */
+const UNTIMED_SERIES = /^[a-zA-Z_:][\w:]*(?:\{.*\})? (?=[-+\d.eE]+\r?$)/m;
+
+/** A scrape has each series once, so another one starts where the first series repeats. */
+export function scrapesIn(text: string): PastedScrape[] {
+  const first = UNTIMED_SERIES.exec(text);
+  if (first === null) return [{ line: 1, text }];
+  const starts = [0];
+  for (
+    let at = text.indexOf(`\n${first[0]}`, first.index);
+    at >= 0;
+    at = text.indexOf(`\n${first[0]}`, at + 1)
+  )
+    starts.push(at + 1);
+  let line = 1;
+  return starts.map((start, i) => {
+    const own = text.slice(start, starts[i + 1]);
+    const scrape = { line, text: '\n'.repeat(line - 1) + own };
+    if (i + 1 < starts.length) line += own.split('\n').length - 1;
+    return scrape;
+  });
+}
+
 function parseLabels(text: string): Record<string, string> {
   const labels: Record<string, string> = {};
   for (const match of text.matchAll(LABEL)) {

@@ -72,7 +72,7 @@ export function setAtPath(
     return { error: { message: `\`${path}\` is not a path`, expected, nearest: '' } };
   }
   if (!Object.hasOwn(group.fields, steps[0].name)) {
-    const message = `\`${steps[0].name}\` is not a short name, a field or a setting of a component`;
+    const message = `\`${path}\` is not a short name, a field or a setting of a component`;
     const short = SHORT_NAMES.find(({ name }) => fold(name) === fold(path));
     const [nearest = ''] = short ? [short.name] : typosOf(steps[0].name, Object.keys(group.fields));
     const hint =

@@ -168,7 +168,7 @@ test('invalid scrapes get error codes', () => {
     // The cumulative counts grow, but the 1 to 2 ms bucket loses 100 samples.
     [[good, scrape([1100, 300, 90, 0, 10], 2)], 'WT6022'],
     [[good, scrape(more, 2.5).replace('le="0.002"', 'le="0.003"')], 'WT6028'],
-    [[good + good], 'WT6021'],
+    [[`${good}${WAL}_count 1000\n`], 'WT6021'],
     [['# TYPE x counter\nx_total{a="b"} 1\n'], 'WT6020'],
     [[histogramText('etcd_disk_wal_write_duration_seconds', COUNTS, { sum: 1.25 })], 'WT6020'],
     [[histogramText('apiserver_request_duration_seconds', COUNTS, { sum: 1.25 })], 'WT6020'],

@@ -4,7 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { calibrate, detect, pastedText } from '../../src/import/index.ts';
+import { calibrate, detect, observe, pastedText } from '../../src/import/index.ts';
 import { assertShape } from '../support/shape.ts';
 import { file, idsOf, text } from './support.ts';
 
@@ -154,10 +154,15 @@ test('trouble is found in every form of a status', () => {
     [[json(',"leader":1,"dbSizeQuota":10')], ['full-quota']],
     [[sample('status-fields').replace('[]', '[etcdserver: no leader]')], ['no-leader']],
     [[`${talos}  memberID:1 alarm:NOSPACE`], ['no-space']],
-    [[talos, ' * 192.0.2.4: rpc error: code = Unavailable'], ['error']],
+    [[talos, ' * 192.0.2.4: rpc error: code = Unavailable'], ['unreachable']],
     [['a:2379 is unhealthy: failed to commit proposal', 'Error: unhealthy cluster'], ['unhealthy']],
     [['| a:2379 |  false | 1.0004s | context deadline exceeded |'], ['unhealthy']],
     [['memberID:1 alarm:NOSPACE'], ['no-space']],
+    [[row(1, true, '4, 900000, 900000, '), row(2, false)], ['lagging']],
+    [
+      ['100 packets transmitted, 97 received, 3% packet loss', 'rtt min/avg/max/mdev = 1/2/3/1 ms'],
+      ['packet-loss'],
+    ],
     [['etcd_server_has_leader 0'], ['no-leader']],
     [
       ['etcd_debugging_server_alarms{alarm_type="NOSPACE"} 1', 'etcd_server_has_leader 1'],
@@ -206,6 +211,25 @@ test('a long tail of the round trips to a peer gets a caution', () => {
       ),
     ).account.cautions.length;
   assert.deepEqual([cautions(900, 950, 1000), cautions(999, 1000, 1000)], [1, 0]);
+});
+
+test('the scrapes of several members in one file stay apart', () => {
+  const name = 'etcd_disk_wal_fsync_duration_seconds';
+  const scrape = (fast: number) =>
+    [
+      `${name}_bucket{le="0.002"} ${fast}`,
+      `${name}_bucket{le="0.128"} 9000`,
+      `${name}_bucket{le="+Inf"} 9000`,
+      `${name}_sum ${(9000 - fast) * 0.05 + fast * 0.001}`,
+      `${name}_count 9000\n`,
+    ].join('\n');
+  const both = text('both', `# a\n${scrape(9000)}# b\n${scrape(100)}`);
+  const p99s = calibrate([both]).reports!.map(
+    ({ summary }) => summary!.quantiles.find(({ p }) => p === 0.99)!.highNs,
+  );
+  assert.deepEqual(p99s, [2e6, 128e6]);
+  const { series } = observe([both], { elapsedSeconds: 600 }).observation!;
+  assert.equal(series.filter((one) => one.name === `${name}_count`).length, 2);
 });
 
 test('rows with two leaders are two clusters', () => {

@@ -260,7 +260,7 @@ test('a round trip from ping brings its loss, unless the loss is set', () => {
   assert.equal(parse(peers).scenario?.network.lossProbability, 0.1);
   assertShape(parse(peers, 'network.loss=0').scenario, {
     network: { lossProbability: 0 },
-    fieldNotes: [{ path: 'network.peerRtt' }],
+    fieldNotes: [{ kind: 'trouble' }, { path: 'network.peerRtt', kind: 'approximated' }],
   });
   const pair = 'network.pairs=[{ between: [etcd/0, etcd/1], rtt: { ping: ping.txt } }]';
   assertShape(parse(pair).scenario?.network, {

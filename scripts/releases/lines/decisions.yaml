@@ -18,3 +18,17 @@
   line: >-
     etcd\.(overrides\S*\.(disk|walDisk|backendDisk)|walDisk|backendDisk)\b.*[ '@]disk=
   reason: In 0.8.0, `disk` erased the disk that an earlier setting gave to one member.
+- releases: [0cbdcc1]
+  kind: resolved
+  subject: hosts\b.*
+  line: >-
+    -s '?(?!horizon|warmup)\w+=[^[{].*
+    -s '?(etcd|hosts|kubernetes)[.[=].*
+    -s '?(cores|memory|disk)=
+  reason: 0.8.0 set the size of the hosts before an earlier field, which replaced it or added hosts.
+- releases: [0cbdcc1]
+  kind: resolved
+  subject: (hosts|etcd)\b.*\.(iops\w*|bandwidth\w*|volume)
+  line: >-
+    [ '@]disk=
+  reason: In 0.8.0, a latency erased the limits of a file's disk type, against the reference.

@@ -19,7 +19,7 @@ function timerGuidance({ etcd }: Scenario, rttNs: number): Guidance[] {
   const isEnough = etcd.electionTimeoutNs >= wantedNs;
   if (isEnough && rttNs < DISTANT_NS) return [];
   const message =
-    `For a round trip of ${inMs(rttNs)}, etcd advises a heartbeat of about that and an election ` +
+    `For round trips of up to ${inMs(rttNs)}, etcd advises a heartbeat of about that and an election ` +
     `timeout of at least ${inMs(wantedNs)}.`;
   if (isEnough) return [{ subject: 'timers suffice', message, hint: 'This timeout is enough.' }];
   const hint = `-s electionTimeout=${inMs(wantedNs).replace(' ', '')} sets both.`;

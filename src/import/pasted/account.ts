@@ -46,7 +46,9 @@ export type TroubleKind =
   | 'stall'
   | 'clock'
   | 'failed-check'
+  | 'lagging'
   | 'no-reply'
+  | 'packet-loss'
   | 'error';
 
 const WORST_FIRST: readonly TroubleKind[] = [
@@ -59,7 +61,9 @@ const WORST_FIRST: readonly TroubleKind[] = [
   'stall',
   'clock',
   'failed-check',
+  'lagging',
   'no-reply',
+  'packet-loss',
   'error',
 ];
 

@@ -72,7 +72,12 @@ export function noteEtcdTrouble(line: Line, account: LineAccount): boolean {
 }
 
 /** From this share of its quota, one compaction interval of writes can fill a database. */
-export const FULL_SHARE = 0.9;
+const FULL_PERCENT = 90;
+
+/** By the share that an answer prints. */
+export function isNearQuota(databaseBytes: number, quotaBytes: number): boolean {
+  return Math.round((100 * databaseBytes) / quotaBytes) >= FULL_PERCENT;
+}
 
 export function noteFullQuota(
   line: Line,
@@ -80,7 +85,7 @@ export function noteFullQuota(
   account: LineAccount,
 ): void {
   // A negative quota turns the limit off.
-  if (!(quotaBytes > 0 && databaseBytes >= FULL_SHARE * quotaBytes)) return;
+  if (!(quotaBytes > 0 && isNearQuota(databaseBytes, quotaBytes))) return;
   const share = formatShare(Math.round((100 * databaseBytes) / quotaBytes) / 100);
   account.trouble(line, 'full-quota', `etcd's database file is at ${share} of its quota`);
 }

@@ -1,6 +1,8 @@
 /** Collects the status of etcd's members into one report for each time that it was asked for. */
+
 import { membersOfText } from '../kubernetes/etcd-settings.ts';
 import { at, listOf } from '../kubernetes/json.ts';
+import { formatCount } from '../units.ts';
 import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 import { NO_LEADER, noteEtcdTrouble, noteFullQuota } from './common-lines.ts';
 import { type EndpointStatus, etcdctlRowOf, recordOf, talosRowOf } from './status-lines.ts';
@@ -20,6 +22,11 @@ export const USUAL_MEMBERS = 3;
 const HEADER = /\bDB SIZE\b.*\b(?:LEADER|RAFT)\b/;
 const MEMBERS_HEADER = /\bID\W+STATUS\W+NAME\W+PEER ADDRS/;
 const FAILED = /Failed to get the status of endpoint (\S+)/;
+/** talosctl lists each node that it could not ask. */
+const ERROR_COUNT = /^\W*\d+ errors? occurred:\s*$/;
+const FAILED_NODE = /^\W*([\w.:-]+): rpc error: /;
+/** Beyond it, a leader can no longer send its log, and sends a snapshot (DefaultSnapshotCatchUpEntries). */
+const LAG_ENTRIES_MAX = 5000;
 const JSON_RECORD = /"Status"\s*:\s*\{(?:[^{}]|\{[^{}]*\})*/g;
 const FIELD = /^\s*"(\w+)" : (?:\d+|true|false|"[^"]*"|\[.*\])\s*$/;
 const FIELD_NAMES =
@@ -66,8 +73,9 @@ export class StatusReader implements LineReader<ClusterStatus> {
       return row.isWhole ? 'read' : 'unread';
     }
     if (HEADER.test(text)) this.#isAfterHeader = true;
-    if (HEADER.test(text) || MEMBERS_HEADER.test(text)) return 'caption';
-    const failed = FAILED.exec(text)?.[1];
+    if (HEADER.test(text) || MEMBERS_HEADER.test(text) || ERROR_COUNT.test(text)) return 'caption';
+    const isOfTalos = this.#reports.at(-1)?.format === 'talos-status';
+    const failed = (FAILED.exec(text) ?? (isOfTalos ? FAILED_NODE.exec(text) : null))?.[1];
     if (failed !== undefined) {
       this.#reportOf(line, ({ failed: earlier }) => earlier.has(failed)).failed.add(failed);
       this.#account.trouble(line, 'unreachable', 'an etcd endpoint did not answer');
@@ -155,6 +163,19 @@ export class StatusReader implements LineReader<ClusterStatus> {
     if (quotaBytes !== undefined) noteFullQuota(line, { databaseBytes, quotaBytes }, account);
   }
 
+  #noteLag(members: Report['members']): void {
+    const newest = members.reduce((most, { status }) => Math.max(most, status.raftIndex ?? 0), 0);
+    for (const { status, line } of members) {
+      const lag = newest - (status.raftIndex ?? newest);
+      if (lag > LAG_ENTRIES_MAX)
+        this.#account.trouble(
+          line,
+          'lagging',
+          `an etcd member was ${formatCount(lag)} entries behind`,
+        );
+    }
+  }
+
   finish(): ClusterStatus[] {
     this.#endFields();
     if (this.#reports.length === 0 && this.#firstListed !== undefined) {
@@ -165,6 +186,7 @@ export class StatusReader implements LineReader<ClusterStatus> {
       if (members.length >= USUAL_MEMBERS && members.every(isLeaderless)) {
         for (const { line } of members) this.#account.trouble(line, 'no-leader', NO_LEADER);
       }
+      this.#noteLag(members);
       return {
         format,
         line: start.first,

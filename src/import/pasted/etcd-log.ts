@@ -242,7 +242,11 @@ export class LogReader implements LineReader<EtcdLog> {
     else if (event?.kind === 'slow-fsync')
       account.trouble(line, 'stall', 'etcd logged WAL fsyncs of over 1 s');
     else if (isAboutClocks(record))
-      account.trouble(line, 'clock', 'the clocks of etcd’s members differed by over 1 s');
+      account.trouble(
+        line,
+        'clock',
+        'the clocks of etcd’s members differed by over 1 s, which only -s skew=TIME simulates',
+      );
     else if (event === undefined && isWarning(record))
       account.caution(line, 'etcd logged other warnings, which are not simulated');
   }

@@ -21,8 +21,12 @@ export const ASSUMED_BODY: DistributionSpec = { kind: 'lognormal', p50: 2e6, p99
 const times = (count: number, noun: string, plural = `${noun}s`): string =>
   `${formatCount(count)} ${count === 1 ? noun : plural}`;
 
-function delaysText({ count, maxNs }: LoggedDelays, noun: string, plural?: string): string {
-  return times(count, noun, plural) + (count === 0 ? '' : ` (up to ${formatNs(maxNs)})`);
+function delaysText(
+  { count, maxNs }: LoggedDelays,
+  noun: string,
+  { plural, longest = 'up to' }: { plural?: string; longest?: string } = {},
+): string {
+  return times(count, noun, plural) + (count === 0 ? '' : ` (${longest} ${formatNs(maxNs)})`);
 }
 
 function spanText(seconds: number): string {
@@ -33,8 +37,8 @@ function spanText(seconds: number): string {
 export function logText(log: EtcdLogSummary): string {
   const counts = [
     delaysText(log.slowFsyncs, 'slow fdatasync'),
-    delaysText(log.lateHeartbeats, 'late heartbeat'),
-    delaysText(log.slowApplies, 'slow apply', 'slow applies'),
+    delaysText(log.lateHeartbeats, 'late heartbeat', { longest: 'gaps of up to' }),
+    delaysText(log.slowApplies, 'slow apply', { plural: 'slow applies' }),
     times(log.elections, 'election'),
   ];
   return `${counts.join(', ')}${log.seconds === null ? '' : ` in ${spanText(log.seconds)}`}`;

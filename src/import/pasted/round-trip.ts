@@ -1,5 +1,7 @@
 /** The round trip to one host, whichever program measured it. Addresses are not kept. */
+
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
+import { formatShare } from '../units.ts';
 import type { Line, LineAccount } from './account.ts';
 
 export interface RoundTripTimes {
@@ -48,7 +50,10 @@ export function timesOfSummary(summary: TimeSummary): RoundTripTimes {
   return { rtt: { kind: 'shifted', by: minNs, of }, typicalNs: meanNs };
 }
 
-/** Notes a host that never answered, and the figures that a report lacks. */
+/** A healthy link loses far less. */
+const LOST_SHARE_TROUBLE = 0.01;
+
+/** Notes a host that lost packets, and the figures that a report lacks. */
 export function noteRoundTrip(
   { format, times, lost }: RoundTrip,
   at: Line,
@@ -58,6 +63,8 @@ export function noteRoundTrip(
     account.trouble(at, 'no-reply', `a host did not answer ${format}: 100 % loss`);
     return;
   }
+  if (lost !== undefined && lost >= LOST_SHARE_TROUBLE)
+    account.trouble(at, 'packet-loss', `${format} lost ${formatShare(lost)} of its round trips`);
   if (times === undefined) account.caution(at, `a report of ${format} has no readable time`);
   if (lost === undefined) account.caution(at, `a report of ${format} does not show its loss`);
 }

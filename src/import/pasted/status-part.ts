@@ -8,7 +8,7 @@ import {
   putFiller,
 } from '../prometheus/database.ts';
 import { formatShare, significant } from '../units.ts';
-import { FULL_SHARE } from './common-lines.ts';
+import { isNearQuota } from './common-lines.ts';
 import { type ClusterStatus, USUAL_MEMBERS } from './endpoint-status.ts';
 import { type ImportTarget, type PastedReading, putVersions, readingsOf } from './import-target.ts';
 import type { PastedFile } from './pasted-file.ts';
@@ -166,7 +166,7 @@ export function putDatabase(
   const { draft, notes, storedBytes } = target;
   const { databaseBytes, inUseBytes = databaseBytes, quotaBytes } = status;
   if (quotaBytes !== undefined) draft.putIfAbsent(QUOTA, `${quotaBytes}`);
-  const isNearDefault = databaseBytes >= FULL_SHARE * DEFAULT_QUOTA_BYTES;
+  const isNearDefault = isNearQuota(databaseBytes, DEFAULT_QUOTA_BYTES);
   if (hasAlarm && isNearDefault) {
     const text =
       'Assumed: the size of the file, because the alarm shows that it reached its quota.';
@@ -178,8 +178,9 @@ export function putDatabase(
     const text = `etcd's database file is at ${share} of the default quota, and no input shows another.`;
     notes.gap('trouble', text, []);
   }
+  const quota = Number(draft.get(QUOTA) ?? DEFAULT_QUOTA_BYTES);
   // The quota counts the free pages too, so a file near it keeps its whole size.
-  const isFull = databaseBytes >= FULL_SHARE * Number(draft.get(QUOTA) ?? DEFAULT_QUOTA_BYTES);
+  const isFull = isNearQuota(databaseBytes, quota);
   // Compaction frees up to about half of a file. More free space is left from an earlier peak.
   const usedBytes = Math.min(databaseBytes, 2 * inUseBytes);
   const keys = Math.round(((isFull ? databaseBytes : usedBytes) - storedBytes) / FILLER_FILE_BYTES);
@@ -188,6 +189,6 @@ export function putDatabase(
   const text = isFull
     ? `Only ${megabytes(inUseBytes)} of ${megabytes(databaseBytes)} MB are in use, so the file needs a ` +
       'defragmentation. Its free pages count against the quota, and are simulated as keys.'
-    : `Most of the database file is free, so it has only ${megabytes(usedBytes)} of ${megabytes(databaseBytes)} MB here.`;
+    : `Most of the database file is free, so it has only ${megabytes(usedBytes)} of ${megabytes(databaseBytes)} MB here. The real file is at ${formatShare(Math.round((100 * databaseBytes) / quota) / 100)} of this quota.`;
   notes.gap('not-modelled', text, []);
 }

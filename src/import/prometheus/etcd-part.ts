@@ -59,7 +59,11 @@ function addMembers(draft: Draft, ask: Questions, notes: Diagnostics): void {
   const metric = ask.has(HAS_LEADER) ? HAS_LEADER : `${FSYNC}_count`;
   const seen = ask.concurrent(metric);
   const replaced = ask.instances(metric).length - seen;
-  const peers = new Set(ask.series(`${PEER_RTT}_count`).map(({ labels }) => labels.To ?? ''));
+  const peers = new Set(
+    [`${PEER_RTT}_count`, `${PEER_RTT}_bucket`]
+      .flatMap((name) => ask.series(name))
+      .map(({ labels }) => labels.To ?? ''),
+  );
   const learners = ask
     .series('etcd_server_is_learner')
     .filter(({ values }) => values[values.length - 1] === 1).length;
@@ -72,8 +76,8 @@ function addMembers(draft: Draft, ask: Questions, notes: Diagnostics): void {
     told > seen
       ? `${seen} of them reported metrics; the others are their peers in ${PEER_RTT}.`
       : `Processes with ${metric}.`;
-  // One member's fsync histogram is an excerpt, which says nothing about the others.
-  if (told === 1 && metric !== HAS_LEADER)
+  // Without that metric the input is an excerpt, which can lack members.
+  if (told < USUAL_MEMBERS && metric !== HAS_LEADER)
     draft.putIfAbsent('etcd.members', USUAL_MEMBERS, 'Assumed: 3 members. Import whole scrapes.');
   else if (members >= Number(draft.get('etcd.members') ?? 0))
     draft.put('etcd.members', members, why);

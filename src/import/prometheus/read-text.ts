@@ -5,7 +5,7 @@
  */
 import type { Diagnostics } from '../diagnostics.ts';
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../process-times.ts';
-import { type PrometheusSample, parsePrometheus } from '../prometheus-text.ts';
+import { type PrometheusSample, parsePrometheus, scrapesIn } from '../prometheus-text.ts';
 import type { SeriesCollector } from './collector.ts';
 import { componentsOf } from './components.ts';
 import { isSameStart } from './identity.ts';
@@ -54,7 +54,7 @@ export function readTexts(
   notes: Diagnostics,
 ): void {
   const processes: Process[] = [];
-  for (const input of inputs) {
+  for (const input of inputs.flatMap((one) => apart(one, notes))) {
     if (!/\n(# EOF)?\s*$/.test(input.text)) {
       const message = 'the last line is truncated: later metrics are missing';
       notes.warn(input.name, message, 'If that line is complete, end it with a line break.');
@@ -85,6 +85,21 @@ export function readTexts(
   for (const process of processes) {
     addProcess(process, { elapsedSeconds, endSeconds }, collector, notes);
   }
+}
+
+/** The scrapes of one file. If nothing in them names their process, each is of another member. */
+function apart(input: TextInput, notes: Diagnostics): TextInput[] {
+  const scrapes = scrapesIn(input.text);
+  if (scrapes.length === 1) return [input];
+  const isAnonymous = ![SERVER_ID, PROCESS_START].some((name) => input.text.includes(name));
+  if (isAnonymous) {
+    const message = `the file has ${scrapes.length} scrapes, which are taken as different members`;
+    notes.warn(input.name, message, 'Pass two scrapes of one member as two files.');
+  }
+  return scrapes.map(({ line, text }) => {
+    const name = `${input.name}, line ${line}`;
+    return { ...input, name, text, ...(isAnonymous && { process: name }) };
+  });
 }
 
 /** The length of an API server's scrape, as a sample. */

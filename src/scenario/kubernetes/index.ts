@@ -513,7 +513,7 @@ function leaderElectionOf(flags: FlagReader): LeaderElectionScenario {
     flags.refuse(
       ['lease-duration', 'renew-deadline', 'retry-period'].map((name) => `leader-elect-${name}`),
       `${flags.component} would not start with these leader election timings`,
-      'lease-duration (15s) > renew-deadline (10s) > 1.2 x retry-period (2s) > 0',
+      'lease-duration > renew-deadline > 1.2 x retry-period > 0; the defaults are 15s, 10s and 2s',
     );
   }
   return election;

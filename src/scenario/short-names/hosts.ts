@@ -167,7 +167,7 @@ export const INSTANCE: ShortName = {
       throw new ShortValueError(`there is no instance type \`${text}\``, {
         found: text,
         typos: typosOf(text, ofFamily),
-        hint: 'for other hosts, use -s cores=4 -s memory=16GiB',
+        hint: 'give only the name of the type; for other hosts, set cores and memory',
       });
     }
     const { cores, memoryGiB, cpuBaseline } = type;
