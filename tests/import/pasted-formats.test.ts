@@ -163,6 +163,13 @@ test('trouble is found in every form of a status', () => {
       ['100 packets transmitted, 97 received, 3% packet loss', 'rtt min/avg/max/mdev = 1/2/3/1 ms'],
       ['packet-loss'],
     ],
+    [
+      [
+        sample('status-table'),
+        'E0311 08:01:12.9 leaderelection.go:369] Failed to update lock: etcdserver: request timed out',
+      ],
+      ['error'],
+    ],
     [['etcd_server_has_leader 0'], ['no-leader']],
     [
       ['etcd_debugging_server_alarms{alarm_type="NOSPACE"} 1', 'etcd_server_has_leader 1'],

@@ -57,6 +57,7 @@ const OF_ETCD: readonly (readonly [TroubleKind, RegExp, string])[] = [
     /\bCORRUPT\b|etcdserver: corrupt cluster/,
     'etcd raised a CORRUPT alarm, and refuses requests until it is disarmed',
   ],
+  ['error', /etcdserver: (?:request timed out|too many requests)/, 'requests to etcd failed'],
   ['no-leader', /etcdserver: no leader|[;,] no leader|RAFT NO LEADER/, NO_LEADER],
 ];
 const ANY_OF_ETCD = new RegExp(OF_ETCD.map(([, { source }]) => source).join('|'));

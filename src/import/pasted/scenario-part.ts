@@ -1,8 +1,10 @@
 /** Puts what pasted files say into an imported scenario. */
+
 import { distributionNode, formatUnit, LOSS_MAX } from '../../scenario/index.ts';
 import { judgeDisks } from '../calibrate.ts';
 import { kindName } from '../detect.ts';
 import { hasDisk } from '../measure.ts';
+import { assumeLoad, TOO_SLOW } from '../prometheus/etcd-part.ts';
 import { summaryLine } from '../report.ts';
 import type { DiskReport } from '../types.ts';
 import { formatCount, formatNs, formatShare } from '../units.ts';
@@ -25,8 +27,6 @@ import { addStatus, putDatabase } from './status-part.ts';
 
 export const ASSUMED_DISK = 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.';
 const USUAL_HEARTBEAT_NS = 100e6;
-/** The writes of a small Kubernetes cluster. */
-const USUAL_WRITES = '50/s';
 /** The rates that `etcdctl check perf` asks for, with their clients: loads s, m, l and xl. */
 const PERF_LOADS = [
   { rate: 150, clients: 50 },
@@ -64,8 +64,7 @@ export function addPasted(files: readonly PastedFile[], target: ImportTarget): P
   const members = 'Assumed: 3 members. Also import `etcdctl endpoint status --cluster`.';
   draft.putIfAbsent('etcd.members', USUAL_MEMBERS, members);
   if (draft.get('etcd.walDisk') === undefined) draft.putIfAbsent('etcd.disk', {}, ASSUMED_DISK);
-  const load = 'Assumed: the writes of a small Kubernetes cluster, and no reads.';
-  draft.putIfAbsent('workload', [{ name: 'puts', op: 'put', rate: USUAL_WRITES }], load);
+  assumeLoad(draft);
   return readings;
 }
 
@@ -140,7 +139,10 @@ function addDisk(all: readonly PastedFile[], { draft, notes }: ImportTarget): Pa
   const reports: readonly DiskReport[] = calibration.reports ?? [
     { ...calibration, verdict, name: files[0].name },
   ];
-  return reports.map((one) => reading(one.name, one.format, diskText(one), one.place));
+  return reports.map((one) => {
+    const judged = one.verdict.level === 'bad' ? `. ${TOO_SLOW}` : '';
+    return reading(one.name, one.format, diskText(one) + judged, one.place);
+  });
 }
 
 function addLogSettings(settings: LogSettings, target: ImportTarget): void {

@@ -1,7 +1,7 @@
 /** Derives scenario values, with their reasons, from etcd's metrics. */
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { distributionNode, formatUnit } from '../../scenario/index.ts';
+import { distributionNode, formatUnit, WAL_FSYNC_P99_NS } from '../../scenario/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { distributionOf, interpolatedQuantileNs, type Latencies, meanNs } from '../latencies.ts';
 import { USUAL_MEMBERS } from '../pasted/endpoint-status.ts';
@@ -18,6 +18,9 @@ const IS_LEADER = 'etcd_server_is_leader';
 const APPLIED = 'etcd_server_proposals_applied_total';
 const HANDLED = 'grpc_server_handled_total';
 const MEMBERS_MAX = 7;
+/** The writes of a small Kubernetes cluster. */
+const USUAL_WRITES = '50/s';
+export const TOO_SLOW = 'That is slower than etcd’s guidance';
 /** Minimum histogram samples to derive a disk's latency distribution. */
 const SAMPLES_MIN = 30;
 /** Syncs of a backend commit: the pages, then the meta page (bbolt tx.go, Commit). */
@@ -30,6 +33,11 @@ const VALUE_BYTES_MAX = 1_500_000;
 
 export function hasEtcd(ask: Questions): boolean {
   return ask.has(`${FSYNC}_count`) || ask.has(HAS_LEADER);
+}
+
+export function assumeLoad(draft: Draft): void {
+  const text = 'Assumed: the writes of a small Kubernetes cluster, and no reads.';
+  draft.putIfAbsent('workload', [{ name: 'puts', op: 'put', rate: USUAL_WRITES }], text);
 }
 
 export function addEtcd(draft: Draft, ask: Questions, notes: Diagnostics): void {
@@ -112,6 +120,8 @@ function addDisks(draft: Draft, ask: Questions, notes: Diagnostics): void {
     return;
   }
   draft.put('etcd.walDisk', diskOf(distributionOf(fsync)), `${FSYNC}: ${toldOf(fsync)}.`);
+  if (interpolatedQuantileNs(fsync, 0.99) > WAL_FSYNC_P99_NS)
+    notes.warn('', `WAL fsyncs: ${toldOf(fsync)}. ${TOO_SLOW}`);
   addUnequalDisks(ask, notes);
   const commit = ask.histogram(COMMIT);
   if (commit === null || commit.count < SAMPLES_MIN) {
@@ -238,6 +248,11 @@ function addProposals(
   // Use the highest rate: every member applies all proposals, unless it was down.
   const rates = ask.series(APPLIED).map((one) => ask.increase(one) / ask.secondsOf(one));
   const perSecond = Math.max(0, ...rates.filter(Number.isFinite));
+  if (!ask.has(HANDLED) && !ask.has(APPLIED)) {
+    notes.gap('missing-metrics', `The load is unknown, because ${missing}.`);
+    assumeLoad(draft);
+    return;
+  }
   if (ask.has(HANDLED) || perSecond < 0.01) {
     notes.warn('', `${missing}: the scenario has no load`);
     notes.gap('missing-metrics', `The scenario has no load, because ${missing}.`);
