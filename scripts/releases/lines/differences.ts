@@ -67,7 +67,7 @@ export function misplacedColumns(then: readonly string[], now: readonly string[]
 
 /** runs.csv has a column for each series that occurred, which is a simulated result. */
 export function isSeriesColumn(name: string): boolean {
-  return /:\w+$/.test(name);
+  return /:[\w.]+$/.test(name);
 }
 
 function changedColumns(file: string, thenText: string, nowText: string): Difference[] {
