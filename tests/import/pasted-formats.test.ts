@@ -170,6 +170,7 @@ test('trouble is found in every form of a status', () => {
       ],
       ['error'],
     ],
+    [['| a:2379 |   true | 1.87s |  |', '| b:2379 |   true | 9.1ms |  |'], ['stall']],
     [['etcd_server_has_leader 0'], ['no-leader']],
     [
       ['etcd_debugging_server_alarms{alarm_type="NOSPACE"} 1', 'etcd_server_has_leader 1'],
@@ -190,7 +191,10 @@ test('a log keeps its trouble, its other warnings, its terms and its database', 
   const record = (level: string, message: string, more = '') =>
     `{"level":"${level}","ts":"2026-03-11T08:01:12Z","caller":"etcdserver/a.go:1","msg":"${message}"${more}}`;
   assert.deepEqual(troubles(record('warn', 'slow fdatasync', ',"took":"2s"')), ['stall']);
-  assert.deepEqual(troubles(record('warn', 'prober found high clock drift')), ['clock']);
+  assert.deepEqual(
+    troubles(record('warn', 'prober found high clock drift', ',"clock-drift":"4.2s"')),
+    ['clock'],
+  );
   assertShape(paste(record('warn', 'dropped internal Raft message')).account, {
     cautions: [{}],
     troubles: [],
@@ -201,6 +205,8 @@ test('a log keeps its trouble, its other warnings, its terms and its database', 
   assert.equal(elections(follower), 1);
   assert.equal(elections(follower, 'a elected leader b at term 15'), 1);
   assert.equal(elections(follower, 'newRaft a [peers: [], term: 15'), 0);
+  const start = record('info', 'starting an etcd server', ',"quota-backend-bytes":8589934592');
+  assert.deepEqual(paste(start).logs[0].settings.flags, { 'quota-backend-bytes': '8589934592' });
   const compacted = record(
     'info',
     'finished scheduled compaction',

@@ -13,6 +13,8 @@ const FORMS = [
   /^\s*[|│] *(\S+) *[|│] *(true|false) *[|│] *(?:[\d.]+\S{0,2}s)? *[|│]/gm,
   /"endpoint"\s*:\s*"([^"]+)"\s*,\s*"health"\s*:\s*(true|false)/g,
 ];
+/** Go prints a time below 1 s in ms or µs. */
+const SLOW = /(?: is healthy: .*took = |\btrue\b\W+(?:took\W+)?)(?:\d+m)?\d[\d.]*s\b/;
 const HEADER = /ENDPOINT\W+HEALTH\W+TOOK/;
 const SUMMARY = /^\W*Error: +unhealthy cluster/;
 
@@ -47,6 +49,12 @@ export class HealthReader implements LineReader<HealthReport> {
       report.isHealthy.set(endpoint, isHealthy);
       if (!isHealthy) this.#account.trouble(line, 'unhealthy', 'an etcd endpoint was unhealthy');
     }
+    if (SLOW.test(line.text))
+      this.#account.trouble(
+        line,
+        'stall',
+        'an etcd endpoint took over 1 s to report that it is healthy',
+      );
     if (matches.length > 0) return 'read';
     return /\d is (?:un)?healthy/.test(line.text) ? 'unread' : undefined;
   }

@@ -17,6 +17,8 @@ export interface LogSettings {
   readonly version?: string;
   readonly heartbeatNs?: number;
   readonly electionNs?: number;
+  /** Other flags that the start record has, as etcd's command line takes them. */
+  readonly flags?: Readonly<Record<string, string>>;
   /** From the last compaction. */
   readonly database?: { readonly databaseBytes: number; readonly inUseBytes?: number };
 }
@@ -34,6 +36,15 @@ const HEARTBEAT = field('heartbeat-interval');
 const ELECTION = field('election-timeout');
 const VERSION = field('etcd-version', '(\\d\\.\\d+\\.\\d+)[\\w.+-]*');
 const IN_USE = /current-db-size-in-use-bytes"\s*:\s*(\d+)/;
+/** etcd 3.4 logs the quota as quota-size-bytes. A retention counts only in periodic mode. */
+const FLAGS: Readonly<Record<string, RegExp>> = {
+  'quota-backend-bytes': /"quota-(?:backend|size)-bytes"\s*:\s*(-?\d+)/,
+  'snapshot-count': /"snapshot-count"\s*:\s*(\d+)/,
+  'max-request-bytes': /"max-request-bytes"\s*:\s*(\d+)/,
+  'pre-vote': /"pre-vote"\s*:\s*(true|false)/,
+  'auto-compaction-retention':
+    /"periodic"\s*,\s*"auto-compaction-retention"\s*:\s*"([1-9][\dhms]*)"/,
+};
 const SYNC_TEXT = new RegExp(`sync duration of ${DURATION},`);
 const APPLY_TEXT = new RegExp(`took too long [([]${DURATION}[) ]`);
 const HEARTBEAT_TEXT = new RegExp(`exceeded the ${DURATION} timeout for ${DURATION}[,)]`);
@@ -74,7 +85,9 @@ const OF_ETCD = new RegExp(
 const OF_DELAY = /expected-duration|exceeded-duration|expected less than|slow fd|sync duration/;
 const ERROR_LEVEL = /level"\s*:\s*"(?:error|panic|fatal)"|\d [CE] \| |\t(?:error|panic|fatal)\t/i;
 const WARNING_LEVEL = /level"\s*:\s*"warn|\d W \| |\twarn\t/i;
-const CLOCK_DIFFERENCE = /clock difference against peer|found high clock drift/;
+const CLOCK_DIFFERENCE = new RegExp(
+  `(?:difference against peer \\w+ is too high \\[|clock-drift\\W+)${DURATION}`,
+);
 const DELAYS = /slow fdatasync|sync duration of |send out heartbeat|(?:request|entries) took too/g;
 
 export function isOfEtcd(record: string): boolean {
@@ -90,8 +103,8 @@ export function isWarning(record: string): boolean {
 }
 
 /** etcd logs it from a difference of 1 s (rafthttp/probing_status.go). */
-export function isAboutClocks(record: string): boolean {
-  return CLOCK_DIFFERENCE.test(record);
+export function clockDifferenceNs(record: string): number | undefined {
+  return durationNs(captured(CLOCK_DIFFERENCE, record));
 }
 
 /** A wrapper can repeat the message of its record, but not with another duration. */
@@ -153,7 +166,12 @@ function settingsOf(record: string): LogSettings {
   const version = either(VERSION, /etcd Version: (\d\.\d+\.\d+)/);
   const heartbeatNs = durationNs(either(HEARTBEAT, /heartbeat = (\d+ms)/));
   const electionNs = durationNs(either(ELECTION, /election = (\d+ms)/));
+  const flags = Object.entries(FLAGS).flatMap(([name, pattern]) => {
+    const value = captured(pattern, record);
+    return value === undefined ? [] : [[name, value]];
+  });
   return {
+    ...(flags.length > 0 && { flags: Object.fromEntries(flags) }),
     ...(version !== undefined && { version }),
     ...(heartbeatNs && { heartbeatNs }),
     ...(electionNs && { electionNs }),

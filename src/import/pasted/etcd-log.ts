@@ -3,9 +3,9 @@ import { NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
 import type { EtcdLogSummary, LoggedDelays } from '../types.ts';
 import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 import {
+  clockDifferenceNs,
   eventOf,
   hasSeveralDelays,
-  isAboutClocks,
   isError,
   isOfEtcd,
   isWarning,
@@ -238,16 +238,17 @@ export class LogReader implements LineReader<EtcdLog> {
 
   #noteTrouble(record: string, event: LogEvent | undefined, line: Line): void {
     const account = this.#account;
+    const clockNs = clockDifferenceNs(record);
     if (isError(record)) account.trouble(line, 'error', 'etcd logged errors');
     else if (event?.kind === 'slow-fsync')
       account.trouble(line, 'stall', 'etcd logged WAL fsyncs of over 1 s');
-    else if (isAboutClocks(record))
-      account.trouble(
-        line,
-        'clock',
-        'the clocks of etcd’s members differed by over 1 s, which only -s skew=TIME simulates',
-      );
-    else if (event === undefined && isWarning(record))
+    else if (event?.kind === 'late-heartbeat')
+      account.trouble(line, 'stall', 'etcd’s leader sent heartbeats late');
+    else if (clockNs !== undefined) {
+      const seconds = Math.round(clockNs / NS_PER_S);
+      const text = `a member’s clock differed by about ${seconds} s, which only -s skew=${seconds}s simulates`;
+      account.trouble(line, 'clock', text);
+    } else if (event === undefined && isWarning(record))
       account.caution(line, 'etcd logged other warnings, which are not simulated');
   }
 

@@ -32,7 +32,10 @@ export function isPasted(kinds: readonly InputKind[]): boolean {
 function pasteOf(kinds: readonly InputKind[], chunks: Iterable<string>): Paste {
   const hasMetrics = kinds.includes('prometheus');
   const isRead = hasMetrics || kinds.some((kind) => READ_BY_LINE.includes(kind));
-  return readPaste(isRead ? chunks : [], { hasLog: kinds.includes('etcd-log'), hasMetrics });
+  return readPaste(isRead ? chunks : [], {
+    hasLog: kinds.includes('etcd-log'),
+    hasMetrics: hasMetrics && !kinds.includes('peer-histogram'),
+  });
 }
 
 export function pastedLog({ name, kinds, head, chunks }: DetectedInput): PastedFile {

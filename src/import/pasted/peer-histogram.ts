@@ -13,6 +13,7 @@ import type { RoundTrip } from './round-trip.ts';
 const NAME = 'etcd_network_peer_round_trip_time_seconds';
 const SAMPLE = new RegExp(`${NAME}_(bucket|sum|count)\\b.*`);
 
+const CUT_OFF_PART = /^\s*(?:# |\w+_bucket\{(?!.*\+Inf))/;
 /** A tail below these is ordinary jitter, or a small part of a heartbeat interval. */
 const TAIL_PER_MEDIAN = 2;
 const TAIL_NS_MIN = 10e6;
@@ -25,10 +26,12 @@ interface Series {
   count?: number;
 }
 
-/** Whether the text has this histogram, and no other metric. */
+/** Whether the text has this histogram, and besides it at most the buckets of one that is cut off. */
 export function isOnlyPeerHistogram(text: string): boolean {
   if (!SAMPLE.test(text)) return false;
-  return text.split('\n').every((line) => line.includes(NAME) || !isScrapeLine(line));
+  return text
+    .split('\n')
+    .every((line) => line.includes(NAME) || !isScrapeLine(line) || CUT_OFF_PART.test(line));
 }
 
 export class PeerHistogramReader implements LineReader<RoundTrip> {

@@ -45,7 +45,7 @@ const TIMEOUT =
 /** An address, and a sentence without figures: "Reply from 10.0.0.1: Destination unreachable." */
 const ERROR_REPLY = new RegExp(`(?:${IP})[^:=]{0,12}: [^\\d=]{8,}$`);
 /** Windows prints whole milliseconds, and `time<1ms` or 0 for less. */
-const BELOW_ONE_MS_NS = 500_000;
+export const BELOW_ONE_MS_NS = 500_000;
 /** ping rounds its percentage, and BusyBox cuts it off. */
 const PERCENT_SLACK = 1;
 

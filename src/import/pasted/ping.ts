@@ -4,6 +4,7 @@ import { distributionOf, latenciesOfSamples } from '../latencies.ts';
 import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
 import {
   addressOf,
+  BELOW_ONE_MS_NS,
   countsOf,
   hasHops,
   hasSeveralReplies,
@@ -178,6 +179,12 @@ export class PingReader implements LineReader<RoundTrip> {
         lost: this.#lostOf(run),
       } as const;
       noteRoundTrip(report, run.start, this.#account);
+      // Only Windows prints no deviation.
+      if (report.times?.typicalNs === BELOW_ONE_MS_NS && run.summary?.deviationNs === undefined)
+        this.#account.caution(
+          run.start,
+          'a time below 1 ms is not shown exactly, and is taken as 0.5 ms',
+        );
       return report;
     });
   }

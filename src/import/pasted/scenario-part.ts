@@ -147,6 +147,8 @@ function addDisk(all: readonly PastedFile[], { draft, notes }: ImportTarget): Pa
 
 function addLogSettings(settings: LogSettings, target: ImportTarget): void {
   const { draft } = target;
+  for (const [flag, value] of Object.entries(settings.flags ?? {}))
+    draft.putIfAbsent(`etcd.extraArgs.${flag}`, value);
   const { heartbeatNs = USUAL_HEARTBEAT_NS, electionNs } = settings;
   const [heartbeat, election] = ['heartbeat-interval', 'election-timeout'].map(
     (flag) => `etcd.extraArgs.${flag}`,

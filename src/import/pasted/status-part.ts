@@ -189,6 +189,6 @@ export function putDatabase(
   const text = isFull
     ? `Only ${megabytes(inUseBytes)} of ${megabytes(databaseBytes)} MB are in use, so the file needs a ` +
       'defragmentation. Its free pages count against the quota, and are simulated as keys.'
-    : `Most of the database file is free, so it has only ${megabytes(usedBytes)} of ${megabytes(databaseBytes)} MB here. The real file is at ${formatShare(Math.round((100 * databaseBytes) / quota) / 100)} of this quota.`;
+    : `Over half of the database file is free, so it has only ${megabytes(usedBytes)} of ${megabytes(databaseBytes)} MB here. The real file is at ${formatShare(Math.round((100 * databaseBytes) / quota) / 100)} of this quota.`;
   notes.gap('not-modelled', text, []);
 }
