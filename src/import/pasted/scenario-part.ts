@@ -179,7 +179,8 @@ function addRoundTrips(files: readonly PastedFile[], { draft }: ImportTarget): P
   const worst = worstOf(all);
   if (worst !== undefined) {
     const which = all.length > 1 ? `the slowest of ${all.length} round trips` : 'the round trip';
-    const text = `Assumed: ${which} is between control-plane hosts, and holds for all of them.`;
+    const spread = worst.rtt.kind === 'constant' ? ' It is simulated without any spread.' : '';
+    const text = `Assumed: ${which} is between control-plane hosts, and holds for all of them.${spread}`;
     draft.put('network.peerRtt', distributionNode(worst.rtt, 'duration'), text);
   }
   if (worst?.lost !== undefined && worst.lost > 0) {

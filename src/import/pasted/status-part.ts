@@ -186,9 +186,12 @@ export function putDatabase(
   const keys = Math.round(((isFull ? databaseBytes : usedBytes) - storedBytes) / FILLER_FILE_BYTES);
   if (keys > 0 && draft.get('etcd.preload') === undefined) putFiller(draft, keys);
   if (usedBytes === databaseBytes) return;
+  const share = formatShare(Math.round((100 * databaseBytes) / quota) / 100);
+  const inUse = `Only ${megabytes(inUseBytes)} of ${megabytes(databaseBytes)} MB are in use`;
   const text = isFull
-    ? `Only ${megabytes(inUseBytes)} of ${megabytes(databaseBytes)} MB are in use, so the file needs a ` +
-      'defragmentation. Its free pages count against the quota, and are simulated as keys.'
-    : `Over half of the database file is free, so it has only ${megabytes(usedBytes)} of ${megabytes(databaseBytes)} MB here. The real file is at ${formatShare(Math.round((100 * databaseBytes) / quota) / 100)} of this quota.`;
+    ? `${inUse}, so the file needs a defragmentation. Its free pages count against the quota, ` +
+      'and are simulated as keys.'
+    : `${inUse}. The real file is at ${share} of the quota, but the simulated one has ` +
+      `${megabytes(usedBytes)} MB: twice what is in use.`;
   notes.gap('not-modelled', text, []);
 }

@@ -175,7 +175,12 @@ function addUnequalDisks(ask: Questions, notes: Diagnostics): void {
   means.sort((a, b) => b.mean - a.mean);
   const [slow] = means;
   const fast = means[means.length - 1];
-  if (slow.mean < 2 * fast.mean) return;
+  if (slow.mean < 2 * fast.mean) {
+    // An excerpt is pasted to compare the members, so its reader expects their own figures.
+    if (!ask.has(HAS_LEADER))
+      notes.warn('', `the fsyncs of ${means.length} members are pooled into one disk for all`);
+    return;
+  }
   notes.gap('not-modelled', "One etcd member's disk is much slower than the simulated one.", []);
   notes.warn(
     slow.instance,

@@ -255,7 +255,7 @@ function clockSpan(scrapes: readonly Scrape[], notes: Diagnostics): number | nul
     scrapes.length === 1
       ? "the scrape does not include the process's uptime"
       : `the time between '${first.input}' and this scrape is unknown`,
-    'Say it: --elapsed 600s.',
+    'Give it with --elapsed, such as --elapsed 12h.',
   );
   return null;
 }
