@@ -205,7 +205,11 @@ function planningRows(root: string): string[][] {
     link(title, 'published-clusters'),
     ...['current', 'first-run']
       .map((table) => fleetRatios(root, table, resource))
-      .map((ratios) => `${typicalError(ratios)}; ${errorRange(ratios)}`),
+      .map((ratios) =>
+        ratios.length === 1
+          ? `${errorOf(ratios[0])}, on one cluster`
+          : `${typicalError(ratios)}; ${errorRange(ratios)}`,
+      ),
   ];
   const growth = (column: string): string => errorRange(forecasts.map((row) => +row[column]));
   const limits = predictions(root, 'first-run')

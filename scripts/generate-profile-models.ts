@@ -14,8 +14,8 @@ import { initTemplate } from '../src/scenario/index.ts';
 import { localStudy, readScenario } from '../src/study/index.ts';
 
 const NODES_MAX = 20_000;
-/** The light profile replaces so few pods that a run of 100 nodes would see none. */
-const NODES: Partial<Record<Profile, readonly number[]>> = { light: [20, 600] };
+/** These profiles replace so few pods that a run of 100 nodes would see none. */
+const NODES: Partial<Record<Profile, readonly number[]>> = { light: [20, 600], bare: [20, 600] };
 
 /** The key under which the planner looks for a profile's model, and the demand in its two runs. */
 export async function profileModel(profile: Profile): Promise<[string, ClusterDemand[]]> {

@@ -7,7 +7,7 @@ export const PODS_MAX = 110;
 /** Above this, the kubelet's default of 110 pods leaves no room for DaemonSets and rollouts. */
 const DENSE_PODS = 90;
 /** The default `podsPerNode` of each production profile. */
-export const PROFILE_PODS = { light: 15, typical: 25, heavy: 40 } as const;
+export const PROFILE_PODS = { light: 15, typical: 25, heavy: 40, bare: 5 } as const;
 export const PROFILES = Object.keys(PROFILE_PODS) as Profile[];
 /** The planner has these lists too, but the page's script must not bundle it. */
 export const PROVIDERS: readonly Provider[] = ['aws', 'gcp', 'azure', 'eks', 'gke', 'aks', 'none'];

@@ -256,8 +256,9 @@ export class RunningLoad {
     const { sim } = this.#ctx;
     this.scenario = shiftedLoad(this.scenario, originNs);
     const { scenario } = this;
+    const firstNs = Math.max(scenario.startNs, scenario.firstAtNs ?? 0);
     if (this.#other !== null) this.#other.start(originNs);
-    else if (scenario.startNs < sim.horizonNs) sim.scheduleAt(scenario.startNs, this.#nextType);
+    else if (firstNs < sim.horizonNs) sim.scheduleAt(firstNs, this.#nextType);
   }
 
   #step(): void {

@@ -52,6 +52,7 @@ export interface KubernetesScenario {
   readonly hasNodesWithoutLoad?: boolean;
   /** How long the cluster has run before time 0; absent or 0: a cold start. */
   readonly uptimeNs?: number;
+  readonly addOnStorage?: AddOnStorage;
   readonly accumulation?: readonly AccumulationScenario[];
   /** The custom kinds that have a resource of their own. Absent if there are none. */
   readonly customKinds?: readonly CustomKind[];
@@ -465,6 +466,15 @@ export interface PodTemplateScenario {
   readonly refusal?: string;
 }
 
+/** What etcd's file holds for add-ons, but no list or cache has. */
+export interface AddOnStorage {
+  readonly crds: number;
+  /** The stored size of one CRD. */
+  readonly crdBytes: number;
+  /** Free pages beyond those of one compaction interval. */
+  readonly freeBytes: number;
+}
+
 /** A load that external clients put on the cluster during the run. */
 export type LoadScenario = {
   readonly name: string;
@@ -486,6 +496,8 @@ export type LoadScenario = {
   readonly isFixed?: boolean;
   /** A write of a workload that met an outage is sent again. */
   readonly retries?: boolean;
+  /** When a steady load acts first in the run; absent: at its start. */
+  readonly firstAtNs?: number;
 } & (
   | {
       /** Creates object sets: `kubectl apply`, a load test. */

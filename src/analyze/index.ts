@@ -231,6 +231,7 @@ export {
   headroomOf,
   SATURATED,
 } from './planning/headroom.ts';
+export { OS_GIB } from './planning/os-memory.ts';
 export {
   type CapacityVerdict,
   excessBacklog,
@@ -251,7 +252,13 @@ export {
   scaleLoad,
   workloadSettings,
 } from './planning/scale-load.ts';
-export { partsAhead, sizeAt, storeParts, uptimeSeconds } from './planning/store-contents.ts';
+export {
+  partsAhead,
+  sizeAt,
+  steadyWritesPerSecond,
+  storeParts,
+  uptimeSeconds,
+} from './planning/store-contents.ts';
 export type { StoreForecast, StoreLimit } from './planning/store-forecast.ts';
 export { FORECAST_SECONDS_MAX, forecastStore } from './planning/store-growth.ts';
 export { closedLoopRates, type StoreGrowth, storeGrowth } from './planning/store-of-run.ts';

@@ -9,6 +9,7 @@ export const CLUSTERS: Readonly<Record<Profile, string>> = {
   light: 'A production cluster with about 50 CRDs and no sidecars.',
   typical: 'A production cluster with 150 CRDs.',
   heavy: 'A production cluster with 400 CRDs and a service mesh.',
+  bare: 'A cluster with few pods and no add-ons.',
 };
 /** The size of a bundled cluster without --nodes. */
 export const CLUSTER_NODES = 100;

@@ -17,12 +17,12 @@ export const QUESTIONS_HELP = `
 Questions:
 ${QUESTIONS.map(([question, command]) => `  ${question.padEnd(28)} wavetank ${command}`).join('\n')}
 
-  light, typical and heavy are bundled clusters, and burst has empty nodes. A file of yours can
+  bare, light, typical and heavy are bundled clusters; burst has empty nodes. A file of yours can
   take their place: 'wavetank init' writes one, and 'wavetank import' builds one.
 
 Short names for -s ('wavetank list names' has their values):
   hosts sites instance cores memory disk rtt loss electionTimeout nodeRtt nodeLoss skew lose down
-  pods burst replicas rollout placement schedulerQps controllerQps
+  pods writes requests database burst replicas rollout placement schedulerQps controllerQps
   A component's own names work too: heartbeat-interval=200, kubeAPIQPS=5.
   'wavetank explain WORD' finds any other field or flag.
 `;

@@ -2,13 +2,14 @@
 
 import { groupsBy, NS_PER_S } from '../../engine/core/index.ts';
 import { type DistributionSpec, isRandom, mean, quantile } from '../../engine/dist/index.ts';
-import { clusterSize, hasCompaction } from '../analyze/index.ts';
+import { clusterSize, hasCompaction, steadyWritesPerSecond } from '../analyze/index.ts';
 import {
   ALL_NODES,
   type AskedSettings,
   AUTO_HORIZON_NS,
   type DiskScenario,
   type HostScenario,
+  hasProduction,
   instanceType,
   type LatencyStatistic,
   type Scenario,
@@ -31,6 +32,9 @@ function serverHosts({ kubernetes, etcd, hosts }: Scenario): HostScenario[] {
   return hosts.filter(({ name }) => servers.some(({ host }) => host === name));
 }
 
+/** AWS's T instances spend credits only in standard mode. T3 and later start in unlimited mode. */
+const UNLIMITED = ' in standard mode; unlimited mode is faster';
+
 function sizeText({ cores, memoryBytes, cpuSpeed, disks }: HostScenario): string {
   const size = `${counted(cores, 'vCPU')} and ${formatBytes(memoryBytes).replace(/\.0+ /, ' ')}`;
   const instance = disks.find(({ product }) => product?.instance)?.product?.instance ?? '';
@@ -38,7 +42,7 @@ function sizeText({ cores, memoryBytes, cpuSpeed, disks }: HostScenario): string
   if (type === null) return `of ${size}`;
   if (type.cores !== cores) return `of ${size}, with the disk limits of ${instance}`;
   const isAtBaseline = type.cpuBaseline < 1 && cpuSpeed === type.cpuBaseline;
-  const baseline = `, without CPU credits: ${formatShare(type.cpuBaseline)} of each vCPU`;
+  const baseline = `, without CPU credits: ${formatShare(type.cpuBaseline)} of each vCPU${instance.startsWith('t') ? UNLIMITED : ''}`;
   return `of type ${instance} (${size}${isAtBaseline ? baseline : ''})`;
 }
 
@@ -132,6 +136,13 @@ function sitesText(hosts: readonly HostScenario[]): string {
   return counts.length > 1 ? ` in ${counts.length} sites${shares}` : '';
 }
 
+/** A profile assumes its load, which decides most answers. */
+function writesText(scenario: Scenario): string {
+  const perSecond = hasProduction(scenario.kubernetes) && steadyWritesPerSecond(scenario);
+  if (!perSecond) return '';
+  return ` Steady load: about ${Number(perSecond.toPrecision(2))} writes/s.`;
+}
+
 function lengthText({ horizonNs, isHorizonAuto }: Scenario): string {
   if (!isHorizonAuto || horizonNs < AUTO_HORIZON_NS.max) return '';
   return ` The run ends at its limit of ${time(horizonNs)}; -s horizon=TIME changes that.`;
@@ -161,6 +172,7 @@ function partsOf(scenario: Scenario, asked: AskedSettings) {
     sites: sitesText(hosts),
     members: ` of ${counted(scenario.etcd.members.length, 'member')}`,
     compaction: isCompacted ? ' with a compaction' : '',
+    writes: writesText(scenario),
     disks: disksText(scenario, asked),
     links: roundTripText(scenario, asked),
     loss: lossText(scenario),
@@ -170,12 +182,24 @@ function partsOf(scenario: Scenario, asked: AskedSettings) {
 
 /** What the scenarios have in common. What a sweep or a search varies is left out. */
 export function clusterDescription(scenarios: readonly Scenario[], asked: AskedSettings): string {
-  const { nodes, pods, hosts, size, sites, members, compaction, disks, links, loss, length } =
-    sharedParts(scenarios, asked);
+  const {
+    nodes,
+    pods,
+    hosts,
+    size,
+    sites,
+    members,
+    compaction,
+    writes,
+    disks,
+    links,
+    loss,
+    length,
+  } = sharedParts(scenarios, asked);
   const servers = `${nodes && `${nodes}${pods}on `}${hosts || 'hosts'}${size}${sites}`;
   const [first, ...others] = scenarios.map((one) => askedTexts(one, asked));
   const own = first
     .filter((text) => others.every((texts) => texts.includes(text)))
     .map((text) => ` ${text}`);
-  return `${servers}, and an etcd${members}${compaction}.${disks}${links}${loss}${own.join('')}${length}`;
+  return `${servers}, and an etcd${members}${compaction}.${writes}${disks}${links}${loss}${own.join('')}${length}`;
 }

@@ -10,6 +10,7 @@ const KINDS_SHOWN = 3;
 
 /** The custom resources of `kubernetes.production`, whose names the user never wrote. */
 const PROFILE_KINDS: ReadonlyMap<string, string> = new Map([
+  ['production-report', 'reports'],
   ['production-endpoint', 'ciliumendpoints'],
   ['production-operator-customresource', "operators' custom resources"],
 ]);

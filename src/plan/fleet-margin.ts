@@ -4,7 +4,7 @@
  * A factor on memory, and extra cores, fitted to published clusters.
  * validation/fleet/compare.ts writes them, and validation/fleet/README.md has the evidence.
  */
-export const FLEET_MARGIN = { memory: 2.3, cores: 0.12, coresPer1000Nodes: 7.02 };
+export const FLEET_MARGIN = { memory: 2.1, cores: 0.12, coresPer1000Nodes: 6.79 };
 
 /**
  * All the CPU that one API server used in published load tests (validation/fleet/large.csv). The

@@ -101,6 +101,8 @@ export interface HostPlan
   readonly hostFit?: Fit;
   /** Another number of hosts that also fits, by the same demand. No run confirms it. */
   readonly alternative?: HostSize & { readonly instance?: string };
+  /** etcd's file, and the quota with the plan's settings. */
+  readonly database?: { readonly bytes: number; readonly quotaBytes: number };
   /** With one host down. */
   readonly use: HostUse;
   /** After a host crash; on a single host, after a restart of the API server. */
@@ -207,12 +209,12 @@ function planFor(
   const on =
     disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ??
     disks[disks.length - 1];
-  const quota = limits.find(({ kind }) => kind === 'etcd size')?.needed;
+  const quotaBytes =
+    limits.find(({ kind }) => kind === 'etcd size')?.needed ?? scenario.etcd.quotaBackendBytes;
   const disk = {
     fsyncP99Seconds: on.fsyncP99Seconds,
     ...ratesWithMargin(diskNeed(demand, on, scenario), scenario, headroom, least?.rates),
-    sizeGiB:
-      Math.ceil((DATABASE_COPIES * (quota ?? scenario.etcd.quotaBackendBytes)) / GIB) + WAL_GIB,
+    sizeGiB: Math.ceil((DATABASE_COPIES * quotaBytes) / GIB) + WAL_GIB,
   };
   const offers = offersOf(cloud, disk);
   const holding = (load: Load): Offer[] =>
@@ -242,6 +244,7 @@ function planFor(
       disk: diskShare(demand, named, scenario),
     },
     likely: found.likely,
+    database: { bytes: demand.databaseBytes, quotaBytes },
     recoverySeconds: found.recoverySeconds(cores),
     settings: limits.flatMap(({ remedy }) => remedy ?? []),
     needed,

@@ -4,12 +4,16 @@
  * also lack objects and traffic, so the margin is the wider one that covers published clusters.
  */
 import { type ClusterSize, type Headroom, importGaps } from '../analyze/index.ts';
-import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../scenario/index.ts';
+import {
+  COMPONENTS,
+  type ControlPlaneComponent,
+  ORDINARY_CPU_SPEED,
+  type Scenario,
+} from '../scenario/index.ts';
 import { FLEET_MARGIN, FLEET_NODES_MAX, LOAD_TEST_USE } from './fleet-margin.ts';
 
 export const GIB = 1024 * 1024 * 1024;
-/** Memory of the operating system and the kubelet. The models count neither. */
-export const OS_GIB = 1;
+export { OS_GIB } from '../analyze/index.ts';
 
 /** The largest ratio of real to simulated use. */
 export const MODEL_ERROR = {
@@ -77,6 +81,17 @@ export function marginOf(component: ControlPlaneComponent, scenario: Scenario, s
 }
 
 /**
+ * The extra cores were fitted to simulations at the reference speed, so they include what ordinary
+ * hosts are slower. Returns the part that `cores`, simulated at `cpuSpeed`, still lack.
+ */
+export function extraCoresLeft(margin: FleetMargin, cores: number, cpuSpeed = 1): number {
+  const speed = Math.min(1, cpuSpeed);
+  const atReference = cores * speed;
+  const included = atReference / Math.max(ORDINARY_CPU_SPEED, speed) - atReference;
+  return Math.max(0, margin.cores - MODEL_ERROR.cpu * included);
+}
+
+/**
  * The factor on stored bytes and watches, for etcd's quota and a provider's limits alike. Published
  * clusters say nothing on these, so only an import's gap widens it.
  */
@@ -104,12 +119,20 @@ export interface MarginSummary {
   readonly omittedCores?: number;
   /** The components that have the wide margin. */
   readonly unmeasured?: readonly ControlPlaneComponent[];
+  /** The API servers' hosts have the speed `ordinary`. */
+  readonly hasOrdinaryCpus?: boolean;
+  /** No state of the peak is the return from an outage of all of etcd, when all clients list. */
+  readonly omitsEtcdOutage?: boolean;
 }
 
 export function marginSummary(scenario: Scenario, size: Size): MarginSummary {
   const { memory, cores, isWide } = marginOf('kube-apiserver', scenario, size);
   const full = marginOf('kube-apiserver', scenario, { nodes: size.nodes, pods: Infinity });
+  const host = scenario.kubernetes?.apiServer.replicas[0].host;
+  const { cpuSpeed } = scenario.hosts.find(({ name }) => name === host) ?? {};
   return {
+    hasOrdinaryCpus: cpuSpeed === ORDINARY_CPU_SPEED,
+    omitsEtcdOutage: scenario.kubernetes !== null,
     isExtrapolated: isWide && size.nodes > FLEET_NODES_MAX[cores > 0 ? 'cpu' : 'memory'],
     omittedCores: full.cores - cores,
     margin: isWide ? { memory, cores } : undefined,

@@ -32,7 +32,7 @@ import {
 } from '../scenario/index.ts';
 import { countOf } from './demand/counts.ts';
 import { type ClusterDemand, type DemandCause, totalOf } from './demand/demand.ts';
-import { GIB, leastFactors, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
+import { extraCoresLeft, GIB, leastFactors, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
 import { relistBytes } from './relist-memory.ts';
 
 /** An API server should start within this time, a quarter of kubeadm's start-up probe. */
@@ -57,6 +57,8 @@ export interface HostLoad extends Load {
 export interface LikelyLoad {
   readonly low: Load;
   readonly high: Load;
+  /** The top of the range in steady state with one host down. The headroom is on top of it. */
+  readonly steadyHigh?: Load;
 }
 
 interface PlacedDemand {
@@ -165,7 +167,7 @@ function placeDemand(
       demand.nodes,
     ),
   );
-  const hosts = scenario.hosts.flatMap(({ name }) => {
+  const hosts = scenario.hosts.flatMap(({ name, cpuSpeed }) => {
     const withMargin = { cores: 0, bytes: OS_GIB * GIB };
     const found = { host: name, withMargin, cores: 0, bytes: 0, mappedBytes: 0 };
     for (const [i, { component, memory }] of causes.entries()) {
@@ -177,7 +179,8 @@ function placeDemand(
       const lists = component === 'kube-apiserver' ? restartBytes : 0;
       found.bytes += memory.total + lists;
       found.mappedBytes += mapped;
-      withMargin.cores += cores * CPU_ERROR + Math.max(margin.cores, restart * CPU_ERROR);
+      const extra = extraCoresLeft(margin, cores, cpuSpeed);
+      withMargin.cores += cores * CPU_ERROR + Math.max(extra, restart * CPU_ERROR);
       const heap = memory.total - mapped;
       withMargin.bytes +=
         Math.max(heap * margin.memory, (heap + lists) * MODEL_ERROR.memory) + mapped;
@@ -194,13 +197,18 @@ function busiest(...states: PlacedDemand[]): HostLoad {
   return { cores: Math.max(...hosts.map(({ cores }) => cores)), bytes, mappedBytes };
 }
 
-function likelyOf(least: Load, ...states: PlacedDemand[]): LikelyLoad {
-  const { cores, bytes } = busiest(...states);
+function mostWithMargin(...states: PlacedDemand[]): Load {
   const most = (of: keyof Load): number =>
     Math.max(...states.flatMap(({ hosts }) => hosts.map(({ withMargin }) => withMargin[of])));
+  return { cores: most('cores'), bytes: most('bytes') };
+}
+
+function likelyOf(least: Load, steady: PlacedDemand, ...states: PlacedDemand[]): LikelyLoad {
+  const { cores, bytes } = busiest(...states);
   return {
     low: { cores: cores * least.cores, bytes: bytes * least.bytes + OS_GIB * GIB },
-    high: { cores: most('cores'), bytes: most('bytes') },
+    high: mostWithMargin(...states),
+    steadyHigh: mostWithMargin(steady),
   };
 }
 
@@ -251,7 +259,7 @@ export function peakOf(
   }));
   const most = (of: keyof Load): number => Math.max(...hosts.map(({ needed }) => needed[of]));
   return {
-    likely: likelyOf(leastFactors(scenario, demand), restart, crash),
+    likely: likelyOf(leastFactors(scenario, demand), steady, restart, crash),
     causes: steady.causes,
     forecast: steady.forecast,
     steady: busiest(steady),

@@ -9,7 +9,13 @@ import {
   withoutFaultWindows,
 } from '../assess/index.ts';
 import { UserError } from '../host/user-error.ts';
-import { GROW_PATH, growthTo, hasProduction, type Scenario } from '../scenario/index.ts';
+import {
+  GROW_PATH,
+  growthTo,
+  hasProduction,
+  type Scenario,
+  writtenLoadIndex,
+} from '../scenario/index.ts';
 import type { PlannerOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
@@ -18,7 +24,7 @@ import { GIB } from './margin.ts';
 import { atProvider, providerFlags, providerOf } from './provider.ts';
 import type { ManagedProvider } from './providers/index.ts';
 
-export const PROFILES = ['light', 'typical', 'heavy'] as const;
+export const PROFILES = ['light', 'typical', 'heavy', 'bare'] as const;
 export type Profile = (typeof PROFILES)[number];
 
 export interface SizeOptions extends PlannerOptions {
@@ -140,9 +146,9 @@ export function scenarioOn(
 function followsNodes({ kubernetes }: Scenario): boolean {
   if (kubernetes === null || !hasProduction(kubernetes) || kubernetes.grow) return false;
   const { written, nodeGroups, load } = kubernetes;
-  const [objects, loads] = [written.objects, written.load].map((own) => Object(own).length ?? 0);
+  const objects = Object(written.objects).length ?? 0;
   const isLight = load
-    .slice(0, loads)
+    .filter(({ name }) => writtenLoadIndex(kubernetes, name) !== undefined)
     .every((one) => one.kind === 'churn' && one.podsPerSecond <= OWN_PODS_PER_SECOND_MAX);
   return objects === 0 && isLight && nodeGroups.length === 1 && nodeGroups[0].names.length === 0;
 }

@@ -98,7 +98,7 @@ function buildTimed(input: BuildInput, checker: Checker): Scenario {
     checkHost(`workload[${i}].host`, host, cluster.hostNames, checker);
   }
   const hosts = hostsOf(base, cluster, workload, checker);
-  const context = { members: cluster.etcd.members, horizonNs: times.horizonNs, seed: base.seed };
+  const context = { members: cluster.etcd.members, ...times, seed: base.seed };
   const kubernetes =
     base.kubernetes === undefined ? null : kubernetesOf(base.kubernetes, context, checker);
   const names = { etcd: cluster.etcd, hosts, kubernetes };

@@ -26,7 +26,7 @@ const NO_SETTINGS = anyOf(String.raw`
   \S*[dD]isks?.(use|fsyncKind|profileName|assumedStalls|burstCredits|defaultVolume)
   etcd.(members|learners|firstLeader|compactionAt|preload)
   kubernetes.(load|objects|crds|production|accumulation|calibration|readyzPoller|canaries)
-  kubernetes.retryLoads
+  kubernetes.(retryLoads|probeShare)
   kubernetes.(provider|grow|uptime|heartbeatCohort|initialPlacement|clusterAutoscaler.groups)
   kubernetes.controlPlane.(distribution|roll|topology|supervisor)
   kubernetes.kubeAPIServer.(loadBalancer|healthCheck|connectRetries|failOpen|podPath|nodePath)

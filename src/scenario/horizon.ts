@@ -1,4 +1,4 @@
-/** Estimates the length of a run with `horizon: auto`, from its bursts, faults and links. */
+/** Estimates the length of a run with `horizon: auto`, from bursts, faults, links and probes. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type FaultAction,
@@ -10,6 +10,7 @@ import {
   type Scenario,
 } from '../../spec/scenario/index.ts';
 import { podsOfSet, totalNodes } from './kubernetes/counts.ts';
+import { probeEndSeconds } from './kubernetes/pod-probe.ts';
 
 export const AUTO_HORIZON_NS = { min: 30 * NS_PER_S, max: 7200 * NS_PER_S } as const;
 
@@ -141,5 +142,6 @@ export function estimatedHorizonNs(scenario: Scenario): number {
   const all = [...ofFaults, ...ofLoads];
   const firstS = all.reduce((most, one) => (one.waits ? most : Math.max(most, one.endS)), 0);
   const lastS = all.reduce((sum, one) => (one.waits ? sum + one.endS : sum), firstS);
-  return withinAutoLimits(Math.max(lastS, linkSeconds(scenario)));
+  const ofProbes = (kubernetes?.load ?? []).flatMap((load) => probeEndSeconds(load) ?? []);
+  return withinAutoLimits(Math.max(lastS, linkSeconds(scenario), ...ofProbes));
 }

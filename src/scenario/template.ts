@@ -50,22 +50,25 @@ etcd:
 kubernetes:
   version: "1.35"
   # Each host runs an etcd member, an API server, a scheduler and a controller manager.
-  controlPlane: { replicas: 3, cores: 4, memory: 16Gi }
+  # \`ordinary\` is the median speed of real clusters. \`wavetank cpu-speed\` measures your hosts.
+  controlPlane: { replicas: 3, cores: 4, memory: 16Gi, cpuSpeed: ordinary }
   nodeGroups:
     - { name: worker, count: 20, cpu: 8, memory: 32Gi }
   # A typical production cluster, in proportion to the nodes: pods, DaemonSets, Services, Secrets,
   # ConfigMaps, CRDs, agents and churn. \`wavetank explain kubernetes.production\` lists the fields.
-  # Profiles: light (about 50 CRDs, no sidecars), typical (150 CRDs), heavy (400 CRDs, a mesh).
+  # Profiles: bare (no add-ons), light (50 CRDs), typical (150 CRDs), heavy (400 CRDs, a mesh).
   production: { profile: typical }
-  # More pods that are created and deleted, such as CI jobs.
+  # A probe starts a pod now and then, so that a small cluster has a start-up time.
+  probeShare: 10%
+  # More pods that are created and deleted, such as CI jobs. Give them a rate.
   load:
-    - { name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 10s } }
+    - { name: churn, churn: { pods: 0/s, replicas: 2, lifetime: 10s } }
 
 # The cluster is within its capacity while it stays healthy and these thresholds pass.
 slos: [healthy]
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: p99 < 1s }
-  - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
+  - { metric: wavetank_pod_startup_duration_seconds, expect: mean < 5s }
   # Failed, stuck and never created pods and requests count against this one.
   - { metric: wavetank_offered_work, expect: availability >= 99% }
 `;

@@ -183,7 +183,7 @@ test('a cluster that lacks only the margin fits with little headroom', async () 
   for (const flags of [
     '--nodes 1100 --provider gke',
     '--nodes 300 --provider gke --profile heavy',
-    '--nodes 9000 --provider aws',
+    '--nodes 8000 --provider aws',
   ]) {
     const report = join(folder, 'tight.html');
     const printed = await size(`${flags} --out report=${report}`);
@@ -339,7 +339,8 @@ test('capacity prints one cluster size, and then what happens beyond it', async 
 
 test('a rate limit has one utilization, which can be above 100 %', async () => {
   const hosts = '-s kubernetes.controlPlane.cores=16 -s kubernetes.controlPlane.memory=128Gi';
-  const printed = await capacity(`${hosts} --uncertainty 0 --details`);
+  const quota = '-s etcd.extraArgs.quota-backend-bytes=4294967296';
+  const printed = await capacity(`${hosts} ${quota} --uncertainty 0 --details`);
   const { bottlenecks, limits } = capacityOf(printed);
   const { demand, value } = limits!.find(({ kind }) => kind === 'qps')!;
   assertShape([value, demand], [20, above(30)]);

@@ -91,6 +91,7 @@ export const CLUSTER_CASES: Table = {
   ...under('kubernetes', {
     heartbeatCohort: '2; horizon=12s',
     canaries: 'true',
+    probeShare: '10%',
     retryLoads: `true; ${fault('kill: kube-apiserver/0')}; ${load('requests: {verb: get, resource: pods, rate: 20/s}')}`,
     'readyzPoller.period': `1s; ${POLLED}`,
     'readyzPoller.reconnects': `true; ${POLLED}; .period=500ms`,

@@ -47,6 +47,7 @@ export const OBJECT_SCENES: Table = {
   'kubernetes.accumulation':
     'kubernetes.uptime=1h; kubernetes.accumulation=[{name: runs, rate: 1/s}]',
   'kubernetes.production': `${LOAD}=[]; horizon=500ms; kubernetes.production={podsPerNode: 4, daemonSets: 1, crds: 2, agents: false}`,
+  'kubernetes.production.observed': `${LOAD}=[]; horizon=2s; kubernetes.production={podsPerNode: 4, daemonSets: 1, crds: 2, agents: false, operators: 2, observed: {nodes: 2, writes: 10/s}}`,
   'kubernetes.crds': 'kubernetes.crds=[{count: 2}]',
   [`${OBJECTS}.hard`]: QUOTA,
   [`${OBJECTS}.claims`]: CLAIMS,
@@ -68,6 +69,7 @@ export const OBJECT_CASES: Table = {
   ...under('kubernetes.production', {
     agents: 'true',
     operators: '1',
+    reports: '3',
     profile: 'heavy',
     podsPerNode: '12',
     daemonSets: '2',

@@ -18,7 +18,9 @@ const table = (name: string): MeasuredRow[] =>
   measuredRows(new URL(`../../validation/fleet/${name}.csv`, import.meta.url));
 
 function coveredShare(resource: string, planned: (row: MeasuredRow) => number): number {
-  const rows = table('current').filter((row) => row.resource === resource && row.kind === 'use');
+  // The margin for CPU also covers requests.
+  const counts = ({ kind }: MeasuredRow) => kind === 'use' || resource === 'cpu';
+  const rows = table('current').filter((row) => row.resource === resource && counts(row));
   assert.ok(rows.length >= 5);
   return rows.filter((row) => planned(row) >= Number(row.real)).length / rows.length;
 }

@@ -8,13 +8,16 @@ import { runFields } from '../support/reports.ts';
 const test = suite('uptime');
 const DATABASE = 'etcd_mvcc_db_total_size_in_bytes';
 
-/** Short periods let a cold start reach its steady state in 5 min. */
+/**
+ * Short periods let a cold start reach its steady state in 5 min. The free pages of a profile take
+ * days to grow, so a small observed database removes them.
+ */
 const PRODUCTION = `horizon: 30s
 etcd: { members: 1 }
 kubernetes:
   kubeAPIServer: { extraArgs: { etcd-compaction-interval: 1m, event-ttl: 2m } }
   nodeGroups: [{ count: 6 }]
-  production: { podLifetime: 5m, crds: 0 }
+  production: { podLifetime: 5m, crds: 0, observed: { nodes: 6, database: 1MiB } }
   load: [{ name: ci, churn: { pods: 1/s, replicas: 2, lifetime: 10s, arrivals: constant } }]`;
 const NODES = 'horizon: 2s\netcd: { members: 1 }\nkubernetes:\n  nodeGroups: [{ count: 10 }]';
 

@@ -54,8 +54,8 @@ function link(scenario: Scenario, from: string, to: string) {
   return pair && [quantile(pair.rtt, 0.5) / 1e6, pair.lossProbability];
 }
 
-test('there are at most 21, and every example is valid on any cluster', () => {
-  assert.ok(SHORT_NAMES.length <= 21);
+test('there are at most 24, and every example is valid on any cluster', () => {
+  assert.ok(SHORT_NAMES.length <= 24);
   for (const { name, examples, needsKubernetes } of SHORT_NAMES) {
     for (const value of examples.filter((one) => !one.endsWith('.txt'))) {
       const set = [`${name}=${value}`, ...(value.startsWith('site') ? ['sites=3'] : [])];

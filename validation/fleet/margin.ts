@@ -23,9 +23,6 @@ export interface Derived<Margin> {
 /** Clusters up to this size give the fixed part of the extra CPU. */
 const SMALL_NODES_MAX = 12;
 
-const measuredUse = (rows: readonly Row[], resource: string): Row[] =>
-  rows.filter((row) => row.resource === resource && row.kind === 'use');
-
 /** The smallest value, in steps of 1 / `steps`, that is enough for nine in ten rows. */
 function covering(rows: readonly Row[], steps: number, needed: (row: Row) => number): number {
   const values = rows.map(needed).sort((a, b) => a - b);
@@ -45,7 +42,7 @@ function leavingOneOut<Margin>(
 /** A factor on the simulated memory. */
 export function memoryMargin(rows: readonly Row[]): Derived<number> {
   const { margins, leftOut } = leavingOneOut(
-    measuredUse(rows, 'memory'),
+    rows.filter(({ resource, kind }) => resource === 'memory' && kind === 'use'),
     (others) => covering(others, 10, (row) => +row.real / +row.simulated),
     (row, factor) => factor * +row.simulated,
   );
@@ -62,7 +59,8 @@ export function cpuMargin(rows: readonly Row[], driver: Driver): Derived<CpuMarg
     return { cores, coresPer1000: covering(others, 100, rest) };
   };
   const { margins, leftOut } = leavingOneOut(
-    measuredUse(rows, 'cpu'),
+    // No production cluster above 7 nodes has a published use, so CPU requests stand in for it.
+    rows.filter(({ resource }) => resource === 'cpu'),
     fit,
     (row, { cores, coresPer1000 }) =>
       MODEL_ERROR.cpu * +row.simulated + cores + (coresPer1000 * +row[driver]) / 1000,

@@ -30,6 +30,8 @@ export interface Past {
   readonly writes: readonly PastWrite[];
   /** Keys that stay for the whole run. */
   readonly retained?: readonly { readonly count: number; readonly valueBytes: number }[];
+  /** Free pages that were too scattered for large values. They fill only what the quota leaves. */
+  readonly fragmentedBytes?: number;
   readonly uptimeNs: number;
   readonly ttlNs: number;
   /** 0 if no client compacts. */
@@ -87,7 +89,7 @@ function addExpiringKeys({ name, shared }: EtcdCluster, { writes, uptimeNs, ttlN
 
 /** Call it once, after the cluster has started. Returns the share of `retained` that it added. */
 export function addPastWrites(cluster: EtcdCluster, past: Past): number {
-  const { writes, uptimeNs, ttlNs, retained = [] } = past;
+  const { writes, uptimeNs, ttlNs, retained = [], fragmentedBytes = 0 } = past;
   const [keptNs, untilNextNs] = compactionOf(cluster.shared.scenario, past);
   const haveExpired = ttlNs > 0 && uptimeNs > ttlNs;
   const superseding = writes.filter(({ expires }) => haveExpired || !expires);
@@ -108,14 +110,16 @@ export function addPastWrites(cluster: EtcdCluster, past: Past): number {
     keys.addUnnamed(count, KEY_BYTES, objectFileBytes(valueBytes));
     liveBytes += count * objectFileBytes(valueBytes);
   }
+  const room = Math.max(0, NEARLY_FULL * quota - used - share * wanted);
+  const fragmented = Math.floor(Math.min(fragmentedBytes, room));
   const revisions = keys.revisions + peak.count;
   keys.addSuperseded(kept.count, kept.bytes);
   const log = totalOf(writes, uptimeNs, walEntryBytes);
   keys.unloggedBytes += liveBytes + peak.bytes;
   for (const { inCluster, backend, memory } of cluster.members) {
     if (!inCluster) continue;
-    backend.addUnlogged(liveBytes + peak.bytes);
-    backend.free(peak.bytes - kept.bytes);
+    backend.addUnlogged(liveBytes + peak.bytes + fragmented);
+    backend.free(peak.bytes - kept.bytes + fragmented);
     memory.past = { revisions, entries: log.count, entryBytes: log.bytes / Math.max(1, log.count) };
   }
   return share;

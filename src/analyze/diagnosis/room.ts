@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/index.ts';
 import { compactionIsThrottled } from '../notes/compaction-note.ts';
 import { UTILIZATION_HIGH } from '../notes/run-notes.ts';
 import { bottlenecksOf, type Headroom } from '../planning/headroom.ts';
+import { OS_BYTES } from '../planning/os-memory.ts';
 import type { PointSummary } from '../summary.ts';
 import type { Remedy } from './cause.ts';
 import { type LimitKind, remediesFor } from './limits.ts';
@@ -14,6 +15,8 @@ export interface Room extends Headroom {
   readonly remedy?: Remedy;
   /** The mean hides that a compaction reaches a limit of the disk. */
   readonly isFullInCompaction?: true;
+  /** The memory of a control-plane host includes that of its operating system, as in a plan. */
+  readonly includesOs?: true;
 }
 
 /** The limits that have a remedy ahead of a miss, by the kind of their headroom. */
@@ -61,14 +64,21 @@ function burstLimit({ schedulerLimit, scaleUp }: PointSummary): Headroom[] {
   return schedulerLimit === 'cycles' ? [{ kind: 'cpu', name: 'the scheduling loop', ...full }] : [];
 }
 
+function withOsMemory(room: Headroom, { kubernetes, hosts }: Scenario): Room {
+  const isServer = kubernetes?.apiServer.replicas.some(({ host }) => host === room.name);
+  const host = hosts.find(({ name }) => name === room.name);
+  if (room.kind !== 'memory' || !isServer || host === undefined) return room;
+  return { ...room, used: Math.min(1, room.used + OS_BYTES / host.memoryBytes), includesOs: true };
+}
+
 export function roomOf(
   summary: PointSummary,
   scenario: Scenario,
   runs: readonly RunResult[],
 ): Room | null {
-  const all: (Headroom & { readonly size?: number })[] = [
+  const all: (Room & { readonly size?: number })[] = [
     ...burstLimit(summary),
-    ...bottlenecksOf(summary, scenario),
+    ...bottlenecksOf(summary, scenario).map((one) => withOsMemory(one, scenario)),
     ...busyWorkers(runs),
   ];
   if (all.length === 0) return null;

@@ -119,9 +119,9 @@ export const LIMITATIONS = {
   cpu: {
     question: 'How much CPU per host, without an import?',
     section: 'published-clusters',
-    blind: 'typically 7.2 times too low; up to 13 times too low',
+    blind: '5.3 times too low, on one cluster',
     bias: 'optimistic',
-    measured: 'API servers, up to 250 nodes',
+    measured: 'API servers: use up to 57 nodes, requests up to 250',
     outside: 'order what `size` plans: its margin covered 5 of 6 clusters',
     cautions: {
       'no-margin':

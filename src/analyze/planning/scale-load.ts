@@ -1,7 +1,13 @@
 /** Scales a scenario's load by a factor. */
 
 import { kindsWith } from '../../../spec/objects/index.ts';
-import { type Scenario, scaledLoad, totalNodes, WITH_REPLICAS } from '../../scenario/index.ts';
+import {
+  type Scenario,
+  scaledLoad,
+  totalNodes,
+  WITH_REPLICAS,
+  writtenLoadIndex,
+} from '../../scenario/index.ts';
 
 /** Multiplies rates and client counts by `factor`. Objects that are created once are unchanged. */
 export function scaleLoad(scenario: Scenario, factor: number): Scenario {
@@ -45,12 +51,9 @@ export function workloadSettings({ kubernetes }: Scenario, factor: number): stri
   const count = (n: number): number => Math.max(1, Math.round(n * factor));
   const rate = (perSecond: number): string => `${Number((perSecond * factor).toPrecision(4))}/s`;
   // Count only the file's own entries. Those that `production` adds come after them.
-  const inFile = (list: 'objects' | 'load'): number => {
-    const written = kubernetes?.written[list];
-    return Array.isArray(written) ? written.length : 0;
-  };
+  const written = kubernetes?.written.objects;
   const objects = (kubernetes?.objects ?? [])
-    .slice(0, inFile('objects'))
+    .slice(0, Array.isArray(written) ? written.length : 0)
     .flatMap(({ kind, copies, replicas }, i) => {
       const path = `kubernetes.objects[${i}]`;
       if (!WITH_PODS.includes(kind)) return [];
@@ -58,9 +61,10 @@ export function workloadSettings({ kubernetes }: Scenario, factor: number): stri
       const scales = WITH_REPLICAS.includes(kind) && replicas > 0;
       return scales ? [`${path}.replicas=${count(replicas)}`] : [];
     });
-  const loads = (kubernetes?.load ?? []).slice(0, inFile('load')).flatMap((load, i) => {
-    const path = `kubernetes.load[${i}]`;
-    if (load.isFixed) return [];
+  const loads = (kubernetes?.load ?? []).flatMap((load) => {
+    const index = kubernetes ? writtenLoadIndex(kubernetes, load.name) : undefined;
+    if (index === undefined || load.isFixed) return [];
+    const path = `kubernetes.load[${index}]`;
     if (load.kind === 'churn') return [`${path}.churn.pods=${rate(load.podsPerSecond)}`];
     if (load.kind === 'rollouts') return [`${path}.rollouts.pods=${rate(load.podsPerSecond)}`];
     if (load.kind !== 'requests') return [];

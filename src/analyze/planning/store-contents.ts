@@ -44,6 +44,7 @@ export function plainBytes(
 }
 
 function listedParts(kubernetes: KubernetesScenario): StorePart[] {
+  const { crds = 0, crdBytes = 0 } = kubernetes.addOnStorage ?? {};
   const part = (resource: Stock['resource'], name: string, count: number, bytes: number) => ({
     ...plainBytes(kindOf(resource, name), count),
     resource,
@@ -51,6 +52,7 @@ function listedParts(kubernetes: KubernetesScenario): StorePart[] {
     fileBytes: objectFileBytes(bytes),
   });
   return [
+    part('customresourcedefinitions', '', crds, crdBytes),
     ...kubernetes.nodeGroups.map(({ count, objectBytes }) => part('nodes', '', count, objectBytes)),
     ...kubernetes.objects.flatMap((set) => {
       const { kind, name, copies, bytes, template } = set;
@@ -135,6 +137,20 @@ export function storeParts(scenario: Scenario, kubernetes: KubernetesScenario): 
     .map((part) => ({ ...part, initial: stockAt(part, Infinity), perSecond: 0 }));
   const other = plainBytes(OTHER, Math.max(0, preloaded - sizeAt(present, 0)));
   return [...listed, ...present, ...growing.filter((part) => !isPresent(part)), other];
+}
+
+/** The writes of heartbeats, agents and constant loads; undefined for etcd alone. */
+export function steadyWritesPerSecond({
+  kubernetes,
+  horizonNs,
+  warmupNs,
+}: Scenario): number | undefined {
+  if (kubernetes === null) return undefined;
+  const writes = steadyWrites(kubernetes, horizonNs, () => 0, warmupNs);
+  return writes.reduce(
+    (sum, { creates, updates, deletes }) => sum + creates + updates + deletes,
+    0,
+  );
 }
 
 /** The time for which the database must last. */

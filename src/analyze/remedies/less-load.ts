@@ -101,6 +101,7 @@ function slower({ horizonNs }: Scenario, load: Written, by: number): Change[] {
   const churn = ['churn', 'rollouts'].find((verb) => load[verb] !== undefined);
   if (churn !== undefined) {
     const from = valueOfUnit('rate', Object(load[churn]).pods);
+    if (from === 0) return [];
     const to = short(from / by);
     return [change(`the pod rate of "${name}"`, `${path}.${churn}.pods`, from, to, '/s')];
   }

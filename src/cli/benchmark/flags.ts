@@ -17,6 +17,7 @@ export function withBenchmarks(command: Command, defaultNodes?: number): Command
       'light',
       'typical',
       'heavy',
+      'bare',
     ]),
     new Option('--user-data <file>', 'kube-burner: variables that override the environment'),
     new Option('--allow-missing', 'kube-burner: a variable that is not set is no error'),

@@ -135,7 +135,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
         'with one host down, the time until the etcd quota is full, inconsistent timeouts, ' +
         'the faults with the most downtime, and the recovery from a stall and from a herd.',
     )
-    .argument('<file>', 'scenario, or the bundled cluster light, typical or heavy')
+    .argument('<file>', 'scenario, or the bundled cluster bare, light, typical or heavy')
     .option('--nodes <n>', 'number of nodes', integerBetween(1, NODES_MAX))
     .addOption(
       new Option(

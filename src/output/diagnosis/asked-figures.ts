@@ -17,6 +17,8 @@ export const POD_LIMITS: Readonly<Record<ScaleUpLimit, string>> = {
 };
 
 const RETRIES_FACTOR = 2;
+/** From this length on, an outage restarts leaders, which list again. That can fill a host. */
+const RELIST_OUTAGE_SECONDS = 10;
 /** A figure answers a sweep if its largest value is this many times its smallest. */
 const MOVES_FACTOR = 1.25;
 
@@ -59,13 +61,20 @@ export function failingBeyondOutage(point: PointSummary): ShownFigure | undefine
   return failing && failing.value > Math.max(1, RETRIES_FACTOR * outage) ? failing : undefined;
 }
 
+function memoryAfterOutage(point: PointSummary): CheckRow[] {
+  const memory = figureOf(point, 'apiserver_memory');
+  const isLong = (figureOf(point, 'outage')?.value ?? 0) >= RELIST_OUTAGE_SECONDS;
+  return memory && isLong ? [rowOf(memory, 'peak of the run')] : [];
+}
+
 /** The first rows of a run: what its users feel. */
 export function feltRows(point: PointSummary): CheckRow[] {
   const worst = point.runs.length > 1 ? `worst of ${point.runs.length} runs` : '';
-  return (point.figures ?? [])
+  const felt = (point.figures ?? [])
     .filter(isFelt)
     .filter(({ name }) => name !== 'calls_failing' || failingBeyondOutage(point))
     .map((figure) => rowOf(figure, figure.value > 0 ? worst : ''));
+  return [...felt, ...memoryAfterOutage(point)];
 }
 
 /** The figures of what a run exercises. Its other rows have etcd's clients and pod start-up. */

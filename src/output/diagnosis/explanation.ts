@@ -7,6 +7,7 @@ import {
   isHarmful,
   isMiss,
   leadingMiss,
+  OS_GIB,
   type PointSummary,
   QUEUE_MEAN_MIN,
   type ThresholdResult,
@@ -36,7 +37,8 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
   const { room, causes, verdict, trial } = diagnosisOf(point);
   const isWell = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
   if (room === null || !isWell || point.diagnosis?.conditions?.some(isHarmful)) return [];
-  const text = `${resourceText(room)}${place}.`;
+  const os = room.includesOs ? ` with ${OS_GIB} GiB for the OS` : '';
+  const text = `${resourceText(room)}${os}${place}.`;
   if (isBottleneck(room, point)) {
     // After reruns, the paragraphs of the trial have the remedy.
     const remedy =

@@ -10,6 +10,7 @@ const PROFILES: Readonly<Record<string, string>> = {
   typical: 'Some sidecars, 25 operators. About 150 CRDs and 5 DaemonSets. Pods live 2 h.',
   heavy:
     'A service mesh, GPU nodes or Crossplane. About 400 CRDs and 10 DaemonSets. Pods live 1 h.',
+  bare: 'No add-ons, operators or CRDs. 2 DaemonSets. Pods live a day.',
 };
 
 function numberField(id: string, name: string, ...more: readonly Child[]): Markup {

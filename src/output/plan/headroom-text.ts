@@ -18,6 +18,10 @@ import { runtimeAdvice, runtimeText } from './runtime-text.ts';
 /** Fewer cores rarely change a host size. */
 const OMITTED_CORES_MIN = 0.5;
 
+/** kubernetes/kubernetes#115206: 150 GB, against less than 16 GB otherwise. */
+const NO_ETCD_OUTAGE =
+  'no outage of all of etcd. After one, a real cluster needed 10x its usual memory.';
+
 function roomText(limit: ManagedLimit): string {
   const { name, demand, withMargin, value, isAdvice } = limit;
   const share = (amount: number): string => `${Math.round((100 * amount) / value)} %`;
@@ -74,7 +78,10 @@ export function roomLines({ verdict, fit, managed, plan }: SizeAnswer): string[]
 }
 
 type Assuming = Partial<
-  Pick<HostPlan, 'margin' | 'omittedCores' | 'isExtrapolated' | 'isRecoveryBound' | 'steady'>
+  Pick<
+    HostPlan,
+    'margin' | 'omittedCores' | 'isExtrapolated' | 'isRecoveryBound' | 'steady' | 'omitsEtcdOutage'
+  >
 >;
 
 /** What the hosts' figures have besides simulated use. */
@@ -93,13 +100,10 @@ function marginAssumptions({
       : [];
   if (margin === undefined) return recovery;
   const cpu = margin.cores > 0 ? ` and ${cores(margin.cores)} more vCPUs` : '';
-  return [
-    ...recovery,
-    `up to ${margin.memory}x the simulated memory${cpu}, as in published clusters.`,
-    isExtrapolated
-      ? `That is extrapolated: above ${FLEET_NODES_MAX.cpu} nodes, only load tests are published.`
-      : '',
-  ];
+  const source = isExtrapolated
+    ? `extrapolated beyond ${FLEET_NODES_MAX.cpu} real nodes`
+    : 'as in published clusters';
+  return [...recovery, `up to ${margin.memory}x the simulated memory${cpu}, ${source}.`];
 }
 
 /** `next` names the limit that a growing cluster reaches first. */
@@ -120,6 +124,7 @@ export function assumedPart(
     `The full margin has ${omittedCores.toFixed(1)} more vCPUs, and covers ${FLEET_COVERAGE.cpu.join(' of ')} published clusters left out in turn.`;
   return paragraphs('Assumed', [
     ...marginAssumptions(plan ?? {}),
+    plan?.omitsEtcdOutage ? NO_ETCD_OUTAGE : '',
     omittedCores < OMITTED_CORES_MIN ? '' : text,
   ]);
 }

@@ -18,7 +18,7 @@ import {
   MODEL_ERROR,
   type PlanLimit,
 } from '../../plan/index.ts';
-import { COMPONENTS } from '../../scenario/index.ts';
+import { COMPONENTS, ORDINARY_CPU_SPEED } from '../../scenario/index.ts';
 import {
   type AnswerNote,
   type Paragraphs,
@@ -137,11 +137,15 @@ export function recoveryLines(
   ];
 }
 
-type Margins = Pick<HostPlan, 'margin' | 'unmeasured' | 'isExtrapolated'>;
+type Margins = Pick<HostPlan, 'margin' | 'unmeasured' | 'isExtrapolated' | 'hasOrdinaryCpus'>;
 
 const LOAD_TEST =
   'For larger clusters, the extra cores are at most all that an API server used in a published ' +
   'load test of that size. Real API latency in those tests was above the simulated.';
+
+const ORDINARY_CPUS =
+  `The vCPUs have the speed ${ORDINARY_CPU_SPEED} of ordinary real hosts, and the extra cores do not count ` +
+  'that again. `wavetank cpu-speed` measures yours, for kubernetes.controlPlane.cpuSpeed.';
 
 /** What the margin includes, and why it is as wide as it is. */
 export function marginText({ unmeasured = [] }: Margins, headroom?: number): string {
@@ -159,7 +163,12 @@ export function tierMarginText({ hasGap }: ManagedPlan, headroom = 0): string {
     : `The margin is the error of the models and ${free}.`;
 }
 
-export function marginLines({ margin, isExtrapolated, unmeasured = [] }: Margins): string[] {
+export function marginLines({
+  margin,
+  isExtrapolated,
+  hasOrdinaryCpus,
+  unmeasured = [],
+}: Margins): string[] {
   const model = `Model error: CPU and latency ${MODEL_ERROR.cpu}x, memory ${MODEL_ERROR.memory}x.`;
   if (margin === undefined)
     return unmeasured.length === 0 ? [model] : [model, marginText({ unmeasured })];
@@ -167,6 +176,7 @@ export function marginLines({ margin, isExtrapolated, unmeasured = [] }: Margins
     `${model} API servers get ${margin.memory}x the memory and ${margin.cores.toFixed(1)} more cores.`,
     `With each published cluster left out in turn, the margin covers ${FLEET_COVERAGE.cpu.join(' of ')} on CPU and ${FLEET_COVERAGE.memory.join(' of ')} on memory.`,
     ...(isExtrapolated ? [LOAD_TEST] : []),
+    ...(hasOrdinaryCpus ? [ORDINARY_CPUS] : []),
     marginText({ unmeasured: unmeasured.length === 0 ? COMPONENTS : unmeasured }),
   ];
 }

@@ -2,11 +2,12 @@
 
 import { SUPPORTED_LIMITS } from '../../analyze/index.ts';
 import { GIB, type HostPlan, type HostSize, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
+import { ORDINARY_CPU_SPEED } from '../../scenario/index.ts';
 import {
   type Answer,
-  type Block,
   fitted,
   ledBy,
+  type Part,
   paragraphs,
   right,
   span,
@@ -18,6 +19,7 @@ import { clusterText, grouped } from '../cluster-lines.ts';
 import { conditionParagraphs, withConditionText } from '../diagnosis/condition-text.ts';
 import { survivalText } from '../drills/impact-text.ts';
 import { drillParagraphs, withOutages } from '../drills/plan-drills.ts';
+import { formatBytes } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
 import { adviceLines, assumedPart, roomLines, tightTexts } from './headroom-text.ts';
 import {
@@ -89,7 +91,9 @@ export function diskFigures({ order, disk }: HostPlan): string[] {
 }
 
 /** Simulated use, likely real use, use with margin and headroom, and what the hosts have. */
-export function hostsTable({ peak, likely, needed, fits }: HostPlan, size: HostSize): Table {
+export function hostsTable(plan: HostPlan, size: HostSize): Table {
+  const { peak, likely, needed, fits, hasOrdinaryCpus } = plan;
+  const steady = likely?.steadyHigh;
   const text = (value: number): string =>
     numberText(Number(value.toPrecision(value < 100 ? 2 : 3)));
   const cells = (of: 'cores' | 'bytes', unit: number): string[] => [
@@ -97,15 +101,21 @@ export function hostsTable({ peak, likely, needed, fits }: HostPlan, size: HostS
     ...(likely
       ? [`${text(likely.low[of] / unit)} to ${text(Math.max(likely.high[of], peak[of]) / unit)}`]
       : []),
+    ...(steady ? [`up to ${text(steady[of] / unit)}`] : []),
     text(needed[of] / unit),
   ];
   const rows = [
-    ['vCPUs', ...cells('cores', 1), `${size.cores}`],
+    [
+      `vCPUs${hasOrdinaryCpus ? ` (speed ${ORDINARY_CPU_SPEED})` : ''}`,
+      ...cells('cores', 1),
+      `${size.cores}`,
+    ],
     ['memory', ...[...cells('bytes', GIB), numberText(size.memoryGiB)].map((one) => `${one} GiB`)],
   ];
   const heads = [
     'simulated peak',
     ...(likely ? ['likely real peak'] : []),
+    ...(steady ? ['steady use'] : []),
     'with margin',
     fits ? 'host' : 'largest host',
   ];
@@ -117,7 +127,13 @@ function alternativeText(other: NonNullable<HostPlan['alternative']>): string {
   return `${hostsText(other)}${instance}, with --hosts ${other.hosts}`;
 }
 
-function hostParts({ plan, size, verdict }: SizeAnswer): Block[] {
+function databaseLines({ database }: HostPlan): string[] {
+  if (database === undefined) return [];
+  const [size, quota] = [database.bytes, database.quotaBytes].map((bytes) => formatBytes(bytes));
+  return [`etcd's database: ${size}, with a quota of ${quota}`];
+}
+
+function hostParts({ plan, size, verdict }: SizeAnswer): Part[] {
   if (plan === undefined) return [];
   const { order, settings = [], fits, alternative } = plan;
   const disk = diskFigures(plan).join(', ');
@@ -131,6 +147,10 @@ function hostParts({ plan, size, verdict }: SizeAnswer): Block[] {
       'Plan',
       ledBy('or', alternative && verdict !== 'bad' ? [alternativeText(alternative)] : []),
     ),
+    // A full screen leaves it to --details.
+    fitted((items) => [
+      paragraphs('Plan', verdict === 'bad' || items === 1 ? [] : databaseLines(plan)),
+    ]),
     paragraphs('Plan', ledBy('set', verdict === 'bad' ? [] : settings.map(settingText))),
     paragraphs(
       'Tried',

@@ -191,7 +191,9 @@ class Scaling {
     const [from, to] = this.#ofServer('memory', 'watches').map(({ count }) =>
       coldWriteShare(count / servers),
     );
-    const extra = (one.count * (to - from) * constants['cacher.coldWriteNs']) / NS_PER_S;
+    const host = scenario.kubernetes?.apiServer.replicas[0].host;
+    const { cpuSpeed = 1 } = scenario.hosts.find(({ name }) => name === host) ?? {};
+    const extra = (one.count * (to - from) * constants['cacher.coldWriteNs']) / cpuSpeed / NS_PER_S;
     return { ...one, amount: one.amount + Math.max(0, extra) };
   }
 

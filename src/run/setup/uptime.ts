@@ -87,8 +87,9 @@ export function addUptime(
   store: ObjectStore,
   servers: ApiServers,
 ): RunWarning[] {
-  const { uptimeNs = 0, apiServer, accumulation = [] } = kubernetes;
-  if (uptimeNs === 0 && accumulation.every(({ stored }) => stored === 0)) return [];
+  const { uptimeNs = 0, apiServer, accumulation = [], addOnStorage } = kubernetes;
+  const hasStock = addOnStorage !== undefined || accumulation.some(({ stored }) => stored > 0);
+  if (uptimeNs === 0 && !hasStock) return [];
   const writes = steadyWrites(kubernetes, scenario.horizonNs, meanSizes(store), scenario.warmupNs);
   const piles = stocksOf(
     kubernetes,
@@ -103,9 +104,12 @@ export function addUptime(
   fillWatchCaches(servers, writes, uptimeNs);
   for (const cluster of store.clusters) {
     const own = piles.filter(({ stock }) => store.resource(stock.resource).cluster === cluster);
+    const addOns = cluster === store.main ? addOnStorage : undefined;
+    const crds = addOns ? [{ count: addOns.crds, valueBytes: addOns.crdBytes }] : [];
     const share = addPastWrites(cluster, {
       // The Events of the load are among the writes, so that they expire.
-      retained: own.filter(({ stock }) => stock.retention?.list !== 'kubeAPIServer'),
+      retained: [...own.filter(({ stock }) => stock.retention?.list !== 'kubeAPIServer'), ...crds],
+      fragmentedBytes: addOns?.freeBytes,
       uptimeNs,
       ttlNs: apiServer.eventTtlNs,
       compactionIntervalNs: apiServer.etcdCompactionIntervalNs,

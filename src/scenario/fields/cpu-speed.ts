@@ -1,8 +1,12 @@
 /** Speed of one vCPU, relative to the machine on which the CPU costs were measured. */
 
-/** All but `reference` are assumed from the processor's generation. docs/models/machine.md. */
+/** A fit: idle real API servers use 1.7 times the reference's CPU time, and etcd 2.2 times. */
+export const ORDINARY_CPU_SPEED = 0.5;
+
+/** Those of processors are assumed from their generation. docs/models/machine.md. */
 export const CPU_SPEEDS: Readonly<Record<string, number>> = {
   reference: 1,
+  ordinary: ORDINARY_CPU_SPEED,
   'raspberry-pi-4': 0.3,
   'raspberry-pi-5': 0.7,
   'xeon-skylake': 1,

@@ -11,9 +11,10 @@ import { requestFields } from './kubernetes-requests.ts';
 
 const churnFields = {
   pods: field.rate({
-    description: 'Pods created per second. In steady state, the same number are deleted.',
+    description:
+      'Pods created per second. In steady state, the same number are deleted. 0/s is no load.',
     required: true,
-    min: '0.0001/s',
+    min: '0/s',
     example: '20/s',
   }),
   kind: field.choice(['Deployment', 'Job'], {

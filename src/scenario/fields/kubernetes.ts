@@ -721,6 +721,15 @@ export const kubernetesFields = {
     max: '1000',
     example: '1',
   }),
+  probeShare: field.ratio({
+    description:
+      'Starts a pod after the warm-up, and then periodically, so that a small cluster has a ' +
+      'start-up time. These probes add at most this share to the writes.',
+    defaultNote: 'no probes; 10% in a bundled cluster',
+    min: '0',
+    max: '1',
+    example: '10%',
+  }),
   canaries: field.boolean({
     description:
       'Adds three clients for each API server: a user and a pod that write once per second and ' +

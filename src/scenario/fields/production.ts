@@ -10,6 +10,7 @@ export const PRODUCTION_PROFILES = {
     podLifetime: '8h',
     crds: 50,
     operators: 8,
+    reports: 0,
     listsPerNode: '0.002/s',
     podSize: '5.5KB',
     nodeSize: '13KB',
@@ -28,17 +29,75 @@ export const PRODUCTION_PROFILES = {
     nodeSize: '50KB',
     workloadSize: '16KB',
   },
+  bare: {
+    podsPerNode: 5,
+    daemonSets: 2,
+    podLifetime: '24h',
+    crds: 0,
+    operators: 0,
+    agents: false,
+    reports: 0,
+    listsPerNode: '0.002/s',
+    podSize: '5.5KB',
+    nodeSize: '13KB',
+    workloadSize: '4.5KB',
+  },
 } as const;
+
+const observedFields = {
+  nodes: field.integer({
+    description: 'Nodes of the cluster that had these figures. With more nodes, the load grows.',
+    required: true,
+    min: '1',
+    example: '40',
+  }),
+  writes: field.rate({
+    description:
+      "Writes to etcd: the rate of etcd_server_proposals_applied_total. Scales the operators' " +
+      'writes and the pod churn.',
+    defaultNote: "the profile's",
+    min: '0.1/s',
+    max: '100000/s',
+    example: '60/s',
+  }),
+  requests: field.rate({
+    description:
+      'API requests of all servers: the rate of apiserver_request_total. Scales the reads of ' +
+      'operators and DaemonSets.',
+    defaultNote: "the profile's",
+    min: '0.1/s',
+    max: '100000/s',
+    example: '200/s',
+  }),
+  database: field.bytes({
+    description:
+      "Size of etcd's file: etcd_mvcc_db_total_size_in_bytes. Adds Helm releases with their free " +
+      'pages, or removes free pages.',
+    defaultNote: "the profile's",
+    min: '1MiB',
+    max: '100GiB',
+    example: '600MiB',
+  }),
+};
+
+const observedDescription = 'Figures of your cluster. The profile is scaled to match them.';
+
+const observedGroup: Group<typeof observedFields> = {
+  name: 'observed',
+  description: observedDescription,
+  fields: observedFields,
+};
 
 const productionFields = {
   enabled: field.boolean({
     description: 'Whether it is added; also written in its place: `production: true`.',
     default: 'true',
   }),
-  profile: field.choice(['light', 'typical', 'heavy'], {
+  profile: field.choice(['light', 'typical', 'heavy', 'bare'], {
     description:
       'Sets the defaults of the other fields. light: single-container pods, about 50 CRDs. ' +
-      'typical: some sidecars, about 150 CRDs. heavy: a service mesh or GPU nodes, about 400 CRDs.',
+      'typical: some sidecars, about 150 CRDs. heavy: a service mesh or GPU nodes, about 400 CRDs. ' +
+      'bare: few pods and no add-ons.',
     default: 'typical',
   }),
   podsPerNode: field.integer({
@@ -76,6 +135,13 @@ const productionFields = {
     default: '1',
     min: '0',
     max: '100',
+  }),
+  reports: field.integer({
+    description:
+      'Policy or vulnerability reports of 12.5KB for each Deployment. With `agents: false`, the default is 0.',
+    default: '2',
+    min: '0',
+    max: '1000',
   }),
   podSize: field.bytes({
     description: 'Stored size of a pod, with its managedFields.',
@@ -133,6 +199,7 @@ const productionFields = {
       'cert-manager. An entry of `kubernetes.agents` with the same name replaces one.',
     default: 'true',
   }),
+  observed: field.optionalGroup(() => observedGroup, { description: observedDescription }),
 };
 
 const description =

@@ -6,6 +6,7 @@ import type { AgentValue } from '../fields/kubernetes-agents.ts';
 import { clientOf, RETRY_NS_MIN } from './client.ts';
 import { resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';
+import { REPORTS_AGENT } from './production-facts.ts';
 import { requestsOf } from './requests.ts';
 
 /** client-go tools/leaderelection `JitterFactor`. */
@@ -24,8 +25,11 @@ export function agentsOf(
   const agents = values.map((value, i): AgentScenario => {
     const agent = agentOf(value, `kubernetes.agents[${i}]`, checker);
     if (value.crds === undefined) return agent;
-    if (value.crds === Infinity)
-      return { ...agent, crds: { count: installedCrds, otherAgents: [] } };
+    if (value.crds === Infinity) {
+      // Argo CD's default `resource.exclusions` have the policy reports.
+      const excluded = owners.filter((name) => value.preset === 'argocd' && name === REPORTS_AGENT);
+      return { ...agent, crds: { count: installedCrds, otherAgents: excluded } };
+    }
     const otherAgents = owners.filter((name) => name !== agent.name);
     return { ...agent, crds: { count: value.crds, otherAgents } };
   });

@@ -37,9 +37,10 @@ import { checkNames, checkTargets, withReferences } from './names.ts';
 import { nodeGroupOf } from './nodes.ts';
 import { OPERATOR_PRESETS } from './operator-presets.ts';
 import { checkBatchSets, operatorsOf, withOperatorWebhooks } from './operators.ts';
+import { withProbe, withProbePhases } from './pod-probe.ts';
 import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
-import { withProduction } from './production.ts';
+import { productionStorage, withProduction } from './production.ts';
 import { profilesOf } from './scheduler-profiles.ts';
 import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
@@ -63,6 +64,7 @@ export interface KubernetesContext {
   /** etcd members by name, in order. */
   readonly members: readonly { readonly name: string; readonly host: string }[];
   readonly horizonNs: number;
+  readonly warmupNs: number;
   readonly seed: string;
 }
 
@@ -73,7 +75,7 @@ export function kubernetesOf(
 ): KubernetesScenario {
   const path = 'kubernetes';
   const nodes = grownCounts(given.nodeGroups, given.grow ?? 1).reduce((sum, n) => sum + n, 0);
-  const value = withProduction(given, nodes, checker);
+  const value = withProbe(withProduction(given, nodes, checker), nodes, checker);
   const { distribution = 'kubeadm' } = value.controlPlane;
   const minor = minorVersion(value.version);
   checkVersion(value.version, checker);
@@ -87,7 +89,8 @@ export function kubernetesOf(
   const workers = totalNodes(workerGroups(nodeGroups));
   const load = loadsOf(value, workers, context.seed, checker);
   const operators = operatorsOf(value.operators, checker, priorities);
-  const written = value === given ? { ...given, production: undefined } : given;
+  const uptime = uptimeOf(value, checker);
+  const written = given.production?.enabled ? given : { ...given, production: undefined };
   const scenario: KubernetesScenario = {
     version: `1.${minor}`,
     etcdProbes: {
@@ -105,14 +108,15 @@ export function kubernetesOf(
       objectSetOf(set, `${path}.objects[${i}]`, checker, priorities),
     ),
     initialPlacement: value.initialPlacement,
-    load,
+    load: withProbePhases(load, context.warmupNs),
     agents: agentsOf(value.agents, installedCrdsOf(value.crds).crds?.count ?? 0, checker),
     ...(operators.length > 0 && { operators }),
     flagsWithoutEffect: [],
     written: writtenOf(written, checker.reader, load),
     ...(distribution === 'kubeadm' ? {} : { distribution }),
     ...(value.controlPlane.roll && { roll: value.controlPlane.roll }),
-    ...uptimeOf(value, checker),
+    ...uptime,
+    ...productionStorage(value, uptime.uptimeNs),
     ...(value.accumulation.length > 0 && { accumulation: accumulationOf(value, checker) }),
     ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
     ...readyzPollerOf(value),
@@ -129,10 +133,17 @@ export function kubernetesOf(
   const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
     ...cluster,
-    ...(value.retryLoads && { load: cluster.load.map((one) => ({ ...one, retries: true })) }),
+    load: runningLoads(cluster.load, value.retryLoads),
     nodeGroups: withImages(cluster).map((group) => autoscaled(group, cluster)),
     flagsWithoutEffect: parts.withoutEffect,
   };
+}
+
+/** A churn of 0/s is only a place for a setting. */
+function runningLoads(loads: readonly LoadScenario[], retries = false): LoadScenario[] {
+  return loads
+    .filter((load) => load.kind !== 'churn' || load.podsPerSecond > 0)
+    .map((load) => (retries ? { ...load, retries } : load));
 }
 
 function checkVersion(version: string, checker: Checker): void {

@@ -112,9 +112,9 @@ function withProductionProfile(value: KubernetesValue, checker: Checker): Kubern
   if (value.production?.enabled !== true) return value;
   const path = 'kubernetes.production';
   const profile = PRODUCTION_PROFILES[value.production.profile];
-  const operators = value.production.agents ? {} : { operators: 0 };
+  const addOns = value.production.agents ? {} : { operators: 0, reports: 0 };
   const production = withWritten(
-    readDefaults(productionGroup, { ...profile, ...operators }, path, checker),
+    readDefaults(productionGroup, { ...profile, ...addOns }, path, checker),
     value.production,
     ['profile', ...checker.keysAt(path)],
   );

@@ -4,39 +4,75 @@
  */
 import { LABEL_AGENT } from '../../../spec/objects/index.ts';
 import type { ProductionValue } from '../fields/production.ts';
+import { type ProfileScale, RECONCILE_S } from './production-facts.ts';
 
 const NAME = 'operators';
 /** Each operator has a namespace of this name, with a number. */
 const NAMESPACE = 'managed-operator';
-const STORED = { configs: 10, configSize: '20KB', customResources: 20 } as const;
+const STORED = { configs: 10, configBytes: 20_000, customResources: 20 } as const;
+/** Two operators share a chart. The size is the mean of validation/fleet/helm-releases.csv. */
+export const HELM = { operatorsPerChart: 2, revisions: 10, bytes: 259_000 } as const;
 const IDLE_WATCHES = 36;
 /** One operator in this many caches the cluster's workloads. */
 const PER_CACHE = 5;
 const CACHED = ['pods', 'deployments', 'services', 'configmaps', 'secrets'];
-/** Time between two reconciliations of an application. */
-const RECONCILE_S = 600;
 
 const own = (resource: string) => ({ resource, prefix: NAMESPACE });
 const STATUS = { verb: 'patch', subresource: 'status', ...own('customresources'), size: '300' };
 
-/** The calls of one operator, whatever the size of the cluster. */
-const FIXED_CALLS = [
-  { verb: 'update', resource: 'leases', size: '500', rate: '0.3/s' },
-  { verb: 'get', ...own('namespaces'), rate: '0.6/s' },
-  { verb: 'get', ...own('configmaps'), rate: '0.22/s' },
-  { verb: 'get', ...own('customresources'), rate: '0.14/s' },
-  { verb: 'list', ...own('configmaps'), scope: 'namespace', rate: '0.045/s' },
-  { verb: 'list', ...own('customresources'), scope: 'namespace', rate: '0.024/s' },
-  { ...STATUS, rate: '0.054/s' },
-  { verb: 'access-review', rate: '0.12/s' },
-  { verb: 'token-review', rate: '0.036/s' },
-  { verb: 'discovery', rate: '0.017/s' },
-  { verb: 'openapi-v3', rate: '0.008/s' },
-  { verb: 'openapi-v2', rate: '0.0001/s' },
+/** The calls per second of one operator, whatever the size of the cluster. */
+const WRITES = [
+  { verb: 'update', resource: 'leases', size: '500', rate: 0.3 },
+  { ...STATUS, rate: 0.054 },
+  { verb: 'create', resource: 'events', size: '700', rate: 0.034 },
+];
+const READS = [
+  { verb: 'get', ...own('namespaces'), rate: 0.6 },
+  { verb: 'get', ...own('configmaps'), rate: 0.22 },
+  { verb: 'get', ...own('customresources'), rate: 0.14 },
+  { verb: 'list', ...own('configmaps'), scope: 'namespace', rate: 0.045 },
+  { verb: 'list', ...own('customresources'), scope: 'namespace', rate: 0.024 },
+  { verb: 'access-review', rate: 0.12 },
+  { verb: 'token-review', rate: 0.036 },
+  { verb: 'discovery', rate: 0.017 },
+  { verb: 'openapi-v3', rate: 0.008 },
+  { verb: 'openapi-v2', rate: 0.0001 },
 ];
 
+const totalRate = (calls: readonly { rate: number }[]): number =>
+  calls.reduce((sum, { rate }) => sum + rate, 0);
+
+/** The calls per second of one operator, and its open watches. */
+export const OPERATOR_RATES = {
+  writes: totalRate(WRITES),
+  reads: totalRate(READS),
+  applies: STORED.customResources / RECONCILE_S,
+  watches: IDLE_WATCHES,
+} as const;
+
+function scaledCalls(calls: readonly { rate: number }[], factor: number): object[] {
+  return calls.map((call) => ({ ...call, rate: `${(factor * call.rate).toFixed(6)}/s` }));
+}
+
+function helmReleases(operators: number, more: number): number {
+  return Math.ceil(operators / HELM.operatorsPerChart) * HELM.revisions + more;
+}
+
+/** The size of the operators' objects, without those of applications. */
+export function operatorBytes(
+  { operators, customResourceSize }: ProductionValue,
+  moreReleases: number,
+): number {
+  const own = 2 * STORED.configs * STORED.configBytes + STORED.customResources * customResourceSize;
+  return operators * own + helmReleases(operators, moreReleases) * HELM.bytes;
+}
+
 /** `apps` is the number of Deployments. Each has one custom resource. */
-export function operatorObjects(production: ProductionValue, apps: number): object[] {
+export function operatorObjects(
+  production: ProductionValue,
+  apps: number,
+  scale: ProfileScale,
+): object[] {
   const { operators, customResourceSize } = production;
   if (operators === 0) return [];
   const set = (kind: string, copies: number, more: object) => ({
@@ -48,8 +84,12 @@ export function operatorObjects(production: ProductionValue, apps: number): obje
     ...more,
   });
   return [
-    set('Secret', operators * STORED.configs, { size: STORED.configSize }),
-    set('ConfigMap', operators * STORED.configs, { size: STORED.configSize }),
+    set('Secret', operators * STORED.configs, { size: STORED.configBytes }),
+    set('Secret', helmReleases(operators, scale.moreReleases), {
+      name: 'production-operator-helm-release',
+      size: HELM.bytes,
+    }),
+    set('ConfigMap', operators * STORED.configs, { size: STORED.configBytes }),
     set('CustomResource', operators * STORED.customResources + apps, {
       size: customResourceSize,
       labels: { [LABEL_AGENT]: NAME },
@@ -57,7 +97,11 @@ export function operatorObjects(production: ProductionValue, apps: number): obje
   ];
 }
 
-export function operatorAgents({ operators }: ProductionValue, apps: number): object[] {
+export function operatorAgents(
+  { operators }: ProductionValue,
+  apps: number,
+  scale: ProfileScale,
+): object[] {
   if (operators === 0) return [];
   const reconciled = (objects: number) =>
     `${Math.max(1e-6, objects / RECONCILE_S / operators).toFixed(6)}/s`;
@@ -68,7 +112,8 @@ export function operatorAgents({ operators }: ProductionValue, apps: number): ob
   ];
   const customResources = operators * STORED.customResources + apps;
   const calls = [
-    ...FIXED_CALLS,
+    ...scaledCalls(WRITES, scale.writeFactor),
+    ...scaledCalls(READS, scale.readFactor),
     { ...applied('customresources'), prefix: NAMESPACE, rate: reconciled(customResources) },
     ...(apps === 0 ? [] : ofApps),
   ];

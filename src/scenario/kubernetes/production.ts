@@ -4,13 +4,25 @@
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { LABEL_AGENT } from '../../../spec/objects/index.ts';
+import type { AddOnStorage } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import type { ProductionValue } from '../fields/production.ts';
 import { agentPreset, readDefaults } from './presets.ts';
+import {
+  CRD,
+  JOBS_NAME,
+  type ProfileScale,
+  READS_PER_DAEMON_POD,
+  REPLICAS,
+  REPORT_BYTES,
+  REPORTS_AGENT,
+  ROLLOUTS_NAME,
+} from './production-facts.ts';
 import { operatorAgents, operatorObjects } from './production-operators.ts';
+import { scaleOf } from './production-scale.ts';
+import { addOnStorageOf } from './production-storage.ts';
 
-const REPLICAS = 5;
 const DEPLOYMENTS_PER_NAMESPACE = 5;
 /** Secrets per Deployment, mounted or not, and as many ConfigMaps. */
 const CONFIGS_MIN = 2;
@@ -22,8 +34,6 @@ const COPIES_MAX = 10_000_000;
 const NAMESPACES_MAX = 100_000;
 const RATE_MAX = 100_000;
 const RATE_MIN = 0.0001;
-/** Means of 97 CRDs of popular projects. */
-const CRD = { versions: 137 / 97, schemaSize: '66KB', schemaFields: 416 } as const;
 const AGENTS = [
   'cilium',
   'coredns',
@@ -43,7 +53,7 @@ function podOf({ podSize }: ProductionValue): object {
 }
 
 function objectsOf(production: ProductionValue, nodes: number): object[] {
-  const { daemonSets, mounts, workloadSize: size } = production;
+  const { daemonSets, mounts, reports, workloadSize: size } = production;
   const deployments = deploymentCount(production, nodes);
   const namespaces = Math.min(NAMESPACES_MAX, Math.ceil(deployments / DEPLOYMENTS_PER_NAMESPACE));
   const each = (count: number, kind: string, name: string, more: object) => ({
@@ -62,6 +72,7 @@ function objectsOf(production: ProductionValue, nodes: number): object[] {
     each(1, 'ConfigMap', `app-config-${i}`, { size: production.configSize }),
   ]);
   const endpoint = { size: production.customResourceSize, labels: { [LABEL_AGENT]: 'cilium' } };
+  const report = { size: REPORT_BYTES, labels: { [LABEL_AGENT]: REPORTS_AGENT } };
   const apps = [
     each(1, 'Deployment', 'app', {
       replicas: REPLICAS,
@@ -73,6 +84,7 @@ function objectsOf(production: ProductionValue, nodes: number): object[] {
     ...configs.flat(),
     each(1, 'Secret', 'helm-release', { size: production.helmReleaseSize }),
     each(REPLICAS, 'CustomResource', 'endpoint', endpoint),
+    ...(reports === 0 ? [] : [each(reports, 'CustomResource', 'report', report)]),
   ];
   const daemons = { kind: 'DaemonSet', name: 'production-daemon', namespace: 'kube-system' };
   return [
@@ -85,10 +97,14 @@ function rateOf(perSecond: number): string {
   return `${Math.min(RATE_MAX, Math.max(RATE_MIN, perSecond)).toFixed(6)}/s`;
 }
 
-function loadOf(production: ProductionValue, nodes: number): object[] {
+function loadOf(
+  production: ProductionValue,
+  nodes: number,
+  { writeFactor }: ProfileScale,
+): object[] {
   if (deploymentCount(production, nodes) === 0) return [];
   const { podsPerNode, podLifetime, jobShare, listsPerNode } = production;
-  const pods = (nodes * podsPerNode) / (podLifetime / NS_PER_S);
+  const pods = (writeFactor * nodes * podsPerNode) / (podLifetime / NS_PER_S);
   const rollouts = { pods: rateOf(pods * (1 - jobShare)), only: 'production-app' };
   const template = { ...podOf(production), runsFor: JOB_RUNS_FOR };
   const churn = { ...JOB, pods: rateOf(pods * jobShare), template };
@@ -104,16 +120,45 @@ function loadOf(production: ProductionValue, nodes: number): object[] {
     },
   }));
   return [
-    ...(pods < RATE_MIN ? [] : [{ name: 'production-churn', rollouts }]),
-    ...(pods * jobShare < RATE_MIN ? [] : [{ name: 'production-jobs', churn }]),
+    ...(pods < RATE_MIN ? [] : [{ name: ROLLOUTS_NAME, rollouts }]),
+    ...(pods * jobShare < RATE_MIN ? [] : [{ name: JOBS_NAME, churn }]),
     ...lists,
   ];
 }
 
+/** One agent on each node sends the reads of all its DaemonSets. */
+function nodeAgents(
+  { agents, daemonSets }: ProductionValue,
+  { readFactor }: ProfileScale,
+): object[] {
+  if (!agents || daemonSets === 0) return [];
+  const calls = [
+    {
+      verb: 'get',
+      resource: 'nodes',
+      rate: rateOf(readFactor * daemonSets * READS_PER_DAEMON_POD),
+    },
+  ];
+  return [{ name: 'node-agents', kind: 'daemon', calls }];
+}
+
+function reportAgents({ reports }: ProductionValue): object[] {
+  const user = `system:serviceaccount:${REPORTS_AGENT}:${REPORTS_AGENT}`;
+  const agent = {
+    name: REPORTS_AGENT,
+    kind: 'deployment',
+    user,
+    lists: ['customresources'],
+    crds: 2,
+  };
+  return reports === 0 ? [] : [agent];
+}
+
 function crdsOf({ crds }: ProductionValue): object[] {
   const withTwo = Math.round(crds * CRD.versions) - crds;
+  const schema = { schemaSize: CRD.schemaBytes, schemaFields: CRD.schemaFields };
   return [crds - withTwo, withTwo]
-    .map((count, i) => ({ ...CRD, name: 'production', count, versions: i + 1 }))
+    .map((count, i) => ({ name: 'production', count, versions: i + 1, ...schema }))
     .filter(({ count }) => count > 0);
 }
 
@@ -125,10 +170,15 @@ export function withProduction(
   const { production } = value;
   if (production === undefined || !production.enabled) return value;
   const apps = Math.min(COPIES_MAX / 2, deploymentCount(production, nodes));
+  const scale = scaleOf(production);
   const contents = {
-    objects: [...objectsOf(production, nodes), ...operatorObjects(production, apps)],
-    agents: operatorAgents(production, apps),
-    load: loadOf(production, nodes),
+    objects: [...objectsOf(production, nodes), ...operatorObjects(production, apps, scale)],
+    agents: [
+      ...operatorAgents(production, apps, scale),
+      ...nodeAgents(production, scale),
+      ...reportAgents(production),
+    ],
+    load: loadOf(production, nodes, scale),
     crds: crdsOf(production),
   };
   const added = readDefaults(kubernetesGroup, contents, 'kubernetes.production', checker);
@@ -143,4 +193,13 @@ export function withProduction(
     crds: [...value.crds, ...added.crds],
     agents: [...value.agents, ...agents],
   };
+}
+
+/** A calibrated scenario has the real database already. */
+export function productionStorage(
+  { production, calibration }: KubernetesValue,
+  uptimeNs?: number,
+): { addOnStorage?: AddOnStorage } {
+  if (production?.enabled !== true || calibration !== undefined) return {};
+  return addOnStorageOf(production, scaleOf(production), uptimeNs);
 }

@@ -3,7 +3,11 @@
  * they would make an imported cluster's thousands of object sets seven times as long.
  */
 
-import type { LoadScenario, WrittenValue } from '../../../spec/scenario/index.ts';
+import type {
+  KubernetesScenario,
+  LoadScenario,
+  WrittenValue,
+} from '../../../spec/scenario/index.ts';
 import type { Group } from '../field.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import { nodeGroupGroup } from '../fields/kubernetes-nodes.ts';
@@ -66,4 +70,14 @@ function withoutDefaults(group: Group, given: Written, usual: Written): Written 
         : value;
   }
   return node;
+}
+
+/** The place of a load in the file; undefined for one that `production` or `grow` adds. */
+export function writtenLoadIndex(
+  { written }: KubernetesScenario,
+  name: string,
+): number | undefined {
+  const loads = Array.isArray(written.load) ? written.load : [];
+  const index = loads.findIndex((load) => load.name === name);
+  return index < 0 ? undefined : index;
 }

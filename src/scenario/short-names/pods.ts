@@ -1,6 +1,7 @@
 /** The short names for work on pods, and for the rate limits that pace it. */
 
 import { valueOfUnit } from '../../../spec/units/index.ts';
+import type { MapNode } from '../document.ts';
 import { BURST_NAME } from '../kubernetes/grow.ts';
 import {
   type Expansion,
@@ -78,12 +79,21 @@ function created(kind: string, counts: Expansion, { start }: ShortNameContext): 
   };
 }
 
-/** `kubernetes.grow` multiplies the nodes and the objects afterwards. */
-function expandPods(text: string, { tree }: ShortNameContext): Expansion {
+function writtenNodesIn(tree: MapNode): number {
   const groups = itemsAt(tree, 'kubernetes.nodeGroups');
   const nodes = groups.reduce((sum, group) => sum + Number(textAt(group, 'count')), 0);
   if (!(nodes > 0)) throw new ShortValueError('the cluster has no nodes');
-  const grownNodes = Math.round(nodes * Number(textAt(tree, 'kubernetes.grow') || 1));
+  return nodes;
+}
+
+/** The nodes after `kubernetes.grow`. */
+export function totalNodesIn(tree: MapNode): number {
+  return Math.round(writtenNodesIn(tree) * Number(textAt(tree, 'kubernetes.grow') || 1));
+}
+
+/** `kubernetes.grow` multiplies the nodes and the objects afterwards. */
+function expandPods(text: string, { tree }: ShortNameContext): Expansion {
+  const [nodes, grownNodes] = [writtenNodesIn(tree), totalNodesIn(tree)];
   const count = countOf(text.replace(PER_NODE, ''), 'pod', 'pods');
   const perNode = PER_NODE.test(text) ? count : Math.ceil(count / grownNodes);
   const production = nodeAt(tree, 'kubernetes.production');

@@ -3,6 +3,7 @@ import { DISK } from './disk.ts';
 import { DOWN, LOSE, SKEW } from './faults.ts';
 import { CORES, HOSTS, INSTANCE, MEMORY } from './hosts.ts';
 import { ELECTION_TIMEOUT, LOSS, NODE_LOSS, NODE_RTT, RTT, SITES } from './links.ts';
+import { DATABASE, REQUESTS, WRITES } from './observed.ts';
 import {
   BURST,
   CONTROLLER_QPS,
@@ -31,6 +32,9 @@ export const SHORT_NAMES: readonly ShortName[] = [
   LOSE,
   DOWN,
   PODS,
+  WRITES,
+  REQUESTS,
+  DATABASE,
   BURST,
   REPLICAS,
   ROLLOUT,

@@ -1,0 +1,87 @@
+/**
+ * `kubernetes.probeShare`: a pod whose start-up a run measures, in a cluster that
+ * replaces too few of its own. docs/models/add-ons.md has the rule.
+ */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { KubernetesScenario, LoadScenario } from '../../../spec/scenario/index.ts';
+import type { Checker } from '../checker.ts';
+import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
+import { readDefaults } from './presets.ts';
+import { JOBS_NAME, REPLICAS, ROLLOUTS_NAME } from './production-facts.ts';
+import { scaleOf } from './production-scale.ts';
+
+const PROBE_NAME = 'wavetank-probe';
+/** The requests are small, so that it fits on any node. */
+const POD = { cpu: '10m', memory: '32MiB', runsFor: 'forever' };
+
+/** The etcd writes until the pod of a Job runs. Its end and deletion take fewer. */
+const START_WRITES = 15;
+/** Lower bounds of the steady writes per second: Lease renewals, and operators' other writes. */
+const WRITES = { controlPlane: 1.2, node: 0.1, operator: 0.38 } as const;
+/** At this write rate, the shortest run has room for a probe. A busier cluster needs no more. */
+const WRITES_ENOUGH = 6;
+/** Without operators, the writes are Leases. In disk operations, one is this much of a probe's. */
+const LEASE_WEIGHT = 0.3;
+
+/** Half of it is about the longest run with `horizon: auto`. */
+const PERIOD_S_MAX = 14_000;
+
+/** A probe lives for one period. Over the first half, its start has its share of the writes. */
+function periodSeconds(probeShare: number, nodes: number, operators: number): number {
+  const leases = WRITES.controlPlane + WRITES.node * nodes;
+  const writes = operators === 0 ? LEASE_WEIGHT * leases : leases + WRITES.operator * operators;
+  const seconds = (2 * START_WRITES) / (probeShare * Math.min(WRITES_ENOUGH, writes));
+  return Math.min(PERIOD_S_MAX, Math.ceil(seconds));
+}
+
+export function withProbe(
+  value: KubernetesValue,
+  nodes: number,
+  checker: Checker,
+): KubernetesValue {
+  const { probeShare = 0, production } = value;
+  if (probeShare === 0 || nodes === 0) return value;
+  const profile = production?.enabled ? production : undefined;
+  const operators = profile ? profile.operators * scaleOf(profile).writeFactor : 0;
+  const seconds = periodSeconds(probeShare, nodes, operators);
+  const churn = {
+    kind: 'Job',
+    replicas: 1,
+    namespaces: 1,
+    pods: `${(1 / seconds).toFixed(9)}/s`,
+    lifetime: `${seconds}s`,
+    template: { ...POD, ...(profile && { size: profile.podSize }) },
+  };
+  const contents = { load: [{ name: PROBE_NAME, fixed: true, churn }] };
+  const { load } = readDefaults(kubernetesGroup, contents, 'kubernetes.probeShare', checker);
+  return { ...value, load: [...value.load, ...load] };
+}
+
+/**
+ * The first probe starts with the measured time. The profile's own rollouts and Jobs then need not
+ * start at once, which would give a small cluster the work of an hour in one short run. They start
+ * after half a period, so that any run has their mean number, rounded.
+ */
+export function withProbePhases(
+  loads: readonly LoadScenario[],
+  warmupNs: number,
+): readonly LoadScenario[] {
+  if (!loads.some(({ name }) => name === PROBE_NAME)) return loads;
+  return loads.map((load) => {
+    if (load.kind !== 'churn' && load.kind !== 'rollouts') return load;
+    if (load.name === PROBE_NAME) return { ...load, firstAtNs: warmupNs, retries: true };
+    if (load.name !== ROLLOUTS_NAME && load.name !== JOBS_NAME) return load;
+    const pods = load.kind === 'churn' ? load.replicas : REPLICAS;
+    return { ...load, firstAtNs: Math.round((pods / load.podsPerSecond / 2) * NS_PER_S) };
+  });
+}
+
+export function hasProbe(kubernetes: KubernetesScenario | null): boolean {
+  return kubernetes?.load.some(({ name }) => name === PROBE_NAME) ?? false;
+}
+
+/** The time by which the first probe is within its share; undefined for any other load. */
+export function probeEndSeconds(load: LoadScenario): number | undefined {
+  if (load.name !== PROBE_NAME || load.kind !== 'churn') return undefined;
+  return ((load.firstAtNs ?? 0) + load.lifetimeNs / 2) / NS_PER_S;
+}

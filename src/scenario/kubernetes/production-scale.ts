@@ -1,0 +1,177 @@
+/**
+ * Scales a profile to the figures of `production.observed`. The profile's own figures are estimated
+ * from its fields, with the writes and sizes of the simulated components.
+ * tests/run/profiles.test.ts compares the result with runs.
+ */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { FieldNote } from '../../../spec/scenario/index.ts';
+import type { ProductionValue } from '../fields/production.ts';
+import {
+  type ProfileScale,
+  READS_PER_DAEMON_POD,
+  RECONCILE_S,
+  REPLICAS,
+  REPORT_BYTES,
+} from './production-facts.ts';
+import { HELM, OPERATOR_RATES } from './production-operators.ts';
+import { addOnBytes, FREE_PER_STORED_BYTE } from './production-storage.ts';
+
+/** A factor of 0 would remove a load, and with it the settings that name it. */
+const FACTOR_MIN = 0.01;
+/** Per second: leader Leases, the agent presets and the probe; a node's Lease and status. */
+const FIXED_WRITES = { cluster: 2.3, node: 0.1033 } as const;
+/** With its workload, Events and endpoints. */
+const WRITES_PER_POD = { rollout: 37.5, job: 22.3 } as const;
+/** Health checks of three hosts and reads of leader Leases, per second; the reads for a pod. */
+const FIXED_READS = { cluster: 6.7, podStart: 8 } as const;
+/** A run sees each watch opened again about this rarely. */
+const WATCH_SECONDS = 900;
+/** Pages are not full. The file also holds ten minutes of revisions, of a mean size. */
+const FILE = { perObjectByte: 1.4, revisionSeconds: 600, revisionBytes: 3000 } as const;
+
+/** What no factor changes, and what a factor multiplies. */
+interface Parts {
+  readonly fixed: number;
+  readonly scaled: number;
+}
+
+const totalOf = ({ fixed, scaled }: Parts, factor: number): number => fixed + factor * scaled;
+
+function factorFor(wanted: number | undefined, { fixed, scaled }: Parts): number {
+  return wanted === undefined ? 1 : Math.max(FACTOR_MIN, (wanted - fixed) / scaled);
+}
+
+function podsPerSecond({ podsPerNode, podLifetime }: ProductionValue, nodes: number): number {
+  return (nodes * podsPerNode * NS_PER_S) / podLifetime;
+}
+
+function writesOf(production: ProductionValue, nodes: number): Parts {
+  const { operators, jobShare, podsPerNode } = production;
+  const perPod = jobShare * WRITES_PER_POD.job + (1 - jobShare) * WRITES_PER_POD.rollout;
+  const statuses = (nodes * podsPerNode) / REPLICAS / RECONCILE_S;
+  return {
+    fixed: FIXED_WRITES.cluster + FIXED_WRITES.node * nodes + statuses,
+    scaled: operators * OPERATOR_RATES.writes + perPod * podsPerSecond(production, nodes),
+  };
+}
+
+function requestsOf(production: ProductionValue, nodes: number, writeFactor: number): Parts {
+  const { operators, podsPerNode, mounts, crds, daemonSets, listsPerNode, agents } = production;
+  const watches =
+    crds + OPERATOR_RATES.watches * operators + nodes * podsPerNode * (1 + 2 * mounts);
+  const applies =
+    OPERATOR_RATES.applies * operators + (2 * nodes * podsPerNode) / REPLICAS / RECONCILE_S;
+  const ofPods = FIXED_READS.podStart * writeFactor * podsPerSecond(production, nodes);
+  const writes = totalOf(writesOf(production, nodes), writeFactor);
+  return {
+    fixed:
+      writes +
+      FIXED_READS.cluster +
+      ofPods +
+      applies +
+      nodes * listsPerNode +
+      watches / WATCH_SECONDS,
+    scaled:
+      operators * OPERATOR_RATES.reads + (agents ? nodes * daemonSets * READS_PER_DAEMON_POD : 0),
+  };
+}
+
+function fileBytesOf(production: ProductionValue, nodes: number, writeFactor: number): number {
+  const { podsPerNode, podSize, customResourceSize, workloadSize, configSize } = production;
+  // A Deployment has its own ReplicaSet and five old ones.
+  const ofApp =
+    7 * workloadSize +
+    2 * Math.max(2, production.mounts) * configSize +
+    production.helmReleaseSize +
+    production.reports * REPORT_BYTES +
+    customResourceSize +
+    REPLICAS * (podSize + customResourceSize);
+  const ofNode =
+    production.nodeSize + production.daemonSets * podSize + (podsPerNode / REPLICAS) * ofApp;
+  const writes = totalOf(writesOf(production, nodes), writeFactor);
+  return (
+    (1 + FREE_PER_STORED_BYTE) * addOnBytes(production, 0) +
+    FILE.perObjectByte * nodes * ofNode +
+    writes * FILE.revisionSeconds * FILE.revisionBytes
+  );
+}
+
+/** The figures of the profile with a scale, at the observed node count. */
+export interface ScaledProfile extends ProfileScale {
+  readonly writesPerSecond: number;
+  readonly requestsPerSecond: number;
+  readonly fileBytes: number;
+}
+
+export function scaleOf(production: ProductionValue): ScaledProfile {
+  const { observed } = production;
+  const {
+    nodes = 0,
+    writes,
+    requests,
+    database,
+  } = production.operators > 0 && observed ? observed : {};
+  const ofWrites = writesOf(production, nodes);
+  const writeFactor = factorFor(writes, ofWrites);
+  const ofRequests = requestsOf(production, nodes, writeFactor);
+  const readFactor = factorFor(requests, ofRequests);
+  const ownBytes = fileBytesOf(production, nodes, writeFactor);
+  const missingBytes = (database ?? ownBytes) - ownBytes;
+  const releaseBytes = (1 + FREE_PER_STORED_BYTE) * HELM.bytes;
+  const moreReleases = Math.max(0, Math.round(missingBytes / releaseBytes));
+  const freeBytes = FREE_PER_STORED_BYTE * addOnBytes(production, 0);
+  const fewerFreeBytes = Math.round(Math.min(freeBytes, Math.max(0, -missingBytes)));
+  return {
+    writeFactor,
+    readFactor,
+    moreReleases,
+    fewerFreeBytes,
+    writesPerSecond: totalOf(ofWrites, writeFactor),
+    requestsPerSecond: totalOf(ofRequests, readFactor),
+    fileBytes: ownBytes + moreReleases * releaseBytes - fewerFreeBytes,
+  };
+}
+
+const MIB = 1024 * 1024;
+const rounded = (value: number): number => Number(value.toPrecision(value < 100 ? 2 : 3));
+
+/** A figure is out of reach if the scaled profile stays this much above it. */
+const EXCESS_MIN = 1.05;
+
+function shortfallText(reached: number, wanted: number, unit: string): string {
+  return reached > EXCESS_MIN * wanted
+    ? ` (which still leaves about ${rounded(reached)}${unit})`
+    : '';
+}
+
+function changeTexts({ observed }: ProductionValue, scale: ScaledProfile): string[] {
+  const { writes, requests, database } = observed ?? {};
+  const texts: string[] = [];
+  if (writes !== undefined) {
+    const left = shortfallText(scale.writesPerSecond, writes, ' writes/s');
+    texts.push(`${rounded(scale.writeFactor)}x its operators' writes and pod churn${left}`);
+  }
+  if (requests !== undefined) {
+    const left = shortfallText(scale.requestsPerSecond, requests, ' requests/s');
+    texts.push(`${rounded(scale.readFactor)}x its reads of operators and DaemonSets${left}`);
+  }
+  if (database !== undefined) {
+    const left = shortfallText(scale.fileBytes / MIB, database / MIB, ' MiB');
+    const fewer = `${rounded(scale.fewerFreeBytes / MIB)} MiB less of free pages${left}`;
+    const more = `${scale.moreReleases} more Helm releases with their free pages`;
+    texts.push(scale.fewerFreeBytes > 0 ? fewer : more);
+  }
+  return texts;
+}
+
+/** Says what was scaled for each figure, and where the profile cannot go low enough. */
+export function scaleNotes(production: ProductionValue | undefined): FieldNote[] {
+  if (production?.enabled !== true || production.observed === undefined) return [];
+  const path = 'kubernetes.production.observed';
+  if (production.operators === 0)
+    return [{ path, kind: 'without-effect', text: 'a profile with operators, such as light' }];
+  const texts = changeTexts(production, scaleOf(production));
+  if (texts.length === 0)
+    return [{ path, kind: 'without-effect', text: 'writes, requests or database' }];
+  return [{ path, kind: 'approximated', text: `the profile has ${texts.join('; ')}` }];
+}
