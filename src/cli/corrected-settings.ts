@@ -69,7 +69,7 @@ class ReadingSearch {
   }
 }
 
-/** A sweep without an axis is not read at all, so its settings are then checked as those of a run. */
+/** A sweep without an axis is not read at all, so its settings are checked as a run's. */
 export function sweepCheck(asSweep: SettingsCheck, asRun: SettingsCheck): SettingsCheck {
   return (set) => {
     const result = asSweep(set);

@@ -1,4 +1,5 @@
 /** Finds the fields of a file that have no effect in their scenario, or that are approximated. */
+
 import type { FieldNote, Scenario } from '../../spec/scenario/index.ts';
 import { separatorWarnings } from '../../spec/units/index.ts';
 import { acceptedAnyway } from './api-rules/object-sets.ts';
@@ -7,6 +8,7 @@ import type { DistributionValue } from './field.ts';
 import { etcdFields } from './fields/etcd.ts';
 import { controlPlaneFields } from './fields/kubernetes.ts';
 import type { BaseValue } from './fields/scenario.ts';
+import { probeNotes } from './kubernetes/pod-probe.ts';
 import { scaleNotes } from './kubernetes/production-scale.ts';
 import { pingCautions } from './ping.ts';
 import type { Reader } from './read.ts';
@@ -56,7 +58,7 @@ export function withFieldNotes(
   if (reader.options.problems.any) return scenario;
   const fieldNotes: FieldNote[] = scenario.kubernetes ? acceptedAnyway(scenario.kubernetes) : [];
   fieldNotes.push(...reader.notes, ...memberNotes(root, base), ...fsyncNotes(root));
-  fieldNotes.push(...scaleNotes(base.kubernetes?.production));
+  fieldNotes.push(...scaleNotes(base.kubernetes?.production), ...probeNotes(scenario));
   walkWritten(root, base, ({ field, value, own, path, node }) => {
     const isCount = node.kind === 'scalar' && (field.type === 'integer' || field.type === 'rate');
     for (const text of isCount ? separatorWarnings(node.text) : [])

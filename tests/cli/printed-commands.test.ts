@@ -12,6 +12,7 @@ shareRuns(test);
 const folder = temporaryFolder();
 const before = process.cwd();
 
+const PROGRAM = 'npx wavetank';
 /** Every file name needs quotes. */
 const STORE = "it's #1.yaml";
 const CLUSTER = 'my $cluster.yaml';
@@ -39,15 +40,15 @@ test.after(() => {
 });
 
 function wordsOf(command: string): string[] {
-  const script = command.replace('npx wavetank', "printf '%s\\0'");
+  const script = command.replace(PROGRAM, "printf '%s\\0'");
   return execFileSync('sh', ['-c', script], { encoding: 'utf8' }).split('\0').slice(0, -1);
 }
 
 /** The commands in a text, or in the strings of a JSON document. */
 function commandsIn(text: string): string[] {
-  if (!text.startsWith('{')) return text.match(/npx wavetank .*/g) ?? [];
-  const strings = text.match(/"npx wavetank (?:[^"\\]|\\.)*"/g) ?? [];
-  return strings.map((one) => JSON.parse(one));
+  if (!text.startsWith('{')) return text.match(new RegExp(`${PROGRAM} .*`, 'g')) ?? [];
+  const strings = text.match(/"(?:[^"\\]|\\.)*"/g) ?? [];
+  return strings.map((one) => JSON.parse(one)).filter((one) => one.startsWith(PROGRAM));
 }
 
 interface Row {
@@ -118,7 +119,7 @@ const ROWS: readonly Row[] = [
 for (const { kind, typed, keeps = [], command = '', isOnlyRead } of ROWS) {
   test(`runs ${kind}`, async () => {
     const { out, err } = await call(typed);
-    const printed = commandsIn(out || err).find((one) => one.startsWith(`npx wavetank ${command}`));
+    const printed = commandsIn(out || err).find((one) => one.startsWith(`${PROGRAM} ${command}`));
     assert.ok(printed, out + err);
     const words = wordsOf(printed);
     for (const word of keeps) assert.ok(words.includes(word), `${printed} lacks ${word}`);

@@ -131,6 +131,12 @@ test('the disk of one member is an exception to `disk`, in any order', () => {
   }
 });
 
+test('a run that a rare probe lengthens says that it dilutes its compaction', () => {
+  const set = ['kubernetes.probeShare=10%', 'etcd.compactionAt=auto'];
+  assertShape(read(CLUSTER, ...set).fieldNotes, [{ path: 'horizon' }]);
+  assert.equal(read(CLUSTER, ...set, 'horizon=30s').fieldNotes, undefined);
+});
+
 test('a second `disk` changes the first', () => {
   const [{ fsync, iops }] = etcdDisks(read(CLUSTER, 'disk=P10', 'disk=20ms'));
   assert.deepEqual([quantile(fsync, 0.5), iops], [20e6, 500]);

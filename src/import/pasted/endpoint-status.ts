@@ -25,7 +25,7 @@ const FAILED = /Failed to get the status of endpoint (\S+)/;
 /** talosctl lists each node that it could not ask. */
 const ERROR_COUNT = /^\W*\d+ errors? occurred:\s*$/;
 const FAILED_NODE = /^\W*([\w.:-]+): rpc error: /;
-/** Beyond it, a leader can no longer send its log, and sends a snapshot (DefaultSnapshotCatchUpEntries). */
+/** Beyond it, a leader may have to send a snapshot (DefaultSnapshotCatchUpEntries). */
 const LAG_ENTRIES_MAX = 5000;
 const JSON_RECORD = /"Status"\s*:\s*\{(?:[^{}]|\{[^{}]*\})*/g;
 const FIELD = /^\s*"(\w+)" : (?:\d+|true|false|"[^"]*"|\[.*\])\s*$/;

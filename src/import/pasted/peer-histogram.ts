@@ -26,7 +26,7 @@ interface Series {
   count?: number;
 }
 
-/** Whether the text has this histogram, and besides it at most the buckets of one that is cut off. */
+/** Whether the text has this histogram, and at most the start of another. */
 export function isOnlyPeerHistogram(text: string): boolean {
   if (!SAMPLE.test(text)) return false;
   return text

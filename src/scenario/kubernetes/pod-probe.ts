@@ -3,7 +3,12 @@
  * replaces too few of its own. docs/models/add-ons.md has the rule.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { KubernetesScenario, LoadScenario } from '../../../spec/scenario/index.ts';
+import type {
+  FieldNote,
+  KubernetesScenario,
+  LoadScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import { readDefaults } from './presets.ts';
@@ -84,4 +89,20 @@ export function hasProbe(kubernetes: KubernetesScenario | null): boolean {
 export function probeEndSeconds(load: LoadScenario): number | undefined {
   if (load.name !== PROBE_NAME || load.kind !== 'churn') return undefined;
   return ((load.firstAtNs ?? 0) + load.lifetimeNs / 2) / NS_PER_S;
+}
+
+/** Twice the usual run, whose percentiles a compaction decides. */
+const UNDILUTED_SECONDS_MAX = 60;
+
+/** A run that lasts for a rare probe has its compaction in a small part of its calls. */
+export function probeNotes({ kubernetes, etcd, horizonNs }: Scenario): FieldNote[] {
+  const [probeSeconds = 0] = (kubernetes?.load ?? []).flatMap(
+    (load) => probeEndSeconds(load) ?? [],
+  );
+  const isLong = Math.min(probeSeconds, horizonNs / NS_PER_S) > UNDILUTED_SECONDS_MAX;
+  if (!isLong || etcd.compactionAtNs === undefined) return [];
+  const text =
+    'this run lasts minutes, so its percentiles understate the compaction. ' +
+    '-s horizon=30s judges that';
+  return [{ path: 'horizon', kind: 'approximated', text }];
 }

@@ -109,7 +109,7 @@ function eachHost(text: string, profileNames: readonly string[]): DiskValue[] | 
   return disks.length > 1 && disks.every((disk) => disk !== undefined) ? disks : undefined;
 }
 
-/** One disk, or one for each etcd member. Slashes separate hosts, unless they separate percentiles. */
+/** One disk, or one for each member. Slashes separate hosts, or else percentiles. */
 export function disksIn(text: string, { profileNames, members, isFile }: DiskContext): DiskValue[] {
   const single = attempt(text, profileNames);
   const each = eachHost(text, profileNames);

@@ -1,4 +1,4 @@
-/** Reads a latency from a value's parts: a constant, p50/p99, or any percentiles that fio prints. */
+/** Reads a latency from a value's parts: a constant, p50/p99, or any of fio's percentiles. */
 
 import { exp, log, normalCdf, normalQuantile } from '../../../engine/core/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
