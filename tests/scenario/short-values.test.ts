@@ -371,6 +371,21 @@ test('the name of a file stays whole, also if it reads like disks', () => {
   }
 });
 
+test('the figures of a cluster are read in any spelling', () => {
+  const scaled = (...overrides: string[]) =>
+    parseScenario(CLUSTER, {
+      file: '',
+      profiles: profilesByName,
+      overrides: ['kubernetes.production=true', ...overrides],
+    }).scenario;
+  const usual = scaled('writes=2000/s', 'requests=5000/s', 'database=900MiB');
+  assert.ok(usual);
+  assert.deepEqual(
+    scaled('writes=2k per second', 'requests=5000 requests/s', 'database=900 mib'),
+    usual,
+  );
+});
+
 test('an instance type is the same in any case', () => {
   const [exact, ...others] = ['Standard_D4s_v5', 'standard_d4s_v5', 'D4S_V5'].map(
     (name) => parsed(`instance=${name}`).scenario!.hosts,
