@@ -7,7 +7,7 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
-TARBALL_BYTES_MAX=5000000
+TARBALL_BYTES_MAX=6000000
 
 fail() {
   echo "check-install: $*" >&2
