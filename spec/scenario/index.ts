@@ -323,6 +323,8 @@ export interface ThresholdScenario {
   /** Labels to group by. The worst group decides the verdict. If absent, all series are merged. */
   readonly each?: readonly string[];
   readonly window: WindowScenario;
+  /** Its samples are those of a rare probe, so a run's median counts however few they are. */
+  readonly isOfProbe?: true;
 }
 
 /** A window in simulated time. The default is the whole run after warm-up. */

@@ -28,6 +28,7 @@ import { AUTO_HORIZON_NS } from './horizon.ts';
 import { withGrownPreload } from './kubernetes/grow.ts';
 import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
+import { withProbeMark } from './kubernetes/pod-probe.ts';
 import { withPresets } from './kubernetes/presets.ts';
 import { withRequiredSteps } from './kubernetes/steps.ts';
 import { CLIENT_HOST, hasLoss, networkOf } from './network.ts';
@@ -129,7 +130,9 @@ function buildTimed(input: BuildInput, checker: Checker): Scenario {
           availability: availabilityOf(base.availability, workload, kubernetes !== null, checker),
         }),
     thresholds: [
-      ...thresholdsOf(base.thresholds, faults, times, checker),
+      ...thresholdsOf(base.thresholds, faults, times, checker).map((one) =>
+        withProbeMark(one, kubernetes),
+      ),
       ...sloThresholds(base, times, checker),
     ],
     constants: constantsOf(base, checker),

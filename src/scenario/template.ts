@@ -68,7 +68,7 @@ kubernetes:
 slos: [healthy]
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: p99 < 1s }
-  - { metric: wavetank_pod_startup_duration_seconds, expect: mean < 5s }
+  - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
   # Failed, stuck and never created pods and requests count against this one.
   - { metric: wavetank_offered_work, expect: availability >= 99% }
 `;

@@ -20,7 +20,7 @@
   reason: In 0.8.0, `disk` erased the disk that an earlier setting gave to one member.
 - releases: [0cbdcc1]
   kind: resolved
-  subject: hosts\b.*
+  subject: hosts\b.*|kubernetes\.controlPlane\.(cores|memory)
   line: >-
     -s '?(?!horizon|warmup)\w+=[^[{].*
     -s '?(etcd|hosts|kubernetes)[.[=].*
@@ -32,3 +32,15 @@
   line: >-
     [ '@]disk=
   reason: In 0.8.0, a latency erased the limits of a file's disk type, against the reference.
+- releases: [0cbdcc1]
+  kind: refused
+  subject: WT1401
+  line: >-
+    -s '?network=.* -s (rtt|nodeRtt)=\S+\.txt
+  reason: 0.8.0 let an earlier `network` erase the name of a missing file, and never read it.
+- releases: [34a7c94, 0cbdcc1]
+  kind: exit
+  subject: \w+ (0|99) to 98
+  line: >-
+    \b(light|typical|heavy)\b.* horizon=\ds
+  reason: Without its test load, a small bundled cluster has too few calls for a p99 in a few seconds.

@@ -119,7 +119,10 @@ function changedOutput({ head, parts }: Line, then: string, now: string): Differ
   if (then === '' || format === undefined) return [];
   const name = `${head[0]}-output.${format}`;
   if (now === '') return [{ kind: 'file', subject: name, detail: 'nothing is printed' }];
-  return changedText(name, then, now);
+  // --plot prints its chart after the document.
+  const document = (text: string): string =>
+    format === 'json' ? text.replace(/^(\})\n.*/ms, '$1') : text;
+  return changedText(name, document(then), document(now));
 }
 
 function refusal({ code, err }: Reply): Difference {

@@ -1,11 +1,6 @@
 /** Compares the statistic of each threshold, and the latencies that every cluster depends on. */
 import { STEP_METRIC, WORK_METRIC } from '../../../engine/metrics/index.ts';
-import {
-  hasProbe,
-  isHealthThreshold,
-  type Scenario,
-  type WindowScenario,
-} from '../../scenario/index.ts';
+import { isHealthThreshold, type Scenario, type WindowScenario } from '../../scenario/index.ts';
 import { checkFigure, type RunPair } from '../compare.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import type { ChangeLimits } from './change-limits.ts';
@@ -121,10 +116,6 @@ export function figureChanges(
   );
   // The threshold itself still judges such a percentile, and the mean shows a change below it.
   const comparable = (figure: Figure): FigureChange[] => {
-    // One pod meets the kubelet's relist at any phase, so only the latency with its slack counts.
-    const isOfProbe = figure.metric === POD_STARTUP_METRIC && hasProbe(after.kubernetes);
-    if (isOfProbe && pairs.length > 0 && figure.window.text === WHOLE_RUN && figure.word === 'mean')
-      return [];
     const change = changeOf(figure);
     if (!isSparse(change, pairs) || windowIn(before, figure.window) === undefined) return [change];
     const hasMean = latencies.some(

@@ -308,12 +308,22 @@ function evaluateMatched(
     const note = `${overload.growing[0].name} is still growing`;
     return { ...base, ...NO_DATA, verdict: 'overloaded', note, reason: 'growing', growing: true };
   }
-  const values = valuesIn(matched, expectation);
+  const isProbed = threshold.isOfProbe && expectation.quantile === MEDIAN;
+  const values = valuesIn(matched, expectation).map(
+    (value, i) => value ?? (isProbed ? medianOfFew(matched[i]) : null),
+  );
   if (expectation.quantile !== null && values.some((value) => value === null)) {
     return { ...base, ...judgeByShare(matched, expectation) };
   }
   const judged = judgeByValues(independent(values), expectation, base.limit, moreRuns);
   return { ...base, ...judged, replications: countKnown(values) };
+}
+
+const MEDIAN = 0.5;
+
+function medianOfFew(matched: Matched): number | null {
+  if (matched.kind !== 'tally' || matched.data.total === 0) return null;
+  return sparseQuantile(matched.data, MEDIAN, 1, scaleOf(matched.unit)).estimate;
 }
 
 type Expected = Omit<ThresholdResult, keyof Judgement>;

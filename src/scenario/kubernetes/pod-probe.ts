@@ -8,6 +8,7 @@ import type {
   KubernetesScenario,
   LoadScenario,
   Scenario,
+  ThresholdScenario,
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
@@ -16,6 +17,7 @@ import { JOBS_NAME, REPLICAS, ROLLOUTS_NAME } from './production-facts.ts';
 import { scaleOf } from './production-scale.ts';
 
 const PROBE_NAME = 'wavetank-probe';
+const START_UP = 'wavetank_pod_startup_duration_seconds';
 /** The requests are small, so that it fits on any node. */
 const POD = { cpu: '10m', memory: '32MiB', runsFor: 'forever' };
 
@@ -81,8 +83,12 @@ export function withProbePhases(
   });
 }
 
-export function hasProbe(kubernetes: KubernetesScenario | null): boolean {
-  return kubernetes?.load.some(({ name }) => name === PROBE_NAME) ?? false;
+export function withProbeMark(
+  threshold: ThresholdScenario,
+  kubernetes: KubernetesScenario | null,
+): ThresholdScenario {
+  const hasProbe = kubernetes?.load.some(({ name }) => name === PROBE_NAME);
+  return hasProbe && threshold.metric === START_UP ? { ...threshold, isOfProbe: true } : threshold;
 }
 
 /** The time by which the first probe is within its share; undefined for any other load. */
