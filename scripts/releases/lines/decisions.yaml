@@ -44,3 +44,21 @@
   line: >-
     \b(light|typical|heavy)\b.* horizon=\ds
   reason: Without its test load, a small bundled cluster has too few calls for a p99 in a few seconds.
+- releases: [34a7c94, 0cbdcc1]
+  kind: column
+  subject: \S+ \w+_p99_(low|high)_ms
+  line: >-
+    \b(light|typical|heavy)\b.* horizon=\ds
+  reason: A bound has a column only if there are enough samples, which such a short run now lacks.
+- releases: [0cbdcc1]
+  kind: resolved
+  subject: hosts\[\]\.disks\b.*
+  line: >-
+    disk=.* disk=
+  reason: In 0.8.0, a second `disk` erased the type or the limits of the first.
+- releases: [34a7c94]
+  kind: exit
+  subject: gate 99 to 98
+  line: >-
+    skew=.* --seeds 2
+  reason: 0.8.0 is inconclusive here too, because the interval of two seeds includes the limit.
