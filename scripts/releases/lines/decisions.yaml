@@ -46,7 +46,7 @@
   reason: Without its test load, a small bundled cluster has too few calls for a p99 in a few seconds.
 - releases: [34a7c94, 0cbdcc1]
   kind: column
-  subject: \S+ \w+_p99_(low|high)_ms
+  subject: \S+ \w+_p(50|99)_(low|high)_ms
   line: >-
     \b(light|typical|heavy)\b.* horizon=\ds
   reason: A bound has a column only if there are enough samples, which such a short run now lacks.
