@@ -55,14 +55,18 @@ function writesOf(production: ProductionValue, nodes: number): Parts {
   };
 }
 
-function requestsOf(production: ProductionValue, nodes: number, writeFactor: number): Parts {
+function requestsOf(
+  production: ProductionValue,
+  nodes: number,
+  writeFactor: number,
+  writes: number,
+): Parts {
   const { operators, podsPerNode, mounts, crds, daemonSets, listsPerNode, agents } = production;
   const watches =
     crds + OPERATOR_RATES.watches * operators + nodes * podsPerNode * (1 + 2 * mounts);
   const applies =
     OPERATOR_RATES.applies * operators + (2 * nodes * podsPerNode) / REPLICAS / RECONCILE_S;
   const ofPods = FIXED_READS.podStart * writeFactor * podsPerSecond(production, nodes);
-  const writes = totalOf(writesOf(production, nodes), writeFactor);
   return {
     fixed:
       writes +
@@ -76,7 +80,7 @@ function requestsOf(production: ProductionValue, nodes: number, writeFactor: num
   };
 }
 
-function fileBytesOf(production: ProductionValue, nodes: number, writeFactor: number): number {
+function fileBytesOf(production: ProductionValue, nodes: number, writes: number): number {
   const { podsPerNode, podSize, customResourceSize, workloadSize, configSize } = production;
   // A Deployment has its own ReplicaSet and five old ones.
   const ofApp =
@@ -88,7 +92,6 @@ function fileBytesOf(production: ProductionValue, nodes: number, writeFactor: nu
     REPLICAS * (podSize + customResourceSize);
   const ofNode =
     production.nodeSize + production.daemonSets * podSize + (podsPerNode / REPLICAS) * ofApp;
-  const writes = totalOf(writesOf(production, nodes), writeFactor);
   return (
     (1 + FREE_PER_STORED_BYTE) * addOnBytes(production, 0) +
     FILE.perObjectByte * nodes * ofNode +
@@ -113,9 +116,10 @@ export function scaleOf(production: ProductionValue): ScaledProfile {
   } = production.operators > 0 && observed ? observed : {};
   const ofWrites = writesOf(production, nodes);
   const writeFactor = factorFor(writes, ofWrites);
-  const ofRequests = requestsOf(production, nodes, writeFactor);
+  const writesPerSecond = totalOf(ofWrites, writeFactor);
+  const ofRequests = requestsOf(production, nodes, writeFactor, writesPerSecond);
   const readFactor = factorFor(requests, ofRequests);
-  const ownBytes = fileBytesOf(production, nodes, writeFactor);
+  const ownBytes = fileBytesOf(production, nodes, writesPerSecond);
   const missingBytes = (database ?? ownBytes) - ownBytes;
   const releaseBytes = (1 + FREE_PER_STORED_BYTE) * HELM.bytes;
   const moreReleases = Math.max(0, Math.round(missingBytes / releaseBytes));
@@ -126,7 +130,7 @@ export function scaleOf(production: ProductionValue): ScaledProfile {
     readFactor,
     moreReleases,
     fewerFreeBytes,
-    writesPerSecond: totalOf(ofWrites, writeFactor),
+    writesPerSecond,
     requestsPerSecond: totalOf(ofRequests, readFactor),
     fileBytes: ownBytes + moreReleases * releaseBytes - fewerFreeBytes,
   };
