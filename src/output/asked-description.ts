@@ -1,5 +1,5 @@
 /** Describes the timers, faults and pods that short names have set, from the resolved scenario. */
-import { groupsBy, NS_PER_S } from '../../engine/core/index.ts';
+import { groupsBy } from '../../engine/core/index.ts';
 import {
   type AskedSettings,
   BURST_NAME,
@@ -10,25 +10,23 @@ import {
   type Scenario,
   SKEW_NAME,
 } from '../scenario/index.ts';
-import { counted, formatCount, formatSeconds, formatShare, inWords } from './format.ts';
+import { counted, formatCount, formatNanoseconds, formatShare, inWords } from './format.ts';
 
 const RUNNING_PODS = /^(wavetank-pods|production-app)/;
 
-const time = (ns: number): string => formatSeconds(ns / NS_PER_S);
-
 function lasting(forNs: number | null): string {
-  return forNs === null || forNs === Infinity ? 'until the end' : `for ${time(forNs)}`;
+  return forNs === null || forNs === Infinity ? 'until the end' : `for ${formatNanoseconds(forNs)}`;
 }
 
 function timersText({ etcd }: Scenario): string {
-  return `Election timeout ${time(etcd.electionTimeoutNs)}, heartbeat interval ${time(etcd.heartbeatIntervalNs)}.`;
+  return `Election timeout ${formatNanoseconds(etcd.electionTimeoutNs)}, heartbeat interval ${formatNanoseconds(etcd.heartbeatIntervalNs)}.`;
 }
 
 function skewText({ faults }: Scenario): string | undefined {
   const fault = faults.find(({ name }) => name === SKEW_NAME);
   if (fault?.action.kind !== 'clockStep') return undefined;
   const { target, byNs } = fault.action;
-  return `The clock of ${target} is ${time(Math.abs(byNs))} ${byNs < 0 ? 'behind' : 'ahead'} ${lasting(fault.forNs)}.`;
+  return `The clock of ${target} is ${formatNanoseconds(Math.abs(byNs))} ${byNs < 0 ? 'behind' : 'ahead'} ${lasting(fault.forNs)}.`;
 }
 
 function outageText({ faults }: Scenario): string | undefined {
@@ -71,7 +69,7 @@ function burstText({ load, objects }: KubernetesScenario): string | undefined {
   if (burst?.kind !== 'rollout' || rolled === undefined) return undefined;
   const { kind, value } = rolled.maxUnavailable;
   const readyAfterNs = rolled.template?.spec.containers[0].behaviour.readyAfterNs ?? 0;
-  const ready = readyAfterNs > 0 ? `, each pod ready after ${time(readyAfterNs)}` : '';
+  const ready = readyAfterNs > 0 ? `, each pod ready after ${formatNanoseconds(readyAfterNs)}` : '';
   return `Rollout: ${setText(rolled)}, maxUnavailable ${kind === 'fraction' ? formatShare(value) : value}${ready}.`;
 }
 

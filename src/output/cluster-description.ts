@@ -1,6 +1,6 @@
 /** Describes the cluster that runs, from its resolved scenario. */
 
-import { groupsBy, NS_PER_S } from '../../engine/core/index.ts';
+import { groupsBy } from '../../engine/core/index.ts';
 import { type DistributionSpec, isRandom, mean, quantile } from '../../engine/dist/index.ts';
 import { clusterSize, hasCompaction, steadyWritesPerSecond } from '../analyze/index.ts';
 import {
@@ -19,12 +19,11 @@ import {
   counted,
   formatBytes,
   formatCount,
-  formatSeconds,
+  formatNanoseconds,
   formatShare,
   inWords,
 } from './format.ts';
 
-const time = (ns: number): string => formatSeconds(ns / NS_PER_S);
 const unique = (texts: readonly string[]): string[] => [...new Set(texts)];
 
 function serverHosts({ kubernetes, etcd, hosts }: Scenario): HostScenario[] {
@@ -50,16 +49,16 @@ function sizeText({ cores, memoryBytes, cpuSpeed, disks }: HostScenario): string
 const SHARE_MIN = 1e-12;
 
 function statisticText(fsync: DistributionSpec, statistic: LatencyStatistic): string {
-  if (statistic === 'mean') return `mean ${time(mean(fsync))}`;
+  if (statistic === 'mean') return `mean ${formatNanoseconds(mean(fsync))}`;
   const share = Math.min(1 - SHARE_MIN, Math.max(SHARE_MIN, statistic / 100));
   const name = statistic === 0 ? 'min' : statistic === 100 ? 'max' : `p${statistic}`;
-  return `${name} ${time(quantile(fsync, share))}`;
+  return `${name} ${formatNanoseconds(quantile(fsync, share))}`;
 }
 
 function latencyText({ fsync, profile }: DiskScenario, given: readonly LatencyStatistic[]): string {
   // Rare stalls move neither percentile.
   const body = fsync.kind === 'mixture' ? fsync.body : fsync;
-  if (!isRandom(body)) return `fsync ${time(mean(body))}`;
+  if (!isRandom(body)) return `fsync ${formatNanoseconds(mean(body))}`;
   const own = profile === '' ? given : [];
   const rank = (statistic: LatencyStatistic): number => (statistic === 'mean' ? -1 : statistic);
   const figures = [...new Set([50, 99, ...own])]
@@ -106,13 +105,16 @@ function disksText({ etcd, hosts }: Scenario, asked: AskedSettings): string {
 function roundTripText({ network }: Scenario, { shortNames }: AskedSettings): string {
   const links = network.pairs.map(({ between, rtt, lossProbability }) => {
     const loss = lossProbability > 0 ? ` with ${formatShare(lossProbability)} loss` : '';
-    return `${between.join(' to ')} ${time(mean(rtt))}${loss}`;
+    return `${between.join(' to ')} ${formatNanoseconds(mean(rtt))}${loss}`;
   });
   const isShown =
     mean(network.peerRtt) >= 1e6 ||
     (shortNames.includes('rtt') &&
       network.pairs.every(({ between }) => between.includes(ALL_NODES)));
-  const all = [...(isShown ? [`between hosts ${time(mean(network.peerRtt))}`] : []), ...links];
+  const all = [
+    ...(isShown ? [`between hosts ${formatNanoseconds(mean(network.peerRtt))}`] : []),
+    ...links,
+  ];
   return all.length === 0 ? '' : ` Round trips: ${all.join(', ')}.`;
 }
 
@@ -145,7 +147,7 @@ function writesText(scenario: Scenario): string {
 
 function lengthText({ horizonNs, isHorizonAuto }: Scenario): string {
   if (!isHorizonAuto || horizonNs < AUTO_HORIZON_NS.max) return '';
-  return ` The run ends at its limit of ${time(horizonNs)}; -s horizon=TIME changes that.`;
+  return ` The run ends at its limit of ${formatNanoseconds(horizonNs)}; -s horizon=TIME changes that.`;
 }
 
 /** Each part, or '' where the scenarios differ. */

@@ -1,4 +1,5 @@
 /** Formats numbers with three significant digits and the shortest unit, independent of locale. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { ExportedUnit } from '../analyze/index.ts';
 
 /** Placeholder for a value that is missing or has too few samples. */
@@ -32,6 +33,10 @@ export function formatSeconds(value: number): string {
   if (size >= 0.9995e-3) return `${digits(value * 1e3)} ms`;
   if (size >= 0.9995e-6) return `${digits(value * 1e6)} µs`;
   return `${digits(value * 1e9)} ns`;
+}
+
+export function formatNanoseconds(ns: number): string {
+  return formatSeconds(ns / NS_PER_S);
 }
 
 export function formatBytes(value: number): string {
