@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { suite } from 'uvu';
-import { FIXTURES } from '../../scripts/releases/outcome.ts';
+import { FIXTURES } from '../../scripts/stored-data.ts';
 import { summarize } from '../../src/analyze/index.ts';
 import { parsePrinted } from '../../src/cli/load.ts';
 import { decodeRun } from '../../src/run/index.ts';

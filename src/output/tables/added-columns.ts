@@ -2,7 +2,7 @@
 
 /**
  * The figures of points.csv and the metrics of runs.csv that 0.8.0 lacks, oldest first. Append a
- * new one: tests/cli/releases.test.ts fails until it is here.
+ * new one.
  */
 export const ADDED: { readonly figures: readonly string[]; readonly metrics: readonly string[] } = {
   figures: [
