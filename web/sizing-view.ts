@@ -1,4 +1,5 @@
 /** Runs the sizing view: it sends the inputs to a worker and shows the estimate. */
+import { decodeText } from '../src/host/encoding.ts';
 import { byId, showMarkup } from './dom.ts';
 import type { PageMessage, SizingContent, SizingQuestion } from './messages.ts';
 import {
@@ -215,8 +216,8 @@ async function readFile(file: File): Promise<TextFile> {
       `${name} is larger than ${FILE_MIB_MAX} MiB. Convert a dump with wavetank import.`,
     );
   }
-  const text = await file.text().catch(() => {
+  const bytes = await file.arrayBuffer().catch(() => {
     throw new Error(`${name} cannot be read. Choose a scenario file, not a directory.`);
   });
-  return { name, text };
+  return { name, text: decodeText(new Uint8Array(bytes)) };
 }

@@ -21,7 +21,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { type ChunkDecoder, chunkDecoder, decodeText, encodingOf } from './encoding.ts';
+import { decodeChunks, decodeText } from './encoding.ts';
 import { decompressed, isGzip } from './gzip.ts';
 import { UserError } from './user-error.ts';
 
@@ -178,7 +178,17 @@ function decode(path: string, bytes: Buffer, what: string): string {
       hint: 'Check that the file was written completely.',
     });
   }
-  return decodeText(path, what, bytes);
+  return withoutNul(decodeText(bytes), path, what);
+}
+
+function withoutNul(text: string, path: string, what: string): string {
+  if (!text.includes('\0')) return text;
+  throw new UserError({
+    code: 'WT8004',
+    message: `'${path}' is not text (it has a NUL byte), expected a ${what}`,
+    path,
+    hint: 'Save a spreadsheet as CSV, unpack an archive, or save the text as UTF-8.',
+  });
 }
 
 function writeError(path: string, error: unknown): UserError {
@@ -330,6 +340,8 @@ export function createTextFile(path: string, text: string): void {
 
 /** Chunk size for streamed reads. */
 const CHUNK_BYTES = 1024 * 1024;
+/** Archives and spreadsheets have a NUL byte among their first characters. */
+const HEAD_CHARS = 64;
 
 /** A text file of any size, piece by piece; '-' is standard input. Bad bytes become U+FFFD. */
 export function* readTextChunks(path: string, what: string): Generator<string, void, void> {
@@ -337,12 +349,13 @@ export function* readTextChunks(path: string, what: string): Generator<string, v
   try {
     file = path === '-' ? 0 : openSync(path, 'r');
     if (fstatSync(file).isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' });
-    let decoder: ChunkDecoder | undefined;
-    for (const bytes of decompressed(path, piecesOf(file))) {
-      decoder ??= chunkDecoder(encodingOf(path, what, bytes));
-      yield decoder.write(bytes);
+    let isStart = true;
+    for (const text of decodeChunks(decompressed(path, piecesOf(file)))) {
+      // A log can have NUL bytes further on, after a crash. Its reader reports those lines.
+      if (isStart) withoutNul(text.slice(0, HEAD_CHARS), path, what);
+      isStart = false;
+      yield text;
     }
-    yield decoder?.end() ?? '';
   } catch (error) {
     if (error instanceof UserError || systemCode(error) === '') throw error;
     throw readError(path, what, error);

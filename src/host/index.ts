@@ -6,6 +6,7 @@ export {
   isDirectory,
   tooManyEntries,
 } from './directory.ts';
+export { decodeText } from './encoding.ts';
 export {
   checkWritable,
   createTextFile,

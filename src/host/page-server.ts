@@ -5,6 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { UserError } from './user-error.ts';
 
 const LOOPBACK = '127.0.0.1';
+/** Any site can point its own name at the loopback address, and then read what is served there. */
+const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i;
 
 export interface PageServer {
   readonly url: string;
@@ -13,7 +15,12 @@ export interface PageServer {
 
 /** Serves the page on loopback. Port 0 picks a free port. */
 export function servePage(html: string, port: number): Promise<PageServer> {
-  const server = createServer(({ method, url }, response) => {
+  const server = createServer(({ method, url, headers }, response) => {
+    if (!LOOPBACK_HOST.test(headers.host ?? '')) {
+      response.writeHead(403, { 'content-type': 'text/plain; charset=utf-8' });
+      response.end(`Open this page as localhost or ${LOOPBACK}.\n`);
+      return;
+    }
     const known = url === '/' && (method === 'GET' || method === 'HEAD');
     const type = known ? 'text/html' : 'text/plain';
     response.writeHead(known ? 200 : 404, {

@@ -1,6 +1,11 @@
 /** Finds the latency column and the time column of a CSV by their names. */
 
-import { type CsvTable, withDecimalPoint } from '../scenario/index.ts';
+import {
+  type CsvTable,
+  DAMAGED_UNIT_HINT,
+  damagedUnitIn,
+  withDecimalPoint,
+} from '../scenario/index.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { TimeUnit } from './types.ts';
 import { unitOf } from './units.ts';
@@ -37,7 +42,7 @@ function namedColumn(name: string, index: number): NamedColumn {
   const parts = name
     .replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, ' ')
     .toLowerCase()
-    .split(/[^a-z0-9µμ]+/)
+    .split(/[^\p{L}\p{N}\uFFFD]+/u)
     .filter((part) => part !== '');
   const at = parts.findLastIndex(
     (part, i) => unitOf(part) !== null && (part !== 's' || i === parts.length - 1),
@@ -68,11 +73,13 @@ export function latencyColumn(
   wanted: string | undefined,
   report: Diagnostics,
 ): InputColumn | null {
-  const refuse = (code: 'WT6030' | 'WT6038', message: string, hint: string): null => {
+  const refuse = (code: 'WT6030' | 'WT6031' | 'WT6038', message: string, hint: string): null => {
     const line = table.headerLine;
     report.problem({ code, file: input, line, message, expected: EXPECTED_COLUMN, hint });
     return null;
   };
+  const damage = damagedUnitIn(table.header ?? []);
+  if (damage !== undefined) return refuse('WT6031', damage, DAMAGED_UNIT_HINT);
   const width = table.header?.length ?? table.sample[0]?.cells.length ?? 0;
   const columns = (table.header ?? []).map(namedColumn).filter(({ name }) => name !== '');
   if (wanted !== undefined) {

@@ -194,7 +194,10 @@ function kindOfShape(head: string): InputKind {
   return looksLikeCsv(head) ? 'csv' : 'unknown';
 }
 
-/** Whether the text has a NUL, or more than 1 % control or replacement characters. */
+/** A short table in another encoding has a few, in its header. */
+const ODD_CHARS_OF_TEXT = 4;
+
+/** Whether the text has a NUL, or control and replacement characters are over 1 % and many. */
 function isBinary(head: string): boolean {
   let odd = 0;
   for (let i = 0; i < head.length; i++) {
@@ -203,7 +206,7 @@ function isBinary(head: string): boolean {
     const control = code < 32 && code !== 9 && code !== 10 && code !== 13;
     if (control || code === 0xfffd) odd++;
   }
-  return odd * 100 > head.length;
+  return odd > ODD_CHARS_OF_TEXT && odd * 100 > head.length;
 }
 
 /** A file whose kinds are known, and whose text can still be read from its start. */

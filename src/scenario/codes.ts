@@ -44,7 +44,7 @@ export const problemCodes = {
   WT1011: { title: 'duplicate name', text: 'Two items of the same kind have the same name.' },
   WT1012: {
     title: 'not a text file',
-    text: 'The file has NUL bytes or is not UTF-8. It may be binary, compressed or UTF-16.',
+    text: 'The file has NUL bytes or is not UTF-8. Save it as UTF-8 text.',
   },
   WT1013: { title: 'file too large', text: 'The file exceeds the size limit and was not parsed.' },
   WT1014: {

@@ -35,7 +35,10 @@ const SAMPLE_CHARS = 1024 * 1024;
 /** Lines that a quoted cell may span. */
 const QUOTED_LINES_MAX = 50;
 const SEP_LINE = /^"?sep=(.)"?[,;\t]*$/i;
-const UNIT = /^[[(]?([nuµμm]?s(ecs?)?|(nano|micro|milli)?seconds?|bytes?|[KMG]?i?B)[\])]?$/i;
+/** `µs` after a wrong encoding: U+FFFD, a question mark, or the two characters of its UTF-8. */
+const DAMAGED_UNIT = /(\uFFFD|\?|Âµ|Î¼)s(ec|\b)/i;
+const UNIT =
+  /^[[(]?(([nuµμm?\uFFFD]|Âµ|Î¼)?s(ecs?)?|(nano|micro|milli)?seconds?|bytes?|[KMG]?i?B)[\])]?$/i;
 const NUMBER = /^[-+]?(\d[\d.,' ]*|[.,]\d+)(e[-+]?\d+)? ?[a-zµμ]{0,12}$/i;
 const TOTAL = /^((grand|sub) ?)?(totals?|sum|summe|gesamt|average|avg|mean|median|min|max):?$/i;
 
@@ -88,6 +91,15 @@ function* recordsOf(text: string, delimiter: string): Generator<CsvRow, void, vo
 export function isNumberCell(cell: string): boolean {
   return cell.length <= 64 && NUMBER.test(cell);
 }
+
+/** Why a header cannot be used, if a unit in it was lost in another encoding than UTF-8. */
+export function damagedUnitIn(cells: readonly string[]): string | undefined {
+  const cell = cells.find((one) => DAMAGED_UNIT.test(one));
+  if (cell === undefined) return undefined;
+  return `the unit of column '${cell.slice(0, 80)}' cannot be read: the file was not saved as UTF-8`;
+}
+
+export const DAMAGED_UNIT_HINT = 'Save it as "CSV UTF-8", or write us for microseconds.';
 
 /** A row such as `Total,123` below the data. */
 export function isTotalRow(row: CsvRow, table: CsvTable): boolean {

@@ -118,8 +118,7 @@ export function parseTree(
   lengthMax = TEXT_LENGTH_MAX,
 ): DocumentNode | null {
   if (!readable(source, problems, lengthMax)) return null;
-  // Skip a byte order mark. Offsets refer to the text without it.
-  const text = plainYaml(source.text.replace(/^\uFEFF/, ''));
+  const text = plainYaml(source.text);
   const clean: Source = text === source.text ? shown : { file: source.file, text };
   const deep = tooDeepAt(text);
   if (deep >= 0) {
@@ -191,7 +190,7 @@ function readable(source: Source, problems: ProblemList, lengthMax: number): boo
   const what = nul >= 0 ? 'has a NUL byte' : 'has bytes that are not UTF-8';
   problems.add('WT1012', '', { source, start: at, end: at + 1 }, `the file ${what}`, {
     expected: 'UTF-8 text',
-    hint: 'the file may be compressed, binary or UTF-16; `iconv -t UTF-8` converts text',
+    hint: 'save the file as UTF-8 text',
   });
   return false;
 }

@@ -40,7 +40,7 @@ function flowField(document: string, name: string): string | undefined {
  * template, invalid or cut off.
  */
 export function topLevelValues(text: string, name: string): string[] {
-  const inBlock = new RegExp(`^\ufeff?["']?${name}["']? *:\\s*["']?([^\\s"',]*)`, 'm');
+  const inBlock = new RegExp(`^["']?${name}["']? *:\\s*["']?([^\\s"',]*)`, 'm');
   return text
     .split(SEPARATOR)
     .flatMap((document) => inBlock.exec(document)?.[1] ?? flowField(document, name) ?? []);

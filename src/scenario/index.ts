@@ -280,6 +280,8 @@ export {
   type CsvTable,
   csvCells,
   csvTable,
+  DAMAGED_UNIT_HINT,
+  damagedUnitIn,
   isNumberCell,
   isTotalRow,
   isUnitsRow,

@@ -1,4 +1,5 @@
 /** `measuredTail`: the long fsyncs that a real disk had in a period. Only estimates read it. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { MeasuredTail } from '../../spec/scenario/index.ts';
 import { formatUnit } from '../../spec/units/index.ts';
 import type { ValueOf } from './field.ts';
@@ -57,6 +58,14 @@ export const measuredTailField = field.optionalGroup(
 /** Reports a mistake in the list of counts. */
 type Refuse = (message: string, hint: string) => void;
 
+/** `over` ascends by latency, and each count includes those after it. */
+function leastTotalNs(over: MeasuredTail['over']): number {
+  return over.reduce(
+    (sum, { fsyncNs, count }, i) => sum + fsyncNs * (count - (over[i + 1]?.count ?? 0)),
+    0,
+  );
+}
+
 export function measuredTailOf(
   value: ValueOf<typeof tailFields> | undefined,
   refuse: Refuse,
@@ -73,6 +82,10 @@ export function measuredTailOf(
   else if (!falls) {
     const hint = 'each count includes the longer fsyncs';
     refuse('a latency is repeated, or has more fsyncs than a shorter one', hint);
+  } else if (leastTotalNs(over) > period) {
+    const [total, whole] = [leastTotalNs(over), period].map((ns) => Math.round(ns / NS_PER_S));
+    const hint = 'a member syncs its WAL once at a time: give the counts of one member';
+    refuse(`these fsyncs take at least ${total} s, but the period has ${whole} s`, hint);
   }
   return { periodNs: period, over, ...(leaderChanges !== undefined && { leaderChanges }) };
 }

@@ -5,10 +5,9 @@ const NO_BREAK_SPACE = /[\u00a0\u202f]/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal colours begin with ESC
 const COLOUR = /\u001b\[[\d;]*[mK]/g;
 
-/** Converts to LF line ends and plain spaces. Removes the BOM, ANSI colours and Markdown fences. */
+/** Converts to LF line ends and plain spaces. Removes ANSI colours and Markdown fences. */
 export function plainText(text: string): string {
   return text
-    .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
     .replace(COLOUR, '')
     .replace(NO_BREAK_SPACE, ' ')

@@ -21,7 +21,6 @@ export function parseRows(text: string): Row[] {
     columns: true,
     skip_empty_lines: true,
     relax_column_count: true,
-    bom: true,
     trim: true,
   });
 }

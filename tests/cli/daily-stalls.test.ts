@@ -158,4 +158,15 @@ test('another latency discards the tail, and rising counts are refused', () => {
   assertShape(parseScenario(ETCD, { file: '', overrides }).problems, [{ code: 'WT1007' }]);
 });
 
+test('refuses long fsyncs that take longer than their period', () => {
+  const problemsWith = (count: number) => {
+    const over = `[{ fsync: 1s, count: ${count} }, { fsync: 10s, count: 100 }]`;
+    const overrides = [`etcd.disk.measuredTail={ period: 1h, over: ${over} }`];
+    return parseScenario(ETCD, { file: '', overrides }).problems;
+  };
+  // 100 fsyncs of 10 s leave 2,600 s for the others.
+  assertShape(problemsWith(2700), []);
+  assertShape(problemsWith(2701), [{ code: 'WT1007' }]);
+});
+
 test.run();

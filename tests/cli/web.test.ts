@@ -1,6 +1,7 @@
 /** Tests that `wavetank web` serves one page, to the local machine only, until Ctrl-C. */
 import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { get } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
@@ -48,6 +49,20 @@ test('the server is not reachable on an external interface', async () => {
     .find(({ internal, family }) => !internal && family === 'IPv4');
   if (outside !== undefined) await assert.rejects(fetch(`http://${outside.address}:${port}/`));
   await server.close();
+});
+
+test('serves the page only under the names of the loopback address', async () => {
+  const server = await servePage('page', 0);
+  const { port } = new URL(server.url);
+  const statusUnder = (name: string): Promise<number | undefined> =>
+    new Promise((resolve) => {
+      const headers = { host: `${name}:${port}` };
+      get(server.url, { headers }, (response) => resolve(response.resume().statusCode));
+    });
+  const names = ['127.0.0.1', 'localhost', 'site.example', 'localhost.example'];
+  const statuses = await Promise.all(names.map(statusUnder));
+  await server.close();
+  assert.deepEqual(statuses, [200, 200, 403, 403]);
 });
 
 test('reports an error if the port is in use', async () => {

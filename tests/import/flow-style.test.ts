@@ -1,7 +1,9 @@
 /** YAML in flow style starts like JSON, and has no field at the start of a line. */
+
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { stringify } from 'yaml';
+import { decodeText } from '../../src/host/index.ts';
 import { syntaxOf, topLevelValues } from '../../src/scenario/index.ts';
 import { deployment, importText, list, node, scenarioOf } from './dumps.ts';
 
@@ -17,7 +19,7 @@ test('every form gives the cluster that JSON gives, in chunks of any size', () =
     flow({ kind: 'List', items }),
     flow({ items, kind: 'List' }, 40),
     flow(items),
-    `\ufeff# A dump\n${flow(items, 40)}`,
+    decodeText(Buffer.from(`\ufeff# A dump\n${flow(items, 40)}`)),
     items.map((one) => flow(one)).join('---\n'),
     items.map((one) => JSON.stringify(one)).join('\n---\n'),
     list(items).replace('"List",', 'List, # all objects'),

@@ -1,7 +1,9 @@
 /** Calibration from captures of kube-apiserver 1.34, etcd and Prometheus. */
+
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
+import { decodeText } from '../../src/host/index.ts';
 import { ClusterDraft, type Observation, observe } from '../../src/import/index.ts';
 import { findIncident, observedTimeline } from '../../src/observed/index.ts';
 import { file, NO_WORK, text } from './support.ts';
@@ -64,7 +66,10 @@ test('one etcd scrape gives the key count', () => {
   const etcd = capture('etcd.txt');
   const keys = /keys_total (\d+)/.exec(etcd)?.[1];
   assert.match(scenario(etcd), `keys: ${keys},`);
-  assert.is(scenario(`\uFEFF${etcd.replaceAll('\n', '\r')}`), scenario(etcd));
+  assert.is(
+    scenario(decodeText(Buffer.from(`\uFEFF${etcd.replaceAll('\n', '\r')}`))),
+    scenario(etcd),
+  );
 });
 
 test('a step shorter than the scrape interval shows no incident in a quiet cluster', () => {

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { decodeText } from '../../src/host/index.ts';
 import { type ClusterImport, calibrate, readTrace } from '../../src/import/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
@@ -19,8 +20,9 @@ const saved = (name: string) => file(`tests/testdata/saved-files/${name}`);
 const meanUs = (content: string, options = {}): number =>
   Math.round((profileOf([text('x', content)], options).calibration.summary?.meanNs ?? 0) / 1000);
 const CSV = saved('sep-line.csv').text.replace('sep=,\n', '');
+const TRACE_OPTIONS = { windowNs: null, timeScale: 1, scale: 1, arrivalsOnly: false };
 const VARIANTS = [
-  `\uFEFF${CSV.replaceAll('\n', '\r\n')}`,
+  decodeText(Buffer.from(`\uFEFF${CSV.replaceAll('\n', '\r\n')}`)),
   CSV.replaceAll('\n', '\r'),
   `Fsync latency report\n\nExported,2026-03-02\nRows,12\n${CSV}`,
   CSV.replace('time_s,fsync_ms', 'Time,FSYNC_MS\ns,ms'),
@@ -38,6 +40,24 @@ test('all CSV dialects give the same mean and a time series', () => {
     assert.is(calibrate([text('x', content)]).stalls?.fsyncs, 12, content);
   }
   assert.is(meanUs(saved('one-column-decimal-comma.csv').text), 1843);
+});
+
+test('a unit that another encoding has damaged is refused, and never read as seconds', () => {
+  const rows = Array.from({ length: 12 }, (_, i) => `${i},${700 + i}\n`).join('');
+  const damaged = [decodeText(Buffer.from('µs', 'latin1')), '?s', 'Âµs'];
+  assert.is(meanUs(`time (s),fsync (µs)\n${rows}`), 706);
+  for (const unit of damaged) {
+    const headers = [`time (s),fsync (${unit})`, `time_${unit},fsync_ms`, `time,fsync\ns,${unit}`];
+    for (const header of headers)
+      assert.equal(codesOf([text('x', `${header}\n${rows}`)]), ['WT6031'], header);
+    for (const header of [`time_s,duration (${unit})`, `time (${unit}),duration_s`]) {
+      const trace = readTrace({ name: 'x', chunks: [`${header}\n${rows}`] }, TRACE_OPTIONS);
+      assertShape(trace, {
+        pods: [],
+        notes: [{ level: 'error', message: (one) => one.includes(unit) }],
+      });
+    }
+  }
 });
 
 test('sample files referenced by a scenario accept the same CSV variants', () => {

@@ -339,6 +339,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
 /** Files that may be imported directly instead of through index.ts, each with its reason. */
 export const OPEN_FILES: Readonly<Record<string, string>> = {
   'src/run/result.ts': 'plain data, types alone',
+  'src/host/encoding.ts': 'safe in a browser',
   'src/host/user-error.ts': 'one class, safe in a browser',
   'src/study/defaults.ts': 'constants: --help must not load the models',
   'src/run/version.ts': 'two constants: --version must not load the models',
@@ -366,6 +367,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'src/cli/render-options.ts',
     'src/cli/workbench/plan-flags.ts',
   ],
+  '@exodus/bytes': ['src/host/encoding.ts'],
   'csv-parse': [
     'src/cli/commands/explain-pod.ts',
     'src/scenario/csv-table.ts',

@@ -1,6 +1,6 @@
 /** Sends HTTP requests through the environment's proxy, follows redirects and bounds the body. */
 import { Agent, type Dispatcher, fetch, Pool, ProxyAgent, type Response } from 'undici';
-import { DATA_BYTES_MAX } from '../../host/index.ts';
+import { DATA_BYTES_MAX, decodeText } from '../../host/index.ts';
 import { proxyOf } from './proxy.ts';
 
 const TIMEOUT_S = 60;
@@ -52,7 +52,7 @@ async function textOf({ body, headers }: Response): Promise<string | null> {
     if (bytes > DATA_BYTES_MAX) return null;
     chunks.push(chunk);
   }
-  return Buffer.concat(chunks).toString();
+  return decodeText(Buffer.concat(chunks));
 }
 
 /**

@@ -76,7 +76,7 @@ export function readObjects(input: ImportInput, sink: DumpSink, keepsPart = fals
     if (isBroken) continue;
     if (reader !== null) isBroken = !reader.push(chunk);
     else {
-      const begun = begin(input, chunk.replace(/^\uFEFF/, ''), sink);
+      const begun = begin(input, chunk, sink);
       if (begun === null) return;
       reader = begun.reader;
       isBroken = !reader.push(begun.text);

@@ -65,9 +65,7 @@ export class YamlObjects implements ObjectReader {
     if (written === 'NOTES:') this.#isInNotes = true;
     else if (written === 'MANIFEST:' || /^(apiVersion|kind): /.test(written)) this.#endNotes();
     if (this.#isInNotes || written === 'MANIFEST:') return;
-    const line = /^[`\uFEFF]|\u00a0/.test(written)
-      ? plainYaml(written.replace(/^\uFEFF/, ''))
-      : written;
+    const line = /^`|\u00a0/.test(written) ? plainYaml(written) : written;
     if (/^(---|\.\.\.)(\s|$)/.test(line)) {
       this.#finishDocument();
       this.#from = this.#line + 1;

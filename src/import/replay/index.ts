@@ -1,6 +1,6 @@
 /** Converts traces to pod arrivals and request loads. */
 
-import { jsonStart, type LoadScenario, syntaxOf } from '../../scenario/index.ts';
+import { DAMAGED_UNIT_HINT, jsonStart, type LoadScenario, syntaxOf } from '../../scenario/index.ts';
 import type { Place } from '../diagnostics.ts';
 import type { ImportInput } from '../kubernetes/documents.ts';
 import { ImportTally } from '../kubernetes/tally.ts';
@@ -32,7 +32,7 @@ export function readTrace(input: ImportInput, options: TraceReadOptions): Trace 
   const head = headOf(chunks);
   const all = withHead(head, chunks);
   const place = (line: number): Place => ({ file: input.name, index: 0, line });
-  const lines = head.replace(/^\uFEFF/, '').split(LINE_END, 2);
+  const lines = head.split(LINE_END, 2);
   if (isJsonLines(lines) || syntaxOf(head) === 'json') {
     return readAudit(
       { name: input.name, chunks: all },
@@ -42,6 +42,10 @@ export function readTrace(input: ImportInput, options: TraceReadOptions): Trace 
   }
   const found = headerOf(head, (names) => isOpenb(names) || isOwnCsv(names));
   if (found === null) return readWithoutHeader({ name: input.name, chunks: all }, head, options);
+  if (found.damage !== undefined) {
+    tally.note('error', place(found.line), '', found.damage, '', DAMAGED_UNIT_HINT);
+    return traceOf('csv', [], [], 0, tally);
+  }
   const header = found.names;
   const arrivals = new Arrivals(tally, options);
   const openb = isOpenb(header);

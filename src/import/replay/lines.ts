@@ -1,10 +1,9 @@
-/** Splits streamed text into lines, removing line endings and a byte order mark. */
+/** Splits streamed text into lines, removing line endings. */
 
 /** Spreadsheets for the Mac end lines with CR alone. */
 export const LINE_END = /\r\n?|\n/;
 
 export function* linesOfChunks(chunks: Iterable<string>): Generator<string, void, void> {
-  const bare = (line: string) => line.replace(/^\uFEFF/, '');
   let rest = '';
   let isAfterReturn = false;
   for (const chunk of chunks) {
@@ -13,7 +12,7 @@ export function* linesOfChunks(chunks: Iterable<string>): Generator<string, void
     isAfterReturn = chunk.endsWith('\r');
     lines[0] = rest + lines[0];
     rest = lines.pop() ?? '';
-    for (const line of lines) yield bare(line);
+    yield* lines;
   }
-  if (rest !== '') yield bare(rest);
+  if (rest !== '') yield rest;
 }

@@ -2,6 +2,7 @@
 import {
   CSV_DELIMITERS,
   csvCells,
+  damagedUnitIn,
   isUnitsRow,
   plainText,
   withDecimalPoint,
@@ -15,6 +16,8 @@ export interface Header {
   readonly names: readonly string[];
   /** The unit of each column, from its name or from a units row; '' if it has none. */
   readonly units: readonly string[];
+  /** Why a unit cannot be read, if one cannot. */
+  readonly damage: string | undefined;
   readonly delimiter: string;
   /** 1-based line number of the header. */
   readonly line: number;
@@ -44,15 +47,18 @@ export function headerOf(
   const lines = plainText(head.slice(0, HEADER_CHARS_MAX)).split('\n', HEADER_LINES_MAX);
   for (const [i, text] of lines.entries()) {
     for (const delimiter of CSV_DELIMITERS) {
-      const columns = (csvCells(text, delimiter) ?? []).map(columnOf);
+      const cells = csvCells(text, delimiter) ?? [];
+      const columns = cells.map(columnOf);
       const names = columns.map(({ name }) => name);
-      if (!isKnown(names)) continue;
+      // A damaged unit stays in the name of its column.
+      if (!isKnown(names) && !(damagedUnitIn(cells) && cells.length > 1)) continue;
       const below = csvCells(lines[i + 1] ?? '', delimiter) ?? [];
       const hasUnits = isUnitsRow(below);
       const units = columns.map(({ name, unit }, k) =>
         hasUnits && NAME_AND_UNIT.test(`${name} s`) ? unit || (suffixOf(below[k]) ?? '') : unit,
       );
-      return { names, units, delimiter, line: i + 1, lastLine: i + (hasUnits ? 2 : 1) };
+      const damage = damagedUnitIn([...cells, ...(hasUnits ? below : [])]);
+      return { names, units, damage, delimiter, line: i + 1, lastLine: i + (hasUnits ? 2 : 1) };
     }
   }
   return null;

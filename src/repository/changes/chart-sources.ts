@@ -1,6 +1,7 @@
 /** Finds the template that a `# Source:` line of helm's output names. */
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { decodeText } from '../../host/index.ts';
 import { at, parseManifest } from '../../import/index.ts';
 import { Git } from '../files/git.ts';
 import { baseOf } from '../files/paths.ts';
@@ -12,7 +13,7 @@ function chartsAround(directory: string): { name: unknown; path: string }[] {
     .map((path) => relative(directory, join(git?.top ?? '', path)))
     .filter((path) => lstatSync(path, { throwIfNoEntry: false })?.isFile())
     .map((path) => ({
-      name: at(parseManifest(readFileSync(path, 'utf8')).value, 'name'),
+      name: at(parseManifest(decodeText(readFileSync(path))).value, 'name'),
       path: dirname(path),
     }));
 }

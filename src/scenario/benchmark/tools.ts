@@ -24,6 +24,6 @@ export function toolOf(text: string): BenchmarkTool | null {
   // A field can follow a template action on its line.
   const has = (field: string): boolean =>
     hasTopLevel(text, field) || new RegExp(`\\}\\}["']?${field}["']? *:`).test(text);
-  if (/^\ufeff?apiVersion *:|wavetank\/v\d/m.test(text)) return null;
+  if (/^apiVersion *:|wavetank\/v\d/m.test(text)) return null;
   return TOOLS.find((tool) => has(TOOL_RULES[tool].field)) ?? null;
 }
