@@ -1,6 +1,8 @@
 /** What can limit a cluster, and the settings that lift a limit. */
 export * from './client-rate.ts';
 export * from './config-fields.ts';
+export * from './feature-gates.ts';
+export * from './flag-values.ts';
 export * from './limit.ts';
 export * from './omissions.ts';
 export * from './sync-flags.ts';

@@ -3,6 +3,7 @@
  * model lists its limits in its own `limits.ts`, and the diagnosis names only declared limits.
  */
 import type { KubernetesScenario, Scenario } from '../scenario/index.ts';
+import { withinFlagRange } from './flag-values.ts';
 
 /** A flag or a field of a configuration file, as the real component takes it. */
 export interface RealSetting {
@@ -123,14 +124,19 @@ export function flagsOf(
   return Object(Object(written[SECTIONS[owner].split('.')[1]]).extraArgs);
 }
 
-/** Sets a component's flags. The remedy names the first, whose value now is `from`. */
+/**
+ * Sets a component's flags, within the ranges that it accepts. The remedy names the first, whose
+ * value now is `from`.
+ */
 export function flagRemedy(
   owner: FlagOwner,
   from: number | string,
   flags: Readonly<Record<string, number | string>>,
   unit: Remedy['unit'] = '1',
 ): Remedy {
-  const entries = Object.entries(flags);
+  const entries = Object.entries(flags).map(
+    ([name, to]) => [name, typeof to === 'number' ? withinFlagRange(name, to) : to] as const,
+  );
   const [[flag, to]] = entries;
   const set = entries.map(([name, value]) => `${SECTIONS[owner]}.extraArgs.${name}=${value}`);
   const real = entries.map(

@@ -23,7 +23,7 @@ import {
 } from './checks.ts';
 import { diskOf, disksOf, type MemberDisks } from './disks.ts';
 import type { MapNode } from './document.ts';
-import { flagDefaults, minorOf, readFlags } from './extra-args.ts';
+import { checkRealEtcdFlags, flagDefaults, minorOf, readFlags } from './extra-args.ts';
 import { checkFaults } from './faults/checks.ts';
 import { faultsOf } from './faults.ts';
 import { withFieldNotes } from './field-notes.ts';
@@ -236,6 +236,9 @@ function etcdFlagsOf({ etcd }: BaseValue, checker: Checker) {
       expected: 'one of 3.4, 3.5, 3.6, 3.7, with or without a patch number',
     });
   }
+  checkRealEtcdFlags(etcd.extraArgs, etcd.version, (flag, ...rest) =>
+    checker.refuse(`etcd.extraArgs.${flag}`, ...rest),
+  );
   const { maxLearners, ...flags } = readFlags(etcd.extraArgs, etcd.version, (flag, ...rest) =>
     checker.at(`etcd.extraArgs${flag === '' ? '' : `.${flag}`}`, ...rest),
   );

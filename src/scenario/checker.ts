@@ -81,6 +81,11 @@ export class Checker {
     this.reader.problem(code, path, onKey ? keySpan : node.span, message, details);
   }
 
+  /** Reports what a real component refuses. Stored results of such a scenario still open. */
+  refuse(path: string, code: ProblemCode, message: string, details: ProblemDetails = {}): void {
+    if (!this.reader.options.hasRun) this.at(path, code, message, details);
+  }
+
   /** Reports a problem in the substring [start, end) of the value at a path. */
   within(
     path: string,

@@ -106,13 +106,17 @@ export const problemCodes = {
     title: 'unreadable benchmark',
     text: 'A file of a kube-burner or ClusterLoader2 benchmark is missing or has a mistake.',
   },
-  WT1201: { title: 'unknown flag', text: 'etcd has no such flag in any version from 3.4 to 3.7.' },
+  WT1201: { title: 'unknown flag', text: 'No modelled version of the component has this flag.' },
   WT1202: {
     title: 'flag from another version',
-    text: "The flag exists, but not in the scenario's etcd version.",
+    text: "The scenario's version lacks this flag, feature gate or mode, or has locked the gate.",
   },
-  WT1203: { title: 'bad flag value', text: 'etcd would reject this flag value.' },
+  WT1203: { title: 'bad flag value', text: 'The flag has a value that cannot be simulated.' },
   WT1204: { title: 'unsupported version', text: 'wavetank models etcd 3.4, 3.5, 3.6 and 3.7.' },
+  WT1205: {
+    title: 'value that the component refuses',
+    text: 'The real component does not start with this value of a flag or a field.',
+  },
   WT1301: { title: 'unreadable expression', text: 'Write an expectation like `p99 < 50ms`.' },
   WT1302: {
     title: 'wrong unit in expression',

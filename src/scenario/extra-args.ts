@@ -94,6 +94,41 @@ export function readFlags(
   return settingsOf(good, minor, withoutEffect, problem);
 }
 
+/** The values of etcd's flags that take one of a few words (server/embed/config.go `Validate`). */
+const CHOICES: Readonly<Record<string, readonly string[]>> = {
+  'initial-cluster-state': ['new', 'existing'],
+  'log-level': ['debug', 'info', 'warn', 'error', 'dpanic', 'panic', 'fatal'],
+};
+const UINT32_MAX = 4_294_967_295;
+/** Source: etcd v3.6 server/features/etcd_gate.go. */
+const GATES_36 = `AllAlpha AllBeta CompactHashCheck InitialCorruptCheck LeaseCheckpoint
+  LeaseCheckpointPersist SetMemberLocalAddr StopGRPCServiceOnDefrag TxnModeWriteWithSharedBuffer`;
+
+/** Finds the values of the right type with which a real etcd does not start. */
+export function checkRealEtcdFlags(
+  args: Readonly<Record<string, string>>,
+  version: string,
+  problem: FlagProblem,
+): void {
+  const refuse = (flag: string, expected: string): void =>
+    problem(flag, 'WT1205', `etcd does not start with this value of --${flag}`, { expected });
+  for (const [flag, among] of Object.entries(CHOICES)) {
+    if (args[flag] && !among.includes(args[flag].toLowerCase()))
+      refuse(flag, `one of ${among.join(', ')}`);
+  }
+  if (Number(args['max-concurrent-streams']) > UINT32_MAX)
+    refuse('max-concurrent-streams', `at most ${UINT32_MAX}`);
+  if (minorOf(version) !== '3.6') return;
+  for (const [old, name] of Object.entries(replacedFlags)) {
+    if (Object.hasOwn(args, old) && Object.hasOwn(args, name))
+      refuse(old, `only one of ${old} and ${name}`);
+  }
+  const gates = GATES_36.split(/\s+/);
+  const given = (args['feature-gates'] ?? '').split(',').map((pair) => pair.split('=')[0].trim());
+  if (given.some((gate) => gate !== '' && !gates.includes(gate)))
+    refuse('feature-gates', `gates among ${gates.join(', ')}`);
+}
+
 /** The default of each flag that the models read. */
 export function flagDefaults(version: string): Map<string, string> {
   const { preVote, snapshotCount } = readFlags({}, version, () => {});

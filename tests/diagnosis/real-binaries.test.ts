@@ -6,14 +6,22 @@ import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasFlag, type RealSetting } from '../../spec/limits/index.ts';
+import {
+  expectedFlagValue,
+  flagRule,
+  GATE_NAMES,
+  gateRefusal,
+  hasFlag,
+  type RealSetting,
+} from '../../spec/limits/index.ts';
 import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
+import { CONTROLLERS, lackOf } from '../../src/scenario/kubernetes/real-names.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { allRemedies } from './all-remedies.ts';
 
 const test = twoLevelSuite('diagnosis: real binaries accept the remedies', {
-  fullOnly: ['exactly the flags'],
+  fullOnly: ['exactly the flags', 'the bounds'],
 });
 const { path: folder, remove } = temporaryFolder();
 /** Directories of binaries. KUBERNETES_OLD_BIN can list several, as PATH does. */
@@ -122,6 +130,47 @@ for (const [i, bin] of BINS.entries()) {
         const unknown = { component, place, name: 'nonsense', value: '1' };
         assert.notEqual(refusal(bin, [unknown]), '', `${component} accepts any ${place}`);
       }
+    }
+  });
+
+  const accepts = (component: Component, name: string, value: string): boolean =>
+    refusal(bin, [{ component, place: 'flag', name, value }]) === '';
+
+  test(`version ${i + 1} accepts the gates and controllers that the tables give it`, () => {
+    const minor = minorOf(bin);
+    for (const isOn of [true, false]) {
+      const [valid, invalid] = [true, false].map((side) =>
+        GATE_NAMES.filter((gate) => (gateRefusal(gate, isOn, minor) === undefined) === side).map(
+          (gate) => `${gate}=${isOn}`,
+        ),
+      );
+      const args = (gates: string) => ['--secure-port=0', `--kubeconfig=${MISSING}`, gates];
+      const isRefused = (gates: string): boolean =>
+        /unrecognized feature gate|is locked to/.test(
+          output(bin, 'kube-controller-manager', args(`--feature-gates=${gates}`)),
+        );
+      assert.ok(!isRefused(valid.join()));
+      for (const gate of invalid.filter((_, k) => k % 30 === 0)) assert.ok(isRefused(gate), gate);
+    }
+    const names = [...CONTROLLERS.since.keys()];
+    const present = names.filter((name) => lackOf(CONTROLLERS, name, minor) === undefined);
+    assert.ok(accepts('kube-controller-manager', 'controllers', present.join()));
+    for (const name of names.filter((one) => !present.includes(one)))
+      assert.ok(!accepts('kube-controller-manager', 'controllers', name), name);
+  });
+
+  test(`version ${i + 1} of the controller manager has the bounds of the table`, () => {
+    const component = 'kube-controller-manager';
+    const flags = flagNamesOf(component).filter((one) => hasFlag(component, one, minorOf(bin)));
+    for (const flag of flags.filter((one) => /^(concurrent|max|mirroring)-/.test(one))) {
+      if (flagRule(flag)?.type !== 'int') continue;
+      const values = ['0', '1.5', '50', '51', '1000', '1001'];
+      const [valid, invalid] = [true, false].map((side) =>
+        values.filter((value) => (expectedFlagValue(flag, value) === undefined) === side),
+      );
+      for (const value of [valid[0], valid.at(-1)!])
+        assert.ok(accepts(component, flag, value), `${flag}=${value}`);
+      for (const value of invalid) assert.ok(!accepts(component, flag, value), `${flag}=${value}`);
     }
   });
 

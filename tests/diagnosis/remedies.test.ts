@@ -153,12 +153,6 @@ test('a scheduler with --config ignores --kube-api-qps, with a warning', () => {
   assert.deepEqual(codes(flags('')), []);
 });
 
-test('a gate that the version does not know gets a warning', () => {
-  const gate = 'kubernetes.kubeAPIServer.extraArgs.feature-gates=SizeBasedListCostEstimate=false';
-  assert.deepEqual(codes(gate, 'kubernetes.version=1.33'), ['not-in-version']);
-  assert.deepEqual(codes(gate, 'kubernetes.version=1.34'), []);
-});
-
 test('the wording matches its snapshot', assertSnapshot);
 
 test.run();

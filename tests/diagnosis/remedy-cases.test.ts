@@ -5,9 +5,8 @@ import { join } from 'node:path';
 import { podStages } from '../../spec/objects/index.ts';
 import { type Remedy, remediesOf } from '../../src/analyze/index.ts';
 import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
-import { verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
-import { notesOf, sizeOf, warningsOf } from '../cli/typed-answers.ts';
+import { sizeOf } from '../cli/typed-answers.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
@@ -104,15 +103,13 @@ test('1.30 is not told to set the workers of the DaemonSet controller, but 1.32 
   assertShape(workers.real, [{ name: 'concurrent-daemonset-syncs', value: '20' }]);
 });
 
-test('validate and run warn of the flags and the mode that 1.28 lacks', async () => {
+test('validate and run refuse the flags and the mode that 1.28 lacks', async () => {
   const file = fileOf('too-new-for-1.28');
   for (const args of [['validate'], ['run', '--minimal', '--out', join(folder, 'new')]]) {
     const printed = await call([...args, file]);
-    assert.equal(printed.code, 0);
-    const notes = args[0] === 'run' ? notesOf(printed) : warningsOf(printed);
-    const { message } = notes.find(({ code }) => code === 'not-in-version')!;
-    assert.match(message, /daemonset-syncs.*resourceclaim-syncs.*nftables/);
-    record(verdictText(printed), message);
+    assert.equal(printed.code, 104);
+    for (const name of ['daemonset-syncs', 'resourceclaim-syncs', 'nftables'])
+      assert.ok(printed.err.includes(name), name);
   }
 });
 

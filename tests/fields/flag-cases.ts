@@ -176,7 +176,7 @@ export const LIMIT_CASES: Table = {
 export const IGNORED_ITEMS: Readonly<Record<string, readonly string[]>> = {
   'etcd.backend-bbolt-freelist-type': ['other'],
   [`${API}.feature-gates`]: ['APIServerTracing=true'],
-  [`${API}.disable-admission-plugins`]: [...DEFAULT_PLUGINS, 'Other'].filter(
+  [`${API}.disable-admission-plugins`]: [...DEFAULT_PLUGINS, 'AlwaysDeny'].filter(
     (name) => !(name in PLUGINS),
   ),
   [`${API}.min-request-timeout`]: ['60'],

@@ -1,5 +1,6 @@
 /** Walks every accepted flag, and the names in the flags that take lists. */
 import * as assert from 'node:assert/strict';
+import { flagRule, flagVersions, hasFlag } from '../../spec/limits/index.ts';
 import { etcdFlags } from '../../src/scenario/etcd-flags.ts';
 import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
 import { SCENES } from './cases.ts';
@@ -17,20 +18,45 @@ interface Flag {
   readonly scene: string;
 }
 
+/** Values of flags that take only some words. */
+const WORDS: Readonly<Record<string, string>> = {
+  'authorization-mode': 'AlwaysAllow',
+  'enable-admission-plugins': 'AlwaysPullImages',
+  'feature-gates': 'AllAlpha=true',
+  'initial-cluster-state': 'existing',
+  'log-level': 'warn',
+};
+
+/** A value that the real component accepts. */
+function acceptedValue(flag: string): string {
+  const rule = flagRule(flag);
+  if (rule === undefined) return WORDS[flag] ?? 'Other=true';
+  if (rule.type === 'choice') return rule.among.at(-1)!;
+  return rule.type === 'float' ? '0.01' : VALUES[rule.type];
+}
+
+/** The version closest to 1.35 that has the flag. */
+function minorWith(flag: string): number {
+  const { since, until } = flagVersions(flag);
+  return Math.min(until, Math.max(since, 35));
+}
+
 const FLAGS: readonly Flag[] = [
   ...[...etcdFlags.values()].map(({ name, type, until }) => ({
     section: 'etcd',
     flag: name,
-    value: VALUES[type],
+    value: WORDS[name] ?? VALUES[type],
     scene: `etcd.version="${until}"`,
   })),
   ...COMPONENTS.flatMap(({ name, section, scene }) =>
-    flagNamesOf(name).map((flag) => ({
-      section,
-      flag,
-      value: 'Other=true',
-      scene: `${CLUSTER}; ${scene}`,
-    })),
+    flagNamesOf(name)
+      .filter((flag) => hasFlag(name, flag, minorWith(flag)))
+      .map((flag) => ({
+        section,
+        flag,
+        value: acceptedValue(flag),
+        scene: `${CLUSTER}; kubernetes.version="1.${minorWith(flag)}"; ${scene}`,
+      })),
   ),
 ];
 

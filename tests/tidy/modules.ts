@@ -82,7 +82,11 @@ export const MODULES: Readonly<Record<string, Module>> = {
     types: ['engine/dist'],
   },
   'spec/units': { what: 'the grammar of numbers, durations and units', code: [] },
-  'spec/limits': { what: 'how models declare their limits', code: [], types: ['spec/scenario'] },
+  'spec/limits': {
+    what: 'how models declare their limits',
+    code: ['spec/units'],
+    types: ['spec/scenario'],
+  },
   'models/machine': {
     what: 'hosts: cores, memory, disks, clocks',
     code: [...BELOW_MODELS, 'spec/scenario'],

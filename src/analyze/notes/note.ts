@@ -47,7 +47,6 @@ const CODES = {
     'skipped-checks',
     'assumed-labels',
     'skipped-parts',
-    'not-in-version',
     'overridden-flag',
     'idle-setting',
     'approximated-load',

@@ -1,11 +1,13 @@
 /**
  * Repairs generated scenario text until it parses. Invalid parts, such as flags of another version
- * or out-of-range quantities, are removed and reported.
+ * or out-of-range quantities, are removed and reported. A configuration with which a component does
+ * not start is an error instead, unless the cluster is known to run.
  */
 
 import type { GapKind, Omission, OmissionObject } from '../../../spec/scenario/index.ts';
 import {
   COMPONENTS,
+  type Problem,
   parseScenario,
   parseScenarioData,
   printYaml,
@@ -32,9 +34,14 @@ export interface ValidScenario {
 export function repaired(
   value: JsonMap,
   tally: ImportTally,
-  isDataOnly = false,
+  { isDataOnly, isRunning }: { readonly isDataOnly?: boolean; readonly isRunning: boolean },
 ): ValidScenario | null {
-  const isValid = parseScenarioData(value, { file: 'the scenario' }).problems.length === 0;
+  const first = parseScenarioData(value, { file: 'the scenario' }).problems;
+  const isValid = first.length === 0;
+  const fatal = isDataOnly || isRunning ? [] : first.filter((one) => stopsComponent(one, value));
+  for (const { message, expected, hint } of fatal)
+    tally.note('error', NOWHERE, '', message, expected && `expected ${expected}`, hint);
+  if (fatal.length > 0) return null;
   if (isValid && isDataOnly) return { yaml: null, value };
   let current: Json = value;
   for (let i = 0; i < REPAIRS_MAX; i++) {
@@ -61,7 +68,8 @@ export function repaired(
       continue;
     }
     const paths = new Set<string>();
-    for (const { path, message } of problems) {
+    for (const problem of problems) {
+      const { path, message } = problem;
       const part = partOf(path).replace(OF_ALL_GROUPS, '*');
       if (part === '' || paths.has(part)) continue;
       paths.add(part);
@@ -71,7 +79,8 @@ export function repaired(
       const name = object ? objectText(object) : part;
       const note = tally.noteAt(NOWHERE, object ? { object } : part);
       note('left out of the scenario', message, omissionOf(part, name));
-      tally.rejections.push({ object, kind: '', what: name, reason: message });
+      const isRefused = stopsComponent(problem, value);
+      tally.rejections.push({ object, kind: '', what: name, reason: message, isRefused });
     }
     if (paths.size === 0) {
       for (const { message } of problems) tally.note('error', NOWHERE, '', message);
@@ -83,6 +92,12 @@ export function repaired(
   }
   tally.note('error', NOWHERE, '', 'cannot build a scenario from this input');
   return null;
+}
+
+/** Without a stated version, a flag of another version says nothing about the real component. */
+function stopsComponent({ code, path }: Problem, value: JsonMap): boolean {
+  if (code === 'WT1205' || code === 'WT1103') return true;
+  return code === 'WT1202' && at(value, path.split('.')[0], 'version') !== undefined;
 }
 
 function omissionOf(part: string, what: string): Omission<GapKind> {

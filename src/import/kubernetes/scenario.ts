@@ -118,7 +118,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     etcd: etcdOf(collector, Math.max(nodes.controlPlane.length, configuration.declaredHosts)),
     kubernetes,
   };
-  return repaired(value, tally, options.isDataOnly);
+  return repaired(value, tally, { ...options, isRunning: collector.nodes.names.size > 0 });
 }
 
 function rootsOf({ workloads, batch, nodes, storage }: Collector): ImportedWorkload[] {

@@ -32,6 +32,8 @@ export interface Rejection extends Pick<Omission, 'object' | 'field'> {
   readonly kind: string;
   readonly what: string;
   readonly reason: string;
+  /** A real component does not start with it. */
+  readonly isRefused?: boolean;
 }
 
 /** One field that objects of one kind omit. `object` and `field` are those of the first. */

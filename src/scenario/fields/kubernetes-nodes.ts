@@ -51,13 +51,17 @@ const kubeletFields = {
   }),
   serializeImagePulls: field.boolean({
     description: 'Pull one image at a time.',
-    default: 'true',
+    defaultNote: 'true, unless maxParallelImagePulls is above 1',
+    example: 'false',
   }),
   maxParallelImagePulls: field.integer({
     description: 'Maximum parallel pulls, if not serialized. 0: no limit.',
     default: '0',
     min: '0',
-    needs: need.is('serializeImagePulls', false),
+    needs: need.where(
+      '`serializeImagePulls: false`, or a value above 1',
+      ({ own }) => own.serializeImagePulls === false || Number(own.maxParallelImagePulls) > 1,
+    ),
   }),
   registryPullQPS: field.number({
     description: 'Pulls per second. 0: no limit.',

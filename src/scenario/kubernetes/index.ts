@@ -28,7 +28,7 @@ import { totalNodes } from './counts.ts';
 import { installedCrdsOf } from './crds.ts';
 import { declaredKinds } from './custom-kinds.ts';
 import { disabledControllersOf } from './disabled-controllers.ts';
-import { type ComponentName, FlagReader } from './flags.ts';
+import { type ComponentName, FlagReader, flagNamesOf } from './flags.ts';
 import { grown } from './grow.ts';
 import { grownCounts, workerGroups } from './grow-nodes.ts';
 import { isWithinLimits } from './limits.ts';
@@ -41,6 +41,8 @@ import { withProbe, withProbePhases } from './pod-probe.ts';
 import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { productionStorage, withProduction } from './production.ts';
+import { checkSchedulerConfig } from './real-config.ts';
+import { checkRealFlags } from './real-flags.ts';
 import { profilesOf } from './scheduler-profiles.ts';
 import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
@@ -387,6 +389,7 @@ class Parts {
     const v = this.#value.kubeScheduler;
     const flags = this.#flags('kube-scheduler', v.extraArgs, 'kubeScheduler');
     const { config } = v;
+    checkSchedulerConfig(config, this.#checker);
     const { qps, burst } = config.clientConnection;
     const byFlags = { qps: flags.qps(qps), burst: flags.number('kube-api-burst', burst, 1) };
     const scenario: SchedulerScenario = {
@@ -464,6 +467,11 @@ class Parts {
 
   #flags(component: ComponentName, args: Readonly<Record<string, string>>, field: string) {
     const path = `kubernetes.${field}.extraArgs`;
+    const names = flagNamesOf(component);
+    const known = Object.entries(args).filter(([name]) => names.includes(name));
+    checkRealFlags(component, Object.fromEntries(known), this.#value.version, (flag, ...rest) =>
+      this.#checker.refuse(`${path}.${flag}`, ...rest),
+    );
     return new FlagReader(
       component,
       args,

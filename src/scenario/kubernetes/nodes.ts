@@ -12,6 +12,7 @@ import type { Checker } from '../checker.ts';
 import type { NodeGroupValue } from '../fields/kubernetes-nodes.ts';
 import { networkPluginOf } from './network-plugin.ts';
 import { imageOf } from './pods.ts';
+import { checkNodeConfig } from './real-config.ts';
 
 const S = 1e9;
 /** kubelet's default hard eviction threshold, memory.available<100Mi. */
@@ -39,10 +40,12 @@ export function nodeGroupOf(
       hint: 'to change the size of an imported cluster, use --grow or kubernetes.grow',
     });
   }
+  checkNodeConfig(value, minorVersion(version), path, checker);
   const rates = kubeletRates(minorVersion(version));
   for (const [name, rate] of Object.entries(rates)) {
     checker.noteDefault(`${path}.kubelet.${name}`, `${rate}`);
   }
+  checker.noteDefault(`${path}.kubelet.serializeImagePulls`, `${serializesPulls(value.kubelet)}`);
   const isKwok = value.emulator === 'kwok';
   const kubeProxy = { ...value.kubeProxy, ...(isKwok && { mode: 'none' as const }) };
   return {
@@ -78,6 +81,11 @@ function kubeletRates(minor: number): Readonly<Record<string, number>> {
   return { kubeAPIQPS: qps, kubeAPIBurst: burst, eventRecordQPS: qps, eventBurst: burst };
 }
 
+/** kubelet apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
+function serializesPulls(value: NodeGroupValue['kubelet']): boolean {
+  return value.serializeImagePulls ?? value.maxParallelImagePulls < 2;
+}
+
 function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScenario {
   const { kubeAPIQPS: qps, kubeAPIBurst: burst } = kubeletRates(minor);
   return {
@@ -91,7 +99,7 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
     nodeStatusUpdateNs: value.nodeStatusUpdateFrequency,
     nodeStatusReportNs: value.nodeStatusReportFrequency,
     syncFrequencyNs: value.syncFrequency,
-    serializeImagePulls: value.serializeImagePulls,
+    serializeImagePulls: serializesPulls(value),
     maxParallelImagePulls: value.maxParallelImagePulls,
     registryQps: value.registryPullQPS,
     registryBurst: value.registryBurst,

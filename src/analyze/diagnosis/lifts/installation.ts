@@ -1,5 +1,10 @@
 /** Fits a remedy to the cluster's installation: its version, where its flags are, and restarts. */
-import { hasFlag, type RealSetting, type Remedy } from '../../../../spec/limits/index.ts';
+import {
+  expectedFlagValue,
+  hasFlag,
+  type RealSetting,
+  type Remedy,
+} from '../../../../spec/limits/index.ts';
 import { minorVersion } from '../../../../spec/objects/index.ts';
 import { distributionFacts, type Scenario } from '../../../../spec/scenario/index.ts';
 import { isOfNodePool, isOwned } from './managed.ts';
@@ -9,12 +14,14 @@ const ARGUMENT_KEYS: Partial<Record<RealSetting['component'], string>> = {
   'cloud-controller-manager': 'kube-cloud-controller-manager-arg',
 };
 
-/** Whether the version has the remedy's flags, and the provider lets the owner apply it. */
+/** Whether the version accepts the remedy's flags, and the provider lets the owner apply it. */
 export function canFollow(remedy: Remedy, { kubernetes }: Scenario): boolean {
   if (kubernetes === null) return true;
   const minor = minorVersion(kubernetes.version);
-  const exists = ({ component, place, name }: RealSetting): boolean =>
-    place !== 'flag' || component === 'etcd' || hasFlag(component, name, minor);
+  const exists = ({ component, place, name, value }: RealSetting): boolean =>
+    place !== 'flag' ||
+    component === 'etcd' ||
+    (hasFlag(component, name, minor) && expectedFlagValue(name, value) === undefined);
   const { provider } = kubernetes;
   return (remedy.real ?? []).every(exists) && (!provider || isOwned(remedy, provider));
 }
