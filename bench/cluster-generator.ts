@@ -302,7 +302,8 @@ export function generatedCluster(seed: string, index: number): { name: string; t
     apiVersion: 'wavetank/v1alpha1',
     kind: 'Scenario',
     metadata: { name: `generated-${index}` },
-    etcd,
+    cpuSpeed: 'reference',
+    etcd: { compactionAt: 'never', ...etcd },
     kubernetes: {
       ...Object.fromEntries(parts.flatMap(({ fields }) => Object.entries(fields ?? {}))),
       objects: parts.flatMap(({ objects }) => objects ?? []),

@@ -110,7 +110,7 @@ kubernetes:
   load: [{ name: other, requests: { verb: update, resource: configmaps, rate: 20/s } }]
 `;
   const options = { file: 'bench', overrides: [], constants: knownConstants() };
-  const { scenario, problems } = parseScenario(text, options);
+  const { scenario, problems } = parseScenario(text, { ...options, atReference: true });
   if (scenario === null) throw new Error(JSON.stringify(problems));
   const run = createRun(scenario, { seed: '1' });
   run.advance(Number.POSITIVE_INFINITY);

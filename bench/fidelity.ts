@@ -46,7 +46,7 @@ const SEEDS_AFTER_A_MISS = 3;
 
 function scenarioOf({ name, text }: FidelityCase, fidelity: string): Scenario {
   const options = { file: name, overrides: [`fidelity=${fidelity}`], constants: knownConstants() };
-  const { scenario, problems } = parseScenario(text, options);
+  const { scenario, problems } = parseScenario(text, { ...options, atReference: true });
   if (scenario === null) throw new Error(JSON.stringify(problems));
   return scenario;
 }

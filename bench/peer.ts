@@ -39,7 +39,8 @@ metadata: { name: burst }
 horizon: ${20 + pods / 50}s
 warmup: 5s
 replications: 1
-etcd: { version: "3.6", members: 1, disk: ${disk} }
+cpuSpeed: reference
+etcd: { version: "3.6", members: 1, compactionAt: never, disk: ${disk} }
 kubernetes:
   controlPlane: { replicas: 1, cores: 32, memory: 128GiB }
   kubeControllerManager: { extraArgs: { kube-api-qps: "100", kube-api-burst: "100" } }

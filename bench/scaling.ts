@@ -25,7 +25,8 @@ horizon: 40s
 warmup: 10s
 replications: 1
 seriesInterval: 10s
-etcd: { members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
+cpuSpeed: reference
+etcd: { members: 1, compactionAt: never, extraArgs: { quota-backend-bytes: "8589934592" } }
 kubernetes:
   controlPlane: { replicas: 1, cores: 64, memory: 256GiB }
   kubeControllerManager: { extraArgs: { kube-api-qps: "200", kube-api-burst: "200" } }

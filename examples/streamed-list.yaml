@@ -6,7 +6,8 @@ metadata: { name: streamed-list }
 horizon: 40s
 warmup: 2s
 replications: 1
-etcd: { members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
 kubernetes:
   version: "1.36"
   controlPlane: { replicas: 1, cores: 64, memory: 256GiB }

@@ -7,6 +7,7 @@ export function runOf(fields: object, seed = 'validation'): RunResult {
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'case' } };
   const { scenario, problems } = parseScenario(stringify({ ...head, warmup: '1s', ...fields }), {
     file: 'case',
+    atReference: true,
     constants: knownConstants(),
   });
   if (scenario === null) throw new Error(`${problems[0].path}: ${problems[0].message}`);

@@ -142,7 +142,7 @@ function requestsOf({ metrics }: RunResult): number {
 function scenarioOf({ scenario: text, trace }: ClusterCase): Scenario {
   const parse = (overrides: readonly string[]) => {
     const options = { file: 'bench', overrides, constants: knownConstants() };
-    const { scenario, problems } = parseScenario(text, options);
+    const { scenario, problems } = parseScenario(text, { ...options, atReference: true });
     if (scenario === null) throw new Error(JSON.stringify(problems));
     return scenario;
   };

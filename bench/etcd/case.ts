@@ -37,7 +37,7 @@ workload:
 `;
 
 function sample(round: number): EtcdSample {
-  const { scenario, problems } = parseScenario(text, { file: 'bench' });
+  const { scenario, problems } = parseScenario(text, { file: 'bench', atReference: true });
   if (scenario === null) throw new Error(JSON.stringify(problems));
   const run = createRun(scenario, { seed: String(round) });
   const start = process.cpuUsage();

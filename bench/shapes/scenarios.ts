@@ -134,7 +134,9 @@ export function shapeScenario(name: string, n: number): string {
     warmup: '1s',
     replications: 1,
     fidelity: 'exact',
+    cpuSpeed: 'reference',
     etcd: {
+      compactionAt: 'never',
       members: 1,
       disk: { fsync: '100us' },
       extraArgs: { 'quota-backend-bytes': `${8 * 2 ** 30}` },

@@ -6,7 +6,8 @@ question: Why is the Multus daemon OOM-killed when a node reboots?
 base:
   horizon: 3m
   warmup: 2s
-  etcd: { members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     nodeGroups: [{ name: worker, count: 1, networkPlugin: { preset: multus, daemonSet: cni } }]
     objects:

@@ -6,7 +6,8 @@ question: Why are pods stuck for half an hour when many start on one Cilium node
 base:
   horizon: 43m
   warmup: 2s
-  etcd: { members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     nodeGroups:
       - name: worker

@@ -6,7 +6,9 @@ question: Why do controllers restart during a rolling defragmentation of etcd?
 base:
   horizon: 100s
   warmup: 2s
+  cpuSpeed: reference
   etcd:
+    compactionAt: never
     version: "3.5"
     members: 3
     extraArgs: { quota-backend-bytes: "8589934592" }

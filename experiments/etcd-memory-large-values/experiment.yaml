@@ -6,6 +6,7 @@ question: Why does etcd run out of memory with a small database?
 base:
   horizon: 3m
   warmup: 1s
+  cpuSpeed: reference
   etcd:
     version: "3.4"
     members: 3

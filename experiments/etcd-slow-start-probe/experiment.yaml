@@ -6,7 +6,9 @@ question: Why does a large etcd never come back after a restart?
 base:
   horizon: 5m
   warmup: 2s
+  cpuSpeed: reference
   etcd:
+    compactionAt: never
     members: 1
     extraArgs: { quota-backend-bytes: "8589934592" }
     disk: { fsync: { profile: gp3 } }

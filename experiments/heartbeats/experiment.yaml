@@ -9,7 +9,8 @@ base:
   horizon: 50s
   warmup: 20s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 16, memory: 64GiB }

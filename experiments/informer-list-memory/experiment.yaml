@@ -6,7 +6,8 @@ question: Why do a few informers of large Secrets exhaust the API server?
 base:
   horizon: 60s
   warmup: 2s
-  etcd: { members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     version: "1.32"
     controlPlane: { cores: 32, memory: 128GiB }

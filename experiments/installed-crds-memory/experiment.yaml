@@ -6,7 +6,8 @@ question: How much API server memory do CRDs take without any object?
 base:
   horizon: 20s
   warmup: 2s
-  etcd: { members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     version: "1.28"
     nodeGroups: [{ name: worker, count: 1 }]

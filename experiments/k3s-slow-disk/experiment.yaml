@@ -6,7 +6,8 @@ question: Why does a whole k3s server exit when its disk stalls?
 base:
   horizon: 60s
   warmup: 2s
-  etcd: { version: "3.4", members: 3 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, version: "3.4", members: 3 }
   kubernetes:
     version: "1.28"
     controlPlane: { distribution: k3s, replicas: 3 }

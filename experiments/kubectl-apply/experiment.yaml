@@ -9,7 +9,8 @@ base:
   horizon: 20s
   warmup: 5s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 16GiB }

@@ -6,6 +6,7 @@ question: Why do puts of 1 MB take seconds on a gp3 volume?
 base:
   horizon: 50s
   warmup: 1s
+  cpuSpeed: reference
   etcd:
     version: "3.4"
     members: 3

@@ -6,7 +6,8 @@ question: How much API server memory do concurrent large lists take?
 base:
   horizon: 2m
   warmup: 2s
-  etcd: { members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
   kubernetes:
     version: "1.32"
     controlPlane: { cores: 32, memory: 128GiB }

@@ -6,7 +6,8 @@ question: Why is a small operator OOM-killed when the cluster gains pods?
 base:
   horizon: 10s
   warmup: 0s
-  etcd: { members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     nodeGroups: [{ name: worker, count: 80, cpu: 16, memory: 64GiB }]
     objects: [{ kind: ReplicaSet, name: jobs, replicas: 8209, template: { size: 6.5KB } }]

@@ -9,7 +9,8 @@ base:
   horizon: 60s
   warmup: 20s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 64, memory: 256GiB }

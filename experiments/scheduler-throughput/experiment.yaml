@@ -9,7 +9,8 @@ base:
   horizon: 32s
   warmup: 5s
   seriesInterval: 1s
-  etcd: { version: "3.6", members: 1 }
+  cpuSpeed: reference
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 16, memory: 64GiB }

@@ -47,7 +47,7 @@ export { type DiskLoad, diskLoadOf } from './storage/disk-load.ts';
 export { walFileBytes } from './storage/disk-space.ts';
 export { revisionFileBytes, walEntryBytes } from './storage/pages.ts';
 export { addPastWrites, compactionOf, objectFileBytes } from './storage/past-writes.ts';
-export { compactionPacing, compactionPeriodNs } from './storage/settings.ts';
+export { compactionPacing } from './storage/settings.ts';
 export { type RevisionFlow, steadyStretches } from './storage/steady-compaction.ts';
 export { TimeoutRing } from './timeout-ring.ts';
 export { type TlsCosts, tlsCostsOf } from './tls.ts';

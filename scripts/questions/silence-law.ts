@@ -17,7 +17,7 @@ import type { User } from './user.ts';
 /** The conditions that every real cluster meets. */
 const OWN_CONDITIONS = ['Compaction', 'Leader', 'Longer run', 'SLOs'];
 /** The notes that name what was not tried. */
-const UNTRIED_NOTES = ['no-compaction', 'leader-placement'];
+const UNTRIED_NOTES = ['leader-placement'];
 
 export function summaryOf(asked: Asked): Summary | undefined {
   const { argv, reply } = asked;
@@ -78,11 +78,7 @@ export async function othersTell(user: User, finder: string): Promise<LawCase[]>
 function everydaySettings({ question }: User): string[] {
   const scenario = read(question.scenario)!;
   if (hasFaults(scenario)) return [];
-  const lacksCompaction = scenario.etcd.compactionAtNs === undefined;
-  return [
-    ...(lacksCompaction ? [`etcd.compactionAt=${question.scenario.warmup}`] : []),
-    ...otherLeaders(scenario).map((index) => `etcd.firstLeader=etcd/${index}`),
-  ];
+  return otherLeaders(scenario).map((index) => `etcd.firstLeader=etcd/${index}`);
 }
 
 /** Names a command by which the scenario fails; undefined if there is none. */

@@ -24,6 +24,7 @@ export type * from './benchmark.ts';
 export * from './benchmark-kinds.ts';
 export * from './calibration.ts';
 export type * from './clients.ts';
+export * from './compaction.ts';
 export * from './distributions.ts';
 export type * from './faults.ts';
 export * from './gaps.ts';

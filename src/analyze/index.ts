@@ -312,7 +312,7 @@ export {
 export type { AskedChange } from './verdicts/asked-changes.ts';
 export { evaluateAvailabilityThreshold } from './verdicts/availability-thresholds.ts';
 export type { ChangeLimits } from './verdicts/change-limits.ts';
-export { compactionMayHarm, hasCompaction } from './verdicts/compaction.ts';
+export { compactionMayHarm } from './verdicts/compaction.ts';
 export {
   comparedName,
   compareMetrics,

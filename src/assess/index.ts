@@ -5,7 +5,6 @@ export * from './budgets.ts';
 export { type Blame, blame } from './causes/blame.ts';
 export { explain } from './causes/explain.ts';
 export { improve, type Progress } from './causes/improve.ts';
-export { withoutCompaction } from './conditions/compaction.ts';
 export type { RunCondition, RunVariant } from './conditions/condition.ts';
 export { withTimes } from './conditions/longer-run.ts';
 export { CPU_COST_FACTOR, onSlowerCpus } from './conditions/slower-cpus.ts';

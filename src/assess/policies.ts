@@ -33,7 +33,7 @@ interface Policy {
 
 /** A condition warns in every command that its row does not name. */
 export const POLICIES: readonly Policy[] = [
-  { condition: COMPACTION, decides: ['capacity', 'size'], notTried: ['advise', 'experiment'] },
+  { condition: COMPACTION, decides: [], notTried: ['advise', 'experiment'] },
   {
     condition: LEADER,
     decides: ['capacity', 'size', 'compare', 'gate'],
@@ -64,12 +64,4 @@ export function decidingVariants(
     .flatMap((condition) => scenarios.flatMap((scenario) => condition.variantsOf(scenario)))
     .filter(({ isRelief }) => !isRelief);
   return groupsBy(variants, ({ when }) => when).map(([first]) => first);
-}
-
-/** The scenario with the conditions that every run of this command has. */
-export function withConditions(scenario: Scenario, asker: Asker): Scenario {
-  return decidingVariants('within', asker, scenario).reduce(
-    (one, { apply }) => apply(one),
-    scenario,
-  );
 }

@@ -81,7 +81,6 @@ export async function bundledCluster(
     horizon: 'auto',
     etcd: {
       members: 'auto',
-      compactionAt: 'auto',
       disk: { fsync: { profile: disk }, defaultVolume: volume, ...(iops && { iops: `${iops}/s` }) },
     },
     kubernetes: {

@@ -62,6 +62,7 @@ export interface LoadOptions {
   readonly benchmarks?: Benchmarks;
   readonly listsSettings?: boolean;
   readonly hasRun?: boolean;
+  readonly hasFormerDefaults?: boolean;
 }
 
 /** The text of a scenario and of every file that it references, enough to parse it again. */
@@ -121,6 +122,7 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
     sweep: options.sweep,
     atPoint: options.atPoint,
     listsSettings: options.listsSettings,
+    hasFormerDefaults: options.hasFormerDefaults,
     hasRun: options.hasRun && options.set.length === 0,
     constants: knownConstants(),
   };
@@ -188,6 +190,8 @@ export function parsePrinted(
     overrides: ['metadata.name=point'],
     printed: true,
     hasRun: true,
+    // Later releases print every field whose default has changed.
+    hasFormerDefaults: true,
   });
 }
 

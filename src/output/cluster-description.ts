@@ -8,14 +8,16 @@ import {
   quantile,
   splitStalls,
 } from '../../engine/dist/index.ts';
-import { clusterSize, hasCompaction, steadyWritesPerSecond } from '../analyze/index.ts';
+import { clusterSize, steadyWritesPerSecond } from '../analyze/index.ts';
 import {
   ALL_NODES,
   type AskedSettings,
   AUTO_HORIZON_NS,
+  baselineSpeed,
   type DiskScenario,
   type HostScenario,
   hasAssumedStalls,
+  hasCompaction,
   hasProduction,
   instanceType,
   isSlowWithoutStalls,
@@ -50,7 +52,7 @@ function sizeText({ cores, memoryBytes, cpuSpeed, disks }: HostScenario): string
   const type = instanceType(instance);
   if (type === null) return `of ${size}`;
   if (type.cores !== cores) return `of ${size}, with the disk limits of ${instance}`;
-  const isAtBaseline = type.cpuBaseline < 1 && cpuSpeed === type.cpuBaseline;
+  const isAtBaseline = type.cpuBaseline < 1 && cpuSpeed === baselineSpeed(type);
   const baseline = `, without CPU credits: ${formatShare(type.cpuBaseline)} of each vCPU${instance.startsWith('t') ? UNLIMITED : ''}`;
   return `of type ${instance} (${size}${isAtBaseline ? baseline : ''})`;
 }

@@ -3,7 +3,6 @@
 import { hasFaults, isNodeCount, nodeCount, variedSubjects } from '../analyze/index.ts';
 import {
   checkThresholds,
-  decidingVariants,
   impliedSlos,
   type ReadScenario,
   withDecidableStartup,
@@ -165,8 +164,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const { path, range } = varied(query.vary);
   const slos = impliedSlos(read([]));
   const today = written([]);
-  const conditions = decidingVariants('within', 'capacity', today).flatMap(({ set }) => set);
-  const assumes = [...slos, ...impliedUptime(today), ...conditions];
+  const assumes = [...slos, ...impliedUptime(today)];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;

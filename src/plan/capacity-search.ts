@@ -9,7 +9,6 @@ import {
   judgeTrial,
   ONE_RUN,
   usualSeeds,
-  withConditions,
 } from '../assess/index.ts';
 import { GROW_PATH, valueText } from '../scenario/index.ts';
 import type { Searched } from './capacity-interval.ts';
@@ -67,8 +66,7 @@ export async function searchLimit(
   options: PlannerOptions,
   hint?: SearchHint,
 ): Promise<Searched> {
-  const { path, tolerance, method } = question;
-  const scenarioAt = (value: number) => withConditions(question.scenarioAt(value), 'capacity');
+  const { path, tolerance, method, scenarioAt } = question;
   const { low, high, scale, whole } = question.range;
   const climbs = path === GROW_PATH;
   const range: CapacityRange = { low, high, scale, whole, tolerance, climbs };

@@ -22,7 +22,6 @@ import {
   type ReadScenario,
   refutationOf,
   type SearchOptions,
-  withConditions,
 } from '../assess/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
@@ -114,7 +113,7 @@ export async function simulatePlan(
   options: PlannerOptions & JudgeOptions,
 ): Promise<SteadyOutcome> {
   const judged = await judgeTrial(
-    withConditions(steady.scenario, options.asker),
+    steady.scenario,
     'full',
     steady.label,
     steady.isBelowLimit ? { ...options, eventsMax: 0 } : options,

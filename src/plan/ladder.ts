@@ -5,14 +5,8 @@
  */
 
 import { shownFigures } from '../analyze/index.ts';
-import {
-  type Judged,
-  judgeCases,
-  ONE_RUN,
-  type Study,
-  withoutCompaction,
-} from '../assess/index.ts';
-import { valueText } from '../scenario/index.ts';
+import { type Judged, judgeCases, ONE_RUN, type Study } from '../assess/index.ts';
+import { valueText, withoutCompaction } from '../scenario/index.ts';
 import { growsCluster } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';

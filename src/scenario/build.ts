@@ -21,16 +21,19 @@ import {
   seriesIntervalOf,
   stepsPerRowOf,
 } from './checks.ts';
+import { withCompaction } from './compaction.ts';
 import { diskOf, disksOf, type MemberDisks } from './disks.ts';
 import type { MapNode } from './document.ts';
 import { checkRealEtcdFlags, flagDefaults, minorOf, readFlags } from './extra-args.ts';
 import { checkFaults } from './faults/checks.ts';
 import { faultsOf } from './faults.ts';
 import { withFieldNotes } from './field-notes.ts';
+import { ORDINARY_CPU_SPEED, REFERENCE_CPU_SPEED } from './fields/cpu-speed.ts';
 import type { ClockValue, HostValue } from './fields/machine.ts';
 import type { BaseValue, MetadataValue } from './fields/scenario.ts';
 import type { WorkloadValue } from './fields/workload.ts';
 import { AUTO_HORIZON_NS } from './horizon.ts';
+import { fitsCpu } from './kubernetes/calibration.ts';
 import { withGrownPreload } from './kubernetes/grow.ts';
 import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
@@ -40,6 +43,7 @@ import { withRequiredSteps } from './kubernetes/steps.ts';
 import { CLIENT_HOST, hasLoss, networkOf } from './network.ts';
 import { OPEN_HORIZON_NS } from './open-ended.ts';
 import { checkOrder } from './order.ts';
+import { withOtherDefaults } from './other-defaults.ts';
 import { withPingLoss } from './ping.ts';
 import { askedOf } from './question/asked.ts';
 import { availabilityOf, randomFaultsOf } from './random-faults.ts';
@@ -65,7 +69,7 @@ export interface BuildInput {
 
 /** Always returns a scenario, but it is valid only if the checker reported no problem. */
 export function buildScenario(given: BuildInput, checker: Checker): Scenario {
-  const base = withPresets(withPingLoss(given.base, checker), checker);
+  const base = withPresets(withPingLoss(withOtherDefaults(given.base, checker), checker), checker);
   const build = (members: number, by: Checker): Scenario =>
     buildWithMembers({ ...given, base: { ...base, etcd: { ...base.etcd, members } } }, by);
   // The reader gives Infinity for `auto`.
@@ -125,7 +129,7 @@ function buildTimed(input: BuildInput, checker: Checker): Scenario {
     seriesIntervalNs: seriesIntervalOf(base),
     ...stepsPerRowOf(base),
     ...(base.fidelity === 'exact' ? { fidelity: base.fidelity } : {}),
-    etcd: { ...cluster.etcd, ...compactionOf(base, times) },
+    etcd: cluster.etcd,
     hosts,
     network,
     workload,
@@ -146,22 +150,10 @@ function buildTimed(input: BuildInput, checker: Checker): Scenario {
     ...askedOf(base.asked, checker.reader.asked),
   };
   const seeds = seedsOf(base.replications, scenario);
-  const marked = withProbeMarks({ ...scenario, ...seeds });
+  const marked = withProbeMarks(withCompaction({ ...scenario, ...seeds }, base.etcd.compactionAt));
   const grown = withGrownPreload(withBenchmarkChecks(withRequiredSteps(marked)));
   const built = withHeartbeatCohort(grown, base.kubernetes?.heartbeatCohort);
   return withSettings(withFieldNotes(built, input.node, base, checker.reader), input, checker);
-}
-
-type RunTimes = Pick<Scenario, 'warmupNs' | 'horizonNs'>;
-
-export function compactionStartNs({ warmupNs, horizonNs }: RunTimes): number {
-  // The rate of a closed loop is known only after it has run.
-  return warmupNs || Math.round(horizonNs / 10);
-}
-
-function compactionOf({ etcd: { compactionAt } }: BaseValue, times: RunTimes) {
-  if (compactionAt === undefined) return {};
-  return { compactionAtNs: compactionAt === Infinity ? compactionStartNs(times) : compactionAt };
 }
 
 /** The reader gives Infinity for `auto`. */
@@ -434,10 +426,17 @@ function hostsOf(
   for (const w of workload) {
     if (!hosts.has(w.host)) hosts.set(w.host, plainHost(w.host, CLIENT_CORES));
   }
-  const cpuSpeed = base.kubernetes?.controlPlane.cpuSpeed;
+  const cpuSpeed = base.kubernetes?.controlPlane.cpuSpeed ?? commonCpuSpeed(base);
   if (cpuSpeed === undefined) return [...hosts.values()];
   const servers = [...controlPlaneHosts(base), ...members.map(({ host }) => host)];
   return [...hosts.values()].map((h) => (servers.includes(h.name) ? { cpuSpeed, ...h } : h));
+}
+
+/** Undefined for the reference speed. A calibration's factors already include the hosts' speed. */
+function commonCpuSpeed({ cpuSpeed, kubernetes }: BaseValue): number | undefined {
+  const usual = fitsCpu(kubernetes?.calibration) ? REFERENCE_CPU_SPEED : ORDINARY_CPU_SPEED;
+  const speed = cpuSpeed ?? usual;
+  return speed === REFERENCE_CPU_SPEED ? undefined : speed;
 }
 
 function plainHost(name: string, cores: number): HostScenario {

@@ -16,6 +16,11 @@ const TARGET =
   'a target: etcd/0, etcd/leader, kube-apiserver/1, kube-scheduler/leader, a host, ' +
   'node/NAME, nodes/GROUP, zone/NAME (see docs/models/faults.md)';
 
+/** The words that a field accepts in place of a number. */
+export function numberWords({ infinite, presets = {} }: Field): string[] {
+  return [...(infinite === undefined ? [] : [infinite]), ...Object.keys(presets)];
+}
+
 /** Describes the values that a field accepts, for error messages and the reference page. */
 export function typeWords(field: Field): string {
   const infinite = field.infinite === undefined ? '' : `, or ${field.infinite}`;
@@ -53,7 +58,7 @@ export function typeWords(field: Field): string {
       return 'a list';
     default:
       if (field.presets === undefined) return unitWords[field.type] + infinite;
-      return `${unitWords[field.type]}, or one of ${Object.keys(field.presets).join(', ')}`;
+      return `${unitWords[field.type]}, or one of ${numberWords(field).join(', ')}`;
   }
 }
 

@@ -66,6 +66,10 @@ export interface ParseOptions {
   readonly printed?: boolean;
   /** The scenario has run already, so no upper limit applies. */
   readonly hasRun?: boolean;
+  /** Unless the scenario says otherwise, `cpuSpeed: reference` and `etcd.compactionAt: never`. */
+  readonly atReference?: boolean;
+  /** The scenario ran with the defaults of release 0.9 or earlier. */
+  readonly hasFormerDefaults?: boolean;
   /** The processes of the run's own components, which faults can target as `component/NAME`. */
   readonly components?: readonly string[];
   /** Adds `changedSettings` to each scenario. */
@@ -119,6 +123,8 @@ function parseOnce(rootOf: RootOf, options: ParseOptions, notVariables: string[]
     listsSettings: options.listsSettings,
     printed: options.printed,
     hasRun: options.hasRun,
+    atReference: options.atReference,
+    hasFormerDefaults: options.hasFormerDefaults,
     components: options.components,
     notVariables,
   });
@@ -245,7 +251,9 @@ export {
   ALL_NODES,
   COMPONENT_FIELDS,
   COMPONENTS,
+  compactionPeriodNs,
   componentOfProcess,
+  hasCompaction,
 } from '../../spec/scenario/index.ts';
 export { formatUnit, parseUnit } from '../../spec/units/index.ts';
 export { isFieldName } from './api-rules/field-names.ts';
@@ -269,11 +277,11 @@ export { type BenchmarkInputs, readAgain } from './benchmark/read.ts';
 export { NO_VARIABLES, variablesKey } from './benchmark/redacted.ts';
 export { isShortName, setsVariable } from './benchmark/short-names.ts';
 export type { BenchmarkReading } from './benchmark/used-variables.ts';
-export { compactionStartNs } from './build.ts';
 export { canonicalContents, canonicalScenario } from './canonical.ts';
 export type { KnownConstants } from './checker.ts';
 export { SERIES_ROWS_USUAL } from './checks.ts';
 export { type ProblemCode, problemCodes } from './codes.ts';
+export { withoutCompaction } from './compaction.ts';
 export {
   CSV_DELIMITERS,
   type CsvRow,
@@ -295,7 +303,7 @@ export { etcdFlagType, isEtcdFlag } from './etcd-flags.ts';
 export { type Experiment, type ExperimentPoint, expandExperiment } from './experiment.ts';
 export { type Explanation, explain } from './explain.ts';
 export * from './expression.ts';
-export { ORDINARY_CPU_SPEED } from './fields/cpu-speed.ts';
+export { baselineSpeed, ORDINARY_CPU_SPEED } from './fields/cpu-speed.ts';
 export { hasTopLevel, SYNTAX_CHARS, syntaxOf, topLevelValues } from './flow-style.ts';
 export { AUTO_HORIZON_NS, stepsNodeBack, withinAutoLimits } from './horizon.ts';
 export { instanceLimits, instanceType, sustainedBitsPerSecond } from './instances/catalog.ts';

@@ -20,12 +20,14 @@ import { defaultTail } from './assumed-tail.ts';
 import type { KnownConstants } from './checker.ts';
 import { minorOf } from './extra-args.ts';
 import { actionNode } from './faults.ts';
+import { REFERENCE_CPU_SPEED } from './fields/cpu-speed.ts';
 import { timedVerbs } from './fields/faults.ts';
 import { API_VERSION, baseFields } from './fields/scenario.ts';
 import { measuredTailNode } from './measured-tail.ts';
 import { distributionNode } from './print-distribution.ts';
 import { printYaml, type YamlValue } from './print-yaml.ts';
 import { availabilityNode, randomFaultNode } from './random-faults.ts';
+import { serverHosts } from './server-hosts.ts';
 
 type Mapping = Record<string, YamlValue | undefined>;
 
@@ -45,6 +47,7 @@ export interface PrintOptions {
 export function printConfig(scenario: Scenario, options: PrintOptions = {}): string {
   const comments: Record<string, string> = {};
   for (const [name, field] of Object.entries(baseFields)) comments[name] = field.description;
+  const speeds = cpuSpeedsOf(scenario);
   const value: Mapping = {
     apiVersion: API_VERSION,
     kind: 'Scenario',
@@ -60,8 +63,9 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
     ...(scenario.asked && {
       asked: { set: [...scenario.asked.set], varied: [...scenario.asked.varied] },
     }),
+    cpuSpeed: speeds.common,
     etcd: etcdNode(scenario.etcd),
-    hosts: scenario.hosts.map(hostNode),
+    hosts: speeds.hosts.map(hostNode),
     network: networkNode(scenario.network),
     workload: scenario.workload.map((w) => workloadNode(w, scenario.horizonNs)),
     kubernetes: scenario.kubernetes?.written,
@@ -80,6 +84,22 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
   return printYaml(value, comments);
 }
 
+/** Servers of one speed state it once, so that `cpuSpeed` can change it in the printed file. */
+function cpuSpeedsOf(scenario: Scenario): { common?: number; hosts: readonly HostScenario[] } {
+  const servers = serverHosts(scenario);
+  const [{ cpuSpeed = REFERENCE_CPU_SPEED }] = servers;
+  const isCommon =
+    cpuSpeed !== REFERENCE_CPU_SPEED && servers.every((one) => one.cpuSpeed === cpuSpeed);
+  if (!isCommon || Object(scenario.kubernetes?.written).controlPlane?.cpuSpeed !== undefined) {
+    const isStated = servers.every((one) => one.cpuSpeed !== undefined);
+    return { common: isStated ? undefined : REFERENCE_CPU_SPEED, hosts: scenario.hosts };
+  }
+  const hosts = scenario.hosts.map((host) =>
+    servers.includes(host) ? { ...host, cpuSpeed: undefined } : host,
+  );
+  return { common: cpuSpeed, hosts };
+}
+
 function etcdNode(etcd: EtcdScenario): Mapping {
   const learners = etcd.members.filter((member) => member.learner).length;
   const overrides: Mapping = {};
@@ -89,7 +109,7 @@ function etcdNode(etcd: EtcdScenario): Mapping {
     version: etcd.version,
     members: etcd.members.length - learners,
     learners,
-    ...(etcd.compactionAtNs === undefined ? {} : { compactionAt: duration(etcd.compactionAtNs) }),
+    compactionAt: etcd.compactionAtNs === undefined ? 'never' : duration(etcd.compactionAtNs),
     ...(etcd.firstLeader === undefined ? {} : { firstLeader: etcd.members[etcd.firstLeader].name }),
     placement: 'separate',
     extraArgs: extraArgsNode(etcd, learners),

@@ -6,7 +6,7 @@
 import type { AskedFields, FieldNote, TemplateValues } from '../../spec/scenario/index.ts';
 import { parseUnit, type UnitKind, unitNames } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
-import { describeNode, headSpan, typeWords } from './descriptions.ts';
+import { describeNode, headSpan, numberWords, typeWords } from './descriptions.ts';
 import { distributionValue, type FileReader, type Profiles } from './distribution.ts';
 import {
   type DocumentNode,
@@ -31,6 +31,8 @@ export interface ReadOptions {
   readonly variables?: TemplateValues;
   readonly printed?: boolean;
   readonly hasRun?: boolean;
+  readonly atReference?: boolean;
+  readonly hasFormerDefaults?: boolean;
   /** The short names that the scenario's benchmark does not use as variables. */
   readonly notVariables?: readonly string[];
   readonly components?: readonly string[];
@@ -299,7 +301,7 @@ export class Reader {
     if (field.infinite !== undefined && node.text === field.infinite)
       return Number.POSITIVE_INFINITY;
     if (field.presets !== undefined && /^[a-z]/i.test(node.text)) {
-      const name = this.#enum({ ...field, values: Object.keys(field.presets) }, node, path);
+      const name = this.#enum({ ...field, values: numberWords(field) }, node, path);
       return name === undefined ? undefined : field.presets[name];
     }
     // Kubernetes writes cores in thousandths: 2000m.

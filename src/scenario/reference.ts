@@ -1,7 +1,9 @@
 /** The reference pages of docs/reference, from the tables: scenario.md and errors.md. */
+
 import { compareText } from '../../engine/core/index.ts';
 import { type UnitKind, unitWords } from '../../spec/units/index.ts';
 import { type CodeEntry, limitCodes, problemCodes } from './codes.ts';
+import { numberWords } from './descriptions.ts';
 import { etcdFlags, modelledFlags } from './etcd-flags.ts';
 import { defaultOf, fileGroups, groupInside, typeOf } from './explain.ts';
 import type { Field, Group } from './field.ts';
@@ -52,7 +54,9 @@ function typeCell(field: Field): string {
   if (field.type === 'distribution')
     return `[distribution](#distribution) of ${field.unit === 'bytes' ? 'sizes' : 'durations'}`;
   if (Object.hasOwn(unitWords, field.type) && field.type !== 'number') {
-    return field.infinite === undefined ? field.type : `${field.type}, or ${code(field.infinite)}`;
+    return field.infinite === undefined
+      ? field.type
+      : `${field.type}, or ${numberWords(field).map(code).join(' or ')}`;
   }
   if (group === null) return type;
   const link = `[${group.name}](#${anchor(group)})`;

@@ -50,8 +50,8 @@ etcd:
 kubernetes:
   version: "1.35"
   # Each host runs an etcd member, an API server, a scheduler and a controller manager.
-  # \`ordinary\` is the median speed of real clusters. \`wavetank cpu-speed\` measures your hosts.
-  controlPlane: { replicas: 3, cores: 4, memory: 16Gi, cpuSpeed: ordinary }
+  # Their vCPUs have the median speed of real clusters. \`wavetank cpu-speed\` measures yours.
+  controlPlane: { replicas: 3, cores: 4, memory: 16Gi }
   nodeGroups:
     - { name: worker, count: 20, cpu: 8, memory: 32Gi }
   # A typical production cluster, in proportion to the nodes: pods, DaemonSets, Services, Secrets,

@@ -26,7 +26,12 @@ export interface ClusterFit {
 }
 
 /** The unfitted model may need more memory than the real host has, and must not be OOM-killed. */
-const FITTING = ['kubernetes.controlPlane.memory=1TiB'];
+const FITTING = [
+  'kubernetes.controlPlane.memory=1TiB',
+  // The factors are relative to the reference speed, and fit the mean use between compactions.
+  'cpuSpeed=reference',
+  'etcd.compactionAt=never',
+];
 
 function noteOf({ path, message }: Problem): Diagnostic {
   const hint = 'Check that all inputs are from one cluster, or import fewer of them.';

@@ -55,6 +55,7 @@ export function parse(config: string, { files, benchmark, set = [] }: Options = 
   };
   const reader = (path: string) => (path in all ? { text: all[path] } : { error: `no ${path}` });
   return parseScenario(JSON.stringify(scenario), {
+    atReference: true,
     file: 'test.yaml',
     reader,
     profiles: profilesByName,

@@ -46,6 +46,7 @@ export async function tried(body: string, ...set: string[]): Promise<Answered> {
   const subject = simulate(HEAD + body, set);
   const read = (more: readonly string[]) =>
     parseScenario(HEAD + body, {
+      atReference: true,
       file: 'case.yaml',
       overrides: [...set, ...more],
       listsSettings: true,

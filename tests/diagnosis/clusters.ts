@@ -83,6 +83,7 @@ export function kubernetesCluster(pick: Pick) {
 export function simulate(cluster: object | string, overrides: readonly string[] = []) {
   const text = typeof cluster === 'string' ? cluster : JSON.stringify(cluster);
   const { scenario, problems } = parseScenario(text, {
+    atReference: true,
     file: 'planted.yaml',
     overrides,
     profiles: profilesByName,

@@ -124,7 +124,8 @@ function drawn(cluster: object, others: string[], setting: Setting, factor: numb
 
 /** Null if the run has too many events, as with a heartbeat of 1 ms. */
 function pointOf(cluster: object, overrides: readonly string[]) {
-  const scenario = parseScenarioData(cluster, { file: 'drawn', overrides }).scenario!;
+  const scenario = parseScenarioData(cluster, { file: 'drawn', overrides, atReference: true })
+    .scenario!;
   const run = startRun(planRuns([scenario])[0]);
   return run.advance(EVENTS_MAX) ? outcomeOf(scenario, run.finish()).point : null;
 }

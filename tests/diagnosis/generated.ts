@@ -115,6 +115,7 @@ export async function explained(
   const text = typeof cluster === 'string' ? cluster : JSON.stringify(cluster);
   const read = (more: readonly string[]) =>
     parseScenario(text, {
+      atReference: true,
       file: 'planted.yaml',
       overrides: [...set, ...more],
       profiles: profilesByName,

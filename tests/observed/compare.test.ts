@@ -21,7 +21,12 @@ workload: [{ name: puts, op: put, rate: 100/s }]
 `;
 
 function simulated(seed: string, overrides: readonly string[] = []): RunResult {
-  const { scenario, problems } = parseScenario(SCENARIO, { file: 'x.yaml', seed, overrides });
+  const { scenario, problems } = parseScenario(SCENARIO, {
+    atReference: true,
+    file: 'x.yaml',
+    seed,
+    overrides,
+  });
   assert.deepEqual(problems, []);
   const run = startRun(planRuns([{ ...scenario!, replications: 1 }])[0]);
   while (!run.advance(1 << 20)) {

@@ -62,7 +62,7 @@ kubernetes:
   version: "${version}"
   nodeGroups: [{ count: 1, kubeProxy: { mode: ${name}, iptablesBackend: ${backend} } }]
 `;
-  const { scenario } = parseScenario(text, { file: 'x.yaml' });
+  const { scenario } = parseScenario(text, { atReference: true, file: 'x.yaml' });
   const [{ kubeProxy }] = scenario!.kubernetes!.nodeGroups;
   return new ProxyCosts(new Constants(nodeConstants), kubeProxy);
 }

@@ -66,7 +66,12 @@ kubernetes:
 `;
 
 function scenarioOf(cluster: string, overrides: readonly string[], seed = 'run'): Scenario {
-  const { scenario, problems } = parseScenario(cluster, { file: 'x.yaml', seed, overrides });
+  const { scenario, problems } = parseScenario(cluster, {
+    atReference: true,
+    file: 'x.yaml',
+    seed,
+    overrides,
+  });
   assert.deepEqual(problems, []);
   return scenario!;
 }

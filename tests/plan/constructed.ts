@@ -6,6 +6,7 @@ import { readScenario } from '../../src/study/library.ts';
 export const TEXT = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: cluster }
+cpuSpeed: reference
 kubernetes: { controlPlane: { replicas: 3 }, nodeGroups: [{ name: worker, count: 20 }] }
 `;
 export const scenario = readScenario(TEXT, {});

@@ -39,7 +39,10 @@ export function clusterOf(kubernetes: Value, rest: Value = {}): Scenario {
       ...kubernetes,
     },
   };
-  const { scenario, problems } = parseScenario(stringify(value), { file: 'small.yaml' });
+  const { scenario, problems } = parseScenario(stringify(value), {
+    file: 'small.yaml',
+    atReference: true,
+  });
   assert.deepEqual(problems.map(renderProblem), []);
   return scenario as Scenario;
 }

@@ -20,7 +20,7 @@ workload:
 `;
 
 export function makeScenario(changes: Partial<Scenario> = {}): Scenario {
-  const { scenario, problems } = parseScenario(TEXT, { file: 'test.yaml' });
+  const { scenario, problems } = parseScenario(TEXT, { file: 'test.yaml', atReference: true });
   assert.deepStrictEqual(problems, []);
   return { ...scenario!, ...changes };
 }

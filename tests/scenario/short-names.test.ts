@@ -175,13 +175,13 @@ test('a file whose members differ from its stacked hosts keeps them, with a note
 test('an instance sets the size and the disk limits, and a burstable one its baseline', () => {
   for (const text of [CLUSTER, PRINTED, ETCD]) {
     const [{ cores, memoryBytes, cpuSpeed }] = read(text, 'instance=t3.medium').hosts;
-    assert.deepEqual([cores, memoryBytes / GIB, cpuSpeed], [2, 4, 0.2]);
+    assert.deepEqual([cores, memoryBytes / GIB, cpuSpeed], [2, 4, 0.1]);
     // The instance's 2,000 IOPS are fewer than the volume's 3,000.
     assert.equal(etcdDisks(read(text, 'instance=t3.medium', 'disk=gp3'))[0].iops, 2000);
   }
   assert.equal(
     read(CLUSTER, 'instance=t3.medium', 'instance=r6i.large').hosts[0].cpuSpeed,
-    undefined,
+    0.5,
   );
   assert.equal(read(CLUSTER, 'instance=m7a.large').fieldNotes?.[0].kind, 'approximated');
 });

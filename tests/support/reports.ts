@@ -8,7 +8,7 @@ import { expandExperiment, parseScenario, type Scenario } from '../../src/scenar
 
 export function scenarioOf(text: string, overrides: readonly string[] = []): Scenario {
   const options = { file: 'x.yaml', overrides, profiles: profilesByName };
-  const { scenario, problems } = parseScenario(text, options);
+  const { scenario, problems } = parseScenario(text, { ...options, atReference: true });
   assert.deepEqual(problems, []);
   return { ...scenario!, replications: 1 };
 }

@@ -98,8 +98,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'models/etcd': {
     what: 'etcd members',
-    code: [...BELOW_MODELS, 'models/machine', 'models/network'],
-    types: ['spec/scenario'],
+    code: [...BELOW_MODELS, 'models/machine', 'models/network', 'spec/scenario'],
   },
   'models/client': {
     what: 'clients of etcd, stages of a request',

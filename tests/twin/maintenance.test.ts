@@ -18,7 +18,7 @@ test('a replacement, a rolling defragmentation and a restore take as long as rea
   const blind = measuredRows(new URL('blind.csv', DATA));
   const pairs = new Comparison('twin/maintenance');
   for (const name of ['100mb', '1gb', '1gb-3kb']) {
-    const { scenario } = parseScenario(read(`${name}.yaml`), { file: name });
+    const { scenario } = parseScenario(read(`${name}.yaml`), { file: name, atReference: true });
     assert.ok(scenario);
     const runs = read(`${name}.jsonl`).trim().split('\n');
     const real = runs.map((run): Observation => JSON.parse(run));

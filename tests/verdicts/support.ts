@@ -55,7 +55,7 @@ export function assertFailsBy(
 
 export function judged(text: string, overrides: readonly string[] = []): JudgedRun {
   const options = { file: 'small.yaml', overrides, profiles: profilesByName };
-  const { scenario, problems } = parseScenario(text, options);
+  const { scenario, problems } = parseScenario(text, { ...options, atReference: true });
   assert.ok(scenario !== null, problems.map(renderProblem).join('\n'));
   const run = runToEnd(startRun(planRuns([scenario])[0]));
   const overload = findOverload([run]);

@@ -6,7 +6,9 @@ metadata:
 horizon: 37s
 warmup: 3s
 replications: 1
+cpuSpeed: reference
 etcd:
+  compactionAt: never
   version: 3.5.16
   members: 1
   tls: false

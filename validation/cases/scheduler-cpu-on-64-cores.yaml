@@ -5,7 +5,7 @@ metadata: { name: scheduler-cpu-on-64-cores }
 replications: 1
 horizon: 10s
 warmup: 2s
-etcd: { disk: { fsync: nvme-plp } }
+etcd: { compactionAt: never, disk: { fsync: nvme-plp } }
 kubernetes:
   version: "1.34"
   controlPlane: { replicas: 3, cores: 64, memory: 377GiB, cpuSpeed: epyc-genoa }

@@ -5,7 +5,8 @@ metadata: { name: write-beside-lists }
 horizon: 25s
 warmup: 3s
 replications: 1
-etcd: { version: "3.5.16", members: 1, tls: false, disk: { fsync: 0.1ms } }
+cpuSpeed: reference
+etcd: { compactionAt: never, version: "3.5.16", members: 1, tls: false, disk: { fsync: 0.1ms } }
 kubernetes:
   version: "1.34"
   controlPlane: { cores: 1, memory: 24GiB, topology: external, supervisor: systemd }

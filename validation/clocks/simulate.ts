@@ -21,7 +21,7 @@ function simulate({ version }: Case, more: object, faults: object[], seconds = 1
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'clocks' } };
   const times = { horizon: `${seconds}s`, warmup: '1s', seriesInterval: '1s' };
   const text = JSON.stringify({ ...head, ...times, etcd: { members: 1 }, kubernetes, faults });
-  const { scenario, problems } = parseScenario(text, { file: 'clocks.yaml' });
+  const { scenario, problems } = parseScenario(text, { file: 'clocks.yaml', atReference: true });
   if (!scenario?.kubernetes) throw new Error(problems.map(renderProblem).join('\n'));
   const cluster = scenario.kubernetes;
   const writes: { atS: number; resource?: string; object: KubeObject | null }[] = [];

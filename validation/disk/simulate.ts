@@ -1,8 +1,10 @@
 /** The scenarios of the measurements in this directory. */
 
 import { judgeOnce } from '../../src/assess/index.ts';
+import { profilesByName } from '../../src/import/index.ts';
+import { knownConstants } from '../../src/run/index.ts';
+import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
 import { localStudy } from '../../src/study/index.ts';
-import { readScenario } from '../../src/study/library.ts';
 
 /** A row of one of the CSV files. */
 export type Setting = Readonly<Record<string, string>>;
@@ -14,6 +16,13 @@ export interface Figures {
 }
 
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: block-writes }\n';
+
+function scenarioOf(text: string): Scenario {
+  const options = { file: 'disk', profiles: profilesByName, constants: knownConstants() };
+  const { scenario, problems } = parseScenario(HEAD + text, { ...options, atReference: true });
+  if (scenario === null) throw new Error(`${problems[0].path}: ${problems[0].message}`);
+  return scenario;
+}
 
 function etcdOf({ etcd, freelist, iops }: Setting): string {
   const limit = iops || 100_000;
@@ -27,7 +36,7 @@ function etcdOf({ etcd, freelist, iops }: Setting): string {
 
 /** Counts are means per replication. The p99 is pooled, from the series with the `wanted` labels. */
 async function figuresOf(text: string, latency: string, ...wanted: string[]): Promise<Figures> {
-  const scenario = readScenario(HEAD + text, {});
+  const scenario = scenarioOf(text);
   const { summary } = await judgeOnce(scenario, 'disk', localStudy());
   const total = (name: string): number =>
     summary.metrics.reduce(
@@ -120,7 +129,7 @@ thresholds:
   - { metric: etcd_disk_wal_fsync_duration_seconds, expect: p99 < 1s }
   - { metric: wavetank_load_request_duration_seconds, expect: p99 < 1s }
   - { metric: wavetank_load_request_duration_seconds, expect: mean < 1s }`;
-  const { summary } = await judgeOnce(readScenario(HEAD + text, {}), 'disk', localStudy());
+  const { summary } = await judgeOnce(scenarioOf(text), 'disk', localStudy());
   const [fsync, tail, mean] = summary.thresholds.map(
     ({ value, sparse }) => 1e3 * (value ?? sparse?.estimate ?? Number.NaN),
   );

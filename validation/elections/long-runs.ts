@@ -58,7 +58,7 @@ function simulate(given: LongRun): RunResult {
       },
       workload: [{ name: 'writers', op: 'put', rate: `${5 / timeoutSeconds}/s`, keySpace: 100 }],
     },
-    { file: given.name },
+    { file: given.name, atReference: true },
   );
   if (scenario === null) throw new Error(problems[0].message);
   const run = createRun(scenario, { seed: '1' });

@@ -49,7 +49,11 @@ function cachedRun(name: string, plan: RunPlan): RunResult {
 
 function simulate(name: string, seed: number, ...settings: string[]): ResultSet {
   const overrides = [`seed=gate-${seed}`, ...settings];
-  const { scenario, problems } = parseScenario(initTemplate('ci'), { file: 'ci.yaml', overrides });
+  const { scenario, problems } = parseScenario(initTemplate('ci'), {
+    file: 'ci.yaml',
+    overrides,
+    atReference: true,
+  });
   if (scenario === null) throw new Error(problems[0].message);
   const runs = planRuns([scenario]).map((plan) => cachedRun(`${name}-${seed}`, plan));
   const points = [{ axes: {}, scenario, runs }];

@@ -7,7 +7,8 @@ metadata: { name: kep-2340 }
 horizon: 20m
 warmup: 5s
 replications: 1
-etcd: { members: 1 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1 }
 kubernetes:
   version: "1.30"
   controlPlane: { replicas: 1, cores: 16, memory: 64GiB }

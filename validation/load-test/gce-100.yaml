@@ -2,7 +2,9 @@
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: gce-100 }
+cpuSpeed: reference
 etcd:
+  compactionAt: never
   version: "3.6"
   members: 1
   extraArgs: { quota-backend-bytes: "8589934592" }

@@ -3,7 +3,9 @@
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: gce-5000 }
+cpuSpeed: reference
 etcd:
+  compactionAt: never
   version: "3.6"
   members: 1
   extraArgs: { quota-backend-bytes: "21474836480" }

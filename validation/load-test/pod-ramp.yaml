@@ -8,7 +8,9 @@ metadata: { name: pod-ramp }
 horizon: 32s
 warmup: 22s
 replications: 1
+cpuSpeed: reference
 etcd:
+  compactionAt: never
   version: "3.6"
   members: 1
   extraArgs: { quota-backend-bytes: "21474836480" }

@@ -31,7 +31,8 @@ async function limitFigures(load: ExtraLoad): Promise<Record<string, number>> {
     const file = join(out, 'scenario.yaml');
     writeFileSync(file, grownText(cluster, { load: extraLoad(load) }));
     const range = `kubernetes.load.extra.requests.rate=${load === 'lists' ? '1/s..2/s' : '15/s..30/s'}`;
-    const flags = `--vary ${range} --set horizon=${LIMIT_HORIZON} --uncertainty 0 --failover estimate --tolerance 5 --seeds-max 3 --jobs 1 -o json`;
+    const set = `--set horizon=${LIMIT_HORIZON} --set etcd.compactionAt=auto`;
+    const flags = `--vary ${range} ${set} --uncertainty 0 --failover estimate --tolerance 5 --seeds-max 3 --jobs 1 -o json`;
     const printed: string[] = [];
     await main(['capacity', file, '--out', join(out, 'capacity'), ...flags.split(' ')], {
       ...nodeIo(),

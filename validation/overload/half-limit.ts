@@ -25,6 +25,7 @@ const FIRST_RATE = 60;
 async function recovers(set: readonly string[], rate: number, speed: number): Promise<boolean> {
   const { diagnosis } = await simulatePoint('examples/retry-storm.yaml', [
     ...set,
+    'etcd.compactionAt=never',
     `kubernetes.load.write.requests.rate=${rate}/s`,
     `kubernetes.controlPlane.cpuSpeed=${speed}`,
   ]);

@@ -51,6 +51,7 @@ async function forecast(
   });
   const { scenario } = parseScenario(printed.join(''), {
     file: 'imported',
+    atReference: true,
     overrides: [`kubernetes.grow=${factor}`],
   });
   const real = await loadObservation(

@@ -8,7 +8,8 @@ metadata: { name: agent-restart-oom }
 horizon: 30s
 warmup: 2s
 replications: 1
-etcd: { members: 1 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1 }
 kubernetes:
   version: "1.28"
   controlPlane: { memory: 16GB }

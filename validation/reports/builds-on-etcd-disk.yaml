@@ -10,7 +10,8 @@ horizon: 200s
 warmup: 10s
 replications: 1
 constants: { machine.ioBytesPerOperation: 4MiB }
-etcd: { members: 1, disk: { fsync: consumer-nvme, bandwidth: 148MB/s } }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1, disk: { fsync: consumer-nvme, bandwidth: 148MB/s } }
 kubernetes:
   controlPlane: { replicas: 1, cores: 16, memory: 64GiB }
   nodeGroups: [{ name: node, count: 1 }]

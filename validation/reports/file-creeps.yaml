@@ -9,7 +9,8 @@ metadata: { name: file-creeps }
 horizon: 30s
 warmup: 5s
 replications: 1
-etcd: { preload: { keys: 8000, valueSize: 8KB } }
+cpuSpeed: reference
+etcd: { compactionAt: never, preload: { keys: 8000, valueSize: 8KB } }
 kubernetes:
   uptime: 20d
   production: { profile: typical, podsPerNode: 60 }

@@ -9,7 +9,8 @@ horizon: 240s
 warmup: 180s
 replications: 1
 constants: { machine.certificateAgeNs: 1h }
-etcd: { members: 1 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1 }
 hosts: [{ name: control-plane/0, clock: { offset: 1d } }]
 kubernetes:
   nodeGroups: [{ name: node, count: 3 }]

@@ -7,7 +7,8 @@ metadata: { name: list-over-2gib }
 horizon: 30s
 warmup: 2s
 replications: 1
-etcd: { version: "3.4", members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
+cpuSpeed: reference
+etcd: { compactionAt: never, version: "3.4", members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
 kubernetes:
   version: "1.28"
   controlPlane: { memory: 64GiB }

@@ -9,7 +9,8 @@ metadata: { name: log-agent-list-storm }
 horizon: 150s
 warmup: 80s
 replications: 1
-etcd: { version: "3.5", members: 3 }
+cpuSpeed: reference
+etcd: { compactionAt: never, version: "3.5", members: 3 }
 kubernetes:
   version: "1.28"
   controlPlane: { replicas: 3, cores: 16, memory: 32GiB }

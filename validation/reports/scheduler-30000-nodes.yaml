@@ -9,7 +9,7 @@ metadata: { name: scheduler-30000-nodes }
 horizon: 4s
 warmup: 2s
 replications: 1
-etcd: { members: 1, version: "3.5", disk: { fsync: nvme-plp }, extraArgs: { quota-backend-bytes: "85899345920" } }
+etcd: { compactionAt: never, members: 1, version: "3.5", disk: { fsync: nvme-plp }, extraArgs: { quota-backend-bytes: "85899345920" } }
 kubernetes:
   version: "1.29"
   controlPlane: { cores: 96, memory: 384GB, cpuSpeed: xeon-skylake }

@@ -7,7 +7,8 @@ metadata: { name: telemetry-daemonset }
 horizon: 140s
 warmup: 80s
 replications: 1
-etcd: { version: "3.5", members: 5, extraArgs: { quota-backend-bytes: "8589934592" } }
+cpuSpeed: reference
+etcd: { compactionAt: never, version: "3.5", members: 5, extraArgs: { quota-backend-bytes: "8589934592" } }
 kubernetes:
   version: "1.30"
   controlPlane: { replicas: 5, cores: 32, memory: 128GiB, topology: external }

@@ -12,7 +12,8 @@ metadata: { name: vms-fill-gp3 }
 horizon: 130s
 warmup: 2s
 replications: 1
-etcd: { disk: { fsync: gp3, capacity: 500GiB } }
+cpuSpeed: reference
+etcd: { compactionAt: never, disk: { fsync: gp3, capacity: 500GiB } }
 kubernetes:
   version: "1.35"
   controlPlane: { distribution: rke2, replicas: 3, cores: 16, memory: 64GiB }

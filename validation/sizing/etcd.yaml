@@ -6,7 +6,8 @@ metadata: { name: etcd-guide }
 horizon: 10s
 warmup: 2s
 replications: 1
-etcd: { members: 3, preload: { keys: 100000, valueSize: 1KB } }
+cpuSpeed: reference
+etcd: { compactionAt: auto, members: 3, preload: { keys: 100000, valueSize: 1KB } }
 workload:
   - { name: puts, op: put, rate: 100/s, connections: 50, valueSize: 1KB }
   - { name: reads, op: range, rate: 100/s, connections: 50 }

@@ -7,6 +7,8 @@ metadata: { name: cluster-density }
 horizon: 20s
 warmup: 5s
 replications: 1
+cpuSpeed: reference
+etcd: { compactionAt: auto }
 kubernetes:
   nodeGroups: [{ name: worker, count: 24, cpu: 8, memory: 32GiB, kubelet: { maxPods: 250 } }]
   objects:

@@ -7,6 +7,8 @@ metadata: { name: rancher }
 horizon: 20s
 warmup: 5s
 replications: 1
+cpuSpeed: reference
+etcd: { compactionAt: auto }
 kubernetes:
   controlPlane: { distribution: rke2 }
   nodeGroups: [{ name: worker, count: 225 }]

@@ -37,7 +37,8 @@ const COMMON_FIELDS = [
 const PARTS = /^(faults|workload|kubernetes,(load|objects)),\d+$/;
 
 export function resolved(value: Plain): Scenario {
-  const options = { file: 'scenario', profiles: profilesByName };
+  // The rig's machine has the reference speed, and a real run has no added compaction.
+  const options = { file: 'scenario', profiles: profilesByName, atReference: true };
   const { scenario, problems } = parseScenarioData(value, options);
   if (scenario !== null) return scenario;
   const lines = problems.map(({ path, message }) => `${path}: ${message}`);

@@ -9,12 +9,10 @@
  *
  * Sources: etcd server/etcdserver/api/v3compactor/{periodic,revision}.go.
  */
+import { COMPACTOR_PERIOD_NS_MAX, REVISION_INTERVAL_NS } from '../../../spec/scenario/index.ts';
 import type { EtcdShared } from '../shared.ts';
 
-export const HOUR_NS = 3600e9;
 const NOTES = 10;
-/** revision.go `revInterval`. */
-export const REVISION_INTERVAL_NS = 300e9;
 
 /** Starts automatic compaction. `compact` receives the number of revisions to keep. */
 export function startAutoCompactor(
@@ -24,7 +22,7 @@ export function startAutoCompactor(
 ): void {
   const { autoCompactionMode: mode, autoCompactionRetention: retention } = scenario;
   if (mode === 'off') return;
-  const intervalNs = Math.min(retention, HOUR_NS);
+  const intervalNs = Math.min(retention, COMPACTOR_PERIOD_NS_MAX);
   const isPeriodic = mode === 'periodic';
   const everyNs = isPeriodic ? Math.ceil(intervalNs / NOTES) : REVISION_INTERVAL_NS;
   /** Revisions sampled during the last retention period, oldest first. */

@@ -6,8 +6,8 @@
  * with one interval in use and the other on the freelist.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { COMPACTOR_PERIOD_NS_MAX, REVISION_INTERVAL_NS } from '../../../spec/scenario/index.ts';
 import type { EtcdCluster } from '../cluster.ts';
-import { HOUR_NS, REVISION_INTERVAL_NS } from './auto-compactor.ts';
 import { revisionFileBytes, walEntryBytes } from './pages.ts';
 
 /** A typical length of /registry/RESOURCE/NAMESPACE/NAME. */
@@ -63,7 +63,7 @@ export function compactionOf(
   if (compactionIntervalNs > 0) return [compactionIntervalNs, compactionIntervalNs];
   const { autoCompactionMode: mode, autoCompactionRetention: retention } = etcd;
   if (mode === 'off') return [uptimeNs, 0];
-  if (mode === 'periodic') return [retention, Math.min(retention, HOUR_NS)];
+  if (mode === 'periodic') return [retention, Math.min(retention, COMPACTOR_PERIOD_NS_MAX)];
   const gapNs = uptimeNs / Math.max(1, totalOf(writes, uptimeNs).count);
   return [retention * gapNs, REVISION_INTERVAL_NS];
 }

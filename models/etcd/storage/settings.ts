@@ -1,7 +1,6 @@
 /** Resolves what decides etcd's block writes from its version, its flags and the constants. */
-import type { EtcdScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { EtcdScenario } from '../../../spec/scenario/index.ts';
 import { etcdFeatures } from '../versions.ts';
-import { HOUR_NS, REVISION_INTERVAL_NS } from './auto-compactor.ts';
 import { PAGE_BYTES } from './pages.ts';
 
 export interface StorageSettings {
@@ -28,13 +27,6 @@ export function compactionPacing(etcd: EtcdScenario): {
     sleepNs: etcd.compactionSleepNs ?? 10e6,
     pauses: !etcdFeatures(etcd.version).compactionTicks,
   };
-}
-
-/** The time between compactions. If nothing compacts, it is the usual 5 minutes. */
-export function compactionPeriodNs({ etcd, kubernetes }: Scenario): number {
-  const isPeriodic = etcd.autoCompactionMode === 'periodic';
-  const ownNs = isPeriodic ? Math.min(etcd.autoCompactionRetention, HOUR_NS) : REVISION_INTERVAL_NS;
-  return kubernetes?.apiServer.etcdCompactionIntervalNs || ownNs;
 }
 
 export function storageSettings(

@@ -1,16 +1,17 @@
 /** Estimates what etcd needs from its disk for its steady writes and a compaction. */
+
 import { exp, NS_PER_S } from '../../../engine/core/index.ts';
 import { mean, quantile } from '../../../engine/dist/index.ts';
 import {
   type BlockWrite,
   compactionPacing,
-  compactionPeriodNs,
   type DiskLoad,
   meanCommitWrite,
   meanWalWrite,
 } from '../../../models/etcd/index.ts';
 import type { DiskScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import { compactionPeriodNs } from '../../scenario/index.ts';
 import { isLatencyLimit, readExpectation } from '../runs/expectation.ts';
 
 /** A write can wait for a batch in the previous WAL sync, in its own, and at the backend's lock. */

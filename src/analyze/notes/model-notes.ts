@@ -5,7 +5,7 @@
 
 import { quantile } from '../../../engine/dist/index.ts';
 import type { Omission } from '../../../spec/scenario/index.ts';
-import { hasLoss, hasProduction, type Scenario } from '../../scenario/index.ts';
+import { hasLoss, hasProduction, ORDINARY_CPU_SPEED, type Scenario } from '../../scenario/index.ts';
 import { isNodeCount, timesObservedSize } from '../cluster/node-count.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';
 import { gapText, openGaps } from './gap-notes.ts';
@@ -166,7 +166,7 @@ function hardwareConditions(scenario: Scenario): Condition[] {
   return [
     {
       kind: 'cpu-speed',
-      applies: hosts.some(({ cpuSpeed = 1 }) => cpuSpeed !== 1),
+      applies: hosts.some(({ cpuSpeed = 1 }) => cpuSpeed !== 1 && cpuSpeed !== ORDINARY_CPU_SPEED),
       bias: 'unknown',
       text: 'cpuSpeed scales all CPU costs by one estimated factor. Real costs can be higher or lower.',
     },

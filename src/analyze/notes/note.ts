@@ -93,7 +93,6 @@ const CODES = {
     'burst-credits',
     'network-credits',
     'unlimited-disk',
-    'no-compaction',
     'etcd-memory',
     'failed-load',
     // Every code that is not listed, such as those of unfinished work.

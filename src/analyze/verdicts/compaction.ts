@@ -1,9 +1,11 @@
-/** Whether a run has a compaction, and whether one could change its verdict. */
+/** Whether a compaction could change the verdict of a run. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { compactionPeriodNs, type DiskLoad } from '../../../models/etcd/index.ts';
+import type { DiskLoad } from '../../../models/etcd/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import {
+  compactionPeriodNs,
   type DiskScenario,
+  hasCompaction,
   isHealthThreshold,
   memberDisks,
   type Scenario,
@@ -27,18 +29,6 @@ const BATCH_CPU_SECONDS = 0.002;
 
 /** The formulas below only decide whether to simulate, so they must err towards a run. */
 const SAFETY = 2;
-
-export function hasCompaction(scenario: Scenario): boolean {
-  const { etcd, kubernetes, faults, warmupNs, horizonNs } = scenario;
-  const times = faults.flatMap(({ action, atNs }) => (action.kind === 'compact' ? atNs : []));
-  if ([...times, etcd.compactionAtNs ?? -1].some((ns) => ns >= warmupNs && ns < horizonNs))
-    return true;
-  const compacts =
-    kubernetes?.apiServer.etcdCompactionIntervalNs || etcd.autoCompactionMode !== 'off';
-  // Without uptime, the first rounds find less than an interval of history.
-  const rounds = kubernetes?.uptimeNs ? 1 : kubernetes ? 3 : 2;
-  return Boolean(compacts) && horizonNs > rounds * compactionPeriodNs(scenario);
-}
 
 /** Whether the disk's limits make a compaction hold up a request for `seconds`. */
 function isThrottled(

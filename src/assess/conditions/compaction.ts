@@ -1,40 +1,20 @@
-/** etcd compacts its history every five minutes, which a short run does not reach. */
-import { NS_PER_S } from '../../../engine/core/index.ts';
-import { compactionMayHarm, hasCompaction, isMiss } from '../../analyze/index.ts';
-import { compactionStartNs, type Scenario } from '../../scenario/index.ts';
-import { isNearThreshold } from '../seeds.ts';
-import type { RunCondition } from './condition.ts';
+/** Repeats a miss without the run's compaction, to show whether that is its cause. */
+import { compactionMayHarm, isMiss } from '../../analyze/index.ts';
+import { withoutCompaction } from '../../scenario/index.ts';
+import type { RunCondition, RunVariant } from './condition.ts';
 
-const ABOUT = {
+const LEFT_OUT: RunVariant = {
   label: 'Compaction',
   when: 'during each compaction',
-  note: 'no-compaction',
-} as const;
-
-export function withoutCompaction(scenario: Scenario): Scenario {
-  const { compactionAtNs: _, ...etcd } = scenario.etcd;
-  return { ...scenario, etcd };
-}
+  set: ['etcd.compactionAt=never'],
+  isRelief: true,
+  apply: withoutCompaction,
+};
 
 export const COMPACTION: RunCondition = {
   name: 'a compaction',
   way: 'within',
-  variantsOf(scenario) {
-    if (scenario.etcd.compactionAtNs !== undefined) {
-      const set = ['etcd.compactionAt=null'];
-      return [{ ...ABOUT, set, isRelief: true, apply: withoutCompaction }];
-    }
-    const compactionAtNs = compactionStartNs(scenario);
-    const set = [`etcd.compactionAt=${compactionAtNs / NS_PER_S}s`];
-    const apply = (one: Scenario): Scenario => ({ ...one, etcd: { ...one.etcd, compactionAtNs } });
-    return [{ ...ABOUT, set, apply }];
-  },
-  mayMatter(subject, { isRelief }) {
-    const { scenario, runs, point } = subject;
-    const verdict = point.diagnosis?.verdict ?? 'pass';
-    const mayHarm = compactionMayHarm(scenario, runs[0], point);
-    if (isRelief) return hasCompaction(scenario) && isMiss(verdict) && mayHarm;
-    if (hasCompaction(scenario) || verdict === 'fail') return false;
-    return mayHarm || isNearThreshold(subject);
-  },
+  variantsOf: ({ etcd }) => (etcd.compactionAtNs === undefined ? [] : [LEFT_OUT]),
+  mayMatter: ({ scenario, runs, point }) =>
+    isMiss(point.diagnosis?.verdict ?? 'pass') && compactionMayHarm(scenario, runs[0], point),
 };

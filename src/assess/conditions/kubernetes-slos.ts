@@ -1,11 +1,5 @@
 /** A plan judges a cluster without limits by the Kubernetes SLOs. Health allows a slow one. */
-import {
-  compactionMayHarm,
-  estimateOf,
-  isHarmful,
-  isStationary,
-  type ThresholdResult,
-} from '../../analyze/index.ts';
+import { estimateOf, isHarmful, isStationary, type ThresholdResult } from '../../analyze/index.ts';
 import { isHealthThreshold, profileThresholds, type Scenario } from '../../scenario/index.ts';
 import { impliedSlos, withDecidableStartup } from '../implied-slos.ts';
 import { pointOf } from '../outcome.ts';
@@ -40,10 +34,6 @@ export const KUBERNETES_SLOS: RunCondition = {
     if (health.some(({ state }) => state !== 'healthy') || conditions.some(isHarmful)) return false;
     const scenario = withSlos(given);
     const point = pointOf(scenario, runs);
-    return (
-      point.thresholds.some(isAtRisk) ||
-      compactionMayHarm(scenario, runs[0], point) ||
-      conditions.some(({ state }) => state === 'is slower')
-    );
+    return point.thresholds.some(isAtRisk) || conditions.some(({ state }) => state === 'is slower');
   },
 };

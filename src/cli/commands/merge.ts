@@ -97,7 +97,7 @@ async function mergeCommand(
   checkFileNames(options.files ?? []);
   const shards = readShards(folders);
   const [first] = shards;
-  const loaded = loadSweep(first.file, first.plan, io, first.source);
+  const loaded = loadSweep(first.file, first.plan, io, first);
   if (loaded === null) return EXIT.invalidScenario;
   const keys = storedKeys(plansOf(loaded), shards);
   const folder = options.out ?? defaultFolder(`${loaded.name}-sweep`);

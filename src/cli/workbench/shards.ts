@@ -22,6 +22,8 @@ export interface ShardFile {
   readonly kind: typeof KIND;
   readonly version: string;
   readonly modelRevision: number;
+  /** The revision of the scenario's defaults. Releases up to 0.9 wrote none. */
+  readonly defaults?: number;
   readonly shard: Shard;
   /** Hash of the keys of all runs of the sweep, in their order. */
   readonly runs: string;
@@ -31,6 +33,7 @@ export interface ShardFile {
 }
 
 const KIND = 'wavetank/shard/v1';
+const DEFAULTS_REVISION = 2;
 const NAME = 'shard.json';
 
 export function keysOf(plans: readonly RunPlan[]): string[] {
@@ -56,9 +59,10 @@ export function shardCommand({ file, plan }: ShardFile, { index, count }: Shard)
 
 export function writeShardFile(
   folder: string,
-  given: Omit<ShardFile, 'kind' | 'version' | 'modelRevision'>,
+  given: Omit<ShardFile, 'kind' | 'version' | 'modelRevision' | 'defaults'>,
 ): void {
-  const file = { kind: KIND, version: VERSION, modelRevision: MODEL_REVISION, ...given };
+  const origin = { version: VERSION, modelRevision: MODEL_REVISION, defaults: DEFAULTS_REVISION };
+  const file = { kind: KIND, ...origin, ...given };
   writeStudyFile(join(folder, NAME), 'shard', `${JSON.stringify(file, null, 2)}\n`);
 }
 

@@ -48,14 +48,16 @@ export function loadSweep(
   file: string,
   plan: SweepPlan,
   io: Io,
-  source?: LoadedSource,
+  stored?: { readonly source: LoadedSource; readonly defaults?: number },
 ): Loaded | null {
   const { seed, seeds, antithetic, quick, benchmarks } = plan;
   const sample = plan.sample && sampler(plan.sample, seed ?? 'sample');
   const sweep = { axes: plan.set, sample };
   const replications = seeds;
+  const source = stored?.source;
+  const hasFormerDefaults = stored !== undefined && stored.defaults === undefined;
   const options = { set: [], seed, replications, antithetic, quick, sweep, source, benchmarks };
-  return loadScenario(file, { ...options, hasRun: source !== undefined }, io);
+  return loadScenario(file, { ...options, hasRun: source !== undefined, hasFormerDefaults }, io);
 }
 
 /** The command of a stored plan, which has no command line of its own. */

@@ -3,7 +3,7 @@ import { kindIs } from '../../../spec/objects/index.ts';
 import { pointOf } from '../../assess/index.ts';
 import { type JsonMap, keyOf } from '../../import/index.ts';
 import { shrunkRuns } from '../../plan/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import { type Scenario, withoutCompaction } from '../../scenario/index.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';
 import { kindOf } from '../cluster/sets.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';
@@ -34,7 +34,9 @@ function steadyForm(scenario: JsonMap, count: number): JsonMap {
   });
 }
 
-async function sideOf(scenario: Scenario, study: ChangeStudy): Promise<SimulatedSide> {
+/** One compaction would be a far larger share of a short run than of real time. */
+async function sideOf(given: Scenario, study: ChangeStudy): Promise<SimulatedSide> {
+  const scenario = withoutCompaction(given);
   const [runs] = await study.simulate([scenario], 'gate, cost');
   return { axes: {}, scenario, runs, point: pointOf(scenario, runs) };
 }

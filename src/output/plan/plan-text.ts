@@ -146,7 +146,7 @@ const LOAD_TEST =
 
 const ORDINARY_CPUS =
   `The vCPUs have the speed ${ORDINARY_CPU_SPEED} of ordinary real hosts, and the extra cores do not count ` +
-  'that again. `wavetank cpu-speed` measures yours, for kubernetes.controlPlane.cpuSpeed.';
+  'that again. `wavetank cpu-speed` measures yours, for cpuSpeed.';
 
 /** What the margin includes, and why it is as wide as it is. */
 export function marginText({ unmeasured = [] }: Margins, headroom?: number): string {

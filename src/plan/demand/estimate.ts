@@ -14,7 +14,7 @@ import {
 } from '../../analyze/index.ts';
 import { judgeRuns, type ReadScenario, type Study, withTimes } from '../../assess/index.ts';
 import { constantsOf, MODEL_REVISION } from '../../run/index.ts';
-import { canonicalScenario, type Scenario } from '../../scenario/index.ts';
+import { canonicalScenario, type Scenario, withoutCompaction } from '../../scenario/index.ts';
 import { clusterOf } from '../lookups.ts';
 import { GIB } from '../margin.ts';
 import type { Replica } from '../peak.ts';
@@ -62,8 +62,12 @@ export function forPlanning(read: ReadScenario): ReadScenario {
   return (more) => withCronBurst(read([...impliedUptime(written), ...more]));
 }
 
-/** Removes what would stop a run before it shows the demand: etcd's quota and container limits. */
-export function withoutQuotas(scenario: Scenario): Scenario {
+/**
+ * Removes what would stop a run before it shows the demand: etcd's quota and container limits. The
+ * demand is that between compactions, because a plan computes what a compaction needs.
+ */
+export function withoutQuotas(given: Scenario): Scenario {
+  const scenario = withoutCompaction(given);
   const { etcd, kubernetes } = scenario;
   const free = <T extends Replica>(replicas: readonly T[]): T[] =>
     replicas.map((one) => ({ ...one, cpuQuotaCores: Infinity, memoryLimitBytes: Infinity }));

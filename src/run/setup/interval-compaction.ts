@@ -2,14 +2,13 @@
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
 import {
-  compactionPeriodNs,
   type DiskLoad,
   diskLoadOf,
   type EtcdCluster,
   type RevisionFlow,
   steadyStretches,
 } from '../../../models/etcd/index.ts';
-import type { Scenario } from '../../../spec/scenario/index.ts';
+import { compactionPeriodNs, type Scenario } from '../../../spec/scenario/index.ts';
 
 /** The assumed age of a store whose scenario has no uptime. */
 const AGE_NS = 7 * 24 * 3600 * NS_PER_S;

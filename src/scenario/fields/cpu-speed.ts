@@ -1,11 +1,13 @@
 /** Speed of one vCPU, relative to the machine on which the CPU costs were measured. */
 
+export const REFERENCE_CPU_SPEED = 1;
+
 /** A fit: idle real API servers use 1.7 times the reference's CPU time, and etcd 2.2 times. */
 export const ORDINARY_CPU_SPEED = 0.5;
 
 /** Those of processors are assumed from their generation. docs/models/machine.md. */
 export const CPU_SPEEDS: Readonly<Record<string, number>> = {
-  reference: 1,
+  reference: REFERENCE_CPU_SPEED,
   ordinary: ORDINARY_CPU_SPEED,
   'raspberry-pi-4': 0.3,
   'raspberry-pi-5': 0.7,
@@ -19,6 +21,11 @@ export const CPU_SPEEDS: Readonly<Record<string, number>> = {
   graviton3: 1.2,
   graviton4: 1.5,
 };
+
+/** The speed of a burstable instance without credits: its share of an ordinary vCPU. */
+export function baselineSpeed({ cpuBaseline }: { readonly cpuBaseline: number }): number {
+  return cpuBaseline * ORDINARY_CPU_SPEED;
+}
 
 export const cpuSpeed = {
   description:

@@ -78,6 +78,9 @@ export const preloadFields = {
   }),
 };
 
+/** The value of `compactionAt: never`. */
+export const NEVER = -1;
+
 export const etcdFields = {
   version: field.string({
     description: 'Version of etcd, with or without a patch number: 3.4, 3.5, 3.6 or 3.7.',
@@ -110,9 +113,12 @@ export const etcdFields = {
   compactionAt: field.duration({
     description:
       'Starts a compaction of one full interval of the steady writes, so that a short run has one. ' +
-      '`auto` is the end of the warm-up.',
+      '`auto` is the end of the warm-up. `never` leaves only the periodic compactions of a long run.',
     infinite: 'auto',
-    defaultNote: 'none; `auto` in a bundled cluster, and in `size` and `capacity`',
+    presets: { never: NEVER },
+    defaultNote:
+      '`auto` if the cluster compacts periodically and the run has no other compaction; ' +
+      '`never` with a benchmark or `availability`',
     example: '10s',
   }),
   placement: field.choice(['separate', 'shared'], {

@@ -587,7 +587,7 @@ export const controlPlaneFields = {
     min: '1',
     max: '1024',
   }),
-  cpuSpeed: field.number({ ...cpuSpeed, defaultNote: '1' }),
+  cpuSpeed: field.number({ ...cpuSpeed, defaultNote: 'the top-level cpuSpeed' }),
   memory: field.bytes({ description: 'Memory per host.', default: '32GiB', min: '1GiB' }),
   topology: field.choice(['stacked', 'external'], {
     description:

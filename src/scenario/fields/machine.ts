@@ -282,7 +282,7 @@ export const hostFields = {
   }),
   cpuSpeed: field.number({
     ...cpuSpeed,
-    defaultNote: 'kubernetes.controlPlane.cpuSpeed for hosts of the control plane and etcd, else 1',
+    defaultNote: 'that of the control plane and etcd for their hosts, else 1',
   }),
   memory: field.bytes({
     description: 'Memory.',

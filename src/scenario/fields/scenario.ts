@@ -2,8 +2,11 @@
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
+import * as need from '../need.ts';
 import { askedField } from '../question/asked.ts';
 import { SHOWN_NAMES } from '../question/figure-names.ts';
+import { serverHosts } from '../server-hosts.ts';
+import { cpuSpeed } from './cpu-speed.ts';
 import { etcdGroup } from './etcd.ts';
 import { faultGroup } from './faults.ts';
 import { kubernetesGroup } from './kubernetes.ts';
@@ -100,6 +103,15 @@ export const baseFields = {
       '1s; for horizons over 20m, a round step that gives at most 1,200 rows. For horizons over 5m, timeseries.csv merges them into at most 60',
     min: '1ms',
     example: '100ms',
+  }),
+  cpuSpeed: field.number({
+    ...cpuSpeed,
+    description: `For every host of the control plane and of etcd. ${cpuSpeed.description}`,
+    defaultNote: '`ordinary` (0.5); `reference` (1) if kubernetes.calibration fits the CPU costs',
+    needs: need.where(
+      'a host of the control plane or etcd that has no cpuSpeed of its own',
+      ({ scenario, value }) => serverHosts(scenario).some(({ cpuSpeed = 1 }) => cpuSpeed === value),
+    ),
   }),
   etcd: field.group(() => etcdGroup, { description: 'The etcd cluster.' }),
   hosts: field.list(

@@ -13,6 +13,15 @@ export function extraBytesAt(
   return Math.round(extraBytes + Math.max(0, extraBytes - fixedBytes) * (growth - 1));
 }
 
+/** Whether the calibration scales the CPU time of a component to a real cluster's. */
+export function fitsCpu(value: CalibrationValue | undefined): boolean {
+  if (value === undefined) return false;
+  const { kubeAPIServer, etcd, kubeControllerManager, kubeScheduler } = value;
+  return [kubeAPIServer, etcd, kubeControllerManager, kubeScheduler].some(
+    ({ cpu, cpuFactor }) => cpu !== undefined || cpuFactor !== 1,
+  );
+}
+
 export function calibrationOf(value: CalibrationValue, nodes: number): CalibrationScenario {
   const of = (
     given: CalibrationValue['etcd'] & { readonly idleFactor?: number },

@@ -71,7 +71,7 @@ function contextOf(
   all: readonly NamedSetting[],
   reader: Reports,
 ): ShortNameContext {
-  const { profiles, reader: read } = reader.options;
+  const { profiles, reader: read, hasFormerDefaults } = reader.options;
   const earlier = all
     .slice(0, all.indexOf(setting))
     .filter(({ short, component }) => !short && !component);
@@ -79,6 +79,7 @@ function contextOf(
     tree,
     start: formatUnit('duration', startNsOf(tree, all)),
     profiles,
+    hasFormerDefaults,
     given: (name) => {
       const other = all.findLast(({ short }) => short?.name === name);
       return other && textOf(other.value);

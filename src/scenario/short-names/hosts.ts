@@ -1,6 +1,7 @@
 /** The short names for the hosts of the control plane: their number and their size. */
 
 import type { DocumentNode, MapNode } from '../document.ts';
+import { baselineSpeed } from '../fields/cpu-speed.ts';
 import { etcdFields } from '../fields/etcd.ts';
 import { controlPlaneFields } from '../fields/kubernetes.ts';
 import { instanceNames, instanceType, spelledInstance } from '../instances/catalog.ts';
@@ -157,7 +158,7 @@ export const INSTANCE: ShortName = {
   guesses: ['instanceType', 'machine', 'machineType', 'vm', 'vmSize', 'flavor'],
   qualifiers: OF_HOSTS,
   comesFirst: true,
-  expand(text, { tree }) {
+  expand(text, { tree, hasFormerDefaults }) {
     const instance = spelledInstance(text);
     const type = instanceType(instance);
     if (type === null) {
@@ -176,7 +177,7 @@ export const INSTANCE: ShortName = {
       ...onEveryHost(tree, {
         cores,
         memory: `${memoryGiB}GiB`,
-        ...(cpuBaseline < 1 && { cpuSpeed: cpuBaseline }),
+        ...(cpuBaseline < 1 && { cpuSpeed: hasFormerDefaults ? cpuBaseline : baselineSpeed(type) }),
       }),
     };
   },

@@ -24,6 +24,7 @@ export interface ShortNameContext {
   /** When a burst or a fault starts, as a duration. */
   readonly start: string;
   readonly profiles: Profiles;
+  readonly hasFormerDefaults?: boolean;
   /** The text of any short name, also of a later one, so that their order does not matter. */
   given(name: string): string | undefined;
   /** The ordinary fields that the settings before this one set, in their order. */

@@ -23,7 +23,10 @@ export function start(fields: Fields, options?: StartOptions): Promise<RealEtcd>
     etcd: { version: etcdVersion(), tls: false, disk: { fsync: '0s' }, ...fields.etcd },
     network: { peerRtt: '0s', clientRtt: '0s', bandwidth: '1000Gbit/s', ...fields.network },
   };
-  const { scenario, problems } = parseScenarioData(value, { file: 'measurement' });
+  const { scenario, problems } = parseScenarioData(value, {
+    file: 'measurement',
+    atReference: true,
+  });
   if (scenario === null) throw new Error(`${problems[0].path}: ${problems[0].message}`);
   return RealEtcd.start(scenario, options);
 }

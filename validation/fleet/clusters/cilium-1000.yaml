@@ -9,7 +9,8 @@ metadata: { name: cilium-1000 }
 horizon: 35s
 warmup: 5s
 replications: 1
-etcd: { members: 3 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 3 }
 kubernetes:
   controlPlane: { replicas: 3 }
   nodeGroups: [{ name: node, count: 1000 }]

@@ -8,7 +8,8 @@ metadata: { name: deckhouse-175 }
 horizon: 35s
 warmup: 5s
 replications: 1
-etcd: { members: 3 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 3 }
 kubernetes:
   controlPlane: { replicas: 3 }
   nodeGroups: [{ name: node, count: 175 }]

@@ -8,7 +8,8 @@ metadata: { name: gardener-57 }
 horizon: 35s
 warmup: 5s
 replications: 1
-etcd: { members: 1 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1 }
 kubernetes:
   controlPlane: { replicas: 4 }
   nodeGroups: [{ name: node, count: 57 }]

@@ -8,7 +8,8 @@ metadata: { name: openshift-7 }
 horizon: 125s
 warmup: 5s
 replications: 1
-etcd: { members: 3 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 3 }
 kubernetes:
   controlPlane: { replicas: 3, cores: 4 }
   nodeGroups: [{ name: node, count: 7 }]

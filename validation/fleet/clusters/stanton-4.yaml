@@ -7,7 +7,8 @@ metadata: { name: stanton-4 }
 horizon: 125s
 warmup: 5s
 replications: 1
-etcd: { members: 3 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 3 }
 kubernetes:
   controlPlane: { replicas: 3 }
   nodeGroups: [{ name: node, count: 4 }]

@@ -8,7 +8,8 @@ metadata: { name: stpetersburg-3 }
 horizon: 125s
 warmup: 5s
 replications: 1
-etcd: { members: 1 }
+cpuSpeed: reference
+etcd: { compactionAt: never, members: 1 }
 kubernetes:
   controlPlane: { replicas: 1 }
   nodeGroups: [{ name: node, count: 3 }]

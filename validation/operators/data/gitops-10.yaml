@@ -12,7 +12,9 @@ thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb=~"POST|PUT|PATCH|APPLY|DELETE"}', expect: p99 <= 1s }
   - { metric: apiserver_request_sli_duration_seconds, expect: max <= 30s }
   - { metric: wavetank_offered_work, expect: availability >= 99% }
+cpuSpeed: reference
 etcd:
+  compactionAt: never
   # Processes with etcd_server_has_leader.
   members: 1
   # etcd_server_version: 3.4.16.
