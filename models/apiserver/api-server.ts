@@ -525,7 +525,7 @@ export class ApiServer implements ApiEndpoint {
   }
 
   #createLinks(costs: Costs, defaulting: Defaulting, handler: WatchHandler): PathLinks {
-    const { sim, metrics, constants, scenario, options } = this.#shared;
+    const { sim, metrics, constants, scenario, options, nodePorts } = this.#shared;
     const ctx = { sim, metrics, constants };
     const path = this.#path;
     const { storage } = this;
@@ -559,7 +559,7 @@ export class ApiServer implements ApiEndpoint {
           eventTtlNs: scenario.eventTtlNs,
           ...links,
           budgetDecisions: this.#shared.budgetDecisions,
-          services: new ServiceAllocator({ constants, metrics }, storage, timers, options.version),
+          services: new ServiceAllocator(ctx, storage, timers, options.version, nodePorts),
           collectionWorkers: scenario.deleteCollectionWorkers ?? 1,
         },
         {

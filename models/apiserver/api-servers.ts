@@ -1,12 +1,14 @@
 /** Models a cluster's kube-apiserver replicas, which share only etcd, and their supervisors. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { DEFAULT_NODE_PORTS } from '../../spec/limits/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import { Decisions, type ObjectDecisions } from './admission/decisions.ts';
 import { Defaulting } from './admission/defaulting.ts';
 import type { Webhook, WebhookOutage } from './admission/webhooks.ts';
 import { ApiServer } from './api-server.ts';
 import { Supervisor } from './process/supervisor.ts';
+import { NodePorts } from './registry/node-ports.ts';
 import type { ApiServersOptions } from './types.ts';
 
 export class ApiServers {
@@ -19,7 +21,18 @@ export class ApiServers {
     const quotaDecisions = new Decisions('ResourceQuota', sim);
     const budgetDecisions = new Decisions('PodDisruptionBudget', sim);
     this.#decisions = [quotaDecisions, budgetDecisions];
-    const shared = { sim, metrics, constants, scenario, options, quotaDecisions, budgetDecisions };
+    const { initialServices = () => [] } = options;
+    const nodePorts = new NodePorts(scenario.nodePorts ?? DEFAULT_NODE_PORTS, initialServices);
+    const shared = {
+      sim,
+      metrics,
+      constants,
+      scenario,
+      options,
+      quotaDecisions,
+      budgetDecisions,
+      nodePorts,
+    };
     const defaulting = new Defaulting(scenario.admissionPlugins);
     this.replicas = scenario.replicas.map(
       (replica, i) => new ApiServer(shared, replica, i, defaulting),

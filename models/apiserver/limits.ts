@@ -3,10 +3,13 @@ import { quantile } from '../../engine/dist/index.ts';
 import {
   type Binding,
   clientRateRemedy,
+  DEFAULT_NODE_PORTS,
   flagRemedy,
   generous,
   type Limit,
+  NODE_PORT_FLAG,
   pathStep,
+  portCount,
   type Remedy,
 } from '../../spec/limits/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
@@ -52,6 +55,36 @@ function fasterWebhook(binding: Binding): Remedy | null {
     set: slow.map(
       ({ name }) => `${SECTION}.webhooks${pathStep(name)}.latency=${FAST_WEBHOOK_MS}ms`,
     ),
+  };
+}
+
+/** Above the ports of the kubelet, kube-proxy and the control plane. */
+const NODE_PORT_MIN = 11_000;
+
+/** The range grows downwards, because Linux gives the ports above it to outgoing connections. */
+function widerPortRange({ scenario, factor }: Binding): Remedy | null {
+  const { nodePorts: range = DEFAULT_NODE_PORTS } = scenario.kubernetes!.apiServer;
+  const { first, last } = range;
+  const lowest = Math.max(NODE_PORT_MIN, last + 1 - generous(portCount(range), factor));
+  if (lowest >= first) return null;
+  const flags = { [NODE_PORT_FLAG]: `${lowest}-${last}` };
+  const steps = ['Check first that no program on the nodes listens on these ports.'];
+  return { ...flagRemedy('kube-apiserver', `${first}-${last}`, flags), steps };
+}
+
+/** `names` has the quota's `namespace/name`. */
+function addedLimitRange({ scenario, names: [path] }: Binding): Remedy {
+  const [namespace] = path.split('/');
+  const index = scenario.kubernetes!.objects.length;
+  return {
+    setting: `the default resources of the namespace "${namespace}"`,
+    from: 'none',
+    to: 'a LimitRange',
+    unit: '1',
+    set: [
+      `kubernetes.objects.${index}={kind: LimitRange, name: defaults, namespace: ${namespace}}`,
+    ],
+    steps: ['Or give each container the requests and limits that the quota counts.'],
   };
 }
 
@@ -184,6 +217,8 @@ export const apiServerLimits = {
   },
   webhook: { nature: 'delay', usualNs: WEBHOOK_USUAL_NS, lift: fasterWebhook },
   'resource-quota': { nature: 'stop', lift: largerQuota },
+  'quota-values': { nature: 'stop', lift: addedLimitRange },
+  'node-ports': { nature: 'stop', lift: widerPortRange },
   'audit-log': {
     nature: 'queue',
     lift: () => {

@@ -1,10 +1,11 @@
 /** Defines the parts that make up a set of API servers. */
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type { ClusterObserver, Uids } from '../../spec/objects/index.ts';
+import type { ClusterObserver, KubeObject, Uids } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { Decisions } from './admission/decisions.ts';
 import type { WebhookServices } from './admission/webhook-services.ts';
+import type { NodePorts } from './registry/node-ports.ts';
 import type { ReplicaCpu, ReplicaStorage, Transformer } from './storage/types.ts';
 
 export interface ReplicaStorageOptions {
@@ -27,6 +28,8 @@ export interface ApiServersOptions {
   readonly credentials?: Credentials;
   /** If absent, the Service of a webhook always responds. */
   readonly webhookServices?: WebhookServices;
+  /** The Services that exist when the run starts. If absent, there are none. */
+  readonly initialServices?: () => readonly KubeObject[];
   /** Minor version, '1.34'. */
   readonly version: string;
   /** Creates one replica's storage on the shared etcd. */
@@ -39,6 +42,7 @@ export interface ApiServerShared extends ModelContext {
   readonly options: ApiServersOptions;
   readonly quotaDecisions: Decisions;
   readonly budgetDecisions: Decisions;
+  readonly nodePorts: NodePorts;
 }
 
 /** What refuses new pods. */

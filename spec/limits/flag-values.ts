@@ -6,16 +6,17 @@
  * cmd/kube-controller-manager and staging/src/k8s.io/apiserver/pkg/server/options.
  */
 import { parseGoDuration } from '../units/index.ts';
+import { NODE_PORT_FLAG, PORT_MAX, parsePortRange } from './node-ports.ts';
 
 export type FlagRule =
   | { readonly type: 'bool' }
+  | { readonly type: 'ports' }
   | { readonly type: 'choice'; readonly among: readonly string[] }
   /** The bounds of a duration are in nanoseconds. */
   | { readonly type: 'int' | 'float' | 'duration'; readonly min: number; readonly max: number };
 
 const S = 1e9;
 const INT32_MAX = 2_147_483_647;
-const PORT_MAX = 65_535;
 
 const int = (min = -Infinity, max = Infinity): FlagRule => ({ type: 'int', min, max });
 const float = (min = -Infinity, max = Infinity): FlagRule => ({ type: 'float', min, max });
@@ -90,6 +91,7 @@ const ROWS: readonly (readonly [rule: FlagRule, flags: string])[] = [
     enable-garbage-collector enable-priority-and-fairness leader-elect profiling
     service-account-lookup shutdown-send-retry-after use-service-account-credentials watch-cache`,
   ],
+  [{ type: 'ports' }, NODE_PORT_FLAG],
   [choice('', 'etcd3'), 'storage-backend'],
   [choice('', 'lease', 'master-count', 'none'), 'endpoint-reconciler-type'],
   [choice('json', 'text'), 'logging-format'],
@@ -119,6 +121,8 @@ export function expectedFlagValue(flag: string, text: string): string | undefine
   const rule = RULES.get(flag);
   if (rule === undefined) return undefined;
   if (rule.type === 'bool') return BOOLEAN.test(text) ? undefined : 'true or false';
+  if (rule.type === 'ports')
+    return parsePortRange(text) ? undefined : `ports up to ${PORT_MAX}, such as 30000-32767`;
   if (rule.type === 'choice')
     return rule.among.includes(text)
       ? undefined

@@ -4,6 +4,7 @@ export * from './config-fields.ts';
 export * from './feature-gates.ts';
 export * from './flag-values.ts';
 export * from './limit.ts';
+export * from './node-ports.ts';
 export * from './omissions.ts';
 export * from './sync-flags.ts';
 export * from './versions.ts';

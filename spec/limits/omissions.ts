@@ -17,11 +17,6 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['cpu', 'requests'],
   },
-  'quota-without-values': {
-    text: 'A container lacks a request or limit that this quota counts. A real API server refuses its pod, unless a LimitRange adds the value.',
-    bias: 'optimistic',
-    topics: ['pods'],
-  },
   'dead-webhook-pod': {
     text: "One of this webhook's pods is dead but still Ready. Real calls to it time out; simulated calls reach only living pods.",
     bias: 'optimistic',
@@ -41,11 +36,6 @@ export const MODEL_OMISSIONS = {
     text: 'Deleting a real CRD first deletes all its objects. The model leaves them.',
     bias: 'optimistic',
     topics: ['storage'],
-  },
-  'node-ports': {
-    text: 'The Services need more than the 2,768 node ports of the default range. A real API server refuses the rest.',
-    bias: 'optimistic',
-    topics: ['services'],
   },
   'uncached-watches': {
     text: 'Without the watch cache, each real watch has its own watch in etcd. The model shares one, so real etcd does far more work.',

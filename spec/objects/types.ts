@@ -99,6 +99,8 @@ export interface Container {
   readonly imagePullPolicy: 'Always' | 'IfNotPresent' | 'Never';
   readonly requests: ResourceList;
   readonly limits: ResourceList | null;
+  /** The requests that a manifest states as 0. A quota accepts them, unlike absent ones. */
+  readonly statedZeros?: readonly ('cpuMilli' | 'memoryBytes')[];
   readonly readinessProbe: Probe | null;
   readonly livenessProbe: Probe | null;
   readonly startupProbe: Probe | null;
@@ -193,6 +195,8 @@ export type PodVolume =
 
 /** Shared by all pods of one template: never copied, compared by identity. */
 export interface PodSpec {
+  /** It states resources for the whole pod, so a quota needs none from its containers. */
+  readonly hasPodResources?: true;
   readonly schedulerName: string;
   readonly priority: number;
   readonly preemptionPolicy: 'PreemptLowerPriority' | 'Never';

@@ -179,6 +179,8 @@ export interface ApiServerScenario {
   readonly lacksNodeAuthorizer?: true;
   /** Objects that one deletecollection request deletes at a time; default 1. */
   readonly deleteCollectionWorkers?: number;
+  /** --service-node-port-range, if it is given. */
+  readonly nodePorts?: { readonly first: number; readonly last: number };
   /** Time after startup during which /livez ignores unfinished initialization. */
   readonly livezGraceNs: number;
   /** Maximum time that startup waits for the watch caches. */

@@ -115,7 +115,7 @@ export const problemCodes = {
   WT1204: { title: 'unsupported version', text: 'wavetank models etcd 3.4, 3.5, 3.6 and 3.7.' },
   WT1205: {
     title: 'value that the component refuses',
-    text: 'The real component does not start with this value of a flag or a field.',
+    text: 'The real component does not start with this value, or refuses these objects.',
   },
   WT1301: { title: 'unreadable expression', text: 'Write an expectation like `p99 < 50ms`.' },
   WT1302: {

@@ -49,7 +49,7 @@ test('selects by the direction of the error, the varied subject, the limit and t
     [note('import-gap', { affects: ['etcd'] }), ['PASS', 'DISK']],
     [note('import-gap'), ['PASS', 'DISK']],
     [note('idle-field'), ['PASS', 'DISK', 'SLOW_DISK', 'LATE_PODS']],
-    [met('node-ports'), ['PASS', 'DISK']],
+    [met('operator-resync'), ['PASS', 'DISK']],
     [met('kueue-preemption'), ['LATE_PODS']],
     [met('contention-profiling'), ['PASS', 'DISK', 'LATE_PODS']],
   ];
@@ -75,8 +75,8 @@ function screen(findings: readonly Finding[], facts: AnswerFacts): string[] {
 
 test('a pass shows an ignored field and a met omission, and counts the other decisive notes', () => {
   const others = ['idle-field', 'unplaced', 'no-margin', 'crd-costs'].map((code) => note(code));
-  const texts = screen([...others, met('node-ports')], PASS);
-  assert.deepEqual(texts.slice(0, -1), ['advice', 'table', 'idle-field', 'node-ports']);
+  const texts = screen([...others, met('operator-resync')], PASS);
+  assert.deepEqual(texts.slice(0, -1), ['advice', 'table', 'idle-field', 'operator-resync']);
   assert.deepEqual(texts.at(-1)?.match(/\d+/g), ['3', '2']);
 });
 

@@ -282,6 +282,23 @@ export const PLANTED: readonly Planted[] = [
     ],
   },
   {
+    kind: 'quota-values',
+    name: 'shop/team',
+    cluster: kubernetes,
+    set: () => [
+      `${OBJECTS}={kind: ResourceQuota, name: team, namespace: shop, hard: {cpuLimits: 100}}`,
+      `${LOAD}={name: shop, start: 3s, create: {kind: Deployment, name: shop, namespace: shop, replicas: 5}}`,
+    ],
+  },
+  {
+    kind: 'node-ports',
+    cluster: kubernetes,
+    set: () => [
+      `${API}.extraArgs.service-node-port-range=30000-30004`,
+      `${LOAD}={name: shop, start: 3s, create: {kind: Service, name: shop, copies: 20, service: NodePort}}`,
+    ],
+  },
+  {
     kind: 'go-runtime',
     cluster: kubernetes,
     set: () => [

@@ -97,6 +97,7 @@ const API_SERVER = {
   'delete-collection-workers': `4; ${OBJECTS}[1]={kind: ConfigMap, copies: 9}; ${load('requests: {verb: deletecollection, resource: configmaps, rate: 5/s}')}`,
   'livez-grace-period': `1m; ${COLD_START}; ${API}.startupProbe={initialDelaySeconds: 1, periodSeconds: 1}`,
   'storage-initialization-timeout': `1s; .feature-gates=WatchCacheInitializationPostStartHook=true; ${COLD_START}`,
+  'service-node-port-range': `30000; ${load('create: {kind: Service, copies: 2, service: NodePort}')}`,
   'watch-cache': 'false',
   'event-ttl': '1s; horizon=6s',
   'etcd-compaction-interval': '1s',

@@ -31,6 +31,7 @@ const WORDS: Readonly<Record<string, string>> = {
 function acceptedValue(flag: string): string {
   const rule = flagRule(flag);
   if (rule === undefined) return WORDS[flag] ?? 'Other=true';
+  if (rule.type === 'ports') return '30000-30001';
   if (rule.type === 'choice') return rule.among.at(-1)!;
   return rule.type === 'float' ? '0.01' : VALUES[rule.type];
 }

@@ -4,26 +4,10 @@ import { suite } from 'uvu';
 import type { ModelOmissionKind } from '../../spec/limits/index.ts';
 import { createRun, runToEnd } from '../../src/run/index.ts';
 import { readScenario } from '../../src/study/library.ts';
+import { API, CLUSTER, fault, later, load, NODES, objects, operator } from './small-cluster.ts';
 
 const test = suite('run: omissions');
 
-const CLUSTER = `apiVersion: wavetank/v1alpha1
-kind: Scenario
-metadata: { name: small }
-horizon: 3s
-warmup: 0s
-etcd: { members: 1 }
-kubernetes:
-  version: "1.35"
-  nodeGroups: [{ name: worker, count: 2 }]`;
-
-const API = 'kubernetes.kubeAPIServer';
-const NODES = 'kubernetes.nodeGroups.worker';
-const objects = (items: string): string => `kubernetes.objects=[${items}]`;
-const load = (fields: string): string => `kubernetes.load=[{name: a, ${fields}}]`;
-const later = (fields: string): string => `kubernetes.load[1]={name: b, start: 1s, ${fields}}`;
-const fault = (fields: string): string => `faults=[{at: 100ms, ${fields}}]`;
-const operator = (fields: string): string => `kubernetes.operators=[{${fields}}]`;
 const WIDGETS = 'kubernetes.crds=[{name: widgets.example.com, kind: Widget}]';
 const WEB = '{name: web, replicas: 2}, {kind: Service, name: web}';
 const NEW_CRD = load('create: {kind: CustomResourceDefinition, name: crd}');
@@ -69,11 +53,6 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     fault('kill: kube-apiserver/0, restartAfter: 100ms'),
     `${NODES}.count=300`,
   ],
-  'quota-without-values': [
-    objects('{kind: ResourceQuota, hard: {cpu: 10}}'),
-    load('create: {kind: Pod}'),
-    'kubernetes.objects[0].hard.cpuLimits=10',
-  ],
   'dead-webhook-pod': [
     objects(WEB),
     `${API}.webhooks=[{name: policy, resources: [configmaps], service: default/web}]`,
@@ -86,12 +65,6 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
   ],
   'crd-installation': [NEW_CRD],
   'crd-deletion': [NEW_CRD, later('delete: {target: crd}')],
-  'node-ports': [
-    'horizon=200ms',
-    objects('{kind: Service, name: old, copies: 2767, service: NodePort}'),
-    load('create: {kind: Service, name: new, service: NodePort}'),
-    'kubernetes.objects[0].copies=2768',
-  ],
   'uncached-watches': [`${API}.extraArgs.watch-cache=false`],
   'draining-watches': [
     fault('restart: kube-apiserver/0'),

@@ -2,15 +2,16 @@
  * Models ResourceQuota admission (kubernetes/apiserver pkg/admission/plugin/resourcequota). A new
  * object must fit every quota of its namespace that counts it, and is charged by a status write to
  * each in turn. Objects that arrive during these writes are batched into the next ones
- * (`quotaEvaluator.checkQuotas`).
+ * (`quotaEvaluator.checkQuotas`). A pod is refused at once if a container lacks a request or a limit
+ * that a quota counts.
  *
  * Not modelled: quotas on storage, and scopes.
  */
 
 import type { Counter, Metrics } from '../../../engine/metrics/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import type { KubeObject } from '../../../spec/objects/index.ts';
 import {
+  type Container,
   NO_RESOURCES,
   type Pod,
   type PodSpec,
@@ -93,7 +94,16 @@ export class QuotaAdmission {
     if ((this.#cacher?.size ?? 0) === 0) return false;
     const scope = scopeOf(call.resource, call.object.meta.namespace);
     if (this.#quotasOf(scope) === undefined) return false;
-    if (call.resource === 'pods') this.#checkValues(scope, (call.object as Pod).spec);
+    const { namespace } = call.object.meta;
+    const demanding =
+      call.resource === 'pods'
+        ? this.#demandingOf(namespace, (call.object as Pod).spec)
+        : undefined;
+    if (demanding !== undefined) {
+      this.#recordRefusal(request, 'quota-values', demanding);
+      this.#o.onDecided(request, 'refused');
+      return true;
+    }
     let evaluation = this.#evaluations.get(scope);
     if (evaluation === undefined) {
       evaluation = { checking: [], waiting: [] };
@@ -109,25 +119,33 @@ export class QuotaAdmission {
     return true;
   }
 
-  #checkValues(scope: string, spec: PodSpec): void {
-    for (const path of this.#quotasOf(scope) ?? []) {
-      const quota = this.#cacher?.get(path) as ResourceQuota | undefined;
-      if (quota === undefined || !lacksCountedValue(spec, quota)) continue;
-      const { namespace, name } = quota.meta;
-      raiseOmission(this.#o.metrics, 'quota-without-values', {
-        kind: 'ResourceQuota',
-        namespace,
-        name,
-      });
-    }
+  /**
+   * The path of a quota that counts a value which the pod lacks. The model has no content of a
+   * LimitRange, so it assumes that one in the namespace supplies the value.
+   */
+  #demandingOf(namespace: string, spec: PodSpec): string | undefined {
+    const path = this.#quotasOf(scopeOf('pods', namespace))?.find((one) =>
+      this.#known(one).some((quota) => lacksCountedValue(spec, quota)),
+    );
+    if (path === undefined) return undefined;
+    const ranges = [...(this.#o.storage.of('limitranges').cacher?.values() ?? [])];
+    return ranges.some(({ meta }) => meta.namespace === namespace) ? undefined : path;
   }
 
-  /** The path of a quota that has no room for this pod now. */
+  #recordRefusal(request: Request, limit: 'resource-quota' | 'quota-values', quota: string): void {
+    this.#refusalsOf(quota).add();
+    this.#o.decisions.refuse(quota);
+    refuse(request, this.#o.metrics.waits.place(limit, quota));
+  }
+
+  /** The path of a quota that refuses this pod now. */
   exceededBy(namespace: string, spec: PodSpec): string | undefined {
     if (!this.#isOn) return undefined;
     const quotas = this.#quotasOf(scopeOf('pods', namespace))?.flatMap((path) => this.#known(path));
-    return quotas?.find((quota) => isExceeded(withPod(quota, spec), 'pods', spec.requests.extended))
-      ?.meta.path;
+    const full = quotas?.find((quota) =>
+      isExceeded(withPod(quota, spec), 'pods', spec.requests.extended),
+    );
+    return this.#demandingOf(namespace, spec) ?? full?.meta.path;
   }
 
   reset(): void {
@@ -174,11 +192,8 @@ export class QuotaAdmission {
       evaluation.checking = [];
       for (const waiter of all) {
         const quota = refusedBy.get(waiter);
-        if (quota !== undefined && waiter.request !== null) {
-          this.#refusalsOf(quota).add();
-          this.#o.decisions.refuse(quota);
-          refuse(waiter.request, this.#o.metrics.waits.place('resource-quota', quota));
-        }
+        if (quota !== undefined && waiter.request !== null)
+          this.#recordRefusal(waiter.request, 'resource-quota', quota);
         this.#decide(waiter, quota === undefined ? code : 'refused');
       }
       if (evaluation.waiting.length > 0) this.#evaluate(scope, evaluation);
@@ -300,19 +315,16 @@ function isExceeded(quota: ResourceQuota, resource: string, extended: ResourceLi
   );
 }
 
-function lacks(given: ResourceList | null, hard: ResourceList | null | undefined): boolean {
-  if (!hard) return false;
-  return (
-    (hard.cpuMilli < Infinity && !given?.cpuMilli) ||
-    (hard.memoryBytes < Infinity && !given?.memoryBytes)
-  );
-}
-
 /** pkg/quota/v1/evaluator/core/pods.go `Constraints`. */
 function lacksCountedValue(spec: PodSpec, { hardRequests, hardLimits }: ResourceQuota): boolean {
-  if (hardRequests === null && hardLimits === undefined) return false;
-  const isLacking = ({ requests, limits }: PodSpec['containers'][number]): boolean =>
-    lacks(requests, hardRequests) || lacks(limits, hardLimits);
+  if (spec.hasPodResources || (hardRequests === null && hardLimits === undefined)) return false;
+  const isLacking = ({ requests, limits, statedZeros = [] }: Container): boolean =>
+    (['cpuMilli', 'memoryBytes'] as const).some(
+      (name) =>
+        !statedZeros.includes(name) &&
+        (((hardRequests?.[name] ?? Infinity) < Infinity && !requests[name]) ||
+          ((hardLimits?.[name] ?? Infinity) < Infinity && !limits?.[name])),
+    );
   return spec.containers.some(isLacking) || spec.initContainers.some(isLacking);
 }
 

@@ -5,18 +5,20 @@
  *
  * Node ports, and cluster IPs up to 1.33, are bits of one etcd value that all servers read and
  * replace (allocator/storage/storage.go `tryUpdate`). From 1.33, a server creates an IPAddress by a
- * request to itself (ipallocator/cidrallocator.go `AllocateNextService`).
+ * request to itself (ipallocator/cidrallocator.go `AllocateNextService`). If the range of node
+ * ports is full, the create fails with 500 (storage/alloc.go `initNodePorts`).
  *
  * Not modelled: a full range of addresses, dual stack, changes of a Service's type, undoing a
  * failed create, and the watchers and request metrics of IPAddresses.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import { minorVersion, type Service } from '../../../spec/objects/index.ts';
 import type { Request } from '../request/request.ts';
+import { refuse } from '../request/request-waits.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import { storeResult } from '../storage/results.ts';
 import type { RawChange, ReplicaStorage, StoreDone } from '../storage/types.ts';
+import { type NodePorts, nodePortsOf } from './node-ports.ts';
 
 /** The first minor versions with MultiCIDRServiceAllocator and DisableAllocatorDualWrite. */
 const IP_ADDRESS_MINOR = 33;
@@ -28,8 +30,6 @@ const PORT_BITMAP = {
   name: '/registry/ranges/servicenodeports',
   bytes: 346,
 } as const;
-/** The default --service-node-port-range is 30000-32767. */
-const NODE_PORTS = 2768;
 const IP_ADDRESS_BYTES = 550;
 /** The delay of a loopback socket. The goroutine that it wakes joins the run queue. */
 const LOOPBACK_NS = 20_000;
@@ -55,15 +55,12 @@ function locked(queue: (() => void)[], step: Step): Step {
   };
 }
 
-function nodePortsOf({ type, ports }: Service['spec']): number {
-  return type === 'NodePort' || type === 'LoadBalancer' ? ports : 0;
-}
-
 export class ServiceAllocator {
   readonly #storage: ReplicaStorage;
   readonly #metrics: ModelContext['metrics'];
   readonly #tasks: CpuTasks;
   readonly #minor: number;
+  readonly #nodePorts: NodePorts;
   /** CPU time of a loopback request: the client sends, the server reads, the handler runs. */
   readonly #requestNs: readonly number[];
   /** The server responds, the client reads. */
@@ -76,7 +73,9 @@ export class ServiceAllocator {
     storage: ReplicaStorage,
     tasks: CpuTasks,
     version: string,
+    nodePorts: NodePorts,
   ) {
+    this.#nodePorts = nodePorts;
     this.#storage = storage;
     this.#metrics = metrics;
     this.#tasks = tasks;
@@ -93,12 +92,9 @@ export class ServiceAllocator {
   }
 
   /** Allocates for a Service that will be created, or releases after one was deleted. */
-  change(
-    verb: 'create' | 'delete',
-    { meta, spec }: Service,
-    { deadlineNs, account }: Request,
-    done: StoreDone,
-  ): void {
+  change(verb: 'create' | 'delete', service: Service, request: Request, done: StoreDone): void {
+    const { meta, spec } = service;
+    const { deadlineNs, account } = request;
     const write =
       (change: Omit<RawChange, 'deadlineNs'>): Step =>
       (then) =>
@@ -112,18 +108,19 @@ export class ServiceAllocator {
       }
       if (this.#minor < NO_BITMAP_MINOR) steps.push(locked(this.#ipLock, write(IP_BITMAP)));
     }
-    const ports = nodePortsOf(spec);
-    if (ports > 0 && verb === 'create') this.#checkRange(ports);
+    const ports = nodePortsOf(service);
+    if (ports > 0 && verb === 'create') steps.push(this.#takePorts(service, request));
+    else if (ports > 0) this.#nodePorts.release(service);
     for (let i = 0; i < ports; i++) steps.push(locked(this.#portLock, write(PORT_BITMAP)));
     inOrder(steps)(done);
   }
 
-  #checkRange(added: number): void {
-    const { cacher } = this.#storage.of('services');
-    if (cacher === null || this.#metrics.omissions.has('node-ports')) return;
-    let ports = added;
-    for (const service of cacher.values()) ports += nodePortsOf((service as Service).spec);
-    if (ports > NODE_PORTS) raiseOmission(this.#metrics, 'node-ports');
+  #takePorts(service: Service, request: Request): Step {
+    return (done) => {
+      const fits = this.#nodePorts.take(service);
+      if (!fits) refuse(request, this.#metrics.waits.place('node-ports'));
+      done(storeResult(fits ? 'ok' : 'internal'));
+    };
   }
 
   #overLoopback(write: Step, account: Request['account']): Step {

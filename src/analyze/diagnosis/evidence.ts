@@ -112,7 +112,7 @@ function waitsForDisabled({ scenario }: WaitTracer, queues: readonly string[], n
 
 /** A quota refuses only the objects of its namespace. */
 function canRefuse({ kind, name }: Refusal, scope: WorkScope | undefined): boolean {
-  if (kind !== 'resource-quota' || scope === undefined) return true;
+  if ((kind !== 'resource-quota' && kind !== 'quota-values') || scope === undefined) return true;
   return scope.owners.some((owner) => isInNamespace(owner, name.split('/')[0]));
 }
 

@@ -62,6 +62,8 @@ const TOPICS: Partial<Record<LimitKind, OmissionTopic>> = {
   'max-in-flight': 'seats',
   webhook: 'webhooks',
   'resource-quota': 'pods',
+  'quota-values': 'pods',
+  'node-ports': 'services',
   'node-capacity': 'pods',
   'proxy-sync': 'services',
 };

@@ -46,6 +46,7 @@ const FORMS: ReadonlyMap<string, Pick<RegExp, 'test'>> = new Map([
   ['log-level', oneOf('debug|info|warn|error|panic|fatal')],
   ['logging-format', oneOf('text|json')],
   ['metrics', oneOf('basic|extensive')],
+  ['service-node-port-range', /^\d{1,5}([-+]\d{1,5})?$/],
   ['storage-backend', oneOf('etcd[23]')],
   ['storage-media-type', MEDIA_TYPE],
   ['tls-min-version', oneOf('VersionTLS1\\d|TLS1\\.\\d')],

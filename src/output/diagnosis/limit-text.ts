@@ -70,6 +70,9 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   'max-in-flight': ({ name }) => `the limit on ${name} requests in flight`,
   webhook: ({ name }) => `the webhook "${name}"`,
   'resource-quota': ({ name }) => `the ResourceQuota "${name}"`,
+  'quota-values': ({ name }) =>
+    `the ResourceQuota "${name}", which needs a request or a limit that a container lacks`,
+  'node-ports': () => 'the range of node ports',
   'audit-log': () => 'the blocking audit log',
   kms: () => 'the KMS v1 plugin',
   'rate-limit': ({ name }) => `the client rate limit of ${clientName(name)}`,

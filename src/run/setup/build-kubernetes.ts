@@ -438,6 +438,7 @@ class Base {
     this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog, ctx.metrics);
     this.servers = new ApiServers(ctx, apiServer, {
       webhookServices: this.#webhookServices,
+      initialServices: () => this.#store.resource('services').initial.items,
       hosts: this.hosts,
       uids: this.uids,
       observer: this.timeline,

@@ -34,6 +34,7 @@ import { grownCounts, workerGroups } from './grow-nodes.ts';
 import { isWithinLimits } from './limits.ts';
 import { benchmarkLoadOf, loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
+import { checkNodePorts, nodePortsOf } from './node-ports.ts';
 import { nodeGroupOf } from './nodes.ts';
 import { OPERATOR_PRESETS } from './operator-presets.ts';
 import { checkBatchSets, operatorsOf, withOperatorWebhooks } from './operators.ts';
@@ -129,6 +130,7 @@ export function kubernetesOf(
   // Check the size first, because the steps below iterate over every object.
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
   checkNames(scenario, checker);
+  checkNodePorts(scenario, checker);
   checkTargets(scenario, checker);
   checkBatchSets(scenario, checker);
   const resolved = withKindsApart({ ...scenario, ...withReferences(scenario, checker) }, checker);
@@ -345,6 +347,7 @@ class Parts {
       shutdownWatchGraceNs: flags.durationNs('shutdown-watch-termination-grace-period', 0),
       goawayChance: flags.number('goaway-chance', 0),
       ...collectionWorkersOf(flags),
+      ...nodePortsOf(flags),
       ...contentionProfilingOf(flags),
       ...nodeAuthorizerOf(flags),
       livezGraceNs: flags.durationNs('livez-grace-period', 0),

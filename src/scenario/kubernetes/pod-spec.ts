@@ -101,6 +101,7 @@ export function podSpecOf(spec: Cursor, given: PodSpecContext): PodSpec {
       .field('preemptionPolicy')
       .choice(['PreemptLowerPriority', 'Never'], 'PreemptLowerPriority'),
     ...podRequestsOf(spec, all),
+    ...(spec.field('resources').entries().length > 0 && { hasPodResources: true }),
     ...byRole(all),
     nodeSelector: spec.field('nodeSelector').texts(),
     affinity: affinityOf(spec.field('affinity'), context.labels),
@@ -185,6 +186,10 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
   // A missing request defaults to the limit.
   const amounts = amountsOf(limits, resources.field('requests'));
   const requests = resourceListOf(amounts);
+  const statedZeros = [
+    ...(amounts.get('cpu') === 0n ? (['cpuMilli'] as const) : []),
+    ...(amounts.get('memory') === 0n ? (['memoryBytes'] as const) : []),
+  ];
   const image = item.field('image').text('app:1');
   const behaviour = context.behaviourOf(requests, role);
   const container: Container = {
@@ -195,6 +200,7 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
       .choice(['Always', 'IfNotPresent', 'Never'], isLatest(image) ? 'Always' : 'IfNotPresent'),
     requests,
     limits: limits.given ? resourceListOf(amountsOf(limits)) : null,
+    ...(statedZeros.length > 0 && { statedZeros }),
     readinessProbe: probeOf(item.field('readinessProbe')),
     livenessProbe: probeOf(item.field('livenessProbe')),
     startupProbe: probeOf(item.field('startupProbe')),
