@@ -1,4 +1,5 @@
 /** API objects, calls and watch events as plain data. */
+
 export * from './api.ts';
 export * from './build.ts';
 export * from './bundles.ts';
@@ -11,6 +12,7 @@ export * from './images.ts';
 export * from './kinds.ts';
 export * from './kubectl-arguments.ts';
 export * from './kubectl-conditions.ts';
+export { withoutUnreadWords } from './kubectl-flags.ts';
 export * from './kubectl-resources.ts';
 export * from './load-steps.ts';
 export * from './node-labels.ts';

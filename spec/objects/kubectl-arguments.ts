@@ -1,6 +1,6 @@
 /**
  * Interprets a kubectl command line. A command either runs as kubectl would run it, or lists its
- * approximations. A problem is an error only if the command also lacks the outline of one.
+ * approximations. A stored result can have a command with problems, if it has the outline of one.
  */
 import type { ApiCall, FieldSelector } from './api.ts';
 import { type ResourceName, resourcesWith } from './kinds.ts';
@@ -337,13 +337,22 @@ export function kubectlProblem(command: readonly string[]): string | null {
   return hasKubectlOutline(command) ? null : (kubectlCommandOf(command).problems[0] ?? null);
 }
 
-/** Reads the `kubectl` field of a load. */
+const CHANGING_VERBS = ['delete', 'scale', 'rollout', ...OF_NODES];
+
+/**
+ * Reads the `kubectl` field of a load. With a `refusal`, the simulated command would not be the
+ * written one. Only a stored result can have such a command.
+ */
 export function readKubectl(text: string): {
   command: string[];
   problem: string | null;
-  notes: string[];
+  refusal: string | undefined;
+  notes: readonly string[];
 } {
-  const { words: command, notes } = shellWords(text);
+  const { words: command, problems: ofShell } = shellWords(text);
   const problem = hasKubectlOutline(text.trim().split(/\s+/)) ? null : kubectlProblem(command);
-  return { command, problem, notes: [...notes, ...kubectlCommandOf(command).approximations] };
+  const { verb, problems, approximations } = kubectlCommandOf(command);
+  // A read of an unknown resource or path is still a read.
+  const own = CHANGING_VERBS.includes(verb) ? problems : commandLineOf(command).problems;
+  return { command, problem, refusal: [...ofShell, ...own][0], notes: approximations };
 }

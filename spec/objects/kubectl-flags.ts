@@ -105,6 +105,8 @@ const INSTEAD: readonly (readonly [flag: RegExp, hint: string])[] = [
   [/^--dry-run$/, 'use `requests` with `dryRun: true`'],
 ];
 
+const QUOTED = /'([^']*)'|"([^"]*)"|\\(.)/g;
+const WORD = String.raw`(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+`;
 const TRUE = /^(1|t|T|true|True|TRUE)$/;
 const FALSE = /^(0|f|F|false|False|FALSE)$/;
 
@@ -121,22 +123,46 @@ export function flagDurationNs(text: string): number {
   return /^\d+$/.test(text) ? Number(text) * 1e9 : Math.round(parseGoDuration(text));
 }
 
-/** The words of the first command of a shell line, and notes on the rest of the line. */
-export function shellWords(text: string): { words: string[]; notes: string[] } {
-  const quoted = /'([^']*)'|"([^"]*)"|\\(.)/g;
+/** Programs that only read what kubectl prints, redirections and comments. */
+const FILTERS =
+  /^(\s*(\|\s*(awk|cat|column|cut|e?grep|head|jq|less|sed|sort|tail|tee|tr|uniq|wc|yq)\b[^|;&]*|[\d&]?>+(&\d|\s*[^\s|;&]+)|#.*))*\s*$/;
+
+/** `bare` has filler for quoted text. `end` is where the first command ends. */
+function firstCommand(text: string): { bare: string; end: number } {
   const masked = (found: string) => '_'.repeat(found.length);
-  const bare = text.replace(quoted, masked).replace(/--raw[ =]\S+/, masked);
-  const end = bare.search(/\s\d[<>]|\s#|[|;&<>]|$/);
-  const words = text.slice(0, end).match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+/g) ?? [];
-  const notes = [
-    end < text.length && `\`${text.slice(end).trim()}\` is ignored, as no shell runs`,
-    /[$`]/.test(bare.slice(0, end)) && 'variables and subcommands are not expanded',
-    /['"]/.test(bare.slice(0, end)) && 'a quote that is not closed is ignored',
+  const bare = text.replace(QUOTED, masked).replace(/--raw[ =]\S+/, masked);
+  return { bare, end: bare.search(/\s\d[<>]|\s#|[|;&<>]|$/) };
+}
+
+/** The words of the first command of a shell line, and why a shell would do something else. */
+export function shellWords(text: string): { words: string[]; problems: string[] } {
+  const { bare, end } = firstCommand(text);
+  const words = text.slice(0, end).match(new RegExp(WORD, 'g')) ?? [];
+  const problems = [
+    !FILTERS.test(bare.slice(end)) &&
+      'no shell runs, so a second command would be lost; give each kubectl command its own load',
+    /[$`]/.test(bare.slice(0, end)) && 'no shell runs, so write the values of the variables',
+    /['"]/.test(bare.slice(0, end)) && 'a quote is not closed',
   ];
   return {
-    words: words.map((word) => word.replace(quoted, '$1$2$3')),
-    notes: notes.filter((note) => note !== false),
+    words: words.map((word) => word.replace(QUOTED, '$1$2$3')),
+    problems: problems.filter((problem) => problem !== false),
   };
+}
+
+const UNREAD_NAMES = [...HARMLESS, ...IGNORED_FLAGS]
+  .filter(({ type }) => type === 'string')
+  .flatMap(({ name, short }) => [`--${name}`, ...(short === '' ? [] : [`-${short}`])]);
+const UNREAD_VALUE = new RegExp(`(?<=\\s|^)(${UNREAD_NAMES.join('|')})(=|\\s+)${WORD}`, 'g');
+
+/** The command without filters, and with `hidden` for each text that no model reads. */
+export function withoutUnreadWords(text: string, hidden: string): string {
+  const { bare, end } = firstCommand(text);
+  const command = text
+    .slice(0, end)
+    .replace(UNREAD_VALUE, `$1$2${hidden}`)
+    .replace(/(\bexec\s.*?\s--\s).*/s, `$1${hidden} `);
+  return FILTERS.test(bare.slice(end)) ? command.trimEnd() : command + text.slice(end);
 }
 
 /** `written` is `--name` or `-n`. Before the verb is known, the flags of all verbs match. */

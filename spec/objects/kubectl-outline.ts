@@ -1,6 +1,6 @@
 /**
  * The check that version 0.1.0 made of a kubectl command: a known verb, resource and name. Stored
- * scenarios depend on it, so the mistakes of a command that passes it are notes and not errors.
+ * results can have any command that passes it.
  */
 import { resourcesOf } from './kubectl-resources.ts';
 

@@ -46,6 +46,8 @@ export interface Scenario {
   readonly addsSeeds?: true;
   /** What the user set or varied on top of the file. No run depends on it. */
   readonly asked?: AskedFields;
+  /** The names of the settings whose field a later one has set again. No run depends on it. */
+  readonly overruled?: readonly string[];
   /** The figures that every answer shows. No run depends on them. */
   readonly show?: readonly string[];
   readonly horizonNs: number;
@@ -97,6 +99,9 @@ export interface ChangedSetting {
   readonly isHardware: boolean;
 }
 
+/** Stands for a value that no model reads. It could be a credential, so it is never kept. */
+export const HIDDEN_VALUE = 'VALUE';
+
 export interface FieldNote {
   readonly path: string;
   readonly kind: 'without-effect' | 'approximated' | 'mismatched' | 'trouble';
@@ -105,6 +110,8 @@ export interface FieldNote {
    * trouble that its file shows.
    */
   readonly text: string;
+  /** The field is from a setting, and not from the file. */
+  readonly isSet?: true;
 }
 
 export interface HostScenario {

@@ -14,6 +14,7 @@ import {
 import { knownConstants } from '../run/index.ts';
 import {
   initTemplate,
+  type ParseResult,
   parseScenario,
   printYaml,
   readPlain,
@@ -36,14 +37,18 @@ function layerOf(setting: string): JsonMap {
   return Object(path.split('.').reduceRight((inner, key) => ({ [key]: inner }), plain(value)));
 }
 
-async function planOf(profile: Profile, nodes: number): Promise<HostPlan> {
-  const read: ReadScenario = (set) => {
-    const { scenario, problems } = parseScenario(initTemplate('capacity'), {
+async function planOf(profile: Profile, nodes: number, demand: readonly string[]): Promise<HostPlan> {
+  const parse = (set: readonly string[]): ParseResult =>
+    parseScenario(initTemplate('capacity'), {
       file: profile,
       profiles: profilesByName,
       constants: knownConstants(),
       overrides: [...profileSettings(nodes, profile), ...set],
     });
+  // The command reports a wrong setting when it reads the cluster.
+  const valid = demand.length > 0 && parse(demand).scenario !== null ? demand : [];
+  const read: ReadScenario = (set) => {
+    const { scenario, problems } = parse([...valid, ...set]);
     if (scenario !== null) return scenario;
     throw new UserError({
       code: 'WT8041',
@@ -63,12 +68,16 @@ async function planOf(profile: Profile, nodes: number): Promise<HostPlan> {
   return answer.plan;
 }
 
-/** The scenario's text, and whether its hosts are large enough. */
+/** The scenario's text, and whether its hosts are large enough for each of the `demands`. */
 export async function bundledCluster(
   profile: Profile,
   nodes: number,
+  demands: readonly (readonly string[])[] = [[]],
 ): Promise<{ text: string; fits: boolean }> {
-  const { size, fits, settings = [], disk: need } = await planOf(profile, nodes);
+  const plans: HostPlan[] = [];
+  for (const demand of demands) plans.push(await planOf(profile, nodes, demand));
+  plans.sort((a, b) => b.size.memoryGiB - a.size.memoryGiB || b.size.cores - a.size.cores);
+  const [{ size, fits, settings = [], disk: need }] = plans;
   const { hosts, cores, memoryGiB } = size;
   const { disks } = HOST_SIZES;
   const disk = disks.indexOf(size.disk) > disks.indexOf(USUAL_DISK) ? size.disk : USUAL_DISK;

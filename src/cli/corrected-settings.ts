@@ -3,7 +3,6 @@ import {
   nameReadings,
   type ParseResult,
   type Problem,
-  type Scenario,
   type SettingReading,
   valueReadings,
 } from '../scenario/index.ts';
@@ -34,28 +33,20 @@ function readingOf(setting: string): SettingReading {
   return { path, value };
 }
 
-function idleFlags({ scenario, experiment }: ParseResult): number {
-  const first: Scenario | undefined = scenario ?? experiment?.points[0]?.scenario;
-  const idle = [first?.etcd.flagsWithoutEffect, first?.kubernetes?.flagsWithoutEffect];
-  return idle.flatMap((flags) => flags ?? []).length;
-}
-
 /** Checks one setting beside those that are right. */
 class ReadingSearch {
   readonly #check: (setting: string) => ParseResult;
-  readonly #idleBefore: number;
 
   constructor(others: readonly string[], check: SettingsCheck) {
     this.#check = (setting) => check([...others, setting]);
-    this.#idleBefore = idleFlags(check(others));
   }
 
-  /** The valid readings. A flag without effect is none, unless the user named it. */
+  /** The valid readings. A setting without effect is none. */
   valid(reading: SettingReading, depth = 0): SettingReading[] {
     const result = this.#check(settingOf(reading));
     const problem = problemOf(settingOf(reading), result.problems);
     if (problem === undefined)
-      return reading.meaning && idleFlags(result) > this.#idleBefore ? [] : [reading];
+      return result.problems.some(({ code }) => code === 'WT1503') ? [] : [reading];
     if (depth === DEPTH_MAX) return [];
     const { path, value, meaning } = reading;
     const values = problem.code === 'WT1502' ? [] : valueReadings(path, value, problem);

@@ -17,6 +17,9 @@ import {
   notReplaced,
   readManifestListing,
 } from './listed-files.ts';
+import type { Io } from './io.ts';
+import type { Loaded } from './load.ts';
+import { printedConfig } from './results.ts';
 import { isOutputOfKind, reasonToKeep } from './replaceable.ts';
 import { DirectoryStore } from './workbench/run-store.ts';
 
@@ -86,6 +89,13 @@ export async function claimResults(
     unlock();
     throw error;
   }
+}
+
+/** The default directory has the scenario's name, so it can hold the results of other settings. */
+export function tellReplaced(folder: string, loaded: Loaded, io: Io): void {
+  const earlier = readManifestListing(folder)?.scenario;
+  if (earlier === undefined || earlier === printedConfig(loaded)) return;
+  io.err(`wavetank: replacing the results of other settings in ${folder}; --out DIR keeps both\n`);
 }
 
 /** Keys of the stored runs that the directory's manifest lists. */

@@ -11,6 +11,7 @@ const CHUNK_BYTES = 1 << 20;
 export interface Listing {
   readonly files: readonly FileEntry[];
   readonly command?: string;
+  readonly scenario?: string;
   readonly runs?: ReadonlyArray<{ readonly key: string }>;
 }
 

@@ -63,6 +63,8 @@ export interface LoadOptions {
   readonly listsSettings?: boolean;
   readonly hasRun?: boolean;
   readonly hasFormerDefaults?: boolean;
+  /** True by default, unless `source` is given. */
+  readonly refusesIdleSettings?: boolean;
 }
 
 /** The text of a scenario and of every file that it references, enough to parse it again. */
@@ -123,6 +125,8 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Loa
     atPoint: options.atPoint,
     listsSettings: options.listsSettings,
     hasFormerDefaults: options.hasFormerDefaults,
+    // A command reads a source again with its own settings, which can leave others idle.
+    refusesIdleSettings: options.refusesIdleSettings ?? source === undefined,
     hasRun: options.hasRun && options.set.length === 0,
     constants: knownConstants(),
   };
@@ -305,7 +309,7 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   printProblems(problems, io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);
   // A benchmark's variables can be credentials.
-  if (!source.composed) io.suggest?.((typed) => corrected(file, { ...options, source }, typed));
+  if (!source.composed) io.suggest?.((typed) => corrected(file, { ...options, source, refusesIdleSettings: true }, typed));
   return null;
 }
 

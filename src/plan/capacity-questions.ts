@@ -21,6 +21,7 @@ import {
 import { forPlanning, impliedUptime } from './demand/estimate.ts';
 import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';
 import { workloadSettings } from './scale-load.ts';
+import { refuseIdleSearch, withNodesResolved } from './varied-field.ts';
 
 export interface Question {
   readonly path: string;
@@ -78,7 +79,7 @@ function varied(text: string): { path: string; range: Range } {
       code: 'WT8041',
       message: `--vary: ${message}`,
       path: '',
-      hint: '--vary kubernetes.nodeGroups.worker.count=100..5000, or path=log(1ms,100ms)',
+      hint: '--vary nodes=100..5000, or path=log(1ms,100ms)',
     });
   if (match === null) throw bad(`'${text}' is not path=lo..hi`);
   const [, path, scale, a, b, from, to] = match;
@@ -161,7 +162,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
   const read = forPlanning(fault ? withoutTriggers(written, fault) : written);
   const { uncertainty, samplesAlways, search: method, scaleWorkload } = query;
-  const { path, range } = varied(query.vary);
+  const { path, range } = withNodesResolved(varied(query.vary), written([]));
   const slos = impliedSlos(read([]));
   const today = written([]);
   const assumes = [...slos, ...impliedUptime(today)];
@@ -176,6 +177,7 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
     };
     checkThresholds(scenarioAt(range.low));
     const [easy, hard] = [range.low, range.high].map((value) => scenarioAt(value));
+    refuseIdleSearch(path, [easy, hard]);
     const isClockError = differInClocks(easy, hard);
     const isStorage = differInStorage(easy, hard);
     const tolerance = (query.tolerance ?? (isStorage ? PRECISION.storage : PRECISION.other)) / 100;

@@ -61,6 +61,7 @@ export function canonicalScenario(scenario: Scenario): string {
     changedSettings: _c,
     isHorizonAuto: _z,
     asked: _t,
+    overruled: _v,
     show: _o,
     stepsPerRow: _m,
     kubernetes,

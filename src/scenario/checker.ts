@@ -1,6 +1,7 @@
 /** Reports cross-field problems at the position where the fields were written. */
 
 import type { CustomKind } from '../../spec/objects/index.ts';
+import { HIDDEN_VALUE } from '../../spec/scenario/index.ts';
 import type { UnitKind } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
 import { headSpan } from './descriptions.ts';
@@ -83,6 +84,9 @@ export class Checker {
 
   /** Reports what a real component refuses. Stored results of such a scenario still open. */
   refuse(path: string, code: ProblemCode, message: string, details: ProblemDetails = {}): void {
+    const node = this.nodeAt(path);
+    // A printed scenario does not have the real value of a flag that no model reads.
+    if (node?.kind === 'scalar' && node.text === HIDDEN_VALUE) return;
     if (!this.reader.options.hasRun) this.at(path, code, message, details);
   }
 

@@ -149,6 +149,10 @@ export const problemCodes = {
     title: 'unknown override path',
     text: 'The path of an override or axis does not match any field.',
   },
+  WT1503: {
+    title: 'setting without effect',
+    text: 'A setting needs another one, a later one replaces it, or no model reads it.',
+  },
   WT1601: { title: 'empty sweep', text: 'An experiment needs an axis with a value, or a point.' },
   WT1602: {
     title: 'too many points',

@@ -1,6 +1,6 @@
 /** Validates the etcd flags under extraArgs as etcd would, and converts them to settings. */
 
-import type { EtcdScenario } from '../../spec/scenario/index.ts';
+import { type EtcdScenario, HIDDEN_VALUE } from '../../spec/scenario/index.ts';
 import { parseGoDuration } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
 import {
@@ -83,13 +83,13 @@ export function readFlags(
     if (!isKnown(name, minor, version, problem)) continue;
     // The cast is safe: isKnown has found the flag.
     const flag = etcdFlags.get(name) as EtcdFlag;
-    const complaint = typeProblem(flag, text);
+    const isModelled = Object.hasOwn(modelledFlags, name);
+    const complaint = !isModelled && text === HIDDEN_VALUE ? null : typeProblem(flag, text);
     if (complaint !== null) {
-      problem(name, 'WT1203', `\`${text}\` is not a valid value for ${name}`, {
-        expected: complaint,
-      });
+      const value = isModelled ? `\`${text}\`` : 'this';
+      problem(name, 'WT1203', `${value} is not a valid value for ${name}`, { expected: complaint });
     } else if (hasEffect(name, text)) good[name] = text;
-    else withoutEffect.push(`${name}=${text}`);
+    else withoutEffect.push(name);
   }
   return settingsOf(good, minor, withoutEffect, problem);
 }

@@ -3,7 +3,8 @@
 import type { FieldNote, Scenario } from '../../spec/scenario/index.ts';
 import { separatorWarnings } from '../../spec/units/index.ts';
 import { acceptedAnyway } from './api-rules/object-sets.ts';
-import type { MapNode } from './document.ts';
+import { hasSetting, idleFlagNotes } from './idle-settings.ts';
+import type { DocumentNode, MapNode } from './document.ts';
 import type { DistributionValue } from './field.ts';
 import { etcdFields } from './fields/etcd.ts';
 import { controlPlaneFields } from './fields/kubernetes.ts';
@@ -64,8 +65,14 @@ export function withFieldNotes(
   if (reader.options.problems.any) return scenario;
   const fieldNotes: FieldNote[] = scenario.kubernetes ? acceptedAnyway(scenario.kubernetes) : [];
   fieldNotes.push(...reader.notes, ...memberNotes(root, base), ...fsyncNotes(root, scenario));
-  fieldNotes.push(...scaleNotes(base.kubernetes?.production));
-  walkWritten(root, base, ({ field, value, own, path, node }) => {
+  const observed = nodeAt(root, 'kubernetes.production.observed');
+  const isSet = (node: DocumentNode | undefined) => node && hasSetting(node) && { isSet: true as const };
+  for (const note of scaleNotes(base.kubernetes?.production))
+    fieldNotes.push({ ...note, ...isSet(observed) });
+  walkWritten(root, base, (written) => {
+    const { field, value, own, path, node } = written;
+    if (field.type === 'flags' && reader.options.refusesIdleSettings)
+      fieldNotes.push(...idleFlagNotes(written, scenario));
     const isCount = node.kind === 'scalar' && (field.type === 'integer' || field.type === 'rate');
     for (const text of isCount ? separatorWarnings(node.text) : [])
       fieldNotes.push({ path, kind: 'approximated', text });
@@ -79,7 +86,7 @@ export function withFieldNotes(
     if (JSON.stringify(value) === JSON.stringify(usual)) return false;
     const place = { value, own, path, scenario };
     if (field.needs?.holds(place) === false) {
-      fieldNotes.push({ path, kind: 'without-effect', text: field.needs.text });
+      fieldNotes.push({ path, kind: 'without-effect', text: field.needs.text, ...isSet(node) });
       return false;
     }
     for (const text of field.approximations?.(place) ?? []) {
@@ -87,7 +94,8 @@ export function withFieldNotes(
     }
     return true;
   });
-  return fieldNotes.length === 0 ? scenario : { ...scenario, fieldNotes };
+  const { overruled } = reader;
+  return { ...scenario, ...(fieldNotes.length > 0 && { fieldNotes }), ...(overruled.length > 0 && { overruled }) };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { Scenario, WrittenValue } from '../../spec/scenario/index.ts';
 import type { UnitKind } from '../../spec/units/index.ts';
 import type { ProblemCode } from './codes.ts';
+import type { DocumentNode } from './document.ts';
 import type { PingValue } from './ping.ts';
 import type { DiskProfile } from './profile.ts';
 
@@ -92,6 +93,8 @@ export interface Field<T = unknown> {
   readonly needs?: Need;
   /** Lists how the simulation differs from what a value other than the default says. */
   readonly approximations?: (place: FieldPlace) => readonly string[];
+  /** The value without the parts that no model reads, which can be credentials. */
+  readonly stored?: (value: DocumentNode) => DocumentNode;
   /** Phantom property that carries the type `T`. It is never set. */
   readonly valueType?: () => T;
 }

@@ -11,6 +11,8 @@ import { type Experiment, parseExperiment } from './experiment.ts';
 import { elsewhere } from './explain.ts';
 import { API_VERSION, scenarioGroup } from './fields/scenario.ts';
 import { withAddedNodes } from './kubernetes/added-nodes.ts';
+import { refuseIdleSettings } from './idle-settings.ts';
+import { withMaskedExcerpts } from './unread-values.ts';
 import { nearestName } from './nearest.ts';
 import { type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList } from './problem.ts';
@@ -74,6 +76,8 @@ export interface ParseOptions {
   readonly components?: readonly string[];
   /** Adds `changedSettings` to each scenario. */
   readonly listsSettings?: boolean;
+  /** An override that would change nothing is a problem. */
+  readonly refusesIdleSettings?: boolean;
 }
 
 export interface ParseResult {
@@ -121,6 +125,7 @@ function parseOnce(rootOf: RootOf, options: ParseOptions, notVariables: string[]
     reader: options.reader ?? noReader,
     variables: options.variables,
     listsSettings: options.listsSettings,
+    refusesIdleSettings: options.refusesIdleSettings,
     printed: options.printed,
     hasRun: options.hasRun,
     atReference: options.atReference,
@@ -146,8 +151,13 @@ function parseOnce(rootOf: RootOf, options: ParseOptions, notVariables: string[]
   } else if (kind === 'Experiment') {
     experiment = parseExperiment(root as MapNode, overrides, reader, options);
   }
+  if (options.refusesIdleSettings && !problems.any)
+    refuseIdleSettings(scenario ?? experiment?.points[0]?.scenario, problems);
   if (problems.any) {
-    return { scenario: null, experiment: null, problems: problems.finish().map(withElsewhere) };
+    const axes = (sweep?.axes ?? []).flatMap((text) => parseOverride(text, new ProblemList()) ?? []);
+    const trees = [...(root === null ? [] : [{ path: '', value: root }]), ...overrides, ...axes];
+    const masked = withMaskedExcerpts(problems.finish(), trees, root !== null);
+    return { scenario: null, experiment: null, problems: masked.map(withElsewhere) };
   }
   return { scenario, experiment, problems: [] };
 }
@@ -383,4 +393,5 @@ export { SHORT_NAMES, shortNameOf } from './short-names/table.ts';
 export { valueReadings } from './short-names/value-readings.ts';
 export type { SweepOptions } from './sweep-file.ts';
 export { initTemplate, type TemplateName } from './template.ts';
+export { withoutUnreadValues } from './unread-values.ts';
 export { type VolumeName, volumeLimits } from './volumes.ts';

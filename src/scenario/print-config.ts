@@ -2,6 +2,7 @@
  * Prints a resolved scenario with its defaults filled in. The output parses to the same scenario.
  */
 
+import { HIDDEN_VALUE } from '../../spec/scenario/index.ts';
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {
   ClockScenario,
@@ -172,10 +173,7 @@ function extraArgsNode(etcd: EtcdScenario, learners: number): Mapping {
   if (freelist) args[`${before('3.5')}backend-bbolt-freelist-type`] = freelist;
   if (limit) args[`${before('3.6')}compaction-batch-limit`] = String(limit);
   if (sleepNs) args[`${before('3.6')}compaction-sleep-interval`] = goDuration(sleepNs);
-  for (const flag of etcd.flagsWithoutEffect) {
-    const equals = flag.indexOf('=');
-    args[flag.slice(0, equals)] = flag.slice(equals + 1);
-  }
+  for (const flag of etcd.flagsWithoutEffect) args[flag] = HIDDEN_VALUE;
   return args;
 }
 

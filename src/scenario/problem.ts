@@ -68,6 +68,17 @@ function excerptOf(span: SourceSpan, lineStart: number, column: number): string 
   return `${line}\n${' '.repeat(caret)}${'^'.repeat(carets)}`;
 }
 
+/** The problem with its line quoted from `text`, a copy of its source with masked characters. */
+export function withExcerptFrom(problem: Problem, text: string): Problem {
+  const { line, column, excerpt } = problem;
+  const lineStart = text.split('\n', line - 1).reduce((sum, one) => sum + one.length + 1, 0);
+  const start = lineStart + column - 1;
+  const end = start + excerpt.slice(excerpt.lastIndexOf('\n')).trim().length;
+  const file = problem.file.startsWith('-s ') ? `-s ${text}` : problem.file;
+  const span = { source: { file, text }, start, end };
+  return { ...problem, file, excerpt: excerptOf(span, lineStart, column) };
+}
+
 /** Returns the 1-based line and column of an offset. */
 function positionOf(source: Source, offset: number): { line: number; column: number } {
   let line = 1;

@@ -37,6 +37,7 @@ export interface ReadOptions {
   readonly notVariables?: readonly string[];
   readonly components?: readonly string[];
   readonly listsSettings?: boolean;
+  readonly refusesIdleSettings?: boolean;
   /** Parses a profile file that a distribution names. It uses a `Reader` itself. */
   readonly parseProfile: typeof parseDiskProfile;
   /** Cache of parsed distributions. */
@@ -50,6 +51,8 @@ export class Reader {
   readonly notes: FieldNote[] = [];
   /** The settings that were last applied to a tree. */
   asked: AskedFields = { set: [], varied: [] };
+  /** The names of those among them whose field a later one has set again. */
+  overruled: readonly string[] = [];
   /** True while parsing a distribution, whose durations and sizes are not rounded. */
   #exact = false;
   readonly #unreadable = new Set<DocumentNode>();
@@ -157,7 +160,8 @@ export class Reader {
 
   /** Parses a field. A missing or invalid value gives the default, a placeholder or undefined. */
   value(field: Field, node: DocumentNode | undefined, path: string): unknown {
-    if (node !== undefined || this.#exact) return this.#value(field, node, path);
+    if (node !== undefined) return this.#value(field, field.stored?.(node) ?? node, path);
+    if (this.#exact) return this.#value(field, node, path);
     if (!this.#absent.has(field)) this.#absent.set(field, this.#value(field, node, path));
     return this.#absent.get(field);
   }

@@ -26,7 +26,7 @@ test('valid but unmodelled flags are accepted and listed', () => {
   ];
   for (const [component, flag] of flags) {
     const reader = new FlagReader(component, { [flag]: 'x' }, '1.34', (name) => assert.fail(name));
-    assert.deepEqual(reader.finish(), [`${component} ${flag}=x`]);
+    assert.deepEqual(reader.finish(), [`${component} ${flag}`]);
   }
 });
 

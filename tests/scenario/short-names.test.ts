@@ -280,7 +280,7 @@ test('a short name applies before a field if a later setting needs that', () => 
     hosts.find(({ name }) => name === 'etcd/0'),
     { cores: 2, memoryBytes: 8 * GIB },
   );
-  assert.ok(fieldNotes?.some(({ path }) => path === 'memory'));
+  assert.ok(!fieldNotes?.some(({ path }) => path === 'memory'));
 });
 
 test.run();

@@ -472,6 +472,12 @@ export const ALL_FIGURES: readonly (SubjectFigure & { readonly subject: FigureSu
     SUBJECT_FIGURES[subject].map((figure) => ({ ...figure, subject })),
   );
 
+/** The scenario is scaled to a size that the user has measured. */
+function isGiven(figure: string, { kubernetes }: Scenario): boolean {
+  const { observed } = Object(kubernetes?.written.production);
+  return figure === 'etcd_database' && observed?.database !== undefined;
+}
+
 export function realRangeOf(
   { name, unit }: SubjectFigure,
   { value, isAtLeast }: RunFigure,
@@ -479,7 +485,7 @@ export function realRangeOf(
   scenario: Scenario,
 ): RealRange | undefined {
   const hasRatio = value > 0 && unit !== 'ratio' && (unit !== '1' || name.endsWith('_cores'));
-  if (!hasRatio || isAtLeast) return undefined;
+  if (!hasRatio || isAtLeast || isGiven(name, scenario)) return undefined;
   const limit =
     name === 'pods_bound' ? schedulerLimit(run, scenario.kubernetes?.scheduler.qps) : null;
   return realRange(name, situationOf(name, scenario, limit), value);

@@ -40,7 +40,7 @@ export function withClusters(command: Command, defaultNodes?: number): Command {
   }
   return command.hook('preAction', async () => {
     const benchmarks = new Benchmarks({ ...command.opts(), defaultNodes }, process.env);
-    await benchmarks.buildClusters(command.args);
+    await benchmarks.buildClusters(command.args, command.name() === 'sweep');
     command.setOptionValue('benchmarks', benchmarks);
   });
 }

@@ -13,6 +13,7 @@ import {
   topLevelValues,
 } from '../../scenario/index.ts';
 import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
+import { demandsOf } from '../bundled-demands.ts';
 import { type FlagValues, flagsOf } from '../command-line.ts';
 import { findPackageRoot } from '../io.ts';
 import { readerBeside, readerOfLayers, type ScenarioFile } from '../scenario-file.ts';
@@ -22,6 +23,7 @@ import { type VariableFlags, variablesFor } from './variables.ts';
 export interface BenchmarkFlags extends VariableFlags {
   readonly over?: readonly string[];
   readonly nodes?: number;
+  readonly set?: readonly string[];
   /** Applies without `over` and `nodes`. */
   readonly defaultNodes?: number;
   readonly profile?: string;
@@ -79,11 +81,13 @@ export class Benchmarks {
   }
 
   /** Builds the bundled clusters among a command's arguments. Only they load the planner. */
-  async buildClusters(words: readonly string[]): Promise<void> {
+  async buildClusters(words: readonly string[], isSweep = false): Promise<void> {
     const names = words.map((word) => word.split('@')[0]).filter(isBundledCluster);
     for (const name of new Set(names)) {
       const { bundledCluster } = await import('../bundled-cluster.ts');
-      this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES));
+      const sides = words.filter((word) => word.split('@')[0] === name);
+      const demands = demandsOf(sides, this.#flags.set ?? [], isSweep);
+      this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES, demands));
     }
   }
 

@@ -187,7 +187,7 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
         ['capacity typical --nodes 50 --vary disk=1ms..500ms', 'a bundled cluster'],
         ['capacity my.yaml --provider gke', 'when it reaches each limit of GKE'],
         ['capacity my.yaml --vary workload.writers.rate=100/s..20000/s', 'puts per second'],
-        ['capacity my.yaml --vary kubernetes.nodeGroups.worker.count=100..5000', 'nodes'],
+        ['capacity my.yaml --vary nodes=100..5000', 'nodes'],
         ['capacity my.yaml --vary PATH=1..9 --vary-also PATH=a,b,c', 'two parameters'],
       ]),
     )

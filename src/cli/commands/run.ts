@@ -19,7 +19,7 @@ import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { claimResults, writeResults } from '../earlier-results.ts';
+import { claimResults, tellReplaced, writeResults } from '../earlier-results.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -235,6 +235,7 @@ export async function runLoaded(
   if (options.printConfig) return { raw: printedConfig(loaded) };
   const folder = options.out ?? defaultFolder(loaded.name);
   const unlock = await claimResults(folder, 'run', options);
+  if (options.out === undefined) tellReplaced(folder, loaded, io);
   if (asksForAvailability(loaded)) {
     const job = { loaded, folder, command, files: fileNamesOf(options, 'availability-estimates') };
     return withRunner(options, io, (runner) => runAvailability(job, runner, io)).finally(unlock);

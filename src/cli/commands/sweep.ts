@@ -1,5 +1,6 @@
 /** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 
+import { withoutUnreadValues } from '../../scenario/index.ts';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { killable } from '../../host/index.ts';
 import { span } from '../../output/index.ts';
@@ -7,7 +8,7 @@ import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { claimResults } from '../earlier-results.ts';
+import { claimResults, tellReplaced } from '../earlier-results.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
@@ -133,8 +134,9 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<CommandOut
   const dealt = assignShards(keys, shard.count);
   const plans = all.filter((_, i) => dealt.get(keys[i]) === shard.index);
   const { set, seeds, seed, antithetic, sample, quick, nodes } = options;
+  const scenarios = loaded.points.map(({ scenario }) => scenario);
   const source = {
-    text: storedText(loaded, shown.redaction),
+    text: withoutUnreadValues(storedText(loaded, shown.redaction), scenarios),
     files: loaded.files,
     growth: loaded.growth,
   };
@@ -170,6 +172,7 @@ async function sweepCommand(
   const part = shard === undefined ? '' : `-${shard.index}-of-${shard.count}`;
   const folder = options.out ?? defaultFolder(`${loaded.name}-sweep${part}`);
   const unlock = await claimResults(folder, 'sweep', options);
+  if (options.out === undefined) tellReplaced(folder, loaded, io);
   const store = new DirectoryStore(folder);
   return withRunner({ ...options, store, writesFirst: true }, io, (runner) => {
     const job = { file, loaded, shown, folder, options, store, runner };

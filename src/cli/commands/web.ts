@@ -5,6 +5,8 @@ import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { openInBrowser, readTextFile, servePage, UserError } from '../../host/index.ts';
 import { inlineScript, whatIfPage } from '../../output/index.ts';
+import { parseScenario, withoutUnreadValues } from '../../scenario/index.ts';
+import { readerBeside } from '../scenario-file.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
@@ -44,7 +46,9 @@ function pageText(file: string | undefined, io: Io): string {
 /** Returns the URL fragment that makes the page load the scenario file. */
 function addressOf(file: string | undefined): string {
   if (file === undefined) return '';
-  const yaml = readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });
+  const text = readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });
+  const { scenario } = parseScenario(text, { file, reader: readerBeside(file) });
+  const yaml = withoutUnreadValues(text, scenario === null ? [] : [scenario]);
   return `#${new URLSearchParams({ yaml, file: file === '-' ? 'scenario.yaml' : basename(file) })}`;
 }
 

@@ -11,6 +11,7 @@ import {
 import { calibrateFiles } from '../calibrate.ts';
 import { unusable } from '../detect.ts';
 import { FIO_COMMAND } from '../fio-review.ts';
+import { profilesByName } from '../profiles/index.ts';
 import { accountsOf, cautionsOf, troublesOf } from './file-remarks.ts';
 import { baseName, type PastedFile, pastedText } from './pasted-file.ts';
 import { lossEachWay, worstOf } from './round-trip.ts';
@@ -85,8 +86,8 @@ export function withMeasurements(reader: FileReader): FileReader {
   };
 }
 
-/** Reads a file of kind Scenario or Experiment, which can name measurements. */
+/** Reads a file of kind Scenario or Experiment, which can name measurements and bundled disks. */
 export function parseMeasuredScenario(text: string, options: ParseOptions): ParseResult {
   const reader = options.reader && withMeasurements(options.reader);
-  return parseScenario(text, { ...options, reader });
+  return parseScenario(text, { ...options, reader, profiles: { ...profilesByName, ...options.profiles } });
 }

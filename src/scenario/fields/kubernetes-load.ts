@@ -1,6 +1,7 @@
 /** Fields of the load on a cluster. */
 
-import { readKubectl } from '../../../spec/objects/index.ts';
+import { readKubectl, withoutUnreadWords } from '../../../spec/objects/index.ts';
+import { HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
@@ -141,6 +142,10 @@ export const loadVerbs = {
   kubectl: field.string({
     description: 'Sends the requests of a kubectl command, such as get, drain, wait or rollout.',
     example: 'get pods -A',
+    stored: (node) =>
+      node.kind === 'scalar'
+        ? { ...node, text: withoutUnreadWords(node.text, HIDDEN_VALUE) }
+        : node,
     approximations: ({ value }) => readKubectl(String(value)).notes,
   }),
 };

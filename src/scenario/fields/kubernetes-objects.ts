@@ -2,6 +2,7 @@
 
 import { kindsWith, minorVersion } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
+import { storedSpec } from '../kubernetes/unread-spec.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
 import { controllerFields } from './kubernetes-controllers.ts';
@@ -173,6 +174,7 @@ export const templateFields = {
   ),
   size: field.bytes({ description: 'Bytes of the Pod object.', default: '5KB', min: '500' }),
   spec: field.any({
+    stored: storedSpec,
     description:
       'A Kubernetes PodSpec, as an alternative to the fields above. Labels, size, images and ' +
       'container behaviour are still set next to it.',

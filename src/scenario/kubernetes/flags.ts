@@ -161,6 +161,7 @@ export class FlagReader {
   readonly #problem: FlagProblem;
   readonly #onDefault: (flag: string, value: string) => void;
   readonly #read = new Set<string>();
+  readonly #ignored = new Set<string>();
 
   constructor(
     component: ComponentName,
@@ -189,17 +190,19 @@ export class FlagReader {
     }
   }
 
-  /** Call last. Returns the flags that have no effect, including all that were never read. */
+  /** Call last. Returns the flags that have no effect, without the values that were never read. */
   finish(): readonly string[] {
     for (const [name, value] of Object.entries(this.#args)) {
-      if (!this.#read.has(name)) this.withoutEffect.push(`${this.component} ${name}=${value}`);
+      if (!this.#read.has(name)) this.withoutEffect.push(`${this.component} ${name}`);
+      else if (this.#ignored.has(name))
+        this.withoutEffect.push(`${this.component} ${name}=${value}`);
     }
     return this.withoutEffect;
   }
 
   /** Lists a flag as without effect, although its value was read and checked. */
   ignore(name: string): void {
-    this.#read.delete(name);
+    this.#ignored.add(name);
   }
 
   has(name: string): boolean {

@@ -48,7 +48,7 @@ import { profilesOf } from './scheduler-profiles.ts';
 import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
 import { webhooksOf } from './webhooks.ts';
-import { writtenOf } from './written.ts';
+import { withoutUnreadFlags, writtenOf } from './written.ts';
 
 const S = 1e9;
 
@@ -140,6 +140,7 @@ export function kubernetesOf(
     load: runningLoads(cluster.load, value.retryLoads),
     nodeGroups: withImages(cluster).map((group) => autoscaled(group, cluster)),
     flagsWithoutEffect: parts.withoutEffect,
+    written: withoutUnreadFlags(scenario.written, parts.withoutEffect),
   };
 }
 

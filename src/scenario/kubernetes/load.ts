@@ -107,8 +107,9 @@ export function loadOf(
   const change = changeOf(value, path, checker, priorities);
   if (change !== null) return { ...base, ...change };
   if (value.kubectl !== undefined) {
-    const { command, problem } = readKubectl(withCrdNames(value.kubectl, checker));
+    const { command, problem, refusal } = readKubectl(withCrdNames(value.kubectl, checker));
     if (problem !== null) checker.at(`${path}.kubectl`, 'WT1006', problem);
+    else if (refusal !== undefined) checker.refuse(`${path}.kubectl`, 'WT1006', refusal);
     return { ...base, kind: 'kubectl', command, everyNs: value.every };
   }
   return { ...base, kind: 'requests', ...requestsOf(value.requests, `${path}.requests`, checker) };

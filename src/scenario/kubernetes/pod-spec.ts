@@ -57,7 +57,7 @@ export const containerFields = {
     workingDir`),
 };
 
-const PROBE_READ = words(
+export const PROBE_READ = words(
   'initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold',
 );
 const PROBE_IGNORED = words('exec httpGet tcpSocket grpc terminationGracePeriodSeconds');

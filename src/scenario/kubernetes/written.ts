@@ -3,10 +3,10 @@
  * they would make an imported cluster's thousands of object sets seven times as long.
  */
 
-import type {
-  KubernetesScenario,
-  LoadScenario,
-  WrittenValue,
+import {
+ HIDDEN_VALUE, type KubernetesScenario,
+  type LoadScenario,
+  type WrittenValue,
 } from '../../../spec/scenario/index.ts';
 import type { Group } from '../field.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
@@ -14,6 +14,7 @@ import { nodeGroupGroup } from '../fields/kubernetes-nodes.ts';
 import { objectSetGroup } from '../fields/kubernetes-objects.ts';
 import { groupNode } from '../print-fields.ts';
 import { groupOf, type Reader } from '../read.ts';
+import { COMPONENTS } from '../search-fields.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 type Written = Readonly<Record<string, WrittenValue>>;
@@ -56,6 +57,19 @@ export function writtenOf(
     nodeGroups: list(nodeGroupGroup, value.nodeGroups, ofNodes),
     objects: list(objectSetGroup, value.objects),
   };
+}
+
+/** `unread` lists flags as `flagsWithoutEffect` does. */
+export function withoutUnreadFlags(written: Written, unread: readonly string[]): Written {
+  const owners = Object.entries(COMPONENTS).flatMap(([owner, component]) => {
+    const own: Written = Object(written[owner]);
+    const flags = Object.entries(own.extraArgs ?? {}).map(([name, value]) => [
+      name,
+      unread.includes(`${component} ${name}`) ? HIDDEN_VALUE : value,
+    ]);
+    return flags.length === 0 ? [] : [[owner, { ...own, extraArgs: Object.fromEntries(flags) }]];
+  });
+  return { ...written, ...Object.fromEntries(owners) };
 }
 
 function withoutDefaults(group: Group, given: Written, usual: Written): Written {

@@ -25,6 +25,7 @@ import {
   textAt,
   textOf,
 } from './short-name.ts';
+import { onlyIn } from './tree-changes.ts';
 
 type Reports = Pick<Reader, 'options' | 'problem' | 'note'>;
 
@@ -72,9 +73,6 @@ function contextOf(
   reader: Reports,
 ): ShortNameContext {
   const { profiles, reader: read, hasFormerDefaults } = reader.options;
-  const earlier = all
-    .slice(0, all.indexOf(setting))
-    .filter(({ short, component }) => !short && !component);
   return {
     tree,
     start: formatUnit('duration', startNsOf(tree, all)),
@@ -84,10 +82,9 @@ function contextOf(
       const other = all.findLast(({ short }) => short?.name === name);
       return other && textOf(other.value);
     },
-    earlier: Object.fromEntries(earlier.map(({ path, value }) => [path, value])),
     isNamed: (field) => all.some(({ component }) => component?.path === field),
     isFile: (file) => 'text' in read(file, undefined, 'disk'),
-    note: (kind, text) => reader.note({ path: setting.path, kind, text }),
+    note: (kind, text) => reader.note({ path: setting.path, kind, text, isSet: true }),
   };
 }
 
@@ -130,7 +127,7 @@ function fieldsOf(
     const paths = pathsOf(component, tree);
     if (paths.length === 0) {
       const text = `kube-proxy.mode=${component.mode} before it`;
-      reader.note({ path: setting.path, kind: 'without-effect', text });
+      reader.note({ path: setting.path, kind: 'without-effect', text, isSet: true });
     }
     return paths.map((path) => ({ ...setting, path, value: own }));
   }
@@ -141,14 +138,21 @@ function fieldsOf(
     : fields;
 }
 
+interface AppliedSetting {
+  readonly setting: NamedSetting;
+  readonly fields: readonly Setting[];
+}
+
 class SettingsApplier {
   tree: MapNode;
+  /** The names of the settings whose field a later one has set again. */
+  readonly overruled = new Set<string>();
   readonly #group: Group;
   readonly #reader: Reports;
-  /** The fields that each short name has set, and that no later setting has replaced. */
-  readonly #ofShortNames = new Map<string, string[]>();
-  /** For each short name, the later setting that replaced a list or a group with its fields. */
-  readonly #replacedBy = new Map<string, string>();
+  /** The setting that each value of the tree is from. */
+  readonly #origins = new Map<DocumentNode, AppliedSetting>();
+  /** For a setting, the later one that replaced a list or a group with its fields. */
+  readonly #erasedBy = new Map<string, string>();
 
   constructor(root: MapNode, group: Group, reader: Reports) {
     this.tree = root;
@@ -160,8 +164,9 @@ class SettingsApplier {
     const failed: Setting[] = [];
     for (const setting of all) {
       const fields = fieldsOf(setting, this.tree, all, this.#reader);
+      const before = this.tree;
       failed.push(...fields.filter((field) => !this.#set(field, false)));
-      this.#track(setting, fields);
+      if (all.length > 1) this.#settle({ setting, fields }, before);
     }
     // A setting can name an item that a later short name adds.
     for (const field of failed) this.#set(field, true);
@@ -170,9 +175,9 @@ class SettingsApplier {
       const timeout = fittingElectionTimeout(contextOf(heartbeat, this.tree, all, this.#reader));
       for (const field of settingsOf(timeout, heartbeat)) this.#set(field, true);
     }
-    for (const [path, later] of this.#replacedBy) {
-      const text = `the later setting ${later} replaces what it set there`;
-      this.#reader.note({ path, kind: 'approximated', text });
+    for (const [path, later] of this.#erasedBy) {
+      const text = `to stand after ${later}, which replaces it`;
+      this.#reader.note({ path, kind: 'without-effect', text, isSet: true });
     }
   }
 
@@ -184,15 +189,30 @@ class SettingsApplier {
     return 'root' in result;
   }
 
-  #track({ short, path }: NamedSetting, fields: readonly Setting[]): void {
-    if (short !== undefined) {
-      const earlier = this.#ofShortNames.get(short.name) ?? [];
-      this.#ofShortNames.set(short.name, [...earlier, ...fields.map((field) => field.path)]);
-      this.#replacedBy.delete(short.name);
-      return;
+  /** Decides about the earlier settings that have lost a value to `later`. */
+  #settle(later: AppliedSetting, before: MapNode): void {
+    const { short, path } = later.setting;
+    const added = onlyIn(this.tree, before);
+    const losers = new Set(onlyIn(before, this.tree).flatMap((one) => this.#origins.get(one) ?? []));
+    for (const value of added) this.#origins.set(value, later);
+    this.overruled.delete(path);
+    this.#erasedBy.delete(path);
+    for (const { setting, fields } of losers) {
+      if (setting.path === path) continue;
+      if (setting.short !== undefined) {
+        if (short === undefined && fields.some((field) => isInside(field.path, path)))
+          this.#erasedBy.set(setting.path, path);
+        continue;
+      }
+      const without = this.tree;
+      const isBack = fields.every((field) => this.#set(field, false));
+      const isSameField = onlyIn(without, this.tree).some((value) => added.includes(value));
+      // A short name stands for some fields of a group, and leaves the others as they were set.
+      if (short !== undefined && isBack && !isSameField) continue;
+      this.tree = without;
+      if (isSameField) this.overruled.add(setting.path);
+      else this.#erasedBy.set(setting.path, path);
     }
-    for (const [name, paths] of this.#ofShortNames)
-      if (paths.some((one) => isInside(one, path))) this.#replacedBy.set(name, path);
   }
 }
 
@@ -210,11 +230,8 @@ function applicableOrder(
     return problems === 0;
   };
   const [usual, other] = [inOrder(named), namesFirst(named)];
-  const moved = other.find((one, i) => one.path !== usual[i].path);
-  if (moved === undefined || applies(usual) || !applies(other)) return usual;
-  const text = 'it applies before an earlier setting, because a later one needs that';
-  reader.note({ path: moved.path, kind: 'approximated', text });
-  return other;
+  const isSame = other.every((one, i) => one.path === usual[i].path);
+  return isSame || applies(usual) || !applies(other) ? usual : other;
 }
 
 /** Applies the settings in order, and reports a wrong path. A sweep varies those of `axes`. */
@@ -238,5 +255,6 @@ export function applySettings(
     set: namesOf(named.filter((one) => !varied.includes(one))),
     varied: namesOf(varied),
   };
+  reader.overruled = [...applier.overruled];
   return whole;
 }

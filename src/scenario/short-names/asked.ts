@@ -30,7 +30,7 @@ export function askedIn(
         const [path, value = ''] = setting.split(/=(.*)/s);
         return [path.trim(), value.trim()];
       })
-      .filter(([path]) => !Object.hasOwn(variables, path)),
+      .filter(([path]) => !Object.hasOwn(variables, path) && !scenario.overruled?.includes(path)),
   );
   const settings = [...values].flatMap(([path, value]) => {
     const named = shortNameOf(path) || isFieldPath(path) ? [] : settingsNamed(path);

@@ -163,5 +163,7 @@ export function inOwnUnit({ unit }: ComponentSetting, text: string): string {
   if (unit === undefined || isPlain) return text;
   const value =
     unit === 'ms' ? valueOfUnit('duration', text) / NS_PER_MS : valueOfUnit('bytes', text);
-  return Number.isNaN(value) ? text : `${Math.round(value)}`;
+  if (Number.isNaN(value)) return text;
+  // etcd refuses a fraction of a millisecond.
+  return `${unit === 'ms' ? value : Math.round(value)}`;
 }

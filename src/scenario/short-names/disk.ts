@@ -21,8 +21,6 @@ type DiskFields = Record<string, FieldValue | undefined>;
 type WrittenDisk = Record<string, DocumentNode | undefined>;
 
 const MEMBER_DISKS = ['disk', 'walDisk', 'backendDisk'];
-/** A setting for one member's disk, or for the log's alone, is an exception to `disk`. */
-const OF_SOME_DISKS = /^etcd\.(overrides\b.*\.(disk|walDisk|backendDisk)|walDisk|backendDisk)\b/;
 
 /** Every member gets the disk of the cluster again. */
 function withoutOwnDisks(tree: MapNode): Expansion {
@@ -56,18 +54,16 @@ function tailOf(statistics: DiskValue['statistics']): AssumedTail {
 function diskFields(
   { type, fsync, limits, statistics }: DiskValue,
   before: WrittenDisk,
-  { profiles, note }: ShortNameContext,
+  { profiles }: ShortNameContext,
 ): DiskFields {
   const earlier = Object.fromEntries(
     Object.entries(before).filter(([key]) => !OF_ONE_FSYNC.includes(key)),
   );
-  const kept = type === undefined ? earlier : { instance: earlier.instance };
+  const kept = type === undefined ? earlier : { instance: earlier.instance, burstCredits: earlier.burstCredits };
   if (fsync === undefined) return { ...kept, fsync: { profile: type }, ...limits };
   // The limits of a type come with its profile, which this latency replaces.
   const profile = type ?? (textAt(before.fsync, 'profile') || textOf(before.fsync));
   const volume = Object.hasOwn(profiles, profile) ? profiles[profile].volume : undefined;
-  if (type !== undefined && volume === undefined)
-    note('approximated', `${type} has no limits, and the given latency replaces its own`);
   const tail = statistics.length > 0 && { assumedTail: tailOf(statistics) };
   return { ...kept, ...(volume && { defaultVolume: volume }), fsync, ...tail, ...limits };
 }
@@ -83,14 +79,8 @@ function expand(text: string, context: ShortNameContext): Expansion {
   const [first] = disks;
   if ((first.type ?? first.fsync) === undefined) return onEveryDisk(tree, first.limits);
   const before = logDisk(tree);
-  if (disks.length === 1) {
-    const exceptions = Object.entries(context.earlier).filter(([path]) => OF_SOME_DISKS.test(path));
-    return {
-      ...withoutOwnDisks(tree),
-      'etcd.disk': diskFields(first, before, context),
-      ...Object.fromEntries(exceptions),
-    };
-  }
+  if (disks.length === 1)
+    return { ...withoutOwnDisks(tree), 'etcd.disk': diskFields(first, before, context) };
   const own = disks.map((disk, i) => [
     `etcd.overrides${pathStep(members[i])}.disk`,
     diskFields(disk, before, context),

@@ -83,7 +83,7 @@ export function inOrder(settings: readonly NamedSetting[]): NamedSetting[] {
   return ordered;
 }
 
-/** The order of 0.8.0: a short name also passes fields, to stand before one of a later rank. */
+/** A second order: a short name also passes fields, to stand before one of a later rank. */
 export function namesFirst(settings: readonly NamedSetting[]): NamedSetting[] {
   const ordered: NamedSetting[] = [];
   for (const setting of inOrder(settings)) {

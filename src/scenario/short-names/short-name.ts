@@ -27,8 +27,6 @@ export interface ShortNameContext {
   readonly hasFormerDefaults?: boolean;
   /** The text of any short name, also of a later one, so that their order does not matter. */
   given(name: string): string | undefined;
-  /** The ordinary fields that the settings before this one set, in their order. */
-  readonly earlier: Expansion;
   /** Whether the user sets this field under its component's name. A derived value yields to it. */
   isNamed(path: string): boolean;
   /** Whether a measurement of a disk has this path. */

@@ -126,13 +126,7 @@ test('lists what it approximates', () => {
 });
 
 test('a command with a verb, a resource and a name opens, with a note on the rest', () => {
-  const allPods = { words: ['pods'], allNamespaces: true, approximations: [] };
   const noted: [text: string, command: Shape<KubectlCommand>, ...names: string[]][] = [
-    ['get pods -A > /dev/null', allPods, '>', '/dev/null'],
-    ['get pods -A 2>&1', allPods, '2>&1'],
-    ['get pods -A --no-headers | wc -l', allPods, '|', 'wc', '-l'],
-    ['get pods -n $NS', { namespace: '$NS' }],
-    ["get pods -l 'app", { labelSelector: { requirements: [{ key: 'app' }] }, approximations: [] }],
     [
       'logs deployment/web --tail=10',
       { onlyReads: true, targets: [{ resource: 'deployments' }] },
@@ -157,11 +151,18 @@ test('a command with a verb, a resource and a name opens, with a note on the res
     assertShape(read(text), command, text);
     record(`${text}: ${assertNames(notes[0], ...names)}`);
   }
-  assert.equal(readKubectl('get pods -n $NS').notes.length, 2, 'for the shell and the namespace');
   assert.deepEqual(readKubectl('get pods -A 2>&1 | wc -l').command, ['get', 'pods', '-A']);
 });
 
-test('a command changes nothing if it is unclear what it would change', () => {
+test('a filter or a redirection changes nothing, and any other use of a shell is refused', () => {
+  for (const rest of ['> /dev/null', '2>&1', '--no-headers | grep "a|b" | wc -l', '# all'])
+    assertShape(readKubectl(`get pods -A ${rest}`), { refusal: undefined, notes: [] }, rest);
+  for (const rest of ['| xargs kubectl delete', '&& kubectl delete pods --all', '-n $NS', "-l 'a"])
+    assert.ok(readKubectl(`get pods ${rest}`).refusal, rest);
+  assert.ok(readKubectl('get pods --all-namespace').refusal);
+});
+
+test('an unclear change is refused, and changes nothing in a stored scenario', () => {
   for (const text of [
     'delete pod a --dry-run=server',
     'delete pods --context prod',
@@ -169,6 +170,7 @@ test('a command changes nothing if it is unclear what it would change', () => {
     'scale deploy web --replicas=$N',
   ]) {
     assert.deepEqual([readKubectl(text).problem, read(text).onlyReads], [null, true], text);
+    assert.ok(readKubectl(text).refusal, text);
   }
   assert.equal(read('scale deploy web --replicas=5 --record > log').onlyReads, false);
 });

@@ -50,7 +50,7 @@ function restartSteps(real: readonly RealSetting[], { kubernetes }: Scenario): s
 /** Adds the restarts before the remedy's own steps. etcd with --config-file ignores its flags. */
 export function installed(remedy: Remedy, scenario: Scenario): Remedy {
   if (remedy.real === undefined) return remedy;
-  const hasFile = scenario.etcd.flagsWithoutEffect.some((flag) => flag.startsWith('config-file='));
+  const hasFile = scenario.etcd.flagsWithoutEffect.includes('config-file');
   const real = remedy.real.map(
     (one): RealSetting => (hasFile && one.component === 'etcd' ? { ...one, place: 'config' } : one),
   );
