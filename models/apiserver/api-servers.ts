@@ -33,7 +33,7 @@ export class ApiServers {
       budgetDecisions,
       nodePorts,
     };
-    const defaulting = new Defaulting(scenario.admissionPlugins);
+    const defaulting = new Defaulting(scenario.admissionPlugins, scenario.tolerations);
     this.replicas = scenario.replicas.map(
       (replica, i) => new ApiServer(shared, replica, i, defaulting),
     );

@@ -3,7 +3,7 @@
  */
 
 export type { ObjectDecisions } from './admission/decisions.ts';
-export { Defaulting, TOLERATION_NS } from './admission/defaulting.ts';
+export { Defaulting } from './admission/defaulting.ts';
 export { WebhookServices } from './admission/webhook-services.ts';
 export type { WebhookOutage } from './admission/webhooks.ts';
 export { ApiServer, type ServerState } from './api-server.ts';

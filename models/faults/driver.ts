@@ -120,7 +120,6 @@ export class FaultDriver {
       cuts: new Map(),
       snapshots: new Map(),
       neighbours: [],
-      widenedFaults: new Set(),
       ends: new Map(),
       successors: new Map(),
       after: (delayNs, act) => this.#after(delayNs, act),

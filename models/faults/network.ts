@@ -3,12 +3,7 @@
  * processes on one host are affected together.
  */
 import { assert } from '../../engine/core/index.ts';
-import type {
-  FaultAction,
-  FaultScenario,
-  Groups,
-  NetworkAction,
-} from '../../spec/scenario/index.ts';
+import type { FaultAction, NetworkAction } from '../../spec/scenario/index.ts';
 import { clientNodeName } from '../etcd/index.ts';
 import type { HostId } from '../network/index.ts';
 import { ADD_ON_HOST, loadHost } from '../workload/index.ts';
@@ -19,11 +14,11 @@ import type { FaultWorld } from './world.ts';
 type Cut = Extract<NetworkAction, { readonly kind: 'partition' | 'flap' }>;
 
 export const networkFaults: FaultHandlers<NetworkAction['kind']> = {
-  partition: (action, world, _, fault) => cut(action, endsOf(action, world, fault), world),
+  partition: (action, world) => cut(action, endsOf(action, world), world),
 
   /** Alternates between partitioned (`downNs`) and healthy (`upNs`) until the fault ends. */
-  flap: (action, world, _, fault) => {
-    const ends = endsOf(action, world, fault);
+  flap: (action, world) => {
+    const ends = endsOf(action, world);
     let isOver = false;
     let heal = cut(action, ends, world);
     let isCut = true;
@@ -41,44 +36,26 @@ export const networkFaults: FaultHandlers<NetworkAction['kind']> = {
     };
   },
 
-  delay: ({ between, part, addNs }, world, forNs, fault) => {
-    const [a, b] = endsOf({ groups: between.map((name) => [name]), part }, world, fault);
+  delay: ({ between, part, addNs }, world, forNs) => {
+    const [a, b] = endsOf({ groups: between.map((name) => [name]), part }, world);
     const id = world.network.addDelay(a, b, Math.round(addNs / 2), forNs);
     return () => world.network.heal(id);
   },
 
-  loss: ({ between, part, probability }, world, forNs, fault) => {
-    const [a, b] = endsOf({ groups: between.map((name) => [name]), part }, world, fault);
+  loss: ({ between, part, probability }, world, forNs) => {
+    const [a, b] = endsOf({ groups: between.map((name) => [name]), part }, world);
     const id = world.network.setLoss(a, b, probability, forNs);
     return () => world.network.heal(id);
   },
 };
 
 /** Resolves each group to network hosts. `everything` means all hosts that no group names. */
-function endsOf(
-  { groups, part }: Pick<Cut, 'groups' | 'part'>,
-  world: FaultWorld,
-  fault: FaultScenario,
-): HostId[][] {
+function endsOf({ groups, part }: Pick<Cut, 'groups' | 'part'>, world: FaultWorld): HostId[][] {
   const ends = groups.map((names) => names.flatMap((name) => networkEnd(name, world, part)));
-  if (isWidened(groups, ends, world)) world.widenedFaults.add(fault.name);
   const named = new Set(ends.flat());
   return ends.map((end, i) => {
     if (!groups[i].includes('everything')) return end;
     return [...world.network.hosts.keys()].filter((id) => !named.has(id));
-  });
-}
-
-/** Whether a fault between processes reaches further ones, or names two of one host. */
-function isWidened(groups: Groups, ends: readonly HostId[][], world: FaultWorld): boolean {
-  const names = groups.flat();
-  const isOfProcesses = names.every((name) => /^(etcd\/|kube-(?!proxy))/.test(name));
-  if (!isOfProcesses || names.every((name) => name.startsWith('etcd/'))) return false;
-  const ofMembers = world.etcd.members.map(({ name }) => world.network.host(name));
-  return ends.some((end, i) => {
-    const ofOthers = ends.filter((_, j) => j !== i).flat();
-    const shared = groups[i][0].startsWith('etcd/') ? ofOthers : [...ofOthers, ...ofMembers];
-    return end.some((id) => shared.includes(id));
   });
 }
 

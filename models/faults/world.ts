@@ -70,8 +70,6 @@ export interface FaultWorld extends WorldParts {
   readonly snapshots: Map<string, StoreSnapshot[]>;
   /** The noisy neighbours created so far, used to give each a unique name. */
   readonly neighbours: string[];
-  /** The network faults that name processes, but act on hosts that these share. */
-  readonly widenedFaults: Set<string>;
   /** For a fault that starts work: whether that work has succeeded. */
   readonly ends: Map<FaultScenario, () => boolean>;
   /** For a replaced host or process: the name of the one that now stands for it. */

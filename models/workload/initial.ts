@@ -35,8 +35,6 @@ export class InitialState {
   /** Namespaces that the scenario uses but does not declare. */
   readonly namespaces: KubeObject[] = [];
   readonly settled: readonly KubeObject[];
-  /** Nodes that lack capacity for the pods explicitly assigned to them. */
-  readonly overfull: readonly string[];
   /** Number of pods that their object sets leave Pending for the scheduler. */
   readonly leftPending: number;
 
@@ -70,7 +68,6 @@ export class InitialState {
     const unbound = claims.filter(({ set, copy }) => copy >= set.copies - set.pending);
     const usable = claims.filter(({ set }) => set.pending === 0 && !set.volume?.nodeAffinity);
     const places = new KnownPlaces(kubernetes.objects, nodes, placement, pathsOf(usable));
-    this.overfull = placement.overfull();
     this.settled = settle(given, places, { namespaces, unbound: pathsOf(unbound) });
     this.leftPending = places.left;
   }
@@ -132,7 +129,7 @@ function volumesOf({ objects }: KubernetesScenario): Map<PodSpec, VolumeCounts> 
 const PLACED_KINDS = [...kindsWith('replicated'), 'Pod'];
 
 interface SetPlaces {
-  /** Node of each initial pod; '' if the scheduler places it, null if the node does not exist. */
+  /** Node of each initial pod; '' if the scheduler places it, null if it is missing or full. */
   readonly names: readonly (string | null)[];
   /** Number of pods to place. The rest are left to the scheduler. */
   readonly running: number;
@@ -171,8 +168,7 @@ class KnownPlaces {
         const at = index.get(name);
         if (at === undefined) return name === '' ? '' : null;
         const namespace = copyNamespace(set, Math.floor(i / replicas));
-        placement.take(at, spec, { namespace, labels });
-        return name;
+        return placement.take(at, spec, { namespace, labels }) ? name : null;
       });
       this.#known.set(spec, { names, running, next: 0 });
     }

@@ -119,18 +119,12 @@ export class Placement {
     return '';
   }
 
-  /** Places the pod on node `at`, ignoring all constraints. */
-  take(at: number, spec: PodSpec, pod: PodMeta): void {
+  /** Places the pod on node `at`, unless it lacks the capacity. Other constraints are ignored. */
+  take(at: number, spec: PodSpec, pod: PodMeta): boolean {
     assert(at >= 0 && at < this.#nodes.length, "the pod's node does not exist");
+    if (!this.#fits(at, spec)) return false;
     this.#take(at, spec, this.#alikeOf(spec, pod));
-  }
-
-  /** Names of the nodes whose pods request more than is allocatable. */
-  overfull(): string[] {
-    const isOverfull = (_: Node, at: number) =>
-      Math.min(this.#cpuMilli[at], this.#memoryBytes[at], this.#pods[at]) < 0 ||
-      Math.min(...this.#extended[at].values()) < 0;
-    return this.#nodes.filter(isOverfull).map(({ meta }) => meta.name);
+    return true;
   }
 
   /** Places a DaemonSet's pod on every eligible node and returns the node names. */

@@ -45,11 +45,13 @@ export interface BenchmarkScenario {
   readonly allowsSkipped: boolean;
   /** The variables that took the default of a flag of kube-burner-ocp. */
   readonly defaulted: readonly string[];
+  /** Why the real tool would not start. Only a stored result can have such a benchmark. */
+  readonly refusals?: readonly Pick<BenchmarkWarning, 'message' | 'hint'>[];
 }
 
 /** A mistake that does not keep a benchmark from being simulated. */
 export interface BenchmarkWarning {
-  readonly code: 'refused-by-tool' | 'too-large';
+  readonly code: 'too-large';
   readonly message: string;
   readonly hint: string;
 }

@@ -28,7 +28,7 @@ export * from './compaction.ts';
 export * from './distributions.ts';
 export type * from './faults.ts';
 export * from './gaps.ts';
-export type * from './kubernetes.ts';
+export * from './kubernetes.ts';
 export * from './link-ends.ts';
 export * from './omission.ts';
 export * from './operators.ts';
@@ -104,9 +104,9 @@ export const HIDDEN_VALUE = 'VALUE';
 
 export interface FieldNote {
   readonly path: string;
-  readonly kind: 'without-effect' | 'approximated' | 'mismatched' | 'trouble';
+  readonly kind: 'without-effect' | 'approximated' | 'trouble';
   /**
-   * What the field needs to have an effect, what is simulated instead, what does not match, or the
+   * What the field needs to have an effect, what is simulated instead, or the
    * trouble that its file shows.
    */
   readonly text: string;

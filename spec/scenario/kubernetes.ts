@@ -200,6 +200,8 @@ export interface ApiServerScenario {
   readonly priorityLevels: readonly PriorityLevelScenario[];
   readonly flowSchemas: readonly FlowSchemaScenario[];
   readonly admissionPlugins: readonly string[];
+  /** Absent = `USUAL_TOLERATIONS`. */
+  readonly tolerations?: DefaultTolerations;
   /** Explicit --feature-gates. Other gates have the version's default. */
   readonly featureGates: Readonly<
     Partial<Record<ApiServerGate | 'ConsistentListFromCache', boolean>>
@@ -681,3 +683,11 @@ export interface AgentProcessScenario {
   /** The replicas come back over this time. Absent: all at once. */
   readonly restartOverNs?: number;
 }
+
+/** --default-not-ready-toleration-seconds and --default-unreachable-toleration-seconds. */
+export interface DefaultTolerations {
+  readonly notReadyNs: number;
+  readonly unreachableNs: number;
+}
+
+export const USUAL_TOLERATIONS: DefaultTolerations = { notReadyNs: 300e9, unreachableNs: 300e9 };

@@ -73,7 +73,11 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
   const build = (members: number, by: Checker): Scenario =>
     buildWithMembers({ ...given, base: { ...base, etcd: { ...base.etcd, members } } }, by);
   // The reader gives Infinity for `auto`.
-  if (base.etcd.members < Infinity) return build(base.etcd.members, checker);
+  const followsHosts =
+    checker.nodeAt('etcd.members') === undefined &&
+    checker.nodeAt('kubernetes.controlPlane.replicas') !== undefined &&
+    !checker.reader.options.hasFormerDefaults;
+  if (base.etcd.members < Infinity && !followsHosts) return build(base.etcd.members, checker);
   return withAutoMembers(base, build, checker);
 }
 

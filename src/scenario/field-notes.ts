@@ -3,38 +3,28 @@
 import type { FieldNote, Scenario } from '../../spec/scenario/index.ts';
 import { separatorWarnings } from '../../spec/units/index.ts';
 import { acceptedAnyway } from './api-rules/object-sets.ts';
-import { hasSetting, idleFlagNotes } from './idle-settings.ts';
 import type { DocumentNode, MapNode } from './document.ts';
 import type { DistributionValue } from './field.ts';
 import { etcdFields } from './fields/etcd.ts';
-import { controlPlaneFields } from './fields/kubernetes.ts';
 import type { BaseValue } from './fields/scenario.ts';
+import { hasSetting, idleFlagNotes } from './idle-settings.ts';
 import { scaleNotes } from './kubernetes/production-scale.ts';
 import { pingCautions } from './ping.ts';
 import type { Reader } from './read.ts';
 import { nodeAt, textAt } from './short-names/short-name.ts';
 import { walkWritten } from './written-fields.ts';
 
-/** kubeadm puts a member on each stacked host, but the two fields are independent. */
+/** `auto` gives a member to each stacked host, unless other settings need three. */
 function memberNotes(root: MapNode, { etcd, kubernetes }: BaseValue): FieldNote[] {
   const plane = kubernetes?.controlPlane;
   const statesHosts = nodeAt(root, 'kubernetes.controlPlane.replicas') !== undefined;
   if (plane?.topology !== 'stacked' || !statesHosts || plane.replicas === etcd.members) return [];
-  if (textAt(root, 'etcd.members') === 'auto' && `${etcd.members}` === etcdFields.members.default) {
-    const text =
-      `etcd has ${etcd.members} members instead of one on each host, ` +
-      'because other settings are valid only with that number';
-    return [{ path: 'etcd.members', kind: 'approximated', text }];
-  }
-  // A printed scenario states both defaults.
-  const areDefaults =
-    `${plane.replicas}` === controlPlaneFields.replicas.default &&
-    `${etcd.members}` === etcdFields.members.default;
-  if (areDefaults && nodeAt(root, 'etcd.members') !== undefined) return [];
+  const isAuto = ['', 'auto'].includes(textAt(root, 'etcd.members'));
+  if (!isAuto || `${etcd.members}` !== etcdFields.members.default) return [];
   const text =
-    `The stacked control plane has ${plane.replicas} host${plane.replicas === 1 ? '' : 's'}, ` +
-    `but etcd has ${etcd.members} member${etcd.members === 1 ? '' : 's'}.`;
-  return [{ path: 'etcd.members', kind: 'mismatched', text }];
+    `etcd has ${etcd.members} members instead of one on each host, ` +
+    'because other settings are valid only with that number';
+  return [{ path: 'etcd.members', kind: 'approximated', text }];
 }
 
 /** IOPS and bandwidth say nothing about an fsync, which decides most answers. */
@@ -66,7 +56,8 @@ export function withFieldNotes(
   const fieldNotes: FieldNote[] = scenario.kubernetes ? acceptedAnyway(scenario.kubernetes) : [];
   fieldNotes.push(...reader.notes, ...memberNotes(root, base), ...fsyncNotes(root, scenario));
   const observed = nodeAt(root, 'kubernetes.production.observed');
-  const isSet = (node: DocumentNode | undefined) => node && hasSetting(node) && { isSet: true as const };
+  const isSet = (node: DocumentNode | undefined) =>
+    node && hasSetting(node) && { isSet: true as const };
   for (const note of scaleNotes(base.kubernetes?.production))
     fieldNotes.push({ ...note, ...isSet(observed) });
   walkWritten(root, base, (written) => {
@@ -95,7 +86,11 @@ export function withFieldNotes(
     return true;
   });
   const { overruled } = reader;
-  return { ...scenario, ...(fieldNotes.length > 0 && { fieldNotes }), ...(overruled.length > 0 && { overruled }) };
+  return {
+    ...scenario,
+    ...(fieldNotes.length > 0 && { fieldNotes }),
+    ...(overruled.length > 0 && { overruled }),
+  };
 }
 
 /**

@@ -228,11 +228,8 @@ test('a workload of kube-burner-ocp gets the defaults and types of its flags', (
 });
 
 test("a job's name cannot choose the path of a result file", () => {
-  const { names } = run(
-    `${latency('9s')}jobs:\n${job('qps: 5', 'pod.yml').replace('make', '"../a\\"b"')}`,
-  );
-  // The name is also a label of every object, so the API server refuses the pod.
-  assert.equal(names, ['jobSummary.json', 'skipped.json']);
+  const { problems } = parse(`jobs:\n${job('qps: 5', 'pod.yml').replace('make', '"../a\\"b"')}`);
+  assertShape(problems, [{ code: 'WT1205' }]);
 });
 
 test('a configuration can be in flow style', () => {
@@ -276,20 +273,20 @@ test('the result lists jobs, objects and measurements that do nothing', () => {
   ]);
 });
 
-test('warns of a benchmark that the tool refuses or that is too large', () => {
+test('refuses what the tool refuses, and warns of a benchmark that is too large', () => {
   const plain = `jobs:\n${job('qps: 5', 'pod.yml')}`;
   for (const [config, named] of [
     [plain + plain, 'jobs'],
     [plain.replace('qps: 5', 'qps: 5, qps: 6'), 'qps'],
     [plain.replace('make', 'Fill_Up'), 'jobs[0].name'],
     [plain.replace(': ns', ': N_S'), 'jobs[0].namespace'],
-    // Each Deployment has 2 pods.
-    [`jobs:\n${job('jobIterations: 6000000', WEB)}`, '12000000'],
   ]) {
-    const { scenario, problems } = parse(config);
-    assert.equal(problems, []);
-    assert.match(benchmarkWarnings(scenario!)[0].message, named);
+    const [problem] = parse(config).problems;
+    assert.equal([problem.code, problem.message.includes(named)], ['WT1205', true]);
   }
+  // Each Deployment has 2 pods.
+  const { scenario } = parse(`jobs:\n${job('jobIterations: 6000000', WEB)}`);
+  assert.match(benchmarkWarnings(scenario!)[0].message, '12000000');
 });
 
 test('the latency threshold of a job without pods is untested', () => {

@@ -99,6 +99,8 @@ const API_SERVER = {
   'storage-initialization-timeout': `1s; .feature-gates=WatchCacheInitializationPostStartHook=true; ${COLD_START}`,
   'service-node-port-range': `30000; ${load('create: {kind: Service, copies: 2, service: NodePort}')}`,
   'watch-cache': 'false',
+  'default-unreachable-toleration-seconds': `1; ${NODE_LOST}; faults[0].part=25%`,
+  'default-not-ready-toleration-seconds': `1; ${NODE_LOST}; ${fault('hangRuntime: node/worker-0')}; horizon=220s`,
   'event-ttl': '1s; horizon=6s',
   'etcd-compaction-interval': '1s',
 };

@@ -3,6 +3,7 @@ import * as assert from 'node:assert/strict';
 import { flagRule, flagVersions, hasFlag } from '../../spec/limits/index.ts';
 import { etcdFlags } from '../../src/scenario/etcd-flags.ts';
 import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
+import { flagsWithoutEffectIn } from '../../src/scenario/unread-values.ts';
 import { SCENES } from './cases.ts';
 import { COMPONENTS, FLAG_CASES, IGNORED_ITEMS, LIMIT_CASES } from './flag-cases.ts';
 import { baselineOf, failuresIn, isNamedInNote, parse, scenarioOf, settingsOf } from './runs.ts';
@@ -67,7 +68,9 @@ function trialOf({ section, flag, scene }: Flag, value: string, more: readonly s
   const path = `${section}.extraArgs.${flag}`;
   const before = settingsOf([SCENES[''], scene, ...more].join(';'), path);
   const scenario = scenarioOf([...before, `${path}="${value}"`]);
-  return { before, scenario, isNoted: isNamedInNote(scenario, `${flag}=${value}`) };
+  // The value of a flag that no model reads is not kept.
+  const isUnread = flagsWithoutEffectIn(scenario).some((one) => one.split(' ').at(-1) === flag);
+  return { before, scenario, isNoted: isUnread || isNamedInNote(scenario, `${flag}=${value}`) };
 }
 
 function checkLimit(flag: Flag): void {

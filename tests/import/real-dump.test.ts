@@ -111,17 +111,15 @@ test('a volumeClaimTemplate overrides the pod volume with the same name', () => 
   assert.equal(resultOf(yaml!, ['horizon=5s']).timeline?.counts.unscheduled, 0);
 });
 
-test('warns if a node is resized below the requests of its imported pods', () => {
+test('an imported pod does not run on a node that is resized below its requests', () => {
   const spec = { nodeName: 'n', containers: [container] };
   const pods = ['a', 'b'].map((name) => ({ kind: 'Pod', metadata: { name }, spec }));
   const yaml = importText(list([node('n'), ...pods])).yaml!;
   const warningsWith = (...sets: string[]) =>
-    resultOf(yaml, ['horizon=1s', 'warmup=0s', ...sets]).warnings.map(({ message }) => message);
+    resultOf(yaml, ['horizon=1s', 'warmup=0s', ...sets]).warnings.map(({ code }) => code);
   assert.deepEqual(warningsWith('kubernetes.nodeGroups[0].cpu=200m'), []);
   for (const set of ['cpu=150m', 'kubelet.maxPods=1']) {
-    assert.deepEqual(warningsWith(`kubernetes.nodeGroups[0].${set}`), [
-      'pods assigned to a node request more than its allocatable resources: n',
-    ]);
+    assert.deepEqual(warningsWith(`kubernetes.nodeGroups[0].${set}`), ['unplaced']);
   }
 });
 

@@ -163,13 +163,10 @@ test('members follow the hosts, and new hosts are like the others', () => {
   assert.equal(read(ETCD, 'hosts=[{ name: big, cores: 64 }]').hosts[0].cores, 64);
 });
 
-test('a file whose members differ from its stacked hosts keeps them, with a note', () => {
-  const scenario = read(CLUSTER, 'etcd.members=3', 'kubernetes.controlPlane.replicas=5');
-  assert.equal(scenario.etcd.members.length, 3);
-  assert.deepEqual(
-    scenario.fieldNotes?.map(({ kind }) => kind),
-    ['mismatched'],
-  );
+test('etcd has a member on each stacked host, unless the file has another number', () => {
+  const membersWith = (members: string) =>
+    read(CLUSTER, `etcd.members=${members}`, 'kubernetes.controlPlane.replicas=5').etcd.members;
+  assert.deepEqual([membersWith('null').length, membersWith('3').length], [5, 3]);
 });
 
 test('an instance sets the size and the disk limits, and a burstable one its baseline', () => {
@@ -179,10 +176,7 @@ test('an instance sets the size and the disk limits, and a burstable one its bas
     // The instance's 2,000 IOPS are fewer than the volume's 3,000.
     assert.equal(etcdDisks(read(text, 'instance=t3.medium', 'disk=gp3'))[0].iops, 2000);
   }
-  assert.equal(
-    read(CLUSTER, 'instance=t3.medium', 'instance=r6i.large').hosts[0].cpuSpeed,
-    0.5,
-  );
+  assert.equal(read(CLUSTER, 'instance=t3.medium', 'instance=r6i.large').hosts[0].cpuSpeed, 0.5);
   assert.equal(read(CLUSTER, 'instance=m7a.large').fieldNotes?.[0].kind, 'approximated');
 });
 

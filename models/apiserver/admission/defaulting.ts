@@ -1,10 +1,9 @@
 /**
- * Applies the defaults that built-in admission adds to new objects: 300 s tolerations for not-ready
+ * Applies the defaults that built-in admission adds to new objects: tolerations for not-ready
  * and unreachable nodes (kubernetes plugin/pkg/admission/defaulttolerationseconds), the condition
  * of pods with scheduling gates (pkg/registry/core/pod/strategy.go), and the namespace finalizer
  * (pkg/registry/core/namespace/strategy.go).
  */
-import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   type KubeObject,
   type Pod,
@@ -16,10 +15,13 @@ import {
   withMeta,
   withPodStatus,
 } from '../../../spec/objects/index.ts';
+import { type DefaultTolerations, USUAL_TOLERATIONS } from '../../../spec/scenario/index.ts';
 import { labelKeysOf, withLabelKeys } from './label-keys.ts';
 
-export const TOLERATION_NS = 300 * NS_PER_S;
-const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
+const KEYS = [
+  ['node.kubernetes.io/not-ready', 'notReadyNs'],
+  ['node.kubernetes.io/unreachable', 'unreachableNs'],
+] as const;
 export const NAMESPACE_FINALIZER = 'kubernetes';
 
 /** Defaulted specs of one pod template, keyed by the values of the labels they depend on. */
@@ -31,11 +33,11 @@ interface Specs {
 /** Shared by all servers of a cluster: pods of one template keep sharing one spec. */
 export class Defaulting {
   readonly #specs = new WeakMap<PodSpec, Specs>();
-  readonly #tolerations: boolean;
+  readonly #tolerations: DefaultTolerations | null;
 
   /** `plugins`: names of the admission plugins that are on. */
-  constructor(plugins: readonly string[]) {
-    this.#tolerations = plugins.includes('DefaultTolerationSeconds');
+  constructor(plugins: readonly string[], tolerations = USUAL_TOLERATIONS) {
+    this.#tolerations = plugins.includes('DefaultTolerationSeconds') ? tolerations : null;
   }
 
   /** Returns a new object with its defaults applied. */
@@ -57,7 +59,7 @@ export class Defaulting {
     let spec = specs.byValues.get(values);
     if (spec === undefined) {
       spec = specs.keys.length > 0 ? withLabelKeys(given, labels) : given;
-      if (this.#tolerations) spec = withTolerations(spec);
+      if (this.#tolerations) spec = withTolerations(spec, this.#tolerations);
       specs.byValues.set(values, spec);
     }
     return spec;
@@ -73,19 +75,19 @@ export class Defaulting {
   }
 }
 
-function withTolerations(spec: PodSpec): PodSpec {
-  const missing = KEYS.filter((key) => {
+function withTolerations(spec: PodSpec, times: DefaultTolerations): PodSpec {
+  const missing = KEYS.filter(([key]) => {
     const taint: Taint = { key, value: '', effect: 'NoExecute', addedNs: 0 };
     return !spec.tolerations.some((toleration) => tolerates(toleration, taint));
   });
   if (missing.length === 0) return spec;
   const added = missing.map(
-    (key): Toleration => ({
+    ([key, time]): Toleration => ({
       key,
       operator: 'Exists',
       value: '',
       effect: 'NoExecute',
-      tolerationNs: TOLERATION_NS,
+      tolerationNs: times[time],
     }),
   );
   return { ...spec, tolerations: [...spec.tolerations, ...added] };

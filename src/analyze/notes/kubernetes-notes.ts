@@ -50,20 +50,14 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
 
 /** The fields that only `size` and `capacity` read. */
 function planningCondition(
-  { provider, written }: KubernetesScenario,
+  { provider }: KubernetesScenario,
   { isPlan = false }: ScenarioUse,
 ): Condition {
-  const observed = Object.entries(Object(written.calibration)).flatMap(([component, fields]) =>
-    ['cpu', 'memory']
-      .filter((name) => Object(fields)[name] !== undefined)
-      .map((name) => `kubernetes.calibration.${component}.${name}`),
-  );
-  const paths = provider === undefined ? observed : ['kubernetes.provider', ...observed];
   return {
     kind: 'planning-fields',
-    applies: !isPlan && paths.length > 0,
+    applies: !isPlan && provider !== undefined,
     bias: 'unknown',
-    text: `These fields are for \`size\` and \`capacity\`, and change no simulated figure: ${paths.join(', ')}.`,
+    text: `The hosts of ${provider} are not published, so the run has those of the scenario. Only \`size\` and \`capacity\` use kubernetes.provider.`,
   };
 }
 

@@ -39,7 +39,6 @@ export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
 const CODES = {
   file: [
     'real-trouble',
-    'refused-by-tool',
     'daily-stalls',
     'beside-stalls',
     'measured-disk',
@@ -51,14 +50,11 @@ const CODES = {
     'idle-setting',
     'approximated-load',
     'idle-field',
-    'stacked-members',
     'managed-paths',
     'approximated-field',
-    'widened-fault',
     'unused-flow-schema',
     'unused-webhook',
     'unplaced',
-    'overfull',
     'starting-jobs',
     'kinds-apart',
     'leader-placement',

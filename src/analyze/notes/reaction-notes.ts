@@ -1,7 +1,11 @@
 /** Notes a run that ends before Kubernetes, etcd or a client reacts to a fault. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { TOLERATION_NS } from '../../../models/apiserver/index.ts';
-import type { FaultAction, FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
+import {
+  type FaultAction,
+  type FaultScenario,
+  type Scenario,
+  USUAL_TOLERATIONS,
+} from '../../../spec/scenario/index.ts';
 import type { Finding } from './note.ts';
 
 interface Reaction {
@@ -52,7 +56,11 @@ function reactionsTo(action: FaultAction, { kubernetes, etcd, hosts }: Scenario)
     ...on(/controller-manager$|^host$/, lease, manager.leaderElection.leaseDurationNs),
     ...on(servers, 'clients give up their connections', DEAD_CONNECTION_NS),
     ...on(nodes, 'the nodes are marked NotReady', graceNs),
-    ...on(nodes, 'pods are evicted by default', graceNs + TOLERATION_NS),
+    ...on(
+      nodes,
+      'pods are evicted by default',
+      graceNs + (kubernetes.apiServer.tolerations ?? USUAL_TOLERATIONS).unreachableNs,
+    ),
   ];
 }
 

@@ -61,10 +61,6 @@ function fieldWarnings({ fieldNotes = [] }: Scenario): RunWarning[] {
   return groupsBy(ofFields, ({ kind, text }) => `${kind} ${text}`).map((notes) => {
     const [{ kind, text }] = notes;
     const paths = listed(notes.map(({ path }) => path));
-    if (kind === 'mismatched') {
-      const hint = `For one member on each host, set ${paths} to auto.`;
-      return { code: 'stacked-members', message: text, hint };
-    }
     if (kind === 'approximated') {
       return {
         code: 'approximated-field',

@@ -77,13 +77,11 @@ import { callGroupSize, IDEAL_CLOCK, isAggregated } from '../../scenario/index.t
 import { asObject, Invariants } from '../checks/invariants.ts';
 import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
-import { faultWarnings } from '../warnings/fault-warning.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { leaseWarnings } from '../warnings/lease-warning.ts';
 import { nodeWarnings } from '../warnings/node-warnings.ts';
 import {
   kindsApartWarning,
-  overfullWarning,
   startingJobsWarning,
   unplacedWarning,
 } from '../warnings/start-warnings.ts';
@@ -181,7 +179,6 @@ export function buildKubernetes(
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
         ...base.uptimeWarnings,
-        ...faultWarnings(faults),
         ...startWarnings(initial, kubernetes, base.library),
         ...nodeWarnings(nodes).concat(leaseWarnings(base.library)),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
@@ -220,7 +217,6 @@ function startWarnings(
   return [
     ...(mergedKinds?.isUsed ? kindsApartWarning(customKinds) : []),
     ...unplacedWarning(initial.unplaced.length - initial.leftPending),
-    ...overfullWarning(initial.overfull),
     ...startingJobsWarning(objects),
   ];
 }

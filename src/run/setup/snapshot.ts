@@ -33,7 +33,6 @@ export class Snapshot {
   /** The scenario's objects and what controllers derive from them, after admission. */
   readonly #settled: readonly KubeObject[];
   readonly unplaced: readonly Pod[];
-  readonly overfull: readonly string[];
   readonly leftPending: number;
   readonly lastUid: number;
   readonly #tables = new Map<ResourceName, ObjectTable>();
@@ -51,11 +50,11 @@ export class Snapshot {
         placeOnEach: (spec) => where.placeOnEach(spec),
       });
     const initial = new InitialState(kubernetes, uids, ofNodes, settle, placementSeed);
-    const defaulting = new Defaulting(kubernetes.apiServer.admissionPlugins);
+    const { admissionPlugins, tolerations } = kubernetes.apiServer;
+    const defaulting = new Defaulting(admissionPlugins, tolerations);
     this.#namespaces = initial.namespaces;
     this.#settled = initial.settled.map((object) => defaulting.created(object));
     this.unplaced = initial.unplaced;
-    this.overfull = initial.overfull;
     this.leftPending = initial.leftPending;
     this.lastUid = uids.last;
   }
@@ -120,7 +119,7 @@ function keyOf({ etcd, kubernetes, uids, ofNodes, placementSeed }: SnapshotSourc
     [...namespacesOf(kubernetes)],
     kubernetes.initialPlacement === 'afterChurn' ? placementSeed : null,
     [controllerManager.maxEndpointsPerSlice, controllerManager.disabledControllers],
-    [apiServer.admissionPlugins, apiServer.eventsEtcd],
+    [apiServer.admissionPlugins, apiServer.tolerations, apiServer.eventsEtcd],
     [etcd.preloadKeys, uids.last, ofNodes.length],
   ]);
 }

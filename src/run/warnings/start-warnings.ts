@@ -11,14 +11,6 @@ export function unplacedWarning(unplaced: number): RunWarning[] {
   return [{ code: 'unplaced', message, hint }];
 }
 
-export function overfullWarning([first, ...others]: readonly string[]): RunWarning[] {
-  if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `, and ${others.length} more`;
-  const message = `pods assigned to a node request more than its allocatable resources: ${first}${more}`;
-  const hint = 'They run there anyway. Remove `nodes` from their object sets to place them again.';
-  return [{ code: 'overfull', message, hint }];
-}
-
 /** All other workloads in `objects` already run at time 0. */
 export function startingJobsWarning(objects: readonly ObjectSetScenario[]): RunWarning[] {
   const pods = objects

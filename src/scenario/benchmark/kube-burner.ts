@@ -65,11 +65,10 @@ function checkNames(job: Settings, type: BurnerJob['type'], survey: Survey): voi
   for (const field of hasNamespace ? ['name', 'namespace'] : ['name']) {
     const text = job.text(field);
     if (text.length <= DNS_SUBDOMAIN.charsMax && DNS_SUBDOMAIN.pattern.test(text)) continue;
-    survey.warn({
-      code: 'refused-by-tool',
-      message: `kube-burner refuses ${job.file}, because ${job.path}.${field} is not a DNS subdomain.`,
-      hint: "Use only lower-case letters, digits, '-' and '.'.",
-    });
+    survey.refuse(
+      `kube-burner refuses ${job.file}, because ${job.path}.${field} is not a DNS subdomain`,
+      "use only lower-case letters, digits, '-' and '.'",
+    );
   }
 }
 

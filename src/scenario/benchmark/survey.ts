@@ -39,6 +39,7 @@ type Findings =
   | 'operatorKinds'
   | 'unoperatedKinds'
   | 'warnings'
+  | 'refusals'
   | 'checks'
   | 'skipped';
 
@@ -59,6 +60,7 @@ export class Survey {
   readonly #unoperated = new Map<string, string>();
   readonly #checks = new Map<string, BenchmarkCheck>();
   readonly #skipped = new Map<string, SkippedPart>();
+  readonly #refusals: { message: string; hint: string }[] = [];
   readonly #warnings: BenchmarkWarning[] = [];
   #runsPrograms = false;
 
@@ -85,10 +87,14 @@ export class Survey {
     const repeated = hasUniqueKeys ? repeatedKeyOf(text) : undefined;
     if (repeated !== undefined) {
       const key = isFieldName(repeated) ? `the key ${repeated}` : 'a key';
-      const message = `kube-burner refuses ${use.file}, because ${key} is repeated.`;
-      this.warn({ code: 'refused-by-tool', message, hint: 'Keep one. The last one is simulated.' });
+      this.refuse(`kube-burner refuses ${use.file}, because ${key} is repeated`, 'keep one');
     }
     return new Settings(this.#first(documents, use.file), use.file);
+  }
+
+  /** Records a mistake with which the real tool does not start. */
+  refuse(message: string, hint: string): void {
+    this.#refusals.push({ message, hint });
   }
 
   warn(warning: BenchmarkWarning): void {
@@ -192,6 +198,7 @@ export class Survey {
         unoperatedKinds: [...this.#unoperated].map(([kind, crd]) => ({ kind, crd })),
       }),
       ...(this.#warnings.length > 0 && { warnings: this.#warnings }),
+      ...(this.#refusals.length > 0 && { refusals: this.#refusals }),
       checks: [...this.#checks.values()],
       skipped: [...this.#skipped.values()],
     };

@@ -7,6 +7,7 @@ import { checkOnly } from '../checks.ts';
 import { targetsOf } from '../faults.ts';
 import { type FaultValue, faultFields, verbOf } from '../fields/faults.ts';
 import { faultSpan, type RunTimes } from '../thresholds.ts';
+import { checkSharedHosts } from './shared-hosts.ts';
 import { specOf } from './specs.ts';
 import { TargetNames } from './targets.ts';
 import type { FaultWorldNames } from './verb.ts';
@@ -38,6 +39,7 @@ export function checkFaults(
     const keys = checker.keysAt(path);
     const context = { names, value: values[i], path, keys, checker };
     specOf(fault.action.kind).check?.(fault.action, context);
+    checkSharedHosts(fault.action, context);
   }
   checkDown(faults, names.etcd, times, checker);
 }

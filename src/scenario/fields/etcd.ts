@@ -90,7 +90,8 @@ export const etcdFields = {
   members: field.integer({
     description:
       'Voting members: etcd/0, etcd/1 and so on. `auto` is one on each stacked control-plane ' +
-      'host, or 3 if the scenario is valid only then.',
+      'host, or 3 if the scenario is valid only then. It is the default beside ' +
+      '`kubernetes.controlPlane.replicas`.',
     infinite: 'auto',
     default: '3',
     min: '1',

@@ -1,4 +1,6 @@
-/** Resolves --enable-admission-plugins and --disable-admission-plugins. */
+/** Resolves which admission plugins are on, and their flags. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { type ApiServerScenario, USUAL_TOLERATIONS } from '../../../spec/scenario/index.ts';
 import type { FlagReader } from './flags.ts';
 
 /** Default admission plugins that affect cost or outcome (pkg/kubeapiserver/options/plugins.go). */
@@ -41,4 +43,16 @@ export function admissionPluginsOf(flags: FlagReader): string[] {
   const off = namesOf('disable-admission-plugins', SWITCHABLE);
   const more = namesOf('enable-admission-plugins', DEFAULT_PLUGINS);
   return [...DEFAULT_PLUGINS, ...more].filter((name) => !off.includes(name));
+}
+
+/** How long DefaultTolerationSeconds lets a pod stay on a node that has failed. */
+export function tolerationsOf(flags: FlagReader): Pick<ApiServerScenario, 'tolerations'> {
+  // A negative time evicts at once, like 0.
+  const read = (flag: string, usualNs: number): number =>
+    Math.max(0, flags.number(flag, usualNs / NS_PER_S, -Infinity)) * NS_PER_S;
+  const usual = USUAL_TOLERATIONS;
+  const notReadyNs = read('default-not-ready-toleration-seconds', usual.notReadyNs);
+  const unreachableNs = read('default-unreachable-toleration-seconds', usual.unreachableNs);
+  const isUsual = notReadyNs === usual.notReadyNs && unreachableNs === usual.unreachableNs;
+  return isUsual ? {} : { tolerations: { notReadyNs, unreachableNs } };
 }

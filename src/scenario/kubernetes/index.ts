@@ -20,7 +20,7 @@ import {
 } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { cloudGroup, type KubernetesValue } from '../fields/kubernetes.ts';
-import { admissionPluginsOf } from './admission-plugins.ts';
+import { admissionPluginsOf, tolerationsOf } from './admission-plugins.ts';
 import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
@@ -372,6 +372,7 @@ class Parts {
         ) as FlowSchemaScenario['resources'],
       })),
       admissionPlugins: admissionPluginsOf(flags),
+      ...tolerationsOf(flags),
       featureGates: flags.gates(apiServerGates),
       ...((v.gogc !== 100 || v.goMemLimit < Infinity) && {
         gc: { percent: v.gogc, limitBytes: v.goMemLimit },

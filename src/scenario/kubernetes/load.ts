@@ -166,7 +166,9 @@ export function benchmarkLoadOf(
       { ...context, customKinds: checker.customKinds },
       options,
     );
-    const { plan } = benchmark;
+    const { plan, refusals = [] } = benchmark;
+    for (const { message, hint } of refusals)
+      checker.refuse(`${path}.benchmark`, 'WT1205', message, { hint });
     const timeoutNs = 'requestTimeoutNs' in plan ? plan.requestTimeoutNs : Infinity;
     // The tool's program has its own retries.
     const backoff = { firstNs: 0, maxNs: 0, jitter: 0 };

@@ -1,6 +1,7 @@
 /** Checks which connections a network fault acts on, and that a run says so. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { parseScenario } from '../../../src/scenario/index.ts';
 import { simulate } from '../../diagnosis/clusters.ts';
 
 const test = suite('models/faults: the ends of a network fault');
@@ -36,19 +37,19 @@ test('a delay or a loss towards everything acts on all other hosts', () => {
   assert.ok(seconds(fault('loss: [etcd/0, everything], probability: 10%')) > 2 * seconds());
 });
 
-test('a fault between processes warns if they share their hosts', () => {
-  const warns = (fields: string, ...set: string[]) =>
-    simulate(CLUSTER, [fault(fields), ...set]).runs[0].warnings.some(
-      ({ code }) => code === 'widened-fault',
+test('a fault between processes is refused if they share their hosts', () => {
+  const isRefused = (fields: string, ...set: string[]) =>
+    parseScenario(CLUSTER, { file: '', overrides: [fault(fields), ...set] }).problems.some(
+      ({ code }) => code === 'WT1109',
     );
   const fromEtcd = 'partition: [[kube-apiserver/all], [etcd/all]]';
   const external = 'kubernetes.controlPlane.topology=external';
-  assert.ok(warns(fromEtcd));
-  assert.ok(warns('delay: [kube-apiserver/0, etcd/1], add: 10ms'));
-  assert.ok(warns('loss: [kube-scheduler/0, kube-apiserver/0], probability: 1%', external));
-  assert.ok(!warns(fromEtcd, external));
-  assert.ok(!warns('partition: etcd/0'));
-  assert.ok(!warns('partition: [[nodes], [kube-apiserver/all]]'));
+  assert.ok(isRefused(fromEtcd));
+  assert.ok(isRefused('delay: [kube-apiserver/0, etcd/1], add: 10ms'));
+  assert.ok(isRefused('loss: [kube-scheduler/0, kube-apiserver/0], probability: 1%', external));
+  assert.ok(!isRefused(fromEtcd, external));
+  assert.ok(!isRefused('partition: etcd/0'));
+  assert.ok(!isRefused('partition: [[nodes], [kube-apiserver/all]]'));
 });
 
 test.run();
