@@ -2,7 +2,8 @@
 #
 #   - uses: OWNER/wavetank/ci/github-action@main
 #
-# Charts need helm on the PATH, and overlays need kustomize or kubectl.
+# Charts need helm on the PATH, and overlays need kustomize or kubectl. GitHub's Ubuntu runners have
+# them. The step fails if a tool that it needs is missing, and if the gate is inconclusive (exit 98).
 name: wavetank
 description: Simulates what a change does to a Kubernetes control plane
 inputs:

@@ -11,15 +11,11 @@
 # A `ref` of the include pins only this template. To pin the simulator too, and so its verdicts, set
 # WAVETANK_REF to the same branch or tag.
 #
-# An inconclusive gate (exit 98) is a warning. To fail the job instead, extend .wavetank-strict.
+# An inconclusive gate (exit 98) fails the job. To only warn, extend .wavetank-allow-inconclusive.
 #
-# Charts need helm on the PATH, and overlays need kustomize or kubectl. The image has none of them.
-# Use your own image with Node and git, or add the versions that you deploy with to the job:
-#
-#     before_script:
-#       - curl -fsSL https://get.helm.sh/helm-v3.17.3-linux-amd64.tar.gz | tar -xz -C /tmp
-#       - curl -fsSL -o /tmp/kubectl https://dl.k8s.io/release/v1.33.0/bin/linux/amd64/kubectl
-#       - install /tmp/linux-amd64/helm /tmp/kubectl /usr/local/bin
+# Charts need helm, and overlays need kustomize or kubectl. The job downloads those that its image
+# lacks. Set WAVETANK_HELM and WAVETANK_KUBECTL to the versions that you deploy with. If a change
+# needs a tool that is still missing, the job fails.
 #
 # Lists have one entry on each line. docs/reference/gate.md has the other variables.
 #
@@ -38,22 +34,34 @@
     BASELINE: ""
     MAX_CHANGE: "5"
     MINIMAL: "false"
+    WAVETANK_HELM: v3.17.3
+    WAVETANK_KUBECTL: v1.33.0
+  before_script:
+    - |
+      arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
+      tools=$(mktemp -d) && export PATH="$PATH:$tools"
+      download() { curl -fsSL --connect-timeout 10 "$@"; }
+      command -v helm ||
+        download "https://get.helm.sh/helm-$WAVETANK_HELM-linux-$arch.tar.gz" |
+        tar -xz -C "$tools" --strip-components 1 "linux-$arch/helm" ||
+        echo "helm was not installed"
+      command -v kustomize || command -v kubectl ||
+        { download -o "$tools/kubectl" "https://dl.k8s.io/release/$WAVETANK_KUBECTL/bin/linux/$arch/kubectl" &&
+          chmod +x "$tools/kubectl"; } ||
+        echo "kubectl was not installed"
   script:
     - git clone --depth 1 ${WAVETANK_REF:+--branch "$WAVETANK_REF"} "${CI_SERVER_URL%%://*}://gitlab-ci-token:$CI_JOB_TOKEN@${CI_SERVER_URL#*://}/$WAVETANK_PROJECT.git" .wavetank
     - bash .wavetank/ci/check.sh
-  allow_failure:
-    exit_codes: 98
   artifacts:
     when: always
     paths: [$OUT]
     reports:
       junit: $OUT/junit.xml
 
+# Another name for .wavetank.
 .wavetank-strict:
   extends: .wavetank
-  allow_failure: false
 
-# Another name for .wavetank.
 .wavetank-allow-inconclusive:
   extends: .wavetank
   allow_failure:

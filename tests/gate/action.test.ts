@@ -239,7 +239,29 @@ test('--base-ref says how to fetch a missing ref, and takes a new directory as a
   assertRefused(outside, 2, 'WT8090');
 });
 
-test("the GitLab job uses the server's URL and $OUT, and exit 98 is the user's choice", () => {
+test('the GitLab job installs the tools that its image lacks, and goes on without a network', () => {
+  const template = parse(read(join(ROOT, 'ci/gitlab/wavetank.gitlab-ci.yml')));
+  const { before_script, variables } = template['.wavetank'];
+  const found = (curl: string): string[] => {
+    // The functions replace the network, and hide the tools of this machine.
+    const script = `curl() { ${curl}; }; command() { return 1; }; ${before_script[0]} ls "$tools" >&2`;
+    const env = { ...variables, PATH: process.env.PATH, TMPDIR: at('') };
+    const { status, stderr } = spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
+      env,
+      cwd: at(''),
+    });
+    assert.equal(status, 0);
+    return `${stderr}`.split('\n').filter((line) => /^(helm|kubectl)$/.test(line));
+  };
+  const archive = 'mkdir -p linux-$arch && touch linux-$arch/helm && tar -cz linux-$arch';
+  assert.deepEqual(found(`if [ "$4" = -o ]; then touch "$5"; else ${archive}; fi`), [
+    'helm',
+    'kubectl',
+  ]);
+  assert.deepEqual(found('return 6'), []);
+});
+
+test("the GitLab job uses the server's URL and $OUT, and fails on exit 98 by default", () => {
   const template = parse(read(join(ROOT, 'ci/gitlab/wavetank.gitlab-ci.yml')));
   const { script, artifacts, allow_failure, variables } = template['.wavetank'];
   const server = {
@@ -250,8 +272,8 @@ test("the GitLab job uses the server's URL and $OUT, and exit 98 is the user's c
   const words = execFileSync('sh', ['-c', `echo ${script[0]}`], { env: server }).toString();
   assert.match(words, / http:\/\/gitlab-ci-token:t@git.test:8080\/lab\/g\/w.git /);
   assert.deepEqual([artifacts.paths, artifacts.reports.junit], [['$OUT'], '$OUT/junit.xml']);
-  assert.equal(allow_failure.exit_codes, 98);
-  assert.deepEqual(template['.wavetank-strict'], { extends: '.wavetank', allow_failure: false });
+  assert.equal(allow_failure, undefined);
+  assert.deepEqual(template['.wavetank-strict'], { extends: '.wavetank' });
   assert.equal(template['.wavetank-allow-inconclusive'].allow_failure.exit_codes, 98);
   const checkout = clone('comment', '--depth=1');
   writeFileSync(join(checkout, 'cluster/notes.yaml'), 'a: 1\n');

@@ -68,8 +68,10 @@ function filesOf(
 ): FileAccount {
   const chosen = judged.flatMap(({ members }) => members.map(({ cluster }) => cluster));
   const others = change.clusters.filter((one) => !chosen.includes(one));
-  const unjudged = new Set(omissions.map(({ file }) => printable(file)));
-  const simulated = new Set(simulatedFiles(judged));
+  const filesWith = (fails: boolean): string[] =>
+    omissions.filter((one) => Boolean(one.fails) === fails).map(({ file }) => printable(file));
+  const unjudged = new Set(filesWith(false));
+  const decided = new Set([...simulatedFiles(judged), ...filesWith(true)]);
   const elsewhere = new Set(
     others
       .flatMap((one) => [...one.files, ...causesIn(one), ...one.omissions.map(({ file }) => file)])
@@ -77,7 +79,7 @@ function filesOf(
   );
   const states = groupBy(change.files.map(printable), (file) => {
     if (unjudged.has(file)) return 'unjudged';
-    return simulated.has(file) ? 'judged' : elsewhere.has(file) ? 'leftOut' : 'withoutEffect';
+    return decided.has(file) ? 'judged' : elsewhere.has(file) ? 'leftOut' : 'withoutEffect';
   });
   return {
     judged: states.get('judged') ?? [],
@@ -116,7 +118,7 @@ export function accounted(
   judged: readonly JudgedCluster[],
 ): JudgedProposal {
   const statusOf = ({ report }: JudgedCluster): number =>
-    gateStatus({ ...report, uncompared: undefined });
+    gateStatus({ ...report, uncompared: undefined, proposal: undefined });
   const simulated = judged
     .filter(({ members }) => members[0].proposal.changes.length > 0)
     .sort((a, b) => statusOf(b) - statusOf(a));
@@ -137,7 +139,11 @@ export function accounted(
     ],
     cautions: [...change.cautions.map(printable), ...all('cautions')],
     files: filesOf(change, judged, omissions),
-    others: others.map((report) => ({ ...report, uncompared: undefined })),
+    others: others.map((report) => ({
+      ...report,
+      uncompared: undefined,
+      proposal: { ...report.proposal, unjudged: [], unread: [] },
+    })),
   };
   return {
     report: { ...lead, uncompared: unread[0]?.text, proposal },

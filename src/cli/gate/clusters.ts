@@ -7,7 +7,7 @@ import { at, listed, textOf } from '../../import/index.ts';
 import type { ClusterChange, GivenVersion, RepositoryChange } from '../../repository/index.ts';
 import type { Io } from '../io.ts';
 import { accounted, type JudgedCluster } from './account.ts';
-import { changeOf, type RepositoryFlags, sideError } from './manifests.ts';
+import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';
 import { type ClusterFlags, layersOf, plainScenario, proposalOfCluster } from './proposal.ts';
 import type { ManifestSide, ScenarioSide, Side } from './sides.ts';
 import type { GateSimulation, SimulationFlags } from './simulation.ts';
@@ -82,7 +82,9 @@ export async function judgeClusters(
     names.includes(name) || names.includes(within);
   const isChosen = (one: ClusterChange): boolean =>
     !isAmong(flags.skipCluster, one) && (flags.cluster.length === 0 || isAmong(flags.cluster, one));
-  const proposed = change.clusters.filter(isChosen).map((cluster) => {
+  const chosen = change.clusters.filter(isChosen);
+  requireTools([change, ...chosen].flatMap(({ omissions }) => omissions));
+  const proposed = chosen.map((cluster) => {
     const below = files.filter((_, i) => isAmong([layers[i]?.cluster ?? cluster.name], cluster));
     return { cluster, ...proposalOfCluster(cluster, base, below, flags, io) };
   });

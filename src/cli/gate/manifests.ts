@@ -1,5 +1,6 @@
 /** Reads the manifests of both sides as they are deployed. */
 
+import type { ChangeOmission } from '../../gate/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
   type RenderToolOptions,
@@ -28,6 +29,17 @@ export function sideError(message: string, path: string, hint: string): UserErro
     path,
     hint: printable(hint),
   });
+}
+
+/** Without its renderer, a change to a chart or an overlay could never fail. */
+export function requireTools(omissions: readonly ChangeOmission[]): void {
+  const missing = omissions.find(({ kind }) => kind === 'render-tool');
+  if (missing !== undefined)
+    throw sideError(
+      `${missing.file} cannot be rendered, so nothing was judged`,
+      missing.file,
+      `${missing.text}.`,
+    );
 }
 
 /** Without manifests as the baseline, everything in `head` is added. */

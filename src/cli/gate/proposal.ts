@@ -18,7 +18,7 @@ import type { Io } from '../io.ts';
 import { printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
 import { storedScenario } from '../workbench/result-set.ts';
-import { changeOf, type RepositoryFlags, sideError } from './manifests.ts';
+import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';
 import { type ManifestSide, readSide, type ScenarioSide, type Side } from './sides.ts';
 
 export interface ClusterFlags extends TakesBenchmarks {
@@ -92,6 +92,7 @@ async function scenarioOfManifests(
   const { clusters } = await changeOf(side, undefined, flags, io);
   const objects = manifestsOf(clusters.flatMap(({ after }) => after.objects));
   const omissions = clusters.flatMap(({ omissions }) => omissions);
+  requireTools(omissions);
   printNotes(
     omissions.map(({ file, text }) => ({ level: 'warning', file, message: text, hint: '' })),
     io,

@@ -32,8 +32,10 @@ export function githubAnnotations(report: CheckReport): string {
   });
   return [
     harms,
-    unread.map((one) => command('warning', one, one.text)),
-    unjudged.map((one) => command('notice', one, `Not judged: ${one.text}`)),
+    unread.map((one) => command(one.verdict === 'fail' ? 'error' : 'warning', one, one.text)),
+    unjudged.map((one) =>
+      command(one.verdict ? 'warning' : 'notice', one, `Not judged: ${one.text}`),
+    ),
   ]
     .flatMap((commands) => commands.slice(0, PER_LEVEL_MAX))
     .join('');

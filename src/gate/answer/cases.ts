@@ -11,6 +11,7 @@ import {
 import { sloTitle } from '../../scenario/index.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf } from './checks.ts';
 import type { CheckReport } from './ci.ts';
+import { refusalsIn, unjudgedControlPlane } from './omissions.ts';
 
 export function thresholdName({ metric, expect, window }: ThresholdResult): string {
   return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
@@ -68,9 +69,20 @@ export function casesOf(report: CheckReport): Case[] {
     messages: string | readonly string[],
   ): Case[] =>
     [messages].flat().map((message) => ({ suite: name, name: expected, verdict, message }));
+  const refusals = refusalsIn(proposal).map(({ text }) => text);
   const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
   return [
-    ...obstacles('the results are compared with a baseline', 'inconclusive', uncompared),
+    ...obstacles('a real cluster can apply the change', 'fail', refusals),
+    ...obstacles(
+      'the results are compared with a baseline',
+      'inconclusive',
+      refusals.length > 0 ? [] : uncompared,
+    ),
+    ...obstacles(
+      'the control plane is judged',
+      'inconclusive',
+      unjudgedControlPlane(proposal) || [],
+    ),
     ...obstacles('the results are complete', 'incomplete', incomplete),
     ...gateChecks(report).map((check) => ({
       verdict: check.verdict,

@@ -29,6 +29,7 @@ import {
 import { casesOf } from './cases.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf, WEIGHTS } from './checks.ts';
 import type { CheckReport } from './ci.ts';
+import { unjudgedControlPlane } from './omissions.ts';
 
 const PASSES_MAX = 6;
 const MORE_RUNS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
@@ -95,8 +96,9 @@ function explanationOf(
 }
 
 /** Why the gate cannot pass whatever its checks find; '' if it can. */
-export function obstacleOf({ incomplete = [], uncompared = '' }: CheckReport): string {
-  return incomplete.length > 0 ? 'the results are incomplete' : uncompared;
+export function obstacleOf({ incomplete = [], uncompared = '', proposal }: CheckReport): string {
+  if (incomplete.length > 0) return 'the results are incomplete';
+  return uncompared || unjudgedControlPlane(proposal);
 }
 
 function checksTable(checks: readonly GateCheck[], bad: number): Fitted {

@@ -10,6 +10,11 @@ import type { ProposalReport, ReportedOmission } from './proposal-report.ts';
 const NAMES_MAX = 3;
 const FIELDS_MAX = 6;
 
+function verdictOf(own: readonly ChangeOmission[]): ReportedOmission['verdict'] {
+  if (own.some(({ fails }) => fails)) return 'fail';
+  return own.some((one) => one.isBlocking || one.isOfControlPlane) ? 'inconclusive' : undefined;
+}
+
 function entryOf(own: readonly ChangeOmission[]): ReportedOmission {
   const [{ kind, file, line, object, text, bias, declaration, edit: given }] = own;
   const fields = [...new Set(own.flatMap(({ field }) => field || []))].map(printable);
@@ -17,6 +22,7 @@ function entryOf(own: readonly ChangeOmission[]): ReportedOmission {
     given ?? (fields.length > 0 ? `changes ${listed(fields, FIELDS_MAX)}` : ''),
   );
   const reason = printable(text);
+  const verdict = verdictOf(own);
   return {
     code: kind,
     file: printable(file),
@@ -26,6 +32,7 @@ function entryOf(own: readonly ChangeOmission[]): ReportedOmission {
     ...(edit && { edit, reason }),
     ...(fields.length > 0 && { fields }),
     ...(bias && { bias }),
+    ...(verdict && { verdict }),
     ...(declaration && { declaration }),
   };
 }
@@ -40,8 +47,22 @@ export function reportedOmissions(
     ).map(entryOf);
   return {
     unjudged: entries(all.filter(({ isBlocking }) => !isBlocking)),
-    unread: entries(all.filter(({ isBlocking }) => isBlocking)),
+    unread: entries([
+      ...all.filter(({ fails }) => fails),
+      ...all.filter(({ isBlocking, fails }) => isBlocking && !fails),
+    ]),
   };
+}
+
+/** What a real cluster refuses, or is harmed by without any run. */
+export function refusalsIn(proposal: ProposalReport | undefined): ReportedOmission[] {
+  return (proposal?.unread ?? []).filter(({ verdict }) => verdict === 'fail');
+}
+
+/** Why an object that acts on the control plane keeps the change from passing; '' if none does. */
+export function unjudgedControlPlane(proposal: ProposalReport | undefined): string {
+  const first = proposal?.unjudged.find(({ verdict }) => verdict === 'inconclusive');
+  return first ? `${placeText(first)} acts on the control plane, and was not judged in full` : '';
 }
 
 /** The objects of one file share a line if they have the same text, and so do such files. */

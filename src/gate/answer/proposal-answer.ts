@@ -47,7 +47,7 @@ import {
   ROWS_MAX,
 } from './file-states.ts';
 import { gateDetails } from './gate-answer.ts';
-import { joinedOmissions, omissionLines } from './omissions.ts';
+import { joinedOmissions, omissionLines, unjudgedControlPlane } from './omissions.ts';
 import type { Doubt, JudgedChange, Located, ProposalReport } from './proposal-report.ts';
 
 const CHECKS_MAX = 5;
@@ -56,6 +56,7 @@ const SCREEN_CHANGES = 12;
 const ITEMS_OF_LONG_ROWS = 3;
 const EFFECTS_MAX = 3;
 const NAMES_MAX = 3;
+const ACCEPT_UNJUDGED = 'Review it yourself. Then merge it, or leave its file out with --exclude.';
 const DOUBTS: Readonly<Record<Exclude<Doubt['kind'], 'bound' | 'claim'>, string>> = {
   nodes: 'The size of the nodes is assumed. Pass your own with --over, or as Node objects.',
   volume:
@@ -146,9 +147,13 @@ export function verdictOf(report: CheckReport, proposal: ProposalReport): Span {
     return span(`Fail (exit 99): ${where}${who}: ${harmClause(first)}.`, 'bad');
   const open = (text: string, start = where): Span =>
     span(`Inconclusive (exit 98): ${start}${text}.`, 'warn');
-  if (unread.length > 0)
-    return open([unread[0].file, unread[0].text].filter(Boolean).join(': '), '');
+  if (unread.length > 0) {
+    const text = [unread[0].file, unread[0].text].filter(Boolean).join(': ');
+    return unread[0].verdict === 'fail' ? span(`Fail (exit 99): ${text}.`, 'bad') : open(text, '');
+  }
   if (report.uncompared) return open(report.uncompared, '');
+  const unjudged = unjudgedControlPlane(proposal);
+  if (first === undefined && unjudged) return open(unjudged, '');
   if (first === undefined) return passedVerdict(proposal);
   if (doubt?.kind === 'bound') {
     const [{ reads }] = doubt.clients;
@@ -355,7 +360,13 @@ export function proposalAnswer(report: CheckReport, proposal: ProposalReport): A
   };
   return {
     verdict: withConditionText(verdictOf(report, proposal), conditions, bad.length > 0),
-    diagnosis: [...diagnosisOf(report, proposal, bad), ...conditionParagraphs(conditions)],
+    diagnosis: [
+      ...diagnosisOf(report, proposal, bad),
+      paragraphs('Try', [
+        bad.length === 0 && unjudgedControlPlane(proposal) ? ACCEPT_UNJUDGED : '',
+      ]),
+      ...conditionParagraphs(conditions),
+    ],
     blocks: [
       failedChecks(bad),
       changesPart(changes),

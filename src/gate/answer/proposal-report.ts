@@ -71,6 +71,8 @@ export interface ReportedOmission extends Located {
   readonly reason?: string;
   readonly fields?: readonly string[];
   readonly bias?: Bias;
+  /** What it makes of the change at best. Absent: the change can pass with it. */
+  readonly verdict?: 'fail' | 'inconclusive';
   /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
   readonly declaration?: readonly string[];
 }
@@ -107,7 +109,7 @@ export interface ProposalReport {
   readonly files?: FileAccount;
   readonly changes: readonly JudgedChange[];
   readonly unjudged: readonly ReportedOmission[];
-  /** What changed and could not be imported. */
+  /** What changed and cannot be imported or applied. What a real cluster refuses comes first. */
   readonly unread: readonly ReportedOmission[];
   readonly assumptions: readonly string[];
   readonly cautions: readonly string[];

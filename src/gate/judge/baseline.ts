@@ -27,6 +27,7 @@ import { benchmarkOf, type ThresholdScenario } from '../../scenario/index.ts';
 import { changeLimits, type ResultPoint, type ResultSet } from '../../study/index.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { obstacleOf } from '../answer/gate-answer.ts';
+import { refusalsIn } from '../answer/omissions.ts';
 
 /** `--seeds` adds no runs to stored results. */
 const MORE_RUNS = 'raise `replications` in the scenario';
@@ -160,5 +161,6 @@ export async function failuresUnderConditions(
 export function gateStatus(report: CheckReport): ExitStatus {
   const checks = [...report.thresholds.map(({ threshold }) => threshold), ...report.changes];
   const verdicts = checks.map(({ verdict }) => verdict);
+  if (refusalsIn(report.proposal).length > 0) verdicts.push('fail');
   return exitStatusOf(obstacleOf(report) === '' ? verdicts : [...verdicts, 'inconclusive']);
 }

@@ -15,7 +15,7 @@ import {
   type Manifests,
 } from './manifests.ts';
 import { namespaceOmissions } from './namespaces.ts';
-import { BLOCKING, type ChangeOmission, omissionOf } from './omission.ts';
+import { type ChangeOmission, FAILING, omissionOf } from './omission.ts';
 import { podNeedOmissions } from './pod-needs.ts';
 import type { Proposal } from './types.ts';
 
@@ -89,7 +89,7 @@ function rejectionOf(change: Difference, refusals: readonly ApiRefusal[]): Chang
   const outcome = change.before ? 'The old version stays' : 'It is not created';
   const hint = refusals[0].rule === 'immutable' ? '. Undo this, or recreate the object' : '';
   const text = `the API server refuses ${change.object}: ${refusalText(refusals)}. ${outcome}${hint}`;
-  return omissionOf(change, 'rejected', text, BLOCKING);
+  return omissionOf(change, 'rejected', text, FAILING);
 }
 
 export function admissionOf(baseline: Manifests, proposed: Manifests): AdmittedChange {

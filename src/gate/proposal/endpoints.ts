@@ -1,6 +1,6 @@
 /**
- * Finds the Services that lose all their endpoints. Pods from outside the files can match the
- * selector, so this is never a proof.
+ * Finds the Services that lose all their endpoints. If their workload is gone, or an operator can
+ * create other pods for them, that is no proof of harm.
  */
 import { groupBy } from '../../../engine/core/index.ts';
 import { type Labels, matches, selectorOf } from '../../../spec/objects/index.ts';
@@ -8,7 +8,8 @@ import { at, type Json, type JsonMap, listOf, pathKey, textsOf } from '../../imp
 import { looksLikePlaceholder } from '../../scenario/index.ts';
 import { hasPods, namespaceOf, podLabelsOf, setsOf } from '../cluster/sets.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';
-import { BLOCKING, type ChangeOmission, omissionOf } from './omission.ts';
+import { isOpaque } from './object-omissions.ts';
+import { type ChangeOmission, omissionOf } from './omission.ts';
 
 interface Backend {
   readonly object: string;
@@ -77,6 +78,9 @@ export function lostEndpoints(
     [...baseline.objects.flatMap(backendOf), ...below],
     [...proposed.objects.flatMap(backendOf), ...kept],
   ].map((all) => groupBy(all, ({ namespace }) => namespace));
+  const operated = [...changes.values()].flatMap(({ after: one }) =>
+    one?.kind && isOpaque(one) ? one.namespace : [],
+  );
   return proposed.objects
     .filter(({ kind, isRepeat }) => kind === 'Service' && !isRepeat)
     .flatMap((service) => {
@@ -91,11 +95,11 @@ export function lostEndpoints(
           ? `${selected[0].object} has no port with the name of its targetPort`
           : `it selected the pods of ${served.object}, and now selects no known pod`;
       const text = `${name} loses all its endpoints: ${why}`;
-      return omissionOf(
-        changes.get(name) ?? changes.get(served.object),
-        'no-endpoints',
-        text,
-        BLOCKING,
-      );
+      const isKept = after.get(namespace)?.some(({ object }) => object === served.object);
+      const fails = isKept && !operated.includes(namespace);
+      return omissionOf(changes.get(name) ?? changes.get(served.object), 'no-endpoints', text, {
+        isBlocking: true,
+        fails,
+      });
     });
 }

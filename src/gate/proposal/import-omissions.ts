@@ -2,7 +2,7 @@
 import { groupBy } from '../../../engine/core/index.ts';
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import { at, type Diagnostic, type Json, keyOf, listed, objectText } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { looksLikePlaceholder, printable } from '../../scenario/index.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { hasPods } from '../cluster/sets.ts';
 import type { Difference } from './manifests.ts';
@@ -65,7 +65,7 @@ export function rejectionsOf(
 ): { omissions: ChangeOmission[]; refused: ReadonlySet<Difference | undefined> } {
   const earlier = new Set(base.rejections.map((one) => keyOf([one.what, one.reason])));
   const refused = new Set<Difference | undefined>();
-  const omissions = head.rejections.flatMap(({ kind, what, reason, object }) => {
+  const omissions = head.rejections.flatMap(({ kind, what, reason, object, isRefused }) => {
     const own = all.find((one) => one.object === what || isAbout(object, one, head));
     if (own === undefined && earlier.has(keyOf([what, reason]))) return [];
     const why = own
@@ -74,10 +74,13 @@ export function rejectionsOf(
     const hint = why.includes('${') ? '. Nothing here sets this variable' : '';
     const change = own ?? (all.length === 1 ? all[0] : undefined);
     refused.add(change);
-    const isBlocking = !OFTEN_UNSUPPORTED.includes(kind);
-    return omissionOf(change, 'rejected', `${what} cannot be imported: ${why}${hint}`, {
-      isBlocking,
-    });
+    // A deployment script can replace a placeholder with a valid value.
+    const fails = isRefused && !textsIn(change?.after?.value).some(looksLikePlaceholder);
+    const isBlocking = fails || !OFTEN_UNSUPPORTED.includes(kind);
+    const text = fails
+      ? `a real cluster refuses ${what}: ${why}`
+      : `${what} cannot be imported: ${why}${hint}`;
+    return omissionOf(change, 'rejected', text, { isBlocking, fails });
   });
   return { omissions: [...omissions, ...repeatsOf(all)], refused };
 }

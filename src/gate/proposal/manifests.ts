@@ -22,6 +22,7 @@ import {
   textOf,
 } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
+import { actsOnControlPlane } from './control-plane.ts';
 import type { ManifestChange } from './types.ts';
 
 export interface ManifestFile {
@@ -169,9 +170,9 @@ function differenceOf(before: Manifest | undefined, after: Manifest | undefined)
   const names = webhooks.length > 0 ? webhooks : [name];
   const file = printable(place.file);
   const causes = [...new Set([after, before].flatMap((side) => side?.causes ?? []))].map(printable);
-  return [
-    { key, object, identity, kind, namespace, file, causes, line, names, action, before, after },
-  ];
+  const isOfControlPlane = after !== undefined && actsOnControlPlane(after);
+  const placed = { key, object, identity, kind, namespace, file, causes, line };
+  return [{ ...placed, names, action, isOfControlPlane, before, after }];
 }
 
 /** Comments, formatting, the order of keys and the file of an object make no difference. */

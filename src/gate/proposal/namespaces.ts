@@ -3,7 +3,7 @@ import { SYSTEM_NAMESPACES } from '../../../spec/objects/index.ts';
 import { NAMESPACED, pathKey } from '../../import/index.ts';
 import { looksLikePlaceholder } from '../../scenario/index.ts';
 import { type Difference, hasMarker, type Manifest, type Manifests } from './manifests.ts';
-import { BLOCKING, type ChangeOmission, omissionOf } from './omission.ts';
+import { BLOCKING, type ChangeOmission, FAILING, omissionOf } from './omission.ts';
 
 /** With one of these annotations or labels, a deployer keeps an object that leaves the files. */
 const KEPT: Readonly<Record<string, RegExp>> = {
@@ -45,10 +45,10 @@ export function namespaceOmissions(
       before?.kind === 'Namespace' && !hasMarker(before, KEPT) ? users.get(before.name) : undefined;
     if (user !== undefined) {
       const text = `${change.object} is removed, but ${pathKey(user.kind, user.namespace, user.name)} is still in it. Deleting a namespace deletes its objects`;
-      omissions.push(omissionOf(change, 'missing-namespace', text, BLOCKING));
+      omissions.push(omissionOf(change, 'missing-namespace', text, FAILING));
     } else if (definesAll && !before && after && users.get(after.namespace) === after) {
-      const text = `no file defines the namespace ${after.namespace}. Unless it exists, the API server refuses its objects`;
-      omissions.push(omissionOf(change, 'missing-namespace', text));
+      const text = `no file defines the namespace ${after.namespace}. Unless it exists, the API server refuses its objects. Add the Namespace`;
+      omissions.push(omissionOf(change, 'missing-namespace', text, BLOCKING));
     }
   }
   return omissions;

@@ -35,11 +35,16 @@ export interface ChangeOmission extends Omission<ChangeOmissionKind> {
   readonly edit?: string;
   /** The change cannot pass with it. */
   readonly isBlocking?: boolean;
+  /** A real cluster refuses the change, or is harmed by it. It is also blocking. */
+  readonly fails?: boolean;
+  /** Its object acts on the control plane, so the change is inconclusive while it is not judged. */
+  readonly isOfControlPlane?: boolean;
   /** The lines of a file for `--over` with which it would be judged, as an example to edit. */
   readonly declaration?: readonly string[];
 }
 
-interface PlacedObject extends Pick<ChangeOmission, 'file' | 'line' | 'causes'> {
+interface PlacedObject
+  extends Pick<ChangeOmission, 'file' | 'line' | 'causes' | 'isOfControlPlane'> {
   readonly identity?: OmissionObject;
 }
 
@@ -48,13 +53,19 @@ export function omissionOf(
   change: PlacedObject | undefined,
   kind: ChangeOmissionKind,
   text: string,
-  more: Pick<ChangeOmission, 'field' | 'bias' | 'edit' | 'isBlocking' | 'declaration'> = {},
+  more: Pick<
+    ChangeOmission,
+    'field' | 'bias' | 'edit' | 'isBlocking' | 'fails' | 'declaration'
+  > = {},
 ): ChangeOmission {
   const { file = '', line = 0, causes, identity } = change ?? {};
-  return { kind, text, object: identity, file, line, causes, ...more };
+  // A real cluster does better than a pessimistic run, so that run decides.
+  const isOfControlPlane = change?.isOfControlPlane && more.bias !== 'pessimistic';
+  return { kind, text, object: identity, file, line, causes, isOfControlPlane, ...more };
 }
 
 export const BLOCKING = { isBlocking: true } as const;
+export const FAILING = { isBlocking: true, fails: true } as const;
 
 /** For a chart, an overlay or a release, which has only a label. */
 export const labelled = (name: string): OmissionObject => ({ kind: '', namespace: '', name });

@@ -1,6 +1,6 @@
 /**
  * Finds the workloads that the API server accepts, but whose next pod cannot start. Their old pods
- * keep running. Something outside the files can supply what is missing, so this is never a proof.
+ * keep running. An object that the files never had can exist outside them, so its lack is no proof.
  */
 
 import { groupBy } from '../../../engine/core/index.ts';
@@ -136,8 +136,8 @@ export function podNeedOmissions(baseline: Manifests, proposed: Manifests): Chan
     if (metElsewhere.has(object)) continue;
     const name = objectOf(workload);
     const change = changes.get(object) ?? changes.get(name);
-    const add = (text: string, isBlocking: boolean): void => {
-      omissions.push(omissionOf(change, 'pod-refused', text, { isBlocking }));
+    const add = (text: string, fails: boolean): void => {
+      omissions.push(omissionOf(change, 'pod-refused', text, { isBlocking: true, fails }));
     };
     if (refusal !== undefined) {
       add(`${object} refuses new pods of ${name}: ${refusal}`, true);
@@ -148,7 +148,7 @@ export function podNeedOmissions(baseline: Manifests, proposed: Manifests): Chan
       change?.action === 'changed' &&
       (kind === 'ServiceAccount' || kind === 'ConfigMap')
     ) {
-      add(`its pods now need ${object}, which was not found. Check that it exists`, false);
+      add(`its pods now need ${object}, which no file defines. Add it to the files`, false);
     }
   }
   return omissions;

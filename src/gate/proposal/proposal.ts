@@ -26,6 +26,7 @@ import { lostEndpoints } from './endpoints.ts';
 import { FieldCoverage } from './field-coverage.ts';
 import { newWarnings, rejectionsOf } from './import-omissions.ts';
 import { type Difference, differences, type Manifests, ROLLING } from './manifests.ts';
+import { nodePortOmissions } from './node-ports.ts';
 import {
   customResourceIn,
   heldOmission,
@@ -149,10 +150,15 @@ export function manifestProposal(
 ): Proposal {
   const { applied, omissions, assumptions } = admissionOf(baseline, proposed);
   const proposal = appliedProposal(baseline, applied, choice);
+  const changes = differences(baseline, applied);
+  const hasServices = changes.some(({ after }) => after?.kind === 'Service');
   return {
     ...proposal,
     omissions: [
       ...omissions,
+      ...(hasServices
+        ? nodePortOmissions(changes, baseline.objects, proposal.scenarioWith(proposal.changes))
+        : []),
       ...lostEndpoints(baseline, applied, choice.scenario),
       ...proposal.omissions,
     ],

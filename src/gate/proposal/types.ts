@@ -29,6 +29,8 @@ export interface ManifestChange {
   readonly operated?: string;
   /** It acts only through the workloads that refer to it, as a queue or a device claim does. */
   readonly isReferred?: boolean;
+  /** It is added or changed, and acts on the control plane, as an admission policy does. */
+  readonly isOfControlPlane?: boolean;
   readonly action: 'added' | 'changed' | 'removed';
 }
 

@@ -193,7 +193,7 @@ export class Collector implements DumpSink {
       read();
     } catch (error) {
       if (!(error instanceof MalformedManifest)) throw error;
-      this.tally.reject(error.reading, 'a malformed value', error.message, error.field);
+      this.tally.rejectMalformed(error.reading, error.message, error.field);
     }
   }
 

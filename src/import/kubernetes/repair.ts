@@ -69,7 +69,7 @@ export function repaired(
     }
     const paths = new Set<string>();
     for (const problem of problems) {
-      const { path, message } = problem;
+      const { path, message, expected } = problem;
       const part = partOf(path).replace(OF_ALL_GROUPS, '*');
       if (part === '' || paths.has(part)) continue;
       paths.add(part);
@@ -80,7 +80,8 @@ export function repaired(
       const note = tally.noteAt(NOWHERE, object ? { object } : part);
       note('left out of the scenario', message, omissionOf(part, name));
       const isRefused = stopsComponent(problem, value);
-      tally.rejections.push({ object, kind: '', what: name, reason: message, isRefused });
+      const reason = isRefused && expected ? `${message}; expected ${expected}` : message;
+      tally.rejections.push({ object, kind: '', what: name, reason, isRefused });
     }
     if (paths.size === 0) {
       for (const { message } of problems) tally.note('error', NOWHERE, '', message);

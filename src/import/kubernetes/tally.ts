@@ -32,7 +32,7 @@ export interface Rejection extends Pick<Omission, 'object' | 'field'> {
   readonly kind: string;
   readonly what: string;
   readonly reason: string;
-  /** A real component does not start with it. */
+  /** A real cluster refuses it too. */
   readonly isRefused?: boolean;
 }
 
@@ -107,17 +107,36 @@ export class ImportTally extends Diagnostics {
     reading.leaveOut(reason);
   }
 
+  /** Like `reject`, for a value of the wrong type, which the API server refuses. */
+  rejectMalformed(reading: Reading, detail: string, field?: string): void {
+    const reason = 'a malformed value';
+    this.#refuse({ object: reading.object, field }, reading.place, reason, detail, true);
+    reading.leaveOut(reason);
+  }
+
   /** Like `reject`, for a row or a document that has not been read as an object. */
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
     this.#refuse({ object: { kind, namespace: '', name } }, place, reason, detail);
   }
 
-  #refuse(subject: ObjectField, place: Place, reason: string, detail: string): void {
+  #refuse(
+    subject: ObjectField,
+    place: Place,
+    reason: string,
+    detail: string,
+    isRefused = false,
+  ): void {
     const { kind } = subject.object;
     this.discard(subject, reason, place, detail);
     this.#lose(kind, 'refused');
     const why = [reason, detail].filter(Boolean).join(': ');
-    this.rejections.push({ ...subject, kind, what: objectText(subject.object), reason: why });
+    this.rejections.push({
+      ...subject,
+      kind,
+      what: objectText(subject.object),
+      reason: why,
+      isRefused,
+    });
   }
 
   /** Like `refuse`, for a repeat or for a document that is no object of a cluster. */
