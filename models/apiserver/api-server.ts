@@ -157,7 +157,10 @@ export class ApiServer implements ApiEndpoint {
     const cpu = this.process;
     this.#timers = new CpuTasks(sim, cpu, `${name}/timers`);
     const replicas = { ctx, name, replica: index, host, cpu, scenario, version, transformer };
-    this.storage = options.createStorage(replicas);
+    this.storage = options.createStorage({
+      ...replicas,
+      converterOf: (resource) => this.webhooks.converterOf(resource),
+    });
     const { readyWaitsForCaches, wideWatchLists: servesWatchLists } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
@@ -221,8 +224,6 @@ export class ApiServer implements ApiEndpoint {
     if (this.state !== 'down') return;
     const { sim, constants } = this.#shared;
     this.process.start();
-    if (!preloaded && this.webhooks.all.some(({ options }) => options.kind === 'conversion'))
-      raiseOmission(this.#shared.metrics, 'cache-conversion');
     const { life } = this.process;
     this.#stopping = false;
     this.#path.reset(life);
@@ -474,8 +475,6 @@ export class ApiServer implements ApiEndpoint {
       goAway: () => this.#tell('goaway', -1),
       exit: () => this.#end(true),
     });
-    if (this.#shared.scenario.shutdownWatchGraceNs > 0 && this.#watches.count > 0)
-      raiseOmission(this.#shared.metrics, 'draining-watches');
     this.#drain.start();
   }
 

@@ -5,6 +5,7 @@ import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { Decisions } from './admission/decisions.ts';
 import type { WebhookServices } from './admission/webhook-services.ts';
+import type { ConverterOf } from './cacher/conversion.ts';
 import type { NodePorts } from './registry/node-ports.ts';
 import type { ReplicaCpu, ReplicaStorage, Transformer } from './storage/types.ts';
 
@@ -18,6 +19,7 @@ export interface ReplicaStorageOptions {
   readonly scenario: ApiServerScenario;
   readonly version: string;
   readonly transformer: Transformer | null;
+  readonly converterOf?: ConverterOf;
 }
 
 export interface ApiServersOptions {

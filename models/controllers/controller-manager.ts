@@ -34,6 +34,8 @@ export interface ControllerManagerOptions {
   readonly servers: readonly string[];
   /** Installed CRDs; absent: none. */
   readonly crds?: number;
+  /** How many of them have no kind, and objects without a namespace. */
+  readonly clusterCrds?: number;
   readonly hooks?: ControllerHooks;
 }
 

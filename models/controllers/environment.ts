@@ -70,7 +70,7 @@ export interface ControllerEnvironment {
   informer<R extends ResourceName>(resource: R): Informer<R>;
   /** The resources that discovery lists now. */
   resources(): readonly ResourceName[];
-  /** The number of installed CRDs. `resources` has only those with a kind. */
+  /** The CRDs whose objects a namespace can have. `resources` has only those with a kind. */
   readonly crds?: number;
   /** A user's component can name any undeclared kind `customresources` in an owner reference. */
   followingOwners(client: ApiClient): ApiClient;

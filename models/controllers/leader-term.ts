@@ -77,7 +77,8 @@ export class Term implements ControllerEnvironment {
   }
 
   get crds(): number | undefined {
-    return this.#runtime.options.crds;
+    const { crds, clusterCrds = 0 } = this.#runtime.options;
+    return crds && crds - clusterCrds;
   }
 
   resources(): readonly ResourceName[] {

@@ -12,7 +12,6 @@
  * Not modelled: recycling, claim label selectors, expansion, the protection finalizer of volumes.
  */
 
-import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -25,6 +24,7 @@ import {
   type Uids,
 } from '../../spec/objects/index.ts';
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import { ClaimProtection } from './claim-protection.ts';
 import { cost } from './constants.ts';
 import {
   type Controller,
@@ -33,7 +33,6 @@ import {
   createCall,
   deleteCall,
   errorOf,
-  INDEX_NAMESPACE,
   perform,
   type Steps,
   send,
@@ -81,12 +80,15 @@ export class PersistentVolumeController implements Controller {
       env.queue({ name, workers: 1, syncNs, sync });
     this.#claimQueue = queue('claims', (key) => this.#syncClaim(key));
     this.#volumeQueue = queue('volumes', (key) => this.#syncVolume(key));
-    const ofClaim = (claim: PersistentVolumeClaim) => this.#claimQueue.add(claim.meta.path);
+    const protection = new ClaimProtection(env);
+    const ofClaim = (claim: PersistentVolumeClaim) => {
+      protection.see(claim);
+      this.#claimQueue.add(claim.meta.path);
+    };
     this.#claims.addHandlers({
       onAdd: ofClaim,
       onUpdate: ofClaim,
       onDelete: (claim) => {
-        this.#checkUnused(claim.meta);
         this.#provisioning.delete(claim.meta.path);
         this.#written.delete(claim.meta.path);
         if (claim.spec.volumeName !== '') this.#volumeQueue.add(claim.spec.volumeName);
@@ -99,20 +101,6 @@ export class PersistentVolumeController implements Controller {
     };
     this.#volumes.addHandlers({ onAdd: ofVolume, onUpdate: ofVolume });
     env.every('persistentvolume/resync', RESYNC_NS, () => this.#resync());
-  }
-
-  #checkUnused({ namespace, name }: PersistentVolumeClaim['meta']): void {
-    for (const pod of this.#env.pods.byIndex(INDEX_NAMESPACE, namespace)) {
-      const mounts = pod.spec.volumes.some(
-        (one) => one.kind === 'persistentVolumeClaim' && one.claimName === name,
-      );
-      if (!mounts || pod.nodeName === '' || isBeingDeleted(pod)) continue;
-      raiseOmission(this.#env.metrics, 'claim-protection', {
-        kind: 'PersistentVolumeClaim',
-        namespace,
-        name,
-      });
-    }
   }
 
   /** Requeues all pending claims. */

@@ -33,6 +33,8 @@ export interface ManagerRuntimeOptions {
   readonly servers: readonly string[];
   /** Installed CRDs; absent: none. */
   readonly crds?: number;
+  /** How many of them have no kind, and objects without a namespace. */
+  readonly clusterCrds?: number;
 }
 
 const USER: User = {

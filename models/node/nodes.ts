@@ -5,7 +5,6 @@
 import { assert } from '../../engine/core/index.ts';
 import { CardinalityLimit, OTHERS } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import { raiseOmission } from '../../spec/limits/index.ts';
 import {
   type ClusterWitness,
   type KubeObject,
@@ -189,14 +188,15 @@ export class Nodes {
   /** Pauses the machine or only its kubelet. `subject` names which in the recorded event. */
   pause(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
+    if (subject === node) this.#witness.nodePauses(node, true);
     pool.setPaused(member, true);
-    if (subject === node) raiseOmission(this.#ctx.metrics, 'paused-node');
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodePaused', subject, '');
   }
 
   resume(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
     pool.setPaused(member, false);
+    if (subject === node) this.#witness.nodePauses(node, false);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeResumed', subject, '');
   }
 

@@ -57,6 +57,8 @@ export class LifecycleLog implements ClusterWitness {
   /** Serving pods by node. Arrays, because maps this small take five times the memory. */
   readonly #servingOn = new Map<string, Pod[]>();
   readonly #deadSinceNs = new Map<string, number>();
+  /** The paused nodes: their open pauses, and the pods that serve again after the last one. */
+  readonly #paused = new Map<string, { pauses: number; readonly pods: Map<number, Pod> }>();
   readonly #lost = new Map<number, Lost>();
   /** Lost pods that were deleted and await a replacement, by owner uid, oldest first. */
   readonly #missing = new Map<number, Replacement[]>();
@@ -95,7 +97,23 @@ export class LifecycleLog implements ClusterWitness {
       return;
     }
     if (!this.#deadSinceNs.has(node)) this.#deadSinceNs.set(node, nowNs);
+    this.#paused.get(node)?.pods.clear();
     for (const pod of [...(this.#servingOn.get(node) ?? [])]) this.#stops(pod, true);
+  }
+
+  nodePauses(node: string, isPaused: boolean): void {
+    const paused = this.#paused.get(node) ?? { pauses: 0, pods: new Map<number, Pod>() };
+    paused.pauses += isPaused ? 1 : -1;
+    if (paused.pauses <= 0) {
+      this.#paused.delete(node);
+      for (const pod of paused.pods.values()) this.#starts(pod);
+      return;
+    }
+    this.#paused.set(node, paused);
+    for (const pod of [...(this.#servingOn.get(node) ?? [])]) {
+      paused.pods.set(pod.meta.uid, pod);
+      this.#stops(pod, true);
+    }
   }
 
   isServing(pod: Pod): boolean {
@@ -104,7 +122,10 @@ export class LifecycleLog implements ClusterWitness {
 
   podServes(pod: Pod, serves: boolean): void {
     const { uid } = pod.meta;
-    if (serves === this.#serving.has(uid)) return;
+    const held = this.#paused.size === 0 ? undefined : this.#paused.get(pod.nodeName)?.pods;
+    if (serves) held?.set(uid, pod);
+    else held?.delete(uid);
+    if (held !== undefined || serves === this.#serving.has(uid)) return;
     if (serves) this.#starts(pod);
     else this.#stops(pod, false);
   }

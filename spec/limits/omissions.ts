@@ -17,35 +17,15 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['cpu', 'requests'],
   },
-  'dead-webhook-pod': {
-    text: "One of this webhook's pods is dead but still Ready. Real calls to it time out; simulated calls reach only living pods.",
-    bias: 'optimistic',
-    topics: ['webhooks', 'requests', 'pods'],
-  },
-  'cache-conversion': {
-    text: 'A real API server that starts can call the conversion webhook for every object, to fill its watch cache. The model does not.',
-    bias: 'optimistic',
-    topics: ['webhooks', 'requests'],
-  },
   'crd-installation': {
     text: 'A new CRD makes a real API server rebuild its OpenAPI documents. Its CPU and memory peak higher than simulated.',
     bias: 'optimistic',
     topics: ['cpu', 'memory'],
   },
-  'crd-deletion': {
-    text: 'Deleting a real CRD first deletes all its objects. The model leaves them.',
-    bias: 'optimistic',
-    topics: ['storage'],
-  },
   'uncached-watches': {
     text: 'Without the watch cache, each real watch has its own watch in etcd. The model shares one, so real etcd does far more work.',
     bias: 'optimistic',
     topics: ['storage', 'cpu', 'memory'],
-  },
-  'draining-watches': {
-    text: 'A real API server sends no events during its watch termination grace period. The model does, so real caches lag longer.',
-    bias: 'optimistic',
-    topics: ['requests'],
   },
   'assumed-proxy': {
     text: "The load balancer retried failed connections, as kubeadm's HAProxy example does. Behind a pass-through one, such as a cloud's, those calls fail.",
@@ -64,16 +44,6 @@ export const MODEL_OMISSIONS = {
     hint: 'Compare with `graceful: false` in the fault.',
     bias: 'optimistic',
     topics: ['storage', 'requests'],
-  },
-  'namespace-crds': {
-    text: 'Deleting a real namespace takes two more requests for each namespaced CRD. The model leaves out CRDs without a `kind`.',
-    bias: 'optimistic',
-    topics: ['controllers'],
-  },
-  'claim-protection': {
-    text: 'It was deleted while a pod used it. A real claim stays until the pod is gone.',
-    bias: 'unknown',
-    topics: ['pods'],
   },
   'autoscaler-replacement': {
     text: 'The cluster autoscaler is down for as long as its host. A real one can have a second replica, or get a new pod.',
@@ -112,21 +82,6 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['cpu'],
   },
-  'deleted-mount': {
-    text: 'A pod mounted a ConfigMap or Secret that was deleted. A real pod does not start, unless the volume is optional.',
-    bias: 'optimistic',
-    topics: ['pods'],
-  },
-  'paused-node': {
-    text: 'Pods on a paused node count as serving. Real ones stop answering at once.',
-    bias: 'optimistic',
-    topics: ['pods', 'services'],
-  },
-  'nftables-full-syncs': {
-    text: 'Before 1.31, kube-proxy rewrites all nftables rules in each sync. The model writes only the changes.',
-    bias: 'optimistic',
-    topics: ['services'],
-  },
   'child-updates': {
     text: 'An object with children changed. A real operator updates the children, which can roll out their pods. The model does not.',
     bias: 'optimistic',
@@ -142,12 +97,6 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['memory'],
   },
-  'kueue-memory': {
-    text: 'Kueue needs more than the 512 MiB that it ships with, and has no limit here. A real one would be OOM-killed.',
-    hint: 'Set `memoryLimit` to yours.',
-    bias: 'optimistic',
-    topics: ['memory'],
-  },
   'kueue-preemption': {
     text: 'A Workload waited while one of lower priority held quota. With a preemption policy, real Kueue evicts that one.',
     bias: 'pessimistic',
@@ -156,12 +105,6 @@ export const MODEL_OMISSIONS = {
   'kueue-borrowing': {
     text: 'A Workload waited while another queue had room for it. In a cohort, a real queue borrows that quota.',
     bias: 'pessimistic',
-    topics: ['pods', 'operator'],
-  },
-  'kueue-unlisted-resource': {
-    text: 'A Workload was admitted with an extended resource that its queue does not list. By default, real Kueue never admits it.',
-    hint: "Add the resource to the queue's `extended`, and check its spelling.",
-    bias: 'optimistic',
     topics: ['pods', 'operator'],
   },
 } as const satisfies Record<string, Declared>;

@@ -4,6 +4,7 @@ export * from './api.ts';
 export * from './build.ts';
 export * from './bundles.ts';
 export * from './changes.ts';
+export * from './claim-protection.ts';
 export * from './claims.ts';
 export * from './controller-names.ts';
 export * from './custom-kinds.ts';

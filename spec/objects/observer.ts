@@ -63,6 +63,8 @@ export interface ClusterObserver {
 export interface ClusterWitness {
   /** Called when a machine crashes, with everything on it, or boots. */
   nodeLives(node: string, lives: boolean): void;
+  /** Called when a machine freezes, with its pods, or resumes. Pauses can overlap. */
+  nodePauses(node: string, isPaused: boolean): void;
   /** Reports whether a pod's containers are running and ready. Calls may repeat. */
   podServes(pod: Pod, serves: boolean): void;
   /** Reports a change in the number of nodes that see the pod as a ready service endpoint. */
@@ -92,6 +94,7 @@ export interface SchedulingAttempt {
 
 export const silentWitness: ClusterWitness = {
   nodeLives: () => {},
+  nodePauses: () => {},
   podServes: () => {},
   endpoint: () => {},
 };

@@ -190,6 +190,8 @@ export type PodVolume =
       readonly name: string;
       /** Copy N of the workload mounts NAME-N. */
       readonly perCopy?: boolean;
+      /** The pod starts without it. */
+      readonly isOptional?: true;
     }
   | { readonly kind: 'emptyDir' | 'hostPath' | 'projected' };
 

@@ -212,6 +212,8 @@ export interface ApiServerScenario {
   readonly crds?: Readonly<Record<'count' | 'versions' | 'schemaBytes' | 'schemaFields', number>>;
   /** How many of `crds` are kinds, whose watch cache and watches are simulated; absent for none. */
   readonly crdKinds?: number;
+  /** How many of the other `crds` have the scope Cluster; absent for none. */
+  readonly clusterCrds?: number;
 }
 
 export interface WebhookScenario {

@@ -13,7 +13,6 @@ const WEB = '{name: web, replicas: 2}, {kind: Service, name: web}';
 const NEW_CRD = load('create: {kind: CustomResourceDefinition, name: crd}');
 const AUTOSCALER =
   'kubernetes.clusterAutoscaler={scanInterval: 1s, groups: [{group: worker, min: 1, max: 3}]}';
-const WITH_SECRET = '{name: app, image: app, envFrom: [{secretRef: {name: key}}]}';
 const CLOUD = 'kubernetes.cloudControllerManager={}';
 const job = (name: string): string =>
   `create: {kind: Job, name: ${name}, queue: team, template: {cpu: 1, runsFor: forever}}`;
@@ -53,33 +52,8 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     fault('kill: kube-apiserver/0, restartAfter: 100ms'),
     `${NODES}.count=300`,
   ],
-  'dead-webhook-pod': [
-    objects(WEB),
-    `${API}.webhooks=[{name: policy, resources: [configmaps], service: default/web}]`,
-    load('requests: {verb: create, resource: configmaps, rate: 5/s}'),
-    fault('kill: node/worker-0'),
-  ],
-  'cache-conversion': [
-    `${API}.webhooks=[{name: convert, kind: conversion, resources: [customresources]}]`,
-    fault('kill: kube-apiserver/0, restartAfter: 1s'),
-  ],
   'crd-installation': [NEW_CRD],
-  'crd-deletion': [NEW_CRD, later('delete: {target: crd}')],
   'uncached-watches': [`${API}.extraArgs.watch-cache=false`],
-  'draining-watches': [
-    fault('restart: kube-apiserver/0'),
-    `${API}.extraArgs.shutdown-watch-termination-grace-period=10s`,
-  ],
-  'namespace-crds': [
-    'horizon=7s',
-    objects('{kind: ConfigMap, namespace: team}'),
-    load('kubectl: delete namespace team'),
-    'kubernetes.crds=[{name: many, count: 50}]',
-  ],
-  'claim-protection': [
-    objects('{kind: StatefulSet, name: db, replicas: 1, claims: [{name: data}]}'),
-    load('kubectl: delete pvc --all'),
-  ],
   'autoscaler-replacement': [CLOUD, AUTOSCALER, fault('kill: control-plane/0')],
   'gpu-scale-down': [CLOUD, AUTOSCALER, objects(WEB), `${NODES}.extended={nvidia.com/gpu: 8}`],
   'snapshot-loss': [
@@ -105,21 +79,6 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     fault('leakMemory: kube-scheduler/0, growth: 80MB/s'),
   ],
   'neighbour-caches': [fault('noisyNeighbour: control-plane/0, cores: 1')],
-  'deleted-mount': [
-    objects('{kind: Secret, name: key}'),
-    load('kubectl: get secret key'),
-    later(`create: {kind: Pod, template: {spec: {containers: [${WITH_SECRET}]}}}`),
-    'kubernetes.load.a.kubectl=delete secret key',
-  ],
-  'paused-node': [
-    fault('pause: kubelet/worker-0, for: 1s'),
-    fault('pause: node/worker-0, for: 1s'),
-  ],
-  'nftables-full-syncs': [
-    `${NODES}.kubeProxy.mode=nftables`,
-    load('create: {kind: Service}'),
-    'kubernetes.version="1.30"',
-  ],
   'child-updates': [
     WIDGETS,
     operator('for: Widget, owns: [{kind: ConfigMap}]'),
@@ -140,17 +99,7 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     fault('kill: operator/widget, restartAfter: 1s'),
     'kubernetes.operators.widget.memoryLimit=64MiB',
   ],
-  'kueue-memory': [
-    operator('preset: kueue'),
-    objects('{kind: Pod, copies: 200, template: {cpu: 1m, memory: 1MiB, size: 1MB}}'),
-  ],
   'kueue-preemption': [...FULL_QUEUE, 'kubernetes.load.b.create.template.priority=10'],
-  'kueue-unlisted-resource': [
-    operator('preset: kueue, queues: [{name: team, extended: {a.io/gpu: 8}}]'),
-    load(job('a')),
-    'kubernetes.load.a.create.template.extended={a.io/gpu: 1}',
-    'kubernetes.operators.kueue.queues.team.extended={a.io/gpus: 8}',
-  ],
   'kueue-borrowing': [...FULL_QUEUE, 'kubernetes.operators.kueue.queues[1]={name: spare, cpu: 1}'],
 };
 

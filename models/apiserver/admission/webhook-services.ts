@@ -1,13 +1,11 @@
 /**
  * Follows the pods behind the Services of webhooks. Without a ready pod, a call is refused at once
- * ("no endpoints available for service"). If the ready pods have stopped and the API does not know
- * yet, as on a dead node, the call times out.
+ * ("no endpoints available for service"). If a ready pod has stopped and the API does not know yet,
+ * as on a dead node, the calls that reach it time out.
  *
  * Not modelled: the delay of EndpointSlices.
  */
 
-import type { Metrics } from '../../../engine/metrics/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   isBeingDeleted,
   type KubeObject,
@@ -16,7 +14,6 @@ import {
   type Service,
 } from '../../../spec/objects/index.ts';
 import type { WebhookScenario } from '../../../spec/scenario/index.ts';
-import type { WebhookOutage } from './webhooks.ts';
 
 /** Knows whether a pod runs, whatever the API reports. */
 interface ActualState {
@@ -29,12 +26,9 @@ export class WebhookServices {
   /** The ready pods in the namespaces of these Services, by namespace and uid. */
   readonly #ready = new Map<string, Map<number, Pod>>();
   readonly #actual: ActualState;
-  /** The Services that have answered since the last row of the time series. */
-  readonly #called = new Set<Service>();
 
-  constructor(webhooks: readonly WebhookScenario[], actual: ActualState, metrics: Metrics) {
+  constructor(webhooks: readonly WebhookScenario[], actual: ActualState) {
     this.#actual = actual;
-    metrics.health.onRow(() => this.#findDeadPods(metrics));
     for (const { service } of webhooks) {
       if (service === undefined) continue;
       this.#services.set(service, null);
@@ -58,33 +52,17 @@ export class WebhookServices {
     }
   }
 
-  outageOf(path: string): WebhookOutage {
+  /** The share of the Service's ready pods that have stopped. NaN if it has none. */
+  deadShareOf(path: string): number {
     const service = this.#services.get(path);
-    if (!service?.spec.selector) return 'refused';
-    let outage: WebhookOutage = 'refused';
+    if (!service?.spec.selector) return Number.NaN;
+    let ready = 0;
+    let dead = 0;
     for (const pod of this.#ready.get(service.meta.namespace)?.values() ?? []) {
       if (!matches(service.spec.selector, pod.meta.labels)) continue;
-      if (this.#actual.isServing(pod)) {
-        this.#called.add(service);
-        return 'none';
-      }
-      outage = 'timeout';
+      ready++;
+      if (!this.#actual.isServing(pod)) dead++;
     }
-    return outage;
-  }
-
-  #findDeadPods(metrics: Metrics): void {
-    for (const { meta, spec } of this.#called) {
-      const { namespace, name } = meta;
-      for (const pod of this.#ready.get(namespace)?.values() ?? []) {
-        if (
-          spec.selector &&
-          matches(spec.selector, pod.meta.labels) &&
-          !this.#actual.isServing(pod)
-        )
-          raiseOmission(metrics, 'dead-webhook-pod', { kind: 'Service', namespace, name });
-      }
-    }
-    this.#called.clear();
+    return dead / ready;
   }
 }

@@ -3,11 +3,13 @@
  * run sequentially in name order; those that request reinvocation then run again. Validating
  * webhooks run in parallel, and a failure is reported once all have responded. A webhook runs
  * outside the modelled hosts: it is a latency distribution and an optional outage. One with a
- * `service` also fails while that Service has no ready pod.
+ * `service` also fails while that Service has no ready pod. If only some of its pods are dead, a
+ * call fails if its connection leads to one. The client speaks HTTP/1.1: it reuses an idle
+ * connection, and kube-proxy gives a new one a random pod (apiserver pkg/util/webhook/client.go).
  *
  * A conversion webhook represents custom resources stored in a different version than clients use
  * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
- * etcd, but not for objects from the watch cache.
+ * etcd, including those that fill a watch cache, but not for objects from that cache.
  *
  * Not modelled: match conditions, the labels that a patch adds, side effects, the mutations
  * themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost); conversions that
@@ -17,7 +19,12 @@ import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
 import { type Counter, NO_PLACE, type Tally, type Waits } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { type Labels, namesResource, resourceInfo } from '../../../spec/objects/index.ts';
+import {
+  type Labels,
+  namesResource,
+  type ResourceName,
+  resourceInfo,
+} from '../../../spec/objects/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 import { namespaceOf } from '../flow-control/bootstrap.ts';
 import type { Request } from '../request/request.ts';
@@ -66,6 +73,8 @@ export class Webhook {
   readonly #failedOpen: Counter;
   readonly #failedClosed: Counter;
   readonly #waits: Waits;
+  /** While a pod is dead: when each connection to a living pod becomes idle. */
+  readonly #idleAtNs: number[] = [];
 
   constructor(
     ctx: ModelContext,
@@ -105,21 +114,44 @@ export class Webhook {
     this.#latency = createSampler(latency ?? this.options.latency, this.#stream);
   }
 
+  /** What every call meets now. */
   get currentOutage(): WebhookOutage {
+    return this.#outageAt(this.#deadShare);
+  }
+
+  get #deadShare(): number {
     const { service } = this.options;
-    if (this.outage !== 'none' || service === undefined) return this.outage;
-    return this.#services?.outageOf(service) ?? 'none';
+    return service === undefined ? 0 : (this.#services?.deadShareOf(service) ?? 0);
+  }
+
+  #outageAt(deadShare: number): WebhookOutage {
+    if (this.outage !== 'none') return this.outage;
+    return Number.isNaN(deadShare) ? 'refused' : deadShare === 1 ? 'timeout' : 'none';
+  }
+
+  /** The index of an idle or a new connection to a living pod; -1 if a new one gets a dead pod. */
+  #connect(atNs: number, deadShare: number): number {
+    const idle = this.#idleAtNs.findIndex((idleNs) => idleNs <= atNs);
+    if (idle >= 0) return idle;
+    return this.#stream.uniform() < deadShare ? -1 : this.#idleAtNs.length;
   }
 
   /** Returns the duration of one call (ns), or `-duration - 1` if it fails the request. */
   call(atNs: number): number {
     const { timeoutNs } = this.options;
-    const outage = this.currentOutage;
+    const deadShare = this.#deadShare;
+    let outage = this.#outageAt(deadShare);
+    let connection = -1;
+    if (outage === 'none' && deadShare > 0) {
+      connection = this.#connect(atNs, deadShare);
+      if (connection < 0) outage = 'timeout';
+    } else if (this.#idleAtNs.length > 0) this.#idleAtNs.length = 0;
     if (outage !== 'none') this.#waits.impair(this.place);
     let ns = outage === 'refused' ? 0 : this.#latency.next(atNs);
     if (outage === 'timeout') ns = timeoutNs;
     const failed = outage !== 'none' || ns > timeoutNs;
     ns = Math.min(ns, timeoutNs);
+    if (connection >= 0) this.#idleAtNs[connection] = atNs + ns;
     (failed ? this.#rejected : this.#admitted).record(ns);
     if (!failed) return ns;
     if (this.options.failurePolicy === 'Ignore') {
@@ -206,11 +238,15 @@ export class WebhookTable {
 
   /** The webhook that converts custom resources between their versions; null = none. */
   conversionOf(kind: RequestKind): Webhook | null {
-    if (this.#conversions === 0 || kind.longRunning) return null;
+    return kind.longRunning ? null : this.converterOf(kind.info.name);
+  }
+
+  converterOf(resource: ResourceName): Webhook | null {
+    if (this.#conversions === 0) return null;
     for (const webhook of this.all) {
       const { resources } = webhook.options;
       if (webhook.options.kind !== 'conversion') continue;
-      if (resources.some((entry) => entry !== '*' && namesResource(entry, kind.info.name)))
+      if (resources.some((entry) => entry !== '*' && namesResource(entry, resource)))
         return webhook;
     }
     return null;

@@ -28,6 +28,7 @@ import type { StoredResource } from '../storage/object-store.ts';
 import { Bookmarks, hasSeenBookmarkTick } from './bookmarks.ts';
 import type { Cachers } from './cachers.ts';
 import { ConsistencyCheck } from './consistency-check.ts';
+import { type ConverterOf, converted } from './conversion.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { EventRing } from './event-ring.ts';
 import { currentOf, previousOf } from './event-view.ts';
@@ -60,6 +61,7 @@ export interface WatchCacheOptions {
   /** Whether the cache is compared with etcd every few minutes (1.34). */
   readonly isChecked: boolean;
   readonly onReady: () => void;
+  readonly converterOf?: ConverterOf;
 }
 
 export class WatchCache implements Cacher, FeedReader, EtcdCall {
@@ -92,6 +94,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
 
   readonly #watcherHost: WatcherHost;
   readonly #onReady: () => void;
+  readonly #converterOf: ConverterOf | undefined;
   #read: GroupRead | null = null;
   #isRunning = false;
   /** The last revision dispatched to watches. */
@@ -122,6 +125,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.decoders = feeds.decoders;
     this.#info = resourceInfo(stored.name);
     this.#onReady = options.onReady;
+    this.#converterOf = options.converterOf;
     this.isCache = options.isCache;
     this.index = shared.list.length;
     shared.list.push(this);
@@ -305,10 +309,29 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       return;
     }
     this.#read = null;
-    const { nowNs } = this.#shared.ctx.sim;
-    this.#initTally.record(nowNs - this.#downSinceNs);
     const objects = (read.values as readonly KubeObject[]).filter((one) => !isBundle(one));
-    this.#fill(objects, read.revision);
+    this.#convertAndFill(objects, read.revision);
+  }
+
+  #convertAndFill(objects: readonly KubeObject[], revision: number): void {
+    const { ctx, tasks } = this.#shared;
+    const fill = (): void => {
+      this.#initTally.record(ctx.sim.nowNs - this.#downSinceNs);
+      this.#fill(objects, revision);
+    };
+    const converter = this.#converterOf?.(this.resource);
+    if (!converter) {
+      fill();
+      return;
+    }
+    const { life } = this;
+    const count = objects.length + this.#stored.past.count;
+    const { ns, hasFailed } = converted(converter, count, ctx.sim.nowNs);
+    tasks.after(Math.round(ns), () => {
+      if (life !== this.life) return;
+      if (hasFailed) this.#listLater();
+      else fill();
+    });
   }
 
   #listLater(): void {

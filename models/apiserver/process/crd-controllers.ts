@@ -1,7 +1,8 @@
 /**
  * Models the controllers in each server that act on CRD objects. Naming and establishing each write
  * the status once, and the finalizer twice. The servers race for these writes. An established CRD
- * then costs every server what an installed one does (installed-crds.ts).
+ * then costs every server what an installed one does (installed-crds.ts). The finalizer first deletes
+ * the CRD's objects, namespace by namespace, and waits until they are gone.
  *
  * Not modelled: conflicts of names; the later creation of a CRD's storage, at the first request;
  * the wait of /readyz for these CRDs after a restart.
@@ -20,6 +21,7 @@ import {
 import { CRD_FINALIZER } from '../registry/graceful-deletion.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, WatchOptions } from '../storage/types.ts';
+import { deleteInstances } from './crd-instances.ts';
 import { crdCost, type InstalledCrds, totalsOf } from './installed-crds.ts';
 import { callItself, type Loopback } from './loopback.ts';
 
@@ -120,15 +122,31 @@ export class CrdControllers {
       this.#write(lane, crd, changed(crd, { resourceVersion: 0, condition: next }));
     if (isBeingDeleted(crd)) {
       if (!meta.finalizers.includes(CRD_FINALIZER)) return;
-      raiseOmission(this.#metrics, 'crd-deletion');
-      const finalizers = meta.finalizers.filter((name) => name !== CRD_FINALIZER);
       if (condition !== 'Terminating') write(this.#finalizing, 'Terminating');
-      else this.#write(this.#finalizing, crd, withMeta(crd, { finalizers }));
+      else this.#finalize(crd);
     } else if (condition === undefined) {
       raiseOmission(this.#metrics, 'crd-installation');
       write(this.#naming, 'NamesAccepted');
     } else if (condition === 'NamesAccepted') write(this.#establishing, 'Established');
     else this.#publish(crd);
+  }
+
+  #finalize(crd: Crd): void {
+    const { server, storage, tasks } = this.#links;
+    const { name, finalizers: all } = crd.meta;
+    const finalizers = all.filter((one) => one !== CRD_FINALIZER);
+    const release = (): void => this.#write(this.#finalizing, crd, withMeta(crd, { finalizers }));
+    const resource = storage.resourceNamed?.(name);
+    if (resource === undefined) {
+      release();
+      return;
+    }
+    this.#finalizing.add((done) =>
+      deleteInstances({ server, tasks, resource }, () => {
+        release();
+        done();
+      }),
+    );
   }
 
   #write(lane: Lane, old: Crd, object: Crd): void {

@@ -7,14 +7,18 @@ import type { Simulation, Stream } from '../../../engine/core/index.ts';
 import {
   isBeingDeleted,
   isBundle,
+  isClaimInUse,
   isTerminal,
   type KubeObject,
   matches,
   type Pod,
   type PodDisruptionBudget,
+  PVC_FINALIZER,
   type Service,
+  withMeta,
 } from '../../../spec/objects/index.ts';
 import type { Decisions } from '../admission/decisions.ts';
+import { EVERYTHING_IN_SCOPE } from '../cacher/scope.ts';
 import type { Request } from '../request/request.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreResult } from '../storage/types.ts';
@@ -92,7 +96,18 @@ export class Removal {
   }
 
   #mark({ call, parent }: Request, object: KubeObject): KubeObject | string {
-    return markDeleted(parent === null ? withCrdFinalizer(object) : object, call, this.#sim.nowNs);
+    const held = this.#withClaimFinalizer(parent === null ? withCrdFinalizer(object) : object);
+    return markDeleted(held, call, this.#sim.nowNs);
+  }
+
+  /** Every real claim has this finalizer. The model adds it only where it delays the deletion. */
+  #withClaimFinalizer(object: KubeObject): KubeObject {
+    if (object.resource !== 'persistentvolumeclaims' || isBeingDeleted(object)) return object;
+    const { namespace, finalizers } = object.meta;
+    const scope = { ...EVERYTHING_IN_SCOPE, namespace };
+    const pods = this.#storage.of('pods').cacher?.candidates(scope) ?? [];
+    if (!isClaimInUse(object, pods as Iterable<Pod>)) return object;
+    return withMeta(object, { finalizers: [...finalizers, PVC_FINALIZER] });
   }
 
   stored(request: Request, result: StoreResult): void {

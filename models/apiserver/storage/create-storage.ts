@@ -14,7 +14,7 @@ export interface EtcdStorageOptions {
 
 /** Returns the factory for an API server's etcd storage (`ApiServersOptions.createStorage`). */
 export function etcdStorage(o: EtcdStorageOptions): (r: ReplicaStorageOptions) => ReplicaStorage {
-  return ({ ctx, name, replica, host, cpu, scenario, version, transformer }) => {
+  return ({ ctx, name, replica, host, cpu, scenario, version, transformer, converterOf }) => {
     const { main, events } = o.store;
     const configured = scenario.replicas[replica].etcdMembers;
     const all = main.members.filter((m) => m.inCluster).map((m) => m.name);
@@ -32,6 +32,7 @@ export function etcdStorage(o: EtcdStorageOptions): (r: ReplicaStorageOptions) =
       version,
       scenario,
       transformer,
+      converterOf,
     });
     storage.countEtcdClients(scenario);
     return storage;

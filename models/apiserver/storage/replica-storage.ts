@@ -26,6 +26,7 @@ import type { ProcessDemand } from '../../machine/index.ts';
 import { WatchCache } from '../cacher/cacher.ts';
 import { Cachers } from '../cacher/cachers.ts';
 import { checkedPageBytes } from '../cacher/consistency-check.ts';
+import type { ConverterOf } from '../cacher/conversion.ts';
 import type { PodEventListener } from '../cacher/types.ts';
 import { featuresOf } from '../features.ts';
 import { etcdIdleBytes } from '../process/idle-resources.ts';
@@ -75,6 +76,7 @@ export interface EtcdReplicaStorageOptions {
     Partial<Pick<ApiServerScenario, 'featureGates'>>;
   readonly transformer: Transformer | null;
   readonly firstCompactionNs?: number;
+  readonly converterOf?: ConverterOf;
 }
 
 /** This replica's clients of one etcd cluster. */
@@ -161,6 +163,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       isCache,
       isChecked: isCache && this.#minor >= CONSISTENCY_CHECK_MINOR,
       onReady: () => this.#onChange(),
+      converterOf: this.#options.converterOf,
     });
     const links = {
       store,
@@ -193,8 +196,15 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     return this.of(resource);
   }
 
+  resourceNamed(name: string): ResourceName | undefined {
+    return this.#options.store.names.find((one) => one === name && one.includes('.'));
+  }
+
   get isReady(): boolean {
-    return this.etcdHealthy && this.#cachers.list.every((cache) => cache.isReady || !cache.isCache);
+    // A real server does not wait for the caches of custom resources, so a webhook cannot hold it.
+    const isDone = ({ isReady, isCache, resource }: WatchCache): boolean =>
+      isReady || !isCache || Boolean(this.#options.converterOf?.(resource));
+    return this.etcdHealthy && this.#cachers.list.every(isDone);
   }
 
   isCacheReady(resource: ResourceName): boolean {

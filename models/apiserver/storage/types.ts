@@ -239,6 +239,8 @@ export interface CreateOptions extends StoreOptions {
 /** The storage of one replica: all its resources, its etcd client, its watch caches. */
 export interface ReplicaStorage {
   of(resource: ResourceName): ResourceStorage;
+  /** The resource of this name, if the cluster stores objects of it. */
+  resourceNamed?(name: string): ResourceName | undefined;
   writeRaw(change: RawChange, done: StoreDone): void;
   /** All watch caches have been filled (readyz since 1.36), and etcd answers. */
   readonly isReady: boolean;

@@ -16,7 +16,6 @@
  */
 
 import { permutation } from '../../../engine/core/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type ApiCall,
   isBeingDeleted,
@@ -52,8 +51,6 @@ const BACKOFF = { first: 5e6, max: 60e9 };
 const FINALIZERS_NS = 15e9;
 /** OrderedNamespaceDeletion (KEP-5080): the rest is deleted when the pods are gone. */
 const PODS_FIRST_SINCE = 33;
-/** Fewer CRDs, as a share of the simulated types, hardly lengthen a pass. */
-const SKIPPED_SHARE_MAX = 0.25;
 const FINALIZER = 'kubernetes';
 /**
  * A real pass has 31 built-in types. Two API groups serve Events. LimitRanges and custom resources
@@ -145,11 +142,7 @@ export class NamespaceController implements Controller {
       // In this case the conditions omit the number of pods.
       return { error, waitNs, remaining: 'pods' };
     }
-    const resources = this.#inMapOrder();
-    const skipped = OTHER_RESOURCES.length + (this.#env.crds ?? 0) - resources.length;
-    if (skipped > SKIPPED_SHARE_MAX * resources.length)
-      raiseOmission(this.#env.metrics, 'namespace-crds');
-    for (const name of resources) {
+    for (const name of this.#inMapOrder()) {
       const left = yield* this.#deleteAll(namespace, name);
       error ||= left.error;
       waitNs = Math.max(waitNs, left.waitNs);
@@ -163,7 +156,14 @@ export class NamespaceController implements Controller {
    * write at different times, and the reads of each wait for the fsyncs of the others.
    */
   #inMapOrder(): ResourceName[] {
-    const all = [...OTHER_RESOURCES, ...this.#env.resources().slice(resourceInfos.length)];
+    const custom = this.#env.resources().slice(resourceInfos.length);
+    // A CRD without a kind has no objects, so its requests cost what those for LimitRanges do.
+    const counted = Math.max(0, (this.#env.crds ?? 0) - custom.length);
+    const all = [
+      ...OTHER_RESOURCES,
+      ...custom,
+      ...new Array<ResourceName>(counted).fill('limitranges'),
+    ];
     return permutation(all.length, () => this.#env.jitter.uniform()).map((i) => all[i]);
   }
 

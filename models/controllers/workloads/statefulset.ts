@@ -196,7 +196,9 @@ export class StatefulSetController implements Controller {
   /** Creates a pod's missing claims, then the pod (`CreateStatefulPod`). */
   *#create(set: StatefulSet, ordinal: number): ControllerSync {
     for (const claim of claimsOf(this.#env, set, ordinal)) {
-      if (this.#claims.get(claim.meta.path) !== undefined) continue;
+      const known = this.#claims.get(claim.meta.path);
+      if (known !== undefined && isBeingDeleted(known)) return 'ClaimIsBeingDeleted';
+      if (known !== undefined) continue;
       const error = yield* perform(this.#client, createCall(claim));
       if (error === 'NamespaceTerminating') return '';
       if (error === 'AlreadyExists') continue;

@@ -4,6 +4,7 @@ import { LABEL_COPY, NONE, type Pod, type PodSpec } from '../../../spec/objects/
 export interface ObjectName {
   readonly resource: 'configmaps' | 'secrets';
   readonly name: string;
+  readonly isOptional?: true;
 }
 
 const ROOT_CA: ObjectName = { resource: 'configmaps', name: 'kube-root-ca.crt' };
@@ -76,7 +77,8 @@ export function objectsOf({ spec, meta }: Pod): ObjectName[] {
     if (volume.kind !== 'configMap' && volume.kind !== 'secret') continue;
     const copy = volume.perCopy ? meta.labels[LABEL_COPY] : undefined;
     const name = copy === undefined ? volume.name : volume.name + copy.slice(copy.lastIndexOf('-'));
-    found.push({ resource: volume.kind === 'secret' ? 'secrets' : 'configmaps', name });
+    const resource = volume.kind === 'secret' ? 'secrets' : 'configmaps';
+    found.push(volume.isOptional ? { resource, name, isOptional: true } : { resource, name });
   }
   return found;
 }

@@ -5,6 +5,8 @@
  * it every time. It ends the watch of an immutable one. A claim is read and its volume must be
  * attached (attached-volumes.ts); both are read again while the pod runs (claim-rereads.ts).
  *
+ * A pod does not start while an object that it needs is deleted, unless its source is optional.
+ *
  * The volume manager polls every 100 ms and the pod worker every 300 ms, so a few milliseconds of
  * work take 300 ms.
  *
@@ -16,7 +18,6 @@
  */
 import { mixUniform, type Stream } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -29,9 +30,10 @@ import {
   type Pod,
   pathOf,
   type ResourceName,
+  type WatchEvent,
 } from '../../../spec/objects/index.ts';
 import type { KubeletScenario } from '../../../spec/scenario/index.ts';
-import { isSuccess, NO_SINK, type Reflector, type ReflectorSink } from '../../client-go/index.ts';
+import { isSuccess, type Reflector, type ReflectorSink } from '../../client-go/index.ts';
 import { AttachedVolumes, volumeRetryNs } from '../attached-volumes.ts';
 import type { Op, OpTable } from '../op-table.ts';
 import { ClaimRereads, REREAD } from './claim-rereads.ts';
@@ -88,13 +90,14 @@ export class PodVolumes {
   readonly #rereads: ClaimRereads;
   readonly #o: VolumesOptions;
   readonly #sim: ModelContext['sim'];
-  readonly #metrics: ModelContext['metrics'];
   readonly #stream: number;
   /** By member, then `resource/path`. */
   readonly #watched = new Map<number, Map<string, Watched>>();
   readonly #initial = new InitialMounts();
   /** Watches shared by several nodes, keyed by the node whose client runs them. */
   readonly #shared = new Map<number, Reflector[]>();
+  /** The objects of time 0 that a watch of any node has found to be deleted, by `watchKey`. */
+  readonly #deleted = new Set<string>();
   /** Failed reads that await a retry, by id. */
   readonly #unread = new Map<number, Op>();
   readonly #rereadType: number;
@@ -111,7 +114,6 @@ export class PodVolumes {
     const { sim, constants } = ctx;
     this.#o = options;
     this.#sim = sim;
-    this.#metrics = ctx.metrics;
     this.#stream = stream.u32();
     this.#rereads = new ClaimRereads(ctx, stream.u32(), options);
     this.#mountNs = constants.get('kubelet.mountNs');
@@ -216,7 +218,8 @@ export class PodVolumes {
     for (const cohort of this.#initial.takeCohorts()) {
       const { firstMember: member, resource, namespace, name, members } = cohort;
       if (isImmutable(this.#o.initial?.(resource, namespace, name))) continue;
-      const reflector = this.#o.watch(member, resource, namespace, name, members, NO_SINK);
+      const sink = new Presence((exists) => this.#see(namespace, cohort, exists));
+      const reflector = this.#o.watch(member, resource, namespace, name, members, sink);
       reflector.start(true);
       if (this.#shared.get(member)?.push(reflector) === undefined) {
         this.#shared.set(member, [reflector]);
@@ -251,14 +254,40 @@ export class PodVolumes {
     } else if (op.kind === 'claim' && !ok && result.code !== 404) {
       // Retry in the next loop (desired_state_of_world_populator.go `processPodVolumes`).
       this.#rereadAfter(this.#reconcileNs, { ...op });
-    } else if (op.kind === 'config' && !ok && result.code !== 404) {
+    } else if (op.kind === 'config' && !ok && (result.code !== 404 || this.#misses(worker, op))) {
       this.#notGot(worker, op);
-    } else {
-      const { pod } = worker;
-      if (op.kind === 'config' && !ok)
-        this.#notFound(pod.meta.namespace, objectsOf(pod)[op.detail % getsOf(pod).length]);
-      this.#here(worker);
-    }
+    } else this.#here(worker);
+  }
+
+  /** For a GET that found nothing. A scenario need not declare what its pods mount. */
+  #misses({ pod }: PodWorker, { detail }: Op): boolean {
+    const object = objectsOf(pod).at(detail % getsOf(pod).length);
+    if (object === undefined || object.isOptional) return false;
+    return this.#o.initial?.(object.resource, pod.meta.namespace, object.name) !== undefined;
+  }
+
+  #see(namespace: string, { resource, name }: ObjectName, exists: boolean): void {
+    if (exists && this.#deleted.size === 0) return;
+    const key = watchKey(resource, namespace, name);
+    if (exists) this.#deleted.delete(key);
+    else if (this.#o.initial?.(resource, namespace, name)) this.#deleted.add(key);
+  }
+
+  /** Returns true if the pod needs a deleted object. It then tries again after the back-off. */
+  #awaitsDeleted(worker: PodWorker): boolean {
+    if (this.#deleted.size === 0) return false;
+    const { pod, beganNs, slot, serial } = worker;
+    const { namespace } = pod.meta;
+    const missing = objectsOf(pod).find(
+      ({ resource, name, isOptional }) =>
+        !isOptional && this.#deleted.has(watchKey(resource, namespace, name)),
+    );
+    if (missing === undefined) return false;
+    this.#o.mountFailed(worker, pathOf(namespace, missing.name));
+    // A back-off that doubles is as long as the time waited so far, plus its first step.
+    const delayNs = this.#sim.nowNs - beganNs + volumeRetryNs(0);
+    this.#sim.schedule(Math.min(delayNs, volumeRetryNs(Infinity)), this.#foundType, slot, serial);
+    return true;
   }
 
   #worker(slot: number, serial: number): PodWorker | null {
@@ -271,6 +300,7 @@ export class PodVolumes {
     worker.volumesMissing--;
     if (worker.volumesMissing > 0) return;
     worker.volumesMissing = 1;
+    if (this.#awaitsDeleted(worker)) return;
     const { spec } = worker.pod;
     const none = spec.volumes.length === 0 && !usesToken(spec);
     let delayNs = 0;
@@ -305,22 +335,14 @@ export class PodVolumes {
     if (object === undefined) {
       object = { users: 0, ready: false, waiting: [], reflector: null };
       watched.set(key, object);
-      const sink = new FirstList(object, (first, exists) => {
-        if (!exists) this.#notFound(namespace, { resource, name });
-        this.#listed(first, path);
-      });
+      const see = (exists: boolean): void => this.#see(namespace, { resource, name }, exists);
+      const sink = new FirstList(object, see, (first) => this.#listed(first, path));
       object.reflector = this.#o.watch(member, resource, namespace, name, 1, sink);
       object.reflector.start(false);
     }
     object.users++;
     if (!object.ready) object.waiting.push(slot, serial);
     return object.ready;
-  }
-
-  /** A scenario need not declare what its pods mount, so only a deleted object is missing. */
-  #notFound(namespace: string, object: ObjectName | undefined): void {
-    if (object && this.#o.initial?.(object.resource, namespace, object.name))
-      raiseOmission(this.#metrics, 'deleted-mount');
   }
 
   #listed(object: Watched, path: string): void {
@@ -433,26 +455,43 @@ function isImmutable(object: KubeObject | undefined): boolean {
   return (object as OpaqueObject | undefined)?.isImmutable === true;
 }
 
-class FirstList implements ReflectorSink {
-  readonly #object: Watched;
-  readonly #listed: (object: Watched, exists: boolean) => void;
+/** Reports whether the one object of a watch exists. */
+class Presence implements ReflectorSink {
+  readonly #see: (exists: boolean) => void;
 
-  constructor(object: Watched, listed: (object: Watched, exists: boolean) => void) {
+  constructor(see: (exists: boolean) => void) {
+    this.#see = see;
+  }
+
+  replace(items: readonly KubeObject[]): void {
+    this.#see(items.length > 0);
+  }
+
+  events(events: readonly WatchEvent[]): void {
+    for (const { type } of events) this.#see(type !== 'DELETED');
+  }
+}
+
+class FirstList extends Presence {
+  readonly #object: Watched;
+  readonly #listed: (object: Watched) => void;
+
+  constructor(object: Watched, see: (exists: boolean) => void, listed: (object: Watched) => void) {
+    super(see);
     this.#object = object;
     this.#listed = listed;
   }
 
-  replace([found]: readonly KubeObject[]): void {
-    if (isImmutable(found)) {
+  override replace(items: readonly KubeObject[]): void {
+    super.replace(items);
+    if (isImmutable(items[0])) {
       this.#object.reflector?.end();
       this.#object.reflector = null;
     }
     if (this.#object.ready) return;
     this.#object.ready = true;
-    this.#listed(this.#object, found !== undefined);
+    this.#listed(this.#object);
   }
-
-  events(): void {}
 }
 
 /** POST serviceaccounts/token: two or three reads of etcd, no write. */

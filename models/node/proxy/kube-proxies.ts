@@ -17,7 +17,7 @@
 import { exp, mixUniform, normalQuantile, type Stream } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { NFTABLES_SINCE, raiseOmission } from '../../../spec/limits/index.ts';
+import { NFTABLES_SINCE } from '../../../spec/limits/index.ts';
 import {
   type EndpointSlice,
   type Service,
@@ -424,8 +424,6 @@ export class KubeProxies {
     stratum.until = this.table.next;
     const scope = this.#scopeOf(stratum);
     if (typeof scope === 'string') stratum.lastFullNs = nowNs;
-    else if (this.#o.scenario.mode === 'nftables' && this.#o.library.minor < NFTABLES_SINCE.beta)
-      raiseOmission(this.#ctx.metrics, 'nftables-full-syncs');
     const usualNs = this.#costs.syncNs(this.table.size, scope);
     const noise = this.#spread * normalQuantile(this.#draw(index, stratum.syncs));
     const durationNs = Math.round(usualNs * exp(stratum.slowness + noise));
@@ -435,6 +433,9 @@ export class KubeProxies {
 
   #scopeOf({ lastFullNs, cursor, until }: Stratum): SyncScope {
     if (lastFullNs === Number.NEGATIVE_INFINITY) return 'first';
+    // The alpha version of this mode has no partial sync.
+    const { scenario, library } = this.#o;
+    if (scenario.mode === 'nftables' && library.minor < NFTABLES_SINCE.beta) return 'full';
     const isDue = this.#ctx.sim.nowNs - lastFullNs >= FULL_SYNC_NS;
     if (isDue && this.#costs.rewritesHourly(this.table.size)) return 'full';
     return this.table.between(cursor, until).changed;

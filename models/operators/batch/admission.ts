@@ -156,7 +156,6 @@ export class KueueAdmission {
 
   #admit(queue: ClusterQueue, workload: QueuedWorkload): void {
     const { events } = this.#manager;
-    if (!queue.quota.covers(workload)) this.#manager.raise('kueue-unlisted-resource');
     queue.remove(workload);
     queue.quota.hold(workload);
     this.#manager.call(statusPatch(workload, { admission: 'Admitted' }), (result) => {

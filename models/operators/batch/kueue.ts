@@ -25,8 +25,6 @@ import { progressOf, type QueuedJob, queuedKeyOf, workloadOf } from './queued-jo
 
 const WORKLOADS = KUEUE_KINDS.workload.resource;
 const PATCH_BYTES = 300;
-/** config/components/manager/manager.yaml. */
-const SHIPPED_LIMIT_BYTES = 512 * 1024 * 1024;
 
 function patchOf({ resource, meta }: KubeObject, mutate: ApiCall['mutate']): ApiCall {
   const { path, uid } = meta;
@@ -46,10 +44,6 @@ export class Kueue {
     // It caches all pods, for the plain pods that it can manage.
     manager.informer('pods');
     new KueueAdmission(manager, program);
-    if (scenario.process.memoryLimitBytes < Infinity) return;
-    manager.library.ctx.metrics.health.onRow(() => {
-      if (manager.process.residentBytes > SHIPPED_LIMIT_BYTES) manager.raise('kueue-memory');
-    });
   }
 
   #control(resource: ResourceName, name: string, workers: number): void {

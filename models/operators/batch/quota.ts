@@ -24,19 +24,21 @@ export class Quota {
 
   /** Equal for Workloads that need the same. */
   shapeOf(workload: QueuedWorkload): string {
-    return `${workload.priority} ${this.#needs(workload)}`;
+    return `${workload.priority} ${this.#needs(workload)} ${this.#covers(workload)}`;
   }
 
   fits(workload: QueuedWorkload): boolean {
+    if (!this.#covers(workload)) return false;
     return this.#needs(workload).every((need, i) => this.#used[i] + need <= this.#limits[i]);
   }
 
   canEverFit(workload: QueuedWorkload): boolean {
+    if (!this.#covers(workload)) return false;
     return this.#needs(workload).every((need, i) => need <= this.#limits[i]);
   }
 
-  /** Whether it has a limit for every extended resource that the Workload requests. */
-  covers({ requests: { extended } }: QueuedWorkload): boolean {
+  /** No flavor can be assigned to an extended resource that the queue does not list. */
+  #covers({ requests: { extended } }: QueuedWorkload): boolean {
     return Object.keys(extended).every((name) => !extended[name] || this.#extended.includes(name));
   }
 

@@ -67,15 +67,16 @@ export function rejectionsOf(
   const refused = new Set<Difference | undefined>();
   const omissions = head.rejections.flatMap(({ kind, what, reason, object, isRefused }) => {
     const own = all.find((one) => one.object === what || isAbout(object, one, head));
-    if (own === undefined && earlier.has(keyOf([what, reason]))) return [];
+    const isOld = earlier.has(keyOf([what, reason]));
+    if (own === undefined && isOld) return [];
     const why = own
       ? withoutValues(kind === '' && own.after?.name ? `it is invalid: ${reason}` : reason, own)
       : reason;
     const hint = why.includes('${') ? '. Nothing here sets this variable' : '';
     const change = own ?? (all.length === 1 ? all[0] : undefined);
     refused.add(change);
-    // A deployment script can replace a placeholder with a valid value.
-    const fails = isRefused && !textsIn(change?.after?.value).some(looksLikePlaceholder);
+    // A deployment script can replace a placeholder, and must repair what the baseline has too.
+    const fails = isRefused && !isOld && !textsIn(change?.after?.value).some(looksLikePlaceholder);
     const isBlocking = fails || !OFTEN_UNSUPPORTED.includes(kind);
     const text = fails
       ? `a real cluster refuses ${what}: ${why}`

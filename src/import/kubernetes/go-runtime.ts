@@ -11,7 +11,7 @@ import type { NoteTaker } from './tally.ts';
 /** The largest `gogc`. It stands for GOGC=off, where only the memory limit starts a collection. */
 const GOGC_MAX = 10_000;
 
-const bytesOf = (amount?: QuantityValue): number => unitsOf(nanoOf(amount));
+export const bytesOf = (amount?: QuantityValue): number => unitsOf(nanoOf(amount));
 
 /** Resolves a variable that the downward API sets to the container's memory limit or request. */
 function givenValue(entry: VariableManifest, resources: ResourcesManifest | undefined): string {

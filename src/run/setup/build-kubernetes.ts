@@ -247,6 +247,7 @@ function createComponents(
       const manager = new ControllerManager(ctx, controllerManager, component, {
         ...base.optionsOf(component),
         crds: base.kubernetes.apiServer.crds?.count,
+        clusterCrds: base.kubernetes.apiServer.clusterCrds,
       });
       base.awaitingCrds.push(manager);
       return manager;
@@ -431,7 +432,7 @@ class Base {
     this.outages = this.#trackOutages();
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
     for (const { resource } of kubernetes.customKinds ?? []) this.#store.resource(resource);
-    this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog, ctx.metrics);
+    this.#webhookServices = new WebhookServices(apiServer.webhooks, this.lifecycleLog);
     this.servers = new ApiServers(ctx, apiServer, {
       webhookServices: this.#webhookServices,
       initialServices: () => this.#store.resource('services').initial.items,

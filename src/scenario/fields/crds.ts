@@ -1,7 +1,6 @@
 /** Fields of installed CustomResourceDefinitions. */
 import type { ValueOf } from '../field.ts';
 import * as field from '../field.ts';
-import * as need from '../need.ts';
 
 const crdFields = {
   name: field.string({
@@ -16,9 +15,9 @@ const crdFields = {
     example: 'TrainJob',
   }),
   scope: field.choice(['Namespaced', 'Cluster'], {
-    description: 'Whether the objects of the kind have a namespace.',
+    description:
+      'Whether the objects have a namespace. Deleting a namespace takes two requests for each such CRD.',
     default: 'Namespaced',
-    needs: need.given('kind'),
   }),
   count: field.integer({ description: 'Number of CRDs.', default: '1', min: '0', max: '100000' }),
   versions: field.integer({

@@ -173,7 +173,8 @@ export const operatorFields = {
   }),
   memoryLimit: field.bytes({
     description: 'A replica is OOM-killed at this memory: 40 MB and its caches.',
-    default: 'unlimited',
+    defaultNote: 'unlimited; 512MiB for Kueue, as it ships',
+    example: '2GiB',
     infinite: 'unlimited',
     min: '48MiB',
   }),

@@ -6,7 +6,7 @@ import type { CrdsValue } from '../fields/crds.ts';
 
 export function installedCrdsOf(
   sets: readonly CrdsValue[],
-): Pick<ApiServerScenario, 'crds' | 'crdKinds'> {
+): Pick<ApiServerScenario, 'crds' | 'crdKinds' | 'clusterCrds'> {
   const crds = { count: 0, versions: 0, schemaBytes: 0, schemaFields: 0 };
   for (const { count, versions, schemaSize, schemaFields } of sets) {
     crds.count += count;
@@ -16,5 +16,8 @@ export function installedCrdsOf(
   }
   if (crds.count === 0) return {};
   const crdKinds = sets.filter(({ kind }) => kind !== undefined).length;
-  return crdKinds === 0 ? { crds } : { crds, crdKinds };
+  const clusterCrds = sets
+    .filter(({ kind, scope }) => kind === undefined && scope === 'Cluster')
+    .reduce((sum, { count }) => sum + count, 0);
+  return { crds, ...(crdKinds > 0 && { crdKinds }), ...(clusterCrds > 0 && { clusterCrds }) };
 }

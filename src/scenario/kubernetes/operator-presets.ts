@@ -10,6 +10,8 @@ import type { OperatorScenario, WebhookScenario } from '../../../spec/scenario/i
 export type OperatorPreset = 'jobset' | 'kueue';
 
 interface Preset extends Pick<OperatorScenario, 'workers' | 'qps' | 'burst' | 'sharesRateLimit'> {
+  /** The limit in its release manifests. */
+  readonly memoryLimitBytes?: number;
   readonly kinds: readonly CustomKind[];
   readonly webhooks: readonly WebhookScenario[];
 }
@@ -81,6 +83,7 @@ export const OPERATOR_PRESETS: Readonly<Record<OperatorPreset, Preset>> = {
     qps: 300,
     burst: 500,
     sharesRateLimit: true,
+    memoryLimitBytes: 512 * 1024 * 1024,
     kinds: Object.values(KUEUE_KINDS),
     webhooks: [
       ...webhooksOn('jobs', OUTSIDE_SYSTEM),

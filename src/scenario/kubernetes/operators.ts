@@ -171,7 +171,7 @@ export function operatorsOf(
       replicas: value.replicas,
       process: {
         idleBytes: IDLE_BYTES,
-        memoryLimitBytes: value.memoryLimit,
+        memoryLimitBytes: value.memoryLimit ?? preset?.memoryLimitBytes ?? Infinity,
         election: electionOf(candidates, `${path}.leaderElection`, checker),
         restartAtNs: Infinity,
       },

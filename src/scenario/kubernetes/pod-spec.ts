@@ -251,13 +251,18 @@ function probeOf(probe: Cursor): Probe | null {
 }
 
 /** Lists the pod's volumes, plus the Secrets and ConfigMaps that the kubelet needs to start it. */
+/** Adds an object that a source names. It is optional only if every source says so. */
+type Refer = (kind: 'secret' | 'configMap', source: Cursor, isOptional?: boolean) => void;
+
 function volumesOf(spec: Cursor): PodVolume[] {
   const volumes: PodVolume[] = [];
-  const referred = new Set<string>();
-  const refer = (kind: 'secret' | 'configMap', name: string) => {
-    if (name === '' || referred.has(`${kind} ${name}`)) return;
-    referred.add(`${kind} ${name}`);
-    volumes.push({ kind, name });
+  const referred = new Map<string, number>();
+  const refer: Refer = (kind, source, isOptional = source.field('optional').boolean(false)) => {
+    const name = source.field('secretName').text(source.field('name').text());
+    const index = referred.get(`${kind} ${name}`);
+    if (name === '' || (index !== undefined && isOptional)) return;
+    referred.set(`${kind} ${name}`, index ?? volumes.length);
+    volumes[index ?? volumes.length] = { kind, name, ...(isOptional && { isOptional }) };
   };
   // ServiceAccount admission adds a projected volume with the token and the root CA.
   if (spec.field('automountServiceAccountToken').boolean(true)) volumes.push({ kind: 'projected' });
@@ -266,18 +271,18 @@ function volumesOf(spec: Cursor): PodVolume[] {
     if (!name.startsWith('kube-api-access-')) addVolume(volume, volumes, refer);
   }
   for (const secret of spec.field('imagePullSecrets').items()) {
-    refer('secret', secret.field('name').text());
+    refer('secret', secret, true);
   }
   const all = [...spec.field('initContainers').items(), ...spec.field('containers').items()];
   for (const container of all) {
     for (const source of container.field('envFrom').items()) {
-      refer('secret', source.field('secretRef').field('name').text());
-      refer('configMap', source.field('configMapRef').field('name').text());
+      refer('secret', source.field('secretRef'));
+      refer('configMap', source.field('configMapRef'));
     }
     for (const variable of container.field('env').items()) {
       const from = variable.field('valueFrom');
-      refer('secret', from.field('secretKeyRef').field('name').text());
-      refer('configMap', from.field('configMapKeyRef').field('name').text());
+      refer('secret', from.field('secretKeyRef'));
+      refer('configMap', from.field('configMapKeyRef'));
     }
   }
   return volumes;
@@ -288,11 +293,7 @@ const OTHER_SOURCES = words(`awsElasticBlockStore azureDisk azureFile cephfs cin
   ephemeral fc flexVolume flocker gcePersistentDisk gitRepo glusterfs hostPath image iscsi nfs
   photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume`);
 
-function addVolume(
-  volume: Cursor,
-  volumes: PodVolume[],
-  refer: (kind: 'secret' | 'configMap', name: string) => void,
-): void {
+function addVolume(volume: Cursor, volumes: PodVolume[], refer: Refer): void {
   volume.only([
     'name',
     'persistentVolumeClaim',
@@ -311,8 +312,8 @@ function addVolume(
     });
     return;
   }
-  refer('configMap', volume.field('configMap').field('name').text());
-  refer('secret', volume.field('secret').field('secretName').text());
+  refer('configMap', volume.field('configMap'));
+  refer('secret', volume.field('secret'));
   if (volume.field('emptyDir').given) volumes.push({ kind: 'emptyDir' });
   else if (OTHER_SOURCES.some((name) => volume.field(name).given)) {
     volumes.push({ kind: 'hostPath' });
@@ -321,7 +322,7 @@ function addVolume(
   if (!volume.field('projected').given) return;
   volumes.push({ kind: 'projected' });
   for (const source of volume.field('projected').field('sources').items()) {
-    refer('secret', source.field('secret').field('name').text());
-    refer('configMap', source.field('configMap').field('name').text());
+    refer('secret', source.field('secret'));
+    refer('configMap', source.field('configMap'));
   }
 }

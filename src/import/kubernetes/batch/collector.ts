@@ -2,10 +2,11 @@
 
 import { groupBy } from '../../../../engine/core/index.ts';
 import { LABEL_QUEUE } from '../../../../spec/objects/index.ts';
-import { readPodSpec } from '../../../scenario/index.ts';
+import { formatUnit, readPodSpec } from '../../../scenario/index.ts';
 import { listed } from '../../listed.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import type { ObjectSource } from '../../reader/source.ts';
+import { bytesOf } from '../go-runtime.ts';
 import { compact, type JsonMap, keyOf, numberOf } from '../json.ts';
 import type { KnownCluster } from '../known-cluster.ts';
 import { ImportedGangs } from '../manifests/pod-group.ts';
@@ -44,6 +45,14 @@ function podCounts(
       own.reduce((sum, one) => sum + podsOf(one), 0),
     ]),
   );
+}
+
+/** The memory limit of Kueue's own Deployment, if the input has that. */
+function kueueLimitOf(roots: readonly ImportedWorkload[]): JsonMap {
+  const own = roots.find(({ name }) => name.endsWith('kueue-controller-manager'));
+  if (own === undefined) return {};
+  const bytes = bytesOf(own.spec.containers?.[0]?.resources?.limits?.memory);
+  return { memoryLimit: bytes ? formatUnit('bytes', bytes) : 'unlimited' };
 }
 
 export class BatchCollector {
@@ -98,7 +107,7 @@ export class BatchCollector {
     const queues = this.#queues.fields;
     return [
       ...(roots.some(({ kind }) => kind === 'JobSet') ? [{ preset: 'jobset' }] : []),
-      ...(queues.length > 0 ? [{ preset: 'kueue', queues }] : []),
+      ...(queues.length > 0 ? [{ preset: 'kueue', queues, ...kueueLimitOf(roots) }] : []),
     ];
   }
 

@@ -8,7 +8,15 @@ import type {
   ResourceRequirements,
 } from 'kubernetes-types/core/v1.js';
 import { inert, type Read, seen, type TableFor, unread } from '../../reader/rules.ts';
-import { choice, count, countOrDefault, quantities, quantity, text } from '../../reader/values.ts';
+import {
+  choice,
+  count,
+  countOrDefault,
+  flag,
+  quantities,
+  quantity,
+  text,
+} from '../../reader/values.ts';
 
 export const RESOURCES = {
   requests: quantities,
@@ -20,15 +28,15 @@ export const VARIABLE = {
   name: text,
   value: text,
   valueFrom: {
-    secretKeyRef: { name: text },
-    configMapKeyRef: { name: text },
+    secretKeyRef: { name: text, optional: flag },
+    configMapKeyRef: { name: text, optional: flag },
     resourceFieldRef: { resource: text, divisor: quantity },
   },
 } satisfies TableFor<EnvVar>;
 
 const VARIABLE_SOURCE = {
-  secretRef: { name: text },
-  configMapRef: { name: text },
+  secretRef: { name: text, optional: flag },
+  configMapRef: { name: text, optional: flag },
 } satisfies TableFor<EnvFromSource>;
 
 const PROBE = {

@@ -153,9 +153,21 @@ export class CrdCollector {
           ...sizeFields([crd]),
         }),
       ),
-      ...[...groupBy(counted, ({ group, versions }) => `${group} ${versions}`)]
+      ...[
+        ...groupBy(
+          counted,
+          ({ group, versions, isOfCluster }) => `${group} ${versions} ${isOfCluster}`,
+        ),
+      ]
         .sort(([a], [b]) => compareText(a, b))
-        .map(([, own]) => compact({ name: own[0].group, count: own.length, ...sizeFields(own) })),
+        .map(([, own]) =>
+          compact({
+            name: own[0].group,
+            scope: own[0].isOfCluster ? 'Cluster' : undefined,
+            count: own.length,
+            ...sizeFields(own),
+          }),
+        ),
     ];
   }
 }

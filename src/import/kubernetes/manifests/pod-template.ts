@@ -52,10 +52,16 @@ const otherSource = new ValueRule('a volume source', (value) => (isMap(value) ? 
 const VOLUME = {
   name: text,
   persistentVolumeClaim: { claimName: text, readOnly: flag },
-  configMap: { name: text, defaultMode: inert },
-  secret: { secretName: text, defaultMode: inert },
+  configMap: { name: text, optional: flag, defaultMode: inert },
+  secret: { secretName: text, optional: flag, defaultMode: inert },
   projected: {
-    sources: [{ secret: { name: text }, configMap: { name: text }, serviceAccountToken: {} }],
+    sources: [
+      {
+        secret: { name: text, optional: flag },
+        configMap: { name: text, optional: flag },
+        serviceAccountToken: {},
+      },
+    ],
     defaultMode: inert,
   },
   downwardAPI: { defaultMode: inert },
