@@ -110,8 +110,10 @@ export function checkRealEtcdFlags(
   version: string,
   problem: FlagProblem,
 ): void {
-  const refuse = (flag: string, expected: string): void =>
-    problem(flag, 'WT1205', `etcd does not start with this value of --${flag}`, { expected });
+  const refuse = (flag: string, expected: string): void => {
+    const message = `etcd does not start with this value of --${flag}`;
+    if (args[flag] !== HIDDEN_VALUE) problem(flag, 'WT1205', message, { expected });
+  };
   for (const [flag, among] of Object.entries(CHOICES)) {
     if (args[flag] && !among.includes(args[flag].toLowerCase()))
       refuse(flag, `one of ${among.join(', ')}`);

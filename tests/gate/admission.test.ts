@@ -101,8 +101,8 @@ test('a namespace that is removed under its objects blocks the change, unless it
 
 test('a new namespace is doubted only if the baseline defines all of its own', () => {
   const doubts = (base: string, applying?: Applying) =>
-    propose(base, `${base}---\n${job('1', { namespace: 'other' })}`, applying).unjudged.filter(
-      ({ code }) => code === 'missing-namespace',
+    propose(base, `${base}---\n${job('1', { namespace: 'other' })}`, applying).unread.filter(
+      ({ code, verdict }) => code === 'missing-namespace' && verdict === 'inconclusive',
     ).length;
   assert.equal(doubts(namespace('store') + web()), 1);
   assert.equal(doubts(web()), 0);

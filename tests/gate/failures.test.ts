@@ -205,8 +205,8 @@ const CASES: GateCase[] = [
     name: 'an eviction rate, which no exercise tries',
     after: manager({ 'node-eviction-rate': '1' }),
     flags: ONCE,
-    code: 0,
-    has: { unjudged: [{ code: 'not-tried' }], ways: ['standard'] },
+    code: 98,
+    has: { unjudged: [{ code: 'not-tried', verdict: 'inconclusive' }], ways: ['standard'] },
   },
   {
     name: 'a Lease of 5 min on one host',

@@ -12,11 +12,12 @@ const side = (texts: string[]) =>
     texts.map((text, i) => ({ name: `${i}.yaml`, path: `${i}.yaml`, text, isInDirectory: true })),
   );
 
-/** The kinds of the changed objects that cannot pass, and of those that are not judged. */
+/** The kinds of the changed objects that fail, and of those that are inconclusive. */
 function found(before: string[], after: string[]) {
   const all = podNeedOmissions(side(before), side(after));
-  return [true, false].map((blocks) =>
-    all.filter(({ isBlocking }) => isBlocking === blocks).map(({ object }) => object?.kind),
+  assert.ok(all.every(({ isBlocking }) => isBlocking));
+  return [true, false].map((isProof) =>
+    all.filter(({ fails }) => fails === isProof).map(({ object }) => object?.kind),
   );
 }
 
@@ -66,7 +67,7 @@ test('an object that pods still need cannot be removed', () => {
   );
 });
 
-test('a new reference to a ConfigMap that no file has is not judged', () => {
+test('a new reference to a ConfigMap that no file has is inconclusive', () => {
   assert.deepEqual(found([web()], [mounting({ configMap: { name: 'wep' } })]), [
     [],
     ['Deployment'],

@@ -82,7 +82,7 @@ const NEVER_PASSING: [
   [
     'replicas that are no number',
     { 'web.yaml': web({ replicas: 'many' }) },
-    98,
+    99,
     {
       unread: [
         {

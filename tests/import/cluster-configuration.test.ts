@@ -125,7 +125,7 @@ test('the pod limit in the Node status overrides maxPods in the KubeletConfigura
 });
 
 test('repeated list-valued flags are merged', () => {
-  const pairs = ['feature-gates A=true', 'feature-gates B=false', 'v 2', 'v 4'];
+  const pairs = ['feature-gates AllAlpha=true', 'feature-gates WatchList=false', 'v 2', 'v 4'];
   const flags = pairs.map((pair) => pair.split(' '));
   const extraArgs = flags.map(([name, value]) => ({ name, value }));
   const command = ['kube-apiserver', ...flags.map(([name, value]) => `--${name}=${value}`)];
@@ -134,8 +134,23 @@ test('repeated list-valued flags are merged', () => {
     { kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [{ ...container, command }] } },
   ]) {
     const { kubeAPIServer } = parse(importText(list([item])).yaml ?? '').kubernetes;
-    assert.equal(kubeAPIServer.extraArgs, { 'feature-gates': 'A=true,B=false', v: '4' });
+    assert.equal(kubeAPIServer.extraArgs, {
+      'feature-gates': 'AllAlpha=true,WatchList=false',
+      v: '4',
+    });
   }
+});
+
+test('a configuration with which a component does not start is an error', () => {
+  const imported = (flags: object, more: object = {}) =>
+    importText(
+      list([{ kind: 'ClusterConfiguration', controllerManager: { extraArgs: flags }, ...more }]),
+    );
+  assert.is(imported({ 'concurrent-service-endpoint-syncs': '51' }).yaml, null);
+  const removed = { 'horizontal-pod-autoscaler-upscale-delay': '1m' };
+  assert.is(imported(removed, { kubernetesVersion: 'v1.31.0' }).yaml, null);
+  // Without a version, the flag can be right.
+  assert.is.not(imported(removed).yaml, null);
 });
 
 test('uses eBPF mode without kube-proxy, and warns about per-node kubelet flags', () => {

@@ -298,6 +298,7 @@ test('every flag that a model reads is allowed', () => {
     'periodic',
     'batch',
     'map',
+    '30000-32767',
   ];
   const isAllowed = (name: string) => VALUES.some((value) => harmlessFlag(name, value) === value);
   assert.deepEqual(
@@ -316,11 +317,12 @@ test('every flag that a model reads is allowed', () => {
     const extraArgs = Object.fromEntries(dropped.map((name) => [name, 'a']));
     const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'a' } };
     const text = stringify({ ...head, kubernetes: { [field]: { extraArgs } } });
-    const { scenario, problems } = parseScenario(text, { file: 'a' });
+    // A real component would refuse these values, and some of these flags.
+    const { scenario, problems } = parseScenario(text, { file: 'a', hasRun: true });
     assert.deepEqual(problems, []);
     const idle = scenario?.kubernetes?.flagsWithoutEffect ?? [];
     assert.deepEqual(
-      dropped.filter((name) => !idle.includes(`${program} ${name}=a`)),
+      dropped.filter((name) => !idle.includes(`${program} ${name}`)),
       [],
     );
   }

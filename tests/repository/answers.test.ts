@@ -9,6 +9,7 @@ import { call } from '../cli/support.ts';
 import { errorsOf } from '../cli/typed-answers.ts';
 import { fileNamed, findingsOf, type GateFindings } from '../gate/findings.ts';
 import { inStore, kubeadm, nodes, web, yaml } from '../gate/repository.ts';
+import { assertNames } from '../support/names.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
 import { shareRuns } from '../support/shared-runs.ts';
 import { wordingOf } from '../support/wording.ts';
@@ -89,12 +90,7 @@ for (const [name, before, after, reason, ...keys] of [
   ['t.yaml', null, deployment('X').replace('X', '{{ count }}'), 'template'],
   ['db.yaml', null, object('db.test/v1', 'Database', 'a', {}), 'operator'],
   ['s.yaml', null, object('v1', 'Secret', 'a', { sops: { mac: 'x' } }), 'encrypted'],
-  [
-    'p.yaml',
-    null,
-    object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'a', {}),
-    'not-modelled',
-  ],
+  ['p.yaml', null, object('networking.k8s.io/v1', 'NetworkPolicy', 'a', {}), 'not-modelled'],
   ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'unread-field', 'data'],
   [
     '.deploy/kustomization.yaml',
@@ -121,6 +117,40 @@ for (const [name, before, after, reason, ...keys] of [
       join(folder, 'a.xml'),
     );
     assert.ok(readFileSync(join(folder, 'a.xml'), 'utf8').includes(` name="${top}/${name}`));
+  });
+}
+
+for (const [apiVersion, kind] of [
+  ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy'],
+  ['apiregistration.k8s.io/v1', 'APIService'],
+  ['kyverno.io/v1', 'ClusterPolicy'],
+  ['constraints.gatekeeper.sh/v1beta1', 'K8sRequiredLabels'],
+]) {
+  test(`a new ${kind} is inconclusive, unless it is excluded or removed`, async () => {
+    const policy = { 'p.yaml': object(apiVersion, kind, 'a', {}) };
+    const top = repository(SMALL, policy);
+    await expect(top, 98, { unjudged: [{ file: fileNamed('p.yaml'), verdict: 'inconclusive' }] });
+    await expect(top, 0, { unjudged: [] }, '--exclude', 'p.yaml');
+    await expect(repository({ ...SMALL, ...policy }, { 'p.yaml': null }), 0, { unread: [] });
+  });
+}
+
+const nodePort = (port: number): string =>
+  object('v1', 'Service', 'a', {
+    spec: { type: 'NodePort', ports: [{ port: 80, nodePort: port }] },
+  });
+
+for (const [what, change] of [
+  ['a node port outside the range', { 's.yaml': nodePort(8080) }],
+  [
+    'a flag out of range',
+    { 'k.yaml': kubeadm({ manager: { 'max-endpoints-per-slice': '2000' } }) },
+  ],
+] as const) {
+  test(`fails ${what}`, async () => {
+    await expect(repository(SMALL, change), 99, {
+      unread: [{ code: 'rejected', verdict: 'fail' }],
+    });
   });
 }
 
@@ -336,13 +366,12 @@ for (const [layout, tool] of [
   ['a component', 'kustomize'],
   ["a HelmRelease's values", 'helm'],
 ] as const) {
-  test(`names the tool that is missing for ${layout}`, async () => {
+  test(`stops with an error that names the missing tool for ${layout}`, async () => {
     const top = repository(LAYOUTS[layout][1](2), LAYOUTS[layout][1](3));
-    await withPath(put(join(folder, 'only-git'), { git: { link: findProgram('git') ?? '' } }), () =>
-      expect(top, 98, {
-        unread: including({ code: 'render-tool', text: (text) => text.includes(tool) }),
-      }),
-    );
+    const onlyGit = put(join(folder, 'only-git'), { git: { link: findProgram('git') ?? '' } });
+    const { printed } = await withPath(onlyGit, () => gate(top));
+    assert.equal(printed.code, 2);
+    assertNames(printed.err, 'WT8091', tool);
   });
 }
 

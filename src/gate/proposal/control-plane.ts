@@ -34,10 +34,11 @@ const KINDS: Readonly<Record<string, RegExp>> = {
 
 const COMPONENTS = /^(etcd|kube-(apiserver|controller-manager|scheduler))$/;
 
-export function actsOnControlPlane({ kind, namespace, value, place }: Manifest): boolean {
+export function actsOnControlPlane({ kind, namespace, name, value, place }: Manifest): boolean {
   if (!isMap(value)) return false;
   const group = groupOf(value);
   if (GROUPS.has(group) || (Object.hasOwn(KINDS, group) && KINDS[group].test(kind))) return true;
+  if (kind === 'ConfigMap') return namespace === 'kube-system' && name === 'kubeadm-config';
   if (kind === 'Pod' && namespace === 'kube-system')
     return COMPONENTS.test(textOf(at(value, 'metadata', 'labels', 'component')));
   return (

@@ -7,6 +7,7 @@ import {
   hasFlag,
 } from '../../../spec/limits/index.ts';
 import { minorVersion } from '../../../spec/objects/index.ts';
+import { HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
 import type { FlagProblem } from '../extra-args.ts';
 import { nearestName } from '../nearest.ts';
 import { ADMISSION_PLUGINS, CONTROLLERS, lackOf } from './real-names.ts';
@@ -52,7 +53,7 @@ function checkGates(component: string, args: Flags, minor: number, refuse: FlagP
 
 function checkLists(component: string, args: Flags, minor: number, refuse: FlagProblem): void {
   for (const [flag, known] of Object.entries(LISTS)) {
-    for (const item of itemsOf(args[flag]).filter((one) => one !== '*')) {
+    for (const item of itemsOf(args[flag]).filter((one) => one !== '*' && one !== HIDDEN_VALUE)) {
       const { reason, hint } = lackOf(known, item.replace(/^-/, ''), minor) ?? {};
       if (reason) refuse(flag, 'WT1202', `${component} 1.${minor} ${reason}`, { hint });
     }
@@ -81,10 +82,10 @@ export function checkRealFlags(
   refuse: FlagProblem,
 ): void {
   const minor = minorVersion(version);
-  const refuseValue = (flag: string, expected: string): void =>
-    refuse(flag, 'WT1205', `${component} does not start with this value of --${flag}`, {
-      expected,
-    });
+  const refuseValue = (flag: string, expected: string): void => {
+    const message = `${component} does not start with this value of --${flag}`;
+    if (args[flag] !== HIDDEN_VALUE) refuse(flag, 'WT1205', message, { expected });
+  };
   for (const [flag, text] of Object.entries(args)) {
     const expected = expectedFlagValue(flag, text);
     if (!hasFlag(component, flag, minor)) checkVersion(component, flag, minor, refuse);
