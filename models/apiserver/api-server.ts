@@ -14,6 +14,7 @@ import type {
   ApiEndpoint,
   CustomResourceDefinition,
   PodTemplate,
+  ResourceName,
   ServedWatch,
   ServerRequest,
 } from '../../spec/objects/index.ts';
@@ -49,7 +50,7 @@ import { RequestKinds } from './request/request-kinds.ts';
 import { type PathLinks, RequestPath } from './request/request-path.ts';
 import { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage } from './storage/types.ts';
-import type { AdmissionObstacle, ApiServerShared } from './types.ts';
+import type { AdmissionObstacle, ApiServerShared, ReplicaStorageOptions } from './types.ts';
 import { relistCosts } from './watch/relist-costs.ts';
 import { WatchHandler } from './watch/watch-handler.ts';
 import { ServerWatch, WatchTable } from './watch/watches.ts';
@@ -156,11 +157,7 @@ export class ApiServer implements ApiEndpoint {
     const { version } = options;
     const cpu = this.process;
     this.#timers = new CpuTasks(sim, cpu, `${name}/timers`);
-    const replicas = { ctx, name, replica: index, host, cpu, scenario, version, transformer };
-    this.storage = options.createStorage({
-      ...replicas,
-      converterOf: (resource) => this.webhooks.converterOf(resource),
-    });
+    this.storage = this.#createStorage({ ctx, name, replica: index, host, cpu, transformer });
     const { readyWaitsForCaches, wideWatchLists: servesWatchLists } = this.#features;
     this.#boot = new BootSequence(ctx, this.storage, scenario, readyWaitsForCaches);
     this.#handshakes = new Handshakes(ctx, this.process, costs.tlsHandshakeNs);
@@ -193,6 +190,12 @@ export class ApiServer implements ApiEndpoint {
     this.#listenType = sim.eventType(`${name}/listen`, (life) => {
       if (life === this.process.life) this.#listen();
     });
+  }
+
+  #createStorage(own: Omit<ReplicaStorageOptions, 'scenario' | 'version'>): ReplicaStorage {
+    const { scenario, options } = this.#shared;
+    const converterOf = (resource: ResourceName) => this.webhooks.converterOf(resource);
+    return options.createStorage({ ...own, scenario, version: options.version, converterOf });
   }
 
   get isAbsent(): boolean {

@@ -90,7 +90,7 @@ for (const [name, before, after, reason, ...keys] of [
   ['t.yaml', null, deployment('X').replace('X', '{{ count }}'), 'template'],
   ['db.yaml', null, object('db.test/v1', 'Database', 'a', {}), 'operator'],
   ['s.yaml', null, object('v1', 'Secret', 'a', { sops: { mac: 'x' } }), 'encrypted'],
-  ['p.yaml', null, object('networking.k8s.io/v1', 'NetworkPolicy', 'a', {}), 'not-modelled'],
+  ['p.yaml', null, object('node.k8s.io/v1', 'RuntimeClass', 'a', {}), 'not-modelled'],
   ['c.yaml', embedding(kubeadm()), embedding(SLOW), 'unread-field', 'data'],
   [
     '.deploy/kustomization.yaml',

@@ -1,4 +1,4 @@
-/** Mechanisms that few scenarios meet. Each test compares a run that meets one with one that does not. */
+/** Mechanisms that few scenarios meet. Each test compares runs with and without one. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isBeingDeleted, type Pod } from '../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** The API server refuses a pod without the values that a quota counts, and ports beyond its range. */
+/** The API server refuses a pod that lacks what a quota counts, and ports beyond its range. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseScenario } from '../../src/scenario/index.ts';

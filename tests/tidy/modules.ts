@@ -293,6 +293,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
     what: 'judges a change against a baseline',
     code: [
       'engine/core',
+      'spec/limits',
       'spec/objects',
       'src/scenario',
       'src/import',

@@ -2,8 +2,8 @@
  * Models ResourceQuota admission (kubernetes/apiserver pkg/admission/plugin/resourcequota). A new
  * object must fit every quota of its namespace that counts it, and is charged by a status write to
  * each in turn. Objects that arrive during these writes are batched into the next ones
- * (`quotaEvaluator.checkQuotas`). A pod is refused at once if a container lacks a request or a limit
- * that a quota counts.
+ * (`quotaEvaluator.checkQuotas`). A pod is refused at once if a container lacks a request or a
+ * limit that a quota counts.
  *
  * Not modelled: quotas on storage, and scopes.
  */

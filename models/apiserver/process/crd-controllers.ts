@@ -1,8 +1,8 @@
 /**
  * Models the controllers in each server that act on CRD objects. Naming and establishing each write
  * the status once, and the finalizer twice. The servers race for these writes. An established CRD
- * then costs every server what an installed one does (installed-crds.ts). The finalizer first deletes
- * the CRD's objects, namespace by namespace, and waits until they are gone.
+ * then costs every server what an installed one does (installed-crds.ts). The finalizer first
+ * deletes the CRD's objects, namespace by namespace, and waits until they are gone.
  *
  * Not modelled: conflicts of names; the later creation of a CRD's storage, at the first request;
  * the wait of /readyz for these CRDs after a restart.

@@ -3,10 +3,10 @@
  * (pkg/server/genericapiserver.go `RunWithContext`, secure_serving.go `RunServer`).
  *
  * The server stops listening and sends GOAWAY. Nothing closes the open watches, so it serves them
- * for another --request-timeout. With --shutdown-watch-termination-grace-period it stops their events
- * at once, and closes them one by one (endpoints/handlers/watch.go, server/filters/
- * watch_termination.go). With --shutdown-send-retry-after it keeps listening and rejects requests
- * until none is in flight; watches then have 2 s more.
+ * for another --request-timeout. With --shutdown-watch-termination-grace-period it stops their
+ * events at once, and closes them one by one (endpoints/handlers/watch.go,
+ * server/filters/watch_termination.go). With --shutdown-send-retry-after it keeps listening and
+ * rejects requests until none is in flight; watches then have 2 s more.
  *
  * Source: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
  * keeps sending events, and exits after 60 s.

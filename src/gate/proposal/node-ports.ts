@@ -16,7 +16,7 @@ function portsOutside({ kind, value }: Manifest, { first, last }: PortRange): nu
     .filter((port) => port < first || port > last);
 }
 
-/** If no file states the range, a port of the baseline outside the default shows that it differs. */
+/** If no file states the range, a baseline's port outside the default shows that it differs. */
 export function nodePortOmissions(
   changes: readonly Difference[],
   baseline: readonly Manifest[],

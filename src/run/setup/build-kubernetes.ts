@@ -189,6 +189,14 @@ export function buildKubernetes(
   };
 }
 
+function storageOn(store: ObjectStore, scenario: Scenario): ReturnType<typeof etcdStorage> {
+  return etcdStorage({
+    store,
+    networkHostOf: (_, host) => host,
+    firstCompactionNs: firstCompactionNs(scenario),
+  });
+}
+
 /** Starts the components whose process runs from the beginning. */
 function startRunning(components: readonly Component[], k3s: readonly K3sCandidate[]): void {
   for (const one of components) if (one.process.isRunning) one.start(true);
@@ -441,11 +449,7 @@ class Base {
       observer: this.timeline,
       credentials,
       version,
-      createStorage: etcdStorage({
-        store: this.#store,
-        networkHostOf: (_, host) => host,
-        firstCompactionNs: firstCompactionNs(scenario),
-      }),
+      createStorage: storageOn(this.#store, scenario),
     });
     this.library = new ClientLibrary(ctx, {
       network: this.network,

@@ -129,10 +129,7 @@ export function kubernetesOf(
   };
   // Check the size first, because the steps below iterate over every object.
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
-  checkNames(scenario, checker);
-  checkNodePorts(scenario, checker);
-  checkTargets(scenario, checker);
-  checkBatchSets(scenario, checker);
+  checkObjects(scenario, checker);
   const resolved = withKindsApart({ ...scenario, ...withReferences(scenario, checker) }, checker);
   const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
@@ -142,6 +139,13 @@ export function kubernetesOf(
     flagsWithoutEffect: parts.withoutEffect,
     written: withoutUnreadFlags(scenario.written, parts.withoutEffect),
   };
+}
+
+function checkObjects(scenario: KubernetesScenario, checker: Checker): void {
+  checkNames(scenario, checker);
+  checkNodePorts(scenario, checker);
+  checkTargets(scenario, checker);
+  checkBatchSets(scenario, checker);
 }
 
 /** A churn of 0/s is only a place for a setting. */
@@ -381,11 +385,7 @@ class Parts {
     };
     // Every simulated watch asks for its own timeout.
     flags.ignore('min-request-timeout');
-    const seats = scenario.maxRequestsInFlight + scenario.maxMutatingRequestsInFlight;
-    if (scenario.priorityAndFairness && seats === 0) {
-      const expected = 'a sum above 0, or enable-priority-and-fairness: "false"';
-      flags.refuse(['max-requests-inflight'], 'API Priority and Fairness has no seats', expected);
-    }
+    checkSeats(scenario, flags);
     this.withoutEffect.push(...flags.finish());
     return scenario;
   }
@@ -519,6 +519,13 @@ class Parts {
     const { supervisor } = this.#value.controlPlane;
     return { name: `${name}/${index}`, host: controlPlaneHost(index), ...own, supervisor };
   }
+}
+
+function checkSeats(scenario: ApiServerScenario, flags: FlagReader): void {
+  const seats = scenario.maxRequestsInFlight + scenario.maxMutatingRequestsInFlight;
+  if (!scenario.priorityAndFairness || seats > 0) return;
+  const expected = 'a sum above 0, or enable-priority-and-fairness: "false"';
+  flags.refuse(['max-requests-inflight'], 'API Priority and Fairness has no seats', expected);
 }
 
 /** component-base config/v1alpha1 defaults.go `RecommendedDefaultLeaderElectionConfiguration`. */
