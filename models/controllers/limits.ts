@@ -34,10 +34,8 @@ export const controllerLimits = {
     nature: 'queue',
     lift: ({ names: [queue], size }) => {
       const flag = SYNC_FLAGS[QUEUES[queue]?.workers ?? queue];
-      if (flag === undefined) return null;
       // A busy controller merges updates, so its backlog understates the workers that it needs.
-      const remedy = flagRemedy(OWNER, size, { [flag]: 10 * size });
-      return remedy.to === size ? null : remedy;
+      return flag === undefined ? null : flagRemedy(OWNER, size, { [flag]: 10 * size });
     },
   },
   /** `names` has controllers, as `--controllers` names them. */

@@ -95,8 +95,8 @@ test('containers keep serving while their kubelet is down', () => {
 });
 
 test('a resumed kubelet stops the pods that were deleted during its outage', () => {
-  // The pods are deleted at 10 s + 50 s + 300 s, while their node is still paused.
-  const cut = { name: 'cut', at: '10s', pause: 'node/worker-0', for: '370s' };
+  // The pods are deleted at 10 s + 50 s + 300 s, while their kubelet is still paused.
+  const cut = { name: 'cut', at: '10s', pause: 'kubelet/worker-0', for: '370s' };
   const served = (horizon: string) => {
     const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon, faults: [cut] }));
     return level(ended, 'wavetank_pods_serving', { app: 'web' });

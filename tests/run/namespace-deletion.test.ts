@@ -52,13 +52,6 @@ test('10 delete-collection-workers halve the time for 500 ConfigMaps, to a real 
   assert.deepEqual([one.left, ten.left], [0, 0]);
 });
 
-test('a worker count that is not a number is accepted, and listed as without effect', () => {
-  const { kubernetes } = clusterOf(withWorkers('$(WORKERS)'));
-  assert.deepEqual(kubernetes?.flagsWithoutEffect, [
-    'kube-apiserver delete-collection-workers=$(WORKERS)',
-  ]);
-});
-
 test('a collection is deleted in the next pass if etcd fails under its workers', () => {
   const faults = [{ at: '11s', for: '3s', kill: 'etcd/0' }];
   const { seconds, left } = deleted('25ms', withWorkers(10), faults);

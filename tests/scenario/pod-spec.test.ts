@@ -190,7 +190,7 @@ test('Secrets and ConfigMaps in env and imagePullSecrets are fetched once each',
     { kind: 'secret', name: 'tls' },
     { kind: 'emptyDir' },
     { kind: 'persistentVolumeClaim', claimName: 'data', readOnly: true },
-    { kind: 'secret', name: 'pull' },
+    { kind: 'secret', name: 'pull', isOptional: true },
     { kind: 'configMap', name: 'settings' },
   ]);
 });

@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { controllerLimits } from '../../models/controllers/limits.ts';
+import { canFollow } from '../../src/analyze/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { readScenario } from '../../src/study/library.ts';
 
@@ -30,6 +31,7 @@ function codesOf(set: readonly string[], hasRun = false): string[] {
 const CASES: readonly (readonly [code: string, ...set: string[]])[] = [
   ['WT1205', `${API}.goaway-chance=0.02`, `${API}.goaway-chance=0.021`],
   ['WT1205', `${API}.max-requests-inflight=1.5`],
+  ['WT1205', `${API}.delete-collection-workers=many`],
   ['WT1205', `${API}.etcd-healthcheck-timeout=5`],
   ['WT1205', `${API}.authorization-mode=Rbac`],
   ['WT1205', `${API}.audit-log-mode=async`, `${API}.audit-log-path=audit.log`],
@@ -89,8 +91,11 @@ test('parallel pulls turn off serializeImagePulls, unless it is given', () => {
 
 test('a remedy raises the workers of EndpointSlices to 50 at most', () => {
   const scenario = readScenario(CLUSTER, {}, []);
-  const lifted = (size: number) =>
-    controllerLimits.workers.lift({ scenario, names: ['endpointslice'], factor: 2, size })?.to;
+  const lifted = (size: number) => {
+    const binding = { scenario, names: ['endpointslice'], factor: 2, size };
+    const remedy = controllerLimits.workers.lift(binding)!;
+    return canFollow(remedy, scenario) ? remedy.to : undefined;
+  };
   assert.deepEqual([2, 20, 50].map(lifted), [20, 50, undefined]);
 });
 

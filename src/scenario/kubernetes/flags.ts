@@ -225,7 +225,7 @@ export class FlagReader {
     return fallback;
   }
 
-  /** For a flag that a release accepted with any value. Other text is listed as without effect. */
+  /** For a flag that stored results can have with any value. Other text has no effect. */
   numberIfValid(name: string, fallback: number): number {
     return NUMBER.test(this.#args[name] ?? '') ? Number(this.#take(name, fallback)) : fallback;
   }

@@ -17,6 +17,8 @@ const ARGUMENT_KEYS: Partial<Record<RealSetting['component'], string>> = {
 /** Whether the version accepts the remedy's flags, and the provider lets the owner apply it. */
 export function canFollow(remedy: Remedy, { kubernetes }: Scenario): boolean {
   if (kubernetes === null) return true;
+  // A flag that is at its maximum cannot be raised.
+  if (remedy.real?.length === 1 && remedy.from === remedy.to) return false;
   const minor = minorVersion(kubernetes.version);
   const exists = ({ component, place, name, value }: RealSetting): boolean =>
     place !== 'flag' ||
