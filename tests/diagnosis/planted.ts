@@ -353,7 +353,7 @@ export const PLANTED: readonly Planted[] = [
     title: 'of the kubelet',
     name: 'kubelet',
     cluster: kubernetes,
-    set: () => [`${NODES}.kubelet={kubeAPIQPS: 0.5, kubeAPIBurst: 1}`],
+    set: () => [`${NODES}.kubelet={kubeAPIQPS: 1, kubeAPIBurst: 1}`],
   },
   {
     kind: 'rate-limit',
@@ -503,7 +503,7 @@ export const PLANTED: readonly Planted[] = [
     cluster: kubernetes,
     set: () => [
       ...pulling(6, '1MB'),
-      `${NODES}.kubelet={serializeImagePulls: false, registryPullQPS: 0.1, registryBurst: 1}`,
+      `${NODES}.kubelet={serializeImagePulls: false, registryPullQPS: 1, registryBurst: 1}`,
     ],
   },
   {

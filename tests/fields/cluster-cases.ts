@@ -240,7 +240,7 @@ export const CLUSTER_CASES: Table = {
     'kubelet.serializeImagePulls': `; ${TWO_IMAGES}`,
     'kubelet.maxParallelImagePulls': `2; .serializeImagePulls=false; ${TWO_IMAGES}`,
     'kubelet.registryPullQPS': `0; .registryBurst=1; .serializeImagePulls=false; ${TWO_IMAGES}`,
-    'kubelet.registryBurst': `1; .registryPullQPS=0.1; ${TWO_IMAGES}`,
+    'kubelet.registryBurst': `1; .registryPullQPS=1; .serializeImagePulls=false; ${TWO_IMAGES}`,
     'kubelet.runtimeRequestTimeout': '1s; ..runtime.create=2s',
     'kubelet.configMapAndSecretChangeDetectionStrategy': `; ${TEMPLATE}.secrets=1`,
     'runtime.stop': `; ${load('delete: {target: web}')}`,
@@ -299,6 +299,7 @@ export const CLUSTER_IDLE = {
     joinAt: ['.joining=0'],
     joinRate: ['.joining=0'],
     'kubelet.registryBurst': ['.registryPullQPS=0'],
+    'kubeProxy.syncPeriod': ['.mode=iptables', '.mode=nftables'],
     'networkPlugin.rateBurst': ['.={}'],
   }),
 };

@@ -136,7 +136,7 @@ const CONTROLLER_MANAGER = {
   'concurrent-gc-syncs': `1; ${load('delete: {target: web}')}`,
   'concurrent-horizontal-pod-autoscaler-syncs': `1; ${HPA}`,
   'concurrent-resource-quota-syncs': many('kind: ResourceQuota, hard: {pods: 9}'),
-  'concurrent-resourceclaim-syncs': `1; ${TEMPLATE}.devices={gpu: 1}`,
+  'concurrent-resourceclaim-syncs': `1; kubernetes.version="1.36"; ${TEMPLATE}.devices={gpu: 1}`,
   'concurrent-ttl-after-finished-syncs': `${many(`${BRIEF_JOB}, ttlSecondsAfterFinished: 0`)}; horizon=8s`,
   'node-monitor-period': '1s',
   'node-monitor-grace-period': `6s; ${NODE_LOST}`,

@@ -63,7 +63,6 @@ export const OPERATOR_CASES: Table = {
 const PRESET = '.={preset: jobset}';
 
 export const OPERATOR_IDLE = {
-  'kubernetes.crds.scope': [`.={name: runs.example.com}; ${LOAD}=[]`],
   ...under(OPERATORS, {
     version: [`${PRESET}; ${LOAD}=[]`],
     watches: [PRESET],

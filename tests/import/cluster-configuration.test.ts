@@ -147,6 +147,7 @@ test('a configuration with which a component does not start is an error', () => 
       list([{ kind: 'ClusterConfiguration', controllerManager: { extraArgs: flags }, ...more }]),
     );
   assert.is(imported({ 'concurrent-service-endpoint-syncs': '51' }).yaml, null);
+  assert.is(imported({ 'leader-elect-lease-duration': '5s' }).yaml, null);
   const removed = { 'horizontal-pod-autoscaler-upscale-delay': '1m' };
   assert.is(imported(removed, { kubernetesVersion: 'v1.31.0' }).yaml, null);
   // Without a version, the flag can be right.

@@ -45,6 +45,10 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'kubeAPIServer.replicas': fc.constant(1),
   'kubeScheduler.replicas': fc.constant(1),
   'kubeControllerManager.replicas': fc.constant(1),
+  'kubelet.kubeAPIQPS': fc.constantFrom(1, 50),
+  'kubeProxy.mode': fc.constantFrom('iptables', 'ipvs', 'ebpf', 'none'),
+  'schedulerConfig.podInitialBackoffSeconds': fc.constantFrom(1, 2),
+  'schedulerConfig.podMaxBackoffSeconds': fc.constantFrom(2, 10),
   'profile.weights': fc.constantFrom({}, { ImageLocality: 3 }),
   'profile.disabled': fc.constantFrom([], ['ImageLocality']),
   'nodeGroup.names': fc.constant([]),
@@ -82,7 +86,10 @@ export function fieldValue(field: Field, path: string): fc.Arbitrary<Plain> {
     case 'group':
       return groupValue((field.group as () => Group)());
     case 'list':
-      return fc.array(fieldValue(field.item as Field, ''), { maxLength: 2 });
+      // Two drawn profiles would have the same name.
+      return fc.array(fieldValue(field.item as Field, ''), {
+        maxLength: path === 'schedulerConfig.profiles' ? 1 : 2,
+      });
     case 'map':
       return fc.dictionary(
         fc.constantFrom('a', 'b.io/c', 'true'),

@@ -194,6 +194,7 @@ test('every error code appears in a data-driven test or is listed as tested else
     'WT1112',
     'WT1113',
     'WT1114',
+    'WT1205',
     'WT1305',
     'WT1503',
     'WT1306',

@@ -98,6 +98,8 @@ export function repaired(
 /** Without a stated version, a flag of another version says nothing about the real component. */
 function stopsComponent({ code, path }: Problem, value: JsonMap): boolean {
   if (code === 'WT1205' || code === 'WT1103') return true;
+  // Flags that contradict each other, such as the timings of leader election.
+  if (code === 'WT1109') return path.includes('.extraArgs.');
   return code === 'WT1202' && at(value, path.split('.')[0], 'version') !== undefined;
 }
 

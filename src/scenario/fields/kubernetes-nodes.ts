@@ -55,13 +55,9 @@ const kubeletFields = {
     example: 'false',
   }),
   maxParallelImagePulls: field.integer({
-    description: 'Maximum parallel pulls, if not serialized. 0: no limit.',
+    description: 'Maximum parallel pulls. 0: no limit, if they are not serialized.',
     default: '0',
     min: '0',
-    needs: need.where(
-      '`serializeImagePulls: false`, or a value above 1',
-      ({ own }) => own.serializeImagePulls === false || Number(own.maxParallelImagePulls) > 1,
-    ),
   }),
   registryPullQPS: field.number({
     description: 'Pulls per second. 0: no limit.',
@@ -171,10 +167,13 @@ const kubeProxyFields = {
   }),
   syncPeriod: field.duration({
     description:
-      'Maximum time between two syncs in ipvs mode. It has no effect in the other modes.',
+      'Maximum time between two syncs in ipvs mode. In the other modes, it only bounds `minSyncPeriod`.',
     default: '30s',
     min: '1s',
-    needs: need.is('mode', 'ipvs'),
+    needs: need.where(
+      'mode: ipvs, or a `minSyncPeriod` above 30s',
+      ({ own }) => own.mode === 'ipvs' || Number(own.minSyncPeriod) > 30e9,
+    ),
   }),
   qps: field.number({
     description: 'API calls per second.',
