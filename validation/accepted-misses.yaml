@@ -94,9 +94,8 @@ benchmarks/figures:
       "cl2-density: latency_pod_startup_p99": 1.8
       "cl2-density: latency_pod_scheduled_p99": 1.8
 cases/public:
-  - reason: The disk of the first report is unknown, and so is the cause of the second miss.
+  - reason: The cause is unknown.
     misses:
-      "a defragmentation of 124 MB: max of etcd_disk_backend_defrag_duration_seconds": 2.7
       "a scheduler on 64 cores: rate of process_cpu_seconds_total": 5.5
 control-plane/bursts:
   - reason: Not explained in every case. See control-plane/README.md.

@@ -7,7 +7,7 @@ base:
   horizon: 60s
   warmup: 2s
   cpuSpeed: reference
-  etcd: { compactionAt: never, version: "3.4", members: 3 }
+  etcd: { compactionAt: never, version: "3.4", members: 3, disk: { bandwidth: unlimited } }
   kubernetes:
     version: "1.28"
     controlPlane: { distribution: k3s, replicas: 3 }

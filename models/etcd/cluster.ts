@@ -38,8 +38,8 @@ const PROPOSALS_IN_FLIGHT = 1 << 16;
 /** Time that the supervisor needs to start a stopped member again. */
 const RESTART_NS = 100e6;
 
-/** --max-request-bytes: no value is larger. */
-const VALUE_BYTES_MAX = 1.5e6;
+/** Assumed for the data of `fillQuota`: the sizes of a typical pod and of its key. */
+const FILLER = { fileBytes: 10_000, keyBytes: 64 } as const;
 
 /** api/v3rpc/watch.go `progressReportInterval`. */
 const PROGRESS_NS = 600e9;
@@ -441,8 +441,10 @@ export class EtcdCluster {
     const most = Math.max(0, ...filled.map(({ backend }) => bytes - backend.fileBytes));
     this.shared.keys.unloggedBytes += most;
     for (const { backend } of filled) backend.addUnlogged(bytes - backend.fileBytes);
-    if (!superseded || most === 0) return;
-    this.shared.keys.addSuperseded(Math.ceil(most / VALUE_BYTES_MAX), most);
+    if (most === 0) return;
+    const count = Math.ceil(most / FILLER.fileBytes);
+    if (superseded) this.shared.keys.addSuperseded(count, most);
+    else this.shared.keys.addFiller(count, FILLER.keyBytes, most);
   }
 
   /** Returns why the command was refused, or null. */

@@ -157,7 +157,8 @@ export class Scheduler {
     this.#isCandidate = preloaded;
     if (preloaded) {
       this.#factory.start(true);
-      this.#elector.start(true);
+      // On a small host, filling the caches can get the process OOM-killed.
+      if (this.process.isRunning) this.#elector.start(true);
     } else this.process.spawn(this.#setUp());
   }
 

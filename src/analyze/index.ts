@@ -136,6 +136,7 @@ export {
 export { type AnswerFacts, answerFacts, nearlyFull, variedTopics } from './notes/answer-facts.ts';
 export { type DecisiveNote, decisiveNotes } from './notes/decisive-notes.ts';
 export { gapWarnings, hasObservedHosts, importGaps } from './notes/gap-notes.ts';
+export { hasBareNodes } from './notes/kubernetes-notes.ts';
 export { lastingFindings } from './notes/lasting-notes.ts';
 export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/model-notes.ts';
 export { hasCode, type Note, type NoteCode } from './notes/note.ts';

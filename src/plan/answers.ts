@@ -20,6 +20,7 @@ import type { CronJobs } from './demand/cron-bursts.ts';
 import type { ComponentForecast } from './forecast.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
+import type { ImpliedContents } from './implied-contents.ts';
 import type { Rung } from './ladder.ts';
 import type { ConfiguredLimit, Fit, PlanLimit } from './limits.ts';
 import type { ManagedLimit, ManagedPlan } from './managed.ts';
@@ -51,6 +52,8 @@ export interface SizeEstimate extends HostPlan {
 
 export interface SizeAnswer extends Sizing {
   readonly name: string;
+  /** What the plan adds to a scenario that has no add-ons or no load. */
+  readonly contents?: ImpliedContents;
   /** Absent if the verdict is `undecided`. */
   readonly fit?: Fit;
   /** The fraction of CPU, memory and disk that must stay free. */
@@ -129,6 +132,10 @@ export interface CapacityAnswer {
   readonly passesFrom?: string;
   /** What the runs add to the scenario, as `path=value`. With these, `run` repeats one. */
   readonly assumes?: readonly string[];
+  /** What the plan adds to a scenario that has no add-ons or no load. */
+  readonly contents?: ImpliedContents;
+  /** If the values are the p99 of a disk: its fsync times at the plan, or else at the limit. */
+  readonly fsync?: { readonly p99Seconds: number; readonly medianSeconds: number };
   /** The cluster at `recommended`, if the search grows it. */
   readonly recommendedCluster?: ClusterSize;
   /** The cluster at the last passing value, or else at the first value that does not pass. */

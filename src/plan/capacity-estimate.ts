@@ -1,6 +1,6 @@
 /** Estimates at which value of the varied field a growing cluster reaches each limit. */
 
-import { isNodeCount, nodeCount, probeHorizonNs, SATURATED } from '../analyze/index.ts';
+import { nodeCount, probeHorizonNs, SATURATED } from '../analyze/index.ts';
 import { constantSamples } from '../assess/index.ts';
 import { GROW_PATH, podCount, type Range, type Scenario, valueText } from '../scenario/index.ts';
 import type { CapacityStep } from './answers.ts';
@@ -24,16 +24,12 @@ import { shrinkFactor } from './size-question.ts';
 /** The kubelet's default. */
 const PODS_PER_NODE_MAX = 110;
 /** etcd's guidance for a WAL fsync. */
-const FSYNC_P99_SECONDS_MAX = 0.01;
+export const FSYNC_P99_SECONDS_MAX = 0.01;
 /** A limit that is beyond both this size and the range is left out. */
 const STEP_NODES_MAX = 20_000;
 
 export function rounded({ whole }: Range, value: number, round = Math.floor): number {
   return whole ? round(value) : Number(value.toPrecision(3));
-}
-
-export function growsCluster({ path }: Question): boolean {
-  return path === GROW_PATH || isNodeCount(path);
 }
 
 /** The node count is linear in the varied field. */

@@ -4,9 +4,10 @@ import { hasFaults, lacksSamples, SATURATED } from '../analyze/index.ts';
 import type { Judged } from '../assess/index.ts';
 import { EVENTS } from '../assess/index.ts';
 import { isOpenEnded, type Range } from '../scenario/index.ts';
-import { type CapacityEstimate, growsCluster, rounded } from './capacity-estimate.ts';
+import { type CapacityEstimate, rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
+import { growsCluster } from './capacity-questions.ts';
 import {
   type Attempt,
   CONFIRMED_PODS_MAX,

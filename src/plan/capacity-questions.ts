@@ -13,12 +13,14 @@ import {
   GROW_PATH,
   growthMax,
   isOpenEnded,
+  parseUnit,
   type Range,
   readRange,
   type Scenario,
   valueText,
 } from '../scenario/index.ts';
 import { forPlanning, impliedUptime } from './demand/estimate.ts';
+import { type ImpliedContents, impliedContents, withContents } from './implied-contents.ts';
 import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';
 import { workloadSettings } from './scale-load.ts';
 import { refuseIdleSearch, withNodesResolved } from './varied-field.ts';
@@ -40,6 +42,9 @@ export interface Question {
   readonly samplesAlways?: boolean;
   readonly method: 'predict' | 'bisect';
   readonly scaleWorkload: boolean;
+  readonly contents?: ImpliedContents;
+  /** True if the values are the p99 of a disk whose fsyncs vary as those of a real one. */
+  readonly isFsyncP99?: boolean;
   /** True if the field changes only a clock. Its limit does not depend on any cost. */
   readonly isClockError?: boolean;
   /** True if the field is of etcd's disks or of the network, and the scenario has no faults. */
@@ -56,8 +61,8 @@ export interface CapacityQuery {
   /** Also find the limit of recovery from a fault: its name in the scenario, or its fields. */
   readonly recoversFrom?: string;
   readonly search: Question['method'];
-  /** Scale pods, churn and requests with the node count. */
-  readonly scaleWorkload: boolean;
+  /** Scale pods, churn and requests with a varied node count. By default, they are scaled. */
+  readonly scaleWorkload?: boolean;
   /** Largest gap between a passing and a failing value, in percent. By default, `PRECISION`. */
   readonly tolerance?: number;
   /** Samples of the model constants; 0 = none. */
@@ -71,6 +76,9 @@ export interface CapacityQuery {
  * two (docs/accuracy.md). Timers and rate limits, which decide most others, are exact.
  */
 const PRECISION = { storage: 25, other: 5 } as const;
+
+/** Makes a time in `disk=` the p99 of a disk, where it would be a constant. */
+export const P99_PREFIX = 'p99:';
 
 function varied(text: string): { path: string; range: Range } {
   const match = /^([^\s=]+)=(?:(lin|log)\(([^(),]+),([^(),]+)\)|(.+?)\.\.(.+))$/.exec(text.trim());
@@ -120,24 +128,33 @@ function alsoValues(text: string | undefined): string[] {
   throw new UserError({ code: 'WT8041', message, path: '', hint });
 }
 
-/** The scenario as written, whose pods and churn `--scale-workload` multiplies. */
-function scaledFrom(base: Scenario, path: string): Scenario {
-  if (base.kubernetes?.grow !== undefined) {
-    const message = `--scale-workload cannot be combined with ${GROW_PATH}`;
-    throw new UserError({
-      code: 'WT8041',
-      message,
-      path: '',
-      hint: 'Omit --vary and --scale-workload.',
-    });
-  }
+/** The scenario whose pods and churn follow the varied node count; null if they stay as written. */
+function scaledFrom(
+  read: ReadScenario,
+  path: string,
+  isAsked: boolean | undefined,
+): Scenario | null {
+  if (isAsked === false) return null;
+  const given = read([]);
+  // The growth multiplies the written workload and the varied count alike.
+  const base = given.kubernetes?.grow === undefined ? given : read([`${GROW_PATH}=1`]);
   if (isNodeCount(path) && nodeCount(base) > 0) return base;
+  if (isAsked === undefined) return null;
   throw new UserError({
     code: 'WT8041',
     message: `--scale-workload needs a scenario with nodes and a varied node count; --vary has ${path}`,
     path: '',
-    hint: '--vary kubernetes.nodeGroups.worker.count=100..5000 --scale-workload',
+    hint: '--vary kubernetes.nodeGroups.worker.count=100..5000',
   });
+}
+
+function writtenNodes(read: ReadScenario, set: readonly string[]): number {
+  const scenario = read(set);
+  return nodeCount(scenario) / (scenario.kubernetes?.grow ?? 1);
+}
+
+export function growsCluster({ path }: Pick<Question, 'path'>): boolean {
+  return path === GROW_PATH || isNodeCount(path);
 }
 
 function differInClocks(a: Scenario, b: Scenario): boolean {
@@ -160,18 +177,23 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   }
   const fault =
     query.recoversFrom === undefined ? undefined : recoveryFault(query.recoversFrom, written);
-  const read = forPlanning(fault ? withoutTriggers(written, fault) : written);
-  const { uncertainty, samplesAlways, search: method, scaleWorkload } = query;
-  const { path, range } = withNodesResolved(varied(query.vary), written([]));
-  const slos = impliedSlos(read([]));
+  const { uncertainty, samplesAlways, search: method } = query;
   const today = written([]);
-  const assumes = [...slos, ...impliedUptime(today)];
+  const { path, range } = withNodesResolved(varied(query.vary), today);
+  const contents = growsCluster({ path }) ? impliedContents(today) : undefined;
+  const steady = fault ? withoutTriggers(written, fault) : written;
+  const read = forPlanning(withContents(steady, contents));
+  const isFsyncP99 =
+    path === 'disk' && 'value' in parseUnit('duration', valueText(range, range.high));
+  const slos = impliedSlos(read([]));
+  const assumes = [...slos, ...impliedUptime(today), ...(contents?.set ?? [])];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
-    const base = scaleWorkload ? scaledFrom(read(second), path) : null;
+    const base = scaledFrom((set) => read([...second, ...set]), path, query.scaleWorkload);
     const scenarioAt = (value: number, more: readonly string[] = []): Scenario => {
-      const set = [...slos, ...second, `${path}=${valueText(range, value)}`, ...more];
-      const scaled = base ? workloadSettings(base, nodeCount(read(set)) / nodeCount(base)) : [];
+      const own = `${path}=${isFsyncP99 ? P99_PREFIX : ''}${valueText(range, value)}`;
+      const set = [...slos, ...second, own, ...more];
+      const scaled = base ? workloadSettings(base, writtenNodes(read, set) / nodeCount(base)) : [];
       const scenario = read([...set, ...scaled]);
       return slos.length > 0 ? withDecidableStartup(scenario) : scenario;
     };
@@ -189,7 +211,9 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
       also,
       scenarioAt,
       ...search,
-      scaleWorkload,
+      scaleWorkload: base !== null,
+      contents,
+      isFsyncP99,
       isClockError,
       isStorage,
       fault,

@@ -6,7 +6,7 @@
 
 import { nodeCount } from '../analyze/index.ts';
 import { measureOnce } from '../assess/index.ts';
-import { CapacityEstimate, growsCluster, shrunkRunsOf } from './capacity-estimate.ts';
+import { CapacityEstimate, shrunkRunsOf } from './capacity-estimate.ts';
 import {
   type ConstantsInterval,
   dependsOnCosts,
@@ -17,6 +17,7 @@ import {
 } from './capacity-interval.ts';
 import { confirmedPlan, estimatedPlan, type Planned, plannedValue } from './capacity-plan.ts';
 import type { Question } from './capacity-questions.ts';
+import { growsCluster } from './capacity-questions.ts';
 import { searchLimit, undecidedOf } from './capacity-search.ts';
 import type { PlannerOptions } from './confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from './demand/declines.ts';

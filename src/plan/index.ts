@@ -18,7 +18,13 @@
  * `capacity` starts in capacity-study.ts, and its adapter simulates nothing.
  */
 export type * from './answers.ts';
-export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
+export { FSYNC_P99_SECONDS_MAX } from './capacity-estimate.ts';
+export {
+  type CapacityQuery,
+  capacityQuestions,
+  growthRange,
+  P99_PREFIX,
+} from './capacity-questions.ts';
 export { addedAtLimit, studyCapacity, type Tried, triedIn } from './capacity-study.ts';
 export { type ComponentUse, componentUse, type ReplicaUse } from './component-use.ts';
 export { confirm, type PlannerOptions } from './confirm.ts';
@@ -44,6 +50,7 @@ export {
   hostUse,
   type SizeResult,
 } from './hosts.ts';
+export type { ImpliedContents } from './implied-contents.ts';
 export type { Rung } from './ladder.ts';
 export { type ConfiguredLimit, holds, isExceeded, type PlanLimit } from './limits.ts';
 export type { ManagedLimit, ManagedPlan } from './managed.ts';

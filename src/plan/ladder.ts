@@ -7,16 +7,17 @@
 import { shownFigures } from '../analyze/index.ts';
 import { type Judged, judgeCases, ONE_RUN, type Study } from '../assess/index.ts';
 import { valueText, withoutCompaction } from '../scenario/index.ts';
-import { growsCluster } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
+import { growsCluster } from './capacity-questions.ts';
 import { between } from './search/bisection.ts';
 
 const HARMS = ['thresholds', 'leases', 'leader'] as const;
+const STATES = ['compaction', 'steady state'] as const;
 
 export interface Rung {
   readonly harm: (typeof HARMS)[number];
-  readonly during: 'compaction' | 'steady state';
+  readonly during: (typeof STATES)[number];
   /** The last value without the harm and the first with it; '' if the range has none. */
   readonly without: string;
   readonly from: string;
@@ -61,7 +62,8 @@ export async function ladderOf(
     atBad?.scenario.kubernetes &&
     atBad.summary.diagnosis?.causes.some(({ kind }) => kind === 'fsync');
   const rungs: Rung[] = [];
-  for (const during of ['compaction', 'steady state'] as const) {
+  const isCompacted = scenarioAt(easiest).etcd.compactionAtNs !== undefined;
+  for (const during of isCompacted ? STATES : STATES.slice(1)) {
     const test = async (value: number): Promise<void> => {
       if (known.has(value)) return;
       const given = scenarioAt(value);

@@ -78,7 +78,7 @@ function isSlower(own: PlannedDisk, planned: Pick<PlannedDisk, 'fsyncP99Seconds'
 }
 
 export function sizeNotes(
-  { goal, managed }: SizeQuestion,
+  { goal, managed, contents }: SizeQuestion,
   { size, disk }: HostPlan,
   judged: readonly Judged[],
 ): Notes & { readonly profile?: string } {
@@ -106,7 +106,8 @@ export function sizeNotes(
     `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
     `${omitted} are not simulated; \`wavetank review\` covers them.`,
   ];
-  const { profile } = Object(hasProduction(kubernetes) && kubernetes?.written.production);
+  const isProfile = hasProduction(kubernetes) && contents === undefined;
+  const { profile } = Object(isProfile && kubernetes?.written.production);
   const { cautions, warnings } = notesOn({ ...goal, faults: [], randomFaults: [] }, own, {
     judged,
   });

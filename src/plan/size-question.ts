@@ -19,6 +19,7 @@ import {
 import type { PlannerOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
+import { type ImpliedContents, impliedContents, withContents } from './implied-contents.ts';
 import { clusterOf } from './lookups.ts';
 import { GIB } from './margin.ts';
 import { atProvider, providerFlags, providerOf } from './provider.ts';
@@ -39,6 +40,7 @@ export interface SizeQuestion extends HostChoices {
   /** The scenario as written, with the thresholds that apply. */
   readonly goal: Scenario;
   readonly managed?: ManagedProvider;
+  readonly contents?: ImpliedContents;
   /** Whether the user chose the quota, rate limits and container limits. */
   readonly ownsSettings: boolean;
 }
@@ -80,7 +82,8 @@ function goalOf(read: ReadScenario): Scenario {
 }
 
 export function sizeQuestion(written: ReadScenario, options: SizeOptions): SizeQuestion {
-  const read = forPlanning(written);
+  const contents = impliedContents(written([]));
+  const read = forPlanning(withContents(written, contents));
   const goal = goalOf(read);
   const { kubernetes, etcd } = goal;
   const provider = providerOf(goal, options.provider);
@@ -97,6 +100,7 @@ export function sizeQuestion(written: ReadScenario, options: SizeOptions): SizeQ
     read: readThere,
     goal: flags.length > 0 ? goalOf(readThere) : atProvider(goal, provider.managed),
     headroom,
+    contents,
     ownsSettings,
     ...provider,
     hostCounts: hosts ? [hosts] : HOST_SIZES.hosts,

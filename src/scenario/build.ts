@@ -12,6 +12,7 @@ import type {
 } from '../../spec/scenario/index.ts';
 import { withAutoHorizon, withAutoMembers } from './auto-values.ts';
 import { withBenchmarkChecks } from './benchmark/thresholds.ts';
+import { needsBandwidth, withBandwidth } from './bulk-writes.ts';
 import { changedSettings } from './changed-settings.ts';
 import type { Checker } from './checker.ts';
 import {
@@ -268,6 +269,7 @@ function clusterOf(input: BuildInput, checker: Checker): ResolvedEtcd {
   ];
   const members: EtcdMemberScenario[] = [];
   const memberDisks: MemberDisks[] = [];
+  const ofDisks = { root: node, hosts: base.hosts, needsBandwidth: needsBandwidth(base, checker) };
   const stacked = base.kubernetes?.controlPlane.topology === 'stacked';
   const hostOf = (name: string) => {
     const plane = stacked ? planes[Number(name.slice('etcd/'.length))] : undefined;
@@ -278,7 +280,7 @@ function clusterOf(input: BuildInput, checker: Checker): ResolvedEtcd {
     const host = hostOf(name);
     checkHost(`etcd.overrides.${name}.host`, host, hosts, checker);
     const alone = all.every((other) => other === name || hostOf(other) !== host);
-    const disks = disksOf({ root: node, member: name, host, alone, hosts: base.hosts }, checker);
+    const disks = disksOf({ ...ofDisks, member: name, host, alone }, checker);
     memberDisks.push(disks);
     const memoryLimitBytes = own?.memoryLimit ?? etcd.memoryLimit;
     members.push({
@@ -405,7 +407,11 @@ function hostsOf(
     'host',
   );
   const hosts = new Map<string, HostScenario>();
-  for (const [i, host] of base.hosts.entries()) hosts.set(host.name, hostOf(host, i, checker));
+  const isNeeded = needsBandwidth(base, checker);
+  for (const [i, host] of base.hosts.entries()) {
+    const disks = host.disks.map((disk) => withBandwidth(disk, isNeeded));
+    hosts.set(host.name, hostOf({ ...host, disks }, i, checker));
+  }
   controlPlaneHosts(base).forEach((name, i) => {
     const plane = base.kubernetes?.controlPlane;
     if (plane === undefined || hosts.has(name)) return;

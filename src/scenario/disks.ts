@@ -3,6 +3,7 @@
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../spec/scenario/index.ts';
 import { defaultTail, withTail } from './assumed-tail.ts';
+import { withBandwidth } from './bulk-writes.ts';
 import type { Checker } from './checker.ts';
 import { limitsOf, volumeOf } from './disk-limits.ts';
 import { type DocumentNode, entryOf, type MapNode } from './document.ts';
@@ -27,6 +28,7 @@ export interface DisksInput {
   /** True if no other member runs on the host. Disk names then need no member prefix. */
   readonly alone: boolean;
   readonly hosts: readonly HostValue[];
+  readonly needsBandwidth: boolean;
 }
 
 /** These describe the `fsync` beside them, and are discarded with it. Alone, they are inherited. */
@@ -123,7 +125,7 @@ function ownDisk(input: DisksInput, part: string, layer: Layer, checker: Checker
   const plain = input.alone && !taken?.includes(part);
   return diskOf(
     plain ? part : `${input.member}/${part}`,
-    { name: part, ...value },
+    withBandwidth({ name: part, ...value }, input.needsBandwidth),
     layer.path,
     checker,
   );

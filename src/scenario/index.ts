@@ -10,9 +10,8 @@ import { entryOf, type MapNode, parseTree, treeOf } from './document.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
 import { elsewhere } from './explain.ts';
 import { API_VERSION, scenarioGroup } from './fields/scenario.ts';
-import { withAddedNodes } from './kubernetes/added-nodes.ts';
 import { refuseIdleSettings } from './idle-settings.ts';
-import { withMaskedExcerpts } from './unread-values.ts';
+import { withAddedNodes } from './kubernetes/added-nodes.ts';
 import { nearestName } from './nearest.ts';
 import { type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList } from './problem.ts';
@@ -23,6 +22,7 @@ import { applySettings } from './short-names/apply.ts';
 import { settingsNamed } from './short-names/components.ts';
 import { shortNameOf } from './short-names/table.ts';
 import { parseSweep, type SweepOptions } from './sweep-file.ts';
+import { withMaskedExcerpts } from './unread-values.ts';
 
 export { type KindContext, kindRefOf } from './benchmark/kinds.ts';
 export { BenchmarkError } from './benchmark/settings.ts';
@@ -68,7 +68,7 @@ export interface ParseOptions {
   readonly printed?: boolean;
   /** The scenario has run already, so no upper limit applies. */
   readonly hasRun?: boolean;
-  /** Unless the scenario says otherwise, `cpuSpeed: reference` and `etcd.compactionAt: never`. */
+  /** The defaults of a measurement: the reference speed, and no assumed compaction or bandwidth. */
   readonly atReference?: boolean;
   /** The scenario ran with the defaults of release 0.9 or earlier. */
   readonly hasFormerDefaults?: boolean;
@@ -154,7 +154,9 @@ function parseOnce(rootOf: RootOf, options: ParseOptions, notVariables: string[]
   if (options.refusesIdleSettings && !problems.any)
     refuseIdleSettings(scenario ?? experiment?.points[0]?.scenario, problems);
   if (problems.any) {
-    const axes = (sweep?.axes ?? []).flatMap((text) => parseOverride(text, new ProblemList()) ?? []);
+    const axes = (sweep?.axes ?? []).flatMap(
+      (text) => parseOverride(text, new ProblemList()) ?? [],
+    );
     const trees = [...(root === null ? [] : [{ path: '', value: root }]), ...overrides, ...axes];
     const masked = withMaskedExcerpts(problems.finish(), trees, root !== null);
     return { scenario: null, experiment: null, problems: masked.map(withElsewhere) };

@@ -103,7 +103,6 @@ export async function findCapacity(
     ...options,
     vary: options.vary ?? growthRange((set) => readScenario(text, options, set)),
     search: options.search ?? 'predict',
-    scaleWorkload: options.scaleWorkload ?? false,
     uncertainty: options.uncertainty ?? STUDY_DEFAULTS.uncertainty,
     samplesAlways: options.uncertainty !== undefined,
   };

@@ -74,8 +74,8 @@ test('--seeds overrides auto, and each point of a sweep gets its own seeds', asy
 test('a comparison stops at a large change, but not at none', async () => {
   const large = await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=8ms');
   assert.match(large.text, /^Worse: p99/);
-  // One pair, and a compaction on the slow disk.
-  assert.equal(large.runs, 2 + 1);
+  // One pair.
+  assert.equal(large.runs, 2);
   assert.equal((await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=1.01ms')).runs, 10);
 });
 
@@ -109,18 +109,19 @@ test('metrics.csv estimates a p99 of few samples', async () => {
   assert.ok(+row.p90 < +row.p99_low && +row.p99_low <= +row.p99_estimate);
 });
 
-test('a defragmentation on the default disk has a note on its missing limit', async () => {
+test('a defragmentation on the default disk is limited by an assumed bandwidth', async () => {
   const body = `horizon: 6s
 replications: 1
 etcd: { preload: { keys: 20000, valueSize: 10KB } }
 workload: [{ name: writers, op: put, rate: 5/s }]
 faults: [{ at: 2s, defrag: etcd/1 }]`;
   const { text } = await ask(body, 'run FILE --no-try');
-  assert.match(text, /etcd\.disk\.bandwidth/);
+  assert.match(text, /Bandwidth of disk etcd\/1\/disk/);
 });
 
 test('the limit of a disk is a ladder', async () => {
-  const command = 'capacity FILE --vary etcd.disk.fsync=1ms..400ms --seeds 1 -o json';
+  const command =
+    'capacity FILE --vary etcd.disk.fsync=1ms..400ms -s etcd.compactionAt=auto --seeds 1 -o json';
   const [answer] = JSON.parse((await ask(etcd('1ms', 'p50 < 300ms'), command)).out).answers;
   const ms = (text: string) => Number.parseFloat(text);
   const [compacting, leader, steady] = answer.ladder;

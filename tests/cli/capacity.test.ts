@@ -241,7 +241,7 @@ test('too few samples for a percentile lengthen the run and do not fail it', asy
   });
 });
 
-test('--scale-workload multiplies pods and churn with the nodes', async () => {
+test('a search over nodes multiplies pods and churn with them', async () => {
   const cluster = write(
     'scaled.yaml',
     `apiVersion: wavetank/v1alpha1
@@ -256,7 +256,7 @@ thresholds: [{ metric: kubelet_running_pods, expect: max <= 50 }]
 `,
   );
   const vary = 'kubernetes.nodeGroups.worker.count=2..16';
-  const argv = ['--scale-workload', '--uncertainty', '0', '--seeds', '1'];
+  const argv = ['-s', 'kubernetes.production=false', '--uncertainty', '0', '--seeds', '1'];
   // Five pods per node.
   assertShape(answerOf(await capacity(cluster, vary, ...argv)), {
     row: { good: '10', bad: '11' },
@@ -278,6 +278,7 @@ etcd: { members: 1 }
 kubernetes:
   controlPlane: { replicas: 1, cores: 4, memory: 1Gi }
   nodeGroups: [{ name: worker, count: 20 }]
+  production: false
 `,
   );
   const out = join(folder, 'memory');

@@ -41,9 +41,7 @@ const conditionsOf = async (user: User, ...flags: string[]) =>
   summaryOf(await user.run(...flags))!.points[0].diagnosis!.conditions ?? [];
 
 for (const [name, path, value, set] of [
-  ['a compaction', 'etcd.disk.fsync', '7ms', ['etcd.compactionAt=2s']],
   ['another leader', MEMBER, '60ms', ['etcd.firstLeader=etcd/2']],
-  ['only both together', MEMBER, '8ms', ['etcd.compactionAt=2s', 'etcd.firstLeader=etcd/2']],
 ] as const) {
   test(`a file that ${name} breaks keeps its exit code, and every command warns`, async () => {
     const user = userAt(path, value);
@@ -59,6 +57,13 @@ for (const [name, path, value, set] of [
     assert.equal((await user.run('--no-try', ...set.map((one) => `--set=${one}`))).code, 99);
   });
 }
+
+test('a file that its own periodic compaction breaks fails, unless the user leaves that out', async () => {
+  const etcd = { ...ETCD.etcd, extraArgs: { 'auto-compaction-retention': '5m' } };
+  const user = new User({ scenario: { ...ETCD, etcd } }, commands).at('etcd.disk.fsync', '7ms');
+  assert.equal((await user.run('--no-try')).code, 99);
+  assert.equal((await user.run('--no-try', '--set=etcd.compactionAt=never')).code, 0);
+});
 
 test('a scenario far from its limits gets no further run', async () => {
   assert.deepEqual(await conditionsOf(userAt('thresholds.0.expect', 'p90 < 1s')), []);
@@ -162,7 +167,7 @@ test('a load that fails only in compactions gets its limit in steady state too',
   const scenario = {
     ...ETCD,
     replications: 1,
-    etcd: { members: 3, disk: { fsync: 'hdd', iops: '50/s' } },
+    etcd: { members: 3, compactionAt: 'auto', disk: { fsync: 'hdd', iops: '50/s' } },
   };
   const user = new User({ scenario }, commands).at('thresholds.0.expect', 'p99 < 1s');
   const range = { path: 'workload.writers.rate', low: '20/s', high: '40/s' };

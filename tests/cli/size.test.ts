@@ -29,7 +29,7 @@ test('a tight latency threshold needs a faster disk than a loose one', async () 
     plan: { disk: { fsyncP99Seconds: between(0.00795, 0.00805) } },
   });
   // The mean fsync of azure-premium alone is 3 ms.
-  const tight = await size(withThreshold('p50 < 3ms'));
+  const tight = await size(withThreshold('p50 < 3ms'), '-s', 'cpuSpeed=reference');
   assertShape(sizeOf(tight).plan?.disk?.fsyncP99Seconds, between(0.00235, 0.00245));
   record(answerText(tight));
   const rows = readFileSync(join(folder, 'out', 'size.csv'), 'utf8')

@@ -190,7 +190,8 @@ const CASES: GateCase[] = [
   {
     name: 'an accepted step to one host',
     after: hosts(1),
-    flags: ['--tolerance', 'redundancy=any', ...ONCE],
+    // The remaining API server gets all requests.
+    flags: ['--tolerance', 'redundancy=any', '--tolerance', 'cpu=any', ...ONCE],
     code: 0,
     has: { tolerated: including({ reason: 'no-spare', exercise: 'crash' }) },
   },

@@ -11,7 +11,7 @@ kind: Scenario
 metadata: { name: fixed }
 horizon: 30s
 etcd: { members: 1 }
-kubernetes: { nodeGroups: [{ name: worker, count: 10 }], grow: 100, ${more} }`;
+kubernetes: { production: false, nodeGroups: [{ name: worker, count: 10 }], grow: 100, ${more} }`;
   const { causes, isEstimate } = await sizeControlPlane(text, { estimate: true, hosts: 1 });
   assert.ok(isEstimate);
   return causes![0].cpu.total;

@@ -34,13 +34,16 @@ test('the safety margin raises the value if larger values are better', () => {
 const cluster = (...set: string[]) => scenarioOf(initTemplate('capacity'), set);
 const mentions = (texts: readonly string[], part: string) => texts.some((t) => t.includes(part));
 
-test('warns about nodes without DaemonSets, but not for the capacity template', () => {
-  const bare = ['kubernetes.production=false'];
-  assert.ok(mentions(cautionsOf(cluster(...bare)), 'no DaemonSets'));
-  assert.ok(mentions(cautionsOf(cluster(...bare, 'kubernetes.agents=[argocd]')), 'no DaemonSets'));
-  const large = cluster(...bare, 'kubernetes.nodeGroups.worker.count=300');
-  assert.ok(mentions(conditionsOf([large]), 'no DaemonSets'));
-  assert.ok(!mentions(cautionsOf(cluster()), 'no DaemonSets'));
+test('a large run warns about nodes without DaemonSets, unless the user has declined them', () => {
+  const text = initTemplate('capacity').replace(/^ {2}production: .*\n/m, '');
+  const isWarned = (...set: string[]): boolean => {
+    const large = scenarioOf(text, ['kubernetes.nodeGroups.worker.count=300', ...set]);
+    return mentions(conditionsOf([large]), 'no DaemonSets');
+  };
+  assert.ok(isWarned());
+  assert.ok(isWarned('kubernetes.agents=[argocd]'));
+  assert.ok(!isWarned('kubernetes.production=false'));
+  assert.ok(!isWarned('kubernetes.production=typical'));
 });
 
 test('a run of a production profile warns that it has no margin, and a plan does not', () => {

@@ -28,6 +28,7 @@ kubernetes:
   controlPlane: { replicas: 3, cores: 4, memory: 6GiB }
   nodeGroups: [{ name: worker, count: ${nodes} }]
   ${more}
+  ${more.includes('production') ? '' : 'production: false'}
 `;
 const PRODUCTION = 'production: { crds: 10 }';
 

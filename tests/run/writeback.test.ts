@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { test } from 'uvu';
-import { runOnce, scenarioOfFields, summaryOf } from '../support/reports.ts';
+import { scenarioOfFields, summaryOf } from '../support/reports.ts';
 
 const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 const BYTES = 'wavetank_disk_transferred_bytes_total';
@@ -34,14 +34,6 @@ test('all buffered bytes reach the disk', () => {
 // The disk takes 500 MB in 5 s, and 20 % of 4 GiB is dirty at the end.
 test('the dirty limit slows a writer to the rate of the disk', () => {
   near(figure(BYTES, 'count', 'diskBandwidth: 10GB/s, for: 5s'), 500e6 + 859e6);
-});
-
-test('a writer on a disk without limits gets a warning', () => {
-  const isWarned = (...set: string[]) =>
-    runOnce(beside(['diskBandwidth: 50MB/s'], ...set)).warnings.some(
-      ({ code }) => code === 'unlimited-disk',
-    );
-  assert.deepEqual([isWarned(), isWarned('etcd.disk.bandwidth=unlimited')], [false, true]);
 });
 
 test.run();

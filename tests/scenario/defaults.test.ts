@@ -74,6 +74,18 @@ test('a burstable instance has its share of an ordinary vCPU', () => {
   assert.equal(speedsOf(read(CLUSTER, 'instance=t3.medium'))['control-plane/0'], 0.1);
 });
 
+test('a disk without limits gets a bandwidth if a fault writes in bulk', () => {
+  const bandwidthOf = (...set: string[]): number =>
+    read(ETCD, ...set).hosts[0].disks[0].bandwidthBytesPerSecond;
+  const defrag = 'faults=[{ at: 9s, defrag: etcd/0 }]';
+  const writer = 'faults=[{ at: 9s, noisyNeighbour: etcd/0, diskBandwidth: 50MB/s, for: 5s }]';
+  assert.deepEqual([bandwidthOf(defrag), bandwidthOf(writer)], [125 * 2 ** 20, 125 * 2 ** 20]);
+  assert.equal(bandwidthOf(), Infinity);
+  assert.equal(bandwidthOf(defrag, 'etcd.disk.bandwidth=unlimited'), Infinity);
+  assert.equal(bandwidthOf(defrag, 'disk=tmpfs'), Infinity);
+  assert.equal(bandwidthOf(defrag, 'disk=hdd'), bandwidthOf('disk=hdd'));
+});
+
 test('a printed scenario keeps its speed and compaction, as a file and as a stored result', () => {
   const settings = [
     [],

@@ -1,4 +1,4 @@
-# Defragments 124 MB. The real disk is not published, and the number of keys is assumed.
+# Defragments 124 MB. The real disk is not published, so its bandwidth and the keys are assumed.
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: defrag-on-default-disk }

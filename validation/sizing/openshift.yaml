@@ -10,6 +10,7 @@ replications: 1
 cpuSpeed: reference
 etcd: { compactionAt: auto }
 kubernetes:
+  production: false
   nodeGroups: [{ name: worker, count: 24, cpu: 8, memory: 32GiB, kubelet: { maxPods: 250 } }]
   objects:
     - name: app

@@ -262,6 +262,14 @@ export class KeySpace {
     return this.#unnamed;
   }
 
+  /** Adds live keys of `bytes` in all, which no request can address and which never expire. */
+  addFiller(count: number, keyBytes: number, bytes: number): void {
+    this.#countCreated(count, keyBytes);
+    this.revisions += count;
+    this.revisionBytes += bytes;
+    this.liveBytes += bytes;
+  }
+
   /** Adds old revisions that the next compaction frees. */
   addSuperseded(count: number, bytes: number): void {
     this.revisions += count;

@@ -23,9 +23,11 @@ const MANY_OBJECTS = 1000;
 const BARE_NODES =
   'The nodes run no DaemonSets or agents (CNI, logging). Real nodes cost several times more: set `kubernetes.production: true`.';
 
-function hasBareNodes({ objects, agents, calibration }: KubernetesScenario): boolean {
+/** Whether the nodes have kubelets, and nothing else that calls the API. */
+export function hasBareNodes(kubernetes: KubernetesScenario): boolean {
+  const { objects, agents, calibration } = kubernetes;
   // A calibration covers whatever runs on the real nodes.
-  if (calibration !== undefined) return false;
+  if (calibration !== undefined || !hasKubelets(kubernetes)) return false;
   const hasDaemonSets = objects.some(({ kind }) => kind === 'DaemonSet');
   return !hasDaemonSets && !agents.some(({ kind }) => kind === 'daemon');
 }
@@ -39,7 +41,7 @@ export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Cond
       ...cautionOf(LIMITATIONS.benchmark, 'large-benchmark'),
       applies: isOpenEnded(scenario) && nodeCount(scenario) >= LARGE_BENCHMARK_NODES,
     },
-    ...clusterConditions(kubernetes, nodeCount(scenario), use),
+    ...clusterConditions(kubernetes, nodeCount(scenario)),
     ...componentConditions(kubernetes, scenario),
     callGroupCondition(callGroupSize(scenario)),
     ...distributionConditions(kubernetes),
@@ -108,17 +110,15 @@ function hasListedDefaults(kubernetes: KubernetesScenario): boolean {
   });
 }
 
-function clusterConditions(
-  kubernetes: KubernetesScenario,
-  nodes: number,
-  { isPlan = false }: ScenarioUse,
-): Condition[] {
+function clusterConditions(kubernetes: KubernetesScenario, nodes: number): Condition[] {
   const { version, heartbeatCohort } = kubernetes;
   return [
     {
       kind: 'bare-nodes',
       applies:
-        (isPlan || nodes >= PLANNED_NODES) && hasKubelets(kubernetes) && hasBareNodes(kubernetes),
+        nodes >= PLANNED_NODES &&
+        kubernetes.written.production === undefined &&
+        hasBareNodes(kubernetes),
       bias: 'optimistic',
       text: BARE_NODES,
     },
@@ -192,7 +192,7 @@ function componentConditions(kubernetes: KubernetesScenario, scenario: Scenario)
 }
 
 function distributionConditions({ distribution, written }: KubernetesScenario): Condition[] {
-  const { hasSupervisor = false, isOneProcess = false } = distributionFacts(distribution);
+  const { hasSupervisor = false } = distributionFacts(distribution);
   const hasExternalEtcd = Object(written.controlPlane).topology === 'external';
   return [
     {
@@ -206,12 +206,6 @@ function distributionConditions({ distribution, written }: KubernetesScenario): 
       applies: hasSupervisor,
       bias: 'optimistic',
       text: `The supervisor, tunnels and packaged controllers of ${distribution} are not modelled. Real CPU and memory use will be higher.`,
-    },
-    {
-      kind: 'k3s-defrag',
-      applies: isOneProcess,
-      bias: 'optimistic',
-      text: 'k3s defragments etcd when it starts. Real restarts take longer.',
     },
   ];
 }

@@ -1,43 +1,16 @@
 /** Notes where a real maintenance step of etcd differs from the simulated one. */
-import type { FaultAction } from '../../../spec/scenario/index.ts';
-import { maintenanceSteps, memberDisks, type Scenario } from '../../scenario/index.ts';
+import { maintenanceSteps, type Scenario } from '../../scenario/index.ts';
 import type { Finding, NoteCode } from './note.ts';
-
-/** These faults copy the database, also outside a sequence of steps. */
-const COPYING: readonly FaultAction['kind'][] = ['defrag', 'snapshotSave'];
 
 export function maintenanceFindings(point: number, scenario: Scenario): Finding[] {
   const kinds = [...maintenanceSteps(scenario).values()].map(({ action }) => action.kind);
-  const { faults } = scenario;
-  const copies = faults.some(({ action }) => COPYING.includes(action.kind));
-  if (kinds.length === 0 && !copies) return [];
   const findings: Finding[] = [];
   const about = { subject: '', point, weight: 0 };
-  const add = (code: NoteCode, message: string, hint = ''): void => {
-    findings.push({ ...about, code, bias: 'optimistic', message, hint });
-  };
-  const disks = memberDisks(scenario, 'backendDisk');
-  if (disks.some((disk) => disk.bandwidthBytesPerSecond === Infinity)) {
-    add(
-      'maintenance-disk',
-      "etcd's disk has no bandwidth limit, so writing a copy of the database takes no time.",
-      'Set etcd.disk.bandwidth, or name a disk such as gp3.',
-    );
-  }
-  if (kinds.length === 0) return findings;
   const joins = kinds.includes('addMember') || kinds.includes('replaceMember');
-  if (faults.some(({ action }) => action.kind === 'fillQuota')) {
-    add(
-      'maintenance-keys',
-      'fillQuota adds bytes but no keys, and maintenance also takes time per key.',
-      'Use etcd.preload.',
-    );
-  }
   if (joins || kinds.includes('restoreSnapshot')) {
-    add(
-      'maintenance-script',
-      'Maintenance times are those of a script. Add the time to notice a failure, provide a machine and fetch a backup.',
-    );
+    const message =
+      'Maintenance times are those of a script. Add the time to notice a failure, provide a machine and fetch a backup.';
+    findings.push({ ...about, code: 'maintenance-script', bias: 'optimistic', message, hint: '' });
   }
   if (kinds.includes('restoreSnapshot')) {
     const message = 'Real restores of many keys were up to 30 % faster than simulated.';

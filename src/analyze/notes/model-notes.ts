@@ -82,11 +82,8 @@ export function modelFindings({ scenario, axes = {} }: ScenarioPoint, point: num
   return conditionFindings(scenario, { variesNodes: Object.keys(axes).some(isNodeCount) }, point);
 }
 
-function scaleConditions(
-  scenario: Scenario,
-  { isPlan = false, variesNodes }: ScenarioUse,
-): Condition[] {
-  const { kubernetes, workload } = scenario;
+function scaleConditions(scenario: Scenario, { variesNodes }: ScenarioUse): Condition[] {
+  const { kubernetes } = scenario;
   if (kubernetes === null) return [];
   const times = timesObservedSize(scenario);
   return [
@@ -103,16 +100,6 @@ function scaleConditions(
       applies: times > EXTRAPOLATION_MAX,
       bias: 'optimistic',
       text: `At ${times.toFixed(1)}x the observed size, real use can exceed the forecast. Import again as you grow.`,
-    },
-    {
-      kind: 'idle-cluster',
-      applies:
-        isPlan &&
-        kubernetes.load.length === 0 &&
-        workload.length === 0 &&
-        kubernetes.objects.every(({ kind, suspend }) => kind !== 'CronJob' || suspend),
-      bias: 'optimistic',
-      text: 'The scenario has no `kubernetes.load`. A cluster that is not idle costs more.',
     },
   ];
 }

@@ -22,8 +22,6 @@ const MORE_LOAD = cluster('cpu', 'memory', 'seats', 'storage');
 
 const REACH: Readonly<Record<string, NoteReach | undefined>> = {
   'import-gap': cluster(),
-  'maintenance-disk': met('storage'),
-  'maintenance-keys': met('storage'),
   'maintenance-script': met(),
   'restore-index': met('storage'),
   'lost-data': met('storage'),
@@ -54,7 +52,6 @@ const REACH: Readonly<Record<string, NoteReach | undefined>> = {
   'large-lists': cluster('cpu', 'seats'),
   'scheduler-throughput': topic('scheduler'),
   'distribution-processes': cluster('cpu', 'memory'),
-  'k3s-defrag': cluster('storage'),
   'crd-costs': DETAILS_ONLY,
   'agent-rates': DETAILS_ONLY,
   'agent-storm': cluster('cpu', 'memory', 'seats'),

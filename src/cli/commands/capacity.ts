@@ -158,7 +158,8 @@ export function define(command: Command, io: CommandIo, finish: Finish): void {
       '--recovers-from <fault>',
       "also find the limit of recovery from a fault: its name, or 'pause: etcd/all, for: 10s'",
     )
-    .option('--scale-workload', 'scale pods, churn and requests with the node count', false)
+    .option('--scale-workload', 'scale pods, churn and requests with a varied node count (default)')
+    .option('--no-scale-workload', 'keep them as written, so that added nodes are empty')
     .addOption(
       new Option('--search <method>', 'predict from resource demands, or bisect with full runs')
         .choices(['predict', 'bisect'])

@@ -14,9 +14,15 @@ import { counted } from '../format.ts';
 import { blocksOf } from '../render/views.ts';
 import { storeWarning } from '../store-text.ts';
 import { type CapacityFindings, capacitySections } from './capacity-details.ts';
-import { stepsTable, valueText } from './capacity-table.ts';
+import { settingAt, stepsTable, valueText } from './capacity-table.ts';
+import { contentsParts } from './contents-text.ts';
 import { adviceLines, assumedParts } from './headroom-text.ts';
-import { conditionalPlanParagraphs, ladderParagraphs, ladderTable } from './ladder-text.ts';
+import {
+  conditionalPlanParagraphs,
+  fsyncParagraphs,
+  ladderParagraphs,
+  ladderTable,
+} from './ladder-text.ts';
 import {
   diagnosisText,
   hostsText,
@@ -51,9 +57,8 @@ function planText(answer: CapacityAnswer): string {
   const { path, good, bad } = row;
   const on = limitsText(answer);
   const named = (value: string): string => {
-    const text = valueText(row, value);
-    if (isNodeCount(path)) return `a cluster of ${text} nodes`;
-    return path === GROW_PATH ? `${text} the scenario` : `${path}=${text}`;
+    if (isNodeCount(path)) return `a cluster of ${valueText(row, value)} nodes`;
+    return settingAt(answer, value);
   };
   if (good === '' && (bad === '' || undecided > 0))
     return `Inconclusive (exit 98): no value is proven to pass${on}.`;
@@ -165,9 +170,11 @@ function steadyAnswer(answer: CapacityAnswer): Answer {
     blocks: [
       ...(answer.ladder ? [ladderTable(answer)] : stepsTable(answer)),
       paragraphs('Cause', causeLines(answer)),
+      ...fsyncParagraphs(answer),
       ...ladderParagraphs(answer),
       ...conditionalPlanParagraphs(answer),
       ...drillParagraphs({ ...answer, failovers: plan?.failovers }),
+      ...contentsParts(answer),
       paragraphs('Assumed', addedLines(answer)),
       ...(managed ? tierParts(managed) : []),
       paragraphs('Caution', adviceLines(managed)),

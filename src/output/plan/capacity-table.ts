@@ -1,7 +1,9 @@
 /** The table of `wavetank capacity`: what happens at which size, and what helps. */
+
 import { groupsBy } from '../../../engine/core/index.ts';
 import { isNodeCount, type Remedy, SATURATED, type ThresholdResult } from '../../analyze/index.ts';
 import type { CapacityAnswer, CapacityRow, CapacityStep, PlanLimit } from '../../plan/index.ts';
+import { P99_PREFIX } from '../../plan/index.ts';
 import { GROW_PATH, REJECTED_CALLS } from '../../scenario/index.ts';
 import { type Block, right, table } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
@@ -34,6 +36,13 @@ const HARDWARE: Partial<Record<PlanLimit['kind'], readonly [what: string, lift: 
 export function valueText({ path }: CapacityRow, value: string): string {
   const known = value.replace(/^\d+\.\d+/, (digits) => `${Number(Number(digits).toPrecision(3))}`);
   return `${grouped(known)}${path === GROW_PATH && value !== '' ? 'x' : ''}`;
+}
+
+/** A value of the search, as `--set` takes it. */
+export function settingAt({ row, fsync }: CapacityAnswer, value: string): string {
+  const text = valueText(row, value);
+  if (row.path === GROW_PATH) return `${text} the scenario`;
+  return `${row.path}=${fsync === undefined ? '' : P99_PREFIX}${text}`;
 }
 
 /** The first flag of each component is enough here. The details have the whole setting. */

@@ -1,8 +1,9 @@
 /** What `capacity` adds for a disk or a link: the harms beyond the limit, and real disks. */
 
-import type { CapacityAnswer, Rung } from '../../plan/index.ts';
-import { type Block, ledBy, paragraphs, table } from '../answer.ts';
+import { type CapacityAnswer, FSYNC_P99_SECONDS_MAX, type Rung } from '../../plan/index.ts';
+import { type Block, kept, ledBy, paragraphs, table } from '../answer.ts';
 import { effectClauses } from '../diagnosis/condition-text.ts';
+import { formatSeconds } from '../format.ts';
 import { failure, valueText } from './capacity-table.ts';
 
 const HARMS: Readonly<Record<Rung['harm'], string>> = {
@@ -11,7 +12,7 @@ const HARMS: Readonly<Record<Rung['harm'], string>> = {
   leader: "etcd's leader changes",
 };
 
-export function ladderTable({ ladder = [], row, descending }: CapacityAnswer): Block {
+export function ladderTable({ ladder = [], row, descending, fsync }: CapacityAnswer): Block {
   const cell = (rung: Rung): string => {
     const [without, from] = [rung.without, rung.from].map((value) => valueText(row, value));
     if (from === '') return `not ${descending ? 'down' : 'up'} to ${without}`;
@@ -21,7 +22,22 @@ export function ladderTable({ ladder = [], row, descending }: CapacityAnswer): B
     HARMS[harm],
     ...ladder.filter((rung) => rung.harm === harm).map(cell),
   ]);
-  return table(['what happens', 'during a compaction', 'in steady state'], rows);
+  const isCompacted = ladder.some(({ during }) => during === 'compaction');
+  const states = [...(isCompacted ? ['during a compaction'] : []), 'in steady state'];
+  return table([fsync ? 'by p99 of fsync' : 'what happens', ...states], rows);
+}
+
+export function fsyncParagraphs({ fsync }: CapacityAnswer): Block[] {
+  if (fsync === undefined) return [];
+  const [p99, median] = [fsync.p99Seconds, fsync.medianSeconds].map((one) => formatSeconds(one));
+  const guidance = `etcd recommends a p99 below ${FSYNC_P99_SECONDS_MAX * 1000} ms`;
+  return [
+    kept(
+      paragraphs('Detail', [
+        `this disk has a p99 of ${p99} and a median of ${median}; ${guidance}.`,
+      ]),
+    ),
+  ];
 }
 
 /** What the table of other searches has in its last row. */
@@ -31,7 +47,8 @@ export function ladderParagraphs(answer: CapacityAnswer): Block[] {
   const [low, high] = [answer.row.low, answer.row.high].map((end) => valueText(answer.row, end));
   const range = `${low} to ${high}, over samples of the model's constants.`;
   return [
-    paragraphs('Try', [lift && `${lift}.`]),
+    // The remedy for a slow disk is the faster one that the plan names.
+    paragraphs('Try', [lift && !answer.fsync ? `${lift}.` : '']),
     paragraphs('Detail', ledBy('the limit is', low && low !== high ? [range] : [])),
   ];
 }

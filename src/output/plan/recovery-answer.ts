@@ -1,21 +1,17 @@
 /** Puts the limit of recovery from a fault before the steady answer of `capacity`. */
 
 import type { CapacityAnswer } from '../../plan/index.ts';
-import { GROW_PATH } from '../../scenario/index.ts';
 import { type Answer, abridged, kept, ledBy, paragraphs, span } from '../answer.ts';
 import { loopText, patientText, recoveryPhrase } from '../diagnosis/recovery-text.ts';
 import { blocksOf } from '../render/views.ts';
-import { valueText } from './capacity-table.ts';
+import { settingAt, valueText } from './capacity-table.ts';
 
-export function withRecoveryLimit(
-  steady: Answer,
-  { recovery, row, descending }: CapacityAnswer,
-): Answer {
+export function withRecoveryLimit(steady: Answer, answer: CapacityAnswer): Answer {
+  const { recovery, row, descending } = answer;
   if (recovery === undefined) return steady;
   const { fault, good, bad, atGood, atBad, cpuFactor = 1, patientLoads } = recovery;
   const value = (text: string): string => valueText(row, text);
-  const named = (text: string): string =>
-    row.path === GROW_PATH ? `${value(text)} the scenario` : `${row.path}=${value(text)}`;
+  const named = (text: string): string => settingAt(answer, text);
   const limit = `The steady limit is ${value(row.good)}${row.bad === '' ? ' or beyond' : ''}.`;
   const verdict =
     good === ''

@@ -22,6 +22,7 @@ import { survivalText } from '../drills/impact-text.ts';
 import { drillParagraphs, withOutages } from '../drills/plan-drills.ts';
 import { formatBytes } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
+import { contentsParts } from './contents-text.ts';
 import { adviceLines, assumedParts, roomLines, tightTexts } from './headroom-text.ts';
 import {
   hostsText,
@@ -237,6 +238,7 @@ export function sizeScreen(answer: SizeAnswer): Answer {
         : hostParts(answer)),
       ...conditionParagraphs(conditions),
       ...drillParagraphs(answer.verdict === 'bad' ? {} : answer),
+      ...contentsParts(answer),
       ...assumedParts(answer),
       ...storeWarning(store),
       ...cronParts(answer),

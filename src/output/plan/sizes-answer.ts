@@ -14,6 +14,7 @@ import {
 } from '../answer.ts';
 import { conditionParagraphs } from '../diagnosis/condition-text.ts';
 import { drillParagraphs, withOutages } from '../drills/plan-drills.ts';
+import { contentsParts } from './contents-text.ts';
 import { adviceLines, assumedParts, roomLines, tightTexts } from './headroom-text.ts';
 import { numberText, planNotes, providerName, settingText, unknownLines } from './plan-text.ts';
 import { diskFigures, marginLine, sizeScreen, sizeTone, warningsOf } from './size-answer.ts';
@@ -108,6 +109,7 @@ function sizesScreen(answers: readonly SizeAnswer[]): Answer {
       paragraphs('Caution', last.managed ? unknownLines(last.managed) : []),
       ...conditionParagraphs(planned.flatMap(({ conditions = [] }) => conditions)),
       ...drillParagraphs(last),
+      ...contentsParts(last),
       ...assumedParts(last),
       paragraphs('', marginLine(last)),
     ],

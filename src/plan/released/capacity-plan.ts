@@ -2,9 +2,9 @@
 import { drillsOf } from '../../analyze/index.ts';
 import { GROW_PATH, valueText } from '../../scenario/index.ts';
 import type { CapacityAnswer } from '../answers.ts';
-import { growsCluster } from '../capacity-estimate.ts';
 import { hostsOf, type Planned, type TriedPlan } from '../capacity-plan.ts';
 import type { Question } from '../capacity-questions.ts';
+import { growsCluster } from '../capacity-questions.ts';
 import type { ConfirmationResult } from '../confirm.ts';
 import type { ClusterDemand } from '../demand/demand.ts';
 import { withSimulatedPeak } from '../failover.ts';

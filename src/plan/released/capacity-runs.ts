@@ -12,7 +12,7 @@ import {
   variedTopics,
 } from '../../analyze/index.ts';
 import type { Judged } from '../../assess/index.ts';
-import { hasProduction, type Scenario, valueText } from '../../scenario/index.ts';
+import { type Scenario, valueText } from '../../scenario/index.ts';
 import type { CapacityAnswer, CapacityRow } from '../answers.ts';
 import type { ConstantsInterval, Searched } from '../capacity-interval.ts';
 import type { Question } from '../capacity-questions.ts';
@@ -22,8 +22,6 @@ import { latencyError } from '../margin.ts';
 import { type Notes, notesOn, type PlanGrounds, when } from '../notes.ts';
 import { growthAfter } from '../scale-load.ts';
 import { limitingCause, rankedLimits } from './capacity-cause.ts';
-
-const FIXED_LOAD = 'Pods and load do not grow with the nodes. Omit --vary to grow them together.';
 
 /** The most utilized resource of each kind just below or above the limit, highest first. */
 function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headroom[] {
@@ -70,9 +68,8 @@ export function notesAt(
   own: readonly string[],
   grounds: PlanGrounds,
 ): Notes {
-  if (!isNodeCount(question.path)) return notesOn(scenario, own, grounds);
-  const grows = question.scaleWorkload || hasProduction(scenario.kubernetes);
-  return notesOn(scenario, [...when(!grows, FIXED_LOAD), ...own], grounds, ['nodes-without-load']);
+  // The load has grown with the nodes, unless the user chose otherwise.
+  return notesOn(scenario, own, grounds, isNodeCount(question.path) ? ['nodes-without-load'] : []);
 }
 
 function searchNotes(question: Question, searched: Searched, sampled: boolean): Notes {

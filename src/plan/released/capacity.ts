@@ -1,11 +1,14 @@
 /** Builds the released `CapacityAnswer` from the planner's result. */
 
-import { valueText } from '../../scenario/index.ts';
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { quantile, splitStalls } from '../../../engine/dist/index.ts';
+import { memberDisks, valueText } from '../../scenario/index.ts';
 import type { CapacityAnswer } from '../answers.ts';
 import type { CapacityResult, EstimatedCapacity, SearchedCapacity } from '../capacity.ts';
-import { type CapacityEstimate, growsCluster } from '../capacity-estimate.ts';
+import type { CapacityEstimate } from '../capacity-estimate.ts';
 import { peakIn } from '../capacity-plan.ts';
 import type { Question } from '../capacity-questions.ts';
+import { growsCluster } from '../capacity-questions.ts';
 import type { CapacityStudy } from '../capacity-study.ts';
 import { isDecline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
@@ -134,6 +137,16 @@ function fitAtStart(
   return lowered || (value !== null && !estimate && row.bad === '') ? undefined : 'tight';
 }
 
+function fsyncOf({ range, scenarioAt }: Question, result: CapacityResult): CapacityAnswer['fsync'] {
+  const { good, bad } = result.kind === 'searched' ? result.searched.capacity : {};
+  const planned = result.plan.kind === 'none' ? null : result.plan.value;
+  const value = Math.max(range.low, planned ?? good ?? bad ?? range.low);
+  const [{ fsync }] = memberDisks(scenarioAt(value), 'walDisk');
+  const { body } = splitStalls(fsync);
+  const [medianSeconds, p99Seconds] = [0.5, 0.99].map((rank) => quantile(body, rank) / NS_PER_S);
+  return { p99Seconds, medianSeconds };
+}
+
 export function releasedCapacity(
   question: Question,
   { result, ladder, conditions, recovery }: CapacityStudy,
@@ -147,6 +160,8 @@ export function releasedCapacity(
     ...whole,
     ...storeFields(question, result),
     fit: fitAtStart(question, result, whole),
+    ...(question.contents && { contents: question.contents }),
+    ...(question.isFsyncP99 && { fsync: fsyncOf(question, result) }),
     ...(ladder && { ladder }),
     ...(conditions && { conditions }),
     ...(recovery && { recovery }),

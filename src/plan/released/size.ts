@@ -158,6 +158,7 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
     headroom,
     size: plan.size,
     managed,
+    ...(basis.contents && { contents: basis.contents }),
     declined,
     ...(sized.kind === 'simulated' ? ofRuns(sized, verdict === 'good') : withoutRuns(sized, fits)),
     fit: verdict === 'bad' ? 'exceeds' : verdict === 'good' ? fit : undefined,

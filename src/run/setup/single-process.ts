@@ -28,6 +28,8 @@ const ELECTION: LeaderElectionScenario = {
   retryPeriodNs: 2e9,
   releaseOnExit: false,
 };
+/** Short, because the real API server starts only after the defragmentation. */
+const TEST_INTERVAL_NS = 100e6;
 const USER: User = {
   name: 'system:k3s-supervisor',
   groups: ['system:masters'],
@@ -69,6 +71,23 @@ export function k3sCandidates(library: ClientLibrary, servers: ApiServers): K3sC
   });
 }
 
+/** k3s defragments its member as soon as that serves (pkg/etcd/etcd.go `Test`). */
+function defragmentAtStart(
+  sim: ModelContext['sim'],
+  etcd: EtcdCluster,
+  member: EtcdCluster['members'][number],
+): void {
+  const testType = sim.eventType(`${member.name}/k3s/test`, (incarnation) => {
+    if (!member.isUp || !member.process.isCurrent(incarnation)) return;
+    if (member.isReady) member.maintenance.defrag();
+    else sim.schedule(TEST_INTERVAL_NS, testType, incarnation);
+  });
+  etcd.onProcess((index, change) => {
+    if (index === member.index && change === 'started')
+      sim.schedule(TEST_INTERVAL_NS, testType, member.process.incarnation);
+  });
+}
+
 export function joinProcesses(
   { sim, constants }: ModelContext,
   etcd: EtcdCluster,
@@ -85,6 +104,7 @@ export function joinProcesses(
     const processes = components.map(({ process }) => process).filter((one) => one.host === host);
     const members = etcd.members.filter((member) => member.host === host);
     for (const member of members) member.onSignal = onSignal;
+    for (const member of members) defragmentAtStart(sim, etcd, member);
     let isEnding = false;
     // Exit in a separate event, because one component can stop while another is mid-operation.
     const exitType = sim.eventType(`${host.name}/k3s/exit`, () => {

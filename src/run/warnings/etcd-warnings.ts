@@ -4,7 +4,7 @@ import type { EtcdCluster } from '../../../models/etcd/index.ts';
 import type { RunWarning } from '../result.ts';
 import { creditWarnings } from './credit-warning.ts';
 import { memoryWarnings } from './memory-warning.ts';
-import { inFlightWarnings, writebackWarnings } from './neighbour-warning.ts';
+import { inFlightWarnings } from './neighbour-warning.ts';
 import { sizeWarnings } from './size-warning.ts';
 import { diskSpaceWarnings, spaceWarnings } from './space-warning.ts';
 
@@ -13,7 +13,6 @@ export function etcdWarnings(etcd: EtcdCluster, events: EtcdCluster | null): Run
     ...spaceWarnings(etcd, events),
     ...diskSpaceWarnings(etcd, events),
     ...creditWarnings(etcd.shared.hosts),
-    ...writebackWarnings(etcd.shared.hosts),
     ...inFlightWarnings(etcd.shared.hosts),
     ...memoryWarnings(etcd),
     ...sizeWarnings(etcd),

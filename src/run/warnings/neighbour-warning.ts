@@ -14,16 +14,3 @@ export function inFlightWarnings(hosts: ReadonlyMap<string, Host>): RunWarning[]
     'More writes in flight delay etcd more. Set `writesInFlight` in the fault.',
   );
 }
-
-/** Buffered writes delay etcd only through the limits of a disk. */
-export function writebackWarnings(hosts: ReadonlyMap<string, Host>): RunWarning[] {
-  const unlimited = [...hosts.values()]
-    .flatMap((host) => host.bufferedDisks)
-    .filter(({ options }) => Math.min(options.iops, options.bandwidthBytesPerSecond) === Infinity);
-  return listWarning(
-    'unlimited-disk',
-    "A neighbour's writes delay nothing, because these disks have no limits",
-    unlimited.map(({ name }) => name),
-    "A real disk is slower. Set the disk's `bandwidth` or `volume`.",
-  );
-}

@@ -207,7 +207,8 @@ const deviceFields = {
   }),
   bandwidth: field.bandwidth({
     description: 'Bytes per second that the volume allows.',
-    defaultNote: 'from the volume type, else unlimited',
+    defaultNote:
+      'from the volume type; else 125MiB/s if a fault copies the database or writes in bulk; else unlimited',
     infinite: 'unlimited',
     min: '1B/s',
     example: '125MB/s',

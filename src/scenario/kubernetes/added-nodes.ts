@@ -22,7 +22,7 @@ function nodesIn(root: DocumentNode): number {
 
 /** Whether `kubernetes.production` is on. Its pods and load follow the node count. */
 export function hasProduction(kubernetes: Scenario['kubernetes']): boolean {
-  return kubernetes?.written.production !== undefined;
+  return Boolean(kubernetes?.written.production);
 }
 
 /** `file` and `changed` are the scenario's tree before and after the settings. */

@@ -93,7 +93,6 @@ export function kubernetesOf(
   const load = loadsOf(value, workers, context.seed, checker);
   const operators = operatorsOf(value.operators, checker, priorities);
   const uptime = uptimeOf(value, checker);
-  const written = given.production?.enabled ? given : { ...given, production: undefined };
   const scenario: KubernetesScenario = {
     version: `1.${minor}`,
     etcdProbes: {
@@ -115,7 +114,7 @@ export function kubernetesOf(
     agents: agentsOf(value.agents, installedCrdsOf(value.crds).crds?.count ?? 0, checker),
     ...(operators.length > 0 && { operators }),
     flagsWithoutEffect: [],
-    written: writtenOf(written, checker.reader, load),
+    written: writtenOf(given, checker.reader, load),
     ...(distribution === 'kubeadm' ? {} : { distribution }),
     ...(value.controlPlane.roll && { roll: value.controlPlane.roll }),
     ...uptime,

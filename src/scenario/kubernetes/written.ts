@@ -4,7 +4,8 @@
  */
 
 import {
- HIDDEN_VALUE, type KubernetesScenario,
+  HIDDEN_VALUE,
+  type KubernetesScenario,
   type LoadScenario,
   type WrittenValue,
 } from '../../../spec/scenario/index.ts';
@@ -49,11 +50,13 @@ export function writtenOf(
     const usual = groupNode(group, defaults);
     return entries.map((entry) => withoutDefaults(group, groupNode(group, entry, defaults), usual));
   };
-  const ofNodes = value.production ? { objectSize: value.production.nodeSize } : {};
+  const ofNodes = value.production?.enabled ? { objectSize: value.production.nodeSize } : {};
   const gaps = value.gaps.length > 0 ? value.gaps : undefined;
   const accumulation = value.accumulation.length > 0 ? value.accumulation : undefined;
   return {
     ...groupNode(kubernetesGroup, { ...value, gaps, accumulation, nodeGroups: [], objects: [] }),
+    // A plan adds a profile unless the file declines it.
+    ...(value.production?.enabled === false && { production: false }),
     nodeGroups: list(nodeGroupGroup, value.nodeGroups, ofNodes),
     objects: list(objectSetGroup, value.objects),
   };

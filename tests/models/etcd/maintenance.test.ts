@@ -32,7 +32,11 @@ const FILL = '{ name: fill, at: 1s, fillQuota: 5% }';
 
 function scenarioOf(faults: string, ...settings: string[]): Scenario {
   const overrides = [`faults=[${faults}]`, ...settings];
-  const { scenario, problems } = parseScenario(CLUSTER, { file: 'test', overrides });
+  const { scenario, problems } = parseScenario(CLUSTER, {
+    file: 'test',
+    overrides,
+    atReference: true,
+  });
   assert.ok(scenario, JSON.stringify(problems));
   return scenario;
 }
@@ -68,6 +72,14 @@ test('a replaced member gets the preloaded keys, and until then none can be lost
 test('a new member whose first proposal is in its snapshot serves after the request timeout', () => {
   const scenario = { ...scenarioOf(REPLACE), constants: { 'etcd.missedPublishShare': 1 } };
   near(secondsOf(simulate(scenario)), 0.17 + 7, 0.01);
+});
+
+test('the data of fillQuota has keys, which a defragmentation copies one by one', () => {
+  // 10 % of 2 GiB are 214.7 MB, and 102.4 MB of them are preloaded: 11,235 more keys of 10 KB.
+  const bed = open(scenarioOf('{ at: 1s, fillQuota: 10% }', 'horizon=2s', 'workload.put.rate=1/s'));
+  bed.end();
+  near(bed.etcd.shared.keys.liveKeys, 10_000 + 11_235, 0.01);
+  near(bed.etcd.shared.keys.revisions, 10_000 + 11_235, 0.01);
 });
 
 test('five members keep one to spare during a replacement', () => {
@@ -192,7 +204,7 @@ test('the answer has the time at risk, the limit and what is left out', () => {
   const { points, notes = [] } = summaryOf(REPLACE, 'horizon=5s');
   assert.match(maintenanceTexts(points[0])[0], /"it".*(2\.99|3\.00) s/);
   assert.ok(points[0].diagnosis?.causes.some(({ kind }) => kind === 'network-bandwidth'));
-  assert.ok(notes.some(({ code }) => code === 'maintenance-disk'));
+  assert.ok(notes.some(({ code }) => code === 'maintenance-script'));
 });
 
 test('a run in which a member loses its data has a note on the flags', () => {

@@ -102,6 +102,12 @@ test('k3s exits at once on a signal to any part, and hands over first since 1.31
   }
 });
 
+test('k3s defragments its etcd member after each start, and kubeadm does not', () => {
+  const defragsOf = (distribution: string): number =>
+    eventsOf([{ at: '2s', restart: 'etcd/0' }], '20s', ['defrag'], threeOf(distribution)).length;
+  assert.deepEqual(['k3s', 'kubeadm'].map(defragsOf), [1, 0]);
+});
+
 test('Talos releases its virtual IP in a graceful reboot only', () => {
   for (const graceful of [true, false]) {
     const faults = [{ at: '2s', restart: 'control-plane/0', graceful }];

@@ -7,6 +7,7 @@ warmup: 5s
 replications: 1
 etcd: { members: 3, disk: { fsync: gp3 } }
 kubernetes:
+  production: false
   version: "1.35"
   controlPlane: { replicas: 3, cores: 8, memory: 32Gi }
   nodeGroups: [{ name: worker, count: 600, cpu: 16, memory: 64Gi }]

@@ -38,11 +38,14 @@ export interface PlanResult {
 
 const planName = (cpuSpeed: number, kind: Kind): string => `${BATCH}-${cpuSpeed}-${kind}`;
 
+/** The rig's nodes run no add-ons. */
+const AS_MEASURED = ['kubernetes.production=false'];
+
 /** The node counts of `wavetank capacity --estimate`: its plan, and where a restart fails. */
 export async function plannedNodes(cpuSpeed: number): Promise<{ plan: number; limit: number }> {
   const today = clusterOf({ ...HOST, cpuSpeed, nodes: 100, horizonS: 30 });
   const vary = 'kubernetes.nodeGroups.node.count=50..5000';
-  const options = { vary, scaleWorkload: true, estimate: true };
+  const options = { vary, estimate: true, set: AS_MEASURED };
   const [{ recommended, steps = [] }] = await findCapacity(stringify(today), options);
   return {
     plan: Number(recommended),

@@ -4,7 +4,8 @@ import { verb } from './target.ts';
 
 export const etcdVerbs = {
   fillQuota: field.ratio({
-    description: 'Fill the store with other keys, up to this fraction of the backend quota.',
+    description:
+      'Fill the store with other keys of 10KB, up to this fraction of the backend quota.',
     min: '0',
     max: '2',
     example: '100%',
