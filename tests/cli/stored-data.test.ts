@@ -12,8 +12,10 @@ import {
   STORING,
   type StoredData,
 } from '../../scripts/stored-data.ts';
+import { parsePrinted } from '../../src/cli/load.ts';
 import { runsHash } from '../../src/cli/workbench/shards.ts';
 import * as library from '../../src/index.ts';
+import { assertShape } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';
 
@@ -76,8 +78,17 @@ for (const [commit, { answers, accepted, files }] of RELEASES) {
     const keyOf = (file: string) => `${file}\n${readFileSync(file, 'latin1')}`;
     const unseen = accepted.filter((file) => !validated.has(keyOf(file)));
     for (const file of unseen) validated.add(keyOf(file));
-    if (unseen.length === 0) return;
-    const { code, err } = await call(['validate', ...unseen]);
+    // A kubectl load that would not do what it says is refused now. Its results must still open.
+    const ofKubectl = unseen.filter((file) => file.startsWith('kubectl-'));
+    for (const file of ofKubectl) {
+      const text = readFileSync(file, 'utf8');
+      assert.deepEqual(parsePrinted(text, file, {}).problems, []);
+      for (const problem of library.parseScenario(text, { file }).problems)
+        assertShape(problem, { code: 'WT1006', path: 'kubernetes.load[0].kubectl' });
+    }
+    const others = unseen.filter((file) => !ofKubectl.includes(file));
+    if (others.length === 0) return;
+    const { code, err } = await call(['validate', ...others]);
     assert.equal(code, 0, err);
   });
 

@@ -205,6 +205,11 @@ export class FlagReader {
     this.#ignored.add(name);
   }
 
+  /** Like `ignore`, for a value that can be any text. That value is not kept. */
+  discard(name: string): void {
+    this.#read.delete(name);
+  }
+
   has(name: string): boolean {
     return Object.hasOwn(this.#args, name);
   }

@@ -578,7 +578,7 @@ function contentionProfilingOf(flags: FlagReader): Pick<ApiServerScenario, 'prof
 function nodeAuthorizerOf(flags: FlagReader): Pick<ApiServerScenario, 'lacksNodeAuthorizer'> {
   if (flags.text('authorization-mode', 'Node,RBAC') === 'RBAC')
     return { lacksNodeAuthorizer: true };
-  flags.ignore('authorization-mode');
+  flags.discard('authorization-mode');
   return {};
 }
 
