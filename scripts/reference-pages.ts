@@ -1,7 +1,6 @@
 /** The pages that generate-reference.ts writes. */
 
 import type { Argument, Command, Option } from 'commander';
-import { ASKERS, POLICIES, roleOf } from '../src/assess/index.ts';
 import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
 import type { CommandIo } from '../src/cli/io.ts';
 import { metricCatalog } from '../src/cli/metric-catalog.ts';
@@ -48,18 +47,6 @@ function commandSection(command: Command): string {
 // An empty CommandIo is enough, because no command is run.
 const { commands } = await createProgram({} as CommandIo, async () => undefined);
 
-function conditionsPage(): string[] {
-  return [
-    '# Conditions',
-    '[The model page](../models/conditions.md) explains the conditions and their roles. `experiment` is an\n' +
-      'experiment file of several points, in `run` or `sweep`.',
-    table(
-      ['command', ...POLICIES.map(({ condition }) => condition.name)],
-      ASKERS.map((asker) => [code(asker), ...POLICIES.map((policy) => roleOf(policy, asker))]),
-    ),
-  ];
-}
-
 function commandsPage(): string[] {
   return [
     '# Commands',
@@ -100,7 +87,6 @@ export function allReferencePages(): Readonly<Record<string, string>> {
   return {
     ...referencePages(),
     'commands.md': page(commandsPage()),
-    'conditions.md': page(conditionsPage()),
     'metrics.md': page(metricsPage()),
     'providers.md': page(providersPage()),
   };

@@ -34,5 +34,6 @@ export {
   compareScenarios,
   findCapacity,
   reviewScenario,
+  runScenario,
   sizeControlPlane,
 } from './study/index.ts';

@@ -25,8 +25,6 @@ export interface FaultChoice {
   readonly yaml: string;
   /** 'majority': offered only if the other etcd members keep a quorum. */
   readonly only?: 'cluster' | 'majority';
-  /** The length of the run, if Kubernetes needs longer than usual to react. */
-  readonly seconds?: number;
 }
 
 /** 1, 2, 5, 10, 20, ... from low to high. */
@@ -254,8 +252,6 @@ export const FAULTS: readonly FaultChoice[] = [
       'node-crash',
     ),
     only: 'cluster',
-    // A node is NotReady after 50 s without a heartbeat.
-    seconds: 70,
   },
 ];
 

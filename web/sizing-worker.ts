@@ -3,19 +3,11 @@
  * simulation. Any other cluster is simulated once, and a new cluster cancels that.
  */
 import { UserError } from '../src/host/user-error.ts';
-import {
-  contentKey,
-  planRuns,
-  type RunPlan,
-  type RunResult,
-  resultsByPoint,
-  startRun,
-} from '../src/run/index.ts';
 import type { Study } from '../src/study/index.ts';
 import type { SizingContent, SizingQuestion } from './messages.ts';
 import { sized } from './sizer.ts';
 import type { PageCluster } from './sizing-state.ts';
-import { advanceSlice } from './slices.ts';
+import { KeptRuns } from './sliced-study.ts';
 
 const KEPT_MAX = 8;
 /** If an answer takes longer than this, as for a large file, the next waits until inputs rest. */
@@ -23,7 +15,7 @@ const SLOW_MS = 400;
 const REST_MS = 200;
 
 /** Recent runs, so that another node count or provider needs no simulation. */
-const kept = new Map<string, RunResult>();
+const kept = new KeptRuns(KEPT_MAX);
 let asked: SizingQuestion;
 let current: PageCluster;
 let isBusy = false;
@@ -34,32 +26,14 @@ function send(content: SizingContent, { id } = asked): void {
   self.postMessage({ id, content });
 }
 
-async function resultOf(plan: RunPlan, label: string, cluster: PageCluster): Promise<RunResult> {
-  const key = contentKey(plan.scenario, plan.seed);
-  const known = kept.get(key);
-  if (known !== undefined) return known;
-  if (cluster !== current) throw new Error('cancelled');
-  send({ kind: 'progress', label, share: 0 });
-  const run = startRun(plan);
-  while (!(await advanceSlice(run))) {
-    if (cluster !== current) throw new Error('cancelled');
-    const { nowNs, horizonNs } = run.progress();
-    send({ kind: 'progress', label, share: nowNs / horizonNs });
-  }
-  const result = run.finish();
-  kept.set(key, result);
-  for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
-  return result;
-}
-
 function studyFor(cluster: PageCluster): Study {
-  return {
-    async simulate(scenarios, label): Promise<RunResult[][]> {
-      const results: RunResult[] = [];
-      for (const plan of planRuns(scenarios)) results.push(await resultOf(plan, label, cluster));
-      return resultsByPoint(results, scenarios.length);
+  return kept.studyFor({
+    isCancelled: () => cluster !== current,
+    onProgress(run, _, label) {
+      const { nowNs, horizonNs } = run.progress();
+      send({ kind: 'progress', label, share: nowNs / horizonNs });
     },
-  };
+  });
 }
 
 function problemOf(error: unknown): SizingContent {

@@ -110,7 +110,6 @@ export function changes(now: State, baseline: State): PageChange[] {
   return [...turned, ...broken];
 }
 
-const USUAL_SECONDS = 20;
 const WORK_DONE = 'metric: wavetank_offered_work, expect: availability >= 99%';
 const THRESHOLDS: Readonly<Record<State['mode'], readonly string[]>> = {
   cluster: [
@@ -144,7 +143,6 @@ export function scenarioText(state: State): string {
     'kind: Scenario',
     'metadata: { name: what-if }',
     `seed: "${values.seed}"`,
-    `horizon: ${Math.max(USUAL_SECONDS, ...chosen.map(({ seconds = 0 }) => seconds))}s`,
     'warmup: 2s',
     'seriesInterval: 1s',
     'replications: 1',

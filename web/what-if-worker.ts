@@ -7,28 +7,21 @@ import {
   headFigures,
   LIVE_METRICS,
   liveLines,
-  MODEL_REVISION,
   type Picture,
   type PointSummary,
-  parseScenario,
-  planRuns,
-  profilesByName,
   type RunResult,
   type RunSoFar,
-  renderProblem,
   type Scenario,
-  startRun,
-  summarize,
   svgOf,
-  VERSION,
 } from '../src/index.ts';
 import { memoryFigures, type RunVerdict, runVerdict, timelineCsv } from '../src/output/index.ts';
+import { judgeText } from './judge-text.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
-import { advanceSlice } from './slices.ts';
+import { Cancelled, KeptRuns } from './sliced-study.ts';
 
 /** Interval between chart updates. */
 const DRAWING_MS = 60;
-const KEPT_MAX = 4;
+const KEPT_MAX = 16;
 
 interface Answer {
   readonly scenario: Scenario;
@@ -40,8 +33,8 @@ interface Answer {
 
 const soFar = ({ result: { metrics } }: Answer): RunSoFar => metrics;
 
-/** Recent results by scenario text, so that a baseline is not simulated again. */
-const kept = new Map<string, Answer>();
+/** A baseline is not simulated again. */
+const kept = new KeptRuns(KEPT_MAX);
 /** Id of the latest request. A run for an earlier request stops. */
 let asked = 0;
 
@@ -50,43 +43,29 @@ function send(content: Content): void {
   self.postMessage(message);
 }
 
-function scenarioOf(text: string): Scenario {
-  const source = { file: 'what-if.yaml', profiles: profilesByName };
-  const { scenario, problems } = parseScenario(text, source);
-  if (scenario !== null && problems.length === 0) return scenario;
-  throw new Error(problems.map((problem) => renderProblem(problem)).join('\n'));
-}
-
-/** Runs a scenario. Returns null if a newer request cancels it. */
-async function simulate(text: string, baseline: Answer | null): Promise<Answer | null> {
-  const known = kept.get(text);
-  if (known !== undefined) return known;
+/** The charts show the first replication of the case that decides. */
+async function simulate(text: string, baseline: Answer | null): Promise<Answer> {
   const question = asked;
-  const scenario = scenarioOf(text);
-  const run = startRun(planRuns([scenario])[0]);
   // The first slice is shown at once.
   let drawnMs = Number.NEGATIVE_INFINITY;
-  for (let over = false; !over; ) {
-    over = await advanceSlice(run);
-    if (question !== asked) return null;
-    if (over || performance.now() - drawnMs < DRAWING_MS) continue;
-    const { nowNs, horizonNs } = run.progress();
-    sendCurves(scenario, run.soFar(LIVE_METRICS), baseline, nowNs / horizonNs);
-    drawnMs = performance.now();
-  }
-  const result = run.finish();
-  const versions = { version: VERSION, modelRevision: MODEL_REVISION };
-  const summary = summarize([result], [{ scenario }], versions);
-  const answer = {
+  const study = kept.studyFor({
+    isCancelled: () => question !== asked,
+    onProgress(run, { scenario }) {
+      const { nowNs, horizonNs } = run.progress();
+      if (nowNs === 0 || performance.now() - drawnMs < DRAWING_MS) return;
+      sendCurves(scenario, run.soFar(LIVE_METRICS), baseline, nowNs / horizonNs);
+      drawnMs = performance.now();
+    },
+  });
+  const { scenario, runs, summary } = await judgeText(text, study);
+  if (question !== asked) throw new Cancelled();
+  return {
     scenario,
-    result,
+    result: runs[0],
     summary: summary.points[0],
     verdict: runVerdict(summary, scenario),
-    timelineCsv: timelineCsv({ summary, results: [result], points: [{ scenario }] }),
+    timelineCsv: timelineCsv({ summary, results: runs, points: [{ scenario }] }),
   };
-  kept.set(text, answer);
-  for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
-  return answer;
 }
 
 function sendCurves(
@@ -107,9 +86,7 @@ function drawingOf(picture: Picture): Drawing {
 
 async function answer({ text, baseline }: PageQuestion): Promise<void> {
   const before = baseline === text ? null : await simulate(baseline, null);
-  if (before === null && baseline !== text) return;
   const now = await simulate(text, before);
-  if (now === null) return;
   sendCurves(now.scenario, soFar(now), before, 1);
   const points = [before, now].flatMap((one, i) => {
     if (one === null) return [];
@@ -141,6 +118,7 @@ async function answer({ text, baseline }: PageQuestion): Promise<void> {
 export function takeWhatIf(question: PageQuestion): void {
   asked = question.id;
   answer(question).catch((error: unknown) => {
+    if (error instanceof Cancelled) return;
     send({ kind: 'problem', text: error instanceof Error ? error.message : String(error) });
   });
 }

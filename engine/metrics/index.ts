@@ -2,6 +2,7 @@
 
 export { BENCHMARK_METRICS } from './benchmark.ts';
 export { CardinalityLimit, type JudgedMetric, OTHERS } from './cardinality-limit.ts';
+export type { Countdown, CountdownSource } from './countdown.ts';
 export type { Counter } from './counter.ts';
 export { countOf } from './counts.ts';
 export { MetricsLimitError } from './errors.ts';

@@ -9,6 +9,7 @@
 
 import { assert, DOUBLE_ZERO } from '../core/index.ts';
 import { BucketTable } from './buckets.ts';
+import type { CountdownSource } from './countdown.ts';
 import { Counter } from './counter.ts';
 import { MetricsLimitError } from './errors.ts';
 import { HealthLog } from './health/log.ts';
@@ -76,6 +77,8 @@ export class Metrics {
   readonly waits = new Waits();
   /** The kinds of omission that the run has met, each with the object that it concerns. */
   readonly omissions = new Map<string, Record<'kind' | 'namespace' | 'name', string> | undefined>();
+  /** They are asked once, at the end of the run. */
+  readonly countdownSources = new Set<CountdownSource>();
   readonly health: HealthLog;
   readonly intervals: Intervals;
   readonly #samples = new SampleBuffer();

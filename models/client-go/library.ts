@@ -276,6 +276,7 @@ export class ClientLibrary {
       process,
       metrics: this.#metricsOf(component),
       waits: new CallWaits(this.ctx.metrics.waits, o.name, process?.name),
+      countdownSources: this.ctx.metrics.countdownSources,
       nameOf: () => o.name,
       onResult: () => {},
     };
@@ -298,6 +299,7 @@ export class ClientLibrary {
       process: null,
       metrics: this.#metricsOf(o.component),
       waits: new CallWaits(this.ctx.metrics.waits, o.component),
+      countdownSources: this.ctx.metrics.countdownSources,
       nameOf: (member) => `${o.component}/${first + member}`,
       onResult: (member, tag, result) => o.onResult(member, tag, result),
     };

@@ -8,7 +8,7 @@
  * and the effects of an unready static pod, as its readiness affects no routing.
  */
 import { type EventId, NO_EVENT, NS_PER_S, type Simulation } from '../../engine/core/index.ts';
-import type { Counter } from '../../engine/metrics/index.ts';
+import type { Countdown, Counter } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ProbeScenario, ProbesScenario } from '../../spec/scenario/index.ts';
 import type { Host } from './host.ts';
@@ -62,12 +62,14 @@ export class ContainerProbes {
   #life = 0;
   #startNs = 0;
   #isStarted = false;
+  #isProbing = false;
 
   constructor(ctx: ModelContext, probes: ProbesScenario, probed: Probed) {
     const { sim } = ctx;
     this.#ctx = ctx;
     this.#sim = sim;
     this.#probed = probed;
+    ctx.metrics.countdownSources.add(this);
     const labels = { container: probed.name };
     this.#kills = ctx.metrics.counter('wavetank_probe_kills_total', labels);
     const phase = sim.stream(`${probed.name}/probes`).uniform();
@@ -99,6 +101,7 @@ export class ContainerProbes {
   /** Starts probing. `isStarted` skips the startup probe and the initial delays. */
   start(isStarted: boolean): void {
     this.stop();
+    this.#isProbing = true;
     this.hasKilled = false;
     this.#startNs = isStarted ? Number.NEGATIVE_INFINITY : this.#sim.nowNs;
     const startup = this.#workers.find(({ kind }) => kind === 'startup');
@@ -111,6 +114,7 @@ export class ContainerProbes {
   /** Stops probing, because the container has exited or is terminating. */
   stop(): void {
     this.#life++;
+    this.#isProbing = false;
     for (const worker of this.#workers) this.#sim.cancel(worker.timeout);
   }
 
@@ -119,6 +123,15 @@ export class ContainerProbes {
     if (this.#workers.length === 0) return 0;
     const { nowNs } = this.#sim;
     return tickNs(this.#workers[0], nowNs) - nowNs;
+  }
+
+  /** The longest time until the kill, if the probes that fail now go on failing. */
+  countdown(): Countdown | undefined {
+    const failing = this.#workers.find(({ kind, failed }) => kind !== 'readiness' && failed > 0);
+    if (failing === undefined || !this.#isProbing || this.#probed.host.state !== 'up') return;
+    const { failureThreshold, periodNs, timeoutNs } = failing.probe;
+    const leftNs = (failureThreshold - failing.failed) * Math.max(periodNs, timeoutNs);
+    return { kind: 'probes', name: this.#probed.name, leftNs };
   }
 
   #beginOthers(): void {

@@ -217,15 +217,6 @@ export class Disk {
     return this.plan.stalledUntilNs;
   }
 
-  /** How long full burst credits last at the load so far; Infinity where they are not used up. */
-  get creditsLastNs(): number {
-    const { nowNs } = this.sim;
-    return Math.min(
-      this.peakOperations.limited ? this.operations.creditsLastNs(nowNs) : Infinity,
-      this.peakBandwidth.limited ? this.bandwidth.creditsLastNs(nowNs) : Infinity,
-    );
-  }
-
   /** Syncs, writes and reads that have not ended. */
   get inFlight(): number {
     return this.plan.inFlight();

@@ -11,9 +11,6 @@
 import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import { Backlog } from './backlog.ts';
 
-/** Use above the rate by less than this share is noise. */
-const OVERDRAFT_MIN = 0.05;
-
 export class RateBucket {
   /** Credits; negative = debt. */
   private level: number;
@@ -91,13 +88,6 @@ export class RateBucket {
   /** Units of debt now. */
   debt(nowNs: number): number {
     return this.perNs === Infinity ? 0 : Math.max(0, -this.refill(nowNs));
-  }
-
-  /** Returns how long full burst credits last at the mean use so far; Infinity within the rate. */
-  creditsLastNs(nowNs: number): number {
-    if (this.perNs === Infinity) return Infinity;
-    const spent = this.burst - this.refill(nowNs);
-    return spent > OVERDRAFT_MIN * this.perNs * nowNs ? (nowNs * this.burst) / spent : Infinity;
   }
 
   private refill(nowNs: number): number {

@@ -7,6 +7,7 @@ import { eventPaths, without } from '../fuzz-minimise.ts';
 import { Commands } from './commands.ts';
 import { adviceCases, causeCases, firstCauses, triedDiagnosis } from './diagnosis-laws.ts';
 import { effectCases } from './effect-law.ts';
+import { endingCases } from './ending-law.ts';
 import { formatCases, suggestionCases } from './form-laws.ts';
 import { limitCases, needCases, sizeCases } from './plan-laws.ts';
 import { probeCases } from './probe-law.ts';
@@ -15,8 +16,8 @@ import { Runs, read } from './runs.ts';
 import { movedCases, shortCases } from './screen-laws.ts';
 import { seedCases } from './seed-law.ts';
 import { silenceCases, tellsHarm } from './silence-law.ts';
-import { endingCases, lastingCases } from './time-laws.ts';
 import { User } from './user.ts';
+import { sameCases, worstCases } from './verdict-laws.ts';
 
 export interface Checked {
   /** By the answer of `wavetank run`. A question of need has none. */
@@ -54,11 +55,12 @@ async function checkLaws(user: User, runs: Runs, laws: readonly Law[]): Promise<
   if (asks('formats')) cases.push(...(await formatCases(user, runs)));
   if (asks('suggestions')) cases.push(...(await suggestionCases(user)));
   if (asks('effect')) cases.push(...(await effectCases(user)));
-  if (asks('lasts')) cases.push(...(await lastingCases(user)));
+  if (asks('worst')) cases.push(...(await worstCases(user)));
+  if (asks('same')) cases.push(...(await sameCases(user, runs)));
   if (asks('ends')) cases.push(...endingCases(answered));
   if (asks('seeds')) cases.push(...(await seedCases(user)));
   if (asks('probes')) cases.push(...(await probeCases(value, runs)));
-  if (vary && asks('silence', 'formats', 'limit', 'lasts'))
+  if (vary && asks('silence', 'formats', 'limit'))
     cases.push(...(await limitCases(user, vary, runs)));
   if (isSized && asks('silence', 'formats')) cases.push(...(await sizeCases(user, runs)));
   if (asks('moved')) cases.push(...(await movedCases(user)));

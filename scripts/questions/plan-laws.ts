@@ -9,8 +9,8 @@ import { sameInFormats, sameInLibrary } from './form-laws.ts';
 import { excused, type FieldRange, held, type LawCase, lawCase, violated } from './question.ts';
 import { type Runs, read } from './runs.ts';
 import { finderOf, othersTell, tellsHarm } from './silence-law.ts';
-import { lastingCases } from './time-laws.ts';
 import { setFlags, User, withoutFaults } from './user.ts';
+import { worstCases } from './verdict-laws.ts';
 
 /** A plan must name each drill that `review` finds fatal on the planned cluster. */
 function drillCases(plan: Asked, review: Asked): LawCase[] {
@@ -65,7 +65,7 @@ export async function limitCases(user: User, range: FieldRange, study: Runs): Pr
   if (recommended === '') return cases;
   const planned = user.at(path, recommended);
   const ofDrills = user.skipsDrills ? [] : drillCases(asked, await planned.review());
-  return [...cases, ...ofDrills, ...(await lastingCases(planned))];
+  return [...cases, ...ofDrills, ...(await worstCases(planned))];
 }
 
 /** What a user sets who has bought what the plan orders. */

@@ -9,24 +9,17 @@ import {
 } from '../../src/analyze/index.ts';
 import type { ComparisonFindings, Paragraphs } from '../../src/output/index.ts';
 import { otherLeaders } from '../../src/run/index.ts';
-import { type Asked, hasText, jsonOf } from './commands.ts';
-import { excused, held, type LawCase, violated } from './question.ts';
+import { type Asked, jsonOf } from './commands.ts';
+import { type LawCase, lawCase } from './question.ts';
 import { read } from './runs.ts';
 import type { User } from './user.ts';
 
-/** The conditions that every real cluster meets. */
-const OWN_CONDITIONS = ['Compaction', 'Leader', 'Longer run', 'SLOs'];
-/** The notes that name what was not tried. */
-const UNTRIED_NOTES = ['leader-placement'];
+/** The conditions that explain a verdict. */
+const OWN_CONDITIONS = ['Compaction', 'SLOs'];
 
 export function summaryOf(asked: Asked): Summary | undefined {
   const { argv, reply } = asked;
   return argv[0] === 'run' ? jsonOf(asked) : (reply.summary ?? reply.report?.summary);
-}
-
-export function shownNotes(asked: Asked): string[] {
-  const { notes = [] } = summaryOf(asked) ?? {};
-  return notes.filter(({ message }) => hasText(asked.screen, message)).map(({ code }) => code);
 }
 
 /** Whether it reports on the scenario itself, and not on a drill or on other disks. */
@@ -55,12 +48,8 @@ export function tellsHarm(asked: Asked): boolean {
 function caseOf(asked: Asked, finder: string): LawCase {
   const [command] = asked.argv;
   // The first line of a review is about its drills.
-  if (command === 'review' ? showsHarmParagraph(asked) : tellsHarm(asked)) return held('silence');
-  const namesUntried =
-    shownNotes(asked).some((code) => UNTRIED_NOTES.includes(code)) ||
-    asked.paragraphs.some(isOfScenario);
-  const message = `${finder}, and ${command} passes`;
-  return namesUntried ? excused('silence', message) : violated('silence', message, true);
+  const tells = command === 'review' ? showsHarmParagraph(asked) : tellsHarm(asked);
+  return lawCase('silence', tells, `${finder}, and ${command} passes`, true);
 }
 
 export async function othersTell(user: User, finder: string): Promise<LawCase[]> {

@@ -1,10 +1,8 @@
 /** Puts one question to each command, with the arguments that a user would give. */
-import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import type { Asked, Commands } from './commands.ts';
 import { valueAt, withValue } from './fields.ts';
 import type { FieldRange, Question } from './question.ts';
-import { read } from './runs.ts';
 
 export function setFlags(set: readonly string[]): string[] {
   return set.flatMap((one) => ['-s', one]);
@@ -55,8 +53,7 @@ export class User {
 
   /** Both points are the scenario itself, so that no other point can speak for it. */
   sweep(...flags: string[]): Promise<Asked> {
-    const seconds = read(this.question.scenario)!.horizonNs / NS_PER_S;
-    const axis = `horizon=${seconds}s,${1000 * seconds}ms`;
+    const axis = 'seriesInterval=1s,1000ms';
     return this.commands.ask('sweep', ...this.#subject, '-s', axis, ...flags);
   }
 

@@ -17,6 +17,8 @@ const FSYNC = { path: 'etcd.disk.fsync', values: LATENCIES };
 const ROUND_TRIP = { path: 'network.peerRtt', values: LATENCIES };
 const SLOW_MEMBER = { path: 'etcd.overrides.etcd/2.disk.fsync', values: LATENCIES };
 const IOPS = { path: 'etcd.disk.iops', values: ['3000/s', '2000/s', '1000/s', '400/s', '150/s'] };
+/** The smaller volumes burst above a low baseline. */
+const SIZE = { path: 'etcd.disk.capacity', values: ['1000GiB', '200GiB', '60GiB', '20GiB'] };
 
 function asked(dice: Dice, cluster: Plain, { path, values }: WhatIf, value: string): Question {
   const ends = [values[0], values[values.length - 1]];
@@ -36,8 +38,9 @@ export function storageQuestion(dice: Dice, seed: string): Question {
   const cluster: Plain = { ...drawn, etcd };
   if (isReplicated && cluster.kubernetes)
     Object(cluster.kubernetes).controlPlane.zones = ['a', 'b', 'c'].slice(0, dice.int(1, 3));
-  const whatIf = dice.pick([FSYNC, IOPS, ...(isReplicated ? [ROUND_TRIP, SLOW_MEMBER] : [])]);
-  return asked(dice, cluster, whatIf, dice.pick(whatIf.values.slice(1)));
+  const whatIf = dice.pick([FSYNC, IOPS, SIZE, ...(isReplicated ? [ROUND_TRIP, SLOW_MEMBER] : [])]);
+  const onDisk = whatIf === SIZE ? withValue(cluster, 'etcd.disk.volume', 'gp2') : cluster;
+  return asked(dice, onDisk, whatIf, dice.pick(whatIf.values.slice(1)));
 }
 
 export async function bundledQuestion(dice: Dice): Promise<Question> {

@@ -181,7 +181,12 @@ export interface DiskScenario {
   readonly bandwidthBurstBytes: number;
   readonly capacityBytes: number;
   /** The types that the limits come from, for remedies. No run depends on them. */
-  readonly product?: { readonly volume?: string; readonly instance?: string };
+  readonly product?: {
+    readonly volume?: string;
+    readonly instance?: string;
+    /** The user has chosen full credits, whatever the load spends. */
+    readonly burstCredits?: true;
+  };
 }
 
 export interface EtcdScenario {
@@ -357,6 +362,8 @@ export interface ThresholdScenario {
   /** Labels to group by. The worst group decides the verdict. If absent, all series are merged. */
   readonly each?: readonly string[];
   readonly window: WindowScenario;
+  /** The author expects it to fail. */
+  readonly fails?: true;
   /** Its samples are those of a rare probe, so a run's median counts however few they are. */
   readonly isOfProbe?: true;
   /** A part of the run that is also judged alone, so that a longer run does not dilute it. */

@@ -66,8 +66,14 @@ export {
 export { canFollow, installed } from './diagnosis/lifts/installation.ts';
 export { pacedLoads } from './diagnosis/lifts/less-load.ts';
 export { LIMITS, type LimitKind, WINDOW_LIMITS } from './diagnosis/limits.ts';
+export {
+  isFatalDrill,
+  isSinglePoint,
+  type ReviewVerdict,
+  reviewVerdict,
+} from './diagnosis/review-verdict.ts';
 export type { ReviewedDrill } from './diagnosis/reviewed-drill.ts';
-export { busyWorkers, isOnCredits } from './diagnosis/room.ts';
+export { busyWorkers } from './diagnosis/room.ts';
 export { clockCauses, withoutSuspects } from './diagnosis/suspects.ts';
 export type {
   Diagnosis,
@@ -108,6 +114,7 @@ export {
   type ReviewedService,
 } from './figures/fault-cost.ts';
 export type {
+  Assessment,
   Axes,
   MetricSummary,
   PointOutage,
@@ -137,7 +144,6 @@ export { type AnswerFacts, answerFacts, nearlyFull, variedTopics } from './notes
 export { type DecisiveNote, decisiveNotes } from './notes/decisive-notes.ts';
 export { gapWarnings, hasObservedHosts, importGaps } from './notes/gap-notes.ts';
 export { hasBareNodes } from './notes/kubernetes-notes.ts';
-export { lastingFindings } from './notes/lasting-notes.ts';
 export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/model-notes.ts';
 export { hasCode, type Note, type NoteCode } from './notes/note.ts';
 export {
@@ -149,7 +155,6 @@ export {
 } from './notes/notes.ts';
 export { patientLoads } from './notes/patient-clients.ts';
 export { cautionsOf, notesOfPlan } from './notes/plan-notes.ts';
-export { reactionFindings } from './notes/reaction-notes.ts';
 export { QUEUE_MEAN_MIN } from './notes/run-notes.ts';
 export { type SideNotes, sideNotesOf } from './notes/side-notes.ts';
 export { timeoutNotes } from './notes/stall-notes.ts';
@@ -227,7 +232,7 @@ export {
   POD_STARTUP_SLI_METRIC,
   type PodSummary,
 } from './runs/pods.ts';
-export { hasRecovered, isNearCollapse } from './runs/recovery/recovery.ts';
+export { hasRecovered, isNearCollapse, staysDown } from './runs/recovery/recovery.ts';
 export type { Loop, Recovery, RunRecovery, Trigger } from './runs/recovery/types.ts';
 export { type BackWithin, backWithin } from './runs/recovery-time.ts';
 export { runsToDecide } from './runs/sparse-quantile.ts';
@@ -305,6 +310,7 @@ export { latinHypercube, SOBOL_DIMENSIONS_MAX, sobol } from './statistics/sampli
 export { type Interval, type Sensitivity, sensitivities } from './statistics/sensitivity.ts';
 export {
   axisNames,
+  exitStatusAt,
   type SummaryOptions,
   sortRuns,
   summarize,
@@ -329,6 +335,8 @@ export {
   readLogfmt,
   type StageComparison,
 } from './verdicts/compare.ts';
+export { type CreditUse, onCredits } from './verdicts/credits.ts';
+export { endsBeforeReaction, unreachedOf } from './verdicts/doubts.ts';
 export {
   type ClientImpact,
   clientImpact,
@@ -388,13 +396,24 @@ export {
   type MetricChange,
   metricChanges,
 } from './verdicts/metric-changes.ts';
+export {
+  decidingObjection,
+  failsAsExpected,
+  isExpectedFailure,
+  type JudgedResults,
+  type Objection,
+  type Unreached,
+  verdictOf,
+} from './verdicts/objections.ts';
 export type { PointResults } from './verdicts/point-results.ts';
 export {
   BURST_PODS,
   type CapacityVerdict,
   hasFaults,
+  hasSteadyLoad,
   isOverloaded,
   isStationary,
+  isSteadyLoad,
   lacksPods,
   lacksSamples,
   MISSING_PODS_MAX,

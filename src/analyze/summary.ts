@@ -33,6 +33,8 @@ import {
 import { REQUEST_METRIC } from './runs/outcome.ts';
 import { findOverload } from './runs/overload.ts';
 import { podsOf } from './runs/pods.ts';
+import { recoveryOf } from './runs/recovery/recovery.ts';
+import type { Recovery } from './runs/recovery/types.ts';
 import { backWithin } from './runs/recovery-time.ts';
 import { latencyByStage } from './runs/stages.ts';
 import { selectSegments } from './runs/window.ts';
@@ -40,8 +42,11 @@ import { workOf } from './runs/work.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { countKnown, type Estimate, Estimator } from './statistics/estimate.ts';
 import { type QuantileInterval, quantileInterval } from './statistics/output-analysis.ts';
+import { doubtsOf } from './verdicts/doubts.ts';
+import { acceptsHarm, harmsOf } from './verdicts/harms.ts';
+import { isExpectedFailure, type Objection, verdictOf } from './verdicts/objections.ts';
 import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
-import { exitStatusOf } from './verdicts/thresholds.ts';
+import { type ExitStatus, exitStatusOf } from './verdicts/thresholds.ts';
 
 export interface SummaryOptions {
   readonly version: string;
@@ -53,6 +58,8 @@ export interface SummaryOptions {
   readonly description?: string;
   /** Profiles that the scenario's disks use, for warnings about their assumptions. */
   readonly profiles?: readonly DiskProfile[];
+  /** The runs are a step of a study, which chooses their length and conditions itself. */
+  readonly isTrial?: boolean;
 }
 
 const FIGURES = Object.keys(NO_FIGURES) as FigureName[];
@@ -70,11 +77,12 @@ export function summarize(
   const points = given.map((one, index) => {
     const runs = ordered.filter((run) => run.point === index);
     const point = { ...one, scenario: asRun(one.scenario, runs) };
-    if (runs.length > 0) summaries.push(summarizePoint(index, point, runs, subjects, question));
+    if (runs.length === 0) return point;
+    const results = summarizePoint(index, point, runs, subjects, question);
+    summaries.push(judged(results, point.scenario, runs, options));
     return point;
   });
   const first = points[0].scenario;
-  const verdicts = summaries.flatMap((p) => p.thresholds.map((threshold) => threshold.verdict));
   let eventCount = 0;
   for (const run of ordered) eventCount += run.eventCount;
   return {
@@ -93,8 +101,40 @@ export function summarize(
     points: withVariedCauses(summaries, points),
     ...noteLists(summaries, points, ordered, options.profiles ?? []),
     ...variedIn(points),
-    exitStatus: exitStatusOf(verdicts),
+    exitStatus: exitStatusAt(summaries),
   };
+}
+
+export function exitStatusAt(points: readonly PointSummary[]): ExitStatus {
+  return exitStatusOf(points.flatMap((point) => verdictOf(point) ?? []));
+}
+
+function objectionsTo(
+  results: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+  { recovery, isTrial }: { readonly recovery?: Recovery; readonly isTrial?: boolean },
+): Objection[] {
+  const { thresholds } = results;
+  const harms = acceptsHarm(thresholds) ? [] : harmsOf(scenario, runs, recovery);
+  const hasFailed =
+    harms.length > 0 || thresholds.some((one) => one.verdict === 'fail' || isExpectedFailure(one));
+  return hasFailed || isTrial ? harms : doubtsOf(results, scenario, runs, recovery);
+}
+
+/** Adds the objections and the diagnosis. */
+function judged(
+  results: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+  { isTrial }: SummaryOptions,
+): PointSummary {
+  const { onSlowerCpus } = results.assessment ?? {};
+  const own = recoveryOf(scenario, runs);
+  const recovery = own && onSlowerCpus ? { ...own, onSlowerCpus } : own;
+  const objections = objectionsTo(results, scenario, runs, { recovery, isTrial });
+  const summary = objections.length === 0 ? results : { ...results, objections };
+  return { ...summary, diagnosis: diagnose(summary, scenario, runs, recovery) };
 }
 
 /** Marks the causes whose remedy another of these points has tried. */
@@ -142,7 +182,7 @@ function summarizePoint(
     .sort((a, b) => b.seconds - a.seconds);
   const qps = point.scenario.kubernetes?.scheduler.qps;
   const limit = schedulerLimit(runs[0], qps);
-  const summary: PointSummary = {
+  return {
     point: index,
     axes: point.axes ?? {},
     runs: runs.map((run) => ({
@@ -156,6 +196,7 @@ function summarizePoint(
     })),
     metrics: summarizeMetrics(runs),
     thresholds: evaluateThresholds(point.scenario, runs, overload),
+    ...(point.assessment && { assessment: point.assessment }),
     stages: latencyByStage(runs.map((run) => run.metrics)),
     bottlenecks: rankBottlenecks(
       runs.map((run) => run.metrics.resources),
@@ -176,7 +217,6 @@ function summarizePoint(
     ...(scaleUp && { scaleUp }),
     ...(hasDistantClients(point.scenario) && { hasDistantClients: true }),
   };
-  return { ...summary, diagnosis: diagnose(summary, point.scenario, runs) };
 }
 
 function outagesOf(run: RunResult, scenario: Scenario): PointOutage[] {

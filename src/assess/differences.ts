@@ -1,31 +1,9 @@
 /** What differs between the runs of a scenario and its runs under a condition. */
-import {
-  type ConditionEffect,
-  figureValues,
-  hasFaults,
-  isMiss,
-  isWorkMissed,
-} from '../analyze/index.ts';
+import { type ConditionEffect, hasFaults, isMiss, isWorkMissed } from '../analyze/index.ts';
 import { isHealthThreshold } from '../scenario/index.ts';
 import type { RunCondition } from './conditions/condition.ts';
 import { passedIfFarBelow } from './few-samples.ts';
 import type { Assessed } from './outcome.ts';
-
-/** A duration is another answer from this factor on. */
-const LONGER_FACTOR = 1.5;
-
-function longerDurations(
-  sides: readonly Assessed[],
-  { durations = [] }: RunCondition,
-): ConditionEffect['durations'] {
-  return durations.flatMap(({ name, metric, statistic, secondsMin }) => {
-    const [before, after] = sides.map(
-      ({ runs }) => figureValues(metric, statistic, [runs[0]]).values[0] ?? Number.NaN,
-    );
-    const isLonger = after > Math.max(before * LONGER_FACTOR, before + secondsMin);
-    return isLonger ? { name, before, after } : [];
-  });
-}
 
 function stateOf(
   found: Omit<ConditionEffect, 'state'>,
@@ -36,7 +14,7 @@ function stateOf(
   if (isRefuted || found.health.length > 0 || found.lostWork) return 'fails';
   if (missed.length > 0) return 'may fail';
   if (isCured) return 'passes';
-  return found.durations.length > 0 || found.elections ? 'is slower' : 'holds';
+  return found.elections ? 'is slower' : 'holds';
 }
 
 export function effectOf(
@@ -47,7 +25,7 @@ export function effectOf(
   const thresholds = after.point.thresholds.filter((one, i) => {
     const { verdict = 'pass' } = before.point.thresholds[i] ?? {};
     // One run can be inconclusive only because the others are missing.
-    const isNoise = one.verdict === 'inconclusive' && condition.way === 'once';
+    const isNoise = one.verdict === 'inconclusive' && condition.needsOneRun;
     const isChance =
       passedIfFarBelow(one).verdict === 'pass' || (one.sparse?.missesByChance && !one.unfinished);
     if (verdict === 'pass' && isChance) return false;
@@ -68,7 +46,7 @@ export function effectOf(
   const found = {
     thresholds: thresholds.filter((one) => health.length === 0 || !isHealthThreshold(one)),
     health,
-    durations: longerDurations([before, after], condition),
+    durations: [],
     ...(lostAfter && !lostBefore && { lostWork: lostAfter }),
     ...(elections.after > elections.before + electionsByChance && { elections }),
   };

@@ -1,6 +1,7 @@
 /** Simulates and judges one point of a capacity or sizing study, as briefly as it allows. */
 import {
   type CapacityVerdict,
+  endsBeforeReaction,
   hasFaults,
   isMiss,
   isOverloaded,
@@ -17,9 +18,11 @@ import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { EVENTS, eventsOf, isCheap } from './budgets.ts';
 import type { RunVariant } from './conditions/condition.ts';
-import { withTimes } from './conditions/longer-run.ts';
+import { spentCredits } from './conditions/credits.ts';
+import { KUBERNETES_SLOS } from './conditions/kubernetes-slos.ts';
+import { leaderVariants } from './conditions/leader.ts';
+import { LONGER_RUN, withTimes } from './conditions/longer-run.ts';
 import { type Assessed, pointOf } from './outcome.ts';
-import { type Asker, conditionsThat, decidingVariants } from './policies.ts';
 import { hasEnoughSeeds, seedSteps, withEnoughSeeds } from './seeds.ts';
 import type { Study } from './study.ts';
 
@@ -63,7 +66,8 @@ export interface SearchOptions {
 }
 
 export interface JudgeOptions extends SearchOptions {
-  readonly asker: Asker;
+  /** `capacity` works at a limit, so it always checks its answer with a longer run. */
+  readonly asker?: 'capacity' | 'size';
   /** A pass needs the seeds that `run` would give it. */
   readonly isReported?: boolean;
 }
@@ -127,42 +131,52 @@ function judgeFully(given: Scenario, label: string, options: JudgeOptions): Prom
   return withEnoughSeeds(seedSteps(seeds ?? 1, seedsMax), attempt, isDecided);
 }
 
-/** The worst of the scenario and the cases that decide beside it. */
+/** The worst case of the scenario: without the credits that it spends, and with any leader. */
 export async function judgeCases(
-  scenario: Scenario,
+  given: Scenario,
   label: string,
   options: JudgeOptions,
 ): Promise<Judged> {
-  let worst = await judgeFully(scenario, label, options);
-  for (const variant of decidingVariants('beside', options.asker, scenario)) {
+  const judgeUnder = async (variant: RunVariant, scenario: Scenario): Promise<Judged> => ({
+    ...(await judgeFully(variant.apply(scenario), `${label}, ${variant.when}`, options)),
+    variant,
+  });
+  let worst = await judgeFully(given, label, options);
+  if (worst.verdict === 'bad') return worst;
+  const spent = await spentCredits(assessedOf(worst), options.study);
+  const scenario = spent?.names.length ? spent.apply(given) : given;
+  if (spent?.names.length) worst = await judgeUnder(spent, given);
+  for (const variant of [...leaderVariants(scenario), ...KUBERNETES_SLOS.variantsOf(scenario)]) {
     if (worst.verdict === 'bad') break;
-    const judged = await judgeFully(variant.apply(scenario), `${label}, ${variant.when}`, options);
-    if (judged.verdict !== 'good') worst = { ...judged, variant };
+    const judged = await judgeUnder(variant, scenario);
+    if (judged.verdict !== 'good') worst = judged;
   }
   return worst;
 }
 
-/** Tries the conditions that decide only the final answer. Returns the first run that fails. */
+/** Checks a final answer with one longer run. Returns that run if it fails. */
 export async function refutationOf(
   judged: Judged,
   { asker, study }: JudgeOptions,
 ): Promise<Judged | undefined> {
   const subject = assessedOf(judged);
-  const variants = conditionsThat('decides', asker)
-    .filter(({ way, isAffordable }) => way === 'once' && (isAffordable?.(subject) ?? true))
-    .flatMap((condition) => condition.variantsOf(judged.scenario, subject));
-  for (const variant of variants) {
-    const scenario = { ...variant.apply(judged.scenario), replications: 1 };
-    const found = await judgeOnce(scenario, `confirm, ${variant.when}`, study);
-    if (found.verdict === 'bad') return { ...found, variant };
-  }
-  return undefined;
+  const [variant] = LONGER_RUN.variantsOf(judged.scenario);
+  if (variant === undefined || !LONGER_RUN.isAffordable?.(subject)) return undefined;
+  if (asker !== 'capacity' && !LONGER_RUN.mayMatter(subject, variant)) return undefined;
+  const scenario = { ...variant.apply(judged.scenario), replications: 1 };
+  const found = await judgeOnce(scenario, `confirm, ${variant.when}`, study);
+  return found.verdict === 'bad' ? { ...found, variant } : undefined;
 }
 
 /** A run can pass although its load fills etcd within the uptime. A plan cannot. */
 function withStoreJudged(judged: Judged): Judged {
   const isFull = judged.scenario.kubernetes !== null && judged.summary.store?.full?.isPiledUp;
   return isFull ? { ...judged, verdict: 'bad' } : judged;
+}
+
+function withLengthJudged(judged: Judged): Judged {
+  const isOpen = judged.verdict === 'good' && endsBeforeReaction(judged.scenario) !== undefined;
+  return isOpen ? { ...judged, verdict: 'undecided' } : judged;
 }
 
 /** The scenario at the given length; at full length where a short run would not represent it. */
@@ -174,7 +188,7 @@ export async function judgeTrial(
 ): Promise<Judged> {
   const probeNs = probeHorizonNs(scenario);
   if (length === 'full' || probeNs === null)
-    return withStoreJudged(await judgeCases(scenario, label, options));
+    return withLengthJudged(withStoreJudged(await judgeCases(scenario, label, options)));
   const isStart = length === 'start' && probeNs > START_NS;
   const warmupNs = isStart ? Math.min(START_WARMUP_NS, scenario.warmupNs) : scenario.warmupNs;
   const horizonNs = isStart ? START_NS : probeNs;
@@ -198,5 +212,5 @@ export function checkThresholds(scenario: Scenario, command = 'capacity'): void 
 
 /** A short run with one seed, to measure what a scenario uses. */
 export function measureOnce(scenario: Scenario, options: SearchOptions): Promise<Judged> {
-  return judgeTrial(scenario, 'probe', 'measure', { ...options, ...ONE_RUN, asker: 'run' });
+  return judgeTrial(scenario, 'probe', 'measure', { ...options, ...ONE_RUN });
 }

@@ -1,12 +1,31 @@
-/** Extends a run with `horizon: auto` whose estimated length turns out to be too short. */
+/** Extends a run with `horizon: auto` until its verdict is known. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { RECOVERY_SECONDS_MAX } from '../analyze/index.ts';
-import { type Scenario, stepName, withinAutoLimits } from '../scenario/index.ts';
-import type { Assessed } from './outcome.ts';
+import {
+  isMiss,
+  isStationary,
+  RECOVERY_SECONDS_MAX,
+  unreachedOf,
+  verdictOf,
+} from '../analyze/index.ts';
+import {
+  AUTO_HORIZON_NS,
+  type Scenario,
+  stepName,
+  withinAutoLimits,
+  withSeeds,
+} from '../scenario/index.ts';
+import { type AskedCase, withHorizon } from './asked-case.ts';
+import { EVENTS, eventsOf } from './budgets.ts';
+import { LONGER_RUN } from './conditions/longer-run.ts';
+import { type Assessed, pointOf } from './outcome.ts';
+import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from './seeds.ts';
+import type { Study } from './study.ts';
 
 /** The rest of a burst can be this much slower than its start. */
 const MARGIN = 1.2;
 const GROWTH = { min: 1.5, max: 8 } as const;
+/** An open threshold gets a minute. If more time must decide it, it gets the SLOs' five minutes. */
+const OPEN_S = { any: 60, growth: 3, max: 305 } as const;
 
 function burstNames({ kubernetes }: Scenario): string[] {
   const loads = kubernetes?.load ?? [];
@@ -21,7 +40,7 @@ function hasEndingFaults({ faults }: Scenario): boolean {
   return faults.length > 0 && ending.length === faults.length;
 }
 
-export function mayNeedLonger(scenario: Scenario): boolean {
+function mayNeedLonger(scenario: Scenario): boolean {
   const hasEnd = burstNames(scenario).length > 0 || hasEndingFaults(scenario);
   return scenario.isHorizonAuto === true && hasEnd;
 }
@@ -38,7 +57,7 @@ function burstProgress({ scenario, point }: Assessed): { done: number; left: num
   return progress;
 }
 
-function neededSeconds(latest: Assessed, earlier?: Assessed): number {
+function secondsForWork(latest: Assessed, earlier?: Assessed): number {
   const seconds = latest.scenario.horizonNs / NS_PER_S;
   const { done, left } = burstProgress(latest);
   const isMoving = earlier === undefined || done > burstProgress(earlier).done;
@@ -52,8 +71,98 @@ function neededSeconds(latest: Assessed, earlier?: Assessed): number {
   return seconds + (mayRecover ? RECOVERY_SECONDS_MAX : 0);
 }
 
-/** Undefined if a longer run would show no more. `earlier` is the attempt before `latest`. */
-export function longerHorizonNs(latest: Assessed, earlier?: Assessed): number | undefined {
-  const horizonNs = withinAutoLimits(neededSeconds(latest, earlier));
-  return horizonNs > latest.scenario.horizonNs ? horizonNs : undefined;
+/** The end of a reaction, a burst allowance, failing probes or a recovery. */
+function secondsForEvents({ scenario, runs, point }: Assessed): number {
+  const reachable = unreachedOf(scenario, runs, point.diagnosis?.recovery)
+    .map(({ horizonNs = 0 }) => horizonNs)
+    .filter((horizonNs) => horizonNs <= AUTO_HORIZON_NS.max);
+  return Math.max(0, ...reachable) / NS_PER_S;
+}
+
+function secondsForThresholds({ scenario, point }: Assessed): number {
+  const open = point.thresholds.filter(({ verdict }) => isMiss(verdict));
+  if (open.length === 0) return 0;
+  const needsTime =
+    isStationary(scenario) &&
+    open.some(
+      ({ verdict, reason }) =>
+        verdict === 'overloaded' || reason === 'few-samples' || reason === 'growing',
+    );
+  const grown = Math.min(OPEN_S.max, (OPEN_S.growth * scenario.horizonNs) / NS_PER_S);
+  return needsTime ? grown : OPEN_S.any;
+}
+
+/** The horizon of a run that lasts this long; 0 if its events would exceed the budget. */
+function affordableNs({ scenario, runs }: Assessed, seconds: number, eventsMax: number): number {
+  const horizonNs = withinAutoLimits(seconds);
+  return (eventsOf(runs) * horizonNs) / scenario.horizonNs <= eventsMax ? horizonNs : 0;
+}
+
+/** A failure is known, however the run goes on. */
+function horizonToKnowNs(latest: Assessed): number {
+  if (verdictOf(latest.point) === 'fail') return 0;
+  return Math.max(
+    affordableNs(latest, secondsForEvents(latest), EVENTS.search),
+    affordableNs(latest, secondsForThresholds(latest), EVENTS.inquiry),
+  );
+}
+
+async function simulated(scenario: Scenario, study: Study): Promise<Assessed> {
+  const [runs] = await study.simulate([scenario], scenario.name);
+  return { scenario, runs, point: pointOf(scenario, runs) };
+}
+
+function withItsSeeds(given: Scenario, study: Study): Promise<Assessed> {
+  const attempt = (seeds: number): Promise<Assessed> =>
+    simulated(withAutoSeeds(given, seeds), study);
+  return withEnoughSeeds(autoSteps([given]), attempt, hasEnoughSeeds);
+}
+
+/** Gives bursts and faults the time that a first run shows them to need. It spends one seed. */
+export async function withTimeForWork(given: AskedCase, study: Study): Promise<AskedCase> {
+  let asked = given;
+  let earlier: Assessed | undefined;
+  while (mayNeedLonger(asked.scenario)) {
+    const latest = await simulated(withSeeds(asked.scenario, 1), study);
+    const longer = withHorizon(asked, withinAutoLimits(secondsForWork(latest, earlier)));
+    if (longer === asked) break;
+    asked = longer;
+    earlier = latest;
+  }
+  return asked;
+}
+
+/** The case at several times its length, if it passes only because it is short. */
+async function refutedByTime(asked: AskedCase, found: Assessed, study: Study): Promise<AskedCase> {
+  const [variant] = LONGER_RUN.variantsOf(found.scenario);
+  if (!variant || !LONGER_RUN.mayMatter(found, variant) || !LONGER_RUN.isAffordable?.(found))
+    return asked;
+  const longer = withHorizon(asked, variant.apply(found.scenario).horizonNs);
+  if (longer === asked) return asked;
+  const verdict = verdictOf((await simulated(withSeeds(longer.scenario, 1), study)).point);
+  // One run can be inconclusive only because the others are missing.
+  return verdict === 'fail' || verdict === 'overloaded' ? longer : asked;
+}
+
+export interface LastingCase {
+  readonly asked: AskedCase;
+  readonly found: Assessed;
+}
+
+/** Simulates the case with its seeds, for as long as its verdict needs. */
+export async function lastingCase(given: AskedCase, study: Study): Promise<LastingCase> {
+  let asked = given;
+  let found = await withItsSeeds(asked.scenario, study);
+  let isLongerTried = false;
+  while (asked.scenario.isHorizonAuto) {
+    let longer = withHorizon(asked, horizonToKnowNs(found));
+    if (longer === asked && !isLongerTried) {
+      isLongerTried = true;
+      longer = await refutedByTime(asked, found, study);
+    }
+    if (longer === asked) break;
+    asked = longer;
+    found = await withItsSeeds(asked.scenario, study);
+  }
+  return { asked, found };
 }

@@ -17,7 +17,7 @@ export interface Outcome {
 }
 
 export function pointOf(scenario: Scenario, runs: readonly RunResult[]): PointSummary {
-  const about = { version: VERSION, modelRevision: MODEL_REVISION };
+  const about = { version: VERSION, modelRevision: MODEL_REVISION, isTrial: true };
   const own = runs.map((run) => ({ ...run, point: 0 }));
   return summarize(own, [{ scenario }], about).points[0];
 }

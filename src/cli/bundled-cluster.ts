@@ -37,7 +37,11 @@ function layerOf(setting: string): JsonMap {
   return Object(path.split('.').reduceRight((inner, key) => ({ [key]: inner }), plain(value)));
 }
 
-async function planOf(profile: Profile, nodes: number, demand: readonly string[]): Promise<HostPlan> {
+async function planOf(
+  profile: Profile,
+  nodes: number,
+  demand: readonly string[],
+): Promise<HostPlan> {
   const parse = (set: readonly string[]): ParseResult =>
     parseScenario(initTemplate('capacity'), {
       file: profile,
@@ -87,7 +91,6 @@ export async function bundledCluster(
   const template = Object(plain(initTemplate('capacity')));
   const sized: JsonMap = {
     metadata: { name: profile, description: CLUSTERS[profile] },
-    horizon: 'auto',
     etcd: {
       members: 'auto',
       disk: { fsync: { profile: disk }, defaultVolume: volume, ...(iops && { iops: `${iops}/s` }) },

@@ -1,6 +1,13 @@
-/** Completes the summary of `run` or `sweep`: its conditions, then the causes of a miss. */
-import { hasMisses, isMiss, type PointSummary, type Summary } from '../analyze/index.ts';
-import { announcing, assessPoints, budgetOf, explain, type Study } from '../assess/index.ts';
+/** Completes the summary of `run` or `sweep` with the causes of a miss. */
+import {
+  hasMisses,
+  isExpectedFailure,
+  isMiss,
+  type PointSummary,
+  type Summary,
+  verdictOf,
+} from '../analyze/index.ts';
+import { announcing, budgetOf, explain, explainPoints, type Study } from '../assess/index.ts';
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { isHealthThreshold, isOpenEnded, topLevelValues } from '../scenario/index.ts';
@@ -9,9 +16,12 @@ import type { Loaded } from './load.ts';
 import type { TryOptions } from './options.ts';
 
 /** Ill health is intended if an experiment passes, or if a threshold on health does. */
-function isIntended({ thresholds }: PointSummary, { experiment }: Loaded): boolean {
-  const passes = thresholds.every(({ verdict }) => !isMiss(verdict));
-  return passes && (experiment !== null || thresholds.some(isHealthThreshold));
+function isIntended(point: PointSummary, { experiment }: Loaded): boolean {
+  const passes = !isMiss(verdictOf(point) ?? 'pass');
+  const allowsHarm = point.thresholds.some(
+    (one) => isHealthThreshold(one) || isExpectedFailure(one),
+  );
+  return passes && (experiment !== null || allowsHarm);
 }
 
 /** A limit that is nearly used up is no failure. Nor is the backlog that a benchmark builds up. */
@@ -28,18 +38,20 @@ export interface Simulated {
 /** The verdict is printed before the causes are tried. */
 export async function withReruns(
   { loaded, summary: given, runsOf }: Simulated,
-  options: TryOptions & { readonly asker: 'run' | 'sweep' },
+  options: TryOptions,
   study: Study,
   io: CommandIo,
 ): Promise<Summary> {
   if (given.interrupted || given.points.length === 0) return given;
   const subjectOf = (point: number) => ({ ...loaded.points[point], runs: runsOf(point) });
-  // The thresholds of an experiment test a hypothesis under the conditions that its author chose.
+  // An experiment explains its own results.
   const isExperiment =
     given.points.length > 1 && topLevelValues(loaded.text, 'kind').includes('Experiment');
-  const asker = isExperiment && !options.try ? 'experiment' : options.asker;
   const soFar = (): void => io.early({ soFar: () => runAnswer(given).verdict });
-  const summary = await assessPoints(given, subjectOf, asker, announcing(study, soFar));
+  const summary =
+    isExperiment && !options.try
+      ? given
+      : await explainPoints(given, subjectOf, announcing(study, soFar));
   const point = leadingPoint(summary.points);
   const isExplained = options.try ?? (hasFailures(point, loaded) && !isIntended(point, loaded));
   if (!isExplained) return summary;

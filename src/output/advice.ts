@@ -1,7 +1,6 @@
 /** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
-import type { ConditionResult } from '../analyze/index.ts';
 import {
   bestOf,
   type Check,
@@ -30,13 +29,11 @@ import {
   verbatim,
 } from './answer.ts';
 import { byImportance, checkText } from './compare/check-text.ts';
-import { conditionParagraphs } from './diagnosis/condition-text.ts';
 import { thresholdSubject } from './diagnosis/threshold-label.ts';
 import { remedyName, trialParagraphs } from './diagnosis/trial-text.ts';
 import { counted, formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
 
 export interface Advice {
-  readonly conditions?: readonly ConditionResult[];
   readonly name: string;
   readonly command: string;
   readonly seeds: number;
@@ -276,7 +273,7 @@ export function adviceAnswer(advice: Advice, lead?: Answer): Answer {
   const others = moved.length > 1 ? ` ${counted(moved.length - 1, 'more figure')} changed.` : '';
   return {
     ...(lead ?? { verdict: rankingVerdict(moved) }),
-    blocks: [ranking, ...conditionParagraphs(advice.conditions ?? [])],
+    blocks: [ranking],
     footer: `${counted(seeds, 'seed')} per change.${others}`,
     more: 'Every change, with its command',
     details: () => ({

@@ -11,7 +11,7 @@ export { changeText, harmCause } from './compare/change-text.ts';
 export { stepOutcome } from './compare/check-text.ts';
 export type { CheckedChange } from './compare/checked-change.ts';
 export { checkedChange } from './compare/checked-change.ts';
-export { comparisonAnswer } from './compare/comparison-answer.ts';
+export { comparedVerdicts, comparisonAnswer } from './compare/comparison-answer.ts';
 export {
   type AskedRow,
   type ChangeRow,
@@ -47,6 +47,12 @@ export {
 } from './diagnosis/headline.ts';
 export { healthClause } from './diagnosis/health-text.ts';
 export { answerNotes, unusedClause, validAnswer } from './diagnosis/note-text.ts';
+export {
+  caseParagraph,
+  OBJECTION_NAMES,
+  objectionClause,
+  objectionRemedy,
+} from './diagnosis/objection-text.ts';
 export { withRangeRisk } from './diagnosis/real-range-text.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
 export {

@@ -8,11 +8,19 @@ import type {
   Recovery,
   ReviewedDrill,
   ReviewFault,
+  ReviewVerdict,
   StoreGrowth,
   ThresholdResult,
   TimerRule,
 } from '../analyze/index.ts';
-import { hasMisses, hasRecovered, missedThresholds } from '../analyze/index.ts';
+import {
+  hasMisses,
+  hasRecovered,
+  isMiss,
+  isSinglePoint,
+  staysDown,
+  verdictOf,
+} from '../analyze/index.ts';
 import {
   type Answer,
   abridged,
@@ -42,7 +50,7 @@ import {
   conditionsAt,
   withConditionText,
 } from './diagnosis/condition-text.ts';
-import { headline } from './diagnosis/headline.ts';
+import { headline, verdictLead } from './diagnosis/headline.ts';
 import { patientText, recoveryPhrase } from './diagnosis/recovery-text.ts';
 import { untriedParagraphs } from './diagnosis/trial-text.ts';
 import { drillBlocks, drillNotes, drillSections, drillVerdict } from './drills/drill-blocks.ts';
@@ -58,6 +66,7 @@ export interface ReviewedFault {
 }
 
 export interface ReviewFindings {
+  readonly verdict: ReviewVerdict;
   readonly name: string;
   readonly command: string;
   readonly mendedSeconds: number;
@@ -93,8 +102,6 @@ export interface ReviewFindings {
 }
 
 const WORST = 5;
-/** A fault is a single point of failure if this fraction of a service stays down until repair. */
-const AWAY = 0.5;
 /** Shorter downtime is ignored, because a time series with one-second rows cannot resolve it. */
 const SECONDS_MIN = 0.5;
 const HEADROOM_ROWS = 6;
@@ -209,13 +216,13 @@ function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[
   ];
 }
 
-function reviewVerdict({ faults, fewer, recoveries = [] }: ReviewFindings, singles: number): Span {
+function designVerdict({ faults, fewer, recoveries = [] }: ReviewFindings, singles: number): Span {
   if (faults.length === 0)
     return span('No fault can be judged, as too few requests succeed even without one.', 'warn');
   const found = `${singles === 0 ? 'No' : singles} single point${singles === 1 ? '' : 's'} of failure`;
   const isOverloaded = fewer?.steps[0]?.holds === false;
   const load = `, ${singles === 0 ? 'but' : 'and'} ${fewer?.what} cannot handle the current load`;
-  const fatal = recoveries.find(({ recovery }) => ['collapsed', 'stuck'].includes(recovery.state));
+  const fatal = recoveries.find(({ recovery }) => staysDown(recovery));
   const down = fatal ? ` The cluster does not recover after ${fatal.name}.` : '';
   return span(
     `${found}${isOverloaded ? load : ''}.${down}`,
@@ -276,7 +283,7 @@ function checkPart(findings: ReviewFindings): Part {
 function designAnswer(findings: ReviewFindings): Answer {
   const { name, faults, mendedSeconds, command } = findings;
   const singles = faults
-    .filter(({ fault, cost }) => fault.single && cost.lostAtEnd >= AWAY)
+    .filter(isSinglePoint)
     .map(({ fault, cost: { lostAtEnd, service } }) =>
       marked(
         false,
@@ -291,7 +298,7 @@ function designAnswer(findings: ReviewFindings): Answer {
   ]);
   const harmless = marked(true, 'no tested fault causes a second of downtime');
   return {
-    verdict: reviewVerdict(findings, singles.length),
+    verdict: designVerdict(findings, singles.length),
     diagnosis: [
       fitted((items) => [paragraphs('', firstOf(singles, items), 'bad')]),
       checkPart(findings),
@@ -343,14 +350,14 @@ function faultsAnswer(findings: ReviewFindings): Answer {
 }
 
 /** A cluster that survives its faults can still fail without any. */
-export function reviewAnswer(findings: ReviewFindings): Answer {
+function ownAnswer(findings: ReviewFindings): Answer {
   const answer = faultsAnswer(findings);
   const { asWritten: point } = findings;
   if (point === undefined) return answer;
   const conditions = conditionsAt([point]);
   const diagnosis = [...conditionParagraphs(conditions), ...(answer.diagnosis ?? [])];
   const hasHarm = hasMisses(point, ['room']);
-  if (!hasHarm && missedThresholds(point).length === 0)
+  if (!hasHarm && !isMiss(verdictOf(point) ?? 'pass'))
     return {
       ...answer,
       diagnosis,
@@ -370,4 +377,12 @@ export function reviewAnswer(findings: ReviewFindings): Answer {
       ...diagnosis,
     ],
   };
+}
+
+export function reviewAnswer(findings: ReviewFindings): Answer {
+  const answer = ownAnswer(findings);
+  if (findings.verdict === 'pass') return answer;
+  const tone = findings.verdict === 'fail' ? 'bad' : 'warn';
+  const text = answer.verdict.text.replace(/^\w/, (first) => first.toLowerCase());
+  return { ...answer, verdict: span(`${verdictLead(findings.verdict)}: ${text}`, tone) };
 }

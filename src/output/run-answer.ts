@@ -87,9 +87,9 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
   const { name, points, command } = summary;
   const showsUse = points.length === 1 && summary.question?.figures.includes('apiserver_cores');
   // The rows already have these ranges.
-  const prominent = prominentNotes(summary)
-    .filter((note) => !(showsUse && hasCode(note, 'no-margin')))
-    .filter((note) => leaders.length === 0 || !hasCode(note, 'leader-placement'));
+  const prominent = prominentNotes(summary).filter(
+    (note) => !(showsUse && hasCode(note, 'no-margin')),
+  );
   const asksForDatabase = summary.question?.figures.includes('etcd_database');
   const furtherPoints = points.length <= CURVE_POINTS_MAX ? points.length - 1 : ROWS_MIN;
   // An experiment harms its cluster on purpose.

@@ -2,6 +2,8 @@
 
 import { groupBy, NS_PER_S } from '../../engine/core/index.ts';
 import {
+  failsAsExpected,
+  isExpectedFailure,
   isSuccess,
   type MetricSummary,
   overloadedSince,
@@ -16,6 +18,7 @@ import {
   type ThresholdResult,
   UTILIZATION_HIGH,
   type Verdict,
+  verdictOf,
   worstFirst,
 } from '../analyze/index.ts';
 import {
@@ -68,10 +71,21 @@ const VERDICTS: Readonly<Record<Verdict, Span>> = {
   overloaded: { text: '! overloaded', tone: 'bad' },
 };
 
+const EXPECTED_FAILURE: Span = { text: '✗ fails, as expected', tone: 'warn' };
+const AS_EXPECTED: Span = { text: 'as expected', tone: 'plain' };
+
+/** A threshold that demands a long time or a low availability states a result, and is no limit. */
+function expectsHarm({ unit, operator, statistic }: ThresholdResult): boolean {
+  if (statistic === 'availability') return operator.startsWith('<');
+  return unit === 's' && operator.startsWith('>');
+}
+
 /** The worst verdict of a point. Overload is shown even if no threshold judges a latency. */
-export function pointVerdict({ thresholds, overload }: PointSummary): Span {
-  const verdict = worstFirst(thresholds)[0]?.verdict;
-  if (overload.overloaded && verdict !== 'fail') return VERDICTS.overloaded;
+export function pointVerdict(point: PointSummary): Span {
+  if (failsAsExpected(point)) return EXPECTED_FAILURE;
+  const verdict = verdictOf(point) ?? undefined;
+  if (verdict === 'pass' && point.thresholds.some(expectsHarm)) return AS_EXPECTED;
+  if (point.overload.overloaded && verdict !== 'fail') return VERDICTS.overloaded;
   return verdict === undefined ? span(NONE, 'dim') : VERDICTS[verdict];
 }
 
@@ -80,7 +94,7 @@ const ONE_RUN = '95 % CI (one run)';
 
 export function thresholdsSection(thresholds: readonly ThresholdResult[]): Section[] {
   const rows = worstFirst(thresholds).map((t) => [
-    VERDICTS[t.verdict],
+    isExpectedFailure(t) ? EXPECTED_FAILURE : VERDICTS[t.verdict],
     span(t.expect, 'strong'),
     span(thresholdValue(t), t.value === null ? 'dim' : 'plain'),
     span(thresholdInterval(t), 'dim'),

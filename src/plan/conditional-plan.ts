@@ -1,6 +1,6 @@
-/** The second answers of `capacity`: its plan under each condition that warns. */
+/** The second answer of `capacity`: its plan on CPUs that are slower than the model's. */
 import { type ConditionResult, conditionResults } from '../analyze/index.ts';
-import { assessedOf, conditionsThat, type Study, underCondition } from '../assess/index.ts';
+import { assessedOf, SLOWER_CPUS, type Study, underCondition } from '../assess/index.ts';
 import { valueText } from '../scenario/index.ts';
 import { rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
@@ -44,19 +44,15 @@ export async function conditionalPlans(
   const atLimit = judged.get(capacity.good ?? Number.NaN);
   const values = easierValues(question, planned, capacity.descending);
   if (atLimit === undefined || values.length === 0) return undefined;
-  const conditions: ConditionalPlan[] = [];
-  for (const condition of conditionsThat('warns', 'capacity')) {
-    const results: ConditionResult[] = [];
-    let value = '';
-    for (const at of values) {
-      const subject = { ...assessedOf(atLimit), scenario: scenarioAt(at) };
-      const [result] = conditionResults(await underCondition(subject, condition, study));
-      const fails = result?.state === 'fails' || result?.state === 'unfinished';
-      if (fails) results.push(result);
-      else value = valueText(question.range, at);
-      if (!fails || results.length === FAILED_RUNS_MAX) break;
-    }
-    if (results.length > 0) conditions.push({ ...results[0], value });
+  const results: ConditionResult[] = [];
+  let value = '';
+  for (const at of values) {
+    const subject = { ...assessedOf(atLimit), scenario: scenarioAt(at) };
+    const [result] = conditionResults(await underCondition(subject, SLOWER_CPUS, study));
+    const fails = result?.state === 'fails' || result?.state === 'unfinished';
+    if (fails) results.push(result);
+    else value = valueText(question.range, at);
+    if (!fails || results.length === FAILED_RUNS_MAX) break;
   }
-  return conditions;
+  return results.slice(0, 1).map((result) => ({ ...result, value }));
 }

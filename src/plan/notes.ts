@@ -4,6 +4,7 @@ import {
   answerFacts,
   decisiveNotes,
   diskFrom,
+  endsBeforeReaction,
   etcdDisks,
   type Headroom,
   hasCode,
@@ -13,7 +14,6 @@ import {
   nearlyFull,
   notesOfPlan,
   type PlannedDisk,
-  reactionFindings,
 } from '../analyze/index.ts';
 import { type Judged, startupCautions } from '../assess/index.ts';
 import { hasProduction, type Scenario } from '../scenario/index.ts';
@@ -59,7 +59,7 @@ export function notesOn(
   const isTrouble = (note: Note): boolean => hasCode(note, 'real-trouble');
   const warnings = [
     ...decisive.filter(isTrouble).map(textOf),
-    ...reactionFindings(0, scenario, false).slice(0, 1).map(textOf),
+    ...shortRunTexts(scenario),
     ...own,
     ...decisive.filter((note) => !isTrouble(note)).map(textOf),
   ];
@@ -112,4 +112,11 @@ export function sizeNotes(
     judged,
   });
   return { cautions: [...cautions, ...(isOwn ? ofHosts : [MANAGED_NOTE])], warnings, profile };
+}
+
+/** Why no value of such a scenario passes. */
+function shortRunTexts(scenario: Scenario): string[] {
+  const fault = endsBeforeReaction(scenario);
+  if (fault === undefined) return [];
+  return [`The run ends before the reaction to the fault "${fault}". Use -s horizon=auto.`];
 }

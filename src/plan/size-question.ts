@@ -55,7 +55,6 @@ export function profileSettings(nodes: number, profile: Profile = 'typical'): st
     `metadata.name=${nodes} nodes`,
     `kubernetes.nodeGroups.worker.count=${nodes}`,
     `kubernetes.production.profile=${profile}`,
-    'horizon=auto',
   ];
 }
 

@@ -15,7 +15,8 @@ import {
   measureOnce,
   outcomeOf,
   type ReadScenario,
-  underConditions,
+  SLOWER_CPUS,
+  underCondition,
 } from '../assess/index.ts';
 import { podCount, type Scenario } from '../scenario/index.ts';
 import {
@@ -213,7 +214,7 @@ async function simulatedSize(
   const plan = { ...found, peak: withSimulatedPeak(found.peak, last.failovers) };
   const conditions =
     last.verdict === 'good' && basis.managed === undefined
-      ? conditionResults(await underConditions(assessedOf(last.judged), 'size', options.study))
+      ? conditionResults(await underCondition(assessedOf(last.judged), SLOWER_CPUS, options.study))
       : [];
   return { kind: 'simulated', basis, plan, first, probes, attempts, conditions };
 }

@@ -6,11 +6,13 @@
 
 import {
   Constants,
+  groupsBy,
   hashText,
   type ReportedProgress,
   Simulation,
   type TraceOptions,
 } from '../../engine/core/index.ts';
+import type { Countdown } from '../../engine/metrics/index.ts';
 import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
 import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
 import { raisedOmissions } from '../../spec/limits/index.ts';
@@ -23,7 +25,6 @@ import {
 } from '../scenario/index.ts';
 import { constantsOf } from './constants.ts';
 import { withDailyStalls } from './daily-stalls.ts';
-import { leaderWarnings } from './leader-placements.ts';
 import type { QueueName } from './plan.ts';
 import type { RunResult } from './result.ts';
 import { buildCluster } from './setup/build.ts';
@@ -35,7 +36,6 @@ import { withWorkDeadlines, workDeadlines } from './setup/work-deadlines.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
 import { benchmarkWarnings } from './warnings/benchmark-warnings.ts';
 import { clockWarnings } from './warnings/clock-warning.ts';
-import { earlyEndWarnings } from './warnings/early-end.ts';
 
 export interface RunOptions {
   /** The seed of this replication, not of the scenario. 1 and '1' are the same seed. */
@@ -128,6 +128,13 @@ function builderOf(
   return buildCluster;
 }
 
+function firstCountdowns({ countdownSources }: Metrics, nowNs: number): Countdown[] {
+  const all = [...countdownSources]
+    .flatMap((source) => source.countdown(nowNs) ?? [])
+    .sort((a, b) => a.leftNs - b.leftNs);
+  return groupsBy(all, ({ kind }) => kind).map(([first]) => first);
+}
+
 class ClusterRun implements Run {
   readonly #scenario: Scenario;
   readonly #options: RunOptions;
@@ -211,6 +218,7 @@ class ClusterRun implements Run {
     const end = this.#cluster.finish();
     const metrics = withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds);
     const omissions = raisedOmissions(this.#metrics);
+    const countdowns = firstCountdowns(this.#metrics, endNs);
     this.#result = {
       point: this.#options.point ?? 0,
       replication: this.#options.replication ?? 0,
@@ -231,12 +239,12 @@ class ClusterRun implements Run {
       ...(end.canaries && { canaries: end.canaries }),
       ...(end.diskLoad && { diskLoad: end.diskLoad }),
       ...(end.benchmark && { benchmark: end.benchmark }),
+      ...(countdowns.length > 0 && { countdowns }),
+      ...(end.memoryShortage && { memoryShortage: end.memoryShortage }),
       constants: [...this.#constants.entries()],
       warnings: [
         ...end.warnings,
         ...benchmarkWarnings(this.#scenario, end.benchmark?.skipped),
-        ...(endedEarly ? earlyEndWarnings(this.#scenario, endNs) : []),
-        ...leaderWarnings(this.#scenario),
         ...clockWarnings(this.#scenario),
       ],
       ...(omissions.length > 0 && { omissions }),

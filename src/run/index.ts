@@ -25,7 +25,7 @@ export {
   type RunSoFar,
 } from './create-run.ts';
 export { RunFailure, type RunFailureData } from './failure.ts';
-export { leaderWarnings, otherLeaders, withLeader } from './leader-placements.ts';
+export { otherLeaders, withLeader } from './leader-placements.ts';
 export { type PlanOptions, planRuns, type QueueName, type RunPlan } from './plan.ts';
 export type * from './result.ts';
 export type { CanaryResults } from './result.ts';

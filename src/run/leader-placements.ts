@@ -2,7 +2,6 @@
 import { compareText } from '../../engine/core/index.ts';
 import { pairBetween } from '../../models/network/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { RunWarning } from './result.ts';
 import { networkHosts } from './setup/network-hosts.ts';
 
 /** Returns a signature per voter. Voters with equal signatures are interchangeable as leader. */
@@ -59,12 +58,4 @@ export function withLeader(scenario: Scenario, firstLeader: number): Scenario {
   const traits = voterTraits(scenario);
   if (choosesLeader(scenario) || (traits[firstLeader] ?? traits[0]) === traits[0]) return scenario;
   return { ...scenario, etcd: { ...scenario.etcd, firstLeader } };
-}
-
-export function leaderWarnings(scenario: Scenario): RunWarning[] {
-  const others = otherLeaders(scenario).map((i) => scenario.etcd.members[i].name);
-  if (others.length === 0) return [];
-  const message = 'The etcd members differ, and this result assumes that etcd/0 leads.';
-  const hint = `Any voter can lead: also check -s etcd.firstLeader=${others.join(' and ')}.`;
-  return [{ code: 'leader-placement', message, hint }];
 }

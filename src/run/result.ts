@@ -1,7 +1,7 @@
 /** Defines the plain-data result of one run (one replication of one point). */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
-import type { MetricsResult, RunHealth } from '../../engine/metrics/index.ts';
+import type { Countdown, MetricsResult, RunHealth } from '../../engine/metrics/index.ts';
 import type { AdmissionObstacle, ObjectDecisions } from '../../models/apiserver/index.ts';
 import type { DiskLoad } from '../../models/etcd/index.ts';
 import type { OutageResult } from '../../models/faults/index.ts';
@@ -49,6 +49,13 @@ export interface ObjectResults {
   readonly decisions: readonly ObjectDecisions[];
 }
 
+/** An etcd member that lacks the memory for its Raft log at full length. */
+export interface MemoryShortage {
+  readonly process: string;
+  readonly neededBytes: number;
+  readonly availableBytes: number;
+}
+
 export interface RunResult {
   /** Index of the point in the sweep (0 for a single scenario) and of the replication. */
   readonly point: number;
@@ -81,6 +88,9 @@ export interface RunResult {
   readonly benchmark?: BenchmarkReport;
   /** Only with `kubernetes.canaries`. */
   readonly canaries?: CanaryResults;
+  /** Of each kind, the one that ends first. Absent if nothing is running out. */
+  readonly countdowns?: readonly Countdown[];
+  readonly memoryShortage?: MemoryShortage;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
   /** What the run met and the models leave out. Absent if empty, and in earlier versions. */

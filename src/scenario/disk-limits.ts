@@ -14,11 +14,11 @@ type DiskLimits = Pick<
   Extract<keyof DiskScenario, `${'iops' | 'bandwidth'}${string}`>
 >;
 
-type LimitFields = Partial<HostDiskValue> & Pick<HostDiskValue, 'capacity' | 'burstCredits'>;
+type LimitFields = Partial<HostDiskValue> & Pick<HostDiskValue, 'capacity'>;
 
 /** The limits of a volume type without further settings. */
 export function volumeRates(volume: HostDiskValue['volume']): DiskLimits {
-  return limitsOf({ volume, capacity: Infinity, burstCredits: true });
+  return limitsOf({ volume, capacity: Infinity });
 }
 
 export function volumeOf({ volume, fsync, defaultVolume }: LimitFields): VolumeName {
@@ -31,22 +31,35 @@ export function limitsOf(value: LimitFields): DiskLimits {
   const limit = (kind: 'iops' | 'bandwidth'): RateLimit => {
     const own = value[kind];
     const lower = lowerLimit(own === undefined ? volume[kind] : steady(own), instance[kind]);
-    return value.burstCredits ? lower : steady(lower.baseline);
+    return value.burstCredits === false ? steady(lower.baseline) : lower;
   };
   const iops = limit('iops');
   const bandwidth = limit('bandwidth');
-  const slack = iops.baseline < Infinity ? Math.ceil(iops.baseline * IOPS_SLACK_SECONDS) : 1;
   const iopsPeak = value.iopsPeak ?? peakOf(iops);
   const bandwidthPeak = value.bandwidthPeak ?? peakOf(bandwidth);
   return {
     iops: iops.baseline,
-    iopsBurst: value.iopsBurst ?? Math.max(slack, iops.credits),
+    iopsBurst: value.iopsBurst ?? Math.max(iopsSlack(iops.baseline), iops.credits),
     ...(iopsPeak === Infinity ? {} : { iopsPeak }),
     bandwidthBytesPerSecond: Math.round(bandwidth.baseline),
     bandwidthBurstBytes: value.bandwidthBurst ?? Math.max(BANDWIDTH_SLACK_BYTES, bandwidth.credits),
     ...(bandwidthPeak === Infinity
       ? {}
       : { bandwidthPeakBytesPerSecond: Math.round(bandwidthPeak) }),
+  };
+}
+
+function iopsSlack(iops: number): number {
+  return iops < Infinity ? Math.ceil(iops * IOPS_SLACK_SECONDS) : 1;
+}
+
+/** The disk as `burstCredits: false` makes it. */
+export function atBaseline(disk: DiskScenario): DiskScenario {
+  const { iopsPeak, bandwidthPeakBytesPerSecond: bandwidthPeak, ...rest } = disk;
+  return {
+    ...rest,
+    ...(iopsPeak !== undefined && { iopsBurst: iopsSlack(disk.iops) }),
+    ...(bandwidthPeak !== undefined && { bandwidthBurstBytes: BANDWIDTH_SLACK_BYTES }),
   };
 }
 

@@ -146,7 +146,11 @@ export function diskOf(
     checker.unknown(`${path}.instance`, message, instance, instanceNames());
   }
   const volume = volumeOf(value);
-  const product = { ...(volume !== 'none' && { volume }), ...(instance && { instance }) };
+  const product = {
+    ...(volume !== 'none' && { volume }),
+    ...(instance && { instance }),
+    ...(value.burstCredits && { burstCredits: true as const }),
+  };
   const fsyncKind = value.fsyncKind ?? profile?.kind ?? 'service';
   const fsync = calmed ? withoutStalls(spec) : spec;
   // A profile that replaces percentiles does not inherit what was assumed of them.

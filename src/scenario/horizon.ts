@@ -11,16 +11,13 @@ import {
 } from '../../spec/scenario/index.ts';
 import { podsOfSet, totalNodes } from './kubernetes/counts.ts';
 import { probeEndSeconds } from './kubernetes/pod-probe.ts';
+import { DEAD_CONNECTION_NS, reactionsTo, tolerationNs } from './reactions.ts';
 
 export const AUTO_HORIZON_NS = { min: 30 * NS_PER_S, max: 7200 * NS_PER_S } as const;
 
 const STEP_S = 5;
 /** A run goes on for this long after the last timeout, to show that the cluster stays well. */
-const SETTLED_S = 20;
-/** client-go pings a silent connection after 30 s, and closes it 15 s later. */
-const DETECTION_S = 45;
-/** The default toleration of an unreachable node. */
-const TOLERATION_S = 300;
+export const SETTLED_S = 20;
 const ROLL_PER_HOST_S = 90;
 /** The time from a pod's creation until it is ready, with a margin. */
 const POD_START_S = 6;
@@ -49,13 +46,18 @@ function noticeSeconds({ controllerManager }: KubernetesScenario): number {
   return (leaderElection.leaseDurationNs + nodeMonitorGracePeriodNs) / NS_PER_S;
 }
 
+function tolerationSeconds(cluster: KubernetesScenario): number {
+  return (tolerationNs(cluster) ?? 0) / NS_PER_S;
+}
+
 /** The node's lease then looks old to the controller manager. */
 export function stepsNodeBack({ action }: FaultScenario): boolean {
   return action.kind === 'clockStep' && action.byNs < 0 && /^nodes?\//.test(action.target);
 }
 
 /** From a fault's start until every timeout that it triggers has passed. */
-function faultSeconds(fault: FaultScenario, { kubernetes, etcd }: Scenario): number {
+function faultSeconds(fault: FaultScenario, scenario: Scenario): number {
+  const { kubernetes, etcd } = scenario;
   const { action, forNs, everyNs, times } = fault;
   const hasRestart = action.kind === 'kill' && !Number.isNaN(action.restartAfterNs);
   const lastingNs = hasRestart ? action.restartAfterNs : forNs;
@@ -63,14 +65,15 @@ function faultSeconds(fault: FaultScenario, { kubernetes, etcd }: Scenario): num
   const ownS = isRoll ? etcd.members.length * ROLL_PER_HOST_S : lastingNs / NS_PER_S;
   const repeatsS = times < Infinity ? (everyNs * (times - 1)) / NS_PER_S : 0;
   const endS = repeatsS + (ownS < Infinity ? ownS : 0);
-  if (kubernetes === null) return endS;
+  const reactedS = (reactionsTo(fault, scenario).at(-1)?.afterNs ?? 0) / NS_PER_S;
+  if (kubernetes === null) return Math.max(endS, reactedS);
   if (stepsNodeBack(fault)) return endS + noticeSeconds(kubernetes);
-  if (!SILENT_FAULTS.includes(action.kind)) return endS;
-  const noticeS = Math.max(DETECTION_S, noticeSeconds(kubernetes));
+  if (!SILENT_FAULTS.includes(action.kind)) return Math.max(endS, reactedS);
+  const noticeS = Math.max(DEAD_CONNECTION_NS / NS_PER_S, noticeSeconds(kubernetes));
   const losesNodes = targetsOf(action).some((target) =>
     isNodeEnd(target.replace(/^zone\//, ''), kubernetes.nodeGroups),
   );
-  return endS + noticeS + (losesNodes && ownS === Infinity ? TOLERATION_S : 0);
+  return endS + noticeS + (losesNodes && ownS === Infinity ? tolerationSeconds(kubernetes) : 0);
 }
 
 /** Rate limits give the pace. If something else does, a command extends the run. */
@@ -119,7 +122,26 @@ function linkSeconds({ kubernetes, network }: Scenario): number {
     ({ between, lossProbability }) =>
       lossProbability > 0 && between.some((end) => isNodeEnd(end, kubernetes.nodeGroups)),
   );
-  return losesHeartbeats ? noticeSeconds(kubernetes) + TOLERATION_S : 0;
+  return losesHeartbeats ? noticeSeconds(kubernetes) + tolerationSeconds(kubernetes) : 0;
+}
+
+/** The latest time that a load, an agent, a window or the warm-up names, and some time after it. */
+function namedSeconds(scenario: Scenario): number {
+  const { workload, kubernetes, thresholds, etcd, warmupNs, horizonNs } = scenario;
+  const { load = [], agents = [] } = kubernetes ?? {};
+  const times = [
+    ...[...workload, ...load].flatMap(({ startNs, stopNs }) => [startNs, stopNs]),
+    ...agents.flatMap(({ start, process }) => [
+      start ? start.atNs + start.overNs : 0,
+      (process?.restartAtNs ?? 0) + (process?.restartOverNs ?? 0),
+    ]),
+    ...thresholds.flatMap(({ window }) => [window.fromNs, window.toNs]),
+    etcd.compactionAtNs ?? 0,
+    warmupNs,
+  ];
+  // What lasts as long as the run names no time.
+  const lastNs = times.reduce((last, ns) => (ns < horizonNs ? Math.max(last, ns) : last), 0);
+  return lastNs / NS_PER_S + SETTLED_S;
 }
 
 export function withinAutoLimits(seconds: number): number {
@@ -143,5 +165,6 @@ export function estimatedHorizonNs(scenario: Scenario): number {
   const firstS = all.reduce((most, one) => (one.waits ? most : Math.max(most, one.endS)), 0);
   const lastS = all.reduce((sum, one) => (one.waits ? sum + one.endS : sum), firstS);
   const ofProbes = (kubernetes?.load ?? []).flatMap((load) => probeEndSeconds(load) ?? []);
-  return withinAutoLimits(Math.max(lastS, linkSeconds(scenario), ...ofProbes));
+  const named = namedSeconds(scenario);
+  return withinAutoLimits(Math.max(lastS, linkSeconds(scenario), named, ...ofProbes));
 }

@@ -307,7 +307,7 @@ export {
   isUnitsRow,
   withDecimalPoint,
 } from './csv-table.ts';
-export { volumeRates } from './disk-limits.ts';
+export { atBaseline, volumeRates } from './disk-limits.ts';
 export { memberDisks } from './disks.ts';
 export type { FileReader, FileUse, Profiles } from './distribution.ts';
 export { readPlain, TEXT_LENGTH_MAX } from './document.ts';
@@ -317,7 +317,7 @@ export { type Explanation, explain } from './explain.ts';
 export * from './expression.ts';
 export { baselineSpeed, ORDINARY_CPU_SPEED } from './fields/cpu-speed.ts';
 export { hasTopLevel, SYNTAX_CHARS, syntaxOf, topLevelValues } from './flow-style.ts';
-export { AUTO_HORIZON_NS, stepsNodeBack, withinAutoLimits } from './horizon.ts';
+export { AUTO_HORIZON_NS, SETTLED_S, stepsNodeBack, withinAutoLimits } from './horizon.ts';
 export { instanceLimits, instanceType, sustainedBitsPerSecond } from './instances/catalog.ts';
 export {
   CLOUD_PROVIDERS,
@@ -383,6 +383,7 @@ export {
   figuresNamed,
 } from './question/figure-names.ts';
 export { numberAt, parseUnitValue, type Range, readRange, valueText } from './range.ts';
+export { type Reaction, reactionsTo } from './reactions.ts';
 export { referencePages } from './reference.ts';
 export { jsonStart, plainText, plainYaml, printable } from './saved-text.ts';
 export { withSeeds } from './seeds.ts';

@@ -2,7 +2,6 @@
  * Prints a resolved scenario with its defaults filled in. The output parses to the same scenario.
  */
 
-import { HIDDEN_VALUE } from '../../spec/scenario/index.ts';
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {
   ClockScenario,
@@ -15,7 +14,7 @@ import type {
   Scenario,
   WorkloadScenario,
 } from '../../spec/scenario/index.ts';
-import { writtenGap } from '../../spec/scenario/index.ts';
+import { HIDDEN_VALUE, writtenGap } from '../../spec/scenario/index.ts';
 import { formatUnit, type UnitKind } from '../../spec/units/index.ts';
 import { defaultTail } from './assumed-tail.ts';
 import type { KnownConstants } from './checker.ts';
@@ -74,11 +73,12 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
     randomFaults: scenario.randomFaults?.map(randomFaultNode),
     availability:
       scenario.availability === undefined ? undefined : availabilityNode(scenario.availability),
-    thresholds: scenario.thresholds.map(({ metric, expect, each, window }) => ({
+    thresholds: scenario.thresholds.map(({ metric, expect, each, window, fails }) => ({
       metric,
       expect,
       each,
       window: window.text,
+      fails,
     })),
     constants: constantsNode(scenario.constants, options.constants),
   };

@@ -10,8 +10,8 @@ const etcd =
   '# A wavetank scenario: one etcd cluster, its load, and a fault.\n# Run it with `wavetank ' +
   'run FILE`. Look up a field with `wavetank explain etcd.disk.fsync`.\napiVersion: ' +
   `${API_VERSION}\nkind: Scenario\nmetadata:\n  name: my-cluster\n  description: How does a ` +
-  'two-second disk stall affect latency?\n\n# {{horizon}}\nhorizon: 35s\n# ' +
-  '{{warmup}}\nwarmup: 2s\n# {{replications}}\nreplications: auto\n\n# {{etcd}}\netcd:\n  # ' +
+  'two-second disk stall affect latency?\n\n' +
+  '# {{replications}}\nreplications: auto\n\n# {{etcd}}\netcd:\n  # ' +
   '{{etcd.version}}\n  version: "3.6"\n  # {{etcd.members}}\n  members: 3\n  # ' +
   '{{etcd.extraArgs}}\n  extraArgs:\n    heartbeat-interval: "100"\n    election-timeout: ' +
   '"1000"\n  disk:\n    # {{etcd.disk.fsync}} To use your own disk,\n    # run `wavetank ' +
@@ -37,8 +37,6 @@ const capacity = `# How many nodes can this control plane handle? Set the hosts,
 apiVersion: ${API_VERSION}
 kind: Scenario
 metadata: { name: my-capacity }
-horizon: 30s
-warmup: 5s
 replications: auto
 
 etcd:
@@ -79,8 +77,6 @@ const ci = `# A CI gate: keep this file beside your cluster configuration.
 apiVersion: ${API_VERSION}
 kind: Scenario
 metadata: { name: my-gate }
-horizon: 20s
-warmup: 3s
 # With --minimal, all five seeds run, because a later gate compares them in pairs.
 replications: auto
 

@@ -58,6 +58,7 @@ export function thresholdsOf(
       metric: threshold.metric,
       expect: threshold.expect,
       ...(threshold.each.length === 0 ? {} : { each: threshold.each }),
+      ...(threshold.fails && { fails: true }),
       window:
         'value' in window
           ? resolveWindow(threshold.window.trim(), window.value, { faults, times, path, checker })

@@ -31,6 +31,8 @@ const FITTING = [
   // The factors are relative to the reference speed, and fit the mean use between compactions.
   'cpuSpeed=reference',
   'etcd.compactionAt=never',
+  // A minute after the warm-up averages the periodic calls.
+  'horizon=80s',
 ];
 
 function noteOf({ path, message }: Problem): Diagnostic {

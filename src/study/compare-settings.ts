@@ -1,7 +1,9 @@
 /** Simulates the settings of a comparison with the same seeds, and compares each with the first. */
 import type { Change, ScenarioPoint } from '../analyze/index.ts';
 import {
+  type AskedCase,
   autoSteps,
+  decidingSides,
   dependsOnChance,
   hasEnoughSeeds,
   pointOf,
@@ -16,7 +18,7 @@ import { type Compared, type CompareOptions, compareSets } from './compare.ts';
 import type { ResultPoint, ResultSet } from './result-set.ts';
 
 /** Stored results, or scenarios to simulate. */
-type Setting = ResultSet | { readonly name: string; readonly points: readonly ScenarioPoint[] };
+type Setting = ResultSet | { readonly name: string; readonly points: readonly AskedCase[] };
 
 interface ComparedSets {
   readonly sets: readonly ResultSet[];
@@ -76,18 +78,32 @@ function hasEnoughPairs(sets: readonly ResultSet[], compared: Compared): boolean
   );
 }
 
+/** Whether more seeds cannot change the verdict of any point, as `run` requires. */
+function hasVerdicts({ points }: ResultSet): boolean {
+  return points.every(
+    (one) =>
+      one.scenario.thresholds.length === 0 ||
+      hasEnoughSeeds({ ...one, point: pointOf(one.scenario, one.runs) }),
+  );
+}
+
 function isStored(setting: Setting): setting is ResultSet {
   return 'modelRevision' in setting;
 }
 
 export async function simulatedSet(
-  { name, points: given }: Setting,
+  { name, points: given }: { readonly name: string; readonly points: readonly ScenarioPoint[] },
   study: Study,
   seeds = Infinity,
 ): Promise<ResultSet> {
   const scenarios = given.map(({ scenario }) => withAutoSeeds(scenario, seeds));
   const runs = await study.simulate(scenarios, name);
-  const points = given.map(({ axes = {} }, i) => ({ axes, scenario: scenarios[i], runs: runs[i] }));
+  const points = given.map(({ axes = {}, assessment }, i) => ({
+    axes,
+    assessment,
+    scenario: scenarios[i],
+    runs: runs[i],
+  }));
   return { name, points, version: VERSION, modelRevision: MODEL_REVISION, command: '' };
 }
 
@@ -95,20 +111,27 @@ async function withConditionsTried(set: ResultSet, study: Study): Promise<Result
   const points: ResultPoint[] = [];
   for (const one of set.points) {
     const subject = { ...one, point: pointOf(one.scenario, one.runs) };
-    const diagnosis = await underConditions(subject, 'compare', study);
+    const diagnosis = await underConditions(subject, study);
     points.push({ ...one, tried: { diagnosis, keys: one.runs.map(({ key }) => key) } });
   }
   return { ...set, points };
 }
 
 /** `onOpen` gets each result that needs more seeds. A selected `metric` needs its interval. */
-export function compareSettings(
-  settings: readonly Setting[],
+export async function compareSettings(
+  asked: readonly Setting[],
   given: CompareOptions & { readonly metric?: readonly string[] },
   study: Study,
   onOpen?: (found: ComparedSets) => void,
 ): Promise<ComparedSets> {
-  const options = { ...given, isSimulated: !settings.some(isStored) };
+  const options = { ...given, isSimulated: !asked.some(isStored) };
+  const decided = await decidingSides(
+    asked.map((one) => (isStored(one) ? [] : one.points)),
+    study,
+  );
+  const settings = asked.map(
+    (one, i): Setting => (isStored(one) ? one : { ...one, points: decided[i] }),
+  );
   const attempt = async (seeds: number): Promise<ComparedSets> => {
     const sets: ResultSet[] = [];
     const compared: Compared[] = [];
@@ -125,7 +148,9 @@ export function compareSettings(
     options.isSimulated && !options.metric?.length ? autoSteps(scenarios) : [Infinity],
     attempt,
     (found) => {
-      const isDecided = found.compared.every((one) => hasEnoughPairs(found.sets, one));
+      const isDecided =
+        found.compared.every((one) => hasEnoughPairs(found.sets, one)) &&
+        found.sets.slice(1).every(hasVerdicts);
       if (!isDecided) onOpen?.(found);
       return isDecided;
     },

@@ -1,9 +1,9 @@
 /** Compares two result sets by point and seed, including the effect of the model constants. */
 import {
   type Change,
-  type ChangeDiagnosis,
   compareMetrics,
   compareStages,
+  decidingObjection,
   diagnoseChange,
   evaluateGate,
   failoverSubjects,
@@ -28,9 +28,9 @@ import {
 } from '../analyze/index.ts';
 import type { Study } from '../assess/index.ts';
 import {
-  casesOfChange,
   constantSamples,
   decidingConstant,
+  leaderCases,
   runUnderConstants,
 } from '../assess/index.ts';
 import { UserError } from '../host/user-error.ts';
@@ -42,7 +42,7 @@ import type {
   StageComparisonRow,
   StepRow,
 } from '../output/index.ts';
-import { clockWarnings, otherLeaders, type RunResult } from '../run/index.ts';
+import { clockWarnings, type RunResult } from '../run/index.ts';
 import { changeLimits } from './change-limits.ts';
 import { type ResultPoint, type ResultSet, withTried } from './result-set.ts';
 
@@ -96,23 +96,19 @@ function commonPoints(a: ResultSet, b: ResultSet): CommonPoint[] {
   return found;
 }
 
-/** A point in each case that decides, such as each kind of etcd member as the leader. */
+/** A point with each kind of etcd member as the leader. */
 async function casesOf(point: CommonPoint, study: Study): Promise<CommonPoint[]> {
   const sides = point.sides.map((side) => ({ ...side, axes: {} }));
-  return (await casesOfChange(sides, 'compare', study)).map(([a, b]) => ({
+  return (await leaderCases(sides, study)).map(([a, b]) => ({
     axes: `${point.axes} ${logfmt(b.axes)}`.trim(),
     pairs: pairBySeed(a.runs, b.runs),
     sides: [a, b],
   }));
 }
 
-function notesOn(points: readonly CommonPoint[], repeated: boolean): string[] {
+function notesOn(points: readonly CommonPoint[]): string[] {
   const scenarios = points.flatMap(({ sides }) => sides.map(({ scenario }) => scenario));
-  const leader = repeated
-    ? 'The etcd members differ, and any can lead. Set etcd.firstLeader to see only one case.'
-    : 'The etcd members differ, and these results cover only etcd/0 as the leader.';
   return [
-    ...(scenarios.some((scenario) => otherLeaders(scenario).length > 0) ? [leader] : []),
     ...timeoutNotes(scenarios),
     ...new Set(scenarios.flatMap(clockWarnings).map(({ message, hint }) => `${message} ${hint}`)),
   ];
@@ -121,13 +117,17 @@ function notesOn(points: readonly CommonPoint[], repeated: boolean): string[] {
 function judged(
   { pairs, sides }: CommonPoint,
   metrics: readonly MetricComparison[],
-): { changes: Change[]; diagnosis?: ChangeDiagnosis; sideNotes?: SideNotes } {
+): {
+  changes: Change[];
+  diagnosis?: Omit<ComparedDiagnosis, 'against' | 'axes'>;
+  sideNotes?: SideNotes;
+} {
   if (pairs.length === 0) return { changes: [] };
   const [before, after] = (['before', 'after'] as const).map((side, i) => {
-    const { scenario } = sides[i];
+    const { scenario, assessment } = sides[i];
     const runs = pairs.map((pair) => ({ ...pair[side], point: 0 }));
     // A point does not depend on the version.
-    const summary = summarize(runs, [{ scenario }], { version: '', modelRevision: 0 });
+    const summary = summarize(runs, [{ scenario, assessment }], { version: '', modelRevision: 0 });
     return {
       scenario,
       runs,
@@ -145,7 +145,11 @@ function judged(
   const changes = judgeSides(before, after, changeLimits(), { metrics, subjects });
   return {
     changes,
-    diagnosis: diagnoseChange(before, after, changes),
+    diagnosis: {
+      ...diagnoseChange(before, after, changes),
+      objection: decidingObjection(after.point),
+      spentCredits: [before, after].flatMap(({ point }) => point.assessment?.spentCredits ?? []),
+    },
     sideNotes: sideNotesOf([before, after]),
   };
 }
@@ -173,7 +177,7 @@ export async function compareSets(
   const points: CommonPoint[] = [];
   for (const point of commonPoints(a, b))
     points.push(...(isSimulated ? await casesOf(point, study) : [point]));
-  const notes = notesOn(points, isSimulated);
+  const notes = notesOn(points);
   const compared: Compared = {
     metrics: [],
     stages: [],

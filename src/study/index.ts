@@ -9,10 +9,11 @@ export type { Compared } from './compare.ts';
 export { compareSettings, simulatedSet } from './compare-settings.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';
-export { explainFirstRun, remedyHarms, remedyTrialOf } from './remedy.ts';
+export { advisedCase, explainFirstRun, remedyHarms, remedyTrialOf } from './remedy.ts';
 export type { ResultPoint, ResultSet } from './result-set.ts';
 export { summarizeSet } from './result-set.ts';
-export { type ReadWith, type Reviewed, review } from './review.ts';
+export { type Reviewed, review } from './review.ts';
+export { type RunCase, runCase } from './run-case.ts';
 export {
   axisNumbers,
   figuresOf,

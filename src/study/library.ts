@@ -1,7 +1,7 @@
 /** The studies of the command line as functions of a scenario's YAML text. */
 
-import type { GoalAdvice } from '../analyze/index.ts';
-import { localStudy, type Study } from '../assess/index.ts';
+import type { GoalAdvice, Summary } from '../analyze/index.ts';
+import { type AskedCase, localStudy, type Study } from '../assess/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { profilesByName, withMeasurements } from '../import/index.ts';
 import {
@@ -28,8 +28,9 @@ import type { Compared } from './compare.ts';
 import { compareSettings } from './compare-settings.ts';
 import { STUDY_DEFAULTS } from './defaults.ts';
 import { readGates } from './gates.ts';
-import { explainFirstRun, remedyTrialOf } from './remedy.ts';
+import { advisedCase, explainFirstRun, remedyTrialOf } from './remedy.ts';
 import { type Reviewed, review } from './review.ts';
+import { runCase } from './run-case.ts';
 
 export interface StudyOptions {
   /** `path=value` settings applied to the scenario, like `--set`. */
@@ -85,6 +86,18 @@ export function readScenario(
   throw new UserError({ code: 'WT8042', message, path: '', hint: 'Pass its base scenario.' });
 }
 
+function caseOf(text: string, options: StudyOptions): AskedCase {
+  return {
+    scenario: readScenario(text, options),
+    read: (set, fixed = []) => parse(text, options, [...fixed, ...set]).scenario,
+  };
+}
+
+/** `wavetank run`: the verdict and the figures of the case that decides. */
+export async function runScenario(text: string, options: StudyOptions = {}): Promise<Summary> {
+  return (await runCase(caseOf(text, options), options.study ?? localStudy())).summary;
+}
+
 function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & PlannerOptions {
   return {
     ...options,
@@ -135,7 +148,7 @@ export async function compareScenarios(
   const gates = readGates(options.gates ?? []);
   const settings = Object.entries({ before, after }).map(([name, text]) => ({
     name,
-    points: [{ scenario: readScenario(text, options) }],
+    points: [caseOf(text, options)],
   }));
   return (await compareSettings(settings, { gates, uncertainty }, study)).compared[0];
 }
@@ -146,8 +159,7 @@ export async function reviewScenario(
   options: Omit<StudyOptions, 'seeds'> & { readonly recoveryTimeNs?: number } = {},
 ): Promise<Reviewed> {
   const { study = localStudy(), recoveryTimeNs = STUDY_DEFAULTS.recoveryTimeNs } = options;
-  const readWith = (set: readonly string[]): Scenario | null => parse(text, options, set).scenario;
-  return review(readScenario(text, options), { recoveryTimeNs, read: readWith }, study);
+  return review(caseOf(text, options), { recoveryTimeNs }, study);
 }
 
 /** `wavetank advise`: configuration changes, ranked by their effect on each threshold. */
@@ -157,8 +169,11 @@ export async function adviseScenario(
 ): Promise<GoalAdvice[]> {
   const { study = localStudy(), uncertainty = STUDY_DEFAULTS.uncertainty } = options;
   const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
-  const scenario = readScenario(text, seeded);
-  const read = (set: readonly string[]): ParseResult => parse(text, seeded, set, set.length === 0);
+  const { scenario, read } = await advisedCase(
+    readScenario(text, seeded),
+    (set, fixed = []) => parse(text, seeded, [...fixed, ...set], set.length === 0),
+    study,
+  );
   const remedy = remedyTrialOf(await explainFirstRun(scenario, read, study));
   const { possible } = candidatesOf(scenario, read, remedy);
   return adviseOn(scenario, possible, uncertainty, study);

@@ -6,16 +6,40 @@ import {
   judgeSides,
   type RemedyTrial,
 } from '../analyze/index.ts';
-import { assess, explain, type Study } from '../assess/index.ts';
+import { type AskedCase, decidingCase, explain, pointOf, type Study } from '../assess/index.ts';
 import { type ParseResult, type Scenario, withSeeds } from '../scenario/index.ts';
 import { changeLimits } from './change-limits.ts';
+
+export interface AdvisedCase {
+  readonly scenario: Scenario;
+  read(set: readonly string[]): ParseResult;
+}
+
+/** The case that decides the first replication. Every change is then tried in that case. */
+export async function advisedCase(
+  given: Scenario,
+  parse: (set: readonly string[], fixed?: readonly string[]) => ParseResult,
+  study: Study,
+): Promise<AdvisedCase> {
+  const read: AskedCase['read'] = (set, fixed) => parse(set, fixed).scenario;
+  const { asked } = await decidingCase({ scenario: withSeeds(given, 1), read }, study);
+  return {
+    scenario: { ...asked.scenario, replications: given.replications },
+    read: (set) => {
+      const scenario = asked.read(set);
+      return scenario ? { scenario, experiment: null, problems: [] } : parse(set);
+    },
+  };
+}
 
 export async function explainFirstRun(
   scenario: Scenario,
   parse: (set: readonly string[]) => ParseResult,
   study: Study,
 ): Promise<Diagnosis> {
-  const first = await assess(withSeeds(scenario, 1), 'advise', study);
+  const single = withSeeds(scenario, 1);
+  const [runs] = await study.simulate([single], scenario.name);
+  const first = { scenario: single, runs, point: pointOf(single, runs) };
   return explain({ ...first, read: (set) => parse(set).scenario }, study, Infinity);
 }
 

@@ -1,10 +1,12 @@
 /** The runs of a scenario or sweep, grouped by point. */
 import {
+  type Assessment,
   type Axes,
   type Diagnosis,
   type PointSummary,
   type Summary,
   summarize,
+  verdictOf,
 } from '../analyze/index.ts';
 import type { RunRemarks } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
@@ -13,6 +15,7 @@ import type { DiskProfile, Scenario, ThresholdScenario } from '../scenario/index
 export interface ResultPoint {
   readonly axes: Axes;
   readonly scenario: Scenario;
+  readonly assessment?: Assessment;
   readonly runs: readonly RunResult[];
   /** What reruns showed, and the keys of the runs that it explains. */
   readonly tried?: { readonly keys: readonly string[]; readonly diagnosis: Diagnosis };
@@ -36,14 +39,17 @@ export function withTried(summary: PointSummary, { tried }: ResultPoint): PointS
   const { runs } = summary;
   const isOwn =
     tried?.keys.length === runs.length && runs.every(({ key }) => tried.keys.includes(key));
-  return isOwn ? { ...summary, diagnosis: tried.diagnosis } : summary;
+  return isOwn
+    ? { ...summary, diagnosis: { ...tried.diagnosis, verdict: verdictOf(summary) } }
+    : summary;
 }
 
 /** The summary that the command showed. No rerun has explained other `thresholds`. */
 export function summarizeSet(set: ResultSet, thresholds?: readonly ThresholdScenario[]): Summary {
   const { version, modelRevision, command, profiles } = set;
-  const given = set.points.map(({ axes, scenario }) => ({
+  const given = set.points.map(({ axes, scenario, assessment }) => ({
     axes,
+    assessment,
     scenario: thresholds === undefined ? scenario : { ...scenario, thresholds },
   }));
   const runs = set.points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));

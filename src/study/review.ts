@@ -13,7 +13,9 @@ import {
   type ReviewedDrill,
   type ReviewedService,
   type ReviewFault,
+  type ReviewVerdict,
   reviewFaults,
+  reviewVerdict,
   type StoreGrowth,
   storeGrowth,
   type ThresholdResult,
@@ -21,11 +23,19 @@ import {
   timerRules,
 } from '../analyze/index.ts';
 import type { Study } from '../assess/index.ts';
-import { assess, fails, judgeOnce, lacksLimits } from '../assess/index.ts';
+import {
+  type AskedCase,
+  changedCase,
+  fails,
+  judgeOnce,
+  lacksLimits,
+  underConditions,
+} from '../assess/index.ts';
 import { scaleLoad } from '../plan/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
 import { type DrillChoices, reviewDrills } from './review-drills.ts';
 import { type TriedShock, tryShocks } from './review-recovery.ts';
+import { runCase } from './run-case.ts';
 
 /**
  * Long enough for automatic recovery: a client detects a dead connection after 45 s
@@ -73,6 +83,7 @@ export interface FewerMachines {
 }
 
 export interface Reviewed {
+  readonly verdict: ReviewVerdict;
   /** What `run` finds without any drill. Absent for a study of availability. */
   readonly asWritten?: PointSummary;
   readonly drills?: readonly ReviewedDrill[];
@@ -88,7 +99,7 @@ export interface Reviewed {
   readonly patientLoads?: readonly string[];
 }
 
-export interface ReviewOptions extends DrillChoices {
+export interface ReviewOptions extends Omit<DrillChoices, 'read'> {
   /** Time to repair a failure, ns. */
   readonly recoveryTimeNs: number;
   readonly scope?: 'drills' | 'all';
@@ -96,28 +107,18 @@ export interface ReviewOptions extends DrillChoices {
   readonly onDrills?: (drills: readonly ReviewedDrill[]) => void;
 }
 
-export async function review(
+type Choices = ReviewOptions & DrillChoices;
+
+async function faultsAndDrills(
   scenario: Scenario,
-  options: ReviewOptions,
+  options: Choices,
   study: Study,
-): Promise<Reviewed> {
-  const own = scenario.availability ? undefined : await assess(scenario, 'review', study);
-  const asWritten = own && { ...own.point, metrics: [] };
-  const judgesThresholds = own !== undefined && !fails(own);
-  const drills = await reviewDrills(scenario, { ...options, judgesThresholds }, study);
+): Promise<Omit<Reviewed, 'verdict'>> {
+  const drills = await reviewDrills(scenario, options, study);
   if (options.scope === 'drills')
-    return {
-      asWritten,
-      drills,
-      hasOnlyDrills: true,
-      faults: [],
-      fewer: null,
-      store: null,
-      timers: [],
-    };
+    return { drills, hasOnlyDrills: true, faults: [], fewer: null, store: null, timers: [] };
   options.onDrills?.(drills);
   return {
-    asWritten,
     drills,
     ...(await faultsOf(scenario, options, study)),
     fewer: await withoutOne(scenario, options, study),
@@ -125,6 +126,25 @@ export async function review(
     recoveries: await tryShocks(scenario, options.read, study),
     patientLoads: patientLoads(scenario),
   };
+}
+
+export async function review(
+  given: AskedCase,
+  options: ReviewOptions,
+  study: Study,
+): Promise<Reviewed> {
+  const own = given.scenario.availability ? undefined : await runCase(given, study);
+  const subject = own && { ...own, point: own.summary.points[0] };
+  const asWritten = subject && {
+    ...subject.point,
+    diagnosis: await underConditions(subject, study),
+    metrics: [],
+  };
+  // A drill has its own length, and chooses the leader itself.
+  const { scenario, read } = own?.credits ? changedCase(given, own.credits.apply) : given;
+  const judgesThresholds = subject !== undefined && !fails(subject);
+  const found = await faultsAndDrills(scenario, { ...options, read, judgesThresholds }, study);
+  return { verdict: reviewVerdict({ asWritten, ...found }), asWritten, ...found };
 }
 
 /**
@@ -157,7 +177,7 @@ function settings(scenario: Scenario, fault: ReviewFault | null) {
   return { set, time };
 }
 
-async function faultsOf(scenario: Scenario, { read, recoveryTimeNs }: ReviewOptions, study: Study) {
+async function faultsOf(scenario: Scenario, { read, recoveryTimeNs }: Choices, study: Study) {
   const services = scenario.kubernetes === null ? ETCD_SERVICES : CLUSTER_SERVICES;
   const usual = read(settings(scenario, null).set);
   const planned = reviewFaults(scenario).flatMap((fault) => {
@@ -217,7 +237,7 @@ function fewerSettings(scenario: Scenario): { what: string; set: string[] } | nu
 
 async function withoutOne(
   scenario: Scenario,
-  { read }: ReviewOptions,
+  { read }: Choices,
   study: Study,
 ): Promise<FewerMachines | null> {
   const fewer = fewerSettings(scenario);

@@ -1,11 +1,17 @@
-/** Tests that every command reports what a compaction or another leader breaks. */
+/** Tests that a compaction and the worst leader decide in every command. */
 import * as assert from 'node:assert/strict';
+import { parse } from 'csv-parse/sync';
 import { Commands, jsonOf } from '../../scripts/questions/commands.ts';
 import { Runs, read } from '../../scripts/questions/runs.ts';
-import { showsHarmParagraph, summaryOf } from '../../scripts/questions/silence-law.ts';
+import { summaryOf } from '../../scripts/questions/silence-law.ts';
 import { User } from '../../scripts/questions/user.ts';
 import { etcdDisks } from '../../src/analyze/index.ts';
-import { assess, type RunCondition, underCondition } from '../../src/assess/index.ts';
+import {
+  assessedOf,
+  judgeOnce,
+  type RunCondition,
+  underCondition,
+} from '../../src/assess/index.ts';
 import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { conditionParagraphs } from '../../src/output/index.ts';
 import type { CapacityAnswer, SizeAnswer } from '../../src/plan/index.ts';
@@ -30,7 +36,7 @@ const ETCD = {
   horizon: '10s',
   warmup: '2s',
   replications: 3,
-  etcd: { members: 3, disk: { fsync: '1ms' } },
+  etcd: { members: 3, compactionAt: 'auto', disk: { fsync: '1ms' } },
   workload: [{ name: 'writers', op: 'put', rate: '200/s', target: 'leader' }],
   thresholds: [{ metric: 'wavetank_client_request_duration_seconds', expect: 'p90 < 30ms' }],
 };
@@ -40,29 +46,42 @@ const userAt = (path: string, value: string, before = value) =>
 const conditionsOf = async (user: User, ...flags: string[]) =>
   summaryOf(await user.run(...flags))!.points[0].diagnosis!.conditions ?? [];
 
-for (const [name, path, value, set] of [
-  ['another leader', MEMBER, '60ms', ['etcd.firstLeader=etcd/2']],
+for (const [name, path, value, decidedBy] of [
+  ['a compaction', 'etcd.disk.fsync', '7ms', undefined],
+  ['another leader', MEMBER, '60ms', 'leader'],
+  ['only both together', MEMBER, '8ms', 'leader'],
 ] as const) {
-  test(`a file that ${name} breaks keeps its exit code, and every command warns`, async () => {
+  test(`a file that ${name} breaks fails in every command`, async () => {
     const user = userAt(path, value);
-    assertShape(await conditionsOf(user, '-o', 'markdown'), including({ state: 'fails', set }));
-    for (const command of ['run', 'sweep', 'compare', 'gate', 'review'] as const) {
-      const asked = await user[command]();
-      assert.deepEqual(
-        [asked.code, asked.tone, showsHarmParagraph(asked)],
-        [0, 'warn', true],
-        command,
-      );
-    }
-    assert.equal((await user.run('--no-try', ...set.map((one) => `--set=${one}`))).code, 99);
+    const [point] = summaryOf(await user.run('--no-try'))!.points;
+    assert.equal(point.assessment?.decidedBy, decidedBy);
+    for (const command of ['run', 'sweep', 'compare', 'gate', 'review'] as const)
+      assertShape(await user[command](), { code: 99, tone: 'bad' });
   });
 }
 
 test('a file that its own periodic compaction breaks fails, unless the user leaves that out', async () => {
-  const etcd = { ...ETCD.etcd, extraArgs: { 'auto-compaction-retention': '5m' } };
+  const etcd = { members: 3, extraArgs: { 'auto-compaction-retention': '5m' } };
   const user = new User({ scenario: { ...ETCD, etcd } }, commands).at('etcd.disk.fsync', '7ms');
   assert.equal((await user.run('--no-try')).code, 99);
   assert.equal((await user.run('--no-try', '--set=etcd.compactionAt=never')).code, 0);
+});
+
+test('a leader or a run without compaction that the user chose is obeyed', async () => {
+  const codeOf = async (path: string, value: string, setting: string) =>
+    (await userAt(path, value).run('--no-try', '-s', setting)).code;
+  assert.equal(await codeOf(MEMBER, '60ms', 'etcd.firstLeader=etcd/0'), 0);
+  assert.equal(await codeOf('etcd.disk.fsync', '7ms', 'etcd.compactionAt=never'), 0);
+});
+
+test('the CSV has the figures of the worst leader, and names it', async () => {
+  const user = userAt(MEMBER, '60ms');
+  for (const asked of [await user.sweep(), await user.compare()]) {
+    const row = parse<Record<string, string>>(asked.reply.csv!(), { columns: true }).at(-1)!;
+    assertShape(row, { verdict: 'fail', leader: 'etcd/2' });
+    // A put waits for at least one fsync of the leader.
+    assert.ok(Number(row.write_p50_ms) > 60);
+  }
 });
 
 test('a scenario far from its limits gets no further run', async () => {
@@ -123,19 +142,18 @@ test('even an estimate names the zone that holds the quorum', async () => {
 test('a new condition needs no code besides its own, and an unfinished run is no pass', async () => {
   const set = ['network.peerRtt=80ms'];
   const condition: RunCondition = {
-    name: 'a detour',
-    way: 'once',
+    needsOneRun: true,
     variantsOf: () => [
       { label: 'Detour', when: 'on a detour', set, apply: () => read(ETCD, set)! },
     ],
     mayMatter: () => true,
   };
-  const subject = await assess(read(ETCD)!, 'run', runs);
+  const subject = assessedOf(await judgeOnce(read(ETCD)!, '', runs));
   const stopping = { simulate: runs.simulate, rerun: async () => null };
   const results = [];
-  for (const study of [runs, stopping, undefined])
+  for (const study of [runs, stopping])
     results.push((await underCondition(subject, condition, study)).conditions!.at(-1)!);
-  assertShape(results, [{ state: 'fails' }, { state: 'unfinished' }, { state: 'not tried' }]);
+  assertShape(results, [{ state: 'fails' }, { state: 'unfinished' }]);
   assertShape(conditionParagraphs(results), including({ condition: 'Detour', tone: 'bad' }));
 });
 

@@ -1,7 +1,7 @@
 /** Volume types: the limits that a scenario gets, and what they do to a run. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { networkCreditFindings } from '../../src/analyze/notes/network-credits-note.ts';
+import { onCredits } from '../../src/analyze/index.ts';
 import { headroomOf } from '../../src/analyze/verdicts/headroom.ts';
 import type { Scenario } from '../../src/scenario/index.ts';
 import { reportScenario, runOnce, scenarioOf, summaryOf, verdictsOf } from '../support/reports.ts';
@@ -90,15 +90,15 @@ test('puts of 1 MB on gp3 are as slow as etcd-druid reported', () => {
   assert.deepEqual(verdictsOf(reportScenario('large-puts-gp3')), ['pass', 'pass', 'pass', 'pass']);
 });
 
-test('traffic above the baseline of an instance type gets a note', () => {
-  const isNoted = (instance: string, rate: number): boolean => {
+test('traffic above the baseline of an instance type spends its credits', () => {
+  const spends = (instance: string, rate: number): boolean => {
     const scenario = withDisk(`instance: ${instance}`, `valueSize: 100kB, rate: ${rate}/s`);
     const { points } = summaryOf(scenario);
-    return networkCreditFindings(points[0], scenario).length > 0;
+    return onCredits(points[0], scenario).some(({ kind }) => kind === 'network');
   };
   // A t3.micro sustains 64 Mbit/s, or 80 such puts per second.
   assert.deepEqual(
-    [isNoted('t3.micro', 60), isNoted('t3.micro', 100), isNoted('m6i.large', 100)],
+    [spends('t3.micro', 60), spends('t3.micro', 100), spends('m6i.large', 100)],
     [false, true, false],
   );
 });

@@ -10,7 +10,7 @@ import {
   remediesOf,
 } from '../../src/analyze/index.ts';
 import { isOneByChance } from '../../src/analyze/runs/sparse-quantile.ts';
-import { assess, judgeOnce } from '../../src/assess/index.ts';
+import { assessedOf, judgeOnce, underConditions } from '../../src/assess/index.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
 import { changeLimits, localStudy, readScenario } from '../../src/study/index.ts';
 import { HEAD } from './support.ts';
@@ -71,8 +71,10 @@ kubernetes:
     - { kind: PodDisruptionBudget, name: shop, minAvailable: 90% }
   load: [{ name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 20s } }]
 `;
-  const { point } = await assess(readScenario(text, {}, []), 'run', study);
-  const slos = point.diagnosis?.conditions?.find(({ label }) => label === 'SLOs');
+  const judged = await judgeOnce(readScenario(text, {}, []), '', study);
+  const slos = (await underConditions(assessedOf(judged), study)).conditions?.find(
+    ({ label }) => label === 'SLOs',
+  );
   assert.equal(slos?.state, 'holds');
 });
 

@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
-import { figureValues, reactionFindings } from '../../src/analyze/index.ts';
+import { figureValues } from '../../src/analyze/index.ts';
 import { backlogGrowth } from '../../src/analyze/statistics/growth.ts';
 import { headline, leadingPoint } from '../../src/output/diagnosis/headline.ts';
-import { findCapacity, readScenario } from '../../src/study/library.ts';
+import { findCapacity } from '../../src/study/library.ts';
 import { simulate } from '../diagnosis/clusters.ts';
 
 const test = suite('verdicts: answers that another run must not refute');
@@ -121,17 +121,6 @@ test('two thirds of the nodes come before their failed heartbeats', () => {
     ill.map(({ kind }) => kind),
     ['nodes', 'requests'],
   );
-});
-
-test('a run that ends before Kubernetes reacts gets a note with the next reaction', () => {
-  const secondsOf = (...set: string[]) =>
-    reactionFindings(0, readScenario(CLUSTER, {}, set), true).map(({ weight }) => -weight / 1e9);
-  // The grace period is 50 s, and pods tolerate 300 s more.
-  assert.deepEqual(secondsOf(CUT), [50]);
-  assert.deepEqual(secondsOf(CUT, 'horizon=100s'), [350]);
-  assert.deepEqual(secondsOf(CUT, 'horizon=400s'), []);
-  assert.deepEqual(secondsOf(CUT, 'faults.cut.for=5s'), []);
-  assert.deepEqual(secondsOf('faults=[{at: 20s, pause: kube-scheduler/leader}]'), [15]);
 });
 
 test('the first line of a sweep begins with the point that it explains', () => {

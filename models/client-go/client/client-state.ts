@@ -6,6 +6,7 @@
  * until it is available, so callers proceed in arrival order. The bucket is stored as the time at
  * which it will be full again.
  */
+import type { Countdown, CountdownSource } from '../../../engine/metrics/index.ts';
 import type { ApiResult, User } from '../../../spec/objects/index.ts';
 import type { ComponentProcess } from '../runtime/process.ts';
 import type { CallWaits } from '../transport/call-waits.ts';
@@ -24,10 +25,17 @@ export interface ClientKind {
   readonly process: ComponentProcess | null;
   readonly metrics: ClientMetrics;
   readonly waits: CallWaits;
+  /** A client joins these when it has used much of its burst. */
+  readonly countdownSources: Set<CountdownSource>;
   nameOf(member: number): string;
   /** Receives the results of calls that have no callback. */
   onResult(member: number, tag: number, result: ApiResult): void;
 }
+
+/** Random arrivals at a rate below the limit rarely take this many tokens more than are refilled. */
+const DRAINED_TOKENS_MIN = 10;
+/** A bucket drains if it was not full in this share of the run, and is near its lowest level. */
+const DRAINING = { ofRun: 1 / 3, ofDeepest: 0.8 } as const;
 
 export class ClientState {
   readonly kind: ClientKind;
@@ -39,6 +47,9 @@ export class ClientState {
   isStopped = false;
   /** When the bucket is full again. */
   #fullNs = -Infinity;
+  /** When a call last found the bucket full, and the longest time to refill it since then. */
+  #lastFullNs = 0;
+  #deepestNs = 0;
 
   constructor(kind: ClientKind, member: number, user: User, dialer: Dialer) {
     this.kind = kind;
@@ -56,8 +67,34 @@ export class ClientState {
     const { tokenNs, slackNs } = this.kind;
     if (tokenNs === 0) return nowNs;
     const readyNs = Math.max(nowNs, Math.ceil(this.#fullNs - slackNs));
+    this.#followDrain(nowNs);
     this.#fullNs = Math.max(this.#fullNs, nowNs) + tokenNs;
     return readyNs;
+  }
+
+  #followDrain(nowNs: number): void {
+    const refillNs = this.#fullNs - nowNs;
+    if (refillNs <= 0) {
+      this.#lastFullNs = nowNs;
+      this.#deepestNs = 0;
+    } else if (refillNs > this.#deepestNs) {
+      const drainedNs = DRAINED_TOKENS_MIN * this.kind.tokenNs;
+      if (this.#deepestNs < drainedNs && refillNs >= drainedNs)
+        this.kind.countdownSources.add(this);
+      this.#deepestNs = refillNs;
+    }
+  }
+
+  /** The time until the burst is spent, if the client has long called faster than its rate. */
+  countdown(nowNs: number): Countdown | undefined {
+    const { tokenNs, slackNs } = this.kind;
+    const refillNs = this.#fullNs - nowNs;
+    const lastedNs = nowNs - this.#lastFullNs;
+    const leastNs = Math.max(DRAINED_TOKENS_MIN * tokenNs, DRAINING.ofDeepest * this.#deepestNs);
+    const isDraining = lastedNs >= DRAINING.ofRun * nowNs && refillNs >= leastNs;
+    if (!isDraining || this.#deepestNs >= slackNs || this.isStopped) return;
+    const leftNs = Math.ceil((lastedNs * (slackNs - refillNs)) / refillNs);
+    return { kind: 'burst', name: this.name, leftNs };
   }
 
   /** Undoes one `reserve`. */

@@ -14,7 +14,7 @@ export interface ConditionWording {
   /** For an assumption: the sentence that a first line adds, and how to replace it by a fact. */
   readonly caution?: string;
   readonly hint?: string;
-  /** The code of the note that names it where nothing is rerun, as in stored results. */
+  /** In stored results: the code of a note of their runs that this result replaces. */
   readonly note?: string;
 }
 

@@ -13,6 +13,7 @@ import { isUpper } from '../runs/expectation.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { isWorkMissed, lostShare, lostWork, workName } from '../runs/work.ts';
 import { UTILIZATION_HIGH } from '../verdicts/headroom.ts';
+import { verdictOf } from '../verdicts/objections.ts';
 import { judgeGrowth } from '../verdicts/regression.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import type { MissMeasure } from './cause.ts';
@@ -254,7 +255,7 @@ export function hasMisses(
   point: PointSummary,
   ignored: readonly Move['measure']['kind'][] = [],
 ): boolean {
-  const isFailed = point.thresholds.some(({ verdict }) => verdict === 'fail');
+  const isFailed = verdictOf(point) === 'fail';
   const readings = [...readingsOf(point).values()];
   return (
     isFailed ||

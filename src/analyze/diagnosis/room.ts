@@ -27,13 +27,6 @@ const LIFTED: Partial<Record<Headroom['kind'], LimitKind>> = {
   bandwidth: 'disk-bandwidth',
 };
 
-/** Above this share of a disk's baseline, the excess is no rounding at the ends of the run. */
-const ON_CREDITS = 1.05;
-
-export function isOnCredits(room: Room | null): boolean {
-  return (room?.kind === 'iops' || room?.kind === 'bandwidth') && room.used > ON_CREDITS;
-}
-
 /** The share of the time for which the workers of each queue were in a sync. */
 export function busyWorkers(runs: readonly RunResult[]): (Headroom & { readonly size: number })[] {
   const reader = new WaitReader(runs);

@@ -13,7 +13,7 @@ import type { Move } from './effects.ts';
 import type { Room } from './room.ts';
 
 export interface Diagnosis {
-  /** The worst verdict of the thresholds; null without thresholds. */
+  /** The worst verdict of the thresholds and the objections; null without any. */
   readonly verdict: Verdict | null;
   /** What the cluster's users depend on, worst first. Healthy signals are included. */
   readonly health: readonly HealthSignal[];

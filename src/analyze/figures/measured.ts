@@ -3,6 +3,7 @@ import type { Labels } from '../../../engine/metrics/index.ts';
 import type { OutageResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import type { ExportedUnit, FigureName, MetricFigures, MetricKind } from '../runs/metric-row.ts';
+import type { Recovery } from '../runs/recovery/types.ts';
 import type { Estimate } from '../statistics/estimate.ts';
 import type { QuantileInterval } from '../statistics/output-analysis.ts';
 
@@ -10,10 +11,22 @@ import type { QuantileInterval } from '../statistics/output-analysis.ts';
 export type Axes = Readonly<Record<string, string | number>>;
 
 /** One point of a sweep (a single scenario is one point without axes). */
+/** What further runs of a point showed. src/assess makes them. */
+export interface Assessment {
+  /** The worst leader, if the members differ and the user has chosen none. The runs have it. */
+  readonly leader?: string;
+  /** The disks and network interfaces whose burst credits the load spends. The runs lack them. */
+  readonly spentCredits?: readonly string[];
+  /** The condition without which the verdict is better. */
+  readonly decidedBy?: 'leader' | 'credits';
+  readonly onSlowerCpus?: Recovery['onSlowerCpus'];
+}
+
 export interface ScenarioPoint {
   readonly scenario: Scenario;
   /** Value of each axis as written, e.g. { 'etcd.disk.fsync': '5ms' }. */
   readonly axes?: Axes;
+  readonly assessment?: Assessment;
 }
 
 export interface RunSummary {

@@ -105,7 +105,9 @@ export function answerFacts(
   points: readonly PointSummary[],
   varied: readonly OmissionTopic[] = [],
 ): AnswerFacts {
-  const verdicts = points.map(({ thresholds }) => thresholds.map(({ verdict }) => verdict));
+  const verdicts = points.map(({ thresholds, objections = [] }) =>
+    [...thresholds, ...objections].map(({ verdict }) => verdict),
+  );
   const causes = points.flatMap(({ diagnosis }) => diagnosis?.causes ?? []);
   const conditions = points.flatMap(({ diagnosis }) => diagnosis?.conditions ?? []);
   const rooms = points.flatMap(({ diagnosis }) => diagnosis?.room ?? []);

@@ -5,7 +5,7 @@ import { hasCode, type Note, type NoteCode } from './note.ts';
 import { reachOf } from './note-reach.ts';
 
 /** Notes that most files have, or that the first line covers. */
-const ROUTINE: readonly NoteCode[] = ['interrupted', 'few-samples', 'stalls-assumed'];
+const ROUTINE: readonly NoteCode[] = ['interrupted', 'stalls-assumed'];
 /** Symptoms, which add nothing to a diagnosis that has found their cause. */
 const SYMPTOMS: readonly NoteCode[] = [
   'no-space',

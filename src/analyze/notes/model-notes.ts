@@ -180,12 +180,6 @@ function hardwareConditions(scenario: Scenario): Condition[] {
       text: 'A disk with a limited queue depth was not validated. Real latency can be higher or lower.',
     },
     {
-      kind: 'full-credits',
-      applies: disks.some((disk) => disk.iopsPeak !== undefined),
-      bias: 'optimistic',
-      text: 'The disk starts with full burst credits. A real disk that has spent them is slower.',
-    },
-    {
       ...cautionOf(LIMITATIONS.link, 'distant-members'),
       applies:
         votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),

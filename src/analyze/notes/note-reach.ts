@@ -32,7 +32,6 @@ const REACH: Readonly<Record<string, NoteReach | undefined>> = {
   'etcd-without-tls': cluster('cpu'),
   'slow-fsync': cluster('storage'),
   'disk-queue': topic('storage'),
-  'full-credits': cluster('storage'),
   'distant-members': cluster('storage'),
   'peer-bytes': topic('storage'),
   'packet-loss': cluster('storage'),

@@ -9,7 +9,6 @@ import type { PointSummary } from '../diagnosis/types.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';
 import type { ExitStatus } from '../verdicts/thresholds.ts';
 import { variedTopics } from './answer-facts.ts';
-import { lastingFindings } from './lasting-notes.ts';
 import { modelFindings } from './model-notes.ts';
 import { type Finding, type Note, placeOfCode, rankedNotes } from './note.ts';
 import { metFindings } from './omission-notes.ts';
@@ -59,7 +58,6 @@ export function noteLists(
     const own = runs.filter((run) => run.point === summary.point);
     return [
       ...unusedSettings(summary, scenario, own),
-      ...lastingFindings(summary, scenario),
       ...runFindings(summary, scenario, own, profiles),
       ...stallFindings(summary.point, scenario, own[0]),
       ...metFindings(own, summary.point),

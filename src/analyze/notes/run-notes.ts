@@ -1,7 +1,6 @@
 /** Finds what makes the results of a run less reliable, each with a suggested action. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { SAMPLES_BEYOND_MIN } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import {
   type DiskProfile,
@@ -14,7 +13,6 @@ import {
 } from '../../scenario/index.ts';
 import { exceededLimits } from '../cluster/supported-limits.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
-import { REQUEST_METRIC } from '../runs/outcome.ts';
 import { unsettledSeries } from '../runs/warm-up.ts';
 import { UTILIZATION_HIGH } from '../verdicts/headroom.ts';
 import { MISSING_PODS_MAX } from '../verdicts/point-verdict.ts';
@@ -23,11 +21,9 @@ import { designFindings } from './design-notes.ts';
 import { fanOutFindings } from './fan-out-note.ts';
 import { guidanceFindings } from './guidance-note.ts';
 import { lostDataFindings, maintenanceFindings } from './maintenance-notes.ts';
-import { networkCreditFindings } from './network-credits-note.ts';
 import type { Finding } from './note.ts';
 import { pathFindings } from './path-notes.ts';
 import { patientClients } from './patient-clients.ts';
-import { reactionFindings } from './reaction-notes.ts';
 
 /**
  * Mean number of waiting jobs. A disk under group commit is always busy, yet nothing queues for it:
@@ -48,15 +44,12 @@ export function runFindings(
     ...interrupted(summary),
     ...breakdowns(summary, scenario, runs),
     ...overload(summary),
-    ...reactionFindings(summary.point, scenario, isCalm(summary)),
     ...patientClients(summary, scenario),
     ...missingPods(summary),
     ...utilization(summary),
     ...fanOutFindings(summary, scenario),
-    ...networkCreditFindings(summary, scenario),
     ...pathFindings(summary.point, scenario, runs),
     ...omission(summary, scenario),
-    ...fewSamples(summary, scenario),
     ...disks(summary, scenario, profiles),
     ...guidanceFindings(summary.point, scenario, profiles),
     ...designFindings(summary.point, scenario),
@@ -67,11 +60,6 @@ export function runFindings(
     ...warmUp(summary, scenario, runs),
     ...ofModels(summary, runs),
   ];
-}
-
-function isCalm({ diagnosis }: PointSummary): boolean {
-  const isHealthy = diagnosis?.health.every(({ state }) => state === 'healthy') ?? true;
-  return isHealthy && diagnosis?.verdict !== 'fail';
 }
 
 /** The event kinds in events.csv that mean a component failed, with the text of each warning. */
@@ -257,33 +245,6 @@ function warmUp(summary: PointSummary, scenario: Scenario, runs: readonly RunRes
       weight: seconds ?? Infinity,
     };
   });
-}
-
-/** Warns if a workload has fewer than the 100 x 30 samples that a p99 needs. Names the rarest. */
-function fewSamples(summary: PointSummary, scenario: Scenario): Finding[] {
-  const few = summary.metrics.filter(({ name, pooled: { count, p99 } }) => {
-    return name === REQUEST_METRIC && p99 === null && count !== null && count > 0;
-  });
-  if (few.length === 0) return [];
-  const rarest = few.reduce((a, b) => ((b.pooled.count ?? 0) < (a.pooled.count ?? 0) ? b : a));
-  const count = rarest.pooled.count ?? 0;
-  const others = few.length === 1 ? '' : `, and too few for ${few.length - 1} other workloads`;
-  const times = Math.ceil((100 * SAMPLES_BEYOND_MIN) / count);
-  const seconds = ((scenario.horizonNs - scenario.warmupNs) * times) / NS_PER_S;
-  return [
-    {
-      code: 'few-samples',
-      subject: few.length === 1 ? rarest.labelText : '',
-      message:
-        `Only ${count} requests (${rarest.labelText})${others}: the p99 is uncertain ` +
-        `because fewer than ${SAMPLES_BEYOND_MIN} samples lie above it.`,
-      hint:
-        `Measure about ${times} times as long (${short(seconds)} s after warm-up), or run ` +
-        `${times} times as many replications.`,
-      point: summary.point,
-      weight: times,
-    },
-  ];
 }
 
 function disks(

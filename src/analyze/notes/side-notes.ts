@@ -18,13 +18,7 @@ interface NotedSide {
 }
 
 /** A comparison reports these in its own words, or in its table. */
-const COVERED: readonly NoteCode[] = [
-  'leader-placement',
-  'clock-offset',
-  'utilization',
-  'breakdown',
-  'daily-stalls',
-];
+const COVERED: readonly NoteCode[] = ['clock-offset', 'utilization', 'breakdown', 'daily-stalls'];
 
 export function sideNotesOf(sides: readonly NotedSide[]): SideNotes {
   const { notes } = joinedNoteLists(sides.map((side, point) => ({ point, notes: side.notes })));

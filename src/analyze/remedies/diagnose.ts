@@ -5,18 +5,18 @@ import type { Scenario } from '../../scenario/index.ts';
 import { roomOf } from '../diagnosis/room.ts';
 import type { Diagnosis, PointSummary } from '../diagnosis/types.ts';
 import { healthOf } from '../runs/health.ts';
-import { recoveryOf } from '../runs/recovery/recovery.ts';
-import { worstFirst } from '../verdicts/verdict-order.ts';
+import type { Recovery } from '../runs/recovery/types.ts';
+import { verdictOf } from '../verdicts/objections.ts';
 import { causesOf } from './remedied-causes.ts';
 
 export function diagnose(
   summary: PointSummary,
   scenario: Scenario,
   runs: readonly RunResult[],
+  recovery: Recovery | undefined,
 ): Diagnosis {
-  const verdict = worstFirst(summary.thresholds)[0]?.verdict ?? null;
+  const verdict = verdictOf(summary);
   const health = healthOf(runs);
-  const recovery = recoveryOf(scenario, runs);
   const causes = causesOf(summary, health, scenario, runs, recovery);
   // A pod that no node could run leaves the control plane's room as it is.
   const hasLimit = causes.some(({ kind, remedy }) => kind !== 'node-capacity' || remedy !== null);

@@ -18,7 +18,10 @@ export function withRequiredWork(
   const work = summary.work?.map((one) =>
     one.kind === 'pods' ? { ...one, neverAttempted: missingPods(summary) } : one,
   );
-  return { ...summary, diagnosis: diagnose({ ...summary, work }, scenario, runs) };
+  return {
+    ...summary,
+    diagnosis: diagnose({ ...summary, work }, scenario, runs, given.diagnosis?.recovery),
+  };
 }
 
 /**

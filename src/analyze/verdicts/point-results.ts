@@ -2,7 +2,13 @@
 
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import type { SchedulerLimit } from '../figures/binding-rate.ts';
-import type { Axes, MetricSummary, PointOutage, RunSummary } from '../figures/measured.ts';
+import type {
+  Assessment,
+  Axes,
+  MetricSummary,
+  PointOutage,
+  RunSummary,
+} from '../figures/measured.ts';
 import type { ScaleUp } from '../figures/scale-up.ts';
 import type { ShownFigure } from '../figures/subject-figures.ts';
 import type { partTimeRates } from '../runs/active-rate.ts';
@@ -12,15 +18,16 @@ import type { Overload } from '../runs/overload.ts';
 import type { PodSummary } from '../runs/pods.ts';
 import type { OperationStages } from '../runs/stages.ts';
 import type { WorkSummary } from '../runs/work.ts';
-import type { ThresholdResult } from './thresholds.ts';
+import type { JudgedResults } from './objections.ts';
 
-export interface PointResults {
+export interface PointResults extends JudgedResults {
   readonly point: number;
   readonly axes: Axes;
   readonly runs: readonly RunSummary[];
   /** Sorted by name and labels. */
   readonly metrics: readonly MetricSummary[];
-  readonly thresholds: readonly ThresholdResult[];
+  /** Absent if no further run was needed, or none was made. */
+  readonly assessment?: Assessment;
   readonly stages: readonly OperationStages[];
   readonly bottlenecks: Bottlenecks;
   readonly overload: Overload;

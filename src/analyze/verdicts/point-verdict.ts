@@ -2,6 +2,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { runsThroughout } from '../../../spec/objects/index.ts';
+import type { LoadScenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { offeredWork, type WorkSummary } from '../runs/work.ts';
@@ -47,7 +48,8 @@ export function oomKilled(scenario: Scenario, runs: readonly RunResult[]): strin
 
 export function pointVerdict(summary: PointResults): CapacityVerdict {
   if (lacksPods(summary)) return 'bad';
-  const verdicts = summary.thresholds.map(({ verdict }) => verdict);
+  const { thresholds, objections = [] } = summary;
+  const verdicts = [...thresholds, ...objections].map(({ verdict }) => verdict);
   if (verdicts.includes('fail') || verdicts.includes('overloaded')) return 'bad';
   return verdicts.some(isMiss) ? 'undecided' : 'good';
 }
@@ -65,21 +67,29 @@ export function lacksSamples({ thresholds }: PointResults): boolean {
   );
 }
 
+export function isSteadyLoad(load: LoadScenario, { warmupNs, horizonNs }: Scenario): boolean {
+  const repeats =
+    ['churn', 'rollouts', 'watches'].includes(load.kind) ||
+    (load.kind === 'requests' && !load.stretches);
+  return repeats && runsThroughout(load, warmupNs, horizonNs);
+}
+
+/** True if the load is constant, whatever the faults are. */
+export function hasSteadyLoad(scenario: Scenario): boolean {
+  const { workload, kubernetes, warmupNs, horizonNs } = scenario;
+  const { load = [], agents = [] } = kubernetes ?? {};
+  return (
+    load.every((one) => isSteadyLoad(one, scenario)) &&
+    agents.every(({ start }) => start === undefined) &&
+    workload.every((one) => runsThroughout(one, warmupNs, horizonNs))
+  );
+}
+
 /** True if the load is constant and no threshold depends on the length of the run. */
 export function isStationary(scenario: Scenario): boolean {
-  const { workload, kubernetes, thresholds, warmupNs, horizonNs } = scenario;
-  const loads = kubernetes?.load ?? [];
-  return (
-    !hasFaults(scenario) &&
-    thresholds.every(({ window, expect }) => window.text === 'all' && !/^\s*count/.test(expect)) &&
-    loads.every(
-      (load) =>
-        ['churn', 'rollouts', 'watches'].includes(load.kind) ||
-        (load.kind === 'requests' && !load.stretches),
-    ) &&
-    (kubernetes?.agents ?? []).every(({ start }) => start === undefined) &&
-    [...workload, ...loads].every((load) => runsThroughout(load, warmupNs, horizonNs))
-  );
+  const isOfRates = ({ window, expect }: ThresholdScenario): boolean =>
+    window.text === 'all' && !/^\s*count/.test(expect);
+  return !hasFaults(scenario) && scenario.thresholds.every(isOfRates) && hasSteadyLoad(scenario);
 }
 
 /** Horizon of a short probe; null if a probe would not be representative or would save little. */

@@ -42,6 +42,21 @@ function lateStarter({ kubernetes, horizonNs }: Scenario, metric: string): strin
   return agents.find(({ start }) => start !== undefined && start.atNs > lastNs)?.name;
 }
 
+/** Judges a threshold that is expected to fail. */
+function reversed(result: CountedResult): CountedResult {
+  if (result.verdict === 'pass')
+    return { ...result, verdict: 'fail', reason: 'unexpected-pass', note: 'expected to fail' };
+  if (result.verdict !== 'fail' && result.verdict !== 'overloaded') return result;
+  const samples = Math.max(1, result.samples);
+  return {
+    ...result,
+    verdict: 'pass',
+    reason: 'expected-failure',
+    note: 'fails, as expected',
+    samples,
+  };
+}
+
 /** `moreRuns` is advice for notes. */
 export function evaluateThresholds(
   scenario: Scenario,
@@ -51,7 +66,8 @@ export function evaluateThresholds(
 ): CountedResult[] {
   const isInterrupted = runs.some(({ interrupted }) => interrupted);
   return scenario.thresholds.map((threshold) => {
-    const result = evaluateThreshold(threshold, runs, overload, moreRuns);
+    const found = evaluateThreshold(threshold, runs, overload, moreRuns);
+    const result = threshold.fails ? reversed(found) : found;
     if (isInterrupted && result.verdict === 'pass')
       return { ...result, verdict: 'inconclusive', note: 'the run was interrupted' };
     const late = result.verdict === 'pass' && lateStarter(scenario, threshold.metric);

@@ -84,7 +84,10 @@ export type VerdictReason =
   | 'growing'
   /** The value meets the limit, but more and more of the work behind it waits. */
   | 'backlog'
-  | 'lost-work';
+  | 'lost-work'
+  /** The threshold has `fails: true`, so its verdict is reversed. */
+  | 'expected-failure'
+  | 'unexpected-pass';
 
 /** How a user of `run` adds replications. */
 export const MORE_SEEDS = 'add runs with --seeds';

@@ -1,5 +1,5 @@
 /** Repeats a miss without the run's compaction, to show whether that is its cause. */
-import { compactionMayHarm, isMiss } from '../../analyze/index.ts';
+import { compactionMayHarm, decidingObjection, isMiss, verdictOf } from '../../analyze/index.ts';
 import { withoutCompaction } from '../../scenario/index.ts';
 import type { RunCondition, RunVariant } from './condition.ts';
 
@@ -12,9 +12,9 @@ const LEFT_OUT: RunVariant = {
 };
 
 export const COMPACTION: RunCondition = {
-  name: 'a compaction',
-  way: 'within',
   variantsOf: ({ etcd }) => (etcd.compactionAtNs === undefined ? [] : [LEFT_OUT]),
   mayMatter: ({ scenario, runs, point }) =>
-    isMiss(point.diagnosis?.verdict ?? 'pass') && compactionMayHarm(scenario, runs[0], point),
+    isMiss(verdictOf(point) ?? 'pass') &&
+    decidingObjection(point)?.verdict !== 'inconclusive' &&
+    compactionMayHarm(scenario, runs[0], point),
 };

@@ -7,35 +7,21 @@ import type { Assessed } from '../outcome.ts';
 export interface RunVariant extends ConditionWording {
   /** It removes a condition that the scenario has, to show whether that causes a miss. */
   readonly isRelief?: boolean;
-  /** For a case `beside` the scenario: how the rows of a comparison name the two. */
-  readonly axes?: Readonly<Record<'with' | 'without', Axes>>;
+  /** How the rows of a gate name this case. */
+  readonly axes?: Axes;
   apply(scenario: Scenario): Scenario;
 }
 
-/** A time that an answer reports if the condition makes it clearly longer. */
-export interface WatchedDuration {
-  readonly name: string;
-  readonly metric: string;
-  readonly statistic: string;
-  /** A smaller difference does not count. */
-  readonly secondsMin: number;
-}
-
+/** A condition that is tried after the runs, if it may matter. */
 export interface RunCondition {
-  /** Its row in the manual. */
-  readonly name: string;
-  /**
-   * `within`: where it decides, every run has it. `beside`: a case of its own, with all seeds.
-   * `once`: one more run checks the final answer.
-   */
-  readonly way: 'within' | 'beside' | 'once';
-  /** Empty if it does not apply. A condition that is tried `once` gets the runs so far. */
-  variantsOf(scenario: Scenario, subject?: Assessed): RunVariant[];
-  /** Whether a run could end differently. If not, a warning needs no run. */
+  /** One run tells. Otherwise it gets as many seeds as it needs. */
+  readonly needsOneRun?: true;
+  /** Empty if it does not apply. */
+  variantsOf(scenario: Scenario): RunVariant[];
+  /** Whether a run could end differently. */
   mayMatter(subject: Assessed, variant: RunVariant): boolean;
   /** If false, it is named as not tried. */
   isAffordable?(subject: Assessed): boolean;
-  readonly durations?: readonly WatchedDuration[];
-  /** For a result that has its own released JSON key. `after` is null if no run finished. */
+  /** For a result that has its own JSON key. `after` is null if no run finished. */
   record?(result: ConditionResult, before: Assessed, after: Assessed | null): Partial<Diagnosis>;
 }

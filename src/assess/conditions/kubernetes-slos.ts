@@ -1,5 +1,5 @@
 /** A plan judges a cluster without limits by the Kubernetes SLOs. Health allows a slow one. */
-import { estimateOf, isHarmful, isStationary, type ThresholdResult } from '../../analyze/index.ts';
+import { estimateOf, isStationary, type ThresholdResult } from '../../analyze/index.ts';
 import { isHealthThreshold, profileThresholds, type Scenario } from '../../scenario/index.ts';
 import { impliedSlos, withDecidableStartup } from '../implied-slos.ts';
 import { pointOf } from '../outcome.ts';
@@ -20,8 +20,6 @@ function withSlos(scenario: Scenario): Scenario {
 }
 
 export const KUBERNETES_SLOS: RunCondition = {
-  name: 'the Kubernetes SLOs, if no limit is set',
-  way: 'beside',
   variantsOf(scenario) {
     const set = impliedSlos(scenario);
     // A burst or a fault without any threshold asks what happens, and gets no pass.
@@ -30,10 +28,9 @@ export const KUBERNETES_SLOS: RunCondition = {
     return [{ label: 'SLOs', when: 'under the Kubernetes SLOs', set, apply: withSlos }];
   },
   mayMatter({ scenario: given, runs, point: { diagnosis } }) {
-    const { health = [], conditions = [] } = diagnosis ?? {};
-    if (health.some(({ state }) => state !== 'healthy') || conditions.some(isHarmful)) return false;
+    const { health = [] } = diagnosis ?? {};
+    if (health.some(({ state }) => state !== 'healthy')) return false;
     const scenario = withSlos(given);
-    const point = pointOf(scenario, runs);
-    return point.thresholds.some(isAtRisk) || conditions.some(({ state }) => state === 'is slower');
+    return pointOf(scenario, runs).thresholds.some(isAtRisk);
   },
 };

@@ -1,12 +1,20 @@
-/** A short run can live on a client's burst, and misses rare events. */
+/** A short run misses rare events, and what fills up slowly. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { isStationary, lastingFindings } from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import { isStationary, isUpper, type ThresholdResult, verdictOf } from '../../analyze/index.ts';
+import { isHealthThreshold, type Scenario } from '../../scenario/index.ts';
 import { EVENTS } from '../budgets.ts';
 import { isSaturated } from '../seeds.ts';
 import type { RunCondition } from './condition.ts';
 
 const TIMES = 5;
+/** With an exponential tail, the maximum of n samples grows like ln n. */
+const NARROW_SHARE = 0.5;
+
+function isRisingMaximum(threshold: ThresholdResult): boolean {
+  const { statistic, operator, unit, value, limit } = threshold;
+  const isLatency = unit === 's' && isUpper(operator) && !isHealthThreshold(threshold);
+  return isLatency && statistic === 'max' && (value ?? 0) >= NARROW_SHARE * limit;
+}
 
 /** Changes the warm-up and horizon of a fault-free scenario, and its threshold windows to match. */
 export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: number): Scenario {
@@ -23,8 +31,7 @@ export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: numbe
 }
 
 export const LONGER_RUN: RunCondition = {
-  name: 'a longer run',
-  way: 'once',
+  needsOneRun: true,
   variantsOf(scenario) {
     if (!isStationary(scenario)) return [];
     const horizonNs = TIMES * scenario.horizonNs;
@@ -34,8 +41,10 @@ export const LONGER_RUN: RunCondition = {
   },
   mayMatter(subject) {
     const { point, scenario } = subject;
-    if (point.diagnosis?.verdict !== 'pass') return false;
-    return lastingFindings(point, scenario).length > 0 || isSaturated(subject);
+    if (verdictOf(point) !== 'pass') return false;
+    const fillsEtcd =
+      (point.store?.full?.seconds ?? Infinity) * NS_PER_S < TIMES * scenario.horizonNs;
+    return point.thresholds.some(isRisingMaximum) || fillsEtcd || isSaturated(subject);
   },
   isAffordable: ({ runs }) => TIMES * runs[0].eventCount <= EVENTS.cheap,
 };

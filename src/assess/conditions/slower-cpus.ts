@@ -63,8 +63,7 @@ function dependsOnCpu(scenario: Scenario, run: RunResult, { state }: Recovery): 
 }
 
 export const SLOWER_CPUS: RunCondition = {
-  name: 'a recovery on slower CPUs',
-  way: 'once',
+  needsOneRun: true,
   variantsOf: () => [
     { ...slowerCpuWording(WARNING_FACTOR), apply: (one) => onSlowerCpus(one, WARNING_FACTOR) },
   ],

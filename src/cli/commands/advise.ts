@@ -3,9 +3,9 @@
 import type { Command } from 'commander';
 import { adviceAnswer, adviceJson, remedyAnswer, withAddedFigures } from '../../output/index.ts';
 import { knownConstants } from '../../run/index.ts';
-import type { ParseResult } from '../../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import {
+  advisedCase,
   adviseOn,
   candidatesOf,
   explainFirstRun,
@@ -65,15 +65,18 @@ function adviseCommand(
   return studyIn(options, io, async (study) => {
     const { set, seed, seeds: replications, benchmarks } = options;
     const source = loadCluster(file, { set, seed, replications, benchmarks }, io);
-    const scenario = onlyScenario('advise', file, source);
-    const parse = (more: readonly string[]): ParseResult =>
-      parseFile(file, {
-        set: [...set, ...more],
-        seed,
-        replications,
-        source,
-        listsSettings: more.length === 0,
-      });
+    const { scenario, read: parse } = await advisedCase(
+      onlyScenario('advise', file, source),
+      (more, fixed = []) =>
+        parseFile(file, {
+          set: [...set, ...fixed, ...more],
+          seed,
+          replications,
+          source,
+          listsSettings: more.length === 0,
+        }),
+      study,
+    );
     const diagnosis = await explainFirstRun(scenario, parse, study);
     const typed = io.typed();
     const firstRun = typed.sameCluster('run', options.set).with({ replications: 1 }).text;
@@ -95,7 +98,6 @@ function adviseCommand(
       samples: options.uncertainty,
       remedy,
       goals,
-      conditions: diagnosis.conditions,
       impossible,
       repeats: Object.fromEntries(repeats),
       constants: knownConstants(),

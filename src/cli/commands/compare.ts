@@ -6,9 +6,7 @@ import {
   type AddedFigure,
   addedFigures,
   clusterSize,
-  evaluateThresholds,
   exitStatusOf,
-  findOverload,
   NODES_WITHOUT_LOAD,
   parseSelectorOrNull,
 } from '../../analyze/index.ts';
@@ -16,19 +14,19 @@ import { UserError } from '../../host/index.ts';
 import {
   type ComparisonFindings,
   clusterText,
+  comparedVerdicts,
   comparisonAnswer,
   comparisonFiles,
   comparisonJson,
   PointRows,
   withAddedFigures,
 } from '../../output/index.ts';
-import { asRun } from '../../scenario/index.ts';
 import {
   type Compared,
   compareSettings,
   type ResultSet,
   readGates,
-  type Study,
+  summarizeSet,
   WarmUps,
 } from '../../study/index.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
@@ -38,7 +36,6 @@ import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo, Io } from '../io.ts';
-import type { Loaded } from '../load.ts';
 import {
   ALL_FORMATS,
   antitheticOption,
@@ -58,7 +55,7 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
-import { withEnoughTime, withSameHorizon } from '../workbench/lasting.ts';
+import { casesOf } from '../workbench/deciding-cases.ts';
 import { allOf, readSetting } from '../workbench/result-set.ts';
 import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
@@ -105,19 +102,6 @@ function reportSizes(sets: readonly ResultSet[], io: Io): void {
   if (scenarios.some(({ kubernetes }) => kubernetes?.hasNodesWithoutLoad)) {
     io.err(`wavetank: ${NODES_WITHOUT_LOAD}\n`);
   }
-}
-
-/** The sides with `horizon: auto` all run as long as the slowest needs. */
-async function equallyLong(
-  settings: readonly (ResultSet | Loaded)[],
-  study: Study,
-): Promise<(ResultSet | Loaded)[]> {
-  const lasting: (ResultSet | Loaded)[] = [];
-  for (const one of settings)
-    lasting.push('modelRevision' in one ? one : await withEnoughTime(one, study));
-  const scenarios = lasting.flatMap(({ points }) => points.map(({ scenario }) => scenario));
-  const horizonNs = Math.max(...scenarios.map((one) => (one.isHorizonAuto ? one.horizonNs : 0)));
-  return lasting.map((one) => ('modelRevision' in one ? one : withSameHorizon(one, horizonNs)));
 }
 
 /** `skew` adds clients that test the clock. All sides get them, or their load is its effect. */
@@ -174,10 +158,11 @@ async function compareCommand(
     if (!('modelRevision' in settings[i])) printCluster(file, scenarios, described, io);
   }
   return studyIn(options, io, async (study) => {
-    const named = (await equallyLong(settings, study)).map((one, i) => ({
-      ...one,
-      name: labels[i],
-    }));
+    const named = settings.map((one, i) =>
+      'modelRevision' in one
+        ? { ...one, name: labels[i] }
+        : { name: labels[i], points: casesOf(one) },
+    );
     const { sets, compared } = await compareSettings(named, { ...options, gates }, study, (open) =>
       io.early({
         soFar: () => comparisonAnswer(findingsOf(open.sets, open.compared), options).verdict,
@@ -197,11 +182,11 @@ function unmeasuredIn(sets: readonly ResultSet[]): AddedFigure[] {
   return first.filter(({ name }) => !isMeasured(name));
 }
 
-function pointsCsv({ points }: ResultSet): string {
-  const rows = new PointRows(points);
-  for (const { axes, scenario, runs } of points) {
-    const thresholds = evaluateThresholds(asRun(scenario, runs), runs, findOverload(runs));
-    rows.add({ axes, thresholds }, runs, scenario);
+function pointsCsv(set: ResultSet): string {
+  const rows = new PointRows(set.points);
+  for (const summary of summarizeSet(set).points) {
+    const { runs, scenario } = set.points[summary.point];
+    rows.add(summary, runs, scenario);
   }
   return rows.text();
 }
@@ -251,7 +236,7 @@ async function tell(
   const answer = withAddedFigures(comparisonAnswer(found, { ...options, trying }), [
     { where: 'in these runs', added: lacked },
   ]);
-  const status = exitStatusOf(found.gates.map(({ verdict }) => verdict));
+  const status = exitStatusOf(comparedVerdicts(found));
   const undecided = found.gates.length > 0 && sets.some((set) => set.incomplete);
   const reply = {
     code: undecided ? Math.max(status, EXIT.inconclusive) : status,

@@ -4,10 +4,12 @@ import type { Command } from 'commander';
 import { UserError } from '../../host/index.ts';
 import { encodeRun, type RunResult } from '../../run/index.ts';
 import { claimResults } from '../earlier-results.ts';
+import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
+import type { Loaded } from '../load.ts';
 import { plansOf } from '../load.ts';
 import {
   detailsOption,
@@ -20,9 +22,18 @@ import {
 import { ProgressDisplay } from '../progress.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { defaultFolder } from '../results.ts';
+import { withRunner } from '../runner.ts';
+import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
 import { DirectoryStore, isSameOrigin, type Origin, THIS_VERSION } from '../workbench/run-store.ts';
 import { missingRuns, type StoredShard, storedKeys } from '../workbench/shard-runs.ts';
-import { assignShards, readShardFile, shardCommand } from '../workbench/shards.ts';
+import {
+  assignShards,
+  keysOf,
+  readShardFile,
+  runsHash,
+  shardCommand,
+} from '../workbench/shards.ts';
+import { storeAnswer } from '../workbench/stored-answer.ts';
 import { loadSweep, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';
@@ -89,6 +100,24 @@ function storeWith(key: string, shards: readonly StoredShard[]): DirectoryStore 
   return found?.store ?? null;
 }
 
+/** Shards run the scenario as it is written. This makes the runs that its verdict needs besides. */
+function decided(loaded: Loaded, store: DirectoryStore, io: Io): Promise<Loaded> {
+  return withRunner(
+    { store, antithetic: loaded.antithetic, writesFirst: true },
+    io,
+    async (runner) => {
+      const cases = await withDecidingCases(await withEnoughTime(loaded, runner), runner, true);
+      if (cases === null) throw new Interrupted();
+      const ran = await runner.execute(plansOf(cases), {
+        label: loaded.name,
+        onResult: () => undefined,
+      });
+      if (ran.interrupted) throw new Interrupted();
+      return cases;
+    },
+  );
+}
+
 async function mergeCommand(
   folders: readonly string[],
   options: MergeCommandOptions,
@@ -123,9 +152,13 @@ async function mergeCommand(
       io.err(`wavetank: these are results of ${originText(first)}, which simulated the shards\n`);
     }
     const command = sweepCommandLine(first.file, first.plan).text;
-    const given = { loaded, folder, store, keys, command, interrupted: false };
+    // Runs of another version, or of a benchmark with redacted values, cannot be continued.
+    const canSimulate = runsHash(keysOf(plansOf(loaded))) === runsHash(keys);
+    const cases = canSimulate ? { loaded: await decided(loaded, store, io) } : { loaded, keys };
+    const given = { ...cases, folder, store, command, interrupted: false };
     const wallMs = progress.elapsedMs();
     const { summary, replyTo } = finishSweep({ ...given, files: options.files, wallMs }, io);
+    storeAnswer(folder, summary);
     const reply = replyTo(summary);
     return await withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
   } finally {

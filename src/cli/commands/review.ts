@@ -1,7 +1,13 @@
 /** `wavetank review`: runs the drills, and reviews the design of a scenario. */
 
 import { type Command, Option } from 'commander';
-import { type ReviewedDrill, ROLL_STRATEGIES, type RollStrategy } from '../../analyze/index.ts';
+import {
+  exitStatusOf,
+  type ReviewedDrill,
+  ROLL_STRATEGIES,
+  type RollStrategy,
+} from '../../analyze/index.ts';
+import type { AskedCase } from '../../assess/index.ts';
 import {
   answerPage,
   canaryChart,
@@ -13,7 +19,7 @@ import {
   withAddedFigures,
 } from '../../output/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { type ReadWith, type Reviewed, review } from '../../study/index.ts';
+import { type Reviewed, review } from '../../study/index.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import type { CommandLine } from '../command-line.ts';
@@ -89,17 +95,17 @@ function reviewCommand(
     const source = loadCluster(file, { set, seed, benchmarks }, io);
     const scenario = onlyScenario('review', file, source);
     printCluster(file, [scenario], options, io);
-    const read: ReadWith = (more) =>
-      parseFile(file, { set: [...set, ...more], seed, source }).scenario;
+    const read: AskedCase['read'] = (more, fixed = []) =>
+      parseFile(file, { set: [...set, ...fixed, ...more], seed, source }).scenario;
     const { scope = isBundled ? 'drills' : 'all' } = options;
     const onDrills = (drills: readonly ReviewedDrill[]): void => {
       const verdict = drillVerdict(drills);
       if (verdict !== undefined) io.err(`${verdict.text} Other faults follow.\n`);
     };
-    const choices = { recoveryTimeNs, read, roll, scope, tries: options.try, onDrills };
+    const choices = { recoveryTimeNs, roll, scope, tries: options.try, onDrills };
     const findings = findingsOf(
       scenario.name,
-      await review(scenario, choices, study),
+      await review({ scenario, read }, choices, study),
       io.typed(),
       options,
     );
@@ -114,7 +120,8 @@ function reviewCommand(
     ]);
     const answer = reviewAnswer({ ...findings, report: `${out}/${REPORT}` });
     const added = await measureAdded(scenario, 'without a drill', study);
-    return { answers: [withAddedFigures(answer, added)], json: () => json };
+    const code = exitStatusOf([findings.verdict]);
+    return { code, answers: [withAddedFigures(answer, added)], json: () => json };
   });
 }
 

@@ -20,6 +20,7 @@ import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { claimResults, tellReplaced, writeResults } from '../earlier-results.ts';
+import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
@@ -52,7 +53,7 @@ import {
   printedConfig,
 } from '../results.ts';
 import { type Runner, withRunner } from '../runner.ts';
-import { withEnoughTime } from '../workbench/lasting.ts';
+import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
 import { storeAnswer } from '../workbench/stored-answer.ts';
@@ -108,6 +109,32 @@ export function checkFileNames(names: readonly string[]): void {
   });
 }
 
+/** After Ctrl-C or a crash, the results are those of the scenario as it is written. */
+async function executeCases(
+  given: Loaded,
+  options: RunCommandOptions,
+  runner: Runner,
+  io: CommandIo,
+): Promise<{ loaded: Loaded; executed: Executed }> {
+  const startMs = io.nowMs();
+  const lasting = await withEnoughTime(given, runner);
+  const firstRuns = new FirstRuns(lasting, io);
+  const how = { label: given.name, keepGoing: true };
+  const seeded = await withAutoDecided(lasting, runner, { ...options, firstRuns });
+  const first = await runner.execute(plansOf(seeded, { queue: options.queue }), {
+    ...how,
+    firstRuns,
+  });
+  if (first.interrupted || first.failure !== null) return { loaded: seeded, executed: first };
+  const decided = await withDecidingCases(lasting, runner, options.minimal);
+  if (decided === null) return { loaded: seeded, executed: { ...first, interrupted: true } };
+  const loaded = options.until
+    ? (await untilDecided(decided, options.until, options, runner, io)).loaded
+    : decided;
+  const executed = await runner.execute(plansOf(loaded, options), how);
+  return { loaded, executed: { ...executed, wallMs: io.nowMs() - startMs } };
+}
+
 async function simulate(
   given: Loaded,
   folder: string,
@@ -116,20 +143,14 @@ async function simulate(
   runner: Runner,
   io: CommandIo,
 ): Promise<RunReply> {
-  const asked = await withEnoughTime(given, runner);
-  const firstRuns = new FirstRuns(asked, io);
-  const loaded = options.until
-    ? (await untilDecided(asked, options.until, options, runner, io)).loaded
-    : await withAutoDecided(asked, runner, { ...options, firstRuns });
-  const plans = plansOf(loaded, options);
-  const executed = await runner.execute(plans, { label: asked.name, keepGoing: true, firstRuns });
+  const { loaded, executed } = await executeCases(given, options, runner, io);
   const { failure } = executed;
   if (failure !== null && executed.results.length === 0) throw failure;
   if (executed.results.length === 0) {
     io.err('wavetank: interrupted before anything was measured; nothing was written\n');
     return { code: EXIT.interrupted };
   }
-  if (executed.wallMs > LONG_RUN_MS) io.err(`${asked.name}: writing results to ${folder}\n`);
+  if (executed.wallMs > LONG_RUN_MS) io.err(`${given.name}: writing results to ${folder}\n`);
   const results = sortRuns(executed.results);
   const { name, description, profiles, points } = loaded;
   const whole = summarize(results, points, {
@@ -149,7 +170,7 @@ async function simulate(
   const runsOf = (point: number) => results.filter((run) => run.point === point);
   const tried = failure
     ? summary
-    : await withReruns({ loaded, summary, runsOf }, { ...options, asker: 'run' }, runner, io);
+    : await withReruns({ loaded, summary, runsOf }, options, runner, io);
   const remarks = remarksOf(summary, loaded);
   storeAnswer(folder, tried, remarks);
   const written = { folder, files: files.map(({ name }) => name), ...remarks };
@@ -157,7 +178,7 @@ async function simulate(
   if (failure !== null) return { ...reply, results, failure };
   if (executed.interrupted) {
     const cut = results.filter((result) => result.interrupted).length;
-    const count = `${results.length - cut} of ${plans.length} runs complete, ${cut} partial`;
+    const count = `${results.length - cut} of ${plansOf(loaded).length} runs complete, ${cut} partial`;
     io.err(`wavetank: interrupted with ${count}; partial results were written to ${folder}\n`);
     return { ...reply, results, code: EXIT.interrupted };
   }

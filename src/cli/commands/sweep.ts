@@ -1,9 +1,9 @@
 /** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 
-import { withoutUnreadValues } from '../../scenario/index.ts';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { killable } from '../../host/index.ts';
 import { span } from '../../output/index.ts';
+import { withoutUnreadValues } from '../../scenario/index.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';
@@ -38,7 +38,7 @@ import type { CommandOutcome } from '../reply.ts';
 import { withReruns } from '../reruns.ts';
 import { defaultFolder } from '../results.ts';
 import { type Runner, withRunner } from '../runner.ts';
-import { withEnoughTime } from '../workbench/lasting.ts';
+import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
@@ -102,10 +102,15 @@ async function simulate(
   if (ran.interrupted && ran.finished === 0 && ran.failure === null) {
     return tellInterrupted(ran, plans.length, io);
   }
-  const until = !ran.interrupted && options.until;
-  const { loaded, interrupted } = until
-    ? await untilDecided(seeded, until, options, runner, io)
-    : { loaded: seeded, interrupted: ran.interrupted };
+  const isWhole = !ran.interrupted && ran.failure === null;
+  const decided = isWhole ? await withDecidingCases(lasting, runner) : null;
+  const { loaded, interrupted } =
+    decided && options.until
+      ? await untilDecided(decided, options.until, options, runner, io)
+      : {
+          loaded: decided ?? seeded,
+          interrupted: ran.interrupted || (isWhole && decided === null),
+        };
   // The runs that decided the number of seeds were stored just now.
   const reused = Math.min(ran.reused, keysOf(plans).filter((key) => earlier.has(key)).length);
   tellReused(reused, plans.length, io);
@@ -118,7 +123,7 @@ async function simulate(
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
   const written = plans.length > MANY_RUNS && !runner.isInterrupted ? killable(finish) : finish();
-  const trying = { asker: 'sweep', try: options.try ?? false } as const;
+  const trying = { try: options.try ?? false };
   const summary = await withReruns({ ...written, loaded }, trying, runner, io);
   storeAnswer(folder, summary);
   const reply = { ...written.replyTo(summary), reusedRuns: reused };

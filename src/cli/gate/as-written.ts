@@ -1,7 +1,7 @@
 /** Judges stored results and scenarios with their own load. */
 
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
-import { assessPoints } from '../../assess/index.ts';
+import { type AskedCase, decidingSides, explainPoints } from '../../assess/index.ts';
 import {
   type CheckReport,
   checkResults,
@@ -25,7 +25,7 @@ import type { Io } from '../io.ts';
 import { loadScenario, printProblems } from '../load.ts';
 import { readResults } from '../workbench/result-set.ts';
 import { addedOfSides } from './added-figures.ts';
-import type { Side } from './sides.ts';
+import type { ScenarioSide, Side } from './sides.ts';
 import type { GateSimulation, SimulationFlags } from './simulation.ts';
 
 export interface WrittenFlags
@@ -38,30 +38,59 @@ export interface WrittenFlags
   readonly rerun: boolean;
 }
 
-async function resultsOf(
-  side: Side,
+type ReadSide =
+  | ResultSet
+  | (Pick<ResultSet, 'name' | 'command'> & { readonly points: AskedCase[] });
+
+function casesOf(
+  side: ScenarioSide,
   flags: WrittenFlags,
   simulation: GateSimulation,
   io: Io,
-): Promise<ResultSet> {
-  if (side.kind !== 'scenario') return readResults(side.name, io);
-  const { seeds, seed, benchmarks } = flags;
-  const { scenario, experiment, problems } = simulation.parse(side.text, side.name, [side]);
+): AskedCase[] {
+  const { text, name } = side;
+  const { scenario, experiment, problems } = simulation.parse(text, name, [side]);
   printProblems(problems, io);
   if (problems.length > 0) throw new InvalidScenario();
-  const written = experiment
-    ? expandExperiment(experiment)
-    : scenario
-      ? [{ axes: {}, scenario }]
-      : [];
-  const points = written.map((point) => ({ ...point, scenario: withSeeds(point.scenario, seeds) }));
+  const written = experiment ? expandExperiment(experiment) : [{ axes: {}, scenario: scenario! }];
+  return written.map(({ axes, scenario }, index) => ({
+    axes,
+    scenario: withSeeds(scenario, flags.seeds),
+    read: (set, fixed = []) => simulation.parsePoint(side, index, [...fixed, ...set]),
+  }));
+}
+
+function readSide(side: Side, flags: WrittenFlags, simulation: GateSimulation, io: Io): ReadSide {
+  if (side.kind !== 'scenario') return readResults(side.name, io);
+  const { seeds, seed, benchmarks } = flags;
+  const cases = casesOf(side, flags, simulation, io);
   const command = CommandLine.of('run', [side.name], {
     ...(side.variables && benchmarks?.clusterFlags),
-    set: shownOptions(flags, points).set,
+    set: shownOptions(flags, cases).set,
     seed,
     replications: seeds,
   }).text;
-  return { ...(await simulatedSet({ name: side.name, points }, simulation)), command };
+  return { name: side.name, points: cases, command };
+}
+
+/** Simulates the cases that decide, for scenarios. All of them run equally long. */
+async function resultsOf(
+  sides: readonly ReadSide[],
+  simulation: GateSimulation,
+): Promise<ResultSet[]> {
+  const asked = sides.map((side) => ('modelRevision' in side ? [] : side.points));
+  const decided = await decidingSides(asked, simulation);
+  const sets: ResultSet[] = [];
+  for (const [i, side] of sides.entries()) {
+    const { name, command } = side;
+    const isStored = 'modelRevision' in side;
+    sets.push(
+      isStored
+        ? side
+        : { ...(await simulatedSet({ name, points: decided[i] }, simulation)), command },
+    );
+  }
+  return sets;
 }
 
 /** The baseline as this model simulates it, or the reason why it cannot be compared. */
@@ -110,8 +139,10 @@ export async function judgeAsWritten(
   io: Io,
 ): Promise<CheckReport> {
   const thresholds = thresholdsOf(flags.thresholds, io);
-  const set = await resultsOf(head, flags, simulation, io);
-  const earlier = typeof base === 'object' ? await resultsOf(base, flags, simulation, io) : base;
+  const sides = typeof base === 'object' ? [head, base] : [head];
+  const read = sides.map((side) => readSide(side, flags, simulation, io));
+  const [set, other] = await resultsOf(read, simulation);
+  const earlier = typeof base === 'object' ? other : base;
   const isSet = typeof earlier === 'object';
   const baseline = isSet ? await comparable(earlier, set, flags, simulation, io) : earlier;
   const options = { ...flags, thresholds, baseline };
@@ -130,6 +161,6 @@ export async function judgeAsWritten(
   return {
     ...report,
     changes: [...report.changes, ...(await failuresUnderConditions(set, options, simulation))],
-    summary: await assessPoints(summary, runsOf, 'gate', simulation),
+    summary: await explainPoints(summary, runsOf, simulation),
   };
 }

@@ -8,6 +8,7 @@ import type { ChangeStudy } from '../../gate/index.ts';
 import { type JsonMap, profilesByName } from '../../import/index.ts';
 import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../run/index.ts';
 import {
+  expandExperiment,
   initialObjects,
   isShortName,
   namesClusterSetting,
@@ -16,6 +17,7 @@ import {
   parseScenario,
   parseScenarioData,
   type Scenario,
+  topLevelValues,
 } from '../../scenario/index.ts';
 import type { ResultSet } from '../../study/index.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
@@ -25,6 +27,7 @@ import { type Loaded, printProblems } from '../load.ts';
 import { MINIMAL_FILES, outputFiles } from '../results.ts';
 import { Runner } from '../runner.ts';
 import { inItsLayer, readerOfLayers, recording } from '../scenario-file.ts';
+import { storeAnswer } from '../workbench/stored-answer.ts';
 import type { ScenarioSide } from './sides.ts';
 
 export interface SimulationFlags {
@@ -99,6 +102,16 @@ export class GateSimulation implements ChangeStudy {
     overrides = this.#flags.set,
   ): ReturnType<typeof parseScenario> {
     return parseScenario(text, this.#parseOptions(file, sources, overrides));
+  }
+
+  /** One point of a scenario or an experiment, with further settings; null if that is invalid. */
+  parsePoint(side: ScenarioSide, index: number, more: readonly string[]): Scenario | null {
+    const { text, name } = side;
+    const options = this.#parseOptions(name, [side], this.#flags.set);
+    if (!topLevelValues(text, 'kind').includes('Experiment'))
+      return parseScenario(text, { ...options, overrides: [...this.#flags.set, ...more] }).scenario;
+    const { experiment } = parseScenario(text, { ...options, atPoint: { index, overrides: more } });
+    return experiment && expandExperiment(experiment)[index].scenario;
   }
 
   #parseOptions(
@@ -189,6 +202,7 @@ export class GateSimulation implements ChangeStudy {
         false,
       );
       writeResults(folder, files, results);
+      storeAnswer(folder, summary);
     }
   }
 

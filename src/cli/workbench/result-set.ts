@@ -145,7 +145,8 @@ export function readResults(folder: string, io: Io): ResultSet {
       const own = runs.get(point) ?? [];
       const diagnosis = answer.tried.find((one) => one.point === point)?.diagnosis;
       const tried = diagnosis && { keys: own.map(({ key }) => key), diagnosis };
-      return { axes, scenario: scenarios[point], runs: own, tried };
+      const assessment = answer.assessed?.find((one) => one.point === point)?.assessment;
+      return { axes, scenario: scenarios[point], assessment, runs: own, tried };
     }),
   };
 }

@@ -5,13 +5,19 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { conditionResults, type Diagnosis, type Summary } from '../../analyze/index.ts';
+import {
+  type Assessment,
+  conditionResults,
+  type Diagnosis,
+  type Summary,
+} from '../../analyze/index.ts';
 import { DATA_BYTES_MAX, readTextFile, writeFileAtomically } from '../../host/index.ts';
 import { jsonText, type RunRemarks } from '../../output/index.ts';
 import { fromTaggedJson, MODEL_REVISION, toTaggedJson } from '../../run/index.ts';
 
 interface StoredAnswer {
   readonly tried: readonly { readonly point: number; readonly diagnosis: Diagnosis }[];
+  readonly assessed?: readonly { readonly point: number; readonly assessment: Assessment }[];
   readonly remarks: RunRemarks;
 }
 
@@ -36,11 +42,15 @@ export function storeAnswer(folder: string, { points }: Summary, remarks: RunRem
       ? { point, diagnosis }
       : [],
   );
-  if (tried.length === 0 && !Object.values(remarks).some((remark) => remark?.length > 0)) return;
+  const assessed = points.flatMap(({ point, assessment }) =>
+    assessment ? { point, assessment } : [],
+  );
+  const hasRemarks = Object.values(remarks).some((remark) => remark?.length > 0);
+  if (tried.length + assessed.length === 0 && !hasRemarks) return;
   const path = join(folder, 'manifest.json');
   const text = readTextFile(path, { bytesMax: DATA_BYTES_MAX, what: 'manifest' });
   const { volatile, ...manifest } = JSON.parse(text);
-  const content = toTaggedJson({ tried, remarks } satisfies StoredAnswer);
+  const content = toTaggedJson({ tried, assessed, remarks } satisfies StoredAnswer);
   const answer = { sha256: checksumOf(manifest, content), content };
   writeFileAtomically(path, jsonText({ ...manifest, answer, volatile }));
 }

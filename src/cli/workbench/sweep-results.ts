@@ -5,7 +5,7 @@
 
 import {
   axisNames,
-  exitStatusOf,
+  exitStatusAt,
   figureSubjects,
   joinedNoteLists,
   type Note,
@@ -224,7 +224,6 @@ function wholeSummary(
   const { loaded } = given;
   const [{ scenario }] = loaded.points;
   const points = digests.map((digest) => digest.summary);
-  const verdicts = points.flatMap((p) => p.thresholds.map(({ verdict }) => verdict));
   let eventCount = 0;
   for (const { runs } of points) for (const run of runs) eventCount += run.eventCount;
   return {
@@ -242,6 +241,6 @@ function wholeSummary(
     points: withVariedCauses(points, loaded.points),
     ...joinedNoteLists(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
     ...variedIn(loaded.points),
-    exitStatus: exitStatusOf(verdicts),
+    exitStatus: exitStatusAt(points),
   };
 }

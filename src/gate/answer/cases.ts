@@ -59,6 +59,13 @@ function explanationOf(check: GateCheck, report: CheckReport): string {
     .join('\n');
 }
 
+function described(check: GateCheck): Pick<Case, 'name' | 'message'> {
+  if (check.change) return { name: check.change.text, message: changeFound(check.change) };
+  if ('objection' in check)
+    return { name: check.row.name, message: `${check.verdict}: ${check.clause}` };
+  return { name: thresholdName(check.threshold), message: found(check.threshold) };
+}
+
 /** The cases that do not pass come first. */
 export function casesOf(report: CheckReport): Case[] {
   const { incomplete = [], uncompared = [], proposal } = report;
@@ -88,17 +95,8 @@ export function casesOf(report: CheckReport): Case[] {
       verdict: check.verdict,
       axes: check.axes,
       explanation: explanationOf(check, report),
-      ...(check.change === undefined
-        ? {
-            suite: suite(check.axes, ''),
-            name: thresholdName(check.threshold),
-            message: found(check.threshold),
-          }
-        : {
-            suite: suite(check.axes, ' against the baseline'),
-            name: check.change.text,
-            message: changeFound(check.change),
-          }),
+      suite: suite(check.axes, check.change ? ' against the baseline' : ''),
+      ...described(check),
     })),
     ...(report.untested ?? []).map(({ axes, threshold }) => ({
       suite: suite(axes, ''),

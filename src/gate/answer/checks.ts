@@ -3,6 +3,7 @@
 import {
   isAllWork,
   logfmt,
+  type Objection,
   type PointSummary,
   type Verdict,
   worstFirst,
@@ -17,6 +18,9 @@ import {
   healthClause,
   illHealth,
   missClause,
+  OBJECTION_NAMES,
+  objectionClause,
+  objectionRemedy,
   type Paragraphs,
   remedyText,
   screenNote,
@@ -42,6 +46,7 @@ interface CheckFindings {
 export type GateCheck = CheckFindings &
   (
     | { readonly threshold: Checked['threshold']; readonly change?: undefined }
+    | { readonly objection: Objection; readonly change?: undefined }
     | { readonly change: CheckedChange }
   );
 
@@ -125,10 +130,35 @@ function changeCheck(change: CheckedChange, report: CheckReport): GateCheck {
   };
 }
 
+/** A gate of manifests injects its own faults, and judges their harm against the baseline. */
+export function objectionsIn({
+  summary,
+  proposal,
+}: CheckReport): (GateCheck & { objection: Objection })[] {
+  return (proposal ? [] : (summary?.points ?? [])).flatMap((point) =>
+    (point.objections ?? []).slice(0, 1).map((objection) => ({
+      objection,
+      verdict: objection.verdict,
+      axes: logfmt(point.axes),
+      point,
+      row: {
+        state: objection.verdict,
+        name: OBJECTION_NAMES[objection.kind],
+        value: '',
+        remark: '',
+      },
+      clause: objectionClause(objection),
+      note: objectionRemedy(objection).replace(/\.$/, ''),
+      weight: [objection.verdict === 'fail' ? WEIGHTS.outage : 0, 0] as const,
+    })),
+  );
+}
+
 /** Every check, the most important first. */
 export function gateChecks(report: CheckReport): GateCheck[] {
   const all = [
     ...report.thresholds.map((checked) => thresholdCheck(checked, report)),
+    ...objectionsIn(report),
     ...report.changes.map((change) => changeCheck(change, report)),
   ];
   return worstFirst(all.sort(({ weight: a }, { weight: b }) => b[0] - a[0] || b[1] - a[1]));

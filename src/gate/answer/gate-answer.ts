@@ -3,6 +3,7 @@
 import {
   type Answer,
   answerNotes,
+  caseParagraph,
   checkTable,
   conditionParagraphs,
   conditionsAt,
@@ -145,6 +146,7 @@ export function gateAnswer(report: CheckReport, obstacle = obstacleOf(report)): 
     diagnosis: [
       ...explanationOf(checks[0], obstacle, report),
       ...conditionParagraphs(conditions, summary?.command),
+      caseParagraph((summary?.points ?? []).map(({ assessment }) => assessment)),
     ],
     blocks: [checksTable(checks, bad), paragraphs('Note', warnings, 'warn')],
     notes: notes.map((note) => ({ ...note, heading: undefined })),

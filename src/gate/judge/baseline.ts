@@ -21,10 +21,11 @@ import {
   stepsOf,
   WHOLE_RUN,
 } from '../../analyze/index.ts';
-import { casesOfChange, type Study } from '../../assess/index.ts';
+import { leaderCases, type Study } from '../../assess/index.ts';
 import { type CheckedChange, checkedChange, stepOutcome } from '../../output/index.ts';
 import { benchmarkOf, type ThresholdScenario } from '../../scenario/index.ts';
 import { changeLimits, type ResultPoint, type ResultSet } from '../../study/index.ts';
+import { objectionsIn } from '../answer/checks.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { obstacleOf } from '../answer/gate-answer.ts';
 import { refusalsIn } from '../answer/omissions.ts';
@@ -135,7 +136,7 @@ export function checkResults(set: ResultSet, options: GateOptions): CheckReport 
   return { ...report, ...compared(sides, baseline, changeLimits(options)) };
 }
 
-/** The checks that fail in a case that decides beside the scenario, such as another leader. */
+/** The changes that fail if both sides have the same leader. */
 export async function failuresUnderConditions(
   set: ResultSet,
   options: GateOptions,
@@ -148,8 +149,8 @@ export async function failuresUnderConditions(
     const earlier = baseline.points.find(({ axes }) => logfmt(axes) === logfmt(point.axes));
     // Results do not store the secret values that a benchmark may need to run again.
     if (earlier === undefined || benchmarkOf(earlier.scenario)?.lacksValues) continue;
-    const [, ...cases] = await casesOfChange([earlier, point], 'gate', study);
-    for (const [before, after] of cases) {
+    const cases = await leaderCases([earlier, point], study);
+    for (const [before, after] of cases.length > 1 ? cases : []) {
       const other = { ...options, baseline: { ...baseline, points: [before] } };
       const { changes } = checkResults({ ...set, points: [after] }, other);
       failures.push(...changes.filter(({ verdict }) => verdict === 'fail'));
@@ -160,7 +161,7 @@ export async function failuresUnderConditions(
 
 export function gateStatus(report: CheckReport): ExitStatus {
   const checks = [...report.thresholds.map(({ threshold }) => threshold), ...report.changes];
-  const verdicts = checks.map(({ verdict }) => verdict);
+  const verdicts = [...checks, ...objectionsIn(report)].map(({ verdict }) => verdict);
   if (refusalsIn(report.proposal).length > 0) verdicts.push('fail');
   return exitStatusOf(obstacleOf(report) === '' ? verdicts : [...verdicts, 'inconclusive']);
 }

@@ -119,7 +119,7 @@ export class Comparisons {
     const scenarios = versions.map((changes) => this.#scenarioOf(trial, changes));
     const all = await simulateUndisturbed(this.#study, scenarios, `gate, ${exercise.kind}`);
     const axes: SimulatedSide['axes'] = comparesFigures(exercise)
-      ? { ...trial.variant?.axes?.with }
+      ? { ...trial.variant?.axes }
       : { exercise: exercise.kind };
     return scenarios.map((scenario, i) => {
       const runs = all[i].map((run) => ({ ...run, point: 0 }));

@@ -3,8 +3,9 @@
 import {
   type Blame,
   blame,
-  decidingVariants,
+  leaderVariants,
   seedSteps,
+  spentCredits,
   withEnoughSeeds,
 } from '../../assess/index.ts';
 import type { CheckedChange } from '../../output/index.ts';
@@ -212,11 +213,11 @@ class Judge {
     const found = await this.#settled(trial, isDecided);
     const { before, after } = found;
     if (isDecided || fails(found) || !before || !comparesFigures(trial.exercise)) return found;
-    for (const variant of decidingVariants('beside', 'gate', before.scenario, after.scenario)) {
+    const spent = await spentCredits(after, this.#study);
+    const credits = spent?.names.length ? [spent] : [];
+    for (const variant of [...credits, ...leaderVariants(before.scenario, after.scenario)]) {
       const other = await this.#settled({ ...trial, variant }, false);
-      // A missed threshold only warns, as in a gate of scenarios.
-      if (other.changes.some(({ verdict }) => verdict === 'fail'))
-        return { ...other, thresholds: found.thresholds, inherited: found.inherited };
+      if (fails(other)) return other;
     }
     return found;
   }

@@ -141,7 +141,7 @@ export async function summaryOf(
   if (own >= 0 && !all.some(fails))
     points[own] = {
       ...points[own],
-      diagnosis: await underConditions(shown[own].after, 'gate', study),
+      diagnosis: await underConditions(shown[own].after, study),
     };
   return { ...summary, points };
 }

@@ -20,7 +20,12 @@ export interface SideChecks {
   readonly durations: readonly Checked[];
 }
 
-export const ABOUT = { version: VERSION, modelRevision: MODEL_REVISION, command: '' };
+export const ABOUT = {
+  version: VERSION,
+  modelRevision: MODEL_REVISION,
+  command: '',
+  isTrial: true,
+};
 
 const STEP_SLACKS = new Map(STANDARD_STEPS.map((name) => [name, 5]));
 

@@ -113,7 +113,6 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     apiVersion: 'wavetank/v1alpha1',
     kind: 'Scenario',
     metadata: compact({ name: options.name, description: options.description }),
-    horizon: '5m',
     slos: ['healthy'],
     etcd: etcdOf(collector, Math.max(nodes.controlPlane.length, configuration.declaredHosts)),
     kubernetes,

@@ -34,7 +34,7 @@ import { addReplicas } from './replicas.ts';
 import { addRequests } from './request-load.ts';
 import type { Observation } from './series.ts';
 import { nodesOf } from './sets.ts';
-import { addThresholds, extendHorizon, HORIZON_S } from './thresholds.ts';
+import { addThresholds } from './thresholds.ts';
 import { addWatches } from './watch-load.ts';
 
 export interface ClusterOptions {
@@ -94,7 +94,6 @@ export class ClusterDraft {
     draft.put('apiVersion', 'wavetank/v1alpha1');
     draft.put('kind', 'Scenario');
     draft.putIfAbsent('metadata', { name });
-    draft.put('horizon', isKubernetes ? `${HORIZON_S}s` : '90s');
     if (ask.has(REQUESTS)) draft.put('warmup', LIFETIME);
     draft.put('slos', ['healthy'], 'Fails on an outage, or if anything is degraded.');
     if (hasEtcd(ask)) addEtcd(draft, ask, notes);
@@ -120,7 +119,6 @@ export class ClusterDraft {
       this.steps = this.#stepsOf(servers, store);
     } else {
       assumePodLoad(draft, ask.has(OPERATOR_WORKERS));
-      extendHorizon(draft, null);
     }
     this.pasted = addFiles();
     if (!hasEtcd(ask) && !ask.has(REQUESTS)) draft.putIfAbsent('etcd.disk', {}, ASSUMED_DISK);
@@ -221,13 +219,7 @@ export class ClusterDraft {
     return [
       ...load,
       step('fitting CPU and memory', (run) => hasUse && addCalibration(draft, this.#ask, run.use)),
-      {
-        label: 'checking the fit',
-        apply: (run) => {
-          store?.judge(run);
-          extendHorizon(draft, run);
-        },
-      },
+      { label: 'checking the fit', apply: (run) => store?.judge(run) },
     ];
   }
 

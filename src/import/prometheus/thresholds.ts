@@ -1,9 +1,8 @@
-/** Adds SIG Scalability's limits, and makes the run long enough to decide them. */
+/** Adds SIG Scalability's limits. */
 import { ALL_WORK_DONE } from '../../scenario/index.ts';
 import { at, listOf, textOf } from '../kubernetes/json.ts';
-import type { ComponentLoad } from './calls.ts';
 import type { Draft } from './draft.ts';
-import { nodesOf, sumOf } from './sets.ts';
+import { sumOf } from './sets.ts';
 
 const LATENCY = 'apiserver_request_sli_duration_seconds';
 const WRITES = 'POST|PUT|PATCH|APPLY|DELETE';
@@ -13,14 +12,6 @@ const START_UP = {
 };
 /** Minimum pod churn per second for a threshold on pod start-up latency. */
 const POD_RATE_MIN = 0.1;
-const PODS_MIN = 15;
-/** 381 fast writes prove a p99 at 95 % confidence. The rest allows for random arrivals. */
-const WRITES_MIN = 500;
-/** The controller manager and the scheduler renew every 2 s, and each node every 10 s. */
-const RENEWALS = { leaders: 1, node: 0.1 };
-/** The shortest run, and its warm-up. */
-export const HORIZON_S = 80;
-const WARMUP_S = 20;
 
 function judgedPodRate(draft: Draft): number {
   const rate = sumOf(listOf(draft.get('kubernetes.load')), (load) =>
@@ -37,16 +28,4 @@ export function addThresholds(draft: Draft): void {
     ALL_WORK_DONE,
   ];
   draft.put('thresholds', thresholds, 'SLOs. The cluster is within its capacity while they pass.');
-}
-
-/** Lengthens the run of a quiet cluster. Without a `run`, only lease renewals count as writes. */
-export function extendHorizon(draft: Draft, run: ComponentLoad | null): void {
-  const isWrite = new RegExp(`^(${WRITES}) `);
-  const writes = Math.max(
-    RENEWALS.leaders + RENEWALS.node * nodesOf(draft),
-    sumOf([...(run?.calls ?? [])], ([key, rate]) => (isWrite.test(key) ? rate : 0)),
-  );
-  const needed = Math.max(WRITES_MIN / writes, PODS_MIN / (judgedPodRate(draft) || Infinity));
-  const seconds = WARMUP_S + 10 * Math.ceil(needed / 10);
-  if (seconds > HORIZON_S) draft.put('horizon', `${seconds}s`, 'Long enough for the percentiles.');
 }

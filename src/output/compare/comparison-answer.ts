@@ -6,12 +6,15 @@ import {
   type Check,
   comparedName,
   conditionResults,
+  exitStatusOf,
   isCheck,
+  isMiss,
   type MetricChange,
   POD_STARTUP,
   POD_STARTUP_METRIC,
   REQUEST_METRIC,
   remediesOf,
+  type Verdict,
   worstFirst,
 } from '../../analyze/index.ts';
 import {
@@ -37,6 +40,7 @@ import {
   withConditionText,
 } from '../diagnosis/condition-text.ts';
 import { type Headline, idleText } from '../diagnosis/headline.ts';
+import { caseParagraph, objectionClause } from '../diagnosis/objection-text.ts';
 import { realParagraph } from '../diagnosis/real-range-text.ts';
 import { causeAndSuspect, trialParagraphs, untriedText } from '../diagnosis/trial-text.ts';
 import { counted, formatShare, formatValue } from '../format.ts';
@@ -273,18 +277,24 @@ function conditionsIn(found: ComparisonFindings): PlacedCondition[] {
     const place = othersOf(found).length > 1 ? ` with ${one.against}` : '';
     // Another case that fails or is slower has rows of its own.
     if (missingSide(found) && one.after.verdict !== 'fail' && place === '') return [];
-    return conditionResults(one.after)
+    return conditionResults({ ...one.after, recovery: undefined })
       .filter(({ state, caution }) => state !== 'is slower' || caution)
       .map((result) => ({ ...result, place }));
   });
 }
 
+/** The changed side with the worst verdict, unless all pass. */
 function missingSide({ diagnosis = [] }: ComparisonFindings): ComparedDiagnosis | undefined {
-  const withVerdict = (verdict: string) => diagnosis.find(({ after }) => after.verdict === verdict);
-  return withVerdict('fail') ?? withVerdict('overloaded');
+  const sides = diagnosis.map((side) => ({ side, verdict: side.after.verdict ?? 'pass' }));
+  return worstFirst(sides).find(({ verdict }) => isMiss(verdict))?.side;
 }
 
-/** The verdict of the scenario's own thresholds, if they fail on either side. */
+/** What sets the exit code: the gates, and the verdict of each changed side. */
+export function comparedVerdicts({ gates, diagnosis = [] }: ComparisonFindings): Verdict[] {
+  return [...gates, ...diagnosis.map(({ after }) => after)].flatMap(({ verdict }) => verdict ?? []);
+}
+
+/** The verdicts of the scenarios themselves, if either side misses. */
 function sloParagraph(found: ComparisonFindings): Paragraphs {
   const missing = missingSide(found);
   const one = missing ?? found.diagnosis?.find(({ before }) => before.verdict === 'fail');
@@ -292,16 +302,22 @@ function sloParagraph(found: ComparisonFindings): Paragraphs {
   const [before, after] = [one.before, one.after].map(({ verdict }) => verdict ?? 'none');
   const move = before === after ? `is ${after} on both sides` : `goes from ${before} to ${after}`;
   const setting = settingOf(one, found);
-  const text = `The verdict of the thresholds ${move}${setting && ` with ${setting}`}.`;
+  const reason = one.objection ? `: ${objectionClause(one.objection)}` : '';
+  const text = `The verdict ${move}${setting && ` with ${setting}`}${reason}.`;
   return withFact('own-verdict', paragraphs('Effect', [text], missing ? 'bad' : 'plain'));
 }
 
 /** A change that does no harm must not read as a cluster that is well. */
 function verdictOf(found: ComparisonFindings, effects: readonly Effect[]): Headline {
-  const verdict = found.gates.length > 0 ? gateHeadline(found) : effectHeadline(found, effects);
-  if (verdict.tone !== 'bad' && missingSide(found))
-    return span(`${verdict.text} The scenario misses its thresholds.`, 'warn');
-  return withConditionText(verdict, conditionsIn(found), verdict.tone === 'bad');
+  const ofGates = found.gates.map(({ verdict }) => verdict);
+  const status = exitStatusOf(comparedVerdicts(found));
+  const isOfSide = status !== exitStatusOf(ofGates);
+  const own =
+    ofGates.length > 0 && !isOfSide ? gateHeadline(found) : effectHeadline(found, effects);
+  if (!isOfSide) return withConditionText(own, conditionsIn(found), own.tone === 'bad');
+  const fails = missingSide(found)?.after.verdict === 'fail';
+  const text = `The changed scenario ${fails ? 'fails' : 'is inconclusive'} (exit ${status}).`;
+  return span(`${own.text} ${text}`, fails || own.tone === 'bad' ? 'bad' : 'warn');
 }
 
 /** What a verdict that is based on certain changes leaves open. */
@@ -329,6 +345,7 @@ function diagnosisParts(
     paragraphs('Caution', [cautionOf(found, effects)], 'warn'),
     ...conditionParagraphs(conditionsIn(found)),
     sloParagraph(found),
+    caseParagraph((found.diagnosis ?? []).map(({ spentCredits }) => ({ spentCredits }))),
   ];
 }
 

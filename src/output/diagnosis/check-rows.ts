@@ -8,7 +8,12 @@ import type {
   ThresholdResult,
   Verdict,
 } from '../../analyze/index.ts';
-import { isOwnMiss, leadingMiss, missedThresholds } from '../../analyze/index.ts';
+import {
+  isExpectedFailure,
+  isOwnMiss,
+  leadingMiss,
+  missedThresholds,
+} from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Block, type Section, type Span, span, type Tone, table } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
@@ -56,6 +61,10 @@ export function thresholdRow(
   threshold: ThresholdResult,
   point: Partial<PointSummary> = {},
 ): CheckRow {
+  if (isExpectedFailure(threshold)) {
+    const row = thresholdRow({ ...threshold, verdict: 'fail', reason: undefined }, point);
+    return { ...row, remark: `${row.remark && `${row.remark}; `}fails, as expected` };
+  }
   const meaning = meaningOf(threshold, point);
   if (meaning !== undefined)
     return { state: threshold.verdict, name: meaning.name, value: meaning.value, remark: '' };

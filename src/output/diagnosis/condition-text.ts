@@ -35,7 +35,9 @@ const SHOWN: readonly ConditionResult['state'][] = [
 export function conditionsAt(points: readonly PointSummary[]): PlacedCondition[] {
   return points.flatMap(({ diagnosis, axes }) => {
     const place = points.length > 1 && logfmt(axes) ? ` at ${logfmt(axes)}` : '';
-    return conditionResults(diagnosis).map((one) => ({ ...one, place }));
+    // A near collapse is part of the verdict.
+    const others = diagnosis && { ...diagnosis, recovery: undefined };
+    return conditionResults(others).map((one) => ({ ...one, place }));
   });
 }
 

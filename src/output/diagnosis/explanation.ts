@@ -1,6 +1,7 @@
 /** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
 
 import {
+  decidingObjection,
   type Headroom,
   isAllWork,
   isBeyondLimit,
@@ -24,6 +25,7 @@ import { tryText } from './cause-text.ts';
 import { conditionParagraphs, conditionsAt } from './condition-text.ts';
 import { failoverText } from './felt-text.ts';
 import { diagnosisOf, illHealth, leadingPoint, lostClause } from './headline.ts';
+import { caseParagraph, objectionRemedy } from './objection-text.ts';
 import { placeOf } from './point-name.ts';
 import { recoveryParagraph } from './recovery-text.ts';
 import { trialParagraphs } from './trial-text.ts';
@@ -123,7 +125,10 @@ export function explanation({
   if (points.length === 0) return [];
   const point = leadingPoint(points);
   const diagnosis = diagnosisOf(point);
-  const reason = detailOf(point);
+  const objection = decidingObjection(point);
+  // A verdict that is still open has no cause yet, and a computed one states its own.
+  const isOwnCause = objection?.verdict === 'inconclusive' || objection?.kind === 'memory-shortage';
+  const reason = objection ? '' : detailOf(point);
   // Beside a point that fails, the first line and the table say enough of those that nearly do.
   const isBrief = points.length > 1 && diagnosis.verdict === 'fail';
   const conditions = conditionsAt(points).filter(
@@ -132,10 +137,12 @@ export function explanation({
   const asksForRoom = points.length === 1 && !question?.topics.length;
   const isInTable = points.length > 1 && showsLimit(point);
   return [
-    ...causeParagraphs(point, points, command),
+    ...(isOwnCause ? [] : causeParagraphs(point, points, command)),
+    paragraphs('Try', [objection ? objectionRemedy(objection) : '']),
     paragraphs('Effect', [points.length === 1 ? failoverText(point) : '']),
     recoveryParagraph(diagnosis.recovery, diagnosis.health),
     ...conditionParagraphs(conditions, points.length > 1 ? '' : command),
+    caseParagraph(points.map(({ assessment }) => assessment)),
     paragraphs('Detail', [reason && `${reason}.`]),
     ...(isInTable ? [] : roomParagraphs(point, placeOf(point, points), asksForRoom)),
   ].filter(({ texts }) => texts.length > 0);

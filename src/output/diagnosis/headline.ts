@@ -4,14 +4,16 @@ import { BENCHMARK_METRICS, STEP_WORK } from '../../../engine/metrics/index.ts';
 import {
   backlogText,
   type Diagnosis,
+  decidingObjection,
   exitStatusOf,
+  failsAsExpected,
   type HealthSignal,
   harmOf,
   idleAxes,
   isAllWork,
   isBeyondLimit,
-  isHarmful,
-  isOnCredits,
+  isExpectedFailure,
+  isMiss,
   isOwnMiss,
   isWorkMissed,
   LOST_SHARE_MAX,
@@ -20,11 +22,12 @@ import {
   lostShare,
   lostWork,
   lostWorkText,
-  missedThresholds,
   type PointSummary,
   pendingPods,
   type ThresholdResult,
   unsimulatedText,
+  type Verdict,
+  verdictOf,
   worstFirst,
   worstWork,
 } from '../../analyze/index.ts';
@@ -44,6 +47,7 @@ import {
   sparedText,
 } from './felt-text.ts';
 import { healthClause } from './health-text.ts';
+import { decidedWhen, objectionClause } from './objection-text.ts';
 import { placeOf } from './point-name.ts';
 import { collapseClause } from './recovery-text.ts';
 import {
@@ -73,9 +77,8 @@ export interface HeadlineOptions {
 }
 
 /** A summary of an earlier version has no diagnosis, so only its verdict is known. */
-export function diagnosisOf({ diagnosis, thresholds }: PointSummary): Diagnosis {
-  const verdict = worstFirst(thresholds)[0]?.verdict ?? null;
-  return diagnosis ?? { verdict, health: [], causes: [], room: null };
+export function diagnosisOf(point: PointSummary): Diagnosis {
+  return point.diagnosis ?? { verdict: verdictOf(point), health: [], causes: [], room: null };
 }
 
 /** The signals that are not healthy, worst first. */
@@ -106,9 +109,10 @@ function losingPoint(points: readonly PointSummary[]): PointSummary | undefined 
  * verdict. If nothing missed, it is the one with the least room.
  */
 export function leadingPoint(points: readonly PointSummary[]): PointSummary {
-  const [worst] = worstFirst(points.flatMap(missedThresholds));
-  const missed = points.find((one) => worst && missedThresholds(one)[0]?.verdict === worst.verdict);
-  if (missed !== undefined) return missed;
+  const [worst] = worstFirst(
+    points.map((point) => ({ point, verdict: verdictOf(point) ?? 'pass' })),
+  );
+  if (isMiss(worst.verdict)) return worst.point;
   const used = (point: PointSummary): number => diagnosisOf(point).room?.used ?? 0;
   return (
     illPoint(points) ?? losingPoint(points) ?? points.reduce((a, b) => (used(b) > used(a) ? b : a))
@@ -117,6 +121,8 @@ export function leadingPoint(points: readonly PointSummary[]): PointSummary {
 
 /** What a threshold that does not pass found, without a capital or a full stop. */
 export function missClause(threshold: ThresholdResult, point: Partial<PointSummary>): string {
+  if (threshold.reason === 'unexpected-pass')
+    return `${thresholdSubject(threshold)} is ${thresholdValue(threshold)}, and was expected to miss ${thresholdLimit(threshold)}`;
   if (threshold.reason === 'not-simulated' || threshold.reason === 'backlog') return threshold.note;
   if (isAllWork(threshold, point)) return lostWorkText(worstWork(point));
   const step = point.work?.find((one) => one.kind === STEP_WORK && lostWork(one) > 0);
@@ -207,28 +213,40 @@ function foundClauses(
   return [...placed([...lead, ...found, ...next].filter(Boolean), point, points), ...later];
 }
 
+/** 'Fail (exit 99)' or 'Inconclusive (exit 98)'. */
+export function verdictLead(verdict: Verdict, hasExitCode = true): string {
+  const code = hasExitCode ? ` (exit ${exitStatusOf([verdict])})` : '';
+  return `${verdict === 'fail' ? 'Fail' : 'Inconclusive'}${code}`;
+}
+
+/** What sets the verdict of the point that the first line names. */
+function verdictClauses(point: PointSummary, points: readonly PointSummary[]): string[] {
+  const objection = decidingObjection(point);
+  if (objection === undefined) return foundClauses(leadingMiss(point)!, point, points);
+  const soFar = objection.verdict === 'inconclusive' ? illClauses(point).slice(0, 1) : [];
+  return placed([objectionClause(objection), ...soFar], point, points);
+}
+
 function missedHeadline(points: readonly PointSummary[], options: HeadlineOptions): Headline {
   const point = leadingPoint(points);
-  const miss = leadingMiss(point)!;
-  const status = exitStatusOf([miss.verdict]);
-  const word = miss.verdict === 'fail' ? 'Fail' : 'Inconclusive';
-  const code = options.exitCode === false ? '' : ` (exit ${status})`;
-  const alike = points.filter((one) => missedThresholds(one)[0]?.verdict === miss.verdict);
+  const verdict = verdictOf(point)!;
+  const miss = decidingObjection(point) ? undefined : leadingMiss(point);
+  const alike = points.filter((one) => verdictOf(one) === verdict);
   const share = points.length > 1 ? ` at ${alike.length} of ${points.length} points` : '';
-  const isBad = miss.verdict === 'fail' || hasOutage(points);
+  const isBad = verdict === 'fail' || hasOutage(points);
   // Before a failure, an unused setting would read as its cause.
   const { unused } = options;
-  const clauses = [...(unused && !isBad ? [unused] : []), ...foundClauses(miss, point, points)];
+  const clauses = [...(unused && !isBad ? [unused] : []), ...verdictClauses(point, points)];
   const also = unused && isBad ? ` Also, ${unused}.` : '';
-  const cause =
-    points.length === 1 && conditionsAt(points).find((one) => one.state === 'is the cause');
-  const start = `${word}${code}${share}${cause ? ` ${cause.when}` : ''}`;
+  const cause = conditionsAt([point]).find((one) => one.state === 'is the cause');
+  const condition = points.length === 1 ? (cause?.when ?? decidedWhen(point.assessment)) : '';
+  const start = `${verdictLead(verdict, options.exitCode)}${share}${condition && ` ${condition}`}`;
   let spared = sparedText(points);
-  const when = cause ? `${cause.when}, ` : '';
-  const lead = options.isClause && miss.verdict === 'fail' ? when : `${start}: `;
+  const when = condition && `${condition}, `;
+  const lead = options.isClause && verdict === 'fail' ? when : `${start}: `;
   const textOf = (): string => `${lead}${clauses.join('; ')}.${also} ${spared}`.trim();
   // Neither an outage nor lost work explains this miss, so it matters more than what was spared.
-  const keepsMiss = !hasOutage(points) && isOwnMiss(miss, point);
+  const keepsMiss = !hasOutage(points) && miss !== undefined && isOwnMiss(miss, point);
   if (keepsMiss && textOf().length > HEADLINE_LENGTH_MAX) spared = '';
   // The table has the clauses for which the headline has no room.
   // The time until all pods run does not say what failed.
@@ -268,12 +286,6 @@ function unfinishedClause(points: readonly PointSummary[]): string {
   return `${placeOf(point, points)} ${scaleUpClause(point)}`.trim();
 }
 
-/** A disk can exceed its baseline only while its credits last. */
-function creditsClause(points: readonly PointSummary[]): string {
-  const point = points.find((one) => isOnCredits(diagnosisOf(one).room));
-  return point ? `the disk lives on burst credits${placeOf(point, points)}` : '';
-}
-
 /** A clause can begin with the name of a user's workload, which stays as it is. */
 function asSentence(clause: string): string {
   return clause.replace(/^(the|only|no|at) /, capitalized);
@@ -292,6 +304,22 @@ function unplacedClause(points: readonly PointSummary[]): string {
   return point === undefined ? '' : `some pods fit on no node${placeOf(point, points)}`;
 }
 
+/** Undefined unless a point fails as its author expects. */
+function expectedHeadline(points: readonly PointSummary[]): Headline | undefined {
+  const failing = points.filter(failsAsExpected);
+  if (failing.length === 0) return undefined;
+  const [point] = failing;
+  const { reason: _, ...expected } = point.thresholds.find(isExpectedFailure)!;
+  const [clause] = foundClauses({ ...expected, verdict: 'fail' }, point, points);
+  const others = points.length - failing.length;
+  const lead =
+    points.length === 1
+      ? 'Fails, as expected'
+      : `${failing.length} of ${points.length} points ${failing.length === 1 ? 'fails' : 'fail'}, as expected`;
+  const rest = others === 0 ? '' : ` The ${others === 1 ? 'other passes' : 'others pass'}.`;
+  return { text: `${lead}: ${clause}.${rest}`, tone: 'plain' };
+}
+
 function passedHeadline(points: readonly PointSummary[], options: HeadlineOptions): Headline {
   const { unused, isClause } = options;
   const all = points.flatMap(({ thresholds }) => thresholds);
@@ -304,7 +332,6 @@ function passedHeadline(points: readonly PointSummary[], options: HeadlineOption
   const doubts = [
     unfinished,
     harm || (unfinished ? '' : unplacedClause(points)),
-    creditsClause(points),
     unused ?? '',
   ].filter(Boolean);
   if (doubts.length > 0) {
@@ -319,11 +346,6 @@ function passedHeadline(points: readonly PointSummary[], options: HeadlineOption
       !hasOutage(points);
     const sentences = isAnswerFirst ? [answer, text] : [text, answer];
     return { text: sentences.join(' ').trim(), tone: hasOutage(points) ? 'bad' : 'warn' };
-  }
-  const isRefuted = conditionsAt(points).some((one) => isHarmful(one) && !one.caution);
-  if (isRefuted) {
-    const text = count === 0 ? `${none}.` : 'The scenario passes as written.';
-    return { text: `${text} ${answer}`.trim(), tone: 'warn' };
   }
   const isKnown = points.every((point) => diagnosisOf(point).health.length > 0);
   // A setting without effect says nothing about health, and what users felt is already told.
@@ -354,8 +376,9 @@ export function headline(points: readonly PointSummary[], options: HeadlineOptio
       tone: 'warn',
     };
   }
-  const misses = points.some((point) => missedThresholds(point).length > 0);
-  const found = misses ? missedHeadline(points, options) : passedHeadline(points, options);
+  const misses = points.some((point) => isMiss(verdictOf(point) ?? 'pass'));
+  const passed = (): Headline => expectedHeadline(points) ?? passedHeadline(points, options);
+  const found = misses ? missedHeadline(points, options) : passed();
   const { text, tone } = withConditionText(found, conditionsAt(points), misses);
   const idle = idleText(idleAxes(points));
   if (idle === '') return { text, tone };

@@ -52,7 +52,10 @@ function stateAtEnd(recovery: Recovery): string {
 
 /** For the first line of an answer; '' unless a loop keeps the cluster down. */
 export function collapseClause(recovery: Recovery | undefined): string {
-  if (recovery?.state !== 'collapsed') return '';
+  return recovery?.state === 'collapsed' ? noRecoveryClause(recovery) : '';
+}
+
+export function noRecoveryClause(recovery: Recovery): string {
   return `the cluster does not recover by itself${runsText(recovery)}: ${stateAtEnd(recovery)}`;
 }
 
@@ -110,15 +113,13 @@ function recoveryText(recovery: Recovery): string {
   const { state, trigger, seconds } = recovery;
   if (trigger.toNs === null) return '';
   const runs = runsText(recovery);
-  const horizon = 10 * Math.ceil((trigger.toNs / NS_PER_S + Math.max(90, 3 * seconds)) / 10);
-  const longer = `Run longer: --set=horizon=${horizon}s`;
   switch (state) {
     case 'recovered':
       return `requests succeed again ${seconds > 0 ? afterText(recovery) : `by the end of ${triggerName(trigger)}`}${recovery.runs > 1 ? ' (slowest run)' : ''}.`;
     case 'draining':
-      return `not yet${runs}, but the backlog is draining. ${stateAtEnd(recovery)}. ${longer}`;
+      return `not yet${runs}, but the backlog is draining. ${stateAtEnd(recovery)}.`;
     case 'too-short':
-      return `unknown${runs}, as the run ends ${afterText(recovery)}. ${longer}`;
+      return `unknown${runs}, as the run ends ${afterText(recovery)}.`;
     case 'stuck':
       return `none${runs}, and no retry loop explains it: ${stateAtEnd(recovery)}.`;
     case 'failed-before':

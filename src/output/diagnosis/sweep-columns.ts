@@ -2,7 +2,8 @@
 
 import { BENCHMARK_METRICS } from '../../../engine/metrics/index.ts';
 import {
-  isHarmful,
+  decidingObjection,
+  isExpectedFailure,
   isMiss,
   leadingMiss,
   missedThresholds,
@@ -33,6 +34,7 @@ import {
 } from './asked-figures.ts';
 import { healthRow, markOf, thresholdRow } from './check-rows.ts';
 import { illHealth, lostClause } from './headline.ts';
+import { decidedWhen, OBJECTION_NAMES } from './objection-text.ts';
 import { axisHead } from './point-name.ts';
 import { thresholdLabel } from './threshold-label.ts';
 
@@ -59,6 +61,7 @@ function thresholdColumns(thresholds: readonly ThresholdResult[]): PointColumn[]
     cell: (point) => {
       const [own] = worstFirst(point.thresholds.filter((one) => thresholdLabel(one) === head));
       if (own === undefined) return none;
+      if (isExpectedFailure(own)) return span(thresholdValue(own), 'warn');
       return span(thresholdValue(own), !isMiss(own.verdict) ? 'plain' : markOf(own.verdict).tone);
     },
   }));
@@ -187,6 +190,8 @@ export function axisColumns(axes: readonly string[]): PointColumn[] {
 
 /** The figure that a point fails on, or else its worst ill health, unless a column has it. */
 function reasonCell(point: PointSummary, columns: readonly PointColumn[]): Span {
+  const objection = decidingObjection(point);
+  if (objection) return span(OBJECTION_NAMES[objection.kind], markOf(objection.verdict).tone);
   const miss = leadingMiss(point);
   const [ill] = illHealth(point);
   if (ill === undefined && miss?.metric === BENCHMARK_METRICS.skipped) return span('');
@@ -197,12 +202,12 @@ function reasonCell(point: PointSummary, columns: readonly PointColumn[]): Span 
 }
 
 function verdictCell(point: PointSummary): Span {
-  const harm = point.diagnosis?.conditions?.find(isHarmful);
   const [miss, other] = missedThresholds(point);
-  if (other === undefined && miss?.metric === BENCHMARK_METRICS.skipped)
+  if (other === undefined && !point.objections && miss?.metric === BENCHMARK_METRICS.skipped)
     return span(`? pass, ${miss.value} skipped`, 'warn');
-  const isNew = harm !== undefined && point.diagnosis?.verdict !== 'fail';
-  return isNew ? span(`! ${harm.state} ${harm.when}`, 'warn') : pointVerdict(point);
+  const { text, tone } = pointVerdict(point);
+  const when = point.assessment?.decidedBy === 'leader' ? ` ${decidedWhen(point.assessment)}` : '';
+  return span(`${text}${when}`, tone);
 }
 
 export function lastColumns(

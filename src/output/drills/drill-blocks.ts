@@ -1,10 +1,12 @@
 /** The opening of a review: one row for each drill, and the remedies. */
+
 import { groupsBy } from '../../../engine/core/index.ts';
 import {
   type Drill,
   type Failover,
   harmsClients,
   type ImpactFigure,
+  isFatalDrill,
   REAL_RUNS,
   type Remedy,
   type ReviewedDrill,
@@ -58,13 +60,9 @@ function namesOf(drills: readonly ReviewedDrill[], word?: 'or'): string {
   return inWords(names, word);
 }
 
-function isFatal({ drill, failover }: ReviewedDrill): boolean {
-  return drill.stops !== undefined || (failover !== undefined && failover.outcome !== 'recovered');
-}
-
 /** Undefined if no drill applies. */
 export function drillVerdict(drills: readonly ReviewedDrill[]): Span | undefined {
-  const fatal = drills.filter(isFatal);
+  const fatal = drills.filter(isFatalDrill);
   if (fatal.length > 0)
     return span(`The control plane does not survive ${namesOf(fatal, 'or')}.`, 'bad');
   const impacts = drills.flatMap(({ failover }) => failover?.clients ?? []);
@@ -87,7 +85,7 @@ function rowOf(label: string, { drill, failover }: ReviewedDrill): Cell[] {
   };
   const cells = FIGURES.map((one) => `${impactValue(one, clients[one])}${suffixes[one] ?? ''}`);
   return [
-    span(label, isFatal({ drill, failover }) ? 'bad' : 'plain'),
+    span(label, isFatalDrill({ drill, failover }) ? 'bad' : 'plain'),
     ...cells,
     formatBytes(peakBytes),
   ];

@@ -2,6 +2,7 @@
 import type {
   ChangeDiagnosis,
   MetricComparison,
+  Objection,
   PairedComparison,
   StageComparison,
 } from '../../analyze/index.ts';
@@ -20,6 +21,10 @@ export type ComparedDiagnosis = ChangeDiagnosis &
   Pick<PairedRow, 'against' | 'axes'> & {
     /** The number of runs on each side. */
     readonly runs?: number;
+    /** What sets the verdict of the changed side, if no threshold does. */
+    readonly objection?: Objection;
+    /** The disks and network interfaces, of either side, whose runs are without burst credits. */
+    readonly spentCredits?: readonly string[];
   };
 export type StageComparisonRow = StageComparison & PairedRow;
 

@@ -1,9 +1,13 @@
 /** points.csv: one row per point, with numeric axes and the figures that answer the question. */
 import {
   ALL_FIGURES,
+  type Assessment,
   type Axes,
+  decidingObjection,
   type FigureValue,
+  failsAsExpected,
   figureSubjects,
+  type Objection,
   type PointSummary,
   questionOf,
   realRangeOf,
@@ -11,7 +15,7 @@ import {
   type SubjectFigure,
   subjectsOf,
   type Verdict,
-  worstFirst,
+  verdictOf,
 } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
@@ -22,7 +26,9 @@ import { numericAxes } from './numeric-axes.ts';
 interface Row {
   readonly axes: Axes;
   readonly values: ReadonlyMap<SubjectFigure, FigureValue | null>;
-  readonly verdict: Verdict;
+  readonly verdict: Verdict | 'expected failure';
+  readonly assessment?: Assessment;
+  readonly objection?: Objection;
 }
 
 const UNITS = {
@@ -61,9 +67,31 @@ function boundColumn(figure: SubjectFigure, rows: readonly Row[]): CsvColumn<Row
 const verdictColumn = column<Row>(
   'verdict',
   '',
-  'The worst verdict of the thresholds; `untested` without any.',
+  'The verdict of the point; `untested` if nothing judges it, `expected failure` for `fails: true`.',
   ({ verdict }) => verdict,
 );
+
+/** The case that the figures belong to. Each column is left out if it is empty. */
+const caseColumns = [
+  column<Row>(
+    'objection',
+    '',
+    'What sets the verdict, if no threshold does.',
+    ({ objection }) => objection?.kind ?? null,
+  ),
+  column<Row>(
+    'leader',
+    '',
+    'The worst etcd leader, if the members differ. The figures are its own.',
+    ({ assessment }) => assessment?.leader ?? null,
+  ),
+  column<Row>(
+    'burst_credits',
+    '',
+    '`spent` if the load spends them. The figures are then without them.',
+    ({ assessment }) => (assessment?.spentCredits?.length ? 'spent' : null),
+  ),
+];
 
 /** The verdict follows the figures of 0.8.0, and later figures follow the verdict. */
 function resultColumns(
@@ -90,9 +118,12 @@ export const pointsTable: ResultTable<Row> = {
     '`all_pods_running_is_lower_bound` says so. The last columns, such as `write_p99_real_high_ms`, ' +
     'have [the likely range on a real cluster](../accuracy.md#ranges), if it is measured.',
   order: 'point',
-  columns: resultColumns(Object.values(SUBJECT_FIGURES).flat(), (figure) => [
-    figureColumn(figure, 'value'),
-  ]),
+  columns: [
+    ...resultColumns(Object.values(SUBJECT_FIGURES).flat(), (figure) => [
+      figureColumn(figure, 'value'),
+    ]),
+    ...caseColumns,
+  ],
 };
 
 /** Collects the rows point by point, so that a sweep need not keep its runs in memory. */
@@ -116,7 +147,7 @@ export class PointRows {
   }
 
   add(
-    { axes, thresholds }: Pick<PointSummary, 'axes' | 'thresholds'>,
+    point: Pick<PointSummary, 'axes' | 'thresholds' | 'objections' | 'assessment'>,
     runs: readonly RunResult[],
     scenario: Scenario,
   ): void {
@@ -126,7 +157,9 @@ export class PointRows {
         return [figure, found && { ...found, real: realRangeOf(figure, found, runs, scenario) }];
       }),
     );
-    this.rows.push({ axes, values, verdict: worstFirst(thresholds)[0]?.verdict ?? 'untested' });
+    const { axes, assessment } = point;
+    const verdict = failsAsExpected(point) ? 'expected failure' : (verdictOf(point) ?? 'untested');
+    this.rows.push({ axes, values, verdict, assessment, objection: decidingObjection(point) });
   }
 
   table(): ResultTable<Row> {
@@ -140,7 +173,7 @@ export class PointRows {
       realColumn(figure, 'low'),
       realColumn(figure, 'high'),
     ]);
-    results.push(...real.filter(hasValue));
+    results.push(...[...real, ...caseColumns].filter(hasValue));
     const taken = results.map(({ name }) => name);
     return { ...pointsTable, columns: [...numericAxes(this.rows, taken), ...results] };
   }

@@ -79,6 +79,7 @@ import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { leaseWarnings } from '../warnings/lease-warning.ts';
+import { memoryShortageOf } from '../warnings/memory-warning.ts';
 import { nodeWarnings } from '../warnings/node-warnings.ts';
 import {
   kindsApartWarning,
@@ -539,6 +540,7 @@ class Base {
       demand: [...this.hosts.values()].flatMap((host) => host.demand()),
       objects: this.#objectResults(),
       diskLoad: this.diskLoad?.(),
+      memoryShortage: memoryShortageOf(this.etcd),
       outages: this.outages.results(this.#ctx.metrics.eventRows),
       timeline: this.timeline.report(podsNotCreated(this.etcd)),
     };

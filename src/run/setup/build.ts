@@ -13,6 +13,7 @@ import { Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
+import { memoryShortageOf } from '../warnings/memory-warning.ts';
 import { hasDatedCredentials } from './clock-errors.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
@@ -73,6 +74,7 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
       demand: [...hosts.values()].flatMap((host) => host.demand()),
       diskLoad: diskLoad?.(),
       outages: outages.results(ctx.metrics.eventRows),
+      memoryShortage: memoryShortageOf(etcd),
       warnings: etcdWarnings(etcd, null),
     }),
   };

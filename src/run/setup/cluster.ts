@@ -7,6 +7,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import type {
   BenchmarkReport,
   CanaryResults,
+  MemoryShortage,
   ObjectResults,
   OutageResult,
   RunWarning,
@@ -21,6 +22,7 @@ export interface ClusterEnd {
   readonly diskLoad?: DiskLoad;
   readonly benchmark?: BenchmarkReport;
   readonly canaries?: CanaryResults;
+  readonly memoryShortage?: MemoryShortage;
   readonly warnings: readonly RunWarning[];
 }
 

@@ -2,7 +2,6 @@
 
 import type { EtcdCluster } from '../../../models/etcd/index.ts';
 import type { RunWarning } from '../result.ts';
-import { creditWarnings } from './credit-warning.ts';
 import { memoryWarnings } from './memory-warning.ts';
 import { inFlightWarnings } from './neighbour-warning.ts';
 import { sizeWarnings } from './size-warning.ts';
@@ -12,7 +11,6 @@ export function etcdWarnings(etcd: EtcdCluster, events: EtcdCluster | null): Run
   return [
     ...spaceWarnings(etcd, events),
     ...diskSpaceWarnings(etcd, events),
-    ...creditWarnings(etcd.shared.hosts),
     ...inFlightWarnings(etcd.shared.hosts),
     ...memoryWarnings(etcd),
     ...sizeWarnings(etcd),

@@ -1,29 +1,36 @@
-/** Warns of memory shortages that a real etcd member would have but this run does not show. */
+/** Finds the shortages of memory that a real etcd member has, and that a short run does not reach. */
 import type { EtcdCluster, EtcdMember } from '../../../models/etcd/index.ts';
-import type { RunWarning } from '../result.ts';
+import type { MemoryShortage, RunWarning } from '../result.ts';
 
 const MIB = 1024 * 1024;
+
+function availableBytesOf({ host, memory }: EtcdMember): number {
+  return Math.min(memory.limitBytes, host.memory.availableBytes + memory.bytes);
+}
+
+export function memoryShortageOf({ members }: EtcdCluster): MemoryShortage | undefined {
+  return members
+    .filter(({ isUp }) => isUp)
+    .map((member) => ({
+      process: member.name,
+      neededBytes: member.memory.bytesWithFullLog,
+      availableBytes: availableBytesOf(member),
+    }))
+    .find(({ neededBytes, availableBytes }) => neededBytes > availableBytes);
+}
 
 export function memoryWarnings({ members }: EtcdCluster): RunWarning[] {
   return members
     .filter(({ isUp }) => isUp)
-    .flatMap(warningsOf)
+    .flatMap(pageCacheWarnings)
     .slice(0, 1);
 }
 
-function warningsOf({ name, host, memory, backend }: EtcdMember): RunWarning[] {
-  const roomBytes = Math.min(memory.limitBytes, host.memory.availableBytes + memory.bytes);
+function pageCacheWarnings(member: EtcdMember): RunWarning[] {
+  const { name, memory, backend } = member;
+  const cacheBytes = availableBytesOf(member) - memory.bytes;
+  if (backend.inUseBytes <= cacheBytes) return [];
   const mebibytes = (bytes: number): string => `${Math.round(bytes / MIB)} MiB`;
-  const fullBytes = memory.bytesWithFullLog;
-  if (fullBytes > roomBytes) {
-    const message =
-      `${name} needs ${mebibytes(fullBytes)} of memory when its Raft log reaches full ` +
-      `length, but has ${mebibytes(roomBytes)}. A real member under this load will be ` +
-      'OOM-killed.';
-    const hint = 'Add memory or write smaller values. Before etcd 3.6, lower `snapshot-count`.';
-    return [{ code: 'etcd-memory', message, hint }];
-  }
-  if (backend.inUseBytes <= roomBytes - memory.bytes) return [];
-  const message = `The database of ${name} (${mebibytes(backend.inUseBytes)}) does not fit in the page cache (${mebibytes(roomBytes - memory.bytes)}). Page faults are not modelled, so real reads will be slower.`;
-  return [{ code: 'etcd-memory', message, hint: 'Add memory, or store less.' }];
+  const message = `The database of ${name} (${mebibytes(backend.inUseBytes)}) does not fit in the page cache (${mebibytes(cacheBytes)}). Page faults are not modelled, so real reads will be slower.`;
+  return [{ code: 'page-faults', message, hint: 'Add memory, or store less.' }];
 }

@@ -169,7 +169,7 @@ const deviceFields = {
     description:
       'Whether the volume and the instance start with full burst credits. false: baseline ' +
       'performance only.',
-    default: 'true',
+    defaultNote: 'true, unless the steady load spends them',
     example: 'false',
     needs: need.where('a volume type or an instance that can burst', ({ scenario }) =>
       need

@@ -58,6 +58,13 @@ export const thresholdFields = {
     defaultNote: 'the whole run after warm-up',
     example: 'after(stall)+10s',
   }),
+  fails: field.boolean({
+    description:
+      'Expect this threshold to fail. The result is then shown as an expected failure, and exits ' +
+      'with 0. If it passes, the run fails.',
+    default: 'false',
+    example: 'true',
+  }),
 };
 
 export const thresholdGroup: Group<typeof thresholdFields> = {
@@ -71,15 +78,15 @@ export const baseFields = {
   horizon: field.duration({
     description:
       'Length of the run in simulated time, warm-up included. With a benchmark, an upper limit, by default 24h. ' +
-      '`auto` lasts until bursts are done and faults have played out: from 30s to 2h.',
+      '`auto` lasts until the verdict is known: from 30s to 2h. A fixed length that is too short is inconclusive.',
     infinite: 'auto',
-    default: '60s',
+    default: 'auto',
     min: '1ms',
     example: '60s',
   }),
   warmup: field.duration({
     description: 'Initial time that is excluded from the results.',
-    defaultNote: '10s, or a sixth of the horizon if that is less; 0s with a benchmark',
+    defaultNote: '5s; a sixth of a fixed horizon, at most 10s; 0s with a benchmark',
     min: '0s',
     example: '10s',
   }),

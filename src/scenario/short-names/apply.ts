@@ -60,10 +60,9 @@ function startNsOf(root: MapNode, settings: readonly Setting[]): number {
     const set = settings.findLast(({ path }) => path === key);
     const text = set ? textOf(set.value) : textAt(root, key);
     const parsed = parseUnit('duration', text);
-    if (text === 'auto') return AUTO_HORIZON_NS.min;
     return 'value' in parsed ? parsed.value : undefined;
   });
-  return (warmupNs ?? defaultWarmupNs(horizonNs ?? Infinity)) + NS_PER_S;
+  return (warmupNs ?? defaultWarmupNs(horizonNs ?? AUTO_HORIZON_NS.min)) + NS_PER_S;
 }
 
 function contextOf(
@@ -193,7 +192,9 @@ class SettingsApplier {
   #settle(later: AppliedSetting, before: MapNode): void {
     const { short, path } = later.setting;
     const added = onlyIn(this.tree, before);
-    const losers = new Set(onlyIn(before, this.tree).flatMap((one) => this.#origins.get(one) ?? []));
+    const losers = new Set(
+      onlyIn(before, this.tree).flatMap((one) => this.#origins.get(one) ?? []),
+    );
     for (const value of added) this.#origins.set(value, later);
     this.overruled.delete(path);
     this.#erasedBy.delete(path);

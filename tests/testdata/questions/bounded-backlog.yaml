@@ -1,4 +1,4 @@
-# question: {"law":"lasts"}
+# question: {"law":"worst"}
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:

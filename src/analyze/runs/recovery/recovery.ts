@@ -19,15 +19,16 @@ import { RECOVERY_STATES, type Recovery, type RunRecovery, type Trigger } from '
 /** A failed request is ill from when it was sent, which can be before the trigger. */
 const IN_FLIGHT_NS = WORK_DEADLINE_NS;
 /** Harm can begin this late: kubeadm's liveness probe kills an API server after 80 s. */
-const DELAY_NS_MAX = 90e9;
+export const DELAY_NS_MAX = 90e9;
 /** A trend needs this much time after the trigger, and this many rows of the time series. */
 const TREND = { ns: 30e9, rows: 3 };
 /** Without a loop, clients may only be waiting: 45 s for a ping, or 60 s in a back-off. */
 const STUCK_NS_MIN = 60e9;
 const BASELINE_NS = 30e9;
 
-function periodsOf({ illNs = [] }: RunHealth): Segment[] {
-  return illNs.flatMap((fromNs, i) => (i % 2 === 0 ? { fromNs, toNs: illNs[i + 1] } : []));
+/** `edgesNs` holds the start and the end of each period. */
+export function periodsOf(edgesNs: readonly number[] = []): Segment[] {
+  return edgesNs.flatMap((fromNs, i) => (i % 2 === 0 ? { fromNs, toNs: edgesNs[i + 1] } : []));
 }
 
 function endOf({ fromNs, toNs }: Trigger): number {
@@ -160,7 +161,7 @@ function recoveryOfRun(scenario: Scenario, run: RunResult): RunRecovery | null {
   const latest = triggers[triggers.length - 1];
   if (signals.length === 0)
     return isSyncing(run) ? until(simulatedNs, 'too-short', latest) : until(0, 'unharmed', latest);
-  const periods = signals.flatMap(periodsOf);
+  const periods = signals.flatMap(({ illNs }) => periodsOf(illNs));
   const episode = lastEpisode(periods);
   const behind = triggersBehind(episode, triggers);
   const after = { fromNs: Math.max(0, ...behind.map(endOf)), toNs: simulatedNs };
@@ -209,4 +210,8 @@ export function isNearCollapse(recovery: Recovery | undefined): boolean {
 
 export function hasRecovered(recovery: Recovery | undefined): boolean {
   return recovery?.state === 'recovered' || recovery?.state === 'unharmed';
+}
+
+export function staysDown({ state }: Recovery): boolean {
+  return state === 'collapsed' || state === 'stuck';
 }

@@ -1,27 +1,20 @@
-/** The laws on a longer run: a pass lasts, and work ends. */
+/** The law that work ends, once the faults are over. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { countBelow } from '../../engine/metrics/index.ts';
-import { type Summary, type ThresholdResult, withoutSuspects } from '../../src/analyze/index.ts';
+import { withoutSuspects } from '../../src/analyze/index.ts';
 import { fails, type Outcome } from '../../src/assess/index.ts';
 import { lastingVerbs } from '../../src/scenario/fields/faults.ts';
-import { isHealthThreshold } from '../../src/scenario/index.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { FOR_GOOD } from '../fuzz-recovery.ts';
-import { jsonOf } from './commands.ts';
 import type { Answered } from './diagnosis-laws.ts';
 import { excused, held, type LawCase, violated } from './question.ts';
 import { read } from './runs.ts';
-import { shownNotes, showsHarmParagraph } from './silence-law.ts';
-import type { User } from './user.ts';
 
-const LONGER = 5;
 /** Multiples of the horizon, tried in turn. The last outlasts a back-off of 5 min. */
 const RECOVERY_TIMES = [3, 8, 25];
 /** The faults without a duration that leave the cluster as it was. */
 const PASSING = 'restart oomKill compact defrag snapshotSave moveLeader upgradeEtcd'.split(' ');
-/** The notes that say what grows, or what the run was too short for. */
-const GROWTH_NOTES = ['overload', 'burst-credits', 'spent-burst', 'before-reaction'];
 
 function longer({ value, outcome, runs }: Answered, times: number): Outcome {
   const seconds = Math.ceil((times * outcome.scenario.horizonNs) / NS_PER_S);
@@ -30,30 +23,6 @@ function longer({ value, outcome, runs }: Answered, times: number): Outcome {
 
 function passes({ point }: Outcome): boolean {
   return point.diagnosis!.verdict === 'pass';
-}
-
-/** An inconclusive run refutes nothing, unless its work piles up. */
-function refutes({ verdict }: ThresholdResult): boolean {
-  return verdict === 'fail' || verdict === 'overloaded';
-}
-
-export async function lastingCases(user: User): Promise<LawCase[]> {
-  const short = await user.run('--no-try');
-  if (short.code !== 0) return [];
-  if (showsHarmParagraph(short)) return [held('lasts')];
-  const seconds = Math.ceil((LONGER * jsonOf<Summary>(short).horizonNs) / NS_PER_S);
-  const later = await user.run('--no-try', '--replications', '1', '-s', `horizon=${seconds}s`);
-  const missed = jsonOf<Summary>(later).points[0].thresholds.filter(refutes);
-  if (missed.length === 0) return [held('lasts')];
-  const notes = shownNotes(short);
-  const isOfMaximum = missed.every((one) => one.statistic === 'max' && !isHealthThreshold(one));
-  const isWarned =
-    notes.some((code) => GROWTH_NOTES.includes(code)) ||
-    (isOfMaximum && notes.includes('rising-maximum')) ||
-    short.paragraphs.some(({ condition }) => condition === 'Longer run');
-  const [{ metric, expect, note }] = missed;
-  const message = `at ${LONGER} times the horizon, ${metric} misses ${expect} ${note}`;
-  return [isWarned ? excused('lasts', message) : violated('lasts', message, true)];
 }
 
 function ends(fault: Plain): boolean {

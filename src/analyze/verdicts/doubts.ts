@@ -1,0 +1,139 @@
+/** Finds what the runs of a point leave open: an event after their end, or a condition they lack. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { otherLeaders, type RunResult } from '../../run/index.ts';
+import {
+  type FaultScenario,
+  isOpenEnded,
+  reactionsTo,
+  type Scenario,
+  SETTLED_S,
+} from '../../scenario/index.ts';
+import { isNearCollapse } from '../runs/recovery/recovery.ts';
+import type { Recovery } from '../runs/recovery/types.ts';
+import { onCredits } from './credits.ts';
+import { harmAfterFaults, RECOVERY_NS_MAX } from './harms.ts';
+import type { Doubt, Unreached } from './objections.ts';
+import type { PointResults } from './point-results.ts';
+import { hasSteadyLoad } from './point-verdict.ts';
+
+const SETTLED_NS = SETTLED_S * NS_PER_S;
+/** A backlog needs this long after a spent burst to show in a percentile. */
+const BACKLOG_NS = 60 * NS_PER_S;
+
+function reactions(scenario: Scenario, run: RunResult): Unreached[] {
+  const { metrics, simulatedNs, health = [] } = run;
+  const hasAllPods = health.every(({ kind, recovered }) => kind !== 'pods' || recovered);
+  return scenario.faults.flatMap((fault) => {
+    const start = metrics.events.find((row) => row.kind === 'fault' && row.subject === fault.name);
+    if (start === undefined) return [];
+    // The pods of a dead node count as lost, so none is left to evict if all serve.
+    const evictsNothing = fault.action.kind === 'kill' && hasAllPods;
+    const missed = reactionsTo(fault, scenario)
+      .filter(({ kind }) => kind !== 'eviction' || !evictsNothing)
+      .map(({ kind, afterNs }) => ({ kind, atNs: start.timeNs + afterNs }))
+      .filter(({ atNs }) => atNs > simulatedNs);
+    if (missed.length === 0) return [];
+    const horizonNs = missed[missed.length - 1].atNs + SETTLED_NS;
+    return { event: missed[0].kind, name: fault.name, horizonNs };
+  });
+}
+
+function countdowns({ countdowns = [], simulatedNs, metrics }: RunResult): Unreached[] {
+  const wasKilled = (name: string): boolean =>
+    metrics.events.some(({ kind, subject }) => kind === 'unhealthy' && subject === name);
+  return countdowns
+    .filter(({ kind, name }) => kind !== 'probes' || !wasKilled(name))
+    .map(({ kind, name, leftNs }) => ({
+      event: kind,
+      name,
+      horizonNs: simulatedNs + leftNs + (kind === 'burst' ? BACKLOG_NS : SETTLED_NS),
+    }));
+}
+
+function recoveries(scenario: Scenario, runs: readonly RunResult[], recovery?: Recovery) {
+  const isOpen = recovery?.state === 'draining' || recovery?.state === 'too-short';
+  const triggers = [
+    ...(isOpen ? [recovery.trigger] : []),
+    ...runs.flatMap((run) => harmAfterFaults(scenario, run)?.last ?? []),
+  ];
+  return triggers.flatMap(({ name, toNs }): Unreached[] => {
+    if (toNs === null) return [];
+    // A backlog can drain for longer than any timer.
+    const isBeyond = scenario.horizonNs >= toNs + RECOVERY_NS_MAX;
+    const horizonNs = isBeyond ? 2 * scenario.horizonNs : toNs + RECOVERY_NS_MAX;
+    return [{ event: 'recovery', name, horizonNs }];
+  });
+}
+
+/** The faults, loads and agents that were due after a benchmark had ended the run. */
+function lateStarts({ faults, workload, kubernetes }: Scenario, run: RunResult): Unreached[] {
+  const { load = [], agents = [] } = kubernetes ?? {};
+  const starts = [
+    ...faults,
+    ...[...workload, ...load].map(({ name, startNs }) => ({ name, atNs: startNs })),
+    ...agents.map(({ name, start }) => ({ name, atNs: start?.atNs ?? 0 })),
+  ];
+  return starts
+    .filter(({ atNs }) => run.endedEarly && atNs >= run.simulatedNs)
+    .map(({ name }) => ({ event: 'start', name }));
+}
+
+/** Thresholds whose windows all end earlier do not ask what comes after the run. */
+function judgesTheEnd({ thresholds, horizonNs }: Scenario): boolean {
+  const isOpen = ({ window }: Scenario['thresholds'][number]): boolean =>
+    window.toNs >= horizonNs && !window.text.includes('..');
+  return thresholds.length === 0 || thresholds.some(isOpen);
+}
+
+/** The name of a fault whose reaction is certain to come after the horizon. It needs no run. */
+export function endsBeforeReaction(scenario: Scenario): string | undefined {
+  const isLate = (fault: FaultScenario): boolean =>
+    reactionsTo(fault, scenario).some(({ afterNs }) => fault.atNs + afterNs > scenario.horizonNs);
+  return judgesTheEnd(scenario) ? scenario.faults.find(isLate)?.name : undefined;
+}
+
+/** What the runs end before. */
+export function unreachedOf(
+  scenario: Scenario,
+  runs: readonly RunResult[],
+  recovery: Recovery | undefined,
+): Unreached[] {
+  const whole = runs.filter(({ interrupted }) => !interrupted);
+  // A benchmark has a fixed amount of work, so nothing follows its end.
+  if (isOpenEnded(scenario)) return whole.flatMap((run) => lateStarts(scenario, run));
+  if (!judgesTheEnd(scenario)) return [];
+  return [
+    ...whole.flatMap((run) => [...reactions(scenario, run), ...countdowns(run)]),
+    ...recoveries(scenario, whole, recovery),
+  ];
+}
+
+export function doubtsOf(
+  results: PointResults,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+  recovery: Recovery | undefined,
+): Doubt[] {
+  const verdict = 'inconclusive';
+  const { leader, spentCredits } = results.assessment ?? {};
+  const [unreached] = unreachedOf(scenario, runs, recovery).sort(
+    (a, b) => (b.horizonNs ?? 0) - (a.horizonNs ?? 0),
+  );
+  const lacksLeader = leader === undefined && otherLeaders(scenario).length > 0;
+  const lacksBaseline =
+    spentCredits === undefined &&
+    hasSteadyLoad(scenario) &&
+    onCredits(results, scenario).length > 0;
+  const doubts: (Doubt | false | undefined)[] = [
+    recovery?.onSlowerCpus &&
+      isNearCollapse(recovery) && {
+        verdict,
+        kind: 'near-collapse',
+        factor: recovery.onSlowerCpus.factor,
+      },
+    unreached && { verdict, kind: 'too-short', ...unreached },
+    lacksLeader && { verdict, kind: 'not-tried', condition: 'leader' },
+    lacksBaseline && { verdict, kind: 'not-tried', condition: 'credits' },
+  ];
+  return doubts.flatMap((doubt) => doubt || []);
+}

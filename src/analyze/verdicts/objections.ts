@@ -1,0 +1,56 @@
+/** What keeps a point from passing, whatever its thresholds say. */
+import type { MemoryShortage } from '../../run/index.ts';
+import type { Reaction } from '../../scenario/index.ts';
+import type { HealthSignal } from '../runs/health-signal.ts';
+import type { Recovery } from '../runs/recovery/types.ts';
+import type { ThresholdResult, Verdict } from './thresholds.ts';
+import { worstFirst } from './verdict-order.ts';
+
+/** What a run ends before. `name` is a fault, a load, a client or a container. */
+export interface Unreached {
+  readonly event: Reaction['kind'] | 'burst' | 'probes' | 'recovery' | 'start';
+  readonly name: string;
+  /** The horizon that reaches it. Absent if the run does not end by its horizon. */
+  readonly horizonNs?: number;
+}
+
+export type Harm = { readonly verdict: 'fail' } & (
+  | { readonly kind: 'no-recovery'; readonly recovery: Recovery }
+  | { readonly kind: 'lasting-harm' | 'outage'; readonly signal: HealthSignal }
+  | { readonly kind: 'oom-kill'; readonly process: string }
+  | ({ readonly kind: 'memory-shortage' } & MemoryShortage)
+);
+
+export type Doubt = { readonly verdict: 'inconclusive' } & (
+  | { readonly kind: 'near-collapse'; readonly factor: number }
+  | ({ readonly kind: 'too-short' } & Unreached)
+  | { readonly kind: 'not-tried'; readonly condition: 'leader' | 'credits' }
+);
+
+export type Objection = Harm | Doubt;
+
+export interface JudgedResults {
+  readonly thresholds: readonly ThresholdResult[];
+  /** Absent if there is none. */
+  readonly objections?: readonly Objection[];
+}
+
+/** The one verdict of a point; null if nothing judges it. */
+export function verdictOf({ thresholds, objections = [] }: JudgedResults): Verdict | null {
+  return worstFirst([...thresholds, ...objections])[0]?.verdict ?? null;
+}
+
+/** The objection that sets the verdict, unless a threshold gives the same one. */
+export function decidingObjection(results: JudgedResults): Objection | undefined {
+  const [worst] = worstFirst([...results.thresholds, ...(results.objections ?? [])]);
+  return results.objections?.find((one) => one === worst);
+}
+
+/** Whether the point fails as its author expects, and nothing else is wrong. */
+export function failsAsExpected(results: JudgedResults): boolean {
+  return verdictOf(results) === 'pass' && results.thresholds.some(isExpectedFailure);
+}
+
+export function isExpectedFailure({ reason }: ThresholdResult): boolean {
+  return reason === 'expected-failure';
+}

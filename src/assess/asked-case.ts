@@ -1,0 +1,40 @@
+/** A scenario together with a way to read it again, so that a study can change its settings. */
+import { NS_PER_S } from '../../engine/core/index.ts';
+import type { ScenarioPoint } from '../analyze/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+
+export interface AskedCase extends ScenarioPoint {
+  /**
+   * The scenario with further `path=value` settings; null if that is invalid. `fixed` are those
+   * that a study has chosen, and come first.
+   */
+  read(set: readonly string[], fixed?: readonly string[]): Scenario | null;
+}
+
+/** Reruns of the case get the same change. */
+export function changedCase(asked: AskedCase, apply: (scenario: Scenario) => Scenario): AskedCase {
+  return {
+    ...asked,
+    scenario: apply(asked.scenario),
+    read: (set, fixed) => {
+      const scenario = asked.read(set, fixed);
+      return scenario && apply(scenario);
+    },
+  };
+}
+
+/** Returns the same case if the user has fixed its horizon, or if that is long enough. */
+export function withHorizon(asked: AskedCase, horizonNs: number): AskedCase {
+  const { name, replications, addsSeeds, isHorizonAuto, warmupNs } = asked.scenario;
+  if (!isHorizonAuto || horizonNs <= asked.scenario.horizonNs) return asked;
+  const own = [`horizon=${horizonNs / NS_PER_S}s`, `warmup=${warmupNs / NS_PER_S}s`];
+  const longer = asked.read([], own);
+  if (longer === null) return asked;
+  // Only a rerun lists its changed settings.
+  const { changedSettings: _, ...plain } = longer;
+  return {
+    ...asked,
+    scenario: { ...plain, name, replications, addsSeeds, isHorizonAuto },
+    read: (set, fixed = own) => asked.read(set, fixed),
+  };
+}

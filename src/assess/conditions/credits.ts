@@ -1,0 +1,75 @@
+/** A load above the baseline of a disk or an instance spends its burst credits, sooner or later. */
+import { runsThroughout } from '../../../spec/objects/index.ts';
+import {
+  type CreditUse,
+  hasFaults,
+  hasSteadyLoad,
+  isSteadyLoad,
+  onCredits,
+} from '../../analyze/index.ts';
+import { atBaseline, type Scenario, withoutCompaction, withSeeds } from '../../scenario/index.ts';
+import { type Assessed, pointOf } from '../outcome.ts';
+import type { Study } from '../study.ts';
+import type { RunVariant } from './condition.ts';
+
+export interface SpentCredits extends RunVariant {
+  /** The disks and network interfaces. It is empty if only peaks of the load use credits. */
+  readonly names: readonly string[];
+}
+
+/** Credits are there for peaks: a burst, a fault, and a compaction every five minutes. */
+function withoutPeaks(scenario: Scenario): Scenario {
+  const { workload, kubernetes, warmupNs, horizonNs } = scenario;
+  return {
+    ...withoutCompaction(withSeeds(scenario, 1)),
+    faults: [],
+    randomFaults: undefined,
+    thresholds: [],
+    workload: workload.filter((one) => runsThroughout(one, warmupNs, horizonNs)),
+    kubernetes: kubernetes && {
+      ...kubernetes,
+      load: kubernetes.load.filter((one) => isSteadyLoad(one, scenario)),
+    },
+  };
+}
+
+async function steadyUses(subject: Assessed, study: Study): Promise<CreditUse[]> {
+  const { scenario, point } = subject;
+  const hasPeaks =
+    hasFaults(scenario) || !hasSteadyLoad(scenario) || scenario.etcd.compactionAtNs !== undefined;
+  if (!hasPeaks) return onCredits(point, scenario);
+  const calm = withoutPeaks(scenario);
+  const [runs] = await study.simulate([calm], 'the steady load alone');
+  return onCredits(pointOf(calm, runs), calm);
+}
+
+/** Every member writes the same entries, so the like disks of all hosts lose their credits. */
+function withoutCredits(scenario: Scenario, uses: readonly CreditUse[]): Scenario {
+  const disks = uses.flatMap((use) => (use.kind === 'disk' ? use.disk : []));
+  const rates = uses.flatMap((use) => (use.kind === 'network' ? use.sustainedBytesPerSecond : []));
+  const hosts = scenario.hosts.map((host) => ({
+    ...host,
+    disks: host.disks.map((disk) =>
+      disks.includes(disk.name) && !disk.product?.burstCredits ? atBaseline(disk) : disk,
+    ),
+  }));
+  const bandwidthBytesPerSecond = Math.min(scenario.network.bandwidthBytesPerSecond, ...rates);
+  return { ...scenario, hosts, network: { ...scenario.network, bandwidthBytesPerSecond } };
+}
+
+/** Undefined if the runs stay within every baseline. */
+export async function spentCredits(
+  subject: Assessed,
+  study: Study,
+): Promise<SpentCredits | undefined> {
+  if (onCredits(subject.point, subject.scenario).length === 0) return undefined;
+  const uses = await steadyUses(subject, study);
+  return {
+    label: 'Credits',
+    when: 'once the burst credits are spent',
+    set: ['etcd.disk.burstCredits=false'],
+    axes: { credits: 'spent' },
+    names: uses.map((use) => `${use.host}/${use.kind === 'disk' ? use.disk : 'nic'}`),
+    apply: (one) => withoutCredits(one, uses),
+  };
+}

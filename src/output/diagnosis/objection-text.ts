@@ -1,0 +1,111 @@
+/** Words what decides a verdict beside the thresholds, and the case that the figures belong to. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import {
+  type Assessment,
+  type Objection,
+  quotedName,
+  type Unreached,
+} from '../../analyze/index.ts';
+import { type Paragraphs, paragraphs } from '../answer.ts';
+import { formatBytes } from '../format.ts';
+import { faultName } from './fault-text.ts';
+import { healthClause } from './health-text.ts';
+import { noRecoveryClause } from './recovery-text.ts';
+
+/** For a table or a list of checks. */
+export const OBJECTION_NAMES: Readonly<Record<Objection['kind'], string>> = {
+  'no-recovery': 'no recovery',
+  'lasting-harm': 'no recovery',
+  outage: 'outage without a fault',
+  'oom-kill': 'OOM kill',
+  'memory-shortage': 'too little memory for etcd',
+  'near-collapse': 'close to a collapse',
+  'too-short': 'run too short',
+  'not-tried': 'condition not tried',
+};
+
+/** The suggested horizon is a multiple of this. */
+const STEP_S = 10;
+
+function unreachedText({ event, name }: Unreached): string {
+  const after = `after ${faultName(name)}`;
+  return {
+    election: `etcd elects a leader ${after}`,
+    lease: `a leader's lease expires ${after}`,
+    reconnect: `clients give up their connections ${after}`,
+    'not-ready': `the nodes are marked NotReady ${after}`,
+    eviction: `pods are evicted ${after}`,
+    runtime: `the kubelet reports its runtime as down ${after}`,
+    burst: `${name}, which calls faster than its rate limit, has spent its burst`,
+    probes: `the failing probes of ${name} succeed or restart it`,
+    recovery: `the cluster recovers from ${quotedName(name)}`,
+    start: `${quotedName(name)} begins`,
+  }[event];
+}
+
+/** Without a capital or a full stop. */
+export function objectionClause(objection: Objection): string {
+  switch (objection.kind) {
+    case 'no-recovery':
+      return noRecoveryClause(objection.recovery);
+    case 'lasting-harm':
+      return `the cluster does not recover after its faults: ${healthClause(objection.signal)}`;
+    case 'outage':
+      return `${healthClause(objection.signal)}, and no fault explains that`;
+    case 'oom-kill':
+      return `${objection.process} is OOM-killed, and no fault explains that`;
+    case 'memory-shortage': {
+      const [needed, available] = [objection.neededBytes, objection.availableBytes].map(
+        formatBytes,
+      );
+      return `${objection.process} will be OOM-killed: it needs ${needed} once its Raft log is full, and has ${available}`;
+    }
+    case 'near-collapse':
+      return `the cluster is close to a collapse: it does not recover on CPUs ${objection.factor} times as slow`;
+    case 'too-short':
+      return `the run ends before ${unreachedText(objection)}`;
+    case 'not-tried':
+      return objection.condition === 'leader'
+        ? 'the etcd members differ, and these runs have only etcd/0 as the leader'
+        : 'the load spends burst credits, and these runs still have them';
+  }
+}
+
+/** What ends the objection; '' if the cause and its remedy say that. */
+export function objectionRemedy(objection: Objection): string {
+  switch (objection.kind) {
+    case 'memory-shortage':
+      return 'add memory, or write smaller values. Before etcd 3.6, lower `snapshot-count`.';
+    case 'near-collapse':
+      return 'lower the load or add CPUs, until it recovers with some margin.';
+    case 'too-short': {
+      if (objection.horizonNs === undefined)
+        return 'start it earlier, or add a pause to the benchmark.';
+      const seconds = STEP_S * Math.ceil(objection.horizonNs / NS_PER_S / STEP_S);
+      return `-s horizon=${seconds}s. To judge only the time so far, give the thresholds a \`window\`.`;
+    }
+    case 'not-tried':
+      return `\`wavetank run\` tries that. Or set ${objection.condition === 'leader' ? 'etcd.firstLeader' : 'etcd.disk.burstCredits'}.`;
+    default:
+      return '';
+  }
+}
+
+/** Completes "Fail", as "if etcd/2 leads" does; '' unless a condition turned the verdict. */
+export function decidedWhen({ decidedBy, leader }: Assessment = {}): string {
+  if (decidedBy === undefined) return '';
+  return decidedBy === 'leader' ? `if ${leader} leads` : 'once the burst credits are spent';
+}
+
+/** Says which case the figures belong to, and which setting chooses another. */
+export function caseParagraph(all: readonly (Assessment | undefined)[]): Paragraphs {
+  const leaders = [...new Set(all.flatMap((one) => one?.leader ?? []))];
+  const [spent] = all.flatMap((one) => one?.spentCredits ?? []);
+  const worst = leaders.length === 1 ? `, ${leaders[0]}` : '';
+  return paragraphs('Assumed', [
+    leaders.length > 0
+      ? `etcd's worst leader${worst}, as any member can lead (etcd.firstLeader).`
+      : '',
+    spent ? `no burst credits, as the load spends those of ${spent} (etcd.disk.burstCredits).` : '',
+  ]);
+}

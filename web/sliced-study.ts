@@ -1,0 +1,63 @@
+/** A study for a worker of the page. It keeps recent runs, and a newer question cancels it. */
+import {
+  contentKey,
+  planRuns,
+  type Run,
+  type RunPlan,
+  type RunResult,
+  resultsByPoint,
+  startRun,
+} from '../src/run/index.ts';
+import type { Study } from '../src/study/index.ts';
+import { advanceSlice } from './slices.ts';
+
+export interface StudyWatcher {
+  isCancelled(): boolean;
+  /** Called when a run starts, and between its slices. */
+  onProgress(run: Run, plan: RunPlan, label: string): void;
+}
+
+export class Cancelled extends Error {}
+
+export class KeptRuns {
+  readonly #kept = new Map<string, RunResult>();
+  readonly #most: number;
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  /** Its runs throw `Cancelled`. */
+  studyFor(watcher: StudyWatcher): Study {
+    return {
+      simulate: async (scenarios, label): Promise<RunResult[][]> => {
+        const results: RunResult[] = [];
+        for (const plan of planRuns(scenarios)) {
+          const { point, replication } = plan;
+          results.push({ ...(await this.#resultOf(plan, label, watcher)), point, replication });
+        }
+        return resultsByPoint(results, scenarios.length);
+      },
+    };
+  }
+
+  async #resultOf(plan: RunPlan, label: string, watcher: StudyWatcher): Promise<RunResult> {
+    const key = contentKey(plan.scenario, plan.seed);
+    const result = this.#kept.get(key) ?? (await simulated(plan, label, watcher));
+    // The run that was used last is dropped last.
+    this.#kept.delete(key);
+    this.#kept.set(key, result);
+    for (const old of [...this.#kept.keys()].slice(0, -this.#most)) this.#kept.delete(old);
+    return result;
+  }
+}
+
+async function simulated(plan: RunPlan, label: string, watcher: StudyWatcher): Promise<RunResult> {
+  if (watcher.isCancelled()) throw new Cancelled();
+  const run = startRun(plan);
+  do {
+    if (watcher.isCancelled()) throw new Cancelled();
+    watcher.onProgress(run, plan, label);
+  } while (!(await advanceSlice(run)));
+  return run.finish();
+}
