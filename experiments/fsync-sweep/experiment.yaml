@@ -54,9 +54,10 @@ thresholds:
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p99 < 50ms
     where: { disk: [ibm-ssd, azure-premium] }
-  # etcd's monitoring mixin alerts at p99 > 150 ms.
+  # A hard disk misses that limit even with its median.
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
-    expect: p50 > 50ms
+    expect: p50 < 50ms
+    fails: true
     where: { disk: hdd }
 
 quick:

@@ -95,7 +95,7 @@ export const LIMITATIONS = {
     section: 'replicated-control-planes',
     bias: 'unknown',
     measured: '3 hosts behind HAProxy; no distribution, cloud balancer or DNS',
-    outside: 'add `--seeds 5`, count a hang of 10 s as a failure, and rehearse',
+    outside: 'count a hang of 10 s as a failure, and rehearse',
   },
   memory: {
     question: 'How much memory per host, without an import?',
@@ -155,7 +155,7 @@ export const LIMITATIONS = {
     section: 'herds-and-retry-storms',
     bias: 'unknown',
     measured: 'an API server with 1 or 2 cores',
-    outside: 'count "Close to a collapse" as a failure',
+    outside: 'test the recovery on the real cluster',
   },
   benchmark: {
     question: 'What will kube-burner or ClusterLoader2 report?',

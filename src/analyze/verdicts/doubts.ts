@@ -12,7 +12,7 @@ import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { onCredits } from './credits.ts';
 import { harmAfterFaults, RECOVERY_NS_MAX } from './harms.ts';
-import type { Doubt, Unreached } from './objections.ts';
+import type { VerdictDoubt, Unreached } from './objections.ts';
 import type { PointResults } from './point-results.ts';
 import { hasSteadyLoad } from './point-verdict.ts';
 
@@ -113,7 +113,7 @@ export function doubtsOf(
   scenario: Scenario,
   runs: readonly RunResult[],
   recovery: Recovery | undefined,
-): Doubt[] {
+): VerdictDoubt[] {
   const verdict = 'inconclusive';
   const { leader, spentCredits } = results.assessment ?? {};
   const [unreached] = unreachedOf(scenario, runs, recovery).sort(
@@ -124,7 +124,7 @@ export function doubtsOf(
     spentCredits === undefined &&
     hasSteadyLoad(scenario) &&
     onCredits(results, scenario).length > 0;
-  const doubts: (Doubt | false | undefined)[] = [
+  const doubts: (VerdictDoubt | false | undefined)[] = [
     recovery?.onSlowerCpus &&
       isNearCollapse(recovery) && {
         verdict,

@@ -21,13 +21,13 @@ export type Harm = { readonly verdict: 'fail' } & (
   | ({ readonly kind: 'memory-shortage' } & MemoryShortage)
 );
 
-export type Doubt = { readonly verdict: 'inconclusive' } & (
+export type VerdictDoubt = { readonly verdict: 'inconclusive' } & (
   | { readonly kind: 'near-collapse'; readonly factor: number }
   | ({ readonly kind: 'too-short' } & Unreached)
   | { readonly kind: 'not-tried'; readonly condition: 'leader' | 'credits' }
 );
 
-export type Objection = Harm | Doubt;
+export type Objection = Harm | VerdictDoubt;
 
 export interface JudgedResults {
   readonly thresholds: readonly ThresholdResult[];
