@@ -1,4 +1,4 @@
-/** The laws on the default verdict: it is that of the worst case, and the same in every interface. */
+/** The laws on the default verdict: it is that of the worst case, and the same everywhere. */
 import { stringify } from 'yaml';
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {

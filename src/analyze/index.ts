@@ -413,7 +413,6 @@ export {
   hasSteadyLoad,
   isOverloaded,
   isStationary,
-  isSteadyLoad,
   lacksPods,
   lacksSamples,
   MISSING_PODS_MAX,
@@ -422,6 +421,7 @@ export {
   podWork,
   pointVerdict,
   probeHorizonNs,
+  withSteadyLoad,
 } from './verdicts/point-verdict.ts';
 export { judgesFigure, rangeRisks } from './verdicts/range-risks.ts';
 export type { Tolerance } from './verdicts/regression.ts';

@@ -25,6 +25,7 @@ import {
 } from '../scenario/index.ts';
 import { constantsOf } from './constants.ts';
 import { withDailyStalls } from './daily-stalls.ts';
+import { otherLeaders } from './leader-placements.ts';
 import type { QueueName } from './plan.ts';
 import type { RunResult } from './result.ts';
 import { buildCluster } from './setup/build.ts';
@@ -241,6 +242,7 @@ class ClusterRun implements Run {
       ...(end.benchmark && { benchmark: end.benchmark }),
       ...(countdowns.length > 0 && { countdowns }),
       ...(end.memoryShortage && { memoryShortage: end.memoryShortage }),
+      ...(otherLeaders(this.#scenario).length > 0 && { hasOtherLeaders: true }),
       constants: [...this.#constants.entries()],
       warnings: [
         ...end.warnings,

@@ -91,6 +91,8 @@ export interface RunResult {
   /** Of each kind, the one that ends first. Absent if nothing is running out. */
   readonly countdowns?: readonly Countdown[];
   readonly memoryShortage?: MemoryShortage;
+  /** etcd's members differ, and the scenario chooses no leader. */
+  readonly hasOtherLeaders?: true;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
   /** What the run met and the models leave out. Absent if empty, and in earlier versions. */

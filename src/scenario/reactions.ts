@@ -6,6 +6,7 @@ import {
   isNodeEnd,
   type KubernetesScenario,
   type Scenario,
+  USUAL_TOLERATIONS,
 } from '../../spec/scenario/index.ts';
 import { podsOfSet } from './kubernetes/counts.ts';
 
@@ -19,7 +20,6 @@ export interface Reaction {
 export const DEAD_CONNECTION_NS = 45 * NS_PER_S;
 /** kubelet pkg/kubelet/kubelet.go: genericPlegRelistThreshold. */
 const PLEG_NS = 180 * NS_PER_S;
-const TOLERATION_NS = 300 * NS_PER_S;
 
 /** The targets that stop working or answering. */
 function silenced(action: FaultAction): readonly string[] {
@@ -30,28 +30,33 @@ function silenced(action: FaultAction): readonly string[] {
   return stops ? [action.target] : [];
 }
 
-/** How long pods stay on a node that is not ready. Undefined if there is no pod to evict. */
-export function tolerationNs({
-  objects,
-  load,
-  nodeGroups,
-}: KubernetesScenario): number | undefined {
+/** How long pods stay on a node with this taint. Undefined if there is no pod to evict. */
+export function tolerationNs(
+  { objects, load, operators = [], nodeGroups, apiServer }: KubernetesScenario,
+  taint: 'unreachable' | 'not-ready' = 'unreachable',
+): number | undefined {
+  const { unreachableNs, notReadyNs } = apiServer.tolerations ?? USUAL_TOLERATIONS;
+  const usualNs = taint === 'unreachable' ? unreachableNs : notReadyNs;
   const created = load.flatMap((one) => (one.kind === 'create' ? one.set : []));
-  const sets = [...objects, ...created].filter(
-    (set) => set.kind !== 'DaemonSet' && podsOfSet(set, nodeGroups) > 0,
-  );
-  const ofSets = sets.map(({ template }) => {
-    const own = template?.spec.tolerations.find(({ key }) => key.endsWith('/unreachable'));
-    return own?.tolerationNs ?? TOLERATION_NS;
-  });
-  const ofChurn = load.some(({ kind }) => kind === 'churn') ? [TOLERATION_NS] : [];
-  const finite = [...ofSets, ...ofChurn].filter((ns) => ns < Infinity);
+  const ofSets = [...objects, ...created]
+    .filter((set) => set.kind !== 'DaemonSet' && podsOfSet(set, nodeGroups) > 0)
+    .map(({ template }) => template?.spec.tolerations.find(({ key }) => key.endsWith(`/${taint}`)))
+    .map((own) => own?.tolerationNs ?? usualNs);
+  const hasOtherPods =
+    operators.length > 0 ||
+    load.some(({ kind }) => !['create', 'requests', 'watches'].includes(kind));
+  const finite = [...ofSets, ...(hasOtherPods ? [usualNs] : [])].filter((ns) => ns < Infinity);
   return finite.length === 0 ? undefined : finite.reduce((a, b) => Math.max(a, b));
 }
 
 /** A node becomes NotReady after `afterNs`, and then loses its pods. */
-function nodeReactions(kind: Reaction['kind'], afterNs: number, cluster: KubernetesScenario) {
-  const toleratedNs = tolerationNs(cluster);
+function nodeReactions(
+  kind: 'runtime' | 'not-ready',
+  afterNs: number,
+  cluster: KubernetesScenario,
+): Reaction[] {
+  // A kubelet without a runtime still reports. A silent node is unreachable.
+  const toleratedNs = tolerationNs(cluster, kind === 'runtime' ? 'not-ready' : 'unreachable');
   const eviction: Reaction[] =
     toleratedNs === undefined ? [] : [{ kind: 'eviction', afterNs: afterNs + toleratedNs }];
   return [{ kind, afterNs }, ...eviction];

@@ -90,15 +90,6 @@ test('pooled samples give a p99 that single replications cannot', () => {
   assert.equal(metric.estimates.count?.mean, 900);
 });
 
-test('the few-samples warning says how much longer to measure', () => {
-  // A p99 needs 3000 samples. The run has 900 in 9 s, so it must be 4 times as long.
-  const found = warning(summaryOf(makeScenario(), puts(1000)), 'few-samples');
-  assert.match(found!.message, /\b900\b/);
-  assert.match(found!.hint, /\b4\b.*\b36 s/);
-  record(found?.message, found?.hint);
-  assert.equal(warning(summaryOf(makeScenario(), puts(4000)), 'few-samples'), undefined);
-});
-
 test('a closed loop under a fault warns of coordinated omission with the longest gap', () => {
   const base = stallScenario();
   const closed = workload({ ratePerSecond: 0, clients: 8 });

@@ -167,6 +167,8 @@ test('a cluster with only `healthy` is warned of the SLOs by which a plan fails 
     warmup: '6s',
     etcd: { members: 3, extraArgs: { 'election-timeout': '10000' } },
     kubernetes: {
+      // Its probes must not fail.
+      kubeAPIServer: { extraArgs: { 'etcd-healthcheck-timeout': '10s' } },
       nodeGroups: [{ name: 'worker', count: 2 }],
       load: [
         { name: 'writers', requests: { verb: 'create', resource: 'configmaps', rate: '5/s' } },

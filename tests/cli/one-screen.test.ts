@@ -37,7 +37,7 @@ test('run prints the verdict and the failed threshold first', async () => {
   );
   assert.match(out, /\n\n +✗ +etcd latency \(put\), mean +[\d.]+ ms +< 1 us\n/);
   assert.match(out, /28 more (passing thresholds|rows)/);
-  assert.match(out, /\d notes: --details\n$/);
+  assert.match(out, /\d notes?: --details\n$/);
   assert.doesNotMatch(out, /Bottleneck/);
   const full = await simulate('run', text, '--details');
   assert.equal(full.out.match(/✓ pass/g)?.length, 30);

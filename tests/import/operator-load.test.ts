@@ -163,7 +163,7 @@ test('requests without a load are named with their share', () => {
   );
 });
 
-test('a quiet cluster has the same SLO as a busy one, and a longer run', () => {
+test('a quiet cluster has the same SLO as a busy one, and the default horizon', () => {
   const rates = { [call('GET', 'pods')]: 1 };
   const [quiet, busy] = [0, 50].map((writes) =>
     parsed(scenario({}, rates, { calls: new Map([['PUT leases', writes]]) })),
@@ -171,8 +171,7 @@ test('a quiet cluster has the same SLO as a busy one, and a longer run', () => {
   const slos = ({ thresholds }: Scenario) => thresholds.map((one) => `${one.metric} ${one.expect}`);
   assert.deepEqual(slos(quiet), slos(busy));
   assert.match(slos(quiet)[0], /PUT.* p99 <= 1s$/);
-  // 500 writes at 2 lease renewals per second, after 20 s of warm-up.
-  assert.deepEqual([quiet.horizonNs, busy.horizonNs], [270e9, 80e9]);
+  assert.deepEqual([quiet.isHorizonAuto, busy.isHorizonAuto], [true, true]);
 });
 
 test("components without metrics get the machine's speed, not the API server's missing load", () => {

@@ -235,7 +235,10 @@ test('an automatic horizon outlasts bursts and faults, up to its limit', () => {
   assert.ok(seconds('replicas=3000', 'controllerQps=100') < 90);
   // The grace period of nodes is 50 s, and pods tolerate a lost node for 300 s.
   assert.ok(seconds('down=10m') > 650);
-  assert.ok(seconds('lose=node') > 350 && seconds('nodeLoss=30%') > 350);
+  assert.ok(seconds('pods=20', 'lose=node') > 350 && seconds('pods=20', 'nodeLoss=30%') > 350);
+  assert.ok(seconds('pods=20', 'lose=node', 'default-unreachable-toleration-seconds=600') > 650);
+  // Without pods, nothing is evicted.
+  assert.ok(seconds('lose=node') > 50 && seconds('lose=node') < 100);
   assert.deepEqual([seconds('down=1d'), seconds('down=10m', 'horizon=1m')], [7200, 60]);
 });
 

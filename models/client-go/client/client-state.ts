@@ -32,7 +32,7 @@ export interface ClientKind {
   onResult(member: number, tag: number, result: ApiResult): void;
 }
 
-/** Random arrivals at a rate below the limit rarely take this many tokens more than are refilled. */
+/** Random arrivals at a rate below the limit rarely drain a bucket by this many tokens. */
 const DRAINED_TOKENS_MIN = 10;
 /** A bucket drains if it was not full in this share of the run, and is near its lowest level. */
 const DRAINING = { ofRun: 1 / 3, ofDeepest: 0.8 } as const;

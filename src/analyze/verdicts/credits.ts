@@ -1,4 +1,4 @@
-/** Finds the disks and network interfaces that exceed their baseline, and so spend burst credits. */
+/** Finds the disks and network interfaces that spend burst credits: those above their baseline. */
 import {
   type DiskScenario,
   type HostScenario,

@@ -1,6 +1,6 @@
-/** Finds what the runs of a point leave open: an event after their end, or a condition they lack. */
+/** Finds what the runs of a point leave open: an event after their end, or a missing condition. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { otherLeaders, type RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/index.ts';
 import {
   type FaultScenario,
   isOpenEnded,
@@ -12,7 +12,7 @@ import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { onCredits } from './credits.ts';
 import { harmAfterFaults, RECOVERY_NS_MAX } from './harms.ts';
-import type { VerdictDoubt, Unreached } from './objections.ts';
+import type { Unreached, VerdictDoubt } from './objections.ts';
 import type { PointResults } from './point-results.ts';
 import { hasSteadyLoad } from './point-verdict.ts';
 
@@ -119,7 +119,7 @@ export function doubtsOf(
   const [unreached] = unreachedOf(scenario, runs, recovery).sort(
     (a, b) => (b.horizonNs ?? 0) - (a.horizonNs ?? 0),
   );
-  const lacksLeader = leader === undefined && otherLeaders(scenario).length > 0;
+  const lacksLeader = leader === undefined && runs[0].hasOtherLeaders;
   const lacksBaseline =
     spentCredits === undefined &&
     hasSteadyLoad(scenario) &&

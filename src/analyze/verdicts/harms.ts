@@ -1,4 +1,4 @@
-/** Finds the harm that fails a point without a threshold. docs/reference/answers.md has the rules. */
+/** The harm that fails a point without a threshold. docs/reference/answers.md has the rules. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type RunHealth, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
@@ -46,7 +46,7 @@ function signalOf(record: RunHealth): HealthSignal {
   return healthOf([{ health: [record] }])[0];
 }
 
-/** What users still feel at the end of a run whose faults have all ended, and since when they have. */
+/** What users still feel at the end of a run whose faults have all ended, and the last fault. */
 export function harmAfterFaults(
   scenario: Scenario,
   run: RunResult,
@@ -91,7 +91,7 @@ function harmsOfRun(scenario: Scenario, run: RunResult): Harm[] {
   return harms.flatMap((harm) => harm || []);
 }
 
-/** Whether the user expects a failure, or has a limit on health that allows this much ill health. */
+/** Whether the user expects a failure, or has a limit on health that allows this much harm. */
 export function acceptsHarm(thresholds: readonly ThresholdResult[]): boolean {
   const allows = (one: ThresholdResult): boolean =>
     isHealthThreshold(one) && one.verdict === 'pass' && (one.value ?? 0) > 0;

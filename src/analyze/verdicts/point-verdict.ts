@@ -67,7 +67,7 @@ export function lacksSamples({ thresholds }: PointResults): boolean {
   );
 }
 
-export function isSteadyLoad(load: LoadScenario, { warmupNs, horizonNs }: Scenario): boolean {
+function isSteadyLoad(load: LoadScenario, { warmupNs, horizonNs }: Scenario): boolean {
   const repeats =
     ['churn', 'rollouts', 'watches'].includes(load.kind) ||
     (load.kind === 'requests' && !load.stretches);
@@ -83,6 +83,19 @@ export function hasSteadyLoad(scenario: Scenario): boolean {
     agents.every(({ start }) => start === undefined) &&
     workload.every((one) => runsThroughout(one, warmupNs, horizonNs))
   );
+}
+
+/** The scenario with only the loads that are constant. */
+export function withSteadyLoad(scenario: Scenario): Scenario {
+  const { workload, kubernetes, warmupNs, horizonNs } = scenario;
+  return {
+    ...scenario,
+    workload: workload.filter((one) => runsThroughout(one, warmupNs, horizonNs)),
+    kubernetes: kubernetes && {
+      ...kubernetes,
+      load: kubernetes.load.filter((one) => isSteadyLoad(one, scenario)),
+    },
+  };
 }
 
 /** True if the load is constant and no threshold depends on the length of the run. */

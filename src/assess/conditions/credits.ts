@@ -1,11 +1,10 @@
 /** A load above the baseline of a disk or an instance spends its burst credits, sooner or later. */
-import { runsThroughout } from '../../../spec/objects/index.ts';
 import {
   type CreditUse,
   hasFaults,
   hasSteadyLoad,
-  isSteadyLoad,
   onCredits,
+  withSteadyLoad,
 } from '../../analyze/index.ts';
 import { atBaseline, type Scenario, withoutCompaction, withSeeds } from '../../scenario/index.ts';
 import { type Assessed, pointOf } from '../outcome.ts';
@@ -19,18 +18,8 @@ export interface SpentCredits extends RunVariant {
 
 /** Credits are there for peaks: a burst, a fault, and a compaction every five minutes. */
 function withoutPeaks(scenario: Scenario): Scenario {
-  const { workload, kubernetes, warmupNs, horizonNs } = scenario;
-  return {
-    ...withoutCompaction(withSeeds(scenario, 1)),
-    faults: [],
-    randomFaults: undefined,
-    thresholds: [],
-    workload: workload.filter((one) => runsThroughout(one, warmupNs, horizonNs)),
-    kubernetes: kubernetes && {
-      ...kubernetes,
-      load: kubernetes.load.filter((one) => isSteadyLoad(one, scenario)),
-    },
-  };
+  const steady = withSteadyLoad(withoutCompaction(withSeeds(scenario, 1)));
+  return { ...steady, faults: [], randomFaults: undefined, thresholds: [] };
 }
 
 async function steadyUses(subject: Assessed, study: Study): Promise<CreditUse[]> {

@@ -1,4 +1,4 @@
-/** Finds the shortages of memory that a real etcd member has, and that a short run does not reach. */
+/** The shortages of memory that a real etcd member has, and that a short run does not reach. */
 import type { EtcdCluster, EtcdMember } from '../../../models/etcd/index.ts';
 import type { MemoryShortage, RunWarning } from '../result.ts';
 
