@@ -55,7 +55,7 @@ export {
   shrinkages,
 } from './diagnosis/effects.ts';
 export { faultCauses } from './diagnosis/event-causes.ts';
-export { idleAxes } from './diagnosis/idle-axes.ts';
+export { axesWithSameEvents, idleAxes } from './diagnosis/idle-axes.ts';
 export {
   isAllWork,
   isOwnMiss,
@@ -121,6 +121,15 @@ export type {
   RunSummary,
   ScenarioPoint,
 } from './figures/measured.ts';
+export {
+  type Activity,
+  changedFigure,
+  iopsIn,
+  type NoEffect,
+  type Reserve,
+  type SimulatedSide,
+  unexercisedIn,
+} from './figures/no-effect.ts';
 export {
   type ErrorFactors,
   errorFactors,

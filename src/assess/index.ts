@@ -20,6 +20,7 @@ export * from './implied-slos.ts';
 export * from './judge.ts';
 export * from './lasting.ts';
 export * from './leader-cases.ts';
+export { noEffectOf, withIdleAxesTried } from './no-effect.ts';
 export * from './outcome.ts';
 export * from './seeds.ts';
 export * from './study.ts';

@@ -7,7 +7,14 @@ import {
   type Summary,
   verdictOf,
 } from '../analyze/index.ts';
-import { announcing, budgetOf, explain, explainPoints, type Study } from '../assess/index.ts';
+import {
+  announcing,
+  budgetOf,
+  explain,
+  explainPoints,
+  type Study,
+  withIdleAxesTried,
+} from '../assess/index.ts';
 import { leadingPoint, runAnswer } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { isHealthThreshold, isOpenEnded, topLevelValues } from '../scenario/index.ts';
@@ -48,10 +55,11 @@ export async function withReruns(
   const isExperiment =
     given.points.length > 1 && topLevelValues(loaded.text, 'kind').includes('Experiment');
   const soFar = (): void => io.early({ soFar: () => runAnswer(given).verdict });
-  const summary =
+  const explained =
     isExperiment && !options.try
       ? given
       : await explainPoints(given, subjectOf, announcing(study, soFar));
+  const summary = await withIdleAxesTried(explained, subjectOf, study);
   const point = leadingPoint(summary.points);
   const isExplained = options.try ?? (hasFailures(point, loaded) && !isIntended(point, loaded));
   if (!isExplained) return summary;

@@ -158,7 +158,7 @@ export function diskOf(
   const tail = written ?? defaultTail({ fsync: spec, fsyncKind }, profile);
   const measuredTail =
     measuredTailOf(value.measuredTail, (message, hint) =>
-      checker.at(`${path}.measuredTail.over`, 'WT1007', message, { hint }),
+      checker.refuse(`${path}.measuredTail.over`, 'WT1007', message, { hint }),
     ) ?? profile?.measuredTail;
   return {
     name,

@@ -31,6 +31,7 @@ import {
   constantSamples,
   decidingConstant,
   leaderCases,
+  noEffectOf,
   runUnderConstants,
 } from '../assess/index.ts';
 import { UserError } from '../host/user-error.ts';
@@ -203,7 +204,14 @@ export async function compareSets(
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
     const { changes, diagnosis, sideNotes } = judged(point, metrics);
     if (sideNotes) compared.sideNotes?.push(sideNotes);
-    if (diagnosis) compared.diagnosis?.push({ ...of, ...diagnosis, runs: point.pairs.length });
+    const isIdle =
+      metrics.every(({ paired }) => paired.verdict === 'same') ||
+      pairs.every(({ before, after }) => before.digest === after.digest);
+    const noEffect =
+      isIdle && pairs.length > 0
+        ? await noEffectOf(b.name, point.sides, isSimulated ? study : undefined)
+        : undefined;
+    if (diagnosis) compared.diagnosis?.push({ ...of, ...diagnosis, runs: pairs.length, noEffect });
     for (const change of changes) {
       if (change.kind === 'step') compared.steps?.push({ ...change, ...of });
       if (change.kind === 'asked') compared.figures?.push({ ...change, ...of });

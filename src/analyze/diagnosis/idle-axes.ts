@@ -2,23 +2,27 @@
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { PointSummary } from './types.ts';
 
+type AreSame = (a: PointSummary, b: PointSummary) => boolean;
+
+function haveSameEvents(a: PointSummary, b: PointSummary): boolean {
+  return a.runs.slice(0, b.runs.length).every(({ digest }, i) => digest === b.runs[i].digest);
+}
+
 /** Equal events give equal figures. A limit that is never reached still changes the headroom. */
 function haveSameResult(a: PointSummary, b: PointSummary): boolean {
   const verdictsOf = ({ thresholds }: PointSummary): string =>
     thresholds.map(({ verdict }) => verdict).join();
   return (
-    a.runs.slice(0, b.runs.length).every(({ digest }, i) => digest === b.runs[i].digest) &&
+    haveSameEvents(a, b) &&
     verdictsOf(a) === verdictsOf(b) &&
     a.diagnosis?.room?.used === b.diagnosis?.room?.used
   );
 }
 
-function areAllSame([first, ...others]: readonly PointSummary[]): boolean {
-  return others.every((other) => haveSameResult(first, other));
-}
-
-/** An axis is idle if the points that differ only in it have the same result. */
-export function idleAxes(points: readonly PointSummary[]): string[] {
+/** The axes for which the points that differ only in that axis are the same. */
+function axesWith(points: readonly PointSummary[], areSame: AreSame): string[] {
+  const areAllSame = ([first, ...others]: readonly PointSummary[]): boolean =>
+    others.every((other) => areSame(first, other));
   const axes = [...new Set(points.flatMap((point) => Object.keys(point.axes)))];
   const varied = axes.filter((axis) => new Set(points.map((one) => one.axes[axis])).size > 1);
   if (areAllSame(points)) return varied;
@@ -29,4 +33,13 @@ export function idleAxes(points: readonly PointSummary[]): string[] {
     );
     return groups.some(({ length }) => length > 1) && groups.every(areAllSame);
   });
+}
+
+export function idleAxes(points: readonly PointSummary[]): string[] {
+  return axesWith(points, haveSameResult);
+}
+
+/** The idle axes, and those that change only the headroom. */
+export function axesWithSameEvents(points: readonly PointSummary[]): string[] {
+  return axesWith(points, haveSameEvents);
 }

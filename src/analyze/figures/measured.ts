@@ -1,4 +1,5 @@
 /** The parts of a point's summary that need no verdict. */
+
 import type { Labels } from '../../../engine/metrics/index.ts';
 import type { OutageResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
@@ -6,6 +7,7 @@ import type { ExportedUnit, FigureName, MetricFigures, MetricKind } from '../run
 import type { Recovery } from '../runs/recovery/types.ts';
 import type { Estimate } from '../statistics/estimate.ts';
 import type { QuantileInterval } from '../statistics/output-analysis.ts';
+import type { NoEffect } from './no-effect.ts';
 
 /** Value of each axis at a point. */
 export type Axes = Readonly<Record<string, string | number>>;
@@ -20,6 +22,8 @@ export interface Assessment {
   /** The condition without which the verdict is better. */
   readonly decidedBy?: 'leader' | 'credits';
   readonly onSlowerCpus?: Recovery['onSlowerCpus'];
+  /** At the first point of a sweep: one for each axis that changes no figure. */
+  readonly noEffects?: readonly NoEffect[];
 }
 
 export interface ScenarioPoint {

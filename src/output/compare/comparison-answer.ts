@@ -39,7 +39,8 @@ import {
   type PlacedCondition,
   withConditionText,
 } from '../diagnosis/condition-text.ts';
-import { type Headline, idleText } from '../diagnosis/headline.ts';
+import type { Headline } from '../diagnosis/headline.ts';
+import { idleText } from '../diagnosis/no-effect-text.ts';
 import { caseParagraph, objectionClause } from '../diagnosis/objection-text.ts';
 import { realParagraph } from '../diagnosis/real-range-text.ts';
 import { causeAndSuspect, trialParagraphs, untriedText } from '../diagnosis/trial-text.ts';
@@ -393,9 +394,10 @@ export function comparisonAnswer(found: ComparisonFindings, options: ComparisonO
   const sides = names.length <= NAMES_CHARS_MAX ? `${names}: ` : '';
   const { text, tone } = verdictOf(found, effects);
   const idle = idleSettings(found);
+  const evidence = (found.diagnosis ?? []).flatMap(({ noEffect }) => noEffect ?? []);
   const lead = effects[0]?.kind === 'asked' ? effects[0] : undefined;
   return {
-    verdict: span(`${text} ${idleText(idle)}`.trim(), tone),
+    verdict: span(`${text} ${idleText(idle, evidence)}`.trim(), tone),
     idleSettings: idle,
     diagnosis: diagnosisParts(found, effects, options),
     blocks: [

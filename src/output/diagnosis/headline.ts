@@ -34,7 +34,7 @@ import {
 import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/index.ts';
 import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
-import { counted, formatShare, inWords } from '../format.ts';
+import { counted, formatShare } from '../format.ts';
 import { SCREEN_COLUMNS } from '../render/wrap.ts';
 import { curveText } from './asked-figures.ts';
 import { conditionsAt, withConditionText } from './condition-text.ts';
@@ -47,6 +47,7 @@ import {
   sparedText,
 } from './felt-text.ts';
 import { healthClause } from './health-text.ts';
+import { idleText } from './no-effect-text.ts';
 import { decidedWhen, objectionClause } from './objection-text.ts';
 import { placeOf } from './point-name.ts';
 import { collapseClause } from './recovery-text.ts';
@@ -360,13 +361,6 @@ function passedHeadline(points: readonly PointSummary[], options: HeadlineOption
   };
 }
 
-/** The sentence about varied settings that have no effect; '' without any. */
-export function idleText(settings: readonly string[]): string {
-  if (settings.length === 0) return '';
-  const [change, it] = settings.length === 1 ? ['changes', 'it'] : ['change', 'them'];
-  return `${inWords(settings)} ${change} no figure at all: nothing in this scenario depends on ${it}.`;
-}
-
 /** The answer for one point, or for all points of a sweep. */
 export function headline(points: readonly PointSummary[], options: HeadlineOptions = {}): Headline {
   if (options.interrupted || points.length === 0) {
@@ -380,7 +374,7 @@ export function headline(points: readonly PointSummary[], options: HeadlineOptio
   const passed = (): Headline => expectedHeadline(points) ?? passedHeadline(points, options);
   const found = misses ? missedHeadline(points, options) : passed();
   const { text, tone } = withConditionText(found, conditionsAt(points), misses);
-  const idle = idleText(idleAxes(points));
+  const idle = idleText(idleAxes(points), points[0].assessment?.noEffects ?? []);
   if (idle === '') return { text, tone };
   const isWell = tone === 'good' || tone === 'plain';
   return isWell ? { text: `${idle} ${text}`, tone: 'plain' } : { text: `${text} ${idle}`, tone };

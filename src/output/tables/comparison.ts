@@ -2,6 +2,7 @@
 import type {
   ChangeDiagnosis,
   MetricComparison,
+  NoEffect,
   Objection,
   PairedComparison,
   StageComparison,
@@ -25,6 +26,8 @@ export type ComparedDiagnosis = ChangeDiagnosis &
     readonly objection?: Objection;
     /** The disks and network interfaces, of either side, whose runs are without burst credits. */
     readonly spentCredits?: readonly string[];
+    /** Present if the setting changes no figure. */
+    readonly noEffect?: NoEffect;
   };
 export type StageComparisonRow = StageComparison & PairedRow;
 
