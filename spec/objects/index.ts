@@ -8,6 +8,7 @@ export * from './claim-protection.ts';
 export * from './claims.ts';
 export * from './controller-names.ts';
 export * from './custom-kinds.ts';
+export { type DefaultTolerations, USUAL_TOLERATIONS } from './default-tolerations.ts';
 export * from './defaults.ts';
 export * from './images.ts';
 export * from './kinds.ts';

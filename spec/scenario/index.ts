@@ -28,7 +28,7 @@ export * from './compaction.ts';
 export * from './distributions.ts';
 export type * from './faults.ts';
 export * from './gaps.ts';
-export * from './kubernetes.ts';
+export type * from './kubernetes.ts';
 export * from './link-ends.ts';
 export * from './omission.ts';
 export * from './operators.ts';

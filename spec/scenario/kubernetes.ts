@@ -7,6 +7,7 @@ import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {
   ClaimTemplate,
   CustomKind,
+  DefaultTolerations,
   Encoding,
   IntOrFraction,
   KindWith,
@@ -685,11 +686,3 @@ export interface AgentProcessScenario {
   /** The replicas come back over this time. Absent: all at once. */
   readonly restartOverNs?: number;
 }
-
-/** --default-not-ready-toleration-seconds and --default-unreachable-toleration-seconds. */
-export interface DefaultTolerations {
-  readonly notReadyNs: number;
-  readonly unreachableNs: number;
-}
-
-export const USUAL_TOLERATIONS: DefaultTolerations = { notReadyNs: 300e9, unreachableNs: 300e9 };

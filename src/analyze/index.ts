@@ -127,7 +127,7 @@ export {
   iopsIn,
   type NoEffect,
   type Reserve,
-  type SimulatedSide,
+  type SettingRuns,
   unexercisedIn,
 } from './figures/no-effect.ts';
 export {

@@ -6,7 +6,7 @@ import {
   type NoEffect,
   type PointSummary,
   type Reserve,
-  type SimulatedSide,
+  type SettingRuns,
   type Summary,
   unexercisedIn,
 } from '../analyze/index.ts';
@@ -76,7 +76,7 @@ const SPENDING: readonly (readonly [Reserve, (pair: Pair) => Pair])[] = [
 /** `sides` have two values of a setting, and the same results. Stored ones have no `study`. */
 export async function noEffectOf(
   setting: string,
-  sides: readonly [SimulatedSide, SimulatedSide],
+  sides: readonly [SettingRuns, SettingRuns],
   study?: Study,
 ): Promise<NoEffect> {
   const given: Pair = [sides[0].scenario, sides[1].scenario];
@@ -97,7 +97,7 @@ export async function noEffectOf(
 /** Adds the evidence on each axis that changes nothing to the first point of a sweep. */
 export async function withIdleAxesTried(
   summary: Summary,
-  sideOf: (point: number) => SimulatedSide,
+  sideOf: (point: number) => SettingRuns,
   study: Study,
 ): Promise<Summary> {
   const [first, ...others] = summary.points;

@@ -7,6 +7,7 @@ import type { RunResult } from '../run/index.ts';
 import { checkExports } from './check-exports.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { ExtraOutputs } from './export-kinds.ts';
+import type { Io } from './io.ts';
 import {
   EDITED,
   FOREIGN_FILE_MESSAGE,
@@ -17,10 +18,9 @@ import {
   notReplaced,
   readManifestListing,
 } from './listed-files.ts';
-import type { Io } from './io.ts';
 import type { Loaded } from './load.ts';
-import { printedConfig } from './results.ts';
 import { isOutputOfKind, reasonToKeep } from './replaceable.ts';
+import { printedConfig } from './results.ts';
 import { DirectoryStore } from './workbench/run-store.ts';
 
 const MANIFEST = 'manifest.json';

@@ -309,7 +309,10 @@ function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {
   printProblems(problems, io);
   io.err(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}, nothing was run\n`);
   // A benchmark's variables can be credentials.
-  if (!source.composed) io.suggest?.((typed) => corrected(file, { ...options, source, refusesIdleSettings: true }, typed));
+  if (!source.composed)
+    io.suggest?.((typed) =>
+      corrected(file, { ...options, source, refusesIdleSettings: true }, typed),
+    );
   return null;
 }
 

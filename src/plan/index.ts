@@ -86,3 +86,4 @@ export {
   type Usage,
 } from './search/service-demands.ts';
 export { grownTo, PROFILES, type Profile, profileSettings } from './size-question.ts';
+export { refuseUntestedSearch } from './varied-field.ts';

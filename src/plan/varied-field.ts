@@ -1,4 +1,6 @@
 /** Finds the field behind `--vary nodes=`, and refuses a search over a field without effect. */
+import { hasFaults, isNodeCount, questionOf } from '../analyze/index.ts';
+import type { Study } from '../assess/index.ts';
 import { UserError } from '../host/user-error.ts';
 import {
   benchmarkOf,
@@ -7,8 +9,10 @@ import {
   growthTo,
   type Range,
   type Scenario,
+  withSeeds,
   workerGroups,
 } from '../scenario/index.ts';
+import type { Question } from './capacity-questions.ts';
 
 interface VariedField {
   readonly path: string;
@@ -63,5 +67,25 @@ export function refuseIdleSearch(path: string, ends: readonly [Scenario, Scenari
     message: `--vary: ${path} has no effect here, so it has no limit to find`,
     path: '',
     hint: need ? `It needs ${need}.` : 'Vary another field, such as nodes=100..5000.',
+  });
+}
+
+/**
+ * Call it after a search in which nothing failed. A timer that acts after a fault has not been
+ * tested if there is no fault, and the ends of the range have the same events.
+ */
+export async function refuseUntestedSearch(question: Question, study: Study): Promise<void> {
+  const { path, range, scenarioAt, isStorage, isClockError } = question;
+  if (isStorage || isClockError || isNodeCount(path) || path === GROW_PATH) return;
+  const ends = [range.low, range.high].map((value) => withSeeds(scenarioAt(value), 1));
+  if (hasFaults(ends[0]) || !questionOf(ends).figures.some((name) => name.endsWith('_after')))
+    return;
+  const [[low], [high]] = await study.simulate(ends, 'the ends of the range');
+  if (low.digest !== high.digest) return;
+  throw new UserError({
+    code: 'WT8041',
+    message: `--vary: ${path} changes nothing without a fault, so it has no limit to find`,
+    path: '',
+    hint: 'Add one, such as -s lose=node or -s lose=host.',
   });
 }

@@ -8,7 +8,9 @@ import type { WrittenField } from './written-fields.ts';
 /** Whether a setting has given the value, or a part of it. */
 export function hasSetting(node: DocumentNode): boolean {
   if (node.kind === 'scalar') return node.span.source.file.startsWith('-s ');
-  return (node.kind === 'list' ? node.items : node.entries.map(({ value }) => value)).some(hasSetting);
+  return (node.kind === 'list' ? node.items : node.entries.map(({ value }) => value)).some(
+    hasSetting,
+  );
 }
 
 /** The flags of an `extraArgs` that a setting gives, and that no model follows. */
@@ -18,7 +20,8 @@ export function idleFlagNotes({ node, path }: WrittenField, scenario: Scenario):
   return (node.kind === 'map' ? node.entries : []).flatMap(({ key, value }): FieldNote[] => {
     const name = unreadFlagName(owner, key);
     const isIdle =
-      listed.includes(name) || (value.kind === 'scalar' && listed.includes(`${name}=${value.text}`));
+      listed.includes(name) ||
+      (value.kind === 'scalar' && listed.includes(`${name}=${value.text}`));
     if (!isIdle || !hasSetting(value)) return [];
     return [{ path: `${path}.${key}`, kind: 'without-effect', text: '', isSet: true }];
   });

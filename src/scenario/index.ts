@@ -265,6 +265,7 @@ export {
   COMPONENTS,
   compactionPeriodNs,
   componentOfProcess,
+  HIDDEN_VALUE,
   hasCompaction,
 } from '../../spec/scenario/index.ts';
 export { formatUnit, parseUnit } from '../../spec/units/index.ts';
@@ -396,5 +397,5 @@ export { SHORT_NAMES, shortNameOf } from './short-names/table.ts';
 export { valueReadings } from './short-names/value-readings.ts';
 export type { SweepOptions } from './sweep-file.ts';
 export { initTemplate, type TemplateName } from './template.ts';
-export { withoutUnreadValues } from './unread-values.ts';
+export { unreadTextsIn, withoutUnreadValues } from './unread-values.ts';
 export { type VolumeName, volumeLimits } from './volumes.ts';

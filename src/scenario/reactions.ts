@@ -1,12 +1,13 @@
 /** When etcd, Kubernetes and their clients react to a fault. A run must last that long. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
+import { USUAL_TOLERATIONS } from '../../spec/objects/index.ts';
 import {
   type FaultAction,
   type FaultScenario,
   isNodeEnd,
   type KubernetesScenario,
   type Scenario,
-  USUAL_TOLERATIONS,
 } from '../../spec/scenario/index.ts';
 import { podsOfSet } from './kubernetes/counts.ts';
 

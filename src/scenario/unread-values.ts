@@ -1,7 +1,7 @@
 /** Hides the values that no model reads wherever a scenario's own text is shown or stored. */
 import { withoutUnreadWords } from '../../spec/objects/index.ts';
 import { HIDDEN_VALUE, type Scenario } from '../../spec/scenario/index.ts';
-import { type DocumentNode, parseTree } from './document.ts';
+import { type DocumentNode, parseTree, treeOf } from './document.ts';
 import { modelledFlags } from './etcd-flags.ts';
 import { type Replacement, unreadInSpec } from './kubernetes/unread-spec.ts';
 import { type Problem, ProblemList, type SourceSpan, withExcerptFrom } from './problem.ts';
@@ -11,7 +11,7 @@ import { COMPONENTS } from './search-fields.ts';
 type IsUnread = (owner: string, flag: string, value: string) => boolean;
 
 /** A number, also with a unit, or a switch. */
-const PLAIN_VALUE = /^([-+]?\d{1,12}(\.\d+)?[a-zµ%/]{0,4}|true|false|)$/i;
+const PLAIN_VALUE = /^([-+]?\d{1,12}(\.\d+)?[a-zµ%/]{0,4}|(\d+[hms]){2,3}|true|false|)$/i;
 const NAME_LISTS = /^(feature-gates|controllers|(en|dis)able-admission-plugins)$/;
 const FLAG_PATH = /(\w+)\.extraArgs[.[]?["']?([\w-]*)["']?\]?$/;
 /** Where a value that no model reads can start in a line that is not valid YAML. */
@@ -60,6 +60,14 @@ export function withoutUnreadValues(text: string, scenarios: readonly Scenario[]
       const quoted = shown === HIDDEN_VALUE ? shown : JSON.stringify(shown);
       return rest.slice(0, start) + quoted + rest.slice(start + length);
     }, text);
+}
+
+/** The texts that no model reads in a scenario's plain data. */
+export function unreadTextsIn(scenario: unknown): string[] {
+  const nowhere = { source: { file: '', text: '' }, start: 0, end: 0 };
+  return unreadIn(treeOf(scenario, nowhere, new ProblemList()), '', isNotPlain)
+    .filter(([{ text }, shown]) => text !== shown)
+    .map(([{ text }]) => text);
 }
 
 function masked(text: string, spans: readonly SourceSpan[]): string {

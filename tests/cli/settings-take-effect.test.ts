@@ -122,7 +122,11 @@ test('refuses a setting that is rounded, replaced, or lacks what it needs', () =
 });
 
 test('refuses a search over a field without effect', async () => {
-  for (const vary of ['max-concurrent-streams=10..100', 'database=1GiB..2GiB']) {
+  for (const vary of [
+    'max-concurrent-streams=10..100',
+    'database=1GiB..2GiB',
+    'default-unreachable-toleration-seconds=30..300',
+  ]) {
     const argv = ['capacity', FILE, '--vary', vary, '--out', join(path, 'search'), '--jobs', '1'];
     assertRefused(await call(argv), 2, 'WT8041');
   }

@@ -4,6 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
+import { parse } from 'yaml';
+import { effectsBetween } from '../../src/gate/proposal/effects.ts';
 import { canonicalScenario, parseScenario, printConfig } from '../../src/scenario/index.ts';
 import { call, temporaryFolder } from './support.ts';
 
@@ -76,6 +78,14 @@ for (const line of [
   });
 }
 
+test('the gate names a changed one without its value', () => {
+  const [before, after] = [SCENARIO, SCENARIO.replaceAll(MARK, `${MARK}2`)].map((text) =>
+    parse(text),
+  );
+  const effects = effectsBetween(before, after).join();
+  assert.ok(effects.includes('--discovery-user') && !effects.includes(MARK), effects);
+});
+
 test('an error does not quote them', async () => {
   const mistakes = [
     ['members: 1', 'members: many'],
@@ -99,6 +109,8 @@ test('a setting of such a flag is refused without its value', async () => {
     `run FILE -s oidc-client-id=${MARK} -s dsik=gp3`,
     `sweep FILE -s oidc-client-id=${MARK},other`,
     `compare FILE FILE@cluster-name=${MARK}`,
+    `gate FILE --baseline FILE -s cluster-name=${MARK}`,
+    `size --nodes 5 --estimate -s cluster-name=${MARK}`,
   ]) {
     const [code, text] = await outputOf(line);
     assert.deepEqual([code, text.includes(MARK)], [104, false], text);

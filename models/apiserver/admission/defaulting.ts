@@ -5,6 +5,7 @@
  * (pkg/registry/core/namespace/strategy.go).
  */
 import {
+  type DefaultTolerations,
   type KubeObject,
   type Pod,
   type PodSpec,
@@ -12,10 +13,10 @@ import {
   type Taint,
   type Toleration,
   tolerates,
+  USUAL_TOLERATIONS,
   withMeta,
   withPodStatus,
 } from '../../../spec/objects/index.ts';
-import { type DefaultTolerations, USUAL_TOLERATIONS } from '../../../spec/scenario/index.ts';
 import { labelKeysOf, withLabelKeys } from './label-keys.ts';
 
 const KEYS = [

@@ -32,7 +32,7 @@ export interface NoEffect {
   readonly simulatedNs: number;
 }
 
-export interface SimulatedSide {
+export interface SettingRuns {
   readonly scenario: Scenario;
   readonly runs: readonly RunResult[];
 }
@@ -41,7 +41,7 @@ interface ActivityRule {
   readonly activity: Activity;
   /** A setting that people change for this figure may need the activity. */
   readonly figure: FigureKey;
-  readonly isMissing: (side: SimulatedSide) => boolean;
+  readonly isMissing: (side: SettingRuns) => boolean;
 }
 
 function lacks(name: FigureKey): ActivityRule['isMissing'] {
@@ -78,7 +78,7 @@ const RULES: readonly ActivityRule[] = [
 const BASIC: readonly Activity[] = ['fault', 'compaction', 'pod-creation'];
 
 /** What the sides' equal runs lack, of the activities that their settings may need. */
-export function unexercisedIn(sides: readonly SimulatedSide[]): Activity[] {
+export function unexercisedIn(sides: readonly SettingRuns[]): Activity[] {
   const { figures } = questionOf(sides.map(({ scenario }) => scenario));
   return RULES.filter(
     ({ activity, figure, isMissing }) =>
@@ -86,7 +86,7 @@ export function unexercisedIn(sides: readonly SimulatedSide[]): Activity[] {
   ).map(({ activity }) => activity);
 }
 
-export function iopsIn(sides: readonly SimulatedSide[]): NoEffect['iops'] {
+export function iopsIn(sides: readonly SettingRuns[]): NoEffect['iops'] {
   const baselines = sides.map(({ scenario }) =>
     Math.min(...etcdDisks(scenario).map(({ iops }) => iops)),
   );
@@ -105,7 +105,7 @@ function factorOf([first, last]: FigurePair): number {
 }
 
 /** The first figure of the question that differs, or else the one that differs most. */
-export function changedFigure(sides: readonly SimulatedSide[]): FigurePair | undefined {
+export function changedFigure(sides: readonly SettingRuns[]): FigurePair | undefined {
   const scenarios = sides.map(({ scenario }) => scenario);
   const [first, last] = sides.map(({ scenario, runs }) =>
     shownFigures(figureSubjects(scenarios), runs, scenario, questionOf(scenarios)),

@@ -20,6 +20,7 @@ import {
   capacityQuestions,
   growthRange,
   isDecline,
+  refuseUntestedSearch,
   releasedCapacity,
   studyCapacity,
   type Tried,
@@ -110,7 +111,9 @@ function capacityCommand(
       const found = await studyCapacity(question, search, (first) =>
         printEstimate(isDecline(first) ? first : releasedCapacity(question, { result: first })),
       );
-      answers.push(releasedCapacity(question, found));
+      const answer = releasedCapacity(question, found);
+      if (answer.row.bad === '') await refuseUntestedSearch(question, study);
+      answers.push(answer);
       tried.push(...triedIn(question, found));
       added.push(addedAtLimit(question, found));
     }

@@ -202,6 +202,7 @@ async function gateCommand(
   const simulation = new GateSimulation(given, io);
   try {
     removeEarlierVerdicts(given, [...paths, ...given.baseline, ...given.over]);
+    simulation.refuseUnmodelledFlags();
     const tolerances = given.tolerance.reduce(readTolerances, DEFAULT_TOLERANCES);
     const needsDurations = (given.benchmark ?? given.bencher) !== undefined;
     const options = { ...given, tolerances, needsDurations };

@@ -6,12 +6,12 @@ import type { Command } from 'commander';
 import { openInBrowser, readTextFile, servePage, UserError } from '../../host/index.ts';
 import { inlineScript, whatIfPage } from '../../output/index.ts';
 import { parseScenario, withoutUnreadValues } from '../../scenario/index.ts';
-import { readerBeside } from '../scenario-file.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
 import { writeStudyFile } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
+import { readerBeside } from '../scenario-file.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
 /** The page stores the scenario in its URL, which browsers limit to 2 MB. */

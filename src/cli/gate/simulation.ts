@@ -10,6 +10,7 @@ import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../r
 import {
   expandExperiment,
   initialObjects,
+  initTemplate,
   isShortName,
   namesClusterSetting,
   type ParseOptions,
@@ -81,6 +82,19 @@ export class GateSimulation implements ChangeStudy {
       OF_THE_RUN.test(setting) ||
       (isShortName(path) && (hasBenchmark || !namesClusterSetting(path)))
     );
+  }
+
+  /** Whether a field has an effect depends on the change. No cluster has a model of such a flag. */
+  refuseUnmodelledFlags(): void {
+    const options = { file: '', profiles: profilesByName, refusesIdleSettings: true };
+    const problems = this.#flags.set
+      .flatMap(
+        (one) => parseScenario(initTemplate('capacity'), { ...options, overrides: [one] }).problems,
+      )
+      .filter(({ code, path }) => code === 'WT1503' && path.includes('.extraArgs.'));
+    if (problems.length === 0) return;
+    printProblems(problems, this.#io);
+    throw new InvalidScenario();
   }
 
   get setsOwnRun(): boolean {

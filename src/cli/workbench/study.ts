@@ -76,7 +76,8 @@ export function scenarioReader(
   io: Io,
 ): ReadScenario {
   // The text is read once, because standard input cannot be read again.
-  const source = loadScenario(file, { set, seed, source: given, benchmarks }, io);
+  const first = { set, seed, source: given, benchmarks, refusesIdleSettings: true };
+  const source = loadScenario(file, first, io);
   if (source === null) throw new InvalidScenario();
   return (more) =>
     more.length === 0 && source.experiment === null

@@ -1,4 +1,4 @@
-/** Describes how two scenarios differ. It never sees a manifest, so it cannot show a secret. */
+/** Describes how two scenarios differ. It shows no value that the models do not read. */
 
 import {
   at,
@@ -11,7 +11,7 @@ import {
   textList,
   textOf,
 } from '../../import/index.ts';
-import { COMPONENT_FIELDS, printable } from '../../scenario/index.ts';
+import { COMPONENT_FIELDS, HIDDEN_VALUE, printable, unreadTextsIn } from '../../scenario/index.ts';
 import { itemKey } from '../cluster/merge.ts';
 
 /** Any edit changes the size of an object by a few bytes. */
@@ -144,7 +144,16 @@ function effectsAt(path: readonly string[], before?: Json, after?: Json): string
 }
 
 export function effectsBetween(before: JsonMap, after: JsonMap): string[] {
-  const all = [...new Set(effectsAt([], before, after))].map(printable);
+  const unread = [...new Set([before, after].flatMap(unreadTextsIn))];
+  // Each text gets its own filler, so that a change of it still shows.
+  const fillers = new Map(unread.map((text, i) => [text, `${HIDDEN_VALUE}-${i + 1}`]));
+  const [earlier, now] = [before, after].map(
+    (one): Json =>
+      unread.length === 0
+        ? one
+        : JSON.parse(JSON.stringify(one, (_, value) => fillers.get(value) ?? value)),
+  );
+  const all = [...new Set(effectsAt([], earlier, now))].map(printable);
   const componentOf = (text = ''): string => /^\S+ (?=--)/.exec(text)?.[0] ?? '';
   // The flags of one component share its name.
   return all.map((text, i) =>

@@ -89,5 +89,9 @@ export function withMeasurements(reader: FileReader): FileReader {
 /** Reads a file of kind Scenario or Experiment, which can name measurements and bundled disks. */
 export function parseMeasuredScenario(text: string, options: ParseOptions): ParseResult {
   const reader = options.reader && withMeasurements(options.reader);
-  return parseScenario(text, { ...options, reader, profiles: { ...profilesByName, ...options.profiles } });
+  return parseScenario(text, {
+    ...options,
+    reader,
+    profiles: { ...profilesByName, ...options.profiles },
+  });
 }

@@ -2,8 +2,8 @@
 
 import { kindsWith, minorVersion } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
-import { storedSpec } from '../kubernetes/unread-spec.ts';
 import * as field from '../field.ts';
+import { storedSpec } from '../kubernetes/unread-spec.ts';
 import * as need from '../need.ts';
 import { controllerFields } from './kubernetes-controllers.ts';
 import { imageGroup } from './kubernetes-nodes.ts';

@@ -1,6 +1,7 @@
 /** Resolves which admission plugins are on, and their flags. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { type ApiServerScenario, USUAL_TOLERATIONS } from '../../../spec/scenario/index.ts';
+import { USUAL_TOLERATIONS } from '../../../spec/objects/index.ts';
+import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { FlagReader } from './flags.ts';
 
 /** Default admission plugins that affect cost or outcome (pkg/kubeapiserver/options/plugins.go). */

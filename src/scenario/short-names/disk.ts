@@ -59,7 +59,10 @@ function diskFields(
   const earlier = Object.fromEntries(
     Object.entries(before).filter(([key]) => !OF_ONE_FSYNC.includes(key)),
   );
-  const kept = type === undefined ? earlier : { instance: earlier.instance, burstCredits: earlier.burstCredits };
+  const kept =
+    type === undefined
+      ? earlier
+      : { instance: earlier.instance, burstCredits: earlier.burstCredits };
   if (fsync === undefined) return { ...kept, fsync: { profile: type }, ...limits };
   // The limits of a type come with its profile, which this latency replaces.
   const profile = type ?? (textAt(before.fsync, 'profile') || textOf(before.fsync));
