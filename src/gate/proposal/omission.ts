@@ -46,6 +46,17 @@ export interface ChangeOmission extends Omission<ChangeOmissionKind> {
 interface PlacedObject
   extends Pick<ChangeOmission, 'file' | 'line' | 'causes' | 'isOfControlPlane'> {
   readonly identity?: OmissionObject;
+  readonly action?: 'added' | 'changed' | 'removed';
+}
+
+/** Whether the control plane can do worse than the runs because of this omission. */
+function leavesOpen(
+  { isOfControlPlane, action }: PlacedObject,
+  { field = '', bias }: Pick<Omission, 'field' | 'bias'>,
+): boolean {
+  if (!isOfControlPlane || bias === 'pessimistic' || /^metadata\b/.test(field)) return false;
+  // A wrong address or certificate is an outage of the webhook, which the runs try for a new one.
+  return action !== 'added' || !/^webhooks\b.*\.clientConfig\b/.test(field);
 }
 
 /** Without `change`, it is about no single object. */
@@ -59,8 +70,7 @@ export function omissionOf(
   > = {},
 ): ChangeOmission {
   const { file = '', line = 0, causes, identity } = change ?? {};
-  // A real cluster does better than a pessimistic run, so that run decides.
-  const isOfControlPlane = change?.isOfControlPlane && more.bias !== 'pessimistic';
+  const isOfControlPlane = change !== undefined && leavesOpen(change, more);
   return { kind, text, object: identity, file, line, causes, isOfControlPlane, ...more };
 }
 
