@@ -117,7 +117,8 @@ export function providersPage(): string[] {
       'sources give no figure, not that there is no limit. GB and MB are taken as powers of ten.',
     '`wavetank import` recognizes the provider and writes `kubernetes.provider`, the default of\n' +
       '`--provider`. It uses the versions of the API server and the kubelets, and node labels. A cluster\n' +
-      'with control-plane nodes or a kube-apiserver pod is never taken as managed.',
+      'with control-plane nodes or a kube-apiserver pod is never taken as managed. Providers do not publish\n' +
+      'their hosts, so `run` simulates those of the scenario, and says so.',
     ...MANAGED_PROVIDERS.flatMap(managedSection),
     '## Instances and disks',
     'Each cloud has one volume type here. Its fsync latency is a [disk profile](disk-profiles.md).',
