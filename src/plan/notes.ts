@@ -48,7 +48,7 @@ export function notesOn(
   scenario: Scenario,
   own: readonly string[],
   { judged = [], headroom = [], varied }: PlanGrounds = {},
-  omitted: readonly NoteCode<'model'>[] = [],
+  omitted: readonly NoteCode[] = [],
 ): Notes {
   const runs = judged.map(({ run }) => run);
   const notes = notesOfPlan(scenario, runs).filter((note) => !hasCode(note, ...omitted));

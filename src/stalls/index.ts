@@ -8,9 +8,9 @@ export {
 export { MEMBERS_MIN } from './terms.ts';
 export {
   besideText,
-  electionsText,
   HOW_TO_MEASURE,
   patienceText,
   perDayText,
+  stallsClause,
   stallsText,
 } from './text.ts';

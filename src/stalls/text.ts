@@ -23,7 +23,7 @@ function timeText(seconds: number): string {
 }
 
 /** Such as 'about 13 elections per day'. */
-export function electionsText({ electionsPerDay }: StallEstimate): string {
+function electionsText({ electionsPerDay }: StallEstimate): string {
   if (electionsPerDay < PER_DAY_MIN) return 'no elections';
   const count = perDayText(electionsPerDay);
   return `about ${count} ${count === '1' ? 'election' : 'elections'} per day`;
@@ -56,9 +56,14 @@ function doubtText({ measuredSeconds = Infinity, assumedMembers }: StallEstimate
   return doubts.length === 0 ? '' : `This is rough: ${doubts.join(', and ')}.`;
 }
 
-export function stallsText(estimate: StallEstimate): string {
+/** The two figures, without a capital or a full stop. */
+export function stallsClause(estimate: StallEstimate): string {
   const pause = `a longest daily pause of writes of ${timeText(estimate.pauseSeconds)}`;
-  return `Disk stalls cause ${electionsText(estimate)}, and ${pause}.`;
+  return `disk stalls cause ${electionsText(estimate)}, and ${pause}`;
+}
+
+export function stallsText(estimate: StallEstimate): string {
+  return `D${stallsClause(estimate).slice(1)}.`;
 }
 
 /** What belongs beside the two figures; '' if there is nothing. */

@@ -24,6 +24,7 @@ replications: 2
 workload: [{ name: writers, op: put, rate: 20/s }]
 `;
 const JUDGED = 'thresholds=[{ metric: wavetank_etcd_elections_per_day, expect: max < 1 }]';
+const ACCEPTED = JUDGED.replace('< 1', '< 20');
 
 /** A week with `stalls` fsyncs of 2 to 4 s, each of which outlasts every default timer. */
 function scrape(stalls: number, instance = 'a'): string {
@@ -87,6 +88,14 @@ test('a threshold judges the figure, with a cause, and is inconclusive without a
   assert.ok(notesOf(unknown).some(({ code }) => code === 'unknown-stalls'));
 });
 
+test('measured stalls that cause daily elections fail, unless a threshold accepts them', async () => {
+  const codeOf = async (...set: string[]) =>
+    (await ask('run', '-s', `disk=${file('week.txt')}`, ...set.flatMap((one) => ['-s', one]))).code;
+  assert.equal(await codeOf(), 99);
+  assert.equal(await codeOf(ACCEPTED), 0);
+  assert.equal(await codeOf('electionTimeout=5s'), 0);
+});
+
 test('one note says that a slow distribution has no stalls, and a fast one has none', async () => {
   const noteCount = async (fsync: string) => {
     const answer = await ask('run', '-s', `etcd.disk.fsync=${fsync}`, '--no-try');
@@ -126,8 +135,8 @@ test('a longer timeout saves elections and lengthens the pause', async () => {
 });
 
 test('a plan reports the figure', async () => {
-  const slo =
-    'thresholds=[{ metric: wavetank_client_request_duration_seconds, expect: p50 < 50ms }]';
+  const latency = '{ metric: wavetank_client_request_duration_seconds, expect: p50 < 50ms }';
+  const slo = ACCEPTED.replace('[', `[${latency}, `);
   const set = ['-s', `disk=${file('week.txt')}`, '-s', slo, '--uncertainty', '0'];
   const printed = await call(['capacity', file('own.yaml'), ...set, '--vary', 'rtt=1ms..90ms']);
   assertNames(capacityOf(printed).warnings!.join(' '), 10, 'elections');

@@ -4,7 +4,6 @@ import { memberDisks, type Scenario } from '../../scenario/index.ts';
 import {
   besideText,
   ELECTIONS_METRIC,
-  electionsText,
   HOW_TO_MEASURE,
   hasKnownTail,
   MEMBERS_MIN,
@@ -12,6 +11,7 @@ import {
   stallsText,
 } from '../../stalls/index.ts';
 import { variesTimeout } from '../cluster/subjects.ts';
+import { dailyStallsOf } from '../verdicts/harms.ts';
 import type { Finding } from './note.ts';
 
 function isJudged({ thresholds }: Scenario): boolean {
@@ -28,16 +28,16 @@ function whyUnknown(scenario: Scenario): string | undefined {
   return isJudged(scenario) ? "the disk's stalls were not measured" : undefined;
 }
 
-export function stallFindings(point: number, scenario: Scenario, { stalls }: RunResult): Finding[] {
+export function stallFindings(point: number, scenario: Scenario, run: RunResult): Finding[] {
+  const { stalls } = run;
   const about = { subject: '', point };
   if (stalls !== undefined) {
     const weight = stalls.electionsPerDay;
-    const leads = weight >= 1 && !isJudged(scenario);
-    const clause = leads && { clause: `disk stalls cause ${electionsText(stalls)}` };
     const [message, hint, beside] = [stallsText, patienceText, besideText].map((of) => of(stalls));
-    const main = { ...about, code: 'daily-stalls', message, hint, weight, ...clause };
+    const main = { ...about, code: 'daily-stalls', message, hint, weight };
     const other = { ...about, code: 'beside-stalls', message: beside, hint: '', weight };
-    return beside === '' ? [main] : [main, other];
+    // The verdict has the figures if they decide it.
+    return [...(dailyStallsOf(scenario, run) ? [] : [main]), ...(beside === '' ? [] : [other])];
   }
   const why = scenario.etcd.members.length >= MEMBERS_MIN && whyUnknown(scenario);
   if (!why) return [];

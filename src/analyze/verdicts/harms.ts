@@ -3,6 +3,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type RunHealth, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { componentOfProcess, isHealthThreshold, type Scenario } from '../../scenario/index.ts';
+import { ELECTIONS_METRIC } from '../../stalls/index.ts';
 import { healthOf, isFelt } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { DELAY_NS_MAX, periodsOf, staysDown } from '../runs/recovery/recovery.ts';
@@ -63,6 +64,13 @@ export function harmAfterFaults(
   return record && { signal: signalOf(record), ...latest };
 }
 
+/** Measured stalls that elect a new leader every day, unless the user has set another limit. */
+export function dailyStallsOf({ thresholds }: Scenario, { stalls }: RunResult): Harm | undefined {
+  if (stalls?.measuredSeconds === undefined || stalls.electionsPerDay < 1) return undefined;
+  if (thresholds.some(({ metric }) => metric.startsWith(ELECTIONS_METRIC))) return undefined;
+  return { verdict: 'fail', kind: 'daily-stalls', stalls };
+}
+
 function harmsOfRun(scenario: Scenario, run: RunResult): Harm[] {
   const verdict = 'fail';
   const faults = faultsIn(scenario, run);
@@ -87,6 +95,7 @@ function harmsOfRun(scenario: Scenario, run: RunResult): Harm[] {
     outage && { verdict, kind: 'outage', signal: signalOf(outage) },
     kill && { verdict, kind: 'oom-kill', process: kill.subject },
     shortage && { verdict, kind: 'memory-shortage', ...shortage },
+    dailyStallsOf(scenario, run),
   ];
   return harms.flatMap((harm) => harm || []);
 }

@@ -1,6 +1,7 @@
 /** What keeps a point from passing, whatever its thresholds say. */
 import type { MemoryShortage } from '../../run/index.ts';
 import type { Reaction } from '../../scenario/index.ts';
+import type { StallEstimate } from '../../stalls/index.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
@@ -19,6 +20,7 @@ export type Harm = { readonly verdict: 'fail' } & (
   | { readonly kind: 'lasting-harm' | 'outage'; readonly signal: HealthSignal }
   | { readonly kind: 'oom-kill'; readonly process: string }
   | ({ readonly kind: 'memory-shortage' } & MemoryShortage)
+  | { readonly kind: 'daily-stalls'; readonly stalls: StallEstimate }
 );
 
 export type VerdictDoubt = { readonly verdict: 'inconclusive' } & (

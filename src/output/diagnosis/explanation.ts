@@ -127,7 +127,8 @@ export function explanation({
   const diagnosis = diagnosisOf(point);
   const objection = decidingObjection(point);
   // A verdict that is still open has no cause yet, and a computed one states its own.
-  const isOwnCause = objection?.verdict === 'inconclusive' || objection?.kind === 'memory-shortage';
+  const isComputed = objection?.kind === 'memory-shortage' || objection?.kind === 'daily-stalls';
+  const isOwnCause = objection?.verdict === 'inconclusive' || isComputed;
   const reason = objection ? '' : detailOf(point);
   // Beside a point that fails, the first line and the table say enough of those that nearly do.
   const isBrief = points.length > 1 && diagnosis.verdict === 'fail';

@@ -6,6 +6,7 @@ import {
   quotedName,
   type Unreached,
 } from '../../analyze/index.ts';
+import { ELECTIONS_METRIC, patienceText, stallsClause } from '../../stalls/index.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { formatBytes } from '../format.ts';
 import { faultName } from './fault-text.ts';
@@ -19,6 +20,7 @@ export const OBJECTION_NAMES: Readonly<Record<Objection['kind'], string>> = {
   outage: 'outage without a fault',
   'oom-kill': 'OOM kill',
   'memory-shortage': 'too little memory for etcd',
+  'daily-stalls': 'daily elections',
   'near-collapse': 'close to a collapse',
   'too-short': 'run too short',
   'not-tried': 'condition not tried',
@@ -60,6 +62,8 @@ export function objectionClause(objection: Objection): string {
       );
       return `${objection.process} will be OOM-killed: it needs ${needed} once its Raft log is full, and has ${available}`;
     }
+    case 'daily-stalls':
+      return stallsClause(objection.stalls);
     case 'near-collapse':
       return `the cluster is close to a collapse: it does not recover on CPUs ${objection.factor} times as slow`;
     case 'too-short':
@@ -76,6 +80,8 @@ export function objectionRemedy(objection: Objection): string {
   switch (objection.kind) {
     case 'memory-shortage':
       return 'add memory, or write smaller values. Before etcd 3.6, lower `snapshot-count`.';
+    case 'daily-stalls':
+      return `a disk with fewer stalls, or a threshold on ${ELECTIONS_METRIC} that accepts them. ${patienceText(objection.stalls)}`.trim();
     case 'near-collapse':
       return 'lower the load or add CPUs, until it recovers with some margin.';
     case 'too-short': {

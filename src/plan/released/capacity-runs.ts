@@ -68,6 +68,8 @@ export function notesAt(
   own: readonly string[],
   grounds: PlanGrounds,
 ): Notes {
+  // The searched disk is no real one that the user could measure.
+  if (question.isFsyncP99) return notesOn(scenario, own, grounds, ['unknown-stalls']);
   // The load has grown with the nodes, unless the user chose otherwise.
   return notesOn(scenario, own, grounds, isNodeCount(question.path) ? ['nodes-without-load'] : []);
 }
