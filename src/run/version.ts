@@ -5,4 +5,4 @@
 export const VERSION = '0.9.0';
 
 /** Changes whenever the numbers of an unchanged scenario may change. Part of every content key. */
-export const MODEL_REVISION: number = 45;
+export const MODEL_REVISION: number = 46;

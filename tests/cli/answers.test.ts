@@ -118,9 +118,10 @@ test('a dead node pool is in the first line, and the report draws it as down', a
     'faults: [{ name: cut, at: 2s, kill: nodes/app }]',
   );
   const printed = await run(file, '--out', 'report');
-  assert.equal(printed.code, 0);
+  // The run ends before the nodes are marked NotReady.
+  assert.equal(printed.code, 98);
   assertShape(diagnosisOf(printed), {
-    verdict: 'untested',
+    verdict: 'inconclusive',
     causes: [{ kind: 'fault', name: 'cut', nodes: { killed: 2, of: 3 } }],
     health: including(
       { subject: 'web', state: 'outage', worst: 0, wanted: 4, sinceNs: 2e9, recovered: false },
@@ -131,7 +132,7 @@ test('a dead node pool is in the first line, and the report draws it as down', a
   record(answerText(printed));
   await call(['gate', at('out'), '--junit', at('junit.xml')]);
   assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value="[^"]*\bweb\b/);
-  assert.match(readFileSync(at('junit.xml'), 'utf8'), /errors="0".*<skipped/s);
+  assert.match(readFileSync(at('junit.xml'), 'utf8'), /errors="1".*<skipped/s);
   const html = readFileSync(at('out/report.html'), 'utf8');
   assert.match(html, /<dd><p>[^<]*&quot;cut&quot;.*<\/header>/);
   assert.deepEqual(/<p class="verdict (\w+)">([^<]*)/.exec(html)?.slice(1), [

@@ -72,10 +72,12 @@ test('--seeds overrides auto, and each point of a sweep gets its own seeds', asy
 });
 
 test('a comparison stops at a large change, but not at none', async () => {
-  const large = await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=8ms');
+  const large = await ask(etcd('1ms', 'p90 < 1s'), 'compare FILE FILE@etcd.disk.fsync=8ms');
   assert.match(large.text, /^Worse: p99/);
   // One pair.
   assert.equal(large.runs, 2);
+  // Near its limit, the changed side gets the seeds that its verdict needs.
+  assert.equal((await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=8ms')).runs, 6);
   assert.equal((await ask(etcd('1ms'), 'compare FILE FILE@etcd.disk.fsync=1.01ms')).runs, 10);
 });
 

@@ -22,7 +22,7 @@ import { benchmarkOf } from '../../src/scenario/index.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
-import { assertRefused, harmsOf, notesOf } from './typed-answers.ts';
+import { assertRefused, harmsOf, pointOf } from './typed-answers.ts';
 
 const test = suite('cli: benchmarks');
 const { record, assertSnapshot } = wordingOf(test, import.meta.url);
@@ -266,10 +266,7 @@ thresholds: [{metric: wavetank_ill_health_seconds, expect: max <= 0s, window: 1h
   const flags = [...OVER, '--over', write('late.yaml', late), '--minimal', '--out', at('long')];
   const ran = await call(['run', config, ...flags]);
   assert.equal(ran.code, 98);
-  assertShape(
-    notesOf(ran),
-    including({ code: 'ended-early', message: (text) => /\blate\b/.test(text) }),
-  );
+  assertShape(pointOf(ran).objections, [{ kind: 'too-short', event: 'start', name: 'late' }]);
   const rows = read('long/timeline.csv').split('\n').length;
   assert.ok(rows > 630 && rows < 660, `${rows} rows`);
 });
