@@ -25,14 +25,16 @@ export interface ClusterFit {
   readonly notes: readonly Diagnostic[];
 }
 
+/** A run that is compared with metrics lasts this long, so that it averages the periodic calls. */
+export const AVERAGING_S = 80;
+
 /** The unfitted model may need more memory than the real host has, and must not be OOM-killed. */
 const FITTING = [
   'kubernetes.controlPlane.memory=1TiB',
   // The factors are relative to the reference speed, and fit the mean use between compactions.
   'cpuSpeed=reference',
   'etcd.compactionAt=never',
-  // A minute after the warm-up averages the periodic calls.
-  'horizon=80s',
+  `horizon=${AVERAGING_S}s`,
 ];
 
 function noteOf({ path, message }: Problem): Diagnostic {

@@ -4,7 +4,7 @@ export { localStudy, type ReadScenario, type Study } from '../assess/index.ts';
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
 export { changeLimits } from './change-limits.ts';
-export { type FittedCluster, fitCluster } from './cluster-fit.ts';
+export { AVERAGING_S, type FittedCluster, fitCluster } from './cluster-fit.ts';
 export type { Compared } from './compare.ts';
 export { compareSettings, simulatedSet } from './compare-settings.ts';
 export { readGates } from './gates.ts';

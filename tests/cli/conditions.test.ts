@@ -167,8 +167,6 @@ test('a cluster with only `healthy` is warned of the SLOs by which a plan fails 
     warmup: '6s',
     etcd: { members: 3, extraArgs: { 'election-timeout': '10000' } },
     kubernetes: {
-      // Its probes must not fail.
-      kubeAPIServer: { extraArgs: { 'etcd-healthcheck-timeout': '10s' } },
       nodeGroups: [{ name: 'worker', count: 2 }],
       load: [
         { name: 'writers', requests: { verb: 'create', resource: 'configmaps', rate: '5/s' } },
@@ -177,10 +175,10 @@ test('a cluster with only `healthy` is warned of the SLOs by which a plan fails 
   };
   const at = (rtt: string) => new User({ scenario }, commands).at('network.peerRtt', rtt);
   assert.deepEqual(await conditionsOf(at('1ms')), []);
-  const [found] = (await conditionsOf(at('1s'))).filter(({ label }) => label === 'SLOs');
+  const [found] = (await conditionsOf(at('750ms'))).filter(({ label }) => label === 'SLOs');
   assertShape(found, { state: 'fails', set: including('slos=[sig-scalability, healthy]') });
-  const repeated = await at('1s').run('--no-try', ...found.set.map((one) => `--set=${one}`));
-  assert.deepEqual([(await at('1s').run()).code, repeated.code], [0, 99]);
+  const repeated = await at('750ms').run('--no-try', ...found.set.map((one) => `--set=${one}`));
+  assert.deepEqual([(await at('750ms').run()).code, repeated.code], [0, 99]);
 });
 
 test('a load that fails only in compactions gets its limit in steady state too', async () => {

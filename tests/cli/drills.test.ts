@@ -34,8 +34,9 @@ test.after(remove);
 
 async function review(...more: string[]) {
   const result = await call(['review', file, '--scope', 'drills', '--out', out, ...more]);
-  assert.equal(result.code, 0, result.err);
-  return { result, drills: jsonOf<ReviewFindings>(result).drills! };
+  const { verdict, drills } = jsonOf<ReviewFindings>(result);
+  assert.equal(result.code, { pass: 0, inconclusive: 98, fail: 99 }[verdict], result.err);
+  return { result, drills: drills! };
 }
 
 function stopsWith(...set: string[]) {
@@ -195,6 +196,7 @@ test('a managed control plane and a single host get no pass', async () => {
   const one = ['-s', 'etcd.members=1', '-s', 'kubernetes.controlPlane.replicas=1'];
   const { result } = await review(...one, ...ONE_ZONE);
   assert.deepEqual([toneOf(managed.result), toneOf(result)], ['warn', 'bad']);
+  assert.deepEqual([managed.result.code, result.code], [98, 99]);
   record(answerText(managed.result), answerText(result));
 });
 

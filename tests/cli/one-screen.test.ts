@@ -42,7 +42,7 @@ test('run prints the verdict and the failed threshold first', async () => {
   const full = await simulate('run', text, '--details');
   assert.equal(full.out.match(/✓ pass/g)?.length, 30);
   assert.match(full.out, /^Latency by stage$/m);
-  assert.match(full.out, /^Notes on this run\n +Only \d+ requests/m);
+  assert.match(full.out, /^Outside the validated range$/m);
 });
 
 test('a long sweep shows a sample of its points, and one that fails', async () => {

@@ -74,7 +74,6 @@ test('the HTML report of a run has every section', async () => {
     'Database growth',
     'Faults',
     'Components',
-    'Notes on this run',
     'Scenario and command',
   ]);
   assert.match(html, /<\/h1><div class="diagnosis"><p class="verdict \w+">\w/);

@@ -48,7 +48,7 @@ function cachedRun(name: string, plan: RunPlan): RunResult {
 }
 
 function simulate(name: string, seed: number, ...settings: string[]): ResultSet {
-  const overrides = [`seed=gate-${seed}`, ...settings];
+  const overrides = [`seed=gate-${seed}`, 'horizon=20s', 'warmup=3s', ...settings];
   const { scenario, problems } = parseScenario(initTemplate('ci'), {
     file: 'ci.yaml',
     overrides,

@@ -52,7 +52,7 @@ async function forecast(
   const { scenario } = parseScenario(printed.join(''), {
     file: 'imported',
     atReference: true,
-    overrides: [`kubernetes.grow=${factor}`],
+    overrides: [`kubernetes.grow=${factor}`, 'horizon=80s'],
   });
   const real = await loadObservation(
     [larger],

@@ -11,6 +11,8 @@ export interface ConditionWording {
   readonly when: string;
   /** The assignments that give a run this condition; empty if no field does. */
   readonly set: readonly string[];
+  /** What a first line says of its harm, if that leaves the verdict as it is. */
+  readonly remark?: string;
   /** For an assumption: the sentence that a first line adds, and how to replace it by a fact. */
   readonly caution?: string;
   readonly hint?: string;

@@ -25,7 +25,8 @@ export const KUBERNETES_SLOS: RunCondition = {
     // A burst or a fault without any threshold asks what happens, and gets no pass.
     const canPass = isStationary(scenario) || scenario.thresholds.some(isHealthThreshold);
     if (set.length === 0 || !canPass) return [];
-    return [{ label: 'SLOs', when: 'under the Kubernetes SLOs', set, apply: withSlos }];
+    const remark = 'It is too slow for the Kubernetes SLOs, which the scenario does not set.';
+    return [{ label: 'SLOs', when: 'under the Kubernetes SLOs', remark, set, apply: withSlos }];
   },
   mayMatter({ scenario: given, runs, point: { diagnosis } }) {
     const { health = [] } = diagnosis ?? {};

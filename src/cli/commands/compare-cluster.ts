@@ -4,6 +4,10 @@ import { type Command, Option } from 'commander';
 import { isDirectory } from '../../host/index.ts';
 import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/index.ts';
 import { jsonText, observedCsv } from '../../output/index.ts';
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { withHorizon } from '../../assess/index.ts';
+import { AVERAGING_S } from '../../study/index.ts';
+import { casesOf } from '../workbench/deciding-cases.ts';
 import type { RunResult } from '../../run/index.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -69,7 +73,7 @@ async function runsOf(
   if (isDirectory(name)) return readResults(name, io).points[0].runs;
   const loaded = loadScenario(name, options, io);
   if (loaded === null) return EXIT.invalidScenario;
-  const [{ scenario }] = loaded.points;
+  const { scenario } = withHorizon(casesOf(loaded)[0], AVERAGING_S * NS_PER_S);
   const [runs] = await withRunner(options, io, (runner) =>
     runner.simulate([scenario], loaded.name),
   );

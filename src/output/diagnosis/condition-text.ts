@@ -48,12 +48,13 @@ function worstOfEach(all: readonly PlacedCondition[]): PlacedCondition[] {
 }
 
 function sentenceOf(
-  { state, when, caution, place = '' }: PlacedCondition,
+  { state, when, caution, remark, place = '' }: PlacedCondition,
   isMissed: boolean,
 ): string {
   if (state === 'not tried' || (isMissed && state !== 'fails')) return '';
   if (state === 'passes' || state === 'is the cause') return '';
   if (caution !== undefined) return caution;
+  if (remark !== undefined && state === 'fails') return remark;
   if (state === 'unfinished') return `A run ${when} did not finish${place}.`;
   return `${isMissed ? 'It' : 'But it'} ${state} ${when}${place}.`;
 }
