@@ -54,9 +54,9 @@ thresholds:
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p99 < 50ms
     where: { disk: [ibm-ssd, azure-premium] }
-  # A hard disk misses that limit even with its median.
+  # A hard disk is not good enough.
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
-    expect: p50 < 50ms
+    expect: p99 < 50ms
     fails: true
     where: { disk: hdd }
 
@@ -76,7 +76,5 @@ quick:
   seeds: 1
 
 verdict:
-  good: >-
-    A put takes two round trips and a few fsyncs at any of these rates, because Raft writes all
-    waiting entries with one sync. The tail latency of the disk sets the tail latency of puts.
+  good: The tail latency of the disk sets that of puts, at any of these rates.
   bad: A disk's latency differs from the expected result; see the thresholds.

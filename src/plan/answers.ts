@@ -128,6 +128,8 @@ export interface CapacityAnswer {
   readonly isBeyondAdvice?: boolean;
   /** The value to plan for, with margin and headroom; '' if no value has them. */
   readonly recommended?: string;
+  /** If no value has the margin: the CPU or memory that lacks it even at the low end of the range. */
+  readonly lacksMargin?: { readonly value: string; readonly limit: PlanLimit };
   /** The safe end, if values beyond it fail or no run shows that they are easier. */
   readonly passesFrom?: string;
   /** What the runs add to the scenario, as `path=value`. With these, `run` repeats one. */

@@ -93,7 +93,7 @@ for (const [kind, set] of Object.entries(LOOPS)) {
 test('the first screen has the collapse and its loop, or the time of the recovery', async () => {
   const stormy = await wavetank('run', [], '--no-try');
   assertShape(diagnosisOf(stormy), {
-    verdict: null,
+    verdict: 'fail',
     recovery: {
       state: 'collapsed',
       loops: including({ kind: 'retries', after: 'timeout', clients: ['load/write'] }),

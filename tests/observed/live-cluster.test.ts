@@ -146,7 +146,7 @@ if (BIN === '') {
     const host = '-s kubernetes.controlPlane.memory=3GiB -s kubernetes.controlPlane.cores=8';
     assert.match(
       await planned('capacity', `--uncertainty 0 --tolerance 30% --failover estimate ${host}`),
-      /^(Fits with little headroom\. )?(Plan for [\d,]+ nodes? .*|No value leaves the margin) on 1 host of 8 vCPUs and 3 GiB/,
+      /^(Fits with little headroom\. )?(Plan for [\d,]+ nodes? .*|With the margin, .*) on 1 host of 8 vCPUs and 3 GiB/,
     );
   });
 }

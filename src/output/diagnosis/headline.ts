@@ -49,7 +49,7 @@ import {
 import { healthClause } from './health-text.ts';
 import { idleText } from './no-effect-text.ts';
 import { decidedWhen, objectionClause } from './objection-text.ts';
-import { placeOf } from './point-name.ts';
+import { placeOf, placesText } from './point-name.ts';
 import { collapseClause } from './recovery-text.ts';
 import {
   meaningOf,
@@ -309,16 +309,18 @@ function unplacedClause(points: readonly PointSummary[]): string {
 function expectedHeadline(points: readonly PointSummary[]): Headline | undefined {
   const failing = points.filter(failsAsExpected);
   if (failing.length === 0) return undefined;
-  const [point] = failing;
+  if (points.length > 1) {
+    const fail = failing.length === 1 ? 'fails' : 'fail';
+    const others = points.length - failing.length;
+    const where = others === 0 ? '' : `: ${placesText(points, failing)}`;
+    const rest = others === 0 ? '' : ` The ${others === 1 ? 'other passes' : 'others pass'}.`;
+    const text = `${failing.length} of ${points.length} points ${fail}, as expected${where}.${rest}`;
+    return { text, tone: 'plain' };
+  }
+  const [point] = points;
   const { reason: _, ...expected } = point.thresholds.find(isExpectedFailure)!;
   const [clause] = foundClauses({ ...expected, verdict: 'fail' }, point, points);
-  const others = points.length - failing.length;
-  const lead =
-    points.length === 1
-      ? 'Fails, as expected'
-      : `${failing.length} of ${points.length} points ${failing.length === 1 ? 'fails' : 'fail'}, as expected`;
-  const rest = others === 0 ? '' : ` The ${others === 1 ? 'other passes' : 'others pass'}.`;
-  return { text: `${lead}: ${clause}.${rest}`, tone: 'plain' };
+  return { text: `Fails, as expected: ${clause}.`, tone: 'plain' };
 }
 
 function passedHeadline(points: readonly PointSummary[], options: HeadlineOptions): Headline {

@@ -133,6 +133,9 @@ function nodesClause(signal: HealthSignal): string {
   const nodes = `${ofWanted(down, signal)} nodes`;
   const state = signal.reason === 'dead' ? 'dead' : 'NotReady';
   const [has, was] = down === 1 ? ['has', 'was'] : ['have', 'were'];
+  // Only a fault kills a node, and only its end brings the node back.
+  if (signal.reason === 'dead' && !signal.recovered && (signal.periods ?? 1) === 1)
+    return `${nodes} ${has} been dead since ${seconds(signal.sinceNs)}`;
   return timed(signal, `${nodes} ${has} been ${state}`, `${nodes} ${was} ${state}`);
 }
 

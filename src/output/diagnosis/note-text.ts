@@ -4,7 +4,6 @@ import {
   type DecisiveNote,
   decisiveNotes,
   hasCode,
-  logfmt,
   type Note,
   notesOf,
   type PointSummary,
@@ -12,6 +11,7 @@ import {
 } from '../../analyze/index.ts';
 import type { RunWarning } from '../../run/index.ts';
 import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';
+import { placesText } from './point-name.ts';
 
 /** The most notes on the first screen of `run`, `compare`, `sweep` and `capacity`. */
 export const SCREEN_NOTES = 2;
@@ -48,7 +48,7 @@ function noteMessage(summary: Summary, { message, points }: Note): string {
   const affected = new Set(points);
   const here = summary.points.filter(({ point }) => affected.has(point));
   const isLocal = here.length > 0 && here.length < summary.points.length;
-  return `${message.replace(/\.$/, '')}${isLocal ? ` (${placesText(summary, here)})` : ''}.`;
+  return `${message.replace(/\.$/, '')}${isLocal ? ` (${placesText(summary.points, here)})` : ''}.`;
 }
 
 /** All notes as an answer has them, the decisive ones first. */
@@ -74,28 +74,6 @@ export function notesInAnswer(
 /** Every note of a summary, as an answer shows it. */
 export function answerNotes(summary: Summary, prominent = prominentNotes(summary)): AnswerNote[] {
   return notesInAnswer(notesOf(summary), prominent, (note) => noteMessage(summary, note));
-}
-
-const VALUES_LISTED = 4;
-
-/**
- * Describes sweep points by axis values (`disk=hdd`) if exact, or else by count and first point.
- */
-function placesText({ axes, points }: Summary, here: readonly PointSummary[]): string {
-  const valuesOf = (some: readonly PointSummary[], axis: string) => [
-    ...new Set(some.map((point) => point.axes[axis])),
-  ];
-  const limits = axes
-    .map((axis) => ({ axis, values: valuesOf(here, axis), all: valuesOf(points, axis).length }))
-    .filter(({ values, all }) => values.length < all);
-  const meant = points.filter((point) =>
-    limits.every(({ axis, values }) => values.includes(point.axes[axis])),
-  );
-  const isShort = limits.every(({ values }) => values.length <= VALUES_LISTED);
-  if (meant.length === here.length && isShort) {
-    return limits.map(({ axis, values }) => `${axis}=${values.join(',')}`).join(' ');
-  }
-  return `${here.length} points, first ${logfmt(here[0].axes)}`;
 }
 
 /** The answer of `validate` for a valid file. Some of its settings may have no effect. */

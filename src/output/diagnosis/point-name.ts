@@ -25,3 +25,25 @@ export function placeOf({ axes }: PointSummary, points: readonly PointSummary[])
   const short = paths.map((path) => [paths.length > 1 ? axisHead(path, paths) : path, axes[path]]);
   return ` at ${logfmt(Object.fromEntries(short))}`;
 }
+
+const VALUES_LISTED = 4;
+
+/**
+ * Describes sweep points by axis values (`disk=hdd`) if exact, or else by count and first point.
+ */
+export function placesText(points: readonly PointSummary[], here: readonly PointSummary[]): string {
+  const valuesOf = (some: readonly PointSummary[], axis: string) => [
+    ...new Set(some.map((point) => point.axes[axis])),
+  ];
+  const limits = [...new Set(points.flatMap(({ axes }) => Object.keys(axes)))]
+    .map((axis) => ({ axis, values: valuesOf(here, axis), all: valuesOf(points, axis).length }))
+    .filter(({ values, all }) => values.length < all);
+  const meant = points.filter((point) =>
+    limits.every(({ axis, values }) => values.includes(point.axes[axis])),
+  );
+  const isShort = limits.every(({ values }) => values.length <= VALUES_LISTED);
+  if (meant.length === here.length && isShort) {
+    return limits.map(({ axis, values }) => `${axis}=${values.join(',')}`).join(' ');
+  }
+  return `${here.length} points, first ${logfmt(here[0].axes)}`;
+}

@@ -24,6 +24,7 @@ import {
   ladderTable,
 } from './ladder-text.ts';
 import {
+  amountText,
   diagnosisText,
   hostsText,
   loadText,
@@ -67,6 +68,11 @@ function planText(answer: CapacityAnswer): string {
   if (answer.isClockError) {
     const also = row.also && `, with ${row.also}`;
     return `Tolerates a clock error of ${bad === '' ? 'at least' : 'up to'} ${named(recommended || good)}${also}.`;
+  }
+  if (!recommended && answer.lacksMargin && answer.hosts) {
+    const { value, limit } = answer.lacksMargin;
+    const need = `${amountText(limit.withMargin, limit)} ${limit.kind === 'cpu' ? 'vCPUs' : 'of memory'}`;
+    return `With the margin, even ${named(value)} needs ${need}. Without it, ${named(good)} passes${on}.`;
   }
   if (!recommended) return `No value leaves the margin${on}, although ${named(good)} passes.`;
   const { passesFrom } = answer;

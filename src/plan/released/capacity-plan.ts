@@ -1,4 +1,5 @@
 /** The fields of a `CapacityAnswer` that describe the value to plan for. */
+
 import { drillsOf } from '../../analyze/index.ts';
 import { GROW_PATH, valueText } from '../../scenario/index.ts';
 import type { CapacityAnswer } from '../answers.ts';
@@ -9,6 +10,7 @@ import type { ConfirmationResult } from '../confirm.ts';
 import type { ClusterDemand } from '../demand/demand.ts';
 import { withSimulatedPeak } from '../failover.ts';
 import { peakOn, type Supply } from '../growth.ts';
+import { holds } from '../limits.ts';
 import { planTier } from '../managed.ts';
 import { marginSummary } from '../margin.ts';
 
@@ -49,20 +51,25 @@ export function planFields(question: Question, planned: Planned): Partial<Capaci
   const demand = last?.demand ?? estimate?.demandAt(value ?? range.low);
   const { nodes = 0, pods = 0 } = demand ?? {};
   const grow = path === GROW_PATH ? (value ?? 1) : (supply.scenario.kubernetes?.grow ?? 1);
+  const atLowEnd = estimate?.growth.limitsAt(estimate.nodesAt(range.low));
+  const short =
+    value === null
+      ? atLowEnd
+          ?.filter(({ kind }) => kind === 'cpu' || kind === 'memory')
+          .find((one) => !holds(one))
+      : undefined;
   const label = limit < range.high ? 'limit' : 'end of the range';
   return {
     ...(demand && useAt(demand, supply, last?.failovers)),
     ...(planned.kind === 'tried' && ofAttempts(question, planned)),
     recommended: value === null ? '' : valueText(range, value),
+    ...(short && { lacksMargin: { value: valueText(range, range.low), limit: short } }),
     ...(from !== undefined && { passesFrom: valueText(range, from) }),
     recommendedCluster:
       value && demand && growsCluster(question) ? { nodes, pods, grow } : undefined,
     drills: supply.managed || question.isClockError ? [] : drillsOf(supply.scenario),
     hosts: supply.managed ? undefined : hostsOf(supply),
-    isBeyondAdvice:
-      estimate?.growth
-        .limitsAt(estimate.nodesAt(range.low))
-        .some((one) => one.isAdvice && one.demand > one.value) || undefined,
+    isBeyondAdvice: atLowEnd?.some((one) => one.isAdvice && one.demand > one.value) || undefined,
     steps: estimate?.steps(),
     growth: estimate?.growth.curve([
       ...(value === null ? [] : [{ label: 'plan for', nodes }]),
