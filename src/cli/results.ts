@@ -33,11 +33,11 @@ export function defaultFolder(name: string): string {
 }
 
 /** Every scenario with all defaults filled in, as YAML documents. */
-export function printedConfig(loaded: Written): string {
+export function printedConfig(loaded: Written, { isRecord = false } = {}): string {
   const constants = knownConstants();
   return printConfigs(
     loaded.points.map(({ scenario }) => scenario),
-    { constants },
+    { constants, isRecord },
   ).join('---\n');
 }
 
@@ -95,7 +95,7 @@ export function withManifest(
     assert(entries.length === files.length, 'the manifest must be written last');
     yield manifest({
       summary,
-      scenario: printedConfig(loaded),
+      scenario: printedConfig(loaded, { isRecord: true }),
       profiles: loaded.files,
       files: entries,
       volatile: {

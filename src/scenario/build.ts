@@ -87,11 +87,11 @@ function buildWithMembers(given: BuildInput, checker: Checker): Scenario {
   if (base.horizon < Infinity) return buildTimed({ ...given, base }, checker);
   const warmup = base.warmup ?? defaultWarmupNs(AUTO_HORIZON_NS.min);
   const build = (horizon: number, by: Checker): Scenario =>
-    buildTimed({ ...given, base: { ...base, horizon, warmup } }, by);
+    buildTimed({ ...given, base: { ...base, horizon, warmup } }, by, AUTO_HORIZON_NS.min);
   return withAutoHorizon(build, checker);
 }
 
-function buildTimed(input: BuildInput, checker: Checker): Scenario {
+function buildTimed(input: BuildInput, checker: Checker, leastNs = input.base.horizon): Scenario {
   const { base, metadata } = input;
   if (input.named) checkName(metadata.name.normalize(), checker);
   if (base.horizon > HORIZON_NS_MAX) {
@@ -155,7 +155,8 @@ function buildTimed(input: BuildInput, checker: Checker): Scenario {
     ...askedOf(base.asked, checker.reader.asked),
   };
   const seeds = seedsOf(base.replications, scenario);
-  const marked = withProbeMarks(withCompaction({ ...scenario, ...seeds }, base.etcd.compactionAt));
+  const compacted = withCompaction({ ...scenario, ...seeds }, base.etcd.compactionAt, leastNs);
+  const marked = withProbeMarks(compacted);
   const grown = withGrownPreload(withBenchmarkChecks(withRequiredSteps(marked)));
   const built = withHeartbeatCohort(grown, base.kubernetes?.heartbeatCohort);
   return withSettings(withFieldNotes(built, input.node, base, checker.reader), input, checker);

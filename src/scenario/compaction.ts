@@ -11,12 +11,16 @@ function lacksCompaction(scenario: Scenario): boolean {
   return compactsPeriodically(scenario) && !hasCompaction(scenario);
 }
 
-/** The reader gives Infinity for `auto`. */
-export function withCompaction(scenario: Scenario, written: number | undefined): Scenario {
+/** The reader gives Infinity for `auto`. The run lasts at least `leastNs`. */
+export function withCompaction(
+  scenario: Scenario,
+  written: number | undefined,
+  leastNs: number,
+): Scenario {
   const at = written ?? (lacksCompaction(scenario) ? Infinity : NEVER);
   if (at === NEVER) return scenario;
   // The rate of a closed loop is known only after it has run.
-  const autoNs = scenario.warmupNs || Math.round(scenario.horizonNs / 10);
+  const autoNs = scenario.warmupNs || Math.round(leastNs / 10);
   return { ...scenario, etcd: { ...scenario.etcd, compactionAtNs: at === Infinity ? autoNs : at } };
 }
 

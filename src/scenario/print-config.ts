@@ -41,6 +41,8 @@ const latency = (spec: DistributionSpec) => distributionNode(spec, 'duration');
 export interface PrintOptions {
   /** Units of the constants; without them overrides of constants are printed as bare numbers. */
   readonly constants?: KnownConstants;
+  /** Prints the length that `horizon: auto` has become, for the record of a run. */
+  readonly isRecord?: boolean;
 }
 
 /** It prints a benchmark's credentials. For output, use the `printConfig` of src/import. */
@@ -52,7 +54,7 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
     apiVersion: API_VERSION,
     kind: 'Scenario',
     metadata: { name: scenario.name, description: scenario.description },
-    horizon: duration(scenario.horizonNs),
+    horizon: scenario.isHorizonAuto && !options.isRecord ? 'auto' : duration(scenario.horizonNs),
     warmup: duration(scenario.warmupNs),
     seed: scenario.seed,
     replications: scenario.addsSeeds ? 'auto' : scenario.replications,

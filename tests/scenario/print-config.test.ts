@@ -39,6 +39,23 @@ test('a printed scenario round-trips without access to its disk profiles', () =>
   );
 });
 
+const PLAIN = `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: plain }
+kubernetes: { nodeGroups: [{ count: 2 }] }
+`;
+
+test('an automatic horizon stays automatic, except in the record of a run', () => {
+  assert.match(printConfig(read(PLAIN)), /^horizon: auto$/m);
+  assert.match(printConfig(read(PLAIN), { isRecord: true }), /^horizon: 30s$/m);
+});
+
+test('without a warm-up, the compaction does not lengthen an automatic horizon', () => {
+  const scenario = read(`${PLAIN}warmup: 0s`);
+  assert.deepEqual([scenario.horizonNs, scenario.etcd.compactionAtNs], [30e9, 3e9]);
+  assert.deepStrictEqual(read(printConfig(scenario)), scenario);
+});
+
 test('every field of the Kubernetes section round-trips through printConfig', () => {
   fc.assert(
     fc.property(kubernetesValue, fc.constantFrom(1, 3), (kubernetes, members) => {
