@@ -72,8 +72,17 @@ function widerPortRange({ scenario, factor }: Binding): Remedy | null {
   return { ...flagRemedy('kube-apiserver', `${first}-${last}`, flags), steps };
 }
 
+/** The entry of `objects` that declares the quota `namespace/name`, or -1. */
+function quotaIndex({ kubernetes }: Binding['scenario'], path: string): number {
+  const name = path.slice(path.indexOf('/') + 1);
+  return kubernetes!.objects.findIndex(
+    (set) => set.kind === 'ResourceQuota' && (name === set.name || name.startsWith(`${set.name}-`)),
+  );
+}
+
 /** `names` has the quota's `namespace/name`. */
-function addedLimitRange({ scenario, names: [path] }: Binding): Remedy {
+function addedLimitRange({ scenario, names: [path] }: Binding): Remedy | null {
+  if (quotaIndex(scenario, path) < 0) return null;
   const [namespace] = path.split('/');
   const index = scenario.kubernetes!.objects.length;
   return {
@@ -90,11 +99,8 @@ function addedLimitRange({ scenario, names: [path] }: Binding): Remedy {
 
 /** `names` has the quota's `namespace/name`. */
 function largerQuota({ scenario, names: [path], factor }: Binding): Remedy | null {
-  const name = path.slice(path.indexOf('/') + 1);
   const sets = scenario.kubernetes!.objects;
-  const index = sets.findIndex(
-    (set) => set.kind === 'ResourceQuota' && (name === set.name || name.startsWith(`${set.name}-`)),
-  );
+  const index = quotaIndex(scenario, path);
   if (index < 0) return null;
   const { pods, cpuMilli, memoryBytes, limits: ofLimits, extended, objects } = sets[index].hard;
   const named = (map: string, amounts: Readonly<Record<string, number>> = {}) =>

@@ -196,6 +196,7 @@ function kindOfShape(head: string): InputKind {
 
 /** A short table in another encoding has a few, in its header. */
 const ODD_CHARS_OF_TEXT = 4;
+const ODD_SHARE_OF_TEXT = 0.25;
 
 /** Whether the text has a NUL, or control and replacement characters are over 1 % and many. */
 function isBinary(head: string): boolean {
@@ -206,7 +207,8 @@ function isBinary(head: string): boolean {
     const control = code < 32 && code !== 9 && code !== 10 && code !== 13;
     if (control || code === 0xfffd) odd++;
   }
-  return odd > ODD_CHARS_OF_TEXT && odd * 100 > head.length;
+  const few = Math.min(ODD_CHARS_OF_TEXT, ODD_SHARE_OF_TEXT * head.length);
+  return odd > few && odd * 100 > head.length;
 }
 
 /** A file whose kinds are known, and whose text can still be read from its start. */

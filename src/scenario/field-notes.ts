@@ -38,7 +38,10 @@ function fsyncNotes(root: MapNode, { etcd }: Scenario): FieldNote[] {
   const isGiven = etcd.members.every(
     ({ name }) => hasFsync(name, 'walDisk') && hasFsync(name, 'backendDisk'),
   );
-  if (isGiven || !has('etcd.disk', ['iops', 'bandwidth', 'volume'])) return [];
+  const hasLimits = ['iops', 'bandwidth', 'volume'].some(
+    (field) => has('etcd.disk', [field]) && textAt(root, `etcd.disk.${field}`) !== 'unlimited',
+  );
+  if (isGiven || !hasLimits) return [];
   const text =
     "The disk has limits but no fsync time, so a fast SSD's is assumed. A test without " +
     'fdatasync does not show it: docs/guide/own-cluster.md has the fio command that does';

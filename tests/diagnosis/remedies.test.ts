@@ -38,6 +38,15 @@ test("a longer batch interval is offered after a faster disk, if a compaction's 
   assert.deepEqual(others('etcd.disk.fsync=600ms', flag), []);
 });
 
+test('a quota that refuses pods without requests gets a LimitRange in its namespace', () => {
+  const set = ['kubernetes.objects=[{kind: ResourceQuota, name: cap, namespace: team}]'];
+  assert.deepEqual(
+    advised('quota-values', 'team/cap', set).flatMap((one) => one.set),
+    ['kubernetes.objects.1={kind: LimitRange, name: defaults, namespace: team}'],
+  );
+  assert.deepEqual(advised('quota-values', 'team/other', set), []);
+});
+
 for (const version of ['1.28', '1.37']) {
   test(`every remedy for ${version} gives a valid scenario, with nothing that it lacks`, () => {
     const all = allRemedies(`kubernetes.version=${version}`);

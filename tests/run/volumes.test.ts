@@ -116,18 +116,32 @@ test('warns about a PVC whose StorageClass is missing', () => {
   assert.match(warned(ended, 'idle-setting'), /StorageClass.*: standard\.$/);
 });
 
-test('initial pods respect volume limits, and pinned pods that exceed them cause a warning', () => {
+test('initial pods respect volume limits, even if they name their nodes', () => {
   const nodeGroups = [{ name: 'worker', count: 2, volumeLimits: { 'csi.cloud': 2 } }];
   const said = (db: Value, code = 'volume-limit') => {
     const objects = [CLASS, { ...DB, podManagementPolicy: 'Parallel', ...db }];
     return warned(simulate(clusterOf({ nodeGroups, objects })), code);
   };
   const nodes = ['worker-0', 'worker-0', 'worker-0'];
-  assert.match(said({ replicas: 3, nodes }), /: worker-0 \(3 of 2\)\.$/);
+  assert.equal(said({ replicas: 3, nodes }), '');
+  assert.equal(said({ replicas: 3, nodes }, 'unplaced'), '');
   assert.equal(said({ replicas: 5 }), '');
   assert.match(said({ replicas: 5 }, 'unplaced'), /\b1\b/);
   assert.equal(said({ replicas: 4 }, 'unplaced'), '');
   assert.equal(said({ replicas: 5, pending: 5 }), '');
+});
+
+test('warns if initial pods that name their claims exceed a volume limit', () => {
+  const nodeGroups = [{ name: 'worker', count: 1, volumeLimits: { 'csi.cloud': 2 } }];
+  const users = ['a', 'b', 'c'].flatMap((name) => {
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: name } }];
+    return [
+      { ...CLAIM, name },
+      { kind: 'Pod', name, template: { spec: { ...SPEC, volumes } } },
+    ];
+  });
+  const ended = simulate(clusterOf({ nodeGroups, objects: [CLASS, ...users] }, { horizon: '2s' }));
+  assert.match(warned(ended, 'volume-limit'), /: worker-0 \(3 of 2\)\.$/);
 });
 
 test('volumes with Immediate binding are spread evenly over the zones', () => {

@@ -145,8 +145,8 @@ function volumeWarnings(etcd: EtcdCluster, nowNs: number): RunWarning[] {
       'volume-limit',
       'Nodes have more volumes at the end than their volumeLimits allow',
       nodesBeyondLimits(etcd),
-      'Initial pods with explicit nodes or claims ignore these limits. Use `pending` to let ' +
-        'the scheduler place them.',
+      'Initial pods that name their claims ignore these limits. Use `pending` to let the ' +
+        'scheduler place them.',
     ),
   ];
 }
