@@ -135,8 +135,9 @@ if (!hasChromium) {
     assert.equal(await page.inputValue('#size-nodes'), '10');
     assert.ok(await page.isChecked('#provider-gke'));
     await assertAnswersAsCommand(own);
-    await page.fill('#size-nodes', '500');
-    await until('estimate', '--nodes 500');
+    // At both sizes enough pods start to judge their median, so the thresholds are the same.
+    await page.fill('#size-nodes', '700');
+    await until('estimate', '--nodes 700');
     const count = await page.evaluate<number>('progressCount');
     assert.ok(count > 0);
     await page.fill('#size-nodes', '1000');

@@ -117,8 +117,9 @@ replications: 1
 etcd: { preload: { keys: 20000, valueSize: 10KB } }
 workload: [{ name: writers, op: put, rate: 5/s }]
 faults: [{ at: 2s, defrag: etcd/1 }]`;
-  const { text } = await ask(body, 'run FILE --no-try');
-  assert.match(text, /Bandwidth of disk etcd\/1\/disk/);
+  const { out } = await ask(body, 'run FILE --no-try -o json');
+  const { kind, name } = JSON.parse(out).points[0].diagnosis.room;
+  assert.deepEqual([kind, name], ['bandwidth', 'etcd/1/disk']);
 });
 
 test('the limit of a disk is a ladder', async () => {

@@ -156,13 +156,17 @@ test('an import keeps the tail of each member, and so does the printed scenario'
     );
 });
 
-test('another latency discards the tail, and rising counts are refused', () => {
+test('another latency discards the tail of a file, and rising counts are refused', () => {
   const tail = (over: string) => `etcd.disk.measuredTail={ period: 1h, over: [${over}] }`;
   const one = tail('{ fsync: 1s, count: 5 }');
-  const tailOf = (...set: string[]) =>
-    memberDisks(scenarioOf(ETCD, set), 'walDisk')[0].measuredTail;
-  assert.ok(tailOf(one));
-  assert.equal(tailOf(one, 'disk=5ms'), undefined);
+  const tailOf = (text: string, ...set: string[]) =>
+    memberDisks(scenarioOf(text, set), 'walDisk')[0].measuredTail;
+  const measured = printConfig(scenarioOf(ETCD, [one]));
+  assert.ok(tailOf(measured));
+  assert.equal(tailOf(measured, 'disk=5ms'), undefined);
+  // A short name leaves the other settings of its command, in any order.
+  assert.ok(tailOf(ETCD, one, 'disk=5ms'));
+  assert.ok(tailOf(ETCD, 'disk=5ms', one));
   const overrides = [tail('{ fsync: 1s, count: 5 }, { fsync: 2s, count: 6 }')];
   assertShape(parseScenario(ETCD, { file: '', overrides }).problems, [{ code: 'WT1007' }]);
 });

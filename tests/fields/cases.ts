@@ -47,6 +47,7 @@ const LABEL = 'a label for the reader';
 export const NOTED = 'a run ignores it, and the walk checks that a note says so';
 const VERDICT = 'judges the results of a run';
 const GAP = 'repeated in answers, and read by the margin of a plan';
+const OBSERVED = 'a measurement of the real cluster, which plans read';
 const PERIODS = 'read by the availability study, which plans many runs';
 
 /** The fields that change no event and no metric of a run, and why that is right. */
@@ -72,16 +73,15 @@ export const WITHOUT_EFFECT: Table = {
   'thresholds.metric': VERDICT,
   'thresholds.expect': VERDICT,
   'thresholds.each': VERDICT,
+  'thresholds.fails': VERDICT,
   'availability.period': PERIODS,
   'availability.lead': PERIODS,
   'availability.settle': PERIODS,
   'availability.elasticities': PERIODS,
   'availability.services.name': PERIODS,
   'availability.services.metric': PERIODS,
-  'kubernetes.calibration.etcd.cpu': NOTED,
-  'kubernetes.calibration.etcd.memory': NOTED,
-  'kubernetes.calibration.kubeAPIServer.cpu': NOTED,
-  'kubernetes.calibration.kubeAPIServer.memory': NOTED,
+  'kubernetes.calibration.etcd.memory': OBSERVED,
+  'kubernetes.calibration.kubeAPIServer.memory': OBSERVED,
   'kubernetes.provider': NOTED,
   'kubernetes.controlPlane.roll': 'read by the drills, which plan runs',
   'etcd.gaps.kind': GAP,

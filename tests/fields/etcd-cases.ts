@@ -35,7 +35,7 @@ export const ETCD_CASES: Table = {
   'network.pairs.between': '[etcd/0, client]; network.pairs[0].between=[etcd/1, client]',
   'etcd.disk.instance':
     'm5.large; workload[0].valueSize=1MB; workload[0].rate=500/s; .burstCredits=false',
-  fidelity: `exact; ${CLUSTER}; ${NODES}.count=3000; horizon=100ms`,
+  fidelity: `exact; ${CLUSTER}; ${NODES}.count=3000; kubernetes.controlPlane.cores=16; horizon=100ms`,
   'thresholds.window': '100ms..300ms',
   'thresholds.metric': 'etcd_server_is_leader',
   'thresholds.expect': 'max < 2',
@@ -126,6 +126,7 @@ const WATCHING =
   '.={name: watchers, op: watch, clients: 1}; workload[1]={name: w, op: put, rate: 50/s}';
 
 export const ETCD_IDLE = {
+  cpuSpeed: ['etcd.members=1; hosts=[{name: etcd/0, cpuSpeed: 3}]'],
   'etcd.sharedStorage': ['etcd.disk={fsync: 1ms}'],
   'etcd.disk.assumedTail': ['.fsync=1ms'],
   'etcd.disk.burstCredits': ['.volume=none'],

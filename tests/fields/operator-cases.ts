@@ -8,7 +8,8 @@ const RUNS = load('create: {kind: Run, name: run, copies: 6}');
 const GPUS = `${NODES}.extended={nvidia.com/gpu: 8}`;
 const POD = 'template: {runsFor: 1s, extended: {nvidia.com/gpu: 1}}';
 const KUEUE = `${OPERATORS}=[{preset: kueue, queues: [{name: team}]}]`;
-const QUEUED = `${GPUS}; ${KUEUE}; ${load(`create: {kind: Job, name: job, copies: 3, queue: team, ${POD}}`)}`;
+const GPU_QUOTA = 'extended: {nvidia.com/gpu: 8}';
+const QUEUED = `${GPUS}; ${KUEUE}; ${OPERATORS}[0].queues=[{name: team, ${GPU_QUOTA}}]; ${load(`create: {kind: Job, name: job, copies: 3, queue: team, ${POD}}`)}`;
 const JOB_SET = `${OPERATORS}=[jobset]; ${OBJECTS}=[{kind: JobSet, name: train, backoffLimit: 0}]`;
 const LIMITED = '.qps=1; .burst=1';
 const ELECTED =
@@ -46,7 +47,7 @@ export const OPERATOR_CASES: Table = {
     memoryLimit: `48MiB; ${OBJECTS}=[{kind: Run, name: old, copies: 100, size: 200KB}]`,
     user: 'kubernetes-super-admin',
     reconcile: '{time: 200ms}',
-    queues: '[{name: team, cpu: 100m}]',
+    queues: `[{name: team, cpu: 100m, ${GPU_QUOTA}}]`,
     'reconcile.time': '200ms',
     'reconcile.requeueAfter': '1s',
     'reconcile.calls.resource': 'configmaps',

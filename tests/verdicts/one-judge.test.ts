@@ -236,7 +236,12 @@ const FASTER = ETCD.replace('10ms', '5ms');
 
 test('a closed loop that writes more on a faster disk is no harm to the quota', async () => {
   const { changes = [] } = await compareScenarios(ETCD, FASTER, { study });
-  assert.deepEqual([...new Set(changes.map(({ trend }) => trend))], ['better']);
+  // Twice the writes cost CPU time, and nothing else is worse.
+  assertShape(
+    changes.filter(({ trend }) => trend !== 'better'),
+    [{ kind: 'cpu', component: 'etcd', trend: 'worse' }],
+  );
+  assertShape(changes, including({ kind: 'figure', trend: 'better' }));
   const more = await compareScenarios(ETCD, ETCD.replace('clients: 2', 'clients: 20'), { study });
   assert.equal(more.changes?.find(({ kind }) => kind === 'headroom')?.trend, 'worse');
 });
