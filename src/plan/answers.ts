@@ -128,7 +128,7 @@ export interface CapacityAnswer {
   readonly isBeyondAdvice?: boolean;
   /** The value to plan for, with margin and headroom; '' if no value has them. */
   readonly recommended?: string;
-  /** If no value has the margin: the CPU or memory that lacks it even at the low end of the range. */
+  /** If no value has the margin: the CPU or memory that lacks it even at the lowest value. */
   readonly lacksMargin?: { readonly value: string; readonly limit: PlanLimit };
   /** The safe end, if values beyond it fail or no run shows that they are easier. */
   readonly passesFrom?: string;
