@@ -6,7 +6,6 @@ import {
   hasCode,
   type Note,
   notesOf,
-  type PointSummary,
   type Summary,
 } from '../../analyze/index.ts';
 import type { RunWarning } from '../../run/index.ts';
