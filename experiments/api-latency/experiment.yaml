@@ -6,10 +6,11 @@ metadata:
 question: How do clients that list everything affect single-object calls and heartbeats?
 
 base:
+  cpuSpeed: reference
   horizon: 40s
   warmup: 10s
   seriesInterval: 2s
-  etcd: { version: "3.6", members: 1 }
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 32GiB }

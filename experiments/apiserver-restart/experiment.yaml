@@ -7,10 +7,11 @@ question: >-
   How quickly does a cluster recover from an API server crash, and what are the lasting effects?
 
 base:
+  cpuSpeed: reference
   horizon: 80s
   warmup: 10s
   seriesInterval: 5s
-  etcd: { version: "3.5", members: 1 }
+  etcd: { compactionAt: never, version: "3.5", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 16GiB, topology: external }

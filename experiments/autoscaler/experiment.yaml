@@ -6,10 +6,11 @@ metadata:
 question: How long does a burst of Pending pods wait for new nodes?
 
 base:
+  cpuSpeed: reference
   horizon: 900s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 3 }
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

@@ -6,10 +6,11 @@ metadata:
 question: What stops working when the cloud-controller-manager or the cloud API is down?
 
 base:
+  cpuSpeed: reference
   horizon: 480s
   warmup: 5s
   seriesInterval: 30s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 16GiB }

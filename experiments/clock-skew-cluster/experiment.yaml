@@ -6,10 +6,11 @@ metadata:
 question: Which clock errors affect a Kubernetes cluster, and where?
 
 base:
+  cpuSpeed: reference
   horizon: 110s
   warmup: 10s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 3 }
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

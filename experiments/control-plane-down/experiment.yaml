@@ -6,10 +6,11 @@ metadata:
 question: What keeps working while the control plane, or one component, is down?
 
 base:
+  cpuSpeed: reference
   horizon: 1380s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 16GiB }

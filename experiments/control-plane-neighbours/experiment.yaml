@@ -7,6 +7,7 @@ question: >-
   How do workloads on control-plane hosts affect etcd and the API servers, for each resource?
 
 base:
+  cpuSpeed: reference
   horizon: 44s
   warmup: 4s
   seriesInterval: 5s
@@ -20,7 +21,7 @@ base:
         - { name: pods, fsync: { lognormal: { p50: 0.5ms, p99: 2ms } }, queueDepth: 1 }
     - { <<: *machine, name: control-plane/1 }
     - { <<: *machine, name: control-plane/2 }
-  etcd: { version: "3.6", members: 3, disk: { use: etcd } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { use: etcd } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 16GiB }

@@ -6,10 +6,11 @@ metadata:
 question: Which settings keep the leaders' leases during an upgrade?
 
 base:
+  cpuSpeed: reference
   horizon: 180s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 3 }
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 8GiB }

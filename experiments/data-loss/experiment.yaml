@@ -7,10 +7,11 @@ question: >-
   If etcd loses its data, what is lost, how long is recovery, and what happens to running pods?
 
 base:
+  cpuSpeed: reference
   horizon: 140s
   warmup: 10s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 32GiB }

@@ -6,10 +6,11 @@ metadata:
 question: How does etcd's disk affect the API, leader election and the nodes?
 
 base:
+  cpuSpeed: reference
   horizon: 270s
   warmup: 10s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { profile: nvme-plp } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { profile: nvme-plp } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

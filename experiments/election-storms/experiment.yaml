@@ -6,10 +6,11 @@ metadata:
 question: At what length and frequency do disk stalls cause election storms?
 
 base:
+  cpuSpeed: reference
   horizon: 95s
   warmup: 10s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { lognormal: { mean: 0.7ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { lognormal: { mean: 0.7ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

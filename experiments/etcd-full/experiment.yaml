@@ -6,10 +6,11 @@ metadata:
 question: What stops when etcd runs out of space, and how does it recover?
 
 base:
+  cpuSpeed: reference
   horizon: 160s
   warmup: 20s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3, extraArgs: { quota-backend-bytes: "2147483648" } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, extraArgs: { quota-backend-bytes: "2147483648" } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

@@ -7,6 +7,7 @@ metadata:
 question: How does fsync latency affect put latency?
 
 base:
+  cpuSpeed: reference
   warmup: 2s
   etcd:
     version: "3.6"

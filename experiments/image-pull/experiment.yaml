@@ -6,10 +6,11 @@ metadata:
 question: What does pulling an image add when a workload is scaled out over many nodes at once?
 
 base:
+  cpuSpeed: reference
   horizon: 300s
   warmup: 5s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 1 }
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 16, memory: 64GiB }

@@ -7,10 +7,11 @@ question: >-
   When `kubectl get pods` hangs, is refused or fails, what is the cause, and how long does it take?
 
 base:
+  cpuSpeed: reference
   horizon: 100s
   warmup: 5s
   seriesInterval: 20s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 4, memory: 16GiB }

@@ -6,6 +6,7 @@ metadata:
 question: What does a benchmark on KWOK nodes hide?
 
 base:
+  cpuSpeed: reference
   warmup: 0s
   etcd: { version: "3.6", members: 1 }
   kubernetes:

@@ -8,10 +8,11 @@ question: >-
   recover?
 
 base:
+  cpuSpeed: reference
   horizon: 140s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.5", members: 1 }
+  etcd: { compactionAt: never, version: "3.5", members: 1 }
   kubernetes:
     version: "1.30"
     # The scheduler and the controller manager share this memory with the API server.

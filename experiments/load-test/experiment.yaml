@@ -8,11 +8,12 @@ question: >-
   emptied?
 
 base:
+  cpuSpeed: reference
   horizon: 980s
   warmup: 5s
   seriesInterval: 10s
   slos: [sig-scalability]
-  etcd: { version: "3.6", members: 1 }
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 16, memory: 64GiB }

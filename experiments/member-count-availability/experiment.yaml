@@ -6,6 +6,7 @@ metadata:
 question: How many failures does each etcd cluster size tolerate, and what determines availability?
 
 base:
+  cpuSpeed: reference
   horizon: 1h
   warmup: 5s
   seriesInterval: 1s

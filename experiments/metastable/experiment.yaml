@@ -6,10 +6,11 @@ metadata:
 question: Can one API server restart keep a cluster down under a load that it handled before?
 
 base:
+  cpuSpeed: reference
   horizon: 200s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.5", members: 1 }
+  etcd: { compactionAt: never, version: "3.5", members: 1 }
   kubernetes:
     version: "1.30"
     controlPlane: { replicas: 1, cores: 16, memory: 6350MiB, topology: external }

@@ -6,10 +6,11 @@ metadata:
 question: How long after a node crash do its pods run elsewhere, and when do they not?
 
 base:
+  cpuSpeed: reference
   horizon: 620s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 16GiB }

@@ -6,10 +6,11 @@ metadata:
 question: Which node condition does each cause of NotReady produce, and after how long?
 
 base:
+  cpuSpeed: reference
   horizon: 290s
   warmup: 10s
   seriesInterval: 20s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 4, memory: 16GiB }

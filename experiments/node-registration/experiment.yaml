@@ -6,10 +6,11 @@ metadata:
 question: How long does it take until thousands of nodes that boot together are ready?
 
 base:
+  cpuSpeed: reference
   horizon: 90s
   warmup: 0s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3 }
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 16, memory: 64GiB }

@@ -6,10 +6,11 @@ metadata:
 question: How fast does one node start a hundred pods, and what limits it?
 
 base:
+  cpuSpeed: reference
   horizon: 130s
   warmup: 5s
   seriesInterval: 1s
-  etcd: { version: "3.6", members: 1 }
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 32GiB }

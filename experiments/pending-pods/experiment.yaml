@@ -6,10 +6,11 @@ metadata:
 question: Why can a pod stay Pending, and how do the reasons differ?
 
 base:
+  cpuSpeed: reference
   horizon: 150s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 4, memory: 16GiB }

@@ -8,10 +8,12 @@ question: >-
   help?
 
 base:
+  cpuSpeed: reference
   horizon: 28s
   warmup: 14s
   seriesInterval: 2s
   etcd:
+    compactionAt: never
     version: "3.6"
     members: 1
     extraArgs: { quota-backend-bytes: "8589934592" }

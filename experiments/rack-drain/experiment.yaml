@@ -6,10 +6,11 @@ metadata:
 question: What are the costs and benefits of disruption budgets when a rack is drained?
 
 base:
+  cpuSpeed: reference
   horizon: 900s
   warmup: 5s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 16GiB, zones: [control] }

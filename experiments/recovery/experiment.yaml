@@ -8,7 +8,7 @@ question: Does the control plane come back by itself after a stall or a herd, an
 base:
   horizon: 120s
   warmup: 2s
-  etcd: { members: 1 }
+  etcd: { compactionAt: never, members: 1 }
   kubernetes:
     version: "1.34"
     # A slow core scales the case down. The rates are a fifth of those for a usual core.

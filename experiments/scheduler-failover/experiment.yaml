@@ -6,10 +6,11 @@ metadata:
 question: How long do pods wait when the active scheduler fails, and is the failure visible?
 
 base:
+  cpuSpeed: reference
   horizon: 55s
   warmup: 25s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1 }
+  etcd: { compactionAt: never, version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 2, cores: 4, memory: 8GiB, topology: external }

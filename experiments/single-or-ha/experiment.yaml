@@ -6,6 +6,7 @@ metadata:
 question: Over a year, how much more available are three control-plane nodes than one?
 
 base:
+  cpuSpeed: reference
   horizon: 10m
   warmup: 10s
   seriesInterval: 5s

@@ -6,10 +6,11 @@ metadata:
 question: Who is affected by a slow or failed etcd member, with stacked and with external etcd?
 
 base:
+  cpuSpeed: reference
   horizon: 60s
   warmup: 10s
   seriesInterval: 1s
-  etcd: { version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 3, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 8, memory: 32GiB }

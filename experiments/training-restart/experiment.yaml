@@ -8,10 +8,11 @@ question: >-
   that, and what does the rest of the cluster feel?
 
 base:
+  cpuSpeed: reference
   horizon: 130s
   warmup: 0s
   seriesInterval: 5s
-  etcd: { version: "3.6", members: 3 }
+  etcd: { compactionAt: never, version: "3.6", members: 3 }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 32, memory: 128GiB }

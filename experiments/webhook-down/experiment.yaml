@@ -7,10 +7,11 @@ question: >-
   What does an admission webhook outage block, depending on its failure policy and match rules?
 
 base:
+  cpuSpeed: reference
   horizon: 91s
   warmup: 10s
   seriesInterval: 10s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 32GiB }

@@ -6,10 +6,11 @@ metadata:
 question: How long do pods keep running without a control plane, and what stops them?
 
 base:
+  cpuSpeed: reference
   horizon: 7960s
   warmup: 5s
   seriesInterval: 60s
-  etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
+  etcd: { compactionAt: never, version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
   kubernetes:
     version: "1.35"
     controlPlane: { replicas: 1, cores: 8, memory: 16GiB }
