@@ -7,6 +7,7 @@ question: >-
   How quickly does a cluster recover from an API server crash, and what are the lasting effects?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 80s
   warmup: 10s

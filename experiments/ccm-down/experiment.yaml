@@ -6,6 +6,7 @@ metadata:
 question: What stops working when the cloud-controller-manager or the cloud API is down?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 480s
   warmup: 5s

@@ -6,6 +6,7 @@ metadata:
 question: Which clock errors affect a Kubernetes cluster, and where?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 110s
   warmup: 10s

@@ -6,6 +6,7 @@ metadata:
 question: Does clock skew above 500 ms cause election storms?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 62s
   warmup: 2s

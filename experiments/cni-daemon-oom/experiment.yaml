@@ -4,6 +4,7 @@ metadata: { name: cni-daemon-oom }
 question: Why is the Multus daemon OOM-killed when a node reboots?
 
 base:
+  expectsFailure: true
   horizon: 3m
   warmup: 2s
   cpuSpeed: reference

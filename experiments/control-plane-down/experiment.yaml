@@ -6,6 +6,7 @@ metadata:
 question: What keeps working while the control plane, or one component, is down?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 1380s
   warmup: 5s

@@ -7,6 +7,7 @@ question: >-
   How do workloads on control-plane hosts affect etcd and the API servers, for each resource?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 44s
   warmup: 4s

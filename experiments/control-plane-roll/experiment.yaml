@@ -6,6 +6,7 @@ metadata:
 question: Which settings keep the leaders' leases during an upgrade?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 180s
   warmup: 5s

@@ -7,6 +7,7 @@ question: >-
   If etcd loses its data, what is lost, how long is recovery, and what happens to running pods?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 140s
   warmup: 10s

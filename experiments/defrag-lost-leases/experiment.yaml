@@ -4,6 +4,7 @@ metadata: { name: defrag-lost-leases }
 question: Why do controllers restart during a rolling defragmentation of etcd?
 
 base:
+  expectsFailure: true
   horizon: 100s
   warmup: 2s
   cpuSpeed: reference

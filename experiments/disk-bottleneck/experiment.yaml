@@ -6,6 +6,7 @@ metadata:
 question: How does etcd's disk affect the API, leader election and the nodes?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 270s
   warmup: 10s

@@ -6,6 +6,7 @@ metadata:
 question: How long can the leader's disk stall before it loses leadership?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 130s
   warmup: 5s

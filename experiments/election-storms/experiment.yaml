@@ -6,6 +6,7 @@ metadata:
 question: At what length and frequency do disk stalls cause election storms?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 95s
   warmup: 10s

@@ -6,6 +6,7 @@ metadata:
 question: Do longer timeouts help on slow disks, and how much do they delay failover?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 105s
   warmup: 4s

@@ -6,6 +6,7 @@ metadata:
 question: What stops when etcd runs out of space, and how does it recover?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 160s
   warmup: 20s

@@ -4,6 +4,7 @@ metadata: { name: etcd-memory-large-values }
 question: Why does etcd run out of memory with a small database?
 
 base:
+  expectsFailure: true
   horizon: 3m
   warmup: 1s
   cpuSpeed: reference

@@ -4,6 +4,7 @@ metadata: { name: etcd-slow-start-probe }
 question: Why does a large etcd never come back after a restart?
 
 base:
+  expectsFailure: true
   horizon: 5m
   warmup: 2s
   cpuSpeed: reference

@@ -4,6 +4,7 @@ metadata: { name: k3s-slow-disk }
 question: Why does a whole k3s server exit when its disk stalls?
 
 base:
+  expectsFailure: true
   horizon: 60s
   warmup: 2s
   cpuSpeed: reference

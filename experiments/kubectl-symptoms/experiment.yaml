@@ -7,6 +7,7 @@ question: >-
   When `kubectl get pods` hangs, is refused or fails, what is the cause, and how long does it take?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 100s
   warmup: 5s

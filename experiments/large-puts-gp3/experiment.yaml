@@ -4,6 +4,7 @@ metadata: { name: large-puts-gp3 }
 question: Why do puts of 1 MB take seconds on a gp3 volume?
 
 base:
+  expectsFailure: true
   horizon: 50s
   warmup: 1s
   cpuSpeed: reference

@@ -8,6 +8,7 @@ question: >-
   recover?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 140s
   warmup: 5s

@@ -4,6 +4,7 @@ metadata: { name: list-memory }
 question: How much API server memory do concurrent large lists take?
 
 base:
+  expectsFailure: true
   horizon: 2m
   warmup: 2s
   cpuSpeed: reference

@@ -8,6 +8,7 @@ question: >-
   emptied?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 980s
   warmup: 5s

@@ -6,6 +6,7 @@ metadata:
 question: What are the costs and benefits of more members?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 12s
   warmup: 2s

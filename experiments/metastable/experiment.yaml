@@ -6,6 +6,7 @@ metadata:
 question: Can one API server restart keep a cluster down under a load that it handled before?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 200s
   warmup: 5s

@@ -6,6 +6,7 @@ metadata:
 question: How long after a node crash do its pods run elsewhere, and when do they not?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 620s
   warmup: 5s

@@ -6,6 +6,7 @@ metadata:
 question: Which node condition does each cause of NotReady produce, and after how long?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 290s
   warmup: 10s

@@ -4,6 +4,7 @@ metadata: { name: operator-cache-oom }
 question: Why is a small operator OOM-killed when the cluster gains pods?
 
 base:
+  expectsFailure: true
   horizon: 10s
   warmup: 0s
   cpuSpeed: reference

@@ -6,6 +6,7 @@ metadata:
 question: Why can a pod stay Pending, and how do the reasons differ?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 150s
   warmup: 5s

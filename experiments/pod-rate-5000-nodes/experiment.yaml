@@ -8,6 +8,7 @@ question: >-
   help?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 28s
   warmup: 14s

@@ -6,6 +6,7 @@ metadata:
 question: What are the costs and benefits of disruption budgets when a rack is drained?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 900s
   warmup: 5s

@@ -6,6 +6,7 @@ metadata:
 question: What does reconciliation repair, how fast, and where does it get stuck?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 620s
   warmup: 5s

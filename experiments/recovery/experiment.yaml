@@ -6,6 +6,7 @@ metadata:
 question: Does the control plane come back by itself after a stall or a herd, and what helps?
 
 base:
+  expectsFailure: true
   horizon: 120s
   warmup: 2s
   etcd: { compactionAt: never, members: 1 }

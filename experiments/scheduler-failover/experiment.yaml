@@ -6,6 +6,7 @@ metadata:
 question: How long do pods wait when the active scheduler fails, and is the failure visible?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 55s
   warmup: 25s

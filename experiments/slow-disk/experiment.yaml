@@ -6,6 +6,7 @@ metadata:
 question: Which clients does one slow disk affect, and by how much?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 17s
   warmup: 2s

@@ -6,6 +6,7 @@ metadata:
 question: Who is affected by a slow or failed etcd member, with stacked and with external etcd?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 60s
   warmup: 10s

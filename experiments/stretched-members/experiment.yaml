@@ -6,6 +6,7 @@ metadata:
 question: How far apart can the members be?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 25s
   warmup: 5s

@@ -8,6 +8,7 @@ question: >-
   that, and what does the rest of the cluster feel?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 130s
   warmup: 0s

@@ -7,6 +7,7 @@ question: >-
   What does an admission webhook outage block, depending on its failure policy and match rules?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 91s
   warmup: 10s

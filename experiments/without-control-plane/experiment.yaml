@@ -6,6 +6,7 @@ metadata:
 question: How long do pods keep running without a control plane, and what stops them?
 
 base:
+  expectsFailure: true
   cpuSpeed: reference
   horizon: 7960s
   warmup: 5s

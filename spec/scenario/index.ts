@@ -73,6 +73,8 @@ export interface Scenario {
   /** Absent if the run is simulated continuously from start to horizon. */
   readonly availability?: AvailabilityScenario;
   readonly thresholds: readonly ThresholdScenario[];
+  /** Harm that no threshold covers is the subject of the scenario, and does not fail it. */
+  readonly expectsFailure?: true;
   /** Overrides of constants by name, in the constant's own unit. */
   readonly constants: Readonly<Record<string, number>>;
   /** Notes on the fields that the file sets; absent if there are none. No run depends on them. */

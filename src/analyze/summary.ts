@@ -43,8 +43,8 @@ import { independentOf } from './statistics/antithetic-pairs.ts';
 import { countKnown, type Estimate, Estimator } from './statistics/estimate.ts';
 import { type QuantileInterval, quantileInterval } from './statistics/output-analysis.ts';
 import { doubtsOf } from './verdicts/doubts.ts';
-import { acceptsHarm, harmsOf } from './verdicts/harms.ts';
-import { isExpectedFailure, type Objection, verdictOf } from './verdicts/objections.ts';
+import { allowsHarm, harmsOf } from './verdicts/harms.ts';
+import { isExpectedFailure, type JudgedResults, verdictOf } from './verdicts/objections.ts';
 import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 import { type ExitStatus, exitStatusOf } from './verdicts/thresholds.ts';
 
@@ -114,12 +114,15 @@ function objectionsTo(
   scenario: Scenario,
   runs: readonly RunResult[],
   { recovery, isTrial }: { readonly recovery?: Recovery; readonly isTrial?: boolean },
-): Objection[] {
+): Pick<JudgedResults, 'objections' | 'expectedHarm'> {
   const { thresholds } = results;
-  const harms = acceptsHarm(thresholds) ? [] : harmsOf(scenario, runs, recovery);
-  const hasFailed =
-    harms.length > 0 || thresholds.some((one) => one.verdict === 'fail' || isExpectedFailure(one));
-  return hasFailed || isTrial ? harms : doubtsOf(results, scenario, runs, recovery);
+  const found = harmsOf(scenario, runs, recovery);
+  if (scenario.expectsFailure || thresholds.some(isExpectedFailure))
+    return found.length === 0 ? {} : { expectedHarm: found[0] };
+  const harms = allowsHarm(thresholds) ? [] : found;
+  const hasFailed = harms.length > 0 || thresholds.some(({ verdict }) => verdict === 'fail');
+  const objections = hasFailed || isTrial ? harms : doubtsOf(results, scenario, runs, recovery);
+  return objections.length === 0 ? {} : { objections };
 }
 
 /** Adds the objections and the diagnosis. */
@@ -132,8 +135,7 @@ function judged(
   const { onSlowerCpus } = results.assessment ?? {};
   const own = recoveryOf(scenario, runs);
   const recovery = own && onSlowerCpus ? { ...own, onSlowerCpus } : own;
-  const objections = objectionsTo(results, scenario, runs, { recovery, isTrial });
-  const summary = objections.length === 0 ? results : { ...results, objections };
+  const summary = { ...results, ...objectionsTo(results, scenario, runs, { recovery, isTrial }) };
   return { ...summary, diagnosis: diagnose(summary, scenario, runs, recovery) };
 }
 

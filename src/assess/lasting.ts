@@ -27,6 +27,9 @@ const GROWTH = { min: 1.5, max: 8 } as const;
 /** An open threshold gets a minute. If more time must decide it, it gets the SLOs' five minutes. */
 const OPEN_S = { any: 60, growth: 3, max: 305 } as const;
 
+/** A fault that repeats can leave something open at every length. */
+const ROUNDS_MAX = 4;
+
 function burstNames({ kubernetes }: Scenario): string[] {
   const loads = kubernetes?.load ?? [];
   return loads.filter(({ kind }) => ['create', 'scale', 'rollout'].includes(kind)).map(stepName);
@@ -154,7 +157,7 @@ export async function lastingCase(given: AskedCase, study: Study): Promise<Lasti
   let asked = given;
   let found = await withItsSeeds(asked.scenario, study);
   let isLongerTried = false;
-  while (asked.scenario.isHorizonAuto) {
+  for (let round = 0; round < ROUNDS_MAX && asked.scenario.isHorizonAuto; round++) {
     let longer = withHorizon(asked, horizonToKnowNs(found));
     if (longer === asked && !isLongerTried) {
       isLongerTried = true;

@@ -150,6 +150,7 @@ function buildTimed(input: BuildInput, checker: Checker, leastNs = input.base.ho
       ...thresholdsOf(base.thresholds, faults, times, checker),
       ...sloThresholds(base, times, checker),
     ],
+    ...(base.expectsFailure && { expectsFailure: true }),
     constants: constantsOf(base, checker),
     ...(base.show.length > 0 && { show: base.show }),
     ...askedOf(base.asked, checker.reader.asked),

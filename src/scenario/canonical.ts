@@ -60,6 +60,7 @@ export function canonicalScenario(scenario: Scenario): string {
     replications: _r,
     changedSettings: _c,
     isHorizonAuto: _z,
+    expectsFailure: _x,
     asked: _t,
     overruled: _v,
     show: _o,

@@ -82,6 +82,7 @@ export function printConfig(scenario: Scenario, options: PrintOptions = {}): str
       window: window.text,
       fails,
     })),
+    expectsFailure: scenario.expectsFailure,
     constants: constantsNode(scenario.constants, options.constants),
   };
   return printYaml(value, comments);

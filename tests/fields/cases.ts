@@ -74,6 +74,7 @@ export const WITHOUT_EFFECT: Table = {
   'thresholds.expect': VERDICT,
   'thresholds.each': VERDICT,
   'thresholds.fails': VERDICT,
+  expectsFailure: VERDICT,
   'availability.period': PERIODS,
   'availability.lead': PERIODS,
   'availability.settle': PERIODS,

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { onCredits } from '../../src/analyze/index.ts';
 import { headroomOf } from '../../src/analyze/verdicts/headroom.ts';
 import type { Scenario } from '../../src/scenario/index.ts';
-import { reportScenario, runOnce, scenarioOf, summaryOf, verdictsOf } from '../support/reports.ts';
+import { reportScenario, scenarioOf, summaryOf, verdictsOf } from '../support/reports.ts';
 
 const test = suite('run: cloud disks');
 
@@ -64,16 +64,15 @@ test('burst credits are those that the vendors document', () => {
   assert.equal(diskOf('fsync: gp2, capacity: 1000GiB').iopsPeak, undefined);
 });
 
-test('a run on burst credits warns how long they last', () => {
-  const warnings = (disk: string) => runOnce(withDisk(`fsync: gp2, ${disk}`)).warnings;
-  const [{ code, message }] = warnings('capacity: 8GiB');
-  assert.equal(code, 'burst-credits');
+test('a load above the baseline of a volume spends its burst credits', () => {
+  const spends = (disk: string): boolean => {
+    const scenario = withDisk(`fsync: gp2, ${disk}`);
+    return onCredits(summaryOf(scenario).points[0], scenario).length > 0;
+  };
   // Per second, 200 WAL syncs, 18 journal commits of 2 writes, and 10 backend commits of 5 writes
-  // exceed the 100 IOPS baseline by 186, so 5.4e6 credits last 484 min.
-  const minutes = Number(/about (\d+) min/.exec(message)?.[1]);
-  assert.ok(minutes > 450 && minutes < 520, message);
-  assert.deepEqual(warnings('capacity: 100GiB'), []);
-  assert.deepEqual(warnings('capacity: 8GiB, burstCredits: false'), []);
+  // exceed the 100 IOPS of 8 GiB, but not the 300 of 100 GiB.
+  const disks = ['capacity: 8GiB', 'capacity: 100GiB', 'capacity: 8GiB, burstCredits: false'];
+  assert.deepEqual(disks.map(spends), [true, false, false]);
 });
 
 test('a put uses disk bandwidth in the WAL, in the backend, and again in the last leaf', () => {

@@ -26,13 +26,9 @@ const notes = (judged: Judged) => compactionFindings(judged.summary, judged.scen
 const near = (value: number, expected: number, share: number) =>
   assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
 
-test('a short run on a slow volume names the setting that shows its compaction', async () => {
-  const short = await run();
-  assert.equal(short.verdict, 'good');
-  const included = await run(/-s (\S+)\.$/.exec(notes(short)[0].hint)![1]);
-  assert.equal(included.verdict, 'bad');
-  assert.deepEqual(notes(included), []);
-  assert.deepEqual(notes(await run('etcd.disk.iops=16000/s')), []);
+test('a slow volume passes without a compaction, and fails with one', async () => {
+  assert.equal((await run()).verdict, 'good');
+  assert.equal((await run('etcd.compactionAt=auto')).verdict, 'bad');
 });
 
 test('smaller batches and the array freelist shorten the stall', async () => {

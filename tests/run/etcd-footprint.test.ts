@@ -113,16 +113,15 @@ test('large values OOM-kill members, as in etcd-io/etcd#12548', () => {
   assert.deepEqual(verdictsOf(reportScenario('etcd-memory-large-values')), ['pass']);
 });
 
-test('a run that ends before the Raft log fills the memory warns', () => {
-  const { warnings } = runOnce(reportScenario('etcd-memory-large-values', ['horizon=30s']));
-  assertShape(warnings, [{ code: 'etcd-memory' }]);
-  record(warnings[0].message);
+test('a run that ends before the Raft log fills the memory computes the shortage', () => {
+  const { memoryShortage } = runOnce(reportScenario('etcd-memory-large-values', ['horizon=30s']));
+  assert.ok(memoryShortage!.neededBytes > memoryShortage!.availableBytes);
 });
 
 test('a database that does not fit in the page cache warns', () => {
   const store = 'preload: { keys: 1000, valueSize: 1MB }';
   const { warnings } = run(`${store}, memoryLimit: 512MiB`);
-  assertShape(warnings, [{ code: 'etcd-memory' }]);
+  assertShape(warnings, [{ code: 'page-faults' }]);
   record(warnings[0].message);
   assert.deepEqual(run(store).warnings, []);
 });

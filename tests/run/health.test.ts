@@ -91,7 +91,7 @@ test('a dead node pool is an outage of its workload from the moment of the crash
   const { clauses, ill, exit } = cluster({ nodeGroups, objects }, { horizon: '15s', faults });
   assert.deepEqual(clauses, [
     'web has been down since 6.00 s and did not recover',
-    '8 of 12 nodes have been dead since 6.00 s and did not recover',
+    '8 of 12 nodes have been dead since 6.00 s',
     // Each of the 12 nodes has all 32 pods.
     'the nodes route to 384 endpoints that are gone, and to none that serves',
   ]);
@@ -100,7 +100,8 @@ test('a dead node pool is an outage of its workload from the moment of the crash
     ill.map(({ state }) => state),
     ['outage', 'degraded', 'degraded'],
   );
-  assert.equal(exit, 0);
+  // The run ends before the nodes are marked NotReady.
+  assert.equal(exit, 98);
 });
 
 test('endpoints that lag behind rollouts are an outage although every pod serves', () => {

@@ -77,6 +77,20 @@ test('an expected failure exits with 0, and fails if it does not occur', async (
   });
 });
 
+test('a scenario that studies a failure shows it as expected', async () => {
+  assertShape(await answerTo(ETCD, ...FULL, 'expectsFailure=true'), {
+    exitStatus: 0,
+    objections: [],
+    expectedHarm: { kind: 'outage' },
+  });
+});
+
+test('a fault that repeats without end does not keep a run open', async () => {
+  const stalls = 'faults=[{ at: 9s, pause: etcd/all, for: 2s, every: 4s }]';
+  const found = await answerTo(ETCD, stalls);
+  assert.deepEqual([found.exitStatus, found.seconds < 400], [0, true]);
+});
+
 test('a Raft log that will outgrow the memory fails', async () => {
   const set = ['etcd.version="3.5"', 'etcd.members=1', 'workload.writers.rate=50/s'];
   const large = [...set, 'workload.writers.valueSize=20KiB', 'workload.writers.keySpace=100'];

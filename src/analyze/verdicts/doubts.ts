@@ -50,6 +50,12 @@ function countdowns({ countdowns = [], simulatedNs, metrics }: RunResult): Unrea
     }));
 }
 
+/** No run outlasts a fault that keeps coming back. Its earlier rounds show the recovery. */
+function recurs(name: string, { faults, randomFaults = [] }: Scenario): boolean {
+  const repeats = faults.some((one) => one.name === name && one.everyNs > 0 && one.times > 1);
+  return repeats || randomFaults.some((one) => name.startsWith(one.name));
+}
+
 function recoveries(scenario: Scenario, runs: readonly RunResult[], recovery?: Recovery) {
   const isOpen = recovery?.state === 'draining' || recovery?.state === 'too-short';
   const triggers = [
@@ -57,7 +63,7 @@ function recoveries(scenario: Scenario, runs: readonly RunResult[], recovery?: R
     ...runs.flatMap((run) => harmAfterFaults(scenario, run)?.last ?? []),
   ];
   return triggers.flatMap(({ name, toNs }): Unreached[] => {
-    if (toNs === null) return [];
+    if (toNs === null || recurs(name, scenario)) return [];
     // A backlog can drain for longer than any timer.
     const isBeyond = scenario.horizonNs >= toNs + RECOVERY_NS_MAX;
     const horizonNs = isBeyond ? 2 * scenario.horizonNs : toNs + RECOVERY_NS_MAX;
@@ -79,7 +85,8 @@ function lateStarts({ faults, workload, kubernetes }: Scenario, run: RunResult):
 }
 
 /** Thresholds whose windows all end earlier do not ask what comes after the run. */
-function judgesTheEnd({ thresholds, horizonNs }: Scenario): boolean {
+function judgesTheEnd({ thresholds, horizonNs, expectsFailure }: Scenario): boolean {
+  if (expectsFailure) return false;
   const isOpen = ({ window }: Scenario['thresholds'][number]): boolean =>
     window.toNs >= horizonNs && !window.text.includes('..');
   return thresholds.length === 0 || thresholds.some(isOpen);

@@ -9,7 +9,7 @@ import type { HealthSignal } from '../runs/health-signal.ts';
 import { DELAY_NS_MAX, periodsOf, staysDown } from '../runs/recovery/recovery.ts';
 import { triggersOf } from '../runs/recovery/triggers.ts';
 import type { Recovery, Trigger } from '../runs/recovery/types.ts';
-import { type Harm, isExpectedFailure } from './objections.ts';
+import type { Harm } from './objections.ts';
 import { hasSteadyLoad } from './point-verdict.ts';
 import type { ThresholdResult } from './thresholds.ts';
 
@@ -100,11 +100,11 @@ function harmsOfRun(scenario: Scenario, run: RunResult): Harm[] {
   return harms.flatMap((harm) => harm || []);
 }
 
-/** Whether the user expects a failure, or has a limit on health that allows this much harm. */
-export function acceptsHarm(thresholds: readonly ThresholdResult[]): boolean {
-  const allows = (one: ThresholdResult): boolean =>
-    isHealthThreshold(one) && one.verdict === 'pass' && (one.value ?? 0) > 0;
-  return thresholds.some((one) => isExpectedFailure(one) || allows(one));
+/** Whether the user has a limit on health that allows this much harm. */
+export function allowsHarm(thresholds: readonly ThresholdResult[]): boolean {
+  return thresholds.some(
+    (one) => isHealthThreshold(one) && one.verdict === 'pass' && (one.value ?? 0) > 0,
+  );
 }
 
 /** The first harm of each kind, in any run. */

@@ -5,7 +5,7 @@ import type { StallEstimate } from '../../stalls/index.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
-import { worstFirst } from './verdict-order.ts';
+import { isMiss, worstFirst } from './verdict-order.ts';
 
 /** What a run ends before. `name` is a fault, a load, a client or a container. */
 export interface Unreached {
@@ -35,6 +35,8 @@ export interface JudgedResults {
   readonly thresholds: readonly ThresholdResult[];
   /** Absent if there is none. */
   readonly objections?: readonly Objection[];
+  /** The harm that the author expects, and that is therefore no objection. */
+  readonly expectedHarm?: Harm;
 }
 
 /** The one verdict of a point; null if nothing judges it. */
@@ -50,7 +52,9 @@ export function decidingObjection(results: JudgedResults): Objection | undefined
 
 /** Whether the point fails as its author expects, and nothing else is wrong. */
 export function failsAsExpected(results: JudgedResults): boolean {
-  return verdictOf(results) === 'pass' && results.thresholds.some(isExpectedFailure);
+  const hasFailed =
+    results.expectedHarm !== undefined || results.thresholds.some(isExpectedFailure);
+  return hasFailed && !isMiss(verdictOf(results) ?? 'pass');
 }
 
 export function isExpectedFailure({ reason }: ThresholdResult): boolean {

@@ -1,14 +1,13 @@
 /** `wavetank compare-cluster`: compares a simulated scenario with a real cluster's metrics. */
 
 import { type Command, Option } from 'commander';
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { withHorizon } from '../../assess/index.ts';
 import { isDirectory } from '../../host/index.ts';
 import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/index.ts';
 import { jsonText, observedCsv } from '../../output/index.ts';
-import { NS_PER_S } from '../../../engine/core/index.ts';
-import { withHorizon } from '../../assess/index.ts';
-import { AVERAGING_S } from '../../study/index.ts';
-import { casesOf } from '../workbench/deciding-cases.ts';
 import type { RunResult } from '../../run/index.ts';
+import { AVERAGING_S } from '../../study/index.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
@@ -26,6 +25,7 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
+import { casesOf } from '../workbench/deciding-cases.ts';
 import { readResults } from '../workbench/result-set.ts';
 
 export interface CompareClusterOptions extends SourceOptions {

@@ -318,8 +318,10 @@ function expectedHeadline(points: readonly PointSummary[]): Headline | undefined
     return { text, tone: 'plain' };
   }
   const [point] = points;
-  const { reason: _, ...expected } = point.thresholds.find(isExpectedFailure)!;
-  const [clause] = foundClauses({ ...expected, verdict: 'fail' }, point, points);
+  const expected = point.thresholds.find(isExpectedFailure);
+  const [clause] = expected
+    ? foundClauses({ ...expected, reason: undefined, verdict: 'fail' }, point, points)
+    : [objectionClause(point.expectedHarm!)];
   return { text: `Fails, as expected: ${clause}.`, tone: 'plain' };
 }
 

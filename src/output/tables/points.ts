@@ -67,7 +67,7 @@ function boundColumn(figure: SubjectFigure, rows: readonly Row[]): CsvColumn<Row
 const verdictColumn = column<Row>(
   'verdict',
   '',
-  'The verdict of the point; `untested` if nothing judges it, `expected failure` for `fails: true`.',
+  'The verdict of the point; `untested` if nothing judges it, `expected failure` if its author expects one.',
   ({ verdict }) => verdict,
 );
 
@@ -147,7 +147,7 @@ export class PointRows {
   }
 
   add(
-    point: Pick<PointSummary, 'axes' | 'thresholds' | 'objections' | 'assessment'>,
+    point: Pick<PointSummary, 'axes' | 'thresholds' | 'objections' | 'expectedHarm' | 'assessment'>,
     runs: readonly RunResult[],
     scenario: Scenario,
   ): void {

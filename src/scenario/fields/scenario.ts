@@ -163,6 +163,13 @@ export const baseFields = {
       description: 'Conditions on the results. They decide the exit code.',
     },
   ),
+  expectsFailure: field.boolean({
+    description:
+      'The scenario studies a failure. A collapse, an outage or an OOM kill is then shown as ' +
+      'expected, and only the thresholds decide the exit code.',
+    default: 'false',
+    example: 'true',
+  }),
   slos: field.list(field.choice(sloProfiles, { description: 'A profile.' }), {
     description:
       'Built-in threshold sets. sig-scalability (Kubernetes only): the SIG Scalability SLOs for ' +
