@@ -22,6 +22,7 @@ const cluster = (profile: 'bare' | 'light' | 'typical', nodes: number, ...set: s
     ...profileSettings(nodes, profile),
     ...['warmup=5s', 'replications=1', 'etcd.compactionAt=auto'],
     ...['etcd.members=1', 'kubernetes.controlPlane.replicas=1'],
+    'kubernetes.controlPlane.cpuSpeed=ordinary',
     ...set,
   ]);
 
