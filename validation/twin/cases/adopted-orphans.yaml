@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: adopted-orphans
+cpuSpeed: reference
 horizon: 85s
 warmup: 0s
 etcd:

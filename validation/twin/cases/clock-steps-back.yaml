@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: clock-steps-back
+cpuSpeed: reference
 horizon: 85s
 warmup: 0s
 etcd:

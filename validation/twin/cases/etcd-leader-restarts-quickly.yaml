@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: etcd-leader-restarts-quickly
+cpuSpeed: reference
 horizon: 12s
 warmup: 1s
 etcd:

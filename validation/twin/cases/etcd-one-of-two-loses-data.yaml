@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: etcd-one-of-two-loses-data
+cpuSpeed: reference
 horizon: 16s
 warmup: 1s
 etcd:

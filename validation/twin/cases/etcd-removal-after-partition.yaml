@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: etcd-removal-after-partition
+cpuSpeed: reference
 horizon: 25s
 warmup: 1s
 etcd:

@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: etcd-txn-of-several-keys
+cpuSpeed: reference
 horizon: 16s
 warmup: 1s
 etcd:

@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: restart-after-outage
+cpuSpeed: reference
 horizon: 55s
 warmup: 0s
 etcd:

@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: terminating-pods
+cpuSpeed: reference
 horizon: 30s
 etcd:
   version: "3.4"

@@ -2,6 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata:
   name: webhook-on-namespace-deletion
+cpuSpeed: reference
 horizon: 25s
 warmup: 0s
 etcd:
