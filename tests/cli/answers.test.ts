@@ -129,6 +129,7 @@ test('a dead node pool is in the first line, and the report draws it as down', a
     ),
     room: null,
   });
+  assert.match(verdictText(printed), /\bweb has been down\b/);
   record(answerText(printed));
   await call(['gate', at('out'), '--junit', at('junit.xml')]);
   assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value="[^"]*\bweb\b/);

@@ -24,7 +24,7 @@ import { showsLimit } from './asked-figures.ts';
 import { tryText } from './cause-text.ts';
 import { conditionParagraphs, conditionsAt } from './condition-text.ts';
 import { failoverText } from './felt-text.ts';
-import { diagnosisOf, illHealth, leadingPoint, lostClause } from './headline.ts';
+import { diagnosisOf, hasOutage, illHealth, leadingPoint, lostClause } from './headline.ts';
 import { caseParagraph, objectionRemedy } from './objection-text.ts';
 import { placeOf } from './point-name.ts';
 import { recoveryParagraph } from './recovery-text.ts';
@@ -126,9 +126,10 @@ export function explanation({
   const point = leadingPoint(points);
   const diagnosis = diagnosisOf(point);
   const objection = decidingObjection(point);
-  // A verdict that is still open has no cause yet, and a computed one states its own.
+  // An open verdict has no cause unless there is harm already, and a computed one states its own.
   const isComputed = objection?.kind === 'memory-shortage' || objection?.kind === 'daily-stalls';
-  const isOwnCause = objection?.verdict === 'inconclusive' || isComputed;
+  const isHarmed = objection?.kind === 'too-short' && hasOutage([point]);
+  const isOwnCause = (objection?.verdict === 'inconclusive' && !isHarmed) || isComputed;
   const reason = objection ? '' : detailOf(point);
   // Beside a point that fails, the first line and the table say enough of those that nearly do.
   const isBrief = points.length > 1 && diagnosis.verdict === 'fail';

@@ -248,7 +248,9 @@ function missedHeadline(points: readonly PointSummary[], options: HeadlineOption
   const textOf = (): string => `${lead}${clauses.join('; ')}.${also} ${spared}`.trim();
   // Neither an outage nor lost work explains this miss, so it matters more than what was spared.
   const keepsMiss = !hasOutage(points) && miss !== undefined && isOwnMiss(miss, point);
-  if (keepsMiss && textOf().length > HEADLINE_LENGTH_MAX) spared = '';
+  // So does the harm that a run with an open verdict has already seen.
+  const keepsClauses = keepsMiss || miss === undefined;
+  if (keepsClauses && textOf().length > HEADLINE_LENGTH_MAX) spared = '';
   // The table has the clauses for which the headline has no room.
   // The time until all pods run does not say what failed.
   const clausesMin = point.scaleUp?.state === 'done' ? 2 : 1;
