@@ -44,7 +44,7 @@ test('selects by the direction of the error, the varied subject, the limit and t
     [note('crd-costs'), []],
     [note('no-margin'), ['PASS']],
     [note('slow-fsync'), ['PASS', 'DISK']],
-    [note('disk-queue', { bias: 'unknown' }), ['DISK', 'SLOW_DISK']],
+    [note('peer-bytes', { bias: 'unknown' }), ['DISK', 'SLOW_DISK']],
     [note('import-gap', { affects: ['kube-apiserver'] }), ['PASS']],
     [note('import-gap', { affects: ['etcd'] }), ['PASS', 'DISK']],
     [note('import-gap'), ['PASS', 'DISK']],

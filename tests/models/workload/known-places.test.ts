@@ -64,11 +64,11 @@ test('places pods on their listed nodes in order, and the rest where they fit', 
   assert.equal(places, { 'a-0': 'n-1', 'a-1': 'n-1', 'a-2': 'n-0' });
 });
 
-test('places pods on their listed node even if it is full', () => {
+test('a pod whose listed node is full goes to another node, or is Pending', () => {
   const places = placesOf(
     '[{ kind: Pod, name: a, copies: 3, nodes: [n-0, n-0, n-0], template: { cpu: 600m } }]',
   );
-  assert.equal(places, { 'a-0': 'n-0', 'a-1': 'n-0', 'a-2': 'n-0' });
+  assert.equal(places, { 'a-0': 'n-0', 'a-1': 'n-1', 'a-2': '' });
 });
 
 test('ignores a listed node that does not exist', () => {
