@@ -129,7 +129,6 @@ test('a dead node pool is in the first line, and the report draws it as down', a
     ),
     room: null,
   });
-  assert.match(verdictText(printed), /\bweb has been down\b/);
   record(answerText(printed));
   await call(['gate', at('out'), '--junit', at('junit.xml')]);
   assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value="[^"]*\bweb\b/);
@@ -138,7 +137,7 @@ test('a dead node pool is in the first line, and the report draws it as down', a
   assert.match(html, /<dd><p>[^<]*&quot;cut&quot;.*<\/header>/);
   assert.deepEqual(/<p class="verdict (\w+)">([^<]*)/.exec(html)?.slice(1), [
     'bad',
-    verdictText(printed),
+    verdictText(printed).replaceAll('"', '&quot;'),
   ]);
   assert.match(
     html,

@@ -24,7 +24,8 @@ test.after(folder.remove);
 const BASE = `${HEAD}horizon: 6s
 warmup: 2s
 replications: 1
-etcd: { members: 3, disk: { fsync: { p50: 1ms, p99: 4ms } } }
+cpuSpeed: reference
+etcd: { members: 3, compactionAt: never, disk: { fsync: { p50: 1ms, p99: 4ms } } }
 kubernetes:
   controlPlane: { replicas: 3, cores: 4, memory: 16Gi, zones: [a, b, c] }
   nodeGroups: [{ name: worker, count: 3 }]
@@ -153,7 +154,9 @@ test('a workload that stops serving fails, unless the baseline has the same outa
     ['pods', 'web', 3e9, false],
   );
   const same = await call(['gate', at('dead'), '--baseline', at('dead')]);
-  assert.equal(same.code, 0);
+  // The run ends before the nodes are marked NotReady.
+  assert.equal(same.code, 98, same.out);
+  assert.deepEqual(harmsOf(same), []);
   assertShape(replyOf(same).answers, [{ verdict: { tone: 'bad' } }]);
   record(verdictText(same));
   const compared = await compare(at('base'), at('dead'));

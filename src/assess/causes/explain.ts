@@ -9,6 +9,7 @@
 import {
   type Cause,
   type Diagnosis,
+  decidingObjection,
   hasMisses,
   LIMITS,
   type LoadCause,
@@ -199,6 +200,8 @@ export async function explain(
   );
   const isUnexplained = fails(best) && causes.every((one) => reruns.explainsFirst(one) === false);
   const { recovery } = diagnosis;
+  // In a run that is too short, a remedy without an effect may not have had its time.
+  const isTooShort = decidingObjection(subject.point)?.kind === 'too-short';
   return {
     ...diagnosis,
     causes,
@@ -211,7 +214,7 @@ export async function explain(
       harmless,
       undecided,
       remedy,
-      dropped,
+      dropped: isTooShort ? dropped.filter(({ harm }) => harm !== null) : dropped,
       untried,
       ...(cleared.length + open.length > 0 && { settings: { harmless: cleared, undecided: open } }),
       ...(failsWithLessLoad && { failsWithLessLoad }),

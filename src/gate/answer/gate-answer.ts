@@ -70,7 +70,8 @@ function headlineOf(report: CheckReport, checks: readonly GateCheck[], obstacle:
   if (isFailed) return { text: `Fail (exit 99): ${found}.`, tone: 'bad' };
   const isNear = first.verdict === 'inconclusive' && first.change?.facts?.kind !== 'work';
   const doubt = isNear && first.change ? `, not certainly ${first.row.remark}` : '';
-  return { text: `Inconclusive (exit 98): ${found}${doubt}.`, tone: 'warn' };
+  const tone = hasOutage(points) ? 'bad' : 'warn';
+  return { text: `Inconclusive (exit 98): ${found}${doubt}.`, tone };
 }
 
 function explanationOf(
