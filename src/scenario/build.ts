@@ -91,20 +91,19 @@ function buildWithMembers(given: BuildInput, checker: Checker): Scenario {
   return withAutoHorizon(build, checker);
 }
 
+function checkHorizon(horizonNs: number, checker: Checker): void {
+  if (horizonNs <= HORIZON_NS_MAX) return;
+  const days = Math.round(horizonNs / NS_PER_DAY);
+  checker.at('horizon', 'WT1110', `a run of ${days} days is too long`, {
+    expected: `at most ${HORIZON_NS_MAX / NS_PER_DAY} days`,
+    hint: 'for longer periods, use `availability`',
+  });
+}
+
 function buildTimed(input: BuildInput, checker: Checker, leastNs = input.base.horizon): Scenario {
   const { base, metadata } = input;
   if (input.named) checkName(metadata.name.normalize(), checker);
-  if (base.horizon > HORIZON_NS_MAX) {
-    checker.at(
-      'horizon',
-      'WT1110',
-      `a run of ${Math.round(base.horizon / NS_PER_DAY)} days is too long`,
-      {
-        expected: `at most ${HORIZON_NS_MAX / NS_PER_DAY} days`,
-        hint: 'for longer periods, use `availability`',
-      },
-    );
-  }
+  checkHorizon(base.horizon, checker);
   const warmupNs = base.warmup ?? defaultWarmupNs(base.horizon);
   // Treat an invalid horizon as infinite, to avoid follow-up "past the horizon" errors.
   const times = { horizonNs: checker.bad('horizon') ? HORIZON_UNKNOWN : base.horizon, warmupNs };
