@@ -6,6 +6,7 @@ metadata: { name: full-quota, description: 'What still works under NOSPACE, and 
 horizon: 55s
 warmup: 5s
 replications: 1
+expectsFailure: true
 etcd:
   version: "3.6"
   members: 3
