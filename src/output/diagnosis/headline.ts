@@ -249,7 +249,7 @@ function missedHeadline(points: readonly PointSummary[], options: HeadlineOption
   // Neither an outage nor lost work explains this miss, so it matters more than what was spared.
   const keepsMiss = !hasOutage(points) && miss !== undefined && isOwnMiss(miss, point);
   // So does the harm that a run with an open verdict has already seen.
-  const keepsClauses = keepsMiss || miss === undefined;
+  const keepsClauses = keepsMiss || (miss === undefined && clauses.length > 1);
   if (keepsClauses && textOf().length > HEADLINE_LENGTH_MAX) spared = '';
   // The table has the clauses for which the headline has no room.
   // The time until all pods run does not say what failed.
