@@ -109,13 +109,6 @@ export class ServerWatch implements ServedWatch, WatchSink {
     return this.watch?.lastBookmark() ?? null;
   }
 
-  /** Sends no further events, but leaves the response open. One that is still starting goes on. */
-  silence(): void {
-    if (this.request !== null) return;
-    this.watch?.stop();
-    this.watch = null;
-  }
-
   /** Ends the watch because it is too slow, the cache relists, or the server shuts down. */
   end(reason: string): void {
     if (this.closed) return;
