@@ -10,9 +10,11 @@ import {
   mergeHistograms,
   quantileOf,
 } from '../engine/metrics/index.ts';
-import { markdownTable } from '../src/output/index.ts';
-import { createRun, knownConstants, type RunResult } from '../src/run/index.ts';
-import { parseScenario } from '../src/scenario/index.ts';
+import { markdownTable } from '../src/output/render/markdown-table.ts';
+import { knownConstants } from '../src/run/constants.ts';
+import { createRun } from '../src/run/create-run.ts';
+import type { RunResult } from '../src/run/result.ts';
+import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import { tellCase } from './progress.ts';
 
 export interface CohortCase {

@@ -4,16 +4,15 @@
  * runs. No figure depends on the machine.
  */
 import { stringify } from 'csv-stringify/sync';
-import { estimate, summarize } from '../src/analyze/index.ts';
-import { markdownTable } from '../src/output/index.ts';
-import {
-  createRun,
-  knownConstants,
-  MODEL_REVISION,
-  type RunResult,
-  VERSION,
-} from '../src/run/index.ts';
-import { parseScenario, type Scenario } from '../src/scenario/index.ts';
+import type { Scenario } from '../spec/scenario/index.ts';
+import { estimate } from '../src/analyze/statistics/estimate.ts';
+import { summarize } from '../src/analyze/summary.ts';
+import { markdownTable } from '../src/output/render/markdown-table.ts';
+import { knownConstants } from '../src/run/constants.ts';
+import { createRun } from '../src/run/create-run.ts';
+import type { RunResult } from '../src/run/result.ts';
+import { MODEL_REVISION, VERSION } from '../src/run/version.ts';
+import { parseScenario } from '../src/scenario/parse-scenario.ts';
 import type { FidelityCase } from './fidelity/cases.ts';
 import { FIGURES, type Figure } from './fidelity/figures.ts';
 import { tellCase } from './progress.ts';

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { Argument, Command, Option } from 'commander';
 import { withPart } from '../scripts/page-part.ts';
 import { EXIT } from '../src/cli/exit-codes.ts';
-import { MODEL_REVISION } from '../src/run/index.ts';
+import { MODEL_REVISION } from '../src/run/version.ts';
 import { BENCHES, type BenchResult } from './benches.ts';
 import { type ClusterBenchOptions, openbFiles } from './cluster.ts';
 import { ROUNDS } from './median-run.ts';

@@ -1,9 +1,13 @@
 /** The error of `size --estimate` against full runs. It is the same on every machine. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stringify } from 'csv-stringify/sync';
-import { markdownTable } from '../src/output/index.ts';
-import { declineText, estimateSize, findSize, isDecline, type SizeRow } from '../src/plan/index.ts';
-import { localStudy, readScenario, type Study } from '../src/study/index.ts';
+import { localStudy, type Study } from '../src/assess/study.ts';
+import { markdownTable } from '../src/output/render/markdown-table.ts';
+import type { SizeRow } from '../src/plan/answers.ts';
+import { isDecline } from '../src/plan/demand/declines.ts';
+import { declineText } from '../src/plan/released/declined.ts';
+import { estimateSize, findSize } from '../src/plan/released/size.ts';
+import { readScenario } from '../src/study/library.ts';
 import { generatedCluster } from './cluster-generator.ts';
 
 /** No rule may be tuned on these clusters. After a change that they prompted, draw new ones. */

@@ -1,5 +1,6 @@
 /** Simulates the scale models of the built-in profiles, so that `size --nodes` needs no run. */
 import { writeFileSync } from 'node:fs';
+import { localStudy } from '../src/assess/study.ts';
 import { isDecline, whyWorkloadsDiffer } from '../src/plan/demand/declines.ts';
 import type { ClusterDemand } from '../src/plan/demand/demand.ts';
 import { modelKey, shrunkRuns, simulatedModel } from '../src/plan/demand/estimate.ts';
@@ -10,8 +11,8 @@ import {
   sizeQuestion,
   smallForms,
 } from '../src/plan/size-question.ts';
-import { initTemplate } from '../src/scenario/index.ts';
-import { localStudy, readScenario } from '../src/study/index.ts';
+import { initTemplate } from '../src/scenario/template.ts';
+import { readScenario } from '../src/study/library.ts';
 
 const NODES_MAX = 20_000;
 /** These profiles replace so few pods that a run of 100 nodes would see none. */

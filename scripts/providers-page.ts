@@ -1,18 +1,21 @@
 /** The reference page of the providers' limits, instances and disks, from src/plan/providers. */
-import { markdownTable } from '../src/output/index.ts';
+
+import { formatUnit } from '../spec/units/index.ts';
 import {
   BEYOND_TIERS,
-  type CitedSource,
-  CLOUD_PROVIDERS,
-  type CloudProvider,
-  instancesOf,
   MANAGED_PROVIDERS,
   type ManagedProvider,
   type PublishedLimit,
   tiersOf,
+} from '../src/analyze/cluster/providers/managed.ts';
+import { markdownTable } from '../src/output/render/markdown-table.ts';
+import {
+  CLOUD_PROVIDERS,
+  type CloudProvider,
+  instancesOf,
   VOLUME_TYPES,
-} from '../src/plan/providers/index.ts';
-import { formatUnit } from '../src/scenario/index.ts';
+} from '../src/plan/providers/orderable.ts';
+import type { CitedSource } from '../src/scenario/instances/source.ts';
 
 const CLUSTER = { version: '1.35', nodes: 1000 };
 const CLOUDS = { aws: 'AWS', gcp: 'Google Cloud', azure: 'Azure' };

@@ -5,8 +5,8 @@ import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
 import type { CommandIo } from '../src/cli/io.ts';
 import { metricCatalog } from '../src/cli/metric-catalog.ts';
 import { createProgram } from '../src/cli/program.ts';
-import { markdownTable } from '../src/output/index.ts';
-import { referencePages } from '../src/scenario/index.ts';
+import { markdownTable } from '../src/output/render/markdown-table.ts';
+import { referencePages } from '../src/scenario/reference.ts';
 import { providersPage } from './providers-page.ts';
 
 const GENERATED =

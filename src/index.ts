@@ -1,6 +1,7 @@
 /** The library's entry point, safe in a browser. docs/reference/library.md has these names. */
 
 export { isSuccess, Workers } from '../models/client-go/index.ts';
+export type { SchedulerPlugin } from '../models/scheduler/index.ts';
 export {
   type Job,
   metaOf,
@@ -10,25 +11,19 @@ export {
   PLAIN_POD_SPEC,
   type Pod,
 } from '../spec/objects/index.ts';
-export { summarize } from './analyze/index.ts';
+export { summarize } from './analyze/summary.ts';
 // Everything else that a release has exported.
 export * from './compat/index.ts';
 export { UserError } from './host/user-error.ts';
-export { parseMeasuredScenario as parseScenario } from './import/index.ts';
-export { csvFiles, renderText } from './output/index.ts';
-export {
-  type ComponentForecast,
-  type ComponentUse,
-  componentUse,
-  forecastOf,
-} from './plan/index.ts';
-export {
-  createRun,
-  type OwnComponent,
-  planRuns,
-  type SchedulerPlugin,
-  startRun,
-} from './run/index.ts';
+export { parseMeasuredScenario as parseScenario } from './import/pasted/measured-files.ts';
+export { csvFiles } from './output/csv-files.ts';
+export { renderText } from './output/run-text.ts';
+export { type ComponentUse, componentUse } from './plan/component-use.ts';
+export { type ComponentForecast, forecastOf } from './plan/forecast.ts';
+export { createRun } from './run/create-run.ts';
+export { planRuns } from './run/plan.ts';
+export type { OwnComponent } from './run/setup/custom-components.ts';
+export { startRun } from './run/start-run.ts';
 export {
   adviseScenario,
   compareScenarios,
@@ -36,4 +31,4 @@ export {
   reviewScenario,
   runScenario,
   sizeControlPlane,
-} from './study/index.ts';
+} from './study/library.ts';

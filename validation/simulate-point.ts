@@ -1,12 +1,14 @@
 /** Runs a scenario, or one point of an experiment, for a comparison with published figures. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { clusterSize, type PointSummary, summarize } from '../src/analyze/index.ts';
+import { clusterSize } from '../src/analyze/cluster/cluster-size.ts';
+import type { PointSummary } from '../src/analyze/diagnosis/types.ts';
+import { summarize } from '../src/analyze/summary.ts';
+import { localStudy } from '../src/assess/study.ts';
 import { findPackageRoot } from '../src/cli/io.ts';
-import { profilesByName } from '../src/import/index.ts';
-import { MODEL_REVISION, VERSION } from '../src/run/index.ts';
-import { parseScenario } from '../src/scenario/index.ts';
-import { localStudy } from '../src/study/index.ts';
+import { profilesByName } from '../src/import/profiles/named.ts';
+import { MODEL_REVISION, VERSION } from '../src/run/version.ts';
+import { parseScenario } from '../src/scenario/parse-scenario.ts';
 
 /** `file` is relative to the project root. `axes` selects the point of an experiment. */
 export async function simulatePoint(

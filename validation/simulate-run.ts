@@ -1,7 +1,10 @@
 /** Simulates one run of a scenario that is given as an object. */
 import { stringify } from 'yaml';
-import { createRun, knownConstants, type RunResult, runToEnd } from '../src/run/index.ts';
-import { parseScenario } from '../src/scenario/index.ts';
+import { knownConstants } from '../src/run/constants.ts';
+import { createRun } from '../src/run/create-run.ts';
+import type { RunResult } from '../src/run/result.ts';
+import { runToEnd } from '../src/run/run-to-end.ts';
+import { parseScenario } from '../src/scenario/parse-scenario.ts';
 
 export function runOf(fields: object, seed = 'validation'): RunResult {
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'case' } };

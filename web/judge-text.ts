@@ -1,6 +1,8 @@
 /** Judges the scenario of the what-if view, as `wavetank run` does. */
+
+import type { Study } from '../src/assess/study.ts';
 import { parseScenario, profilesByName, renderProblem } from '../src/index.ts';
-import { type RunCase, runCase, type Study } from '../src/study/index.ts';
+import { type RunCase, runCase } from '../src/study/run-case.ts';
 
 export function judgeText(text: string, study: Study): Promise<RunCase> {
   const parse = (overrides: readonly string[]) =>

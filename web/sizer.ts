@@ -1,24 +1,21 @@
 /** Gives the estimate of `wavetank size` for the page's inputs, and the command that prints it. */
-import { nodeCount } from '../src/analyze/index.ts';
-import { profilesByName } from '../src/import/index.ts';
-import { sizingAnswer } from '../src/output/index.ts';
-import {
-  declineText,
-  estimateSize,
-  grownTo,
-  isDecline,
-  profileSettings,
-} from '../src/plan/index.ts';
-import { knownConstants } from '../src/run/index.ts';
-import {
-  type FileReader,
-  initTemplate,
-  parseScenario,
-  renderProblem,
-  type Scenario,
-} from '../src/scenario/index.ts';
+
+import type { Scenario } from '../spec/scenario/index.ts';
+import { nodeCount } from '../src/analyze/cluster/node-count.ts';
+import type { ReadScenario, Study } from '../src/assess/study.ts';
+import { profilesByName } from '../src/import/profiles/named.ts';
+import { sizingAnswer } from '../src/output/html/sizing.ts';
+import { isDecline } from '../src/plan/demand/declines.ts';
+import { declineText } from '../src/plan/released/declined.ts';
+import { estimateSize } from '../src/plan/released/size.ts';
+import { grownTo, profileSettings } from '../src/plan/size-question.ts';
+import { knownConstants } from '../src/run/constants.ts';
+import type { FileReader } from '../src/scenario/distribution.ts';
+import { parseScenario } from '../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../src/scenario/problem.ts';
+import { initTemplate } from '../src/scenario/template.ts';
 import { STUDY_DEFAULTS } from '../src/study/defaults.ts';
-import { type ReadScenario, readScenario, type Study } from '../src/study/index.ts';
+import { readScenario } from '../src/study/library.ts';
 import type { PageSizing, SizingInputs } from './messages.ts';
 import { type OwnScenario, type PageCluster, podSettings, sizeCommand } from './sizing-state.ts';
 

@@ -1,6 +1,7 @@
 /** The inputs of the sizing view, their URL fragment, and the command for the same cluster. */
 import { commandText } from '../engine/core/index.ts';
-import type { Profile, Provider } from '../src/plan/index.ts';
+import type { Provider } from '../src/plan/provider.ts';
+import type { Profile } from '../src/plan/size-question.ts';
 
 export const NODES_MAX = 20_000;
 export const PODS_MAX = 110;

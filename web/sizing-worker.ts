@@ -2,8 +2,9 @@
  * Answers the sizing view, one request at a time and only the latest. A built-in profile needs no
  * simulation. Any other cluster is simulated once, and a new cluster cancels that.
  */
+
+import type { Study } from '../src/assess/study.ts';
 import { UserError } from '../src/host/user-error.ts';
-import type { Study } from '../src/study/index.ts';
 import type { SizingContent, SizingQuestion } from './messages.ts';
 import { sized } from './sizer.ts';
 import type { PageCluster } from './sizing-state.ts';

@@ -1,14 +1,11 @@
 /** A study for a worker of the page. It keeps recent runs, and a newer question cancels it. */
-import {
-  contentKey,
-  planRuns,
-  type Run,
-  type RunPlan,
-  type RunResult,
-  resultsByPoint,
-  startRun,
-} from '../src/run/index.ts';
-import type { Study } from '../src/study/index.ts';
+
+import type { Study } from '../src/assess/study.ts';
+import { contentKey, type Run } from '../src/run/create-run.ts';
+import { planRuns, type RunPlan } from '../src/run/plan.ts';
+import type { RunResult } from '../src/run/result.ts';
+import { resultsByPoint } from '../src/run/run-to-end.ts';
+import { startRun } from '../src/run/start-run.ts';
 import { advanceSlice } from './slices.ts';
 
 export interface StudyWatcher {

@@ -1,5 +1,5 @@
 /** Advances a run in slices, so that the worker receives messages between them. */
-import type { Run } from '../src/run/index.ts';
+import type { Run } from '../src/run/create-run.ts';
 
 const SLICE_MS = 20;
 const SLICE_EVENTS = 1000;

@@ -14,7 +14,9 @@ import {
   type Scenario,
   svgOf,
 } from '../src/index.ts';
-import { memoryFigures, type RunVerdict, runVerdict, timelineCsv } from '../src/output/index.ts';
+import { timelineCsv } from '../src/output/csv-files.ts';
+import { memoryFigures } from '../src/output/html/what-if.ts';
+import { type RunVerdict, runVerdict } from '../src/output/html/what-if-verdict.ts';
 import { judgeText } from './judge-text.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import { Cancelled, KeptRuns } from './sliced-study.ts';

@@ -2,9 +2,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { countOf } from '../../engine/metrics/index.ts';
-import { nodeGroupsOf, readTrace, TRACE_IMAGE } from '../../src/import/index.ts';
-import { createRun, knownConstants, type RunResult } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { TRACE_IMAGE } from '../../src/import/replay/arrivals.ts';
+import { nodeGroupsOf } from '../../src/import/replay/node-list.ts';
+import { readTrace } from '../../src/import/replay/read-trace.ts';
+import { knownConstants } from '../../src/run/constants.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 export interface ClusterCase {
   /** A scenario as YAML. */

@@ -1,7 +1,7 @@
 /** Measures the etcd model in its own process. It takes the case as JSON and prints a sample. */
 import { countOf } from '../../engine/metrics/index.ts';
-import { createRun } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 export interface EtcdCase {
   readonly members: number;

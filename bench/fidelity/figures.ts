@@ -1,6 +1,6 @@
 /** The figures of one run that the two fidelities must agree on, each with its tolerance. */
 import { countOf, type Labels, mergeHistograms, quantileOf } from '../../engine/metrics/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 
 export interface Figure {
   readonly name: string;

@@ -5,7 +5,7 @@ import {
   type Limitation,
   WITHOUT_BLIND_ERROR,
 } from '../../src/analyze/notes/limitations.ts';
-import { markdownTable } from '../../src/output/index.ts';
+import { markdownTable } from '../../src/output/render/markdown-table.ts';
 import { isBlind, isWithin, type Pair, ratioOf } from '../../validation/ledger/pairs.ts';
 import { errorRange } from './error-words.ts';
 

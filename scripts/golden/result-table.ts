@@ -1,8 +1,8 @@
 /** Builds the table in an experiment's README: one row per point, columns from table.yaml. */
 import { max, mean, sum } from 'simple-statistics';
 import { type FormatUnit, formatValue, NONE } from '../../src/output/format.ts';
-import { markdownTable } from '../../src/output/index.ts';
-import type { Experiment } from '../../src/scenario/index.ts';
+import { markdownTable } from '../../src/output/render/markdown-table.ts';
+import type { Experiment } from '../../src/scenario/experiment.ts';
 import { type Row, readTable } from './tables.ts';
 
 /** An entry of table.yaml. */

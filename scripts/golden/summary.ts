@@ -2,7 +2,7 @@
 
 import { stringify } from 'csv-stringify/sync';
 import { findPackageRoot } from '../../src/cli/io.ts';
-import { MODEL_REVISION } from '../../src/run/index.ts';
+import { MODEL_REVISION } from '../../src/run/version.ts';
 import { dataDigest, digestOf } from '../regenerate/fingerprint.ts';
 import { type Row, readTable, TABLES, tableText } from './tables.ts';
 

@@ -1,7 +1,8 @@
 /** Checks every law on the answers to one question, and shrinks a question that violates one. */
 
-import type { Cause } from '../../src/analyze/index.ts';
-import { fails, isCheap } from '../../src/assess/index.ts';
+import type { Cause } from '../../src/analyze/diagnosis/cause.ts';
+import { isCheap } from '../../src/assess/budgets.ts';
+import { fails } from '../../src/assess/outcome.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { eventPaths, without } from '../fuzz-minimise.ts';
 import { Commands } from './commands.ts';

@@ -2,8 +2,8 @@
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { countBelow } from '../../engine/metrics/index.ts';
-import { withoutSuspects } from '../../src/analyze/index.ts';
-import { fails, type Outcome } from '../../src/assess/index.ts';
+import { withoutSuspects } from '../../src/analyze/diagnosis/suspects.ts';
+import { fails, type Outcome } from '../../src/assess/outcome.ts';
 import { lastingVerbs } from '../../src/scenario/fields/faults.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { FOR_GOOD } from '../fuzz-recovery.ts';

@@ -1,8 +1,10 @@
 /** The laws on how an answer is given: formats agree, and a suggested command does what it says. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Summary } from '../../src/analyze/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { compareScenarios, reviewScenario } from '../../src/index.ts';
-import type { ComparisonFindings, Label, ReviewFindings } from '../../src/output/index.ts';
+import type { Label } from '../../src/output/answer.ts';
+import type { ComparisonFindings } from '../../src/output/compare/comparison-details.ts';
+import type { ReviewFindings } from '../../src/output/review.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import type { Runs } from './runs.ts';

@@ -1,7 +1,10 @@
 /** The law of probes: with half or twice as many, no headline figure moves beyond its noise. */
-import { estimateOf, SUBJECT_FIGURES } from '../../src/analyze/index.ts';
-import { outcomeOf } from '../../src/assess/index.ts';
-import { hasProbe, type Scenario } from '../../src/scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { SUBJECT_FIGURES } from '../../src/analyze/figures/subject-figures.ts';
+import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
+import { outcomeOf } from '../../src/assess/outcome.ts';
+import { hasProbe } from '../../src/scenario/kubernetes/pod-probe.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { type LawCase, lawCase } from './question.ts';
 import { type Runs, read } from './runs.ts';

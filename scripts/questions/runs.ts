@@ -1,18 +1,17 @@
 /** Makes the runs of one question, each only once. */
 
-import type { Outcome } from '../../src/assess/index.ts';
-import { outcomeOf, type RerunPlan, type Study } from '../../src/assess/index.ts';
-import type { RunStore } from '../../src/executor/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import {
-  contentKey,
-  planRuns,
-  type RunPlan,
-  type RunResult,
-  resultsByPoint,
-  startRun,
-} from '../../src/run/index.ts';
-import { initialObjects, parseScenarioData, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { type Outcome, outcomeOf } from '../../src/assess/outcome.ts';
+import type { RerunPlan, Study } from '../../src/assess/study.ts';
+import type { RunStore } from '../../src/executor/stored.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { contentKey } from '../../src/run/create-run.ts';
+import { planRuns, type RunPlan } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { resultsByPoint } from '../../src/run/run-to-end.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { initialObjects } from '../../src/scenario/kubernetes/counts.ts';
+import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import type { Plain } from '../fuzz-draw.ts';
 
 /** A drawn scenario is small if it stays within both. */

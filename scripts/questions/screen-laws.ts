@@ -1,5 +1,5 @@
 /** The laws on a screen: it names what moved, and it is short. */
-import type { Summary } from '../../src/analyze/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import type { User } from './user.ts';

@@ -1,14 +1,13 @@
 /** The first law: harm that one command finds, no other passes in silence. */
-import {
-  hasFaults,
-  hasMisses,
-  isCheck,
-  lacksPods,
-  pendingPods,
-  type Summary,
-} from '../../src/analyze/index.ts';
-import type { ComparisonFindings, Paragraphs } from '../../src/output/index.ts';
-import { otherLeaders } from '../../src/run/index.ts';
+
+import { hasMisses } from '../../src/analyze/diagnosis/effects.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
+import { isCheck } from '../../src/analyze/verdicts/judge-sides.ts';
+import { hasFaults, lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
+import type { Paragraphs } from '../../src/output/answer.ts';
+import type { ComparisonFindings } from '../../src/output/compare/comparison-details.ts';
+import { otherLeaders } from '../../src/run/leader-placements.ts';
 import { type Asked, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import { read } from './runs.ts';

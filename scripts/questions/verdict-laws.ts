@@ -1,16 +1,16 @@
 /** The laws on the default verdict: it is that of the worst case, and the same everywhere. */
 import { stringify } from 'yaml';
 import { NS_PER_S } from '../../engine/core/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import { isUpper } from '../../src/analyze/runs/expectation.ts';
+import { headroomOf } from '../../src/analyze/verdicts/headroom.ts';
 import {
   estimateOf,
   exitStatusOf,
-  headroomOf,
-  isUpper,
-  type Summary,
   type ThresholdResult,
-} from '../../src/analyze/index.ts';
+} from '../../src/analyze/verdicts/thresholds.ts';
 import { runScenario } from '../../src/index.ts';
-import type { Scenario } from '../../src/scenario/index.ts';
 import { judgeText } from '../../web/judge-text.ts';
 import { jsonOf } from './commands.ts';
 import { excused, held, type LawCase, lawCase, violated } from './question.ts';

@@ -1,7 +1,7 @@
 /** Lists every generator, in an order in which each finds its inputs up to date. */
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { filesBelow } from '../../src/host/index.ts';
+import { filesBelow } from '../../src/host/directory.ts';
 import { experimentNames } from '../generate-claims.ts';
 import { readTable } from '../golden/tables.ts';
 import { readFileLists } from '../testing/selection.ts';

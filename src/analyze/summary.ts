@@ -2,8 +2,10 @@
 
 import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, mergeHistograms } from '../../engine/metrics/index.ts';
-import type { RunResult } from '../run/index.ts';
-import { asRun, type DiskProfile, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { RunResult } from '../run/result.ts';
+import { asRun } from '../scenario/open-ended.ts';
+import type { DiskProfile } from '../scenario/profile.ts';
 import { type AskedQuestion, questionOf } from './cluster/question.ts';
 import { type FigureSubject, figureSubjects, hasDistantClients } from './cluster/subjects.ts';
 import type { PointSummary } from './diagnosis/types.ts';

@@ -1,7 +1,7 @@
 /** A scenario together with a way to read it again, so that a study can change its settings. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import type { ScenarioPoint } from '../analyze/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 
 export interface AskedCase extends ScenarioPoint {
   /**

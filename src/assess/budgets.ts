@@ -1,6 +1,8 @@
 /** How many events the runs behind one answer may have. Unlike time, events are deterministic. */
-import type { RunResult } from '../run/index.ts';
-import { initialObjects, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { RunResult } from '../run/result.ts';
+import { initialObjects } from '../scenario/kubernetes/counts.ts';
 
 export const EVENTS = {
   /** With `replications: auto`, a search starts with one seed from this many events on. */

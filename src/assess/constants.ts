@@ -1,14 +1,16 @@
 /**
  * Runs samples of the model constants across their ranges and finds the one that decides a verdict.
  */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
 import {
   type ConstantValues,
   type DecidingConstant,
   findDecidingConstant,
   sampleConstants,
-} from '../analyze/index.ts';
-import { constantsOf, type RunResult } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../analyze/statistics/constant-samples.ts';
+import { constantsOf } from '../run/constants.ts';
+import type { RunResult } from '../run/result.ts';
 import { driven, type Study } from './study.ts';
 
 /** Applies sampled constants, except those that the scenario overrides or does not use. */

@@ -2,13 +2,11 @@
  * Finds the case whose runs answer for a scenario: long enough, without the credits that its load
  * spends, and with its worst leader. Every command and the library report that case.
  */
-import {
-  type Assessment,
-  figureValues,
-  REQUEST_METRIC,
-  VERDICT_ORDER,
-  verdictOf,
-} from '../analyze/index.ts';
+import type { Assessment } from '../analyze/figures/measured.ts';
+import { figureValues } from '../analyze/runs/figure-values.ts';
+import { REQUEST_METRIC } from '../analyze/runs/outcome.ts';
+import { verdictOf } from '../analyze/verdicts/objections.ts';
+import { VERDICT_ORDER } from '../analyze/verdicts/verdict-order.ts';
 import { type AskedCase, changedCase, withHorizon } from './asked-case.ts';
 import { type SpentCredits, spentCredits } from './conditions/credits.ts';
 import { FIRST_LEADER, leaderVariants } from './conditions/leader.ts';

@@ -1,6 +1,9 @@
 /** What differs between the runs of a scenario and its runs under a condition. */
-import { type ConditionEffect, hasFaults, isMiss, isWorkMissed } from '../analyze/index.ts';
-import { isHealthThreshold } from '../scenario/index.ts';
+import type { ConditionEffect } from '../analyze/diagnosis/conditions.ts';
+import { isWorkMissed } from '../analyze/runs/work.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
+import { isHealthThreshold } from '../scenario/slos.ts';
 import type { RunCondition } from './conditions/condition.ts';
 import { passedIfFarBelow } from './few-samples.ts';
 import type { Assessed } from './outcome.ts';

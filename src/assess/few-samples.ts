@@ -1,5 +1,5 @@
 /** Judges a percentile in a run that the gate or a condition chose. */
-import type { ThresholdResult } from '../analyze/index.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 
 /** A sample is near a limit from this share of it. */
 const NEAR_SHARE = 0.75;

@@ -1,7 +1,9 @@
 /** Adapts the SLOs that apply to a scenario without thresholds, so that a run can decide them. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { isStationary, WHOLE_RUN } from '../analyze/index.ts';
-import { ALL_STEPS_DONE, HEALTHY, isHealthThreshold, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { WHOLE_RUN } from '../analyze/runs/window.ts';
+import { isStationary } from '../analyze/verdicts/point-verdict.ts';
+import { ALL_STEPS_DONE, HEALTHY, isHealthThreshold } from '../scenario/slos.ts';
 
 const POD_STARTUP = 'wavetank_schedulable_pod_startup_duration_seconds';
 /** The pod starts per run from which a few runs decide a p99, or a median. */

@@ -1,21 +1,22 @@
 /** Simulates and judges one point of a capacity or sizing study, as briefly as it allows. */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import { withRequiredWork } from '../analyze/remedies/required-work.ts';
+import { endsBeforeReaction } from '../analyze/verdicts/doubts.ts';
 import {
   type CapacityVerdict,
-  endsBeforeReaction,
   hasFaults,
-  isMiss,
   isOverloaded,
   isStationary,
   lacksSamples,
   oomKilled,
-  type PointSummary,
   pointVerdict,
   probeHorizonNs,
-  withRequiredWork,
-} from '../analyze/index.ts';
+} from '../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
 import { UserError } from '../host/user-error.ts';
-import type { RunResult } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import type { RunResult } from '../run/result.ts';
 import { EVENTS, eventsOf, isCheap } from './budgets.ts';
 import type { RunVariant } from './conditions/condition.ts';
 import { spentCredits } from './conditions/credits.ts';

@@ -1,19 +1,14 @@
 /** Extends a run with `horizon: auto` until its verdict is known. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import {
-  isMiss,
-  isStationary,
-  RECOVERY_SECONDS_MAX,
-  unreachedOf,
-  verdictOf,
-} from '../analyze/index.ts';
-import {
-  AUTO_HORIZON_NS,
-  type Scenario,
-  stepName,
-  withinAutoLimits,
-  withSeeds,
-} from '../scenario/index.ts';
+import { stepName } from '../../spec/objects/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { unreachedOf } from '../analyze/verdicts/doubts.ts';
+import { RECOVERY_SECONDS_MAX } from '../analyze/verdicts/drills/drills.ts';
+import { verdictOf } from '../analyze/verdicts/objections.ts';
+import { isStationary } from '../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
+import { AUTO_HORIZON_NS, withinAutoLimits } from '../scenario/horizon.ts';
+import { withSeeds } from '../scenario/seeds.ts';
 import { type AskedCase, withHorizon } from './asked-case.ts';
 import { EVENTS, eventsOf } from './budgets.ts';
 import { LONGER_RUN } from './conditions/longer-run.ts';

@@ -1,6 +1,7 @@
 /** Repeats both sides of a change with each kind of etcd member as the leader. */
-import type { Assessment, Axes } from '../analyze/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Assessment, Axes } from '../analyze/figures/measured.ts';
 import { FIRST_LEADER, leaderVariants } from './conditions/leader.ts';
 import type { Assessed } from './outcome.ts';
 import type { Study } from './study.ts';

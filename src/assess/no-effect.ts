@@ -1,22 +1,21 @@
 /** Looks for the evidence behind "no change": a reserve can hide a limit for a whole run. */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { axesWithSameEvents } from '../analyze/diagnosis/idle-axes.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
 import {
-  axesWithSameEvents,
   changedFigure,
   iopsIn,
   type NoEffect,
-  type PointSummary,
   type Reserve,
   type SettingRuns,
-  type Summary,
   unexercisedIn,
-} from '../analyze/index.ts';
-import {
-  atBaseline,
-  canonicalScenario,
-  type Scenario,
-  sustainedBitsPerSecond,
-  withSeeds,
-} from '../scenario/index.ts';
+} from '../analyze/figures/no-effect.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { canonicalScenario } from '../scenario/canonical.ts';
+import { atBaseline } from '../scenario/disk-limits.ts';
+import { sustainedBitsPerSecond } from '../scenario/instances/catalog.ts';
+import { withSeeds } from '../scenario/seeds.ts';
 import type { Study } from './study.ts';
 
 /** Credits that the user has fixed stay. An instance's CPUs always run at their baseline. */

@@ -1,7 +1,13 @@
 /** A scenario with what its runs showed. */
-import { hasMisses, isElection, isFelt, type PointSummary, summarize } from '../analyze/index.ts';
-import { MODEL_REVISION, type RunResult, VERSION } from '../run/index.ts';
-import { isHealthThreshold, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { hasMisses } from '../analyze/diagnosis/effects.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import { isElection, isFelt } from '../analyze/runs/health.ts';
+import { summarize } from '../analyze/summary.ts';
+import type { RunResult } from '../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { isHealthThreshold } from '../scenario/slos.ts';
 
 export interface Assessed {
   readonly scenario: Scenario;

@@ -3,23 +3,22 @@
  * docs/models/conditions.md describes the rule.
  */
 
-import {
-  estimateOf,
-  hasFaults,
-  hasMisses,
-  headroomOf,
-  isMiss,
-  isUpper,
-  mayStall,
-  type PointSummary,
-  SATURATED,
-  shownFigures,
-  subjectsOf,
-  type ThresholdResult,
-  toleratedStallSeconds,
-} from '../analyze/index.ts';
-import type { RunResult } from '../run/index.ts';
-import { hasLoss, isHealthThreshold, type Scenario, withSeeds } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { subjectsOf } from '../analyze/cluster/subjects.ts';
+import { hasMisses } from '../analyze/diagnosis/effects.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import { mayStall } from '../analyze/figures/disk-stalls.ts';
+import { toleratedStallSeconds } from '../analyze/figures/disk-use.ts';
+import { shownFigures } from '../analyze/figures/subject-figures.ts';
+import { isUpper } from '../analyze/runs/expectation.ts';
+import { headroomOf, SATURATED } from '../analyze/verdicts/headroom.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import { estimateOf, type ThresholdResult } from '../analyze/verdicts/thresholds.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
+import type { RunResult } from '../run/result.ts';
+import { hasLoss } from '../scenario/network.ts';
+import { withSeeds } from '../scenario/seeds.ts';
+import { isHealthThreshold } from '../scenario/slos.ts';
 import { isCheap } from './budgets.ts';
 import type { Assessed } from './outcome.ts';
 

@@ -1,14 +1,11 @@
 /** How a study gets its runs. The command uses threads and a directory; the library this thread. */
-import {
-  contentKey,
-  planRuns,
-  type RunPlan,
-  type RunResult,
-  resultsByPoint,
-  runStarter,
-  runToEnd,
-} from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { contentKey } from '../run/create-run.ts';
+import { planRuns, type RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
+import { resultsByPoint, runToEnd } from '../run/run-to-end.ts';
+import { runStarter } from '../run/start-run.ts';
 
 export interface RerunPlan {
   readonly scenario: Scenario;

@@ -1,12 +1,9 @@
 /** Repeats the runs of a point under a condition, and records what that changes. */
-import {
-  type ConditionResult,
-  type Diagnosis,
-  NO_DIFFERENCE,
-  type PointSummary,
-  type Summary,
-} from '../analyze/index.ts';
-import { planRuns, type RunResult } from '../run/index.ts';
+import { type ConditionResult, NO_DIFFERENCE } from '../analyze/diagnosis/conditions.ts';
+import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { planRuns } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
 import { EVENTS } from './budgets.ts';
 import { COMPACTION } from './conditions/compaction.ts';
 import type { RunCondition, RunVariant } from './conditions/condition.ts';

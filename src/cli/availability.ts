@@ -2,16 +2,18 @@
 
 import {
   type AvailabilityEstimate,
-  type ExitStatus,
   estimateAvailability,
-  evaluateAvailabilityThreshold,
-  exitStatusOf,
-  type StudiedPeriod,
-  summarize,
-} from '../analyze/index.ts';
-import { type AvailabilityReport, availabilityAnswer, availabilityCsv } from '../output/index.ts';
-import { MODEL_REVISION, type RunPlan, type RunResult, VERSION } from '../run/index.ts';
-import { AvailabilityStudy } from '../study/index.ts';
+} from '../analyze/figures/availability-estimates.ts';
+import type { StudiedPeriod } from '../analyze/runs/availability.ts';
+import { summarize } from '../analyze/summary.ts';
+import { evaluateAvailabilityThreshold } from '../analyze/verdicts/availability-thresholds.ts';
+import { type ExitStatus, exitStatusOf } from '../analyze/verdicts/thresholds.ts';
+import { availabilityAnswer, availabilityCsv } from '../output/availability.ts';
+import type { AvailabilityReport } from '../output/tables/availability.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { AvailabilityStudy } from '../study/availability.ts';
 import { replaceResults } from './earlier-results.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Io } from './io.ts';

@@ -1,27 +1,21 @@
 /** Builds a bundled cluster: a production profile on the hosts that `size --estimate` gives it. */
 import { assert } from '../../engine/core/index.ts';
-import { layered } from '../gate/index.ts';
-import { UserError } from '../host/index.ts';
-import { type JsonMap, profilesByName } from '../import/index.ts';
-import {
-  estimateSize,
-  HOST_SIZES,
-  type HostPlan,
-  isDecline,
-  type Profile,
-  profileSettings,
-} from '../plan/index.ts';
-import { knownConstants } from '../run/index.ts';
-import {
-  initTemplate,
-  type ParseResult,
-  parseScenario,
-  printYaml,
-  readPlain,
-  volumeRates,
-} from '../scenario/index.ts';
+import { localStudy, type ReadScenario } from '../assess/study.ts';
+import { layered } from '../gate/cluster/merge.ts';
+import { UserError } from '../host/user-error.ts';
+import type { JsonMap } from '../import/kubernetes/json.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { isDecline } from '../plan/demand/declines.ts';
+import { HOST_SIZES, type HostPlan } from '../plan/hosts.ts';
+import { estimateSize } from '../plan/released/size.ts';
+import { type Profile, profileSettings } from '../plan/size-question.ts';
+import { knownConstants } from '../run/constants.ts';
+import { volumeRates } from '../scenario/disk-limits.ts';
+import { readPlain } from '../scenario/document.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { printYaml } from '../scenario/print-yaml.ts';
+import { initTemplate } from '../scenario/template.ts';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
-import { localStudy, type ReadScenario } from '../study/index.ts';
 import { CLUSTERS } from './bundled.ts';
 
 /** A plan names the slowest disk that is enough, which is a poor baseline for a what-if. */

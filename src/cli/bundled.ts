@@ -1,9 +1,9 @@
 /** The clusters, experiments and examples that ship with wavetank, found by name. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { UserError } from '../host/index.ts';
-import type { Profile } from '../plan/index.ts';
-import { nearestName } from '../scenario/index.ts';
+import { UserError } from '../host/user-error.ts';
+import type { Profile } from '../plan/size-question.ts';
+import { nearestName } from '../scenario/nearest.ts';
 
 export const CLUSTERS: Readonly<Record<Profile, string>> = {
   light: 'A production cluster with about 50 CRDs and no sidecars.',

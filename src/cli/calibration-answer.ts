@@ -1,19 +1,13 @@
 /** The answer of `wavetank calibrate` for a disk. */
 
-import {
-  type Calibration,
-  type DiskReport,
-  FORMAT_NAMES,
-  formatNs,
-  logText,
-  quantileText,
-  summaryLine,
-  troublesOf,
-  type VerdictLevel,
-} from '../import/index.ts';
-import { type Answer, paragraphs, right, span, table } from '../output/index.ts';
-import { printable } from '../scenario/index.ts';
-import { besideText, HOW_TO_MEASURE, patienceText, stallsText } from '../stalls/index.ts';
+import { troublesOf } from '../import/pasted/file-remarks.ts';
+import { logText } from '../import/pasted/log-disk.ts';
+import { FORMAT_NAMES, quantileText, summaryLine } from '../import/report.ts';
+import type { Calibration, DiskReport, VerdictLevel } from '../import/types.ts';
+import { formatNs } from '../import/units.ts';
+import { type Answer, paragraphs, right, span, table } from '../output/answer.ts';
+import { printable } from '../scenario/saved-text.ts';
+import { besideText, HOW_TO_MEASURE, patienceText, stallsText } from '../stalls/text.ts';
 import { CommandLine } from './command-line.ts';
 import { ledByTrouble } from './trouble-answer.ts';
 

@@ -1,6 +1,7 @@
 /** Checks before a simulation starts that the requested exports can be written after it. */
 import { join } from 'node:path';
-import { checkWritable, loadOptional } from '../host/index.ts';
+import { checkWritable } from '../host/files.ts';
+import { loadOptional } from '../host/optional.ts';
 import type { Export, ExportKind } from './export-kinds.ts';
 import { checkReplaceable } from './replaceable.ts';
 

@@ -1,7 +1,10 @@
 /** Prints which cluster runs, where the user has written no file that says so. */
-import { profilesByName } from '../import/index.ts';
-import { clusterDescription, SCREEN_COLUMNS, wrapped } from '../output/index.ts';
-import { askedIn, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { clusterDescription } from '../output/cluster-description.ts';
+import { SCREEN_COLUMNS, wrapped } from '../output/render/wrap.ts';
+import { askedIn } from '../scenario/short-names/asked.ts';
 import type { TakesBenchmarks } from './benchmark/flags.ts';
 import { isBundledCluster } from './bundled.ts';
 import type { Io } from './io.ts';

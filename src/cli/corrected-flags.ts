@@ -1,12 +1,8 @@
 /** Finds the command lines that a user can have meant by an unknown flag. */
-import { profilesByName } from '../import/index.ts';
-import {
-  initTemplate,
-  type ParseOptions,
-  type ParseResult,
-  parseScenario,
-  typosOf,
-} from '../scenario/index.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { typosOf } from '../scenario/nearest.ts';
+import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { initTemplate } from '../scenario/template.ts';
 import type { CommandLine, Correction, Flag } from './command-line.ts';
 import {
   correctedSettings,

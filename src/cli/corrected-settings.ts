@@ -1,11 +1,9 @@
 /** Finds the command lines that a user can have meant by a refused setting. */
-import {
-  nameReadings,
-  type ParseResult,
-  type Problem,
-  type SettingReading,
-  valueReadings,
-} from '../scenario/index.ts';
+
+import type { ParseResult } from '../scenario/parse-scenario.ts';
+import type { Problem } from '../scenario/problem.ts';
+import { nameReadings, type SettingReading } from '../scenario/short-names/name-readings.ts';
+import { valueReadings } from '../scenario/short-names/value-readings.ts';
 import type { CommandLine, Correction } from './command-line.ts';
 import { splitOverrides } from './options.ts';
 

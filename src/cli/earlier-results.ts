@@ -1,9 +1,10 @@
 /** Result directories of runs and sweeps: only what manifest.json lists is replaced. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type OutputFile, UserError, writeFilesAtomically } from '../host/index.ts';
-import { tables } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
+import { type OutputFile, writeFilesAtomically } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { tables } from '../output/csv-files.ts';
+import type { RunResult } from '../run/result.ts';
 import { checkExports } from './check-exports.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { ExtraOutputs } from './export-kinds.ts';

@@ -1,7 +1,7 @@
 /** Prints errors with their cause, location and fix. Only wavetank's own bugs get a stack trace. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { UserError } from '../host/index.ts';
+import { UserError } from '../host/user-error.ts';
 import { RunFailure } from '../run/failure.ts';
 import { VERSION } from '../run/version.ts';
 import { CommandLine } from './command-line.ts';

@@ -1,19 +1,12 @@
 /** Runs a plan with a progress line; an aborted signal (Ctrl-C) ends it early. */
-import {
-  expectedWork,
-  NO_STORE,
-  type RunListener,
-  type RunStore,
-  StoredExecutor,
-  type SweepExecutor,
-} from '../executor/index.ts';
-import {
-  fractionDone,
-  type RunFailure,
-  type RunPlan,
-  type RunProgress,
-  type RunResult,
-} from '../run/index.ts';
+
+import type { RunListener, SweepExecutor } from '../executor/executor.ts';
+import { expectedWork } from '../executor/expected-work.ts';
+import { NO_STORE, type RunStore, StoredExecutor } from '../executor/stored.ts';
+import { fractionDone, type RunProgress } from '../run/create-run.ts';
+import type { RunFailure } from '../run/failure.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
 import type { FirstRuns } from './first-runs.ts';
 import type { Io } from './io.ts';
 import { formatDuration, ProgressDisplay } from './progress.ts';

@@ -1,25 +1,21 @@
 /** Exports results as an HTML page, charts, tables and the formats of other tools. */
 
 import { assert } from '../../engine/core/index.ts';
-import { sortRuns } from '../analyze/index.ts';
-import { type OutputFile, UserError } from '../host/index.ts';
-import { printConfig } from '../import/index.ts';
-import {
-  type Answer,
-  answerPage,
-  type CsvFile,
-  csvFiles,
-  openMetrics,
-  type PageInput,
-  type Picture,
-  perfettoTrace,
-  pictureLayout,
-  reportPictures,
-  resultsPage,
-  svgFile,
-} from '../output/index.ts';
-import { knownConstants, type RunResult } from '../run/index.ts';
-import { type ResultSet, summarizeSet } from '../study/index.ts';
+import { sortRuns } from '../analyze/summary.ts';
+import type { OutputFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { printConfig } from '../import/redaction/print.ts';
+import type { Answer } from '../output/answer.ts';
+import { type CsvFile, csvFiles } from '../output/csv-files.ts';
+import { openMetrics } from '../output/export/open-metrics.ts';
+import { perfettoTrace } from '../output/export/perfetto.ts';
+import { answerPage, resultsPage } from '../output/html/document.ts';
+import type { PageInput } from '../output/html/inputs.ts';
+import { type Picture, svgFile } from '../output/html/picture.ts';
+import { pictureLayout, reportPictures } from '../output/html/pictures.ts';
+import { knownConstants } from '../run/constants.ts';
+import type { RunResult } from '../run/result.ts';
+import { type ResultSet, summarizeSet } from '../study/result-set.ts';
 import { checkExports, loadParquet, loadPng, placeOf } from './check-exports.ts';
 import {
   type Export,

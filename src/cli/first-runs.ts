@@ -1,7 +1,13 @@
 /** The provisional verdict of `run` and `sweep`, from the first run of each point. */
-import { logfmt, type Summary, summarize } from '../analyze/index.ts';
-import { leadingPoint, runAnswer, span } from '../output/index.ts';
-import { MODEL_REVISION, type RunResult, VERSION } from '../run/index.ts';
+
+import type { Summary } from '../analyze/notes/notes.ts';
+import { logfmt } from '../analyze/runs/labels.ts';
+import { summarize } from '../analyze/summary.ts';
+import { span } from '../output/answer.ts';
+import { leadingPoint } from '../output/diagnosis/headline.ts';
+import { runAnswer } from '../output/run-answer.ts';
+import type { RunResult } from '../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import type { CommandIo } from './io.ts';
 import type { Loaded } from './load.ts';
 

@@ -1,8 +1,10 @@
 /** Streams input files of any size and reports read progress. */
 
 import { resolve } from 'node:path';
-import { filesBelow, isDirectory, readTextChunks, sizeOfFile, UserError } from '../host/index.ts';
-import { isManifestName, MANIFEST_NAME } from '../repository/index.ts';
+import { filesBelow, isDirectory } from '../host/directory.ts';
+import { readTextChunks, sizeOfFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { isManifestName, MANIFEST_NAME } from '../repository/files/kinds.ts';
 import type { Io } from './io.ts';
 import { metricsFilesBelow } from './observed/capture-files.ts';
 import { ProgressDisplay } from './progress.ts';

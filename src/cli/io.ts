@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
-import { type Interrupts, watchInterrupts } from '../host/index.ts';
-import type { Answer } from '../output/index.ts';
+import { type Interrupts, watchInterrupts } from '../host/signals.ts';
+import type { Answer } from '../output/answer.ts';
 import type { CommandLine, Correction } from './command-line.ts';
 import { EXIT } from './exit-codes.ts';
 

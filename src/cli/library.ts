@@ -1,6 +1,6 @@
 /** The workloads and faults that the models know, by name. */
 
-import { jsonSchema } from '../scenario/index.ts';
+import { jsonSchema } from '../scenario/json-schema.ts';
 
 export interface LibraryEntry {
   readonly name: string;

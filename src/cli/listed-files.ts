@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { closeSync, lstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { UserError } from '../host/index.ts';
-import type { FileEntry } from '../output/index.ts';
+import { UserError } from '../host/user-error.ts';
+import type { FileEntry } from '../output/manifest.ts';
 
 const CHUNK_BYTES = 1 << 20;
 

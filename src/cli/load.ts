@@ -1,34 +1,26 @@
 /** Loads scenarios from a file and the files that it references, and reports every error. */
-import type { ScenarioPoint } from '../analyze/index.ts';
-import { readTextFile, SCENARIO_BYTES_MAX, sizeOfFile, UserError } from '../host/index.ts';
-import {
-  detect,
-  isPasted,
-  profilesByName,
-  storedName,
-  unusable,
-  withMeasurements,
-} from '../import/index.ts';
-import { knownConstants, type PlanOptions, planRuns, type RunPlan } from '../run/index.ts';
-import {
-  type DiskProfile,
-  type Experiment,
-  expandExperiment,
-  type FileReader,
-  isOpenEnded,
-  type ParseOptions,
-  type ParseResult,
-  type Problem,
-  parseDiskProfile,
-  parseScenario,
-  printable,
-  renderProblem,
-  type Scenario,
-  type SweepOptions,
-  toolOf,
-  topLevelValues,
-  withSeeds,
-} from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../analyze/figures/measured.ts';
+import { readTextFile, SCENARIO_BYTES_MAX, sizeOfFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { detect, unusable } from '../import/detect.ts';
+import { storedName, withMeasurements } from '../import/pasted/measured-files.ts';
+import { isPasted } from '../import/pasted/pasted-file.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { knownConstants } from '../run/constants.ts';
+import { type PlanOptions, planRuns, type RunPlan } from '../run/plan.ts';
+import { toolOf } from '../scenario/benchmark/tools.ts';
+import type { FileReader } from '../scenario/distribution.ts';
+import { type Experiment, expandExperiment } from '../scenario/experiment.ts';
+import { topLevelValues } from '../scenario/flow-style.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
+import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { type Problem, renderProblem } from '../scenario/problem.ts';
+import { type DiskProfile, parseDiskProfile } from '../scenario/profile.ts';
+import { printable } from '../scenario/saved-text.ts';
+import { withSeeds } from '../scenario/seeds.ts';
+import type { SweepOptions } from '../scenario/sweep-file.ts';
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';

@@ -1,7 +1,8 @@
 /** Tells the user that runs take minutes, and which command answers nearly the same sooner. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { isStationary, nodeCount } from '../analyze/index.ts';
-import type { RunPlan } from '../run/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import { isStationary } from '../analyze/verdicts/point-verdict.ts';
+import type { RunPlan } from '../run/plan.ts';
 import type { CommandLine } from './command-line.ts';
 
 /** A steady load shows its latencies and its use within this time after the warm-up. */

@@ -2,9 +2,9 @@
 
 import { compareText } from '../../engine/core/index.ts';
 import { BENCHMARK_METRICS, HEALTH_METRIC, WORK_METRIC } from '../../engine/metrics/index.ts';
-import { createRun } from '../run/index.ts';
-import { parseScenario } from '../scenario/index.ts';
-import { ELECTIONS_METRIC } from '../stalls/index.ts';
+import { createRun } from '../run/create-run.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
+import { ELECTIONS_METRIC } from '../stalls/estimate.ts';
 import { everythingScenario } from './library.ts';
 
 export interface CatalogEntry {

@@ -1,12 +1,8 @@
 /** Applies `--nodes` to a user's scenario. */
-import { UserError } from '../host/index.ts';
-import {
-  GROW_PATH,
-  growthTo,
-  type ParseOptions,
-  parseScenario,
-  topLevelValues,
-} from '../scenario/index.ts';
+import { UserError } from '../host/user-error.ts';
+import { topLevelValues } from '../scenario/flow-style.ts';
+import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
+import { type ParseOptions, parseScenario } from '../scenario/parse-scenario.ts';
 
 const SIZE_SETTING = /kubernetes\.(grow|nodeGroups([^=]*\.count)?)(?==)/;
 

@@ -1,12 +1,8 @@
 /** Reads measurements and pasted output. etcd's log is streamed, so it can have any size. */
-import { DATA_BYTES_MAX, readTextChunks, textOfBytes, UserError } from '../host/index.ts';
-import {
-  type DetectedInput,
-  detected,
-  type PastedFile,
-  pastedLog,
-  pastedText,
-} from '../import/index.ts';
+import { DATA_BYTES_MAX, readTextChunks, textOfBytes } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { type DetectedInput, detected } from '../import/detect.ts';
+import { type PastedFile, pastedLog, pastedText } from '../import/pasted/pasted-file.ts';
 
 export function pastedOf(file: DetectedInput, what: string): PastedFile {
   const { name, kinds, chunks } = file;

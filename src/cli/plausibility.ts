@@ -6,15 +6,11 @@ import {
   parseSelector,
   type Selector,
 } from '../../engine/metrics/index.ts';
-import {
-  nearestName,
-  type Problem,
-  podsPerCopy,
-  reportedAs,
-  resourceNames,
-  type Scenario,
-  totalNodesWithJoining,
-} from '../scenario/index.ts';
+import { reportedAs, resourceNames } from '../../spec/objects/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { podsPerCopy, totalNodesWithJoining } from '../scenario/kubernetes/counts.ts';
+import { nearestName } from '../scenario/nearest.ts';
+import type { Problem } from '../scenario/problem.ts';
 import type { CatalogEntry } from './metric-catalog.ts';
 
 export type Implausibility = Pick<Problem, 'code' | 'path' | 'message' | 'nearest' | 'hint'> & {

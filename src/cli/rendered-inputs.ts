@@ -2,11 +2,17 @@
 
 import { basename } from 'node:path';
 import { groupBy } from '../../engine/core/index.ts';
-import { isDirectory, UserError } from '../host/index.ts';
-import { type Diagnostic, type ImportInput, listed } from '../import/index.ts';
-import type { RepositoryDeployment } from '../repository/index.ts';
-import { DEPLOYS, isInside, RELEASES, type RenderToolOptions } from '../repository/index.ts';
-import { type CaptureGap, COMPONENTS, printable } from '../scenario/index.ts';
+import { type CaptureGap, COMPONENTS } from '../../spec/scenario/index.ts';
+import { isDirectory } from '../host/directory.ts';
+import { UserError } from '../host/user-error.ts';
+import type { Diagnostic } from '../import/diagnostics.ts';
+import type { ImportInput } from '../import/kubernetes/documents.ts';
+import { listed } from '../import/listed.ts';
+import { DEPLOYS, RELEASES } from '../repository/deployers/deployers.ts';
+import type { RepositoryDeployment } from '../repository/deployment.ts';
+import { isInside } from '../repository/files/programs.ts';
+import type { RenderToolOptions } from '../repository/render/tools.ts';
+import { printable } from '../scenario/saved-text.ts';
 import type { Io } from './io.ts';
 import { headOf } from './listed-files.ts';
 import { jobOptions } from './rendering/jobs.ts';

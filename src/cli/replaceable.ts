@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { type OutputFile, UserError, writeFileAtomically } from '../host/index.ts';
+import { type OutputFile, writeFileAtomically } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import type { Io } from './io.ts';
 import { EDITED, FOREIGN_FILE_MESSAGE, headOf, isOccupied, notReplaced } from './listed-files.ts';

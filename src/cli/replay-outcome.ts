@@ -1,11 +1,12 @@
 /** Decides how long a replay continues after its trace, and reports the trace's own results. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { countOf } from '../../engine/metrics/index.ts';
-import { API_REQUESTS_METRIC } from '../analyze/index.ts';
-import type { Trace } from '../import/index.ts';
-import { type Block, formatValue, lines } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
-import type { RateInterval, Scenario } from '../scenario/index.ts';
+import type { RateInterval, Scenario } from '../../spec/scenario/index.ts';
+import { API_REQUESTS_METRIC } from '../analyze/runs/pods.ts';
+import type { Trace } from '../import/replay/types.ts';
+import { type Block, lines } from '../output/answer.ts';
+import { formatValue } from '../output/format.ts';
+import type { RunResult } from '../run/result.ts';
 
 const CALLS = 'wavetank_load_requests';
 /** Time for the last pods to start, or for a burst of calls to succeed or time out. */

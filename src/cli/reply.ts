@@ -1,9 +1,11 @@
 /** What a command returns, and the one place that prints it. */
 
-import type { Summary } from '../analyze/index.ts';
-import type { CheckReport } from '../gate/index.ts';
-import { type Answer, detailsText, markdownText, screenText, span } from '../output/index.ts';
-import type { RunWarning } from '../run/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import type { CheckReport } from '../gate/answer/ci.ts';
+import { type Answer, span } from '../output/answer.ts';
+import { markdownText } from '../output/render/markdown.ts';
+import { detailsText, screenText } from '../output/render/terminal.ts';
+import type { RunWarning } from '../run/result.ts';
 import type { AnswerStart, Provisional, Streams } from './io.ts';
 import type { ReplayOutcome } from './replay-outcome.ts';
 

@@ -1,23 +1,20 @@
 /** Completes the summary of `run` or `sweep` with the causes of a miss. */
-import {
-  hasMisses,
-  isExpectedFailure,
-  isMiss,
-  type PointSummary,
-  type Summary,
-  verdictOf,
-} from '../analyze/index.ts';
-import {
-  announcing,
-  budgetOf,
-  explain,
-  explainPoints,
-  type Study,
-  withIdleAxesTried,
-} from '../assess/index.ts';
-import { leadingPoint, runAnswer } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
-import { isHealthThreshold, isOpenEnded, topLevelValues } from '../scenario/index.ts';
+import { hasMisses } from '../analyze/diagnosis/effects.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { isExpectedFailure, verdictOf } from '../analyze/verdicts/objections.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
+import { budgetOf } from '../assess/budgets.ts';
+import { explain } from '../assess/causes/explain.ts';
+import { withIdleAxesTried } from '../assess/no-effect.ts';
+import { announcing, type Study } from '../assess/study.ts';
+import { explainPoints } from '../assess/under-conditions.ts';
+import { leadingPoint } from '../output/diagnosis/headline.ts';
+import { runAnswer } from '../output/run-answer.ts';
+import type { RunResult } from '../run/result.ts';
+import { topLevelValues } from '../scenario/flow-style.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
+import { isHealthThreshold } from '../scenario/slos.ts';
 import type { CommandIo } from './io.ts';
 import type { Loaded } from './load.ts';
 import type { TryOptions } from './options.ts';

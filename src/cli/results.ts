@@ -3,19 +3,15 @@ import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
-import type { Summary } from '../analyze/index.ts';
-import type { OutputFile } from '../host/index.ts';
-import { printConfigs } from '../import/index.ts';
-import {
-  benchmarkFiles,
-  type CsvFile,
-  csvFiles,
-  type FileEntry,
-  manifest,
-  type OutputInput,
-  sequenceDiagram,
-} from '../output/index.ts';
-import { knownConstants } from '../run/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import type { OutputFile } from '../host/files.ts';
+import { printConfigs } from '../import/redaction/print.ts';
+import { benchmarkFiles } from '../output/benchmark/files.ts';
+import { type CsvFile, csvFiles } from '../output/csv-files.ts';
+import { type FileEntry, manifest } from '../output/manifest.ts';
+import { sequenceDiagram } from '../output/sequence.ts';
+import type { OutputInput } from '../output/tables/shared.ts';
+import { knownConstants } from '../run/constants.ts';
 import type { Executed } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Loaded } from './load.ts';

@@ -1,21 +1,16 @@
 /** Makes all runs of one command, with one executor, one cache and one Ctrl-C handler. */
-import type { RerunPlan, Study } from '../assess/index.ts';
-import {
-  createExecutor,
-  NO_STORE,
-  type RunStore,
-  type SweepExecutor,
-  tuneCompiler,
-} from '../executor/index.ts';
-import type { Interrupts } from '../host/index.ts';
-import {
-  planRuns,
-  RunFailure,
-  type RunPlan,
-  type RunResult,
-  resultsByPoint,
-} from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { RerunPlan, Study } from '../assess/study.ts';
+import { tuneCompiler } from '../executor/compiler-flags.ts';
+import { createExecutor } from '../executor/create-executor.ts';
+import type { SweepExecutor } from '../executor/executor.ts';
+import { NO_STORE, type RunStore } from '../executor/stored.ts';
+import type { Interrupts } from '../host/signals.ts';
+import { RunFailure } from '../run/failure.ts';
+import { planRuns, type RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
+import { resultsByPoint } from '../run/run-to-end.ts';
 import { Interrupted } from './errors.ts';
 import { type Executed, type ExecuteOptions, execute } from './execute.ts';
 import type { CommandIo, Io } from './io.ts';

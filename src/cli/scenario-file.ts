@@ -1,9 +1,12 @@
 /** A scenario's text with the reader of the files that it references. */
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { DATA_BYTES_MAX, readTextFile, UserError } from '../host/index.ts';
-import { measuredText } from '../import/index.ts';
-import type { FileReader, Problem, TemplateValues } from '../scenario/index.ts';
+import type { TemplateValues } from '../../spec/scenario/index.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { measuredText } from '../import/pasted/measured-files.ts';
+import type { FileReader } from '../scenario/distribution.ts';
+import type { Problem } from '../scenario/problem.ts';
 import { readBenchmarkFile } from './benchmark/files.ts';
 import { readPasted } from './pasted-files.ts';
 

@@ -1,6 +1,7 @@
 /** Writes to standard output so that no failure is silent, and none stops the command's files. */
 import { fstatSync, writeFileSync } from 'node:fs';
-import { standardOutputError, type UserError } from '../host/index.ts';
+import { standardOutputError } from '../host/files.ts';
+import type { UserError } from '../host/user-error.ts';
 
 /** Returns the function that writes. `onFailure` is called once, and later text is dropped. */
 export function guardStreams(onFailure: (error: UserError) => void): (text: string) => void {

@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { type OutputFile, writeFilesAtomically } from '../host/index.ts';
-import type { FileEntry } from '../output/index.ts';
+import { type OutputFile, writeFilesAtomically } from '../host/files.ts';
+import type { FileEntry } from '../output/manifest.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import {
   EDITED,

@@ -1,6 +1,6 @@
 /** Puts the trouble that a user's files show before the answer that was built from them. */
-import { type Answer, paragraphs, span } from '../output/index.ts';
-import { printable } from '../scenario/index.ts';
+import { type Answer, paragraphs, span } from '../output/answer.ts';
+import { printable } from '../scenario/saved-text.ts';
 
 /** The worst of `troubles` comes first. */
 export function ledByTrouble(answer: Answer, troubles: readonly string[]): Answer {

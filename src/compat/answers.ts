@@ -1,30 +1,22 @@
 /** The released functions that return one view or one format of an answer. */
 
-import type { Summary } from '../analyze/index.ts';
-import { gateAnswer } from '../gate/index.ts';
-import {
-  type Answer,
-  type AvailabilityReport,
-  adviceAnswer,
-  answerNotes,
-  availabilityAnswer,
-  type Colors,
-  capacityAnswer,
-  detailsText,
-  figureColumns,
-  markdownText,
-  noteSections,
-  paintOf,
-  paragraphs,
-  type RunAnswerOptions,
-  reviewAnswer,
-  runAnswer,
-  type SizeFindings,
-  sizesAnswer,
-  span,
-  type TableColumn,
-  verdictTone,
-} from '../output/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { gateAnswer } from '../gate/answer/gate-answer.ts';
+import { adviceAnswer } from '../output/advice.ts';
+import { type Answer, paragraphs, span, type TableColumn } from '../output/answer.ts';
+import { availabilityAnswer } from '../output/availability.ts';
+import type { Colors } from '../output/colors.ts';
+import { verdictTone } from '../output/diagnosis/check-rows.ts';
+import { answerNotes } from '../output/diagnosis/note-text.ts';
+import { capacityAnswer } from '../output/plan/capacity-answer.ts';
+import type { SizeFindings } from '../output/plan/size-details.ts';
+import { sizesAnswer } from '../output/plan/sizes-answer.ts';
+import { markdownText } from '../output/render/markdown.ts';
+import { detailsText, paintOf } from '../output/render/terminal.ts';
+import { noteSections } from '../output/render/views.ts';
+import { reviewAnswer } from '../output/review.ts';
+import { figureColumns, type RunAnswerOptions, runAnswer } from '../output/run-answer.ts';
+import type { AvailabilityReport } from '../output/tables/availability.ts';
 import { anyComparisonAnswer } from './changes.ts';
 import { type BriefOf, briefOf, type Report, reportOf } from './documents.ts';
 

@@ -1,21 +1,18 @@
 /** Adapts released calls that have no scenarios, and so cannot use `judgeSides`. */
-import {
-  type Effect,
-  effectOn,
-  type Goal,
-  goalChange,
-  metricChanges,
-  type WhatIf,
-  workChanges,
-} from '../analyze/index.ts';
-import {
-  type Answer,
-  type ChangeRow,
-  type ComparisonFindings,
-  type ComparisonOptions,
-  comparisonAnswer,
-} from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
+
+import type { WhatIf } from '../analyze/cluster/what-ifs.ts';
+import { type Effect, effectOn } from '../analyze/remedies/advice.ts';
+import { type Goal, goalChange } from '../analyze/verdicts/goal-changes.ts';
+import { metricChanges } from '../analyze/verdicts/metric-changes.ts';
+import { workChanges } from '../analyze/verdicts/work-changes.ts';
+import type { Answer } from '../output/answer.ts';
+import { comparisonAnswer } from '../output/compare/comparison-answer.ts';
+import type {
+  ChangeRow,
+  ComparisonFindings,
+  ComparisonOptions,
+} from '../output/compare/comparison-details.ts';
+import type { RunResult } from '../run/result.ts';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
 
 const { maxChange } = STUDY_DEFAULTS;

@@ -2,23 +2,20 @@
 import {
   type Answer,
   type Block as AnswerBlock,
-  type Colors,
-  detailsText,
   fitted,
-  fullView,
-  jsonText,
-  markdownText,
-  type PageInput,
   type Paragraphs,
-  type Picture,
-  resultsPage,
-  screenBlocks,
-  screenText,
   span,
   type TableColumn,
   type Tone,
-  textSections,
-} from '../output/index.ts';
+} from '../output/answer.ts';
+import type { Colors } from '../output/colors.ts';
+import { resultsPage } from '../output/html/document.ts';
+import type { PageInput } from '../output/html/inputs.ts';
+import type { Picture } from '../output/html/picture.ts';
+import { jsonText } from '../output/json.ts';
+import { markdownText } from '../output/render/markdown.ts';
+import { detailsText, screenText } from '../output/render/terminal.ts';
+import { fullView, screenBlocks, textSections } from '../output/render/views.ts';
 
 export type Block = Exclude<AnswerBlock, Paragraphs>;
 export type ReportColumn = TableColumn;

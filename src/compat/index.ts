@@ -182,184 +182,199 @@ export {
   withPodStatus,
   withSpec,
 } from '../../spec/objects/index.ts';
+export type { Scenario } from '../../spec/scenario/index.ts';
+export { isNodeCount, nodeCount } from '../analyze/cluster/node-count.ts';
+export { type ReviewFault, reviewFaults } from '../analyze/cluster/review-faults.ts';
+export { type TimerRule, timerRules } from '../analyze/cluster/timers.ts';
+export { standardWhatIfs, type WhatIf } from '../analyze/cluster/what-ifs.ts';
+export type { PointSummary } from '../analyze/diagnosis/types.ts';
 export {
-  type ActiveRate,
-  API_REQUESTS_METRIC,
   type AvailabilityEstimate,
-  type Axes,
-  activeRates,
-  agrees,
-  axisNames,
-  type BackWithin,
-  type Bottlenecks,
-  backWithin,
-  batchMeans,
-  bestOf,
-  bottlenecksOf,
-  type CapacityVerdict,
-  CONFIDENCE,
-  type Comparison,
-  type ConstantValues,
-  cappedGrowth,
-  cautionsOf,
   closedFormOf,
-  comparedName,
-  compareMetrics,
-  comparePaired,
-  compareRows,
-  compareStages,
-  conditionsOf,
-  type DecidingConstant,
-  type DistributionFunction,
-  type Effect,
-  type EffectVerdict,
-  type ErrorRow,
-  type Estimate,
-  type ExitStatus,
-  type ExportedUnit,
-  elasticity,
-  empiricalDistribution,
-  errorFactor,
-  errorTable,
-  estimate,
   estimateAvailability,
-  evaluateAvailabilityThreshold,
-  evaluateGate,
-  evaluateThreshold,
-  exitStatusOf,
-  type FailureRepair,
+} from '../analyze/figures/availability-estimates.ts';
+export {
   type FaultCost,
   type FaultTime,
-  type FigureName,
-  type FigureValues,
   faultCost,
-  figureValues,
-  findDecidingConstant,
-  findOverload,
-  type Gate,
-  type GateResult,
-  type Goal,
+  lostSeconds,
+  type ReviewedService,
+} from '../analyze/figures/fault-cost.ts';
+export type {
+  Axes,
+  MetricSummary,
+  PointOutage,
+  RunSummary,
+  ScenarioPoint,
+} from '../analyze/figures/measured.ts';
+export { type StoreGrowth, storeGrowth } from '../analyze/figures/store-of-run.ts';
+export { conditionsOf, VALIDATED_CONDITIONS } from '../analyze/notes/model-notes.ts';
+export type { Summary, SummaryWarning } from '../analyze/notes/notes.ts';
+export { cautionsOf } from '../analyze/notes/plan-notes.ts';
+export { QUEUE_MEAN_MIN } from '../analyze/notes/run-notes.ts';
+export {
+  agrees,
+  bestOf,
+  type Effect,
+  type EffectVerdict,
   type GoalAdvice,
-  type Growth,
   gainOf,
   goalsOf,
-  type Headroom,
-  type HeadroomKind,
-  hasFaults,
-  headroomOf,
-  type Interval,
-  isAvailable,
-  isClose,
-  isNodeCount,
-  isOverloaded,
-  isStationary,
-  isUpper,
-  judge,
-  type KOfNAvailability,
-  type KOfNSystem,
-  type KolmogorovSmirnov,
-  kOfNAvailability,
-  ksCriticalValue,
-  ksOneSample,
-  ksPValue,
-  ksTwoSample,
-  labelText,
-  lacksSamples,
-  latencyByStage,
-  latinHypercube,
-  logfmt,
-  lostSeconds,
+  rankEffects,
+  relativeChange,
+} from '../analyze/remedies/advice.ts';
+export { type ActiveRate, activeRates } from '../analyze/runs/active-rate.ts';
+export {
+  elasticity,
   type MeasuredWindow,
-  type MetricComparison,
+  measurePeriod,
+  measureWindow,
+  type PeriodService,
+  type StudiedPeriod,
+  type StudiedWindow,
+  type WindowService,
+} from '../analyze/runs/availability.ts';
+export {
+  type Bottlenecks,
+  type ResourceRank,
+  rankBottlenecks,
+} from '../analyze/runs/bottlenecks.ts';
+export { isUpper, judge } from '../analyze/runs/expectation.ts';
+export { type FigureValues, figureValues } from '../analyze/runs/figure-values.ts';
+export { labelText, logfmt, metricText } from '../analyze/runs/labels.ts';
+export {
+  compareRows,
+  type ExportedUnit,
+  type FigureName,
   type MetricFigures,
   type MetricKind,
   type MetricRow,
-  type MetricSummary,
-  MISSING_PODS_MAX,
-  majority,
-  measurePeriod,
-  measureWindow,
-  medianOf,
   metricRows,
-  metricText,
-  missingPods,
-  mser5,
-  nodeCount,
-  type OperationStages,
-  type Overload,
-  oomKilled,
-  overloadedSince,
-  type PairedComparison,
-  type PairedVerdict,
-  type PeriodService,
+  scaleOf,
+  unitOfName,
+} from '../analyze/runs/metric-row.ts';
+export { isAvailable, REQUEST_METRIC, REQUESTS_METRIC } from '../analyze/runs/outcome.ts';
+export { findOverload, type Overload, overloadedSince } from '../analyze/runs/overload.ts';
+export {
+  API_REQUESTS_METRIC,
   POD_STARTUP,
   POD_STARTUP_METRIC,
   POD_STARTUP_SLI_METRIC,
   type PodSummary,
-  type PointOutage,
-  type PointSummary,
+} from '../analyze/runs/pods.ts';
+export { type BackWithin, backWithin } from '../analyze/runs/recovery-time.ts';
+export {
+  latencyByStage,
+  type OperationStages,
+  SLOW_STAGE_METRIC,
+  STAGE_METRIC,
+  type StageRow,
+} from '../analyze/runs/stages.ts';
+export { type Unsettled, unsettledSeries } from '../analyze/runs/warm-up.ts';
+export { selectSegments, WHOLE_RUN, type WindowSelection } from '../analyze/runs/window.ts';
+export {
+  type FailureRepair,
+  type KOfNAvailability,
+  type KOfNSystem,
+  kOfNAvailability,
+  majority,
+  unitAvailability,
+} from '../analyze/statistics/closed-form.ts';
+export {
+  type ConstantValues,
+  type DecidingConstant,
+  findDecidingConstant,
+  sampleConstants,
+} from '../analyze/statistics/constant-samples.ts';
+export {
+  type Comparison,
+  type ErrorRow,
+  errorFactor,
+  errorTable,
+  isClose,
+  RATIO_SHARE,
+} from '../analyze/statistics/error-table.ts';
+export { CONFIDENCE, type Estimate, estimate } from '../analyze/statistics/estimate.ts';
+export { cappedGrowth, type Growth, queueGrowth } from '../analyze/statistics/growth.ts';
+export {
+  type DistributionFunction,
+  empiricalDistribution,
+  type KolmogorovSmirnov,
+  ksCriticalValue,
+  ksOneSample,
+  ksPValue,
+  ksTwoSample,
+} from '../analyze/statistics/kolmogorov-smirnov.ts';
+export {
+  batchMeans,
+  mser5,
+  type QuantileInterval,
+  quantileInterval,
+  type WarmUp,
+} from '../analyze/statistics/output-analysis.ts';
+export {
+  comparePaired,
+  type PairedComparison,
+  type PairedVerdict,
+} from '../analyze/statistics/paired.ts';
+export {
+  medianOf,
+  percentile,
+  type SampleSummary,
+  summarizeSamples,
+} from '../analyze/statistics/samples.ts';
+export { latinHypercube, SOBOL_DIMENSIONS_MAX, sobol } from '../analyze/statistics/sampling.ts';
+export {
+  type Interval,
+  type Sensitivity,
+  sensitivities,
+} from '../analyze/statistics/sensitivity.ts';
+export { axisNames, type SummaryOptions, sortRuns } from '../analyze/summary.ts';
+export { evaluateAvailabilityThreshold } from '../analyze/verdicts/availability-thresholds.ts';
+export {
+  comparedName,
+  compareMetrics,
+  compareStages,
+  evaluateGate,
+  type Gate,
+  type GateResult,
+  type MetricComparison,
   pairBySeed,
   parseGate,
   parseSelectorOrNull,
-  percentile,
+  type RunPair,
+  type StageComparison,
+} from '../analyze/verdicts/compare.ts';
+export type { Goal } from '../analyze/verdicts/goal-changes.ts';
+export {
+  bottlenecksOf,
+  type Headroom,
+  type HeadroomKind,
+  headroomOf,
+  SATURATED,
+  UTILIZATION_HIGH,
+} from '../analyze/verdicts/headroom.ts';
+export {
+  type CapacityVerdict,
+  hasFaults,
+  isOverloaded,
+  isStationary,
+  lacksSamples,
+  MISSING_PODS_MAX,
+  missingPods,
+  oomKilled,
   pointVerdict,
   probeHorizonNs,
-  QUEUE_MEAN_MIN,
-  type QuantileInterval,
-  quantileInterval,
-  queueGrowth,
-  RATIO_SHARE,
-  REQUEST_METRIC,
-  REQUESTS_METRIC,
-  type ResourceRank,
-  type ReviewedService,
-  type ReviewFault,
-  type RunPair,
-  type RunSummary,
-  rankBottlenecks,
-  rankEffects,
-  relativeChange,
-  reviewFaults,
-  SATURATED,
-  type SampleSummary,
-  type ScenarioPoint,
-  type Sensitivity,
-  SLOW_STAGE_METRIC,
-  SOBOL_DIMENSIONS_MAX,
-  STAGE_METRIC,
-  type StageComparison,
-  type StageRow,
-  type StoreGrowth,
-  type StudiedPeriod,
-  type StudiedWindow,
-  type Summary,
-  type SummaryOptions,
-  type SummaryWarning,
-  sampleConstants,
-  scaleOf,
-  selectSegments,
-  sensitivities,
-  sobol,
-  sortRuns,
-  standardWhatIfs,
-  storeGrowth,
-  summarizeSamples,
+} from '../analyze/verdicts/point-verdict.ts';
+export {
+  type ExitStatus,
+  evaluateThreshold,
+  exitStatusOf,
   type ThresholdResult,
-  type TimerRule,
-  timerRules,
-  type Unsettled,
-  UTILIZATION_HIGH,
-  unitAvailability,
-  unitOfName,
-  unsettledSeries,
-  VALIDATED_CONDITIONS,
   type Verdict,
-  type WarmUp,
-  WHOLE_RUN,
-  type WhatIf,
-  type WindowSelection,
-  type WindowService,
-} from '../analyze/index.ts';
+} from '../analyze/verdicts/thresholds.ts';
+export { localStudy, type Study } from '../assess/study.ts';
+export { thresholdName } from '../gate/answer/cases.ts';
 export {
   bencherJson,
   type Checked,
@@ -367,194 +382,141 @@ export {
   checkMarkdown,
   githubBenchmark,
   junitXml,
-  thresholdName,
-} from '../gate/index.ts';
+} from '../gate/answer/ci.ts';
+export { calibrate } from '../import/calibrate.ts';
+export { profileYaml } from '../import/profile-yaml.ts';
+export { namedProfiles, profilesByName } from '../import/profiles/named.ts';
+export { printConfig } from '../import/redaction/print.ts';
+export { calibrationText } from '../import/report.ts';
+export type { Advice } from '../output/advice.ts';
+export type { Span, Tone } from '../output/answer.ts';
+export { availabilityCsv } from '../output/availability.ts';
+export { type Colors, noColors } from '../output/colors.ts';
+export type { CheckedChange } from '../output/compare/checked-change.ts';
 export {
-  calibrate,
-  calibrationText,
-  namedProfiles,
-  printConfig,
-  profilesByName,
-  profileYaml,
-} from '../import/index.ts';
-export type { TextOptions } from '../output/index.ts';
-export {
-  type Advice,
-  type AvailabilityReport,
-  availabilityCsv,
-  type CapacityFindings,
-  type CellTable,
-  type CheckedChange,
-  type Colors,
   type ComparisonFindings,
   type ComparisonOptions,
-  type CsvFile,
-  capacityFile,
-  closerPictures,
   comparisonFiles,
-  csvOf,
-  csvText,
-  type FileEntry,
-  type FormatUnit,
-  type FrontierRow,
-  formatSeconds,
-  formatShare,
-  formatValue,
-  frontierPicture,
-  type HeadFigure,
-  headFigures,
+} from '../output/compare/comparison-details.ts';
+export { type CellTable, csvOf } from '../output/csv.ts';
+export { type CsvFile, csvText, runsCsv, tables } from '../output/csv-files.ts';
+export { type OpenMetricsOptions, openMetrics } from '../output/export/open-metrics.ts';
+export { perfettoTrace } from '../output/export/perfetto.ts';
+export { inWindow, thresholdValue } from '../output/figures.ts';
+export { type FormatUnit, formatSeconds, formatShare, formatValue } from '../output/format.ts';
+export { type FrontierRow, frontierPicture } from '../output/html/frontier.ts';
+export type { ReportPoint } from '../output/html/inputs.ts';
+export { LIVE_METRICS, type LiveView, liveLines } from '../output/html/live-lines.ts';
+export { type Picture, svgFile, svgOf } from '../output/html/picture.ts';
+export { pictureLayout, reportPictures } from '../output/html/pictures.ts';
+export { closerPictures, type HeadFigure, headFigures } from '../output/html/what-if.ts';
+export { inlineScript, type WhatIfScripts, whatIfPage } from '../output/html/what-if-page.ts';
+export { renderJson } from '../output/json.ts';
+export { type FileEntry, type ManifestInput, manifest } from '../output/manifest.ts';
+export {
+  type CapacityFindings,
+  capacityFile,
   headroomTable,
-  inlineScript,
-  inWindow,
-  LIVE_METRICS,
-  type LiveView,
-  liveLines,
-  type ManifestInput,
-  type MarkdownColumn,
-  type MetricComparisonRow,
-  manifest,
-  markdownTable,
-  noColors,
-  type ObservedRow,
-  type OpenMetricsOptions,
-  type OutputInput,
-  observedCsv,
-  openMetrics,
-  outputsReference,
-  PART_SEPARATOR,
-  type Picture,
-  type PlotOptions,
-  perfettoTrace,
-  pictureLayout,
-  plot,
-  type ReportPoint,
-  type ReviewFindings,
-  renderJson,
-  reportPictures,
-  runsCsv,
+} from '../output/plan/capacity-details.ts';
+export { type SizeFindings, sizeFile } from '../output/plan/size-details.ts';
+export { type PlotOptions, plot } from '../output/plot.ts';
+export { outputsReference } from '../output/reference.ts';
+export { type MarkdownColumn, markdownTable } from '../output/render/markdown-table.ts';
+export { textTable } from '../output/render/text-table.ts';
+export type { ReviewFindings } from '../output/review.ts';
+export type { TextOptions } from '../output/run-text.ts';
+export { sequenceDiagram } from '../output/sequence.ts';
+export type { AvailabilityReport } from '../output/tables/availability.ts';
+export type { MetricComparisonRow, StageComparisonRow } from '../output/tables/comparison.ts';
+export { type ObservedRow, observedCsv } from '../output/tables/observed.ts';
+export { PART_SEPARATOR } from '../output/tables/pods.ts';
+export { streamedRuns } from '../output/tables/runs.ts';
+export {
   type SensitivityRow,
-  type SizeFindings,
-  type Span,
-  type StageComparisonRow,
   sensitivityCsv,
   sensitivityTable,
-  sequenceDiagram,
-  sizeFile,
-  streamedRuns,
-  svgFile,
-  svgOf,
-  type Tone,
-  tables,
-  textTable,
-  thresholdValue,
-  type WhatIfScripts,
-  whatIfPage,
-} from '../output/index.ts';
+} from '../output/tables/sensitivity.ts';
+export type { OutputInput } from '../output/tables/shared.ts';
+export type { CapacityAnswer, CapacityRow, SizeRow, Sizing } from '../plan/answers.ts';
+export { type HostSize, type HostUse, hostUse, type SizeResult } from '../plan/hosts.ts';
+export { MODEL_ERROR, OS_GIB, valueWithMargin } from '../plan/margin.ts';
+export { scaleLoad, workloadSettings } from '../plan/scale-load.ts';
+export { type Capacity, type CapacityRange, searchCapacity } from '../plan/search/bisection.ts';
 export {
-  type Capacity,
-  type CapacityAnswer,
-  type CapacityRange,
-  type CapacityRow,
+  type SearchStep as Trial,
+  searchByPrediction,
+  type TrialResult,
+} from '../plan/search/predicted-search.ts';
+export {
   type Demand,
   demandsOf,
-  type HostSize,
-  type HostUse,
-  hostUse,
   limitUnder,
-  MODEL_ERROR,
-  OS_GIB,
   predictLimit,
-  type SearchStep as Trial,
-  type SizeResult,
-  type SizeRow,
-  type Sizing,
-  scaleLoad,
-  searchByPrediction,
-  searchCapacity,
-  type TrialResult,
   type Usage,
-  valueWithMargin,
-  workloadSettings,
-} from '../plan/index.ts';
+} from '../plan/search/service-demands.ts';
 export {
   type AvailabilityWindow,
-  allConstants,
-  buildCluster,
-  type Cluster,
-  type ClusterAccess,
-  type ClusterBuilder,
-  type ClusterEnd,
-  type ComponentParts,
-  constantsOf,
-  contentKey,
-  cutsOf,
-  decodeRun,
-  type EtcdRunCluster,
-  encodeRun,
-  etcdRunConstants,
   faultsOfPeriod,
-  knownConstants,
   LONGER_MAX,
-  type MessageReport,
-  MODEL_REVISION,
-  type OutageResult,
   overNs,
-  type PartsOptions,
-  type PlanOptions,
-  type PodCounts,
-  type PodReport,
-  type QueueName,
-  type ReadRun,
-  RUN_FILE_KIND,
-  type Run,
-  RunFailure,
-  type RunFailureData,
-  type RunOptions,
-  type RunPlan,
-  type RunProgress,
-  type RunResult,
-  type RunSoFar,
-  type RunWarning,
-  resultsByPoint,
-  runToEnd,
-  type StartedComponent,
-  type StoredRun,
-  type TimelineReport,
   tailNs,
   type Variant,
-  VERSION,
   variantsOf,
-  verifyRun,
   windowRun,
   windowsOf,
-} from '../run/index.ts';
+} from '../run/availability.ts';
+export { verifyRun } from '../run/checks/verify.ts';
+export { allConstants, constantsOf, etcdRunConstants, knownConstants } from '../run/constants.ts';
 export {
-  canonicalScenario,
-  type Experiment,
-  type ExperimentPoint,
-  expandExperiment,
-  explain,
-  type FileReader,
-  initTemplate,
-  jsonSchema,
-  type ParseOptions,
-  type ParseResult,
-  type Problem,
-  type Profiles,
-  parseDiskProfile,
-  problemCodes,
-  renderProblem,
-  type Scenario,
-  WITH_REPLICAS,
-} from '../scenario/index.ts';
+  contentKey,
+  cutsOf,
+  type Run,
+  type RunOptions,
+  type RunProgress,
+  type RunSoFar,
+} from '../run/create-run.ts';
+export { RunFailure, type RunFailureData } from '../run/failure.ts';
+export type { PlanOptions, QueueName, RunPlan } from '../run/plan.ts';
+export type {
+  MessageReport,
+  OutageResult,
+  PodCounts,
+  PodReport,
+  RunResult,
+  RunWarning,
+  TimelineReport,
+} from '../run/result.ts';
 export {
-  type Compared,
-  type LimitOptions,
-  localStudy,
-  type Reviewed,
-  type Study,
-  type StudyOptions,
-} from '../study/index.ts';
+  decodeRun,
+  encodeRun,
+  type ReadRun,
+  RUN_FILE_KIND,
+  type StoredRun,
+} from '../run/result-codec.ts';
+export { resultsByPoint, runToEnd } from '../run/run-to-end.ts';
+export { buildCluster, type EtcdRunCluster } from '../run/setup/build.ts';
+export type { Cluster, ClusterBuilder, ClusterEnd } from '../run/setup/cluster.ts';
+export type {
+  ClusterAccess,
+  ComponentParts,
+  PartsOptions,
+  StartedComponent,
+} from '../run/setup/custom-components.ts';
+export { MODEL_REVISION, VERSION } from '../run/version.ts';
+export { canonicalScenario } from '../scenario/canonical.ts';
+export { problemCodes } from '../scenario/codes.ts';
+export type { FileReader, Profiles } from '../scenario/distribution.ts';
+export { type Experiment, type ExperimentPoint, expandExperiment } from '../scenario/experiment.ts';
+export { explain } from '../scenario/explain.ts';
+export { jsonSchema } from '../scenario/json-schema.ts';
+export { WITH_REPLICAS } from '../scenario/kubernetes/counts.ts';
+export type { ParseOptions, ParseResult } from '../scenario/parse-scenario.ts';
+export { type Problem, renderProblem } from '../scenario/problem.ts';
+export { parseDiskProfile } from '../scenario/profile.ts';
+export { initTemplate } from '../scenario/template.ts';
+export type { Compared } from '../study/compare.ts';
+export type { LimitOptions, StudyOptions } from '../study/library.ts';
+export type { Reviewed } from '../study/review.ts';
 export * from './answers.ts';
 export { effectOf } from './changes.ts';
 export {

@@ -2,14 +2,10 @@
  * The released `searchSize`, for callers that simulate each size themselves. Their results have no
  * diagnosis, so after a failure it tries cores, a faster disk and more hosts in turn.
  */
-import {
-  HOST_SIZES,
-  type HostSize,
-  hostUse,
-  MODEL_ERROR,
-  type SizeResult,
-  type Sizing,
-} from '../plan/index.ts';
+
+import type { Sizing } from '../plan/answers.ts';
+import { HOST_SIZES, type HostSize, hostUse, type SizeResult } from '../plan/hosts.ts';
+import { MODEL_ERROR } from '../plan/margin.ts';
 
 export interface SizeTrial {
   readonly size: HostSize;

@@ -1,15 +1,11 @@
 /** Defines the executor, which runs plans in-process, in threads or remotely with equal results. */
 import { LimitError } from '../../engine/core/index.ts';
 import { MetricsLimitError } from '../../engine/metrics/index.ts';
-import {
-  type Run,
-  RunFailure,
-  type RunFailureData,
-  type RunPlan,
-  type RunProgress,
-  type RunResult,
-  runStarter,
-} from '../run/index.ts';
+import type { Run, RunProgress } from '../run/create-run.ts';
+import { RunFailure, type RunFailureData } from '../run/failure.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
+import { runStarter } from '../run/start-run.ts';
 import { type HeapGuard, OUT_OF_MEMORY } from './heap-guard.ts';
 
 /** Receives run results in any order. `index` is the position in the list of plans. */

@@ -1,5 +1,7 @@
 /** Estimates the relative cost of runs, for the progress line and the choice of threads. */
-import { nominalHorizonNs, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nominalHorizonNs } from '../scenario/open-ended.ts';
 
 /** Counts heartbeats, rates and clients. */
 export function expectedWork(scenario: Scenario): number {

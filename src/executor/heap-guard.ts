@@ -4,7 +4,7 @@
  */
 import { getHeapSpaceStatistics } from 'node:v8';
 import { LimitError } from '../../engine/core/index.ts';
-import type { RunProgress } from '../run/index.ts';
+import type { RunProgress } from '../run/create-run.ts';
 import { memoryBytes, oldSpaceBytes } from './heap-size.ts';
 
 /** Share of a limit beyond which a run is stopped; uncollected garbage counts. */

@@ -1,7 +1,9 @@
 /** Executes runs sequentially in this process, in slices, so that Ctrl-C and progress work. */
-import { killable } from '../host/index.ts';
-import type { Run, RunPlan, RunResult } from '../run/index.ts';
-import { initialObjects } from '../scenario/index.ts';
+import { killable } from '../host/signals.ts';
+import type { Run } from '../run/create-run.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
+import { initialObjects } from '../scenario/kubernetes/counts.ts';
 import {
   advanceSlice,
   failureOf,

@@ -2,8 +2,10 @@
  * Wraps an executor with a result store, indexed by content key. Stored runs are skipped and new
  * ones are stored immediately, so an interrupted sweep resumes where it stopped.
  */
-import type { RunPlan, RunResult } from '../run/index.ts';
-import { contentKey } from '../run/index.ts';
+
+import { contentKey } from '../run/create-run.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
 import { type RunListener, type SweepExecutor, yieldToEventLoop } from './executor.ts';
 
 export interface RunStore {

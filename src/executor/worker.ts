@@ -1,6 +1,9 @@
 /** The thread executor's worker: runs one plan at a time without yielding and polls a stop flag. */
 import type { MessagePort, TransferListItem } from 'node:worker_threads';
-import type { RunFailureData, RunPlan, RunProgress, RunResult } from '../run/index.ts';
+import type { RunProgress } from '../run/create-run.ts';
+import type { RunFailureData } from '../run/failure.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
 import { advanceSlice, failureOf, failureWithResults, start } from './executor.ts';
 import { HeapGuard } from './heap-guard.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import type { DistributionSpec } from '../../engine/dist/index.ts';
-import type { DiskProfile } from '../scenario/index.ts';
-import { ASSUMED_STALL } from '../scenario/index.ts';
+import { ASSUMED_STALL } from '../scenario/assumed-stall.ts';
+import type { DiskProfile } from '../scenario/profile.ts';
 import { Diagnostics } from './diagnostics.ts';
 import { evidenceGaps } from './evidence.ts';
 import { distributionOf, interpolatedQuantileNs, summarizeLatencies } from './latencies.ts';

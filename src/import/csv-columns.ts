@@ -5,7 +5,7 @@ import {
   DAMAGED_UNIT_HINT,
   damagedUnitIn,
   withDecimalPoint,
-} from '../scenario/index.ts';
+} from '../scenario/csv-table.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { TimeUnit } from './types.ts';
 import { unitOf } from './units.ts';

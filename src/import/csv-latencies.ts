@@ -7,7 +7,7 @@ import {
   isNumberCell,
   isTotalRow,
   withDecimalPoint,
-} from '../scenario/index.ts';
+} from '../scenario/csv-table.ts';
 import { type InputColumn, isLatencyHeader, latencyColumn, timeColumn } from './csv-columns.ts';
 import type { CodedError, Diagnostics } from './diagnostics.ts';
 import { LATENCY_NS_MAX, type Latencies, latenciesOfSamples } from './latencies.ts';

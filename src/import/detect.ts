@@ -1,7 +1,7 @@
 /** Detects what a file is from its first text, for every command. The file name is ignored. */
 
 import { shellWord } from '../../engine/core/index.ts';
-import { jsonStart, plainText } from '../scenario/index.ts';
+import { jsonStart, plainText } from '../scenario/saved-text.ts';
 import { looksLikeCsv } from './csv-latencies.ts';
 import { FIO_JSON } from './fio-json.ts';
 import { looksLikeFioLog } from './fio-log.ts';

@@ -1,7 +1,12 @@
 /** The diagnostic type and the collector of all importers. */
 
-import type { Omission, OmissionObject } from '../../spec/scenario/index.ts';
-import { type CaptureGap, COMPONENTS, printable } from '../scenario/index.ts';
+import {
+  type CaptureGap,
+  COMPONENTS,
+  type Omission,
+  type OmissionObject,
+} from '../../spec/scenario/index.ts';
+import { printable } from '../scenario/saved-text.ts';
 import type { CalibrateCode } from './problems.ts';
 import { objectText } from './reader/paths.ts';
 import { withoutUserInfo } from './user-info.ts';

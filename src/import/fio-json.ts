@@ -8,7 +8,7 @@
  * write no `N`, and count no fdatasync in `sync.total_ios`.
  */
 
-import { jsonStart } from '../scenario/index.ts';
+import { jsonStart } from '../scenario/saved-text.ts';
 import { Diagnostics } from './diagnostics.ts';
 import { FIO_COMMAND, isOn, reviewJobs, reviewOptions } from './fio-review.ts';
 import {

@@ -1,5 +1,6 @@
 /** Writes a disk profile file for use in a scenario: `disk: { fsync: { profile: ./my.yaml } }`. */
-import { type DiskProfile, printable, printDiskProfile } from '../scenario/index.ts';
+import { type DiskProfile, printDiskProfile } from '../scenario/profile.ts';
+import { printable } from '../scenario/saved-text.ts';
 import { quantileName, quantileText } from './report.ts';
 import type { Calibration } from './types.ts';
 import { formatCount } from './units.ts';

@@ -1,5 +1,5 @@
 /** Renders a calibration as plain text without colour, leaving line wrapping to the terminal. */
-import { printable } from '../scenario/index.ts';
+import { printable } from '../scenario/saved-text.ts';
 import { troublesOf } from './pasted/file-remarks.ts';
 import { logText } from './pasted/log-disk.ts';
 import type { CalibrateProblem, Calibration, DiskFinding, QuantileRow } from './types.ts';

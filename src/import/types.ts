@@ -1,7 +1,7 @@
 /** Defines the input and output data of `calibrate`. Nothing here does I/O. */
 
-import type { DiskProfile } from '../scenario/index.ts';
-import type { StallEstimate } from '../stalls/index.ts';
+import type { DiskProfile } from '../scenario/profile.ts';
+import type { StallEstimate } from '../stalls/estimate.ts';
 import type { PasteAccount } from './pasted/account.ts';
 import type { CalibrateCode } from './problems.ts';
 

@@ -4,7 +4,7 @@
  * in 10,000 takes 200 ms (https://github.com/etcd-io/etcd/issues/7044). A limit inside the
  * measurement's uncertainty interval is inconclusive, whatever the point estimate.
  */
-import { WAL_FSYNC_P99_NS } from '../scenario/index.ts';
+import { WAL_FSYNC_P99_NS } from '../scenario/profile.ts';
 import {
   countAbove,
   type Latencies,

@@ -1,5 +1,5 @@
 /** Joins the calibrations of several reports into that of the worst disk. */
-import { WAL_FSYNC_P99_NS } from '../scenario/index.ts';
+import { WAL_FSYNC_P99_NS } from '../scenario/profile.ts';
 import { baseName } from './pasted/pasted-file.ts';
 import type { Calibration, DiskFinding, DiskReport, VerdictLevel } from './types.ts';
 

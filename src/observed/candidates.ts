@@ -1,6 +1,7 @@
 /** Lists candidate faults for an incident, each with a single severity parameter. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { formatUnit, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { formatUnit } from '../../spec/units/index.ts';
 
 /** Scenario overrides (`path=value`) that inject a fault. */
 export type FaultSettings = readonly string[];

@@ -5,9 +5,11 @@
  */
 
 import { compareText } from '../../engine/core/index.ts';
-import { isClose, labelText, RATIO_SHARE } from '../analyze/index.ts';
-import { type Observation, Questions } from '../import/index.ts';
-import type { RunResult } from '../run/index.ts';
+import { labelText } from '../analyze/runs/labels.ts';
+import { isClose, RATIO_SHARE } from '../analyze/statistics/error-table.ts';
+import { Questions } from '../import/prometheus/questions.ts';
+import type { Observation } from '../import/prometheus/series.ts';
+import type { RunResult } from '../run/result.ts';
 import { RunMetrics } from './component-load.ts';
 import {
   type Figure,

@@ -2,18 +2,20 @@
  * Reduces a run or a real cluster to one value per metric and label set: a histogram's mean, a
  * counter's rate per second, or a gauge's mean.
  */
-import { metricRows, selectSegments } from '../analyze/index.ts';
+
+import { COMPONENTS } from '../../spec/scenario/index.ts';
+import { metricRows } from '../analyze/runs/metric-row.ts';
+import { selectSegments } from '../analyze/runs/window.ts';
+import { componentInstances } from '../import/prometheus/components.ts';
+import { isCounter } from '../import/prometheus/names.ts';
+import type { Questions } from '../import/prometheus/questions.ts';
 import {
-  componentInstances,
   instanceOf,
-  isCounter,
   levelOf,
   type Observation,
-  type Questions,
   withoutTarget,
-} from '../import/index.ts';
-import type { RunResult } from '../run/index.ts';
-import { COMPONENTS } from '../scenario/index.ts';
+} from '../import/prometheus/series.ts';
+import type { RunResult } from '../run/result.ts';
 import { commonLabels } from './real-names.ts';
 
 export type FigureKind = 'mean' | 'rate' | 'level';

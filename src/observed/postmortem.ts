@@ -2,7 +2,7 @@
  * Identifies the fault behind an incident. Each candidate is simulated in the same scenario and
  * scored by how much of the observed change it reproduces.
  */
-import type { RunResult } from '../run/index.ts';
+import type { RunResult } from '../run/result.ts';
 import type { FaultCandidate } from './candidates.ts';
 import { changesOf, type Incident, misfit, type ObservedChange } from './incident.ts';
 import { runTimeline } from './timeline.ts';

@@ -2,7 +2,7 @@
  * Finds the actual scrapes in a range query. A step shorter than the scrape interval repeats
  * samples, so counters stay flat and then jump. Those jumps must not be mistaken for incidents.
  */
-import { instanceOf, type MetricSeries } from '../import/index.ts';
+import { instanceOf, type MetricSeries } from '../import/prometheus/series.ts';
 
 export interface Scrapes {
   /** The longest regular scrape interval of any process, or 0 if no samples repeat. */

@@ -5,8 +5,9 @@
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Labels } from '../../engine/metrics/index.ts';
-import { growth, instanceOf, isCounter, type Observation } from '../import/index.ts';
-import type { RunResult } from '../run/index.ts';
+import { isCounter } from '../import/prometheus/names.ts';
+import { growth, instanceOf, type Observation } from '../import/prometheus/series.ts';
+import type { RunResult } from '../run/result.ts';
 import { scrapesOf } from './scrapes.ts';
 
 const APPLIED = 'etcd_server_proposals_applied_total';

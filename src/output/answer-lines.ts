@@ -1,6 +1,7 @@
 /** Describes a resource, a threshold or a number of runs in a few words. */
 
-import type { Headroom, HeadroomKind, ThresholdResult } from '../analyze/index.ts';
+import type { Headroom, HeadroomKind } from '../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 import { missClause } from './diagnosis/headline.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
 import { thresholdValue } from './figures.ts';

@@ -1,15 +1,10 @@
 /** Describes the timers, faults and pods that short names have set, from the resolved scenario. */
 import { groupsBy } from '../../engine/core/index.ts';
-import {
-  type AskedSettings,
-  BURST_NAME,
-  type KubernetesScenario,
-  type ObjectSetScenario,
-  OUTAGE_NAME,
-  ROLLED_NAME,
-  type Scenario,
-  SKEW_NAME,
-} from '../scenario/index.ts';
+import type { KubernetesScenario, ObjectSetScenario, Scenario } from '../../spec/scenario/index.ts';
+import { BURST_NAME } from '../scenario/kubernetes/grow.ts';
+import type { AskedSettings } from '../scenario/short-names/asked.ts';
+import { OUTAGE_NAME, SKEW_NAME } from '../scenario/short-names/faults.ts';
+import { ROLLED_NAME } from '../scenario/short-names/pods.ts';
 import { counted, formatCount, formatNanoseconds, formatShare, inWords } from './format.ts';
 
 const RUNNING_PODS = /^(wavetank-pods|production-app)/;

@@ -1,6 +1,7 @@
 /** The files and the answer of an availability study. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { exitStatusOf, worstFirst } from '../analyze/index.ts';
+import { exitStatusOf } from '../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../analyze/verdicts/verdict-order.ts';
 import {
   type Answer,
   type Details,

@@ -1,6 +1,6 @@
 /** Prints the largest causes of the control plane's CPU and memory use. */
 
-import type { ComponentCauses, RankedCauses } from '../analyze/index.ts';
+import type { ComponentCauses, RankedCauses } from '../analyze/runs/component-causes.ts';
 import { right, type Section, section, table } from './answer.ts';
 import { formatCores } from './cluster-lines.ts';
 import { formatBytes } from './format.ts';

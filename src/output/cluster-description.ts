@@ -8,23 +8,24 @@ import {
   quantile,
   splitStalls,
 } from '../../engine/dist/index.ts';
-import { clusterSize, steadyWritesPerSecond } from '../analyze/index.ts';
 import {
   ALL_NODES,
-  type AskedSettings,
-  AUTO_HORIZON_NS,
-  baselineSpeed,
   type DiskScenario,
   type HostScenario,
-  hasAssumedStalls,
   hasCompaction,
-  hasProduction,
-  instanceType,
-  isSlowWithoutStalls,
-  type LatencyStatistic,
-  latencyBasisOf,
   type Scenario,
-} from '../scenario/index.ts';
+} from '../../spec/scenario/index.ts';
+import { clusterSize } from '../analyze/cluster/cluster-size.ts';
+import { steadyWritesPerSecond } from '../analyze/cluster/store-contents.ts';
+import { hasAssumedStalls } from '../scenario/assumed-stall.ts';
+import { baselineSpeed } from '../scenario/fields/cpu-speed.ts';
+import { AUTO_HORIZON_NS } from '../scenario/horizon.ts';
+import { instanceType } from '../scenario/instances/catalog.ts';
+import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
+import { latencyBasisOf } from '../scenario/latency-basis.ts';
+import { isSlowWithoutStalls } from '../scenario/profile.ts';
+import type { AskedSettings } from '../scenario/short-names/asked.ts';
+import type { LatencyStatistic } from '../scenario/short-names/latency.ts';
 import { askedTexts } from './asked-description.ts';
 import {
   counted,

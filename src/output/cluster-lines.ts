@@ -1,7 +1,7 @@
 /** Prints the size of a cluster and the use of its control-plane components. */
 
-import type { ClusterSize } from '../analyze/index.ts';
-import type { ComponentForecast, ForecastRange } from '../plan/index.ts';
+import type { ClusterSize } from '../analyze/cluster/cluster-size.ts';
+import type { ComponentForecast, ForecastRange } from '../plan/forecast.ts';
 import { type Block, lines, right, table } from './answer.ts';
 import { counted, formatBytes } from './format.ts';
 

@@ -1,18 +1,15 @@
 /** Formats a statistic and its uncertainty as text spans. */
 
-import {
-  type Estimate,
-  type FigureName,
-  isSuccess,
-  type MetricSummary,
-  overloadedSince,
-  type PointSummary,
-  REQUEST_METRIC,
-  type ShownFigure,
-  type Summary,
-  type ThresholdResult,
-} from '../analyze/index.ts';
-import { perDayText } from '../stalls/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { MetricSummary } from '../analyze/figures/measured.ts';
+import type { ShownFigure } from '../analyze/figures/subject-figures.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import type { FigureName } from '../analyze/runs/metric-row.ts';
+import { isSuccess, REQUEST_METRIC } from '../analyze/runs/outcome.ts';
+import { overloadedSince } from '../analyze/runs/overload.ts';
+import type { Estimate } from '../analyze/statistics/estimate.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
+import { perDayText } from '../stalls/text.ts';
 import { type Span, span } from './answer.ts';
 import {
   type FormatUnit,

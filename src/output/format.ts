@@ -1,6 +1,6 @@
 /** Formats numbers with three significant digits and the shortest unit, independent of locale. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import type { ExportedUnit } from '../analyze/index.ts';
+import type { ExportedUnit } from '../analyze/runs/metric-row.ts';
 
 /** Placeholder for a value that is missing or has too few samples. */
 export const NONE = '–';

@@ -1,5 +1,6 @@
 /** Chooses the curves of the growth chart, for its SVG and its text form. */
-import type { GrowthCurve, ManagedPlan } from '../plan/index.ts';
+import type { GrowthCurve } from '../plan/growth.ts';
+import type { ManagedPlan } from '../plan/managed.ts';
 import { grouped } from './cluster-lines.ts';
 import { tierText } from './plan/plan-text.ts';
 

@@ -1,5 +1,5 @@
 /** Renders the JSON documents of the commands. Programs rely on their kinds and keys. */
-import type { Summary } from '../analyze/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
 import type { Advice } from './advice.ts';
 import type { ComparisonFindings } from './compare/comparison-details.ts';
 import { capacityVerdict } from './plan/capacity-answer.ts';

@@ -2,15 +2,15 @@
 
 import { compareText } from '../../engine/core/index.ts';
 import { podStages } from '../../spec/objects/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { MetricSummary } from '../analyze/figures/measured.ts';
 import {
   API_REQUESTS_METRIC,
-  type MetricSummary,
   POD_STARTUP,
   POD_STARTUP_METRIC,
   POD_STARTUP_SLI_METRIC,
   type PodSummary,
-  type PointSummary,
-} from '../analyze/index.ts';
+} from '../analyze/runs/pods.ts';
 import { type Cell, lines, right, type Section, section, span, table } from './answer.ts';
 import { figureSpan, figureValue, metricsNamed } from './figures.ts';
 import {

@@ -1,6 +1,7 @@
 /** How long each maintenance step of etcd took, and for how long no member could be lost. */
 import { NO_SPARE_METRIC, STEP_METRIC } from '../../engine/metrics/index.ts';
-import type { MetricSummary, PointSummary } from '../analyze/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { MetricSummary } from '../analyze/figures/measured.ts';
 import { metricsNamed } from './figures.ts';
 import { formatSeconds } from './format.ts';
 

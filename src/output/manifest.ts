@@ -3,7 +3,7 @@
  */
 
 import { compareText } from '../../engine/core/index.ts';
-import type { Summary } from '../analyze/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
 
 export interface FileEntry {
   readonly name: string;

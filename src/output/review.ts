@@ -1,26 +1,19 @@
 /** The answer of `wavetank review`. */
 
-import type {
-  Diagnosis,
-  FaultCost,
-  Headroom,
-  PointSummary,
-  Recovery,
-  ReviewedDrill,
-  ReviewFault,
-  ReviewVerdict,
-  StoreGrowth,
-  ThresholdResult,
-  TimerRule,
-} from '../analyze/index.ts';
-import {
-  hasMisses,
-  hasRecovered,
-  isMiss,
-  isSinglePoint,
-  staysDown,
-  verdictOf,
-} from '../analyze/index.ts';
+import type { ReviewFault } from '../analyze/cluster/review-faults.ts';
+import type { TimerRule } from '../analyze/cluster/timers.ts';
+import { hasMisses } from '../analyze/diagnosis/effects.ts';
+import { isSinglePoint, type ReviewVerdict } from '../analyze/diagnosis/review-verdict.ts';
+import type { ReviewedDrill } from '../analyze/diagnosis/reviewed-drill.ts';
+import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
+import type { FaultCost } from '../analyze/figures/fault-cost.ts';
+import type { StoreGrowth } from '../analyze/figures/store-of-run.ts';
+import { hasRecovered, staysDown } from '../analyze/runs/recovery/recovery.ts';
+import type { Recovery } from '../analyze/runs/recovery/types.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
+import { verdictOf } from '../analyze/verdicts/objections.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
 import {
   type Answer,
   abridged,

@@ -1,14 +1,12 @@
 /** The details of a run: one point in detail, or an experiment as a table of points. */
 
 import { groupBy, isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
-import {
-  isMiss,
-  logfmt,
-  overloadedSince,
-  type PointSummary,
-  type Summary,
-  VALIDATED_CONDITIONS,
-} from '../analyze/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import { VALIDATED_CONDITIONS } from '../analyze/notes/model-notes.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { logfmt } from '../analyze/runs/labels.ts';
+import { overloadedSince } from '../analyze/runs/overload.ts';
+import { isMiss } from '../analyze/verdicts/verdict-order.ts';
 import { type Section, span, table, textPlot } from './answer.ts';
 import { causesSection } from './causes.ts';
 import { healthSection } from './diagnosis/check-rows.ts';

@@ -1,5 +1,5 @@
 /** The whole answer of a run as text, for programs that use the library. */
-import type { Summary } from '../analyze/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
 import { type Colors, noColors } from './colors.ts';
 import { detailsText } from './render/terminal.ts';
 import { runAnswer } from './run-answer.ts';

@@ -1,26 +1,17 @@
 /** Builds the report sections for one point, in the order in which an SRE needs them. */
 
 import { groupBy, NS_PER_S } from '../../engine/core/index.ts';
-import {
-  failsAsExpected,
-  isExpectedFailure,
-  isSuccess,
-  type MetricSummary,
-  overloadedSince,
-  POD_STARTUP,
-  type PointOutage,
-  type PointSummary,
-  QUEUE_MEAN_MIN,
-  REQUEST_METRIC,
-  REQUESTS_METRIC,
-  SLOW_STAGE_METRIC,
-  STAGE_METRIC,
-  type ThresholdResult,
-  UTILIZATION_HIGH,
-  type Verdict,
-  verdictOf,
-  worstFirst,
-} from '../analyze/index.ts';
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { MetricSummary, PointOutage } from '../analyze/figures/measured.ts';
+import { QUEUE_MEAN_MIN } from '../analyze/notes/run-notes.ts';
+import { isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from '../analyze/runs/outcome.ts';
+import { overloadedSince } from '../analyze/runs/overload.ts';
+import { POD_STARTUP } from '../analyze/runs/pods.ts';
+import { SLOW_STAGE_METRIC, STAGE_METRIC } from '../analyze/runs/stages.ts';
+import { UTILIZATION_HIGH } from '../analyze/verdicts/headroom.ts';
+import { failsAsExpected, isExpectedFailure, verdictOf } from '../analyze/verdicts/objections.ts';
+import type { ThresholdResult, Verdict } from '../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../analyze/verdicts/verdict-order.ts';
 import {
   type Block,
   type Cell,

@@ -2,7 +2,7 @@
  * Renders the messages about one object as a Mermaid sequence diagram
  * (https://mermaid.js.org/syntax/sequenceDiagram.html).
  */
-import type { MessageReport } from '../run/index.ts';
+import type { MessageReport } from '../run/result.ts';
 
 const NS_PER_MS = 1e6;
 

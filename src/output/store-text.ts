@@ -1,11 +1,8 @@
 /** Words the forecast of etcd's database: when it is full, of what, and what fixes it. */
 import { shellWord } from '../../engine/core/index.ts';
-import {
-  FORECAST_SECONDS_MAX,
-  OTHER,
-  type StoreForecast,
-  type StoreLimit,
-} from '../analyze/index.ts';
+import { OTHER } from '../analyze/cluster/store-contents.ts';
+import type { StoreForecast, StoreLimit } from '../analyze/cluster/store-forecast.ts';
+import { FORECAST_SECONDS_MAX } from '../analyze/cluster/store-growth.ts';
 import { ledBy, lines, type Paragraphs, paragraphs, type Section } from './answer.ts';
 import { grouped } from './cluster-lines.ts';
 import { formatBytes, formatSeconds } from './format.ts';

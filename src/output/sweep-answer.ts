@@ -1,5 +1,5 @@
 /** The answer of `sweep` and `merge`: that of a run, and which axis affects which metric. */
-import type { Summary } from '../analyze/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
 import { type Answer, right, type Section, section, table } from './answer.ts';
 import { pointsSection } from './diagnosis/sweep-table.ts';
 import { figureLabel } from './diagnosis/threshold-label.ts';

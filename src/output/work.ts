@@ -1,5 +1,8 @@
 /** Shows what became of the offered work. */
-import { logfmt, lostShare, lostWorkText, type PointSummary, workName } from '../analyze/index.ts';
+
+import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import { logfmt } from '../analyze/runs/labels.ts';
+import { lostShare, lostWorkText, workName } from '../analyze/runs/work.ts';
 import { lines, right, type Section, section, span, table } from './answer.ts';
 import { formatCount } from './format.ts';
 

@@ -1,20 +1,18 @@
 /** The answers of `size` and `capacity`, as plain data. Their JSON output is released. */
 
-import type {
-  AddedFigure,
-  CapacityVerdict,
-  ClusterSize,
-  ComponentCauses,
-  ConditionResult,
-  DecidingConstant,
-  Diagnosis,
-  Drill,
-  ErrorFactors,
-  Failover,
-  Headroom,
-  StoreForecast,
-  ThresholdResult,
-} from '../analyze/index.ts';
+import type { ClusterSize } from '../analyze/cluster/cluster-size.ts';
+import type { StoreForecast } from '../analyze/cluster/store-forecast.ts';
+import type { ConditionResult } from '../analyze/diagnosis/conditions.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import type { AddedFigure } from '../analyze/figures/added-figures.ts';
+import type { ErrorFactors } from '../analyze/figures/real-range.ts';
+import type { ComponentCauses } from '../analyze/runs/component-causes.ts';
+import type { DecidingConstant } from '../analyze/statistics/constant-samples.ts';
+import type { Drill } from '../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../analyze/verdicts/drills/failover.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../analyze/verdicts/point-verdict.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 import type { ConditionalPlan, ProductionDiskPlan } from './conditional-plan.ts';
 import type { CronJobs } from './demand/cron-bursts.ts';
 import type { ComponentForecast } from './forecast.ts';

@@ -1,8 +1,13 @@
 /** Estimates at which value of the varied field a growing cluster reaches each limit. */
 
-import { nodeCount, probeHorizonNs, SATURATED } from '../analyze/index.ts';
-import { constantSamples } from '../assess/index.ts';
-import { GROW_PATH, podCount, type Range, type Scenario, valueText } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import { SATURATED } from '../analyze/verdicts/headroom.ts';
+import { probeHorizonNs } from '../analyze/verdicts/point-verdict.ts';
+import { constantSamples } from '../assess/constants.ts';
+import { podCount } from '../scenario/kubernetes/counts.ts';
+import { GROW_PATH } from '../scenario/kubernetes/grow.ts';
+import { type Range, valueText } from '../scenario/range.ts';
 import type { CapacityStep } from './answers.ts';
 import { type ConstantsInterval, NO_INTERVAL } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';

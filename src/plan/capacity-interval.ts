@@ -1,27 +1,19 @@
 /** Computes the interval of a `wavetank capacity` limit over the ranges of the model constants. */
 
-import {
-  type ConstantValues,
-  type DecidingConstant,
-  hasFaults,
-  headroomOf,
-  SATURATED,
-} from '../analyze/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { ConstantValues, DecidingConstant } from '../analyze/statistics/constant-samples.ts';
+import { headroomOf, SATURATED } from '../analyze/verdicts/headroom.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import { isCheap } from '../assess/budgets.ts';
+import { withTimes } from '../assess/conditions/longer-run.ts';
 import {
   constantSamples,
   decidingConstant,
-  driven,
-  isCheap,
-  type Judged,
-  judgeCases,
-  judgeRuns,
-  ONE_RUN,
   runUnderConstants,
-  type Study,
   withConstants,
-  withTimes,
-} from '../assess/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../assess/constants.ts';
+import { type Judged, judgeCases, judgeRuns, ONE_RUN } from '../assess/judge.ts';
+import { driven, type Study } from '../assess/study.ts';
 import { type Capacity, type CapacityRange, searchCapacity } from './search/bisection.ts';
 import { type Demand, demandsOf, limitUnder, type Usage } from './search/service-demands.ts';
 

@@ -1,13 +1,14 @@
 /** Finds and confirms the value that `wavetank capacity` tells the user to plan for. */
 
-import { hasFaults, lacksSamples, SATURATED } from '../analyze/index.ts';
-import type { Judged } from '../assess/index.ts';
-import { EVENTS } from '../assess/index.ts';
-import { isOpenEnded, type Range } from '../scenario/index.ts';
+import { SATURATED } from '../analyze/verdicts/headroom.ts';
+import { hasFaults, lacksSamples } from '../analyze/verdicts/point-verdict.ts';
+import { EVENTS } from '../assess/budgets.ts';
+import type { Judged } from '../assess/judge.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
+import type { Range } from '../scenario/range.ts';
 import { type CapacityEstimate, rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
-import type { Question } from './capacity-questions.ts';
-import { growsCluster } from './capacity-questions.ts';
+import { growsCluster, type Question } from './capacity-questions.ts';
 import {
   type Attempt,
   CONFIRMED_PODS_MAX,

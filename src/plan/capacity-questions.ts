@@ -1,24 +1,18 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
 
-import { hasFaults, isNodeCount, nodeCount, variedSubjects } from '../analyze/index.ts';
-import {
-  checkThresholds,
-  impliedSlos,
-  type ReadScenario,
-  withDecidableStartup,
-} from '../assess/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { parseUnit } from '../../spec/units/index.ts';
+import { isNodeCount, nodeCount } from '../analyze/cluster/node-count.ts';
+import { variedSubjects } from '../analyze/cluster/subjects.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import { impliedSlos, withDecidableStartup } from '../assess/implied-slos.ts';
+import { checkThresholds } from '../assess/judge.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import { clockErrors } from '../run/index.ts';
-import {
-  GROW_PATH,
-  growthMax,
-  isOpenEnded,
-  parseUnit,
-  type Range,
-  readRange,
-  type Scenario,
-  valueText,
-} from '../scenario/index.ts';
+import { clockErrors } from '../run/setup/clock-errors.ts';
+import { GROW_PATH, growthMax } from '../scenario/kubernetes/grow.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
+import { type Range, readRange, valueText } from '../scenario/range.ts';
 import { forPlanning, impliedUptime } from './demand/estimate.ts';
 import { type ImpliedContents, impliedContents, withContents } from './implied-contents.ts';
 import { type Fault, recoveryFault, withoutTriggers } from './recovery-fault.ts';

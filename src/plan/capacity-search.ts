@@ -1,16 +1,11 @@
 /** Finds the limit of `wavetank capacity` by full runs. */
 
-import { headroomOf } from '../analyze/index.ts';
-import {
-  driven,
-  EVENTS,
-  eventsOf,
-  type Judged,
-  judgeTrial,
-  ONE_RUN,
-  usualSeeds,
-} from '../assess/index.ts';
-import { GROW_PATH, valueText } from '../scenario/index.ts';
+import { headroomOf } from '../analyze/verdicts/headroom.ts';
+import { EVENTS, eventsOf } from '../assess/budgets.ts';
+import { type Judged, judgeTrial, ONE_RUN, usualSeeds } from '../assess/judge.ts';
+import { driven } from '../assess/study.ts';
+import { GROW_PATH } from '../scenario/kubernetes/grow.ts';
+import { valueText } from '../scenario/range.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import type { PlannerOptions } from './confirm.ts';

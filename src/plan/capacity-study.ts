@@ -1,6 +1,9 @@
 /** All searches of `wavetank capacity`: the limit and the plan, then those that start from them. */
-import { type AddedFigure, type Axes, addedFigures } from '../analyze/index.ts';
-import { type Scenario, valueText } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { type AddedFigure, addedFigures } from '../analyze/figures/added-figures.ts';
+import type { Axes } from '../analyze/figures/measured.ts';
+import { valueText } from '../scenario/range.ts';
 import {
   type CapacityOptions,
   type CapacityResult,

@@ -4,8 +4,9 @@
  * keeps margin and headroom, and survives the failovers.
  */
 
-import { nodeCount } from '../analyze/index.ts';
-import { measureOnce } from '../assess/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import type { ManagedProvider } from '../analyze/cluster/providers/managed.ts';
+import { measureOnce } from '../assess/judge.ts';
 import { CapacityEstimate, shrunkRunsOf } from './capacity-estimate.ts';
 import {
   type ConstantsInterval,
@@ -16,8 +17,7 @@ import {
   searchedInterval,
 } from './capacity-interval.ts';
 import { confirmedPlan, estimatedPlan, type Planned, plannedValue } from './capacity-plan.ts';
-import type { Question } from './capacity-questions.ts';
-import { growsCluster } from './capacity-questions.ts';
+import { growsCluster, type Question } from './capacity-questions.ts';
 import { searchLimit, undecidedOf } from './capacity-search.ts';
 import type { PlannerOptions } from './confirm.ts';
 import { type Decline, isDecline, whyNotScaled } from './demand/declines.ts';
@@ -28,7 +28,6 @@ import type { Supply } from './growth.ts';
 import { holds } from './limits.ts';
 import { planTier } from './managed.ts';
 import { atProvider, checkTier, providerFlags, providerOf } from './provider.ts';
-import type { ManagedProvider } from './providers/index.ts';
 import { storeOn } from './store.ts';
 
 export interface CapacityOptions extends PlannerOptions {

@@ -1,7 +1,10 @@
 /** The second answer of `capacity`: its plan on CPUs that are slower than the model's. */
-import { type ConditionResult, conditionResults } from '../analyze/index.ts';
-import { assessedOf, SLOWER_CPUS, type Study, underCondition } from '../assess/index.ts';
-import { valueText } from '../scenario/index.ts';
+import { type ConditionResult, conditionResults } from '../analyze/diagnosis/conditions.ts';
+import { SLOWER_CPUS } from '../assess/conditions/slower-cpus.ts';
+import { assessedOf } from '../assess/judge.ts';
+import type { Study } from '../assess/study.ts';
+import { underCondition } from '../assess/under-conditions.ts';
+import { valueText } from '../scenario/range.ts';
 import { rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';

@@ -7,23 +7,20 @@
  * a plan at the edge of a host size would depend on the seed, and the two commands would disagree.
  */
 
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { shrinkages } from '../analyze/diagnosis/effects.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import type { Failover } from '../analyze/verdicts/drills/failover.ts';
+import type { CapacityVerdict } from '../analyze/verdicts/point-verdict.ts';
+import { improve, type Progress } from '../assess/causes/improve.ts';
 import {
-  type CapacityVerdict,
-  type Diagnosis,
-  type Failover,
-  shrinkages,
-} from '../analyze/index.ts';
-import {
-  improve,
   type Judged,
   type JudgeOptions,
   judgeTrial,
-  type Progress,
-  type ReadScenario,
   refutationOf,
   type SearchOptions,
-} from '../assess/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../assess/judge.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { type FailoverMode, failoverOutcome } from './failover.ts';
 import type { PlanLimit } from './limits.ts';

@@ -1,6 +1,7 @@
 /** What a plan asks of etcd's disk: enough for the steady writes and a compaction together. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import {
   type DiskRates,
   diskFrom,
@@ -8,9 +9,8 @@ import {
   fsyncsPerSecond,
   type PlannedDisk,
   toleratedStallSeconds,
-} from '../analyze/index.ts';
-import type { Scenario } from '../scenario/index.ts';
-import { memberDisks } from '../scenario/index.ts';
+} from '../analyze/figures/disk-use.ts';
+import { memberDisks } from '../scenario/disks.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 
 /** bbolt syncs its pages, and then its meta page. */

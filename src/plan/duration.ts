@@ -1,8 +1,9 @@
 /** Predicts how long `size` takes without an estimate. Only the order of magnitude is reliable. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { clusterSize } from '../analyze/index.ts';
-import { podsPerSecondOf } from '../assess/index.ts';
-import { podCount, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { clusterSize } from '../analyze/cluster/cluster-size.ts';
+import { podsPerSecondOf } from '../assess/implied-slos.ts';
+import { podCount } from '../scenario/kubernetes/counts.ts';
 import { ATTEMPTS_MAX, type PlannerOptions } from './confirm.ts';
 import type { Decline } from './demand/declines.ts';
 import { simulatesFailover } from './failover.ts';

@@ -1,16 +1,17 @@
 /** Runs the drills on a plan. */
 
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { clusterSize } from '../analyze/cluster/cluster-size.ts';
 import {
-  clusterSize,
   DETECTION_SECONDS,
   type Drill,
   drillsOf,
-  type Failover,
   needsRun,
   RECOVERY_SECONDS_MAX,
-} from '../analyze/index.ts';
-import { type ReadScenario, runDrill } from '../assess/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../analyze/verdicts/drills/failover.ts';
+import { runDrill } from '../assess/faults/drill.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import type { ConfirmationResult, PlannerOptions } from './confirm.ts';
 import { withoutCronBurst } from './demand/cron-bursts.ts';
 import type { HostLoad } from './peak.ts';

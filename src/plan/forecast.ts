@@ -4,14 +4,15 @@
  * fixed, and at the other it grows with the cluster.
  */
 
-import type { Headroom, PointResults } from '../analyze/index.ts';
-import { nodeCount, timesObservedSize } from '../analyze/index.ts';
-import {
-  type ComponentCalibration,
-  type ControlPlaneComponent,
-  extraBytesAt,
-  type Scenario,
-} from '../scenario/index.ts';
+import type {
+  ComponentCalibration,
+  ControlPlaneComponent,
+  Scenario,
+} from '../../spec/scenario/index.ts';
+import { nodeCount, timesObservedSize } from '../analyze/cluster/node-count.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
+import type { PointResults } from '../analyze/verdicts/point-results.ts';
+import { extraBytesAt } from '../scenario/kubernetes/calibration.ts';
 import { type ComponentUse, componentUse } from './component-use.ts';
 
 export interface ForecastRange {

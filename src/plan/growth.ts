@@ -1,6 +1,7 @@
 /** Follows a scale model along the node count, against fixed limits. */
 
-import type { Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { ManagedProvider } from '../analyze/cluster/providers/managed.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { configuredLimits, diskLimit, hostLimits, type PlanLimit } from './limits.ts';
@@ -8,7 +9,7 @@ import { hostOf } from './lookups.ts';
 import { planTier } from './managed.ts';
 import { GIB, OS_GIB } from './margin.ts';
 import { type Peak, peakOf, replicasOf } from './peak.ts';
-import type { CloudProvider, ManagedProvider } from './providers/index.ts';
+import type { CloudProvider } from './providers/orderable.ts';
 import { restartLimits } from './restart-limit.ts';
 import { runtimeLimits } from './runtime-limit.ts';
 

@@ -1,15 +1,12 @@
 /** Chooses the smallest hosts that hold a peak: generic sizes, or a cloud's instance types. */
 import { assert } from '../../engine/core/index.ts';
-import type {
-  CapacityVerdict,
-  DiskRates,
-  Headroom,
-  HeadroomKind,
-  PlannedDisk,
-  Remedy,
-} from '../analyze/index.ts';
-import { profilesByName } from '../import/index.ts';
-import { parseScenario, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Remedy } from '../analyze/diagnosis/cause.ts';
+import type { DiskRates, PlannedDisk } from '../analyze/figures/disk-use.ts';
+import type { Headroom, HeadroomKind } from '../analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../analyze/verdicts/point-verdict.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { hasBursts } from './demand/pod-loads.ts';
 import { diskNeed, diskOf, diskShare } from './disk.ts';
@@ -31,7 +28,7 @@ import {
   diskOffer,
   instancesOf,
   VOLUME_TYPES,
-} from './providers/index.ts';
+} from './providers/orderable.ts';
 import { type RuntimeLimit, runtimeLimits } from './runtime-limit.ts';
 
 export interface HostSize {

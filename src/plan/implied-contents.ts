@@ -3,14 +3,12 @@
  * agents, and no real cluster keeps its pods for ever, so hosts for such a file would be too small.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { hasBareNodes, nodeCount } from '../analyze/index.ts';
-import type { ReadScenario } from '../assess/index.ts';
-import {
-  isOpenEnded,
-  type KubernetesScenario,
-  podCount,
-  type Scenario,
-} from '../scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import { hasBareNodes } from '../analyze/notes/kubernetes-notes.ts';
+import type { ReadScenario } from '../assess/study.ts';
+import { podCount } from '../scenario/kubernetes/counts.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
 
 /** The mean life of a pod in the profile `typical`. */
 const POD_LIFE_NS = 2 * 3600 * NS_PER_S;

@@ -5,12 +5,13 @@
  */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { shownFigures } from '../analyze/index.ts';
-import { type Judged, judgeCases, ONE_RUN, type Study } from '../assess/index.ts';
-import { valueText, withoutCompaction } from '../scenario/index.ts';
+import { shownFigures } from '../analyze/figures/subject-figures.ts';
+import { type Judged, judgeCases, ONE_RUN } from '../assess/judge.ts';
+import type { Study } from '../assess/study.ts';
+import { withoutCompaction } from '../scenario/compaction.ts';
+import { valueText } from '../scenario/range.ts';
 import type { Searched } from './capacity-interval.ts';
-import type { Question } from './capacity-questions.ts';
-import { growsCluster } from './capacity-questions.ts';
+import { growsCluster, type Question } from './capacity-questions.ts';
 import { between } from './search/bisection.ts';
 
 const HARMS = ['thresholds', 'leases', 'leader'] as const;

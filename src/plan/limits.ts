@@ -1,8 +1,11 @@
 /** The list of limits with which a peak is compared: hosts, etcd's disk and settings. */
 
 import { bytesValue, clientRateRemedy, flagRemedy, sectionOf } from '../../spec/limits/index.ts';
-import { canFollow, type Headroom, installed, LIMITS, type Remedy } from '../analyze/index.ts';
-import type { ControlPlaneComponent, Scenario } from '../scenario/index.ts';
+import type { ControlPlaneComponent, Scenario } from '../../spec/scenario/index.ts';
+import type { Remedy } from '../analyze/diagnosis/cause.ts';
+import { canFollow, installed } from '../analyze/diagnosis/lifts/installation.ts';
+import { LIMITS } from '../analyze/diagnosis/limits.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
 import { countsBy } from './demand/counts.ts';
 import { type ClusterDemand, qpsOf } from './demand/demand.ts';
 import { diskOf, diskShare } from './disk.ts';

@@ -1,6 +1,6 @@
 /** Parts of a scenario that earlier checks guarantee. */
 import { assert } from '../../engine/core/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
 
 export function clusterOf({ kubernetes }: Scenario): NonNullable<Scenario['kubernetes']> {
   assert(kubernetes !== null, 'this step of a plan needs a scenario with Kubernetes');

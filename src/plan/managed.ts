@@ -1,15 +1,8 @@
 /** Compares a cluster's demand with the published limits of a managed control plane. */
 
 import { groupsBy } from '../../engine/core/index.ts';
-import { nodeCount } from '../analyze/index.ts';
-import { podsPerSecondOf } from '../assess/index.ts';
-import { UserError } from '../host/user-error.ts';
-import { hasProduction, type Scenario } from '../scenario/index.ts';
-import { countOf, countsBy, largestTypeBytes } from './demand/counts.ts';
-import { type ClusterDemand, totalOf } from './demand/demand.ts';
-import { type Fit, fitOf, holds, isExceeded, limitOf, type PlanLimit } from './limits.ts';
-import { clusterOf } from './lookups.ts';
-import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
 import {
   BEYOND_TIERS,
   type ManagedProvider,
@@ -17,7 +10,15 @@ import {
   type PublishedLimit,
   type Tier,
   tiersOf,
-} from './providers/index.ts';
+} from '../analyze/cluster/providers/managed.ts';
+import { podsPerSecondOf } from '../assess/implied-slos.ts';
+import { UserError } from '../host/user-error.ts';
+import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
+import { countOf, countsBy, largestTypeBytes } from './demand/counts.ts';
+import { type ClusterDemand, totalOf } from './demand/demand.ts';
+import { type Fit, fitOf, holds, isExceeded, limitOf, type PlanLimit } from './limits.ts';
+import { clusterOf } from './lookups.ts';
+import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 
 export interface ManagedLimit
   extends PlanLimit,

@@ -3,25 +3,23 @@
  * measured on the real cluster, only the error of the models remains. Elsewhere the scenario may
  * also lack objects and traffic, so the margin is the wider one that covers published clusters.
  */
-import {
-  type ClusterSize,
-  type ErrorFactors,
-  errorFactors,
-  type Headroom,
-  importGaps,
-  RATIO_HIGH,
-  situationOf,
-} from '../analyze/index.ts';
+
 import {
   COMPONENTS,
   type ControlPlaneComponent,
-  ORDINARY_CPU_SPEED,
   type Scenario,
-} from '../scenario/index.ts';
+} from '../../spec/scenario/index.ts';
+import type { ClusterSize } from '../analyze/cluster/cluster-size.ts';
+import { type ErrorFactors, errorFactors } from '../analyze/figures/real-range.ts';
+import { situationOf } from '../analyze/figures/situations.ts';
+import { importGaps } from '../analyze/notes/gap-notes.ts';
+import { RATIO_HIGH } from '../analyze/statistics/error-table.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
+import { ORDINARY_CPU_SPEED } from '../scenario/fields/cpu-speed.ts';
 import { FLEET_MARGIN, FLEET_NODES_MAX, LOAD_TEST_USE } from './fleet-margin.ts';
 
 export const GIB = 1024 * 1024 * 1024;
-export { OS_GIB } from '../analyze/index.ts';
+export { OS_GIB } from '../analyze/cluster/os-memory.ts';
 
 /** The factor that covers nine in ten measured cases of a scenario that has its cluster's load. */
 function measured(figure: string): number {

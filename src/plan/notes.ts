@@ -1,22 +1,18 @@
 /** What a reader must know besides the plan: what it assumed, replaced or left out. */
-import {
-  type AnswerFacts,
-  answerFacts,
-  decisiveNotes,
-  diskFrom,
-  endsBeforeReaction,
-  etcdDisks,
-  type Headroom,
-  hasCode,
-  hasFaults,
-  type Note,
-  type NoteCode,
-  nearlyFull,
-  notesOfPlan,
-  type PlannedDisk,
-} from '../analyze/index.ts';
-import { type Judged, startupCautions } from '../assess/index.ts';
-import { hasProduction, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { etcdDisks } from '../analyze/figures/disk-stalls.ts';
+import { diskFrom, type PlannedDisk } from '../analyze/figures/disk-use.ts';
+import { type AnswerFacts, answerFacts, nearlyFull } from '../analyze/notes/answer-facts.ts';
+import { decisiveNotes } from '../analyze/notes/decisive-notes.ts';
+import { hasCode, type Note, type NoteCode } from '../analyze/notes/note.ts';
+import { notesOfPlan } from '../analyze/notes/plan-notes.ts';
+import { endsBeforeReaction } from '../analyze/verdicts/doubts.ts';
+import type { Headroom } from '../analyze/verdicts/headroom.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import { startupCautions } from '../assess/implied-slos.ts';
+import type { Judged } from '../assess/judge.ts';
+import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
 import type { HostPlan } from './hosts.ts';
 import { MODEL_ERROR, OS_GIB } from './margin.ts';
 import type { SizeQuestion } from './size-question.ts';

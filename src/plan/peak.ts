@@ -17,17 +17,13 @@
  */
 
 import {
-  type ComponentCauses,
-  DETECTION_SECONDS,
-  type RankedCauses,
-  RECOVERY_SECONDS_MAX,
-} from '../analyze/index.ts';
-import {
   COMPONENTS,
   type ControlPlaneComponent,
-  extraBytesAt,
   type Scenario,
-} from '../scenario/index.ts';
+} from '../../spec/scenario/index.ts';
+import type { ComponentCauses, RankedCauses } from '../analyze/runs/component-causes.ts';
+import { DETECTION_SECONDS, RECOVERY_SECONDS_MAX } from '../analyze/verdicts/drills/drills.ts';
+import { extraBytesAt } from '../scenario/kubernetes/calibration.ts';
 import { countOf } from './demand/counts.ts';
 import { type ClusterDemand, type DemandCause, totalOf } from './demand/demand.ts';
 import { type ComponentForecast, forecastAt } from './forecast.ts';

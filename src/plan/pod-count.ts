@@ -1,8 +1,9 @@
 /** `size --pods`: sets the pods of a cluster that `kubernetes.production` fills. */
-import { nodeCount } from '../analyze/index.ts';
-import type { ReadScenario } from '../assess/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import { hasProduction, podCount } from '../scenario/index.ts';
+import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
+import { podCount } from '../scenario/kubernetes/counts.ts';
 import { clusterOf } from './lookups.ts';
 
 /** Includes the pods of DaemonSets. */

@@ -1,13 +1,9 @@
 /** Decides whose offers a plan is for. */
 import { finishedPods, stocksOf } from '../../models/workload/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { MANAGED_PROVIDERS, type ManagedProvider } from '../analyze/cluster/providers/managed.ts';
 import { UserError } from '../host/user-error.ts';
-import type { Scenario } from '../scenario/index.ts';
-import {
-  CLOUD_PROVIDERS,
-  type CloudProvider,
-  MANAGED_PROVIDERS,
-  type ManagedProvider,
-} from './providers/index.ts';
+import { CLOUD_PROVIDERS, type CloudProvider } from './providers/orderable.ts';
 
 /** `none` plans generic hosts, even for a scenario that names a provider. */
 export const PROVIDERS = [...CLOUD_PROVIDERS, ...MANAGED_PROVIDERS, 'none'] as const;

@@ -1,8 +1,9 @@
 /** Reads the fault of `capacity --recovers-from`, and adds it to a steady scenario. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { type ReadScenario, withTimes } from '../assess/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { withTimes } from '../assess/conditions/longer-run.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import type { Scenario } from '../scenario/index.ts';
 
 export type Fault = Scenario['faults'][number];
 

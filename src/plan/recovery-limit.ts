@@ -1,14 +1,13 @@
 /** Finds the hardest value, up to the steady limit, from which a cluster recovers after a fault. */
 
-import { hasRecovered, patientLoads, type Recovery } from '../analyze/index.ts';
-import {
-  CPU_COST_FACTOR,
-  driven,
-  onSlowerCpus,
-  runUntilRecovery,
-  type SearchOptions,
-} from '../assess/index.ts';
-import { valueText } from '../scenario/index.ts';
+import { patientLoads } from '../analyze/notes/patient-clients.ts';
+import { hasRecovered } from '../analyze/runs/recovery/recovery.ts';
+import type { Recovery } from '../analyze/runs/recovery/types.ts';
+import { CPU_COST_FACTOR, onSlowerCpus } from '../assess/conditions/slower-cpus.ts';
+import { runUntilRecovery } from '../assess/faults/recovery.ts';
+import type { SearchOptions } from '../assess/judge.ts';
+import { driven } from '../assess/study.ts';
+import { valueText } from '../scenario/range.ts';
 import type { Question } from './capacity-questions.ts';
 import { type Fault, withFault } from './recovery-fault.ts';
 import { searchCapacity } from './search/bisection.ts';

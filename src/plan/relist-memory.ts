@@ -8,7 +8,7 @@ import {
 } from '../../models/apiserver/index.ts';
 import { minorVersion, WATCH_LIST_SINCE } from '../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../spec/scenario/index.ts';
-import type { CauseDemand, ReplicaDemand } from '../run/index.ts';
+import type { CauseDemand, ReplicaDemand } from '../run/result.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 
 /** The default priority level of service accounts. */

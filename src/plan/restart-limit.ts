@@ -2,7 +2,7 @@
  * Estimates whether the only API server can start again. Every watch dials it while it starts, and
  * its own handshake waits behind theirs. If that goes on for too long, a start-up hook ends it.
  */
-import type { Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { limitOf, type PlanLimit } from './limits.ts';
 import { hostOf } from './lookups.ts';

@@ -4,15 +4,11 @@
  * long round trip, ends the search, because no plan can change it.
  */
 import { processOf } from '../../models/machine/index.ts';
-import {
-  type BindingLimit,
-  type Diagnosis,
-  LIMITS,
-  type LimitKind,
-  type Remedy,
-  remediesToTry,
-} from '../analyze/index.ts';
-import { COMPONENTS, type Scenario } from '../scenario/index.ts';
+import { COMPONENTS, type Scenario } from '../../spec/scenario/index.ts';
+import type { BindingLimit, Remedy } from '../analyze/diagnosis/cause.ts';
+import { LIMITS, type LimitKind } from '../analyze/diagnosis/limits.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import { remediesToTry } from '../analyze/remedies/order.ts';
 import type { Attempt } from './confirm.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import {

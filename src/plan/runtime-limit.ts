@@ -4,8 +4,8 @@
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { serialChainNs } from '../../models/apiserver/index.ts';
-import { allConstants } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { allConstants } from '../run/constants.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { limitOf, type PlanLimit } from './limits.ts';
 import { MODEL_ERROR } from './margin.ts';

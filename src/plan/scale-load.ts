@@ -1,7 +1,10 @@
 /** Multiplies the load of a scenario, for a search or a plan. */
 
-import { WITH_PODS } from '../analyze/index.ts';
-import { type Scenario, scaledLoad, WITH_REPLICAS, writtenLoadIndex } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { WITH_PODS } from '../analyze/cluster/node-count.ts';
+import { WITH_REPLICAS } from '../scenario/kubernetes/counts.ts';
+import { scaledLoad } from '../scenario/kubernetes/grow-load.ts';
+import { writtenLoadIndex } from '../scenario/kubernetes/written.ts';
 
 /** Multiplies rates and client counts by `factor`. Objects that are created once are unchanged. */
 export function scaleLoad(scenario: Scenario, factor: number): Scenario {

@@ -1,21 +1,16 @@
 /** What `size` simulates: the scenario on given hosts, and its two small forms. */
 
-import { hasObservedHosts, nodeCount } from '../analyze/index.ts';
-import {
-  checkThresholds,
-  impliedSlos,
-  type ReadScenario,
-  withDecidableStartup,
-  withoutFaultWindows,
-} from '../assess/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import type { ManagedProvider } from '../analyze/cluster/providers/managed.ts';
+import { hasObservedHosts } from '../analyze/notes/gap-notes.ts';
+import { impliedSlos, withDecidableStartup, withoutFaultWindows } from '../assess/implied-slos.ts';
+import { checkThresholds } from '../assess/judge.ts';
+import type { ReadScenario } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import {
-  GROW_PATH,
-  growthTo,
-  hasProduction,
-  type Scenario,
-  writtenLoadIndex,
-} from '../scenario/index.ts';
+import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
+import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
+import { writtenLoadIndex } from '../scenario/kubernetes/written.ts';
 import type { PlannerOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
@@ -23,7 +18,6 @@ import { type ImpliedContents, impliedContents, withContents } from './implied-c
 import { clusterOf } from './lookups.ts';
 import { GIB } from './margin.ts';
 import { atProvider, providerFlags, providerOf } from './provider.ts';
-import type { ManagedProvider } from './providers/index.ts';
 
 export const PROFILES = ['light', 'typical', 'heavy', 'bare'] as const;
 export type Profile = (typeof PROFILES)[number];

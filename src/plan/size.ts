@@ -1,24 +1,18 @@
 /** `wavetank size`: the smallest hosts, or the smallest tier, that hold a cluster. */
 
-import {
-  type ConditionResult,
-  conditionResults,
-  type Diagnosis,
-  nodeCount,
-  type Remedy,
-  type StoreForecast,
-} from '../analyze/index.ts';
-import {
-  assessedOf,
-  EVENTS,
-  type Judged,
-  measureOnce,
-  outcomeOf,
-  type ReadScenario,
-  SLOWER_CPUS,
-  underCondition,
-} from '../assess/index.ts';
-import { podCount, type Scenario } from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../analyze/cluster/node-count.ts';
+import type { StoreForecast } from '../analyze/cluster/store-forecast.ts';
+import type { Remedy } from '../analyze/diagnosis/cause.ts';
+import { type ConditionResult, conditionResults } from '../analyze/diagnosis/conditions.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import { EVENTS } from '../assess/budgets.ts';
+import { SLOWER_CPUS } from '../assess/conditions/slower-cpus.ts';
+import { assessedOf, type Judged, measureOnce } from '../assess/judge.ts';
+import { outcomeOf } from '../assess/outcome.ts';
+import type { ReadScenario } from '../assess/study.ts';
+import { underCondition } from '../assess/under-conditions.ts';
+import { podCount } from '../scenario/kubernetes/counts.ts';
 import {
   type Attempt,
   CONFIRMED_PODS_MAX,

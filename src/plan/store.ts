@@ -1,18 +1,19 @@
 /** Forecasts a plan's database against etcd's quota, or against the limits of a provider's tier. */
+
 import {
-  forecastStore,
-  partsAhead,
-  type StoreForecast,
-  type StoreLimit,
-  sizeAt,
-} from '../analyze/index.ts';
+  type ManagedProvider,
+  type ManagedUse,
+  tiersOf,
+} from '../analyze/cluster/providers/managed.ts';
+import { partsAhead, sizeAt } from '../analyze/cluster/store-contents.ts';
+import type { StoreForecast, StoreLimit } from '../analyze/cluster/store-forecast.ts';
+import { forecastStore } from '../analyze/cluster/store-growth.ts';
 import { countsBy } from './demand/counts.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import type { Supply } from './growth.ts';
 import { clusterOf } from './lookups.ts';
 import { planTier } from './managed.ts';
 import { sizeMargin } from './margin.ts';
-import { type ManagedProvider, type ManagedUse, tiersOf } from './providers/index.ts';
 
 const LIMITED: Partial<Record<keyof ManagedUse, StoreLimit['of']>> = {
   databaseBytes: 'database',

@@ -1,17 +1,17 @@
 /** Finds the field behind `--vary nodes=`, and refuses a search over a field without effect. */
-import { hasFaults, isNodeCount, questionOf } from '../analyze/index.ts';
-import type { Study } from '../assess/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { isNodeCount } from '../analyze/cluster/node-count.ts';
+import { questionOf } from '../analyze/cluster/question.ts';
+import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
+import type { Study } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import {
-  benchmarkOf,
-  canonicalScenario,
-  GROW_PATH,
-  growthTo,
-  type Range,
-  type Scenario,
-  withSeeds,
-  workerGroups,
-} from '../scenario/index.ts';
+import { benchmarkOf } from '../scenario/benchmark/thresholds.ts';
+import { canonicalScenario } from '../scenario/canonical.ts';
+import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
+import { workerGroups } from '../scenario/kubernetes/grow-nodes.ts';
+import type { Range } from '../scenario/range.ts';
+import { withSeeds } from '../scenario/seeds.ts';
 import type { Question } from './capacity-questions.ts';
 
 interface VariedField {

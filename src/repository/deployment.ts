@@ -1,5 +1,5 @@
 /** Reads what a directory deploys to one cluster, for an import. */
-import type { ImportInput } from '../import/index.ts';
+import type { ImportInput } from '../import/kubernetes/documents.ts';
 import { clustersOf } from './changes/clusters.ts';
 import { isRedeployed, joined } from './changes/objects.ts';
 import { type RepositoryReadOptions, reachOf } from './changes/selection.ts';

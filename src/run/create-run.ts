@@ -12,17 +12,14 @@ import {
   Simulation,
   type TraceOptions,
 } from '../../engine/core/index.ts';
-import type { Countdown } from '../../engine/metrics/index.ts';
-import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
+import { type Countdown, Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
 import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
 import { raisedOmissions } from '../../spec/limits/index.ts';
-import {
-  canonicalScenario,
-  isOpenEnded,
-  OPERATION_POOLS,
-  type Scenario,
-  SERIES_ROWS_USUAL,
-} from '../scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { canonicalScenario } from '../scenario/canonical.ts';
+import { SERIES_ROWS_USUAL } from '../scenario/checks.ts';
+import { isOpenEnded } from '../scenario/open-ended.ts';
+import { OPERATION_POOLS } from '../scenario/operations.ts';
 import { constantsOf } from './constants.ts';
 import { withDailyStalls } from './daily-stalls.ts';
 import { otherLeaders } from './leader-placements.ts';

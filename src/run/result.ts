@@ -14,7 +14,7 @@ import type {
   WorkloadOutcome,
 } from '../../models/workload/index.ts';
 import type { Omission } from '../../spec/scenario/index.ts';
-import type { StallEstimate } from '../stalls/index.ts';
+import type { StallEstimate } from '../stalls/estimate.ts';
 
 export type { OutageResult } from '../../models/faults/index.ts';
 export type { CauseDemand, ReplicaDemand } from '../../models/machine/index.ts';

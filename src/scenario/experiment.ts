@@ -10,8 +10,8 @@ import { type DocumentNode, entryOf, type ListNode, type MapNode } from './docum
 import { withSweepNotes } from './field-notes.ts';
 import { type ExperimentValue, experimentGroup } from './fields/experiment.ts';
 import { baseGroup } from './fields/scenario.ts';
-import type { ParseOptions } from './index.ts';
 import { nearestName } from './nearest.ts';
+import type { ParseOptions } from './parse-scenario.ts';
 import { isInside, type Override, parseOverride } from './path.ts';
 import { type Problem, ProblemList, problemKey } from './problem.ts';
 import { Reader } from './read.ts';

@@ -5,7 +5,7 @@
 import { type AxisGroup, mapNode, parseAxisText, scalar, type TextAxis } from './axis-text.ts';
 import { type DocumentNode, entryOf, type ListNode, type MapNode } from './document.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
-import type { ParseOptions } from './index.ts';
+import type { ParseOptions } from './parse-scenario.ts';
 import { type Override, parseOverride } from './path.ts';
 import type { ProblemList, SourceSpan } from './problem.ts';
 import { numberAt, valueText } from './range.ts';

@@ -1,27 +1,27 @@
 /** Runs `wavetank advise`: compares each change with the unchanged scenario. */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { standardWhatIfs, type WhatIf } from '../analyze/cluster/what-ifs.ts';
 import {
   agrees,
   bestOf,
-  type ConstantValues,
-  type DecidingConstant,
   type Effect,
   effectOn,
-  type Goal,
   type GoalAdvice,
   goalsOf,
-  judgeSides,
-  type RemedyTrial,
   rankEffects,
   relativeChange,
-  standardWhatIfs,
-  type WhatIf,
-} from '../analyze/index.ts';
-import type { Study } from '../assess/index.ts';
-import { constantSamples, decidingConstant, runUnderConstants } from '../assess/index.ts';
-import { profilesByName } from '../import/index.ts';
-import { remedyName } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
-import type { ParseResult, Scenario } from '../scenario/index.ts';
+} from '../analyze/remedies/advice.ts';
+import type { RemedyTrial } from '../analyze/remedies/order.ts';
+import type { ConstantValues, DecidingConstant } from '../analyze/statistics/constant-samples.ts';
+import type { Goal } from '../analyze/verdicts/goal-changes.ts';
+import { judgeSides } from '../analyze/verdicts/judge-sides.ts';
+import { constantSamples, decidingConstant, runUnderConstants } from '../assess/constants.ts';
+import type { Study } from '../assess/study.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { remedyName } from '../output/diagnosis/trial-text.ts';
+import type { RunResult } from '../run/result.ts';
+import type { ParseResult } from '../scenario/parse-scenario.ts';
 import { changeLimits } from './change-limits.ts';
 
 export interface AdviceCandidate {

@@ -5,26 +5,26 @@
  */
 
 import { hashSeed } from '../../engine/core/index.ts';
+import type { AvailabilityScenario, FaultScenario, Scenario } from '../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 import {
   measurePeriod,
   measureWindow,
-  type ScenarioPoint,
   type StudiedPeriod,
   type StudiedWindow,
-} from '../analyze/index.ts';
+} from '../analyze/runs/availability.ts';
 import {
   type AvailabilityWindow,
   faultsOfPeriod,
   LONGER_MAX,
   overNs,
-  type RunPlan,
-  type RunResult,
   type Variant,
   variantsOf,
   windowRun,
   windowsOf,
-} from '../run/index.ts';
-import type { AvailabilityScenario, FaultScenario, Scenario } from '../scenario/index.ts';
+} from '../run/availability.ts';
+import type { RunPlan } from '../run/plan.ts';
+import type { RunResult } from '../run/result.ts';
 
 class Period {
   readonly point: number;

@@ -1,5 +1,6 @@
 /** The limits that `gate`, `compare` and `advise` share. */
-import { type ChangeLimits, DEFAULT_TOLERANCES } from '../analyze/index.ts';
+import type { ChangeLimits } from '../analyze/verdicts/change-limits.ts';
+import { DEFAULT_TOLERANCES } from '../analyze/verdicts/tolerances.ts';
 import { STUDY_DEFAULTS } from './defaults.ts';
 
 export function changeLimits(given: Partial<ChangeLimits> = {}): ChangeLimits {

@@ -1,15 +1,14 @@
 /** Builds a scenario from a dump and metrics, with the simulation runs that fit it to them. */
-import type { Study } from '../assess/index.ts';
-import {
-  ClusterDraft,
-  type ClusterOptions,
-  type Diagnostic,
-  type Observation,
-  profilesByName,
-} from '../import/index.ts';
-import { componentLoad, type KeyFigure, keyFigures } from '../observed/index.ts';
-import { knownConstants } from '../run/index.ts';
-import { type Problem, parseScenario } from '../scenario/index.ts';
+import type { Study } from '../assess/study.ts';
+import type { Diagnostic } from '../import/diagnostics.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { ClusterDraft, type ClusterOptions } from '../import/prometheus/cluster-draft.ts';
+import type { Observation } from '../import/prometheus/series.ts';
+import { componentLoad } from '../observed/component-load.ts';
+import { type KeyFigure, keyFigures } from '../observed/key-figures.ts';
+import { knownConstants } from '../run/constants.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
+import type { Problem } from '../scenario/problem.ts';
 
 export interface FittedCluster {
   readonly text: string;

@@ -1,19 +1,21 @@
 /** Simulates the settings of a comparison with the same seeds, and compares each with the first. */
-import type { Change, ScenarioPoint } from '../analyze/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../analyze/figures/measured.ts';
+import type { Change } from '../analyze/verdicts/judge-sides.ts';
+import type { AskedCase } from '../assess/asked-case.ts';
+import { decidingSides } from '../assess/deciding-case.ts';
+import { pointOf } from '../assess/outcome.ts';
 import {
-  type AskedCase,
   autoSteps,
-  decidingSides,
   dependsOnChance,
   hasEnoughSeeds,
-  pointOf,
-  type Study,
-  underConditions,
   withAutoSeeds,
   withEnoughSeeds,
-} from '../assess/index.ts';
-import { MODEL_REVISION, VERSION } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../assess/seeds.ts';
+import type { Study } from '../assess/study.ts';
+import { underConditions } from '../assess/under-conditions.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { type Compared, type CompareOptions, compareSets } from './compare.ts';
 import type { ResultPoint, ResultSet } from './result-set.ts';
 

@@ -1,49 +1,40 @@
 /** Compares two result sets by point and seed, including the effect of the model constants. */
+
+import { WORK_METRIC } from '../../engine/metrics/index.ts';
+import { failoverSubjects, feltSubjects, variedSubjects } from '../analyze/cluster/subjects.ts';
+import { notesOf } from '../analyze/notes/notes.ts';
+import { type SideNotes, sideNotesOf } from '../analyze/notes/side-notes.ts';
+import { timeoutNotes } from '../analyze/notes/stall-notes.ts';
+import { diagnoseChange } from '../analyze/remedies/change-diagnosis.ts';
+import { logfmt } from '../analyze/runs/labels.ts';
+import { LOST_SHARE_MAX } from '../analyze/runs/work.ts';
+import { summarize } from '../analyze/summary.ts';
 import {
-  type Change,
   compareMetrics,
   compareStages,
-  decidingObjection,
-  diagnoseChange,
   evaluateGate,
-  failoverSubjects,
-  feltSubjects,
   type Gate,
   type GateResult,
-  isNewLoss,
-  judgeSides,
-  LOST_SHARE_MAX,
-  logfmt,
   type MetricComparison,
-  notesOf,
   pairBySeed,
   type RunPair,
-  type SideNotes,
-  sideNotesOf,
-  summarize,
-  timeoutNotes,
-  variedSubjects,
-  WORK_METRIC,
-  type WorkChange,
-} from '../analyze/index.ts';
-import type { Study } from '../assess/index.ts';
-import {
-  constantSamples,
-  decidingConstant,
-  leaderCases,
-  noEffectOf,
-  runUnderConstants,
-} from '../assess/index.ts';
+} from '../analyze/verdicts/compare.ts';
+import { type Change, isNewLoss, judgeSides } from '../analyze/verdicts/judge-sides.ts';
+import { decidingObjection } from '../analyze/verdicts/objections.ts';
+import type { WorkChange } from '../analyze/verdicts/work-changes.ts';
+import { constantSamples, decidingConstant, runUnderConstants } from '../assess/constants.ts';
+import { leaderCases } from '../assess/leader-cases.ts';
+import { noEffectOf } from '../assess/no-effect.ts';
+import type { Study } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
+import type { AskedRow, ChangeRow, StepRow } from '../output/compare/comparison-details.ts';
 import type {
-  AskedRow,
-  ChangeRow,
   ComparedDiagnosis,
   MetricComparisonRow,
   StageComparisonRow,
-  StepRow,
-} from '../output/index.ts';
-import { clockWarnings, type RunResult } from '../run/index.ts';
+} from '../output/tables/comparison.ts';
+import type { RunResult } from '../run/result.ts';
+import { clockWarnings } from '../run/warnings/clock-warning.ts';
 import { changeLimits } from './change-limits.ts';
 import { type ResultPoint, type ResultSet, withTried } from './result-set.ts';
 

@@ -1,28 +1,23 @@
 /** The studies of the command line as functions of a scenario's YAML text. */
 
-import type { GoalAdvice, Summary } from '../analyze/index.ts';
-import { type AskedCase, localStudy, type Study } from '../assess/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import type { GoalAdvice } from '../analyze/remedies/advice.ts';
+import type { AskedCase } from '../assess/asked-case.ts';
+import { localStudy, type Study } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
-import { profilesByName, withMeasurements } from '../import/index.ts';
-import {
-  type CapacityAnswer,
-  type CapacityQuery,
-  capacityQuestions,
-  findSize,
-  growthRange,
-  type PlannerOptions,
-  releasedCapacity,
-  type SizeAnswer,
-  studyCapacity,
-} from '../plan/index.ts';
-import { knownConstants } from '../run/index.ts';
-import {
-  type FileReader,
-  type ParseResult,
-  parseScenario,
-  renderProblem,
-  type Scenario,
-} from '../scenario/index.ts';
+import { withMeasurements } from '../import/pasted/measured-files.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import type { CapacityAnswer, SizeAnswer } from '../plan/answers.ts';
+import { type CapacityQuery, capacityQuestions, growthRange } from '../plan/capacity-questions.ts';
+import { studyCapacity } from '../plan/capacity-study.ts';
+import type { PlannerOptions } from '../plan/confirm.ts';
+import { releasedCapacity } from '../plan/released/capacity.ts';
+import { findSize } from '../plan/released/size.ts';
+import { knownConstants } from '../run/constants.ts';
+import type { FileReader } from '../scenario/distribution.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { renderProblem } from '../scenario/problem.ts';
 import { adviseOn, candidatesOf } from './advise.ts';
 import type { Compared } from './compare.ts';
 import { compareSettings } from './compare-settings.ts';

@@ -1,13 +1,16 @@
 /** Explains the first replication of a scenario for `advise`, without a budget of events. */
-import {
-  type Check,
-  type Diagnosis,
-  harmsAmong,
-  judgeSides,
-  type RemedyTrial,
-} from '../analyze/index.ts';
-import { type AskedCase, decidingCase, explain, pointOf, type Study } from '../assess/index.ts';
-import { type ParseResult, type Scenario, withSeeds } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import type { RemedyTrial } from '../analyze/remedies/order.ts';
+import { type Check, harmsAmong, judgeSides } from '../analyze/verdicts/judge-sides.ts';
+import type { AskedCase } from '../assess/asked-case.ts';
+import { explain } from '../assess/causes/explain.ts';
+import { decidingCase } from '../assess/deciding-case.ts';
+import { pointOf } from '../assess/outcome.ts';
+import type { Study } from '../assess/study.ts';
+import type { ParseResult } from '../scenario/parse-scenario.ts';
+import { withSeeds } from '../scenario/seeds.ts';
 import { changeLimits } from './change-limits.ts';
 
 export interface AdvisedCase {

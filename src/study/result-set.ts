@@ -1,16 +1,14 @@
 /** The runs of a scenario or sweep, grouped by point. */
-import {
-  type Assessment,
-  type Axes,
-  type Diagnosis,
-  type PointSummary,
-  type Summary,
-  summarize,
-  verdictOf,
-} from '../analyze/index.ts';
-import type { RunRemarks } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
-import type { DiskProfile, Scenario, ThresholdScenario } from '../scenario/index.ts';
+
+import type { Scenario, ThresholdScenario } from '../../spec/scenario/index.ts';
+import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
+import type { Assessment, Axes } from '../analyze/figures/measured.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { summarize } from '../analyze/summary.ts';
+import { verdictOf } from '../analyze/verdicts/objections.ts';
+import type { RunRemarks } from '../output/run-answer.ts';
+import type { RunResult } from '../run/result.ts';
+import type { DiskProfile } from '../scenario/profile.ts';
 
 export interface ResultPoint {
   readonly axes: Axes;

@@ -4,31 +4,29 @@ import {
   distributionFacts,
   type KubernetesScenario,
   type Omission,
+  type Scenario,
 } from '../../spec/scenario/index.ts';
+import type { Remedy } from '../analyze/diagnosis/cause.ts';
+import type { ReviewedDrill } from '../analyze/diagnosis/reviewed-drill.ts';
+import { failoverRemedies } from '../analyze/remedies/failover.ts';
+import { harmsClients, impactChanges } from '../analyze/verdicts/drills/client-impact.ts';
 import {
   type Drill,
   drillsOf,
-  failoverRemedies,
-  harmsClients,
-  impactChanges,
   needsRun,
   RECOVERY_SECONDS_MAX,
-  type Remedy,
-  type ReviewedDrill,
   type RollStrategy,
-} from '../analyze/index.ts';
+} from '../analyze/verdicts/drills/drills.ts';
+import { EVENTS } from '../assess/budgets.ts';
+import { improve, type Progress } from '../assess/causes/improve.ts';
 import {
   type DrillRun,
   drillSeconds,
   drillSettings,
-  EVENTS,
-  improve,
-  type Progress,
   runDrill,
-  type Study,
   validDrillSettings,
-} from '../assess/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+} from '../assess/faults/drill.ts';
+import type { Study } from '../assess/study.ts';
 
 export interface DrillChoices {
   /** Parses the scenario with extra settings; returns null if they are invalid. */

@@ -1,7 +1,9 @@
 /** The part of `wavetank review` that asks whether a cluster recovers from a stall and a herd. */
-import type { Recovery } from '../analyze/index.ts';
-import { RECOVERY_WAIT_S, runUntilRecovery, type Study } from '../assess/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Recovery } from '../analyze/runs/recovery/types.ts';
+import { RECOVERY_WAIT_S, runUntilRecovery } from '../assess/faults/recovery.ts';
+import type { Study } from '../assess/study.ts';
 
 const WARMUP_S = 5;
 const AT_S = 15;

@@ -1,38 +1,29 @@
 /** Runs `wavetank review`: the drills, one fault at a time, and the load with one host down. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
+import type { Scenario, ThresholdScenario } from '../../spec/scenario/index.ts';
+import { type ReviewFault, reviewFaults } from '../analyze/cluster/review-faults.ts';
+import { type TimerRule, timerRules } from '../analyze/cluster/timers.ts';
+import { type ReviewVerdict, reviewVerdict } from '../analyze/diagnosis/review-verdict.ts';
+import type { ReviewedDrill } from '../analyze/diagnosis/reviewed-drill.ts';
+import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
 import {
-  type Diagnosis,
   type FaultCost,
   faultCost,
-  type Headroom,
-  headroomOf,
   lostSeconds,
-  type PointSummary,
-  patientLoads,
-  type ReviewedDrill,
   type ReviewedService,
-  type ReviewFault,
-  type ReviewVerdict,
-  reviewFaults,
-  reviewVerdict,
-  type StoreGrowth,
-  storeGrowth,
-  type ThresholdResult,
-  type TimerRule,
-  timerRules,
-} from '../analyze/index.ts';
-import type { Study } from '../assess/index.ts';
-import {
-  type AskedCase,
-  changedCase,
-  fails,
-  judgeOnce,
-  lacksLimits,
-  underConditions,
-} from '../assess/index.ts';
-import { scaleLoad } from '../plan/index.ts';
-import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
+} from '../analyze/figures/fault-cost.ts';
+import { type StoreGrowth, storeGrowth } from '../analyze/figures/store-of-run.ts';
+import { patientLoads } from '../analyze/notes/patient-clients.ts';
+import { type Headroom, headroomOf } from '../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
+import { type AskedCase, changedCase } from '../assess/asked-case.ts';
+import { lacksLimits } from '../assess/implied-slos.ts';
+import { judgeOnce } from '../assess/judge.ts';
+import { fails } from '../assess/outcome.ts';
+import type { Study } from '../assess/study.ts';
+import { underConditions } from '../assess/under-conditions.ts';
+import { scaleLoad } from '../plan/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './review-drills.ts';
 import { type TriedShock, tryShocks } from './review-recovery.ts';
 import { runCase } from './run-case.ts';

@@ -1,16 +1,16 @@
 /** Builds the sensitivity table from the points of a sweep. */
-import {
-  type Axes,
-  figureValues,
-  POD_STARTUP_METRIC,
-  REQUEST_METRIC,
-  readExpectation,
-  type Sensitivity,
-  sensitivities,
-} from '../analyze/index.ts';
-import type { SensitivityRow } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
-import { isHealthThreshold, parseUnitValue, type Scenario } from '../scenario/index.ts';
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Axes } from '../analyze/figures/measured.ts';
+import { readExpectation } from '../analyze/runs/expectation.ts';
+import { figureValues } from '../analyze/runs/figure-values.ts';
+import { REQUEST_METRIC } from '../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../analyze/runs/pods.ts';
+import { type Sensitivity, sensitivities } from '../analyze/statistics/sensitivity.ts';
+import type { SensitivityRow } from '../output/tables/sensitivity.ts';
+import type { RunResult } from '../run/result.ts';
+import { parseUnitValue } from '../scenario/range.ts';
+import { isHealthThreshold } from '../scenario/slos.ts';
 
 /** A statistic of a metric: `SELECTOR p99`. */
 export interface SensitivityFigure {

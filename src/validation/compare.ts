@@ -8,16 +8,17 @@
  */
 
 import { groupsBy } from '../../engine/core/index.ts';
-import type { HistogramData, MetricsResult } from '../../engine/metrics/index.ts';
 import {
   countOf,
+  type HistogramData,
+  type MetricsResult,
   meanOf,
   mergeHistograms,
   quantileRank,
   sampleOfRank,
 } from '../../engine/metrics/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { medianOf } from '../analyze/index.ts';
+import { medianOf } from '../analyze/statistics/samples.ts';
 import { cannotSimulate, loadScenario, settingKey, settingText } from './load.ts';
 import { numberOf, type ProblemRow, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';

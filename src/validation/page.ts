@@ -1,8 +1,8 @@
 /** Renders a validation report as text tables and as validation/etcd/results.md. */
 
 import { type ConstantEntry, groupsBy } from '../../engine/core/index.ts';
-import { isClose } from '../analyze/index.ts';
-import { MODEL_REVISION } from '../run/index.ts';
+import { isClose } from '../analyze/statistics/error-table.ts';
+import { MODEL_REVISION } from '../run/version.ts';
 import type { PublishedFigure } from './published.ts';
 import type { EventComparison, ValidationReport } from './report.ts';
 import { type ErrorLine, errorLines, publishedErrors } from './tables.ts';

@@ -17,7 +17,7 @@ import {
   sampleOfRank,
 } from '../../engine/metrics/index.ts';
 import type { HostScenario, Scenario } from '../../spec/scenario/index.ts';
-import { isClose } from '../analyze/index.ts';
+import { isClose } from '../analyze/statistics/error-table.ts';
 import type { ComparedRow } from './compare.ts';
 import { compareElections, compareStalls, electionTables } from './published-elections.ts';
 import { comparePublishedEvent, publishedEvents } from './published-events.ts';

@@ -11,7 +11,7 @@
 
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Host } from '../../models/machine/index.ts';
-import type { EtcdRunCluster } from '../run/index.ts';
+import type { EtcdRunCluster } from '../run/setup/build.ts';
 
 /**
  * CPU time to delay one fsync: `inject_cpu_pct` divided by fsyncs per second in single.csv. It is

@@ -1,10 +1,14 @@
 /** The error table, and the report as CSV files. */
 
 import { type ConstantEntry, groupsBy } from '../../engine/core/index.ts';
-import { type ErrorRow, errorFactor, errorTable, isClose } from '../analyze/index.ts';
-import { csvOf } from '../output/index.ts';
-import type { ComparedRow } from './compare.ts';
-import { median } from './compare.ts';
+import {
+  type ErrorRow,
+  errorFactor,
+  errorTable,
+  isClose,
+} from '../analyze/statistics/error-table.ts';
+import { csvOf } from '../output/csv.ts';
+import { type ComparedRow, median } from './compare.ts';
 import type { PublishedFigure } from './published.ts';
 import type { AccuracyGoal, EventComparison, ValidationReport } from './report.ts';
 import type { ProblemRow } from './rows.ts';

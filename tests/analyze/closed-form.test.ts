@@ -1,7 +1,11 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { createStream } from '../../engine/core/stream.ts';
-import { kOfNAvailability, majority, unitAvailability } from '../../src/analyze/index.ts';
+import {
+  kOfNAvailability,
+  majority,
+  unitAvailability,
+} from '../../src/analyze/statistics/closed-form.ts';
 
 const test = suite('analyze/closed-form');
 

@@ -1,13 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  type Comparison,
-  comparePaired,
-  errorTable,
-  medianOf,
-  percentile,
-  summarizeSamples,
-} from '../../src/analyze/index.ts';
+import { type Comparison, errorTable } from '../../src/analyze/statistics/error-table.ts';
+import { comparePaired } from '../../src/analyze/statistics/paired.ts';
+import { medianOf, percentile, summarizeSamples } from '../../src/analyze/statistics/samples.ts';
 
 const test = suite('comparisons');
 

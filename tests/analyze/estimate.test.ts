@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { estimate } from '../../src/analyze/index.ts';
+import { estimate } from '../../src/analyze/statistics/estimate.ts';
 
 const test = suite('estimate');
 

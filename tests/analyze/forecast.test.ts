@@ -1,8 +1,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { cautionsOf, type MetricSummary } from '../../src/analyze/index.ts';
+import type { MetricSummary } from '../../src/analyze/figures/measured.ts';
 import { modelFindings } from '../../src/analyze/notes/model-notes.ts';
-import { atTopOfForecast, forecastOf } from '../../src/plan/index.ts';
+import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
+import { atTopOfForecast, forecastOf } from '../../src/plan/forecast.ts';
 import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('analyze: forecast');

@@ -7,7 +7,7 @@ import {
   ksOneSample,
   ksPValue,
   ksTwoSample,
-} from '../../src/analyze/index.ts';
+} from '../../src/analyze/statistics/kolmogorov-smirnov.ts';
 
 const test = suite('Kolmogorov-Smirnov');
 

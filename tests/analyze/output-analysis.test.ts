@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { log } from '../../engine/core/index.ts';
 import { createStream } from '../../engine/core/stream.ts';
 import { Histogram } from '../../engine/metrics/index.ts';
-import { estimate } from '../../src/analyze/index.ts';
+import { estimate } from '../../src/analyze/statistics/estimate.ts';
 import {
   batchMeans,
   mser5,

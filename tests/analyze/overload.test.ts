@@ -1,12 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { log } from '../../engine/core/index.ts';
-import {
-  cappedGrowth,
-  findOverload,
-  overloadedSince,
-  queueGrowth,
-} from '../../src/analyze/index.ts';
+import { findOverload, overloadedSince } from '../../src/analyze/runs/overload.ts';
+import { cappedGrowth, queueGrowth } from '../../src/analyze/statistics/growth.ts';
 import {
   buildRun,
   MS,

@@ -1,7 +1,11 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
-import { latinHypercube, SOBOL_DIMENSIONS_MAX, sobol } from '../../src/analyze/index.ts';
+import {
+  latinHypercube,
+  SOBOL_DIMENSIONS_MAX,
+  sobol,
+} from '../../src/analyze/statistics/sampling.ts';
 
 const test = suite('analyze: sampling');
 

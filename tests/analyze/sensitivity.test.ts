@@ -1,7 +1,12 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { latinHypercube, sensitivities } from '../../src/analyze/index.ts';
-import { firstOrder, rankCorrelation, ranks } from '../../src/analyze/statistics/sensitivity.ts';
+import { latinHypercube } from '../../src/analyze/statistics/sampling.ts';
+import {
+  firstOrder,
+  rankCorrelation,
+  ranks,
+  sensitivities,
+} from '../../src/analyze/statistics/sensitivity.ts';
 
 const test = suite('analyze: sensitivity');
 

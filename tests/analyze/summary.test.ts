@@ -1,7 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { DiskScenario, Scenario } from '../../spec/scenario/index.ts';
-import { type Summary, type SummaryWarning, summarize } from '../../src/analyze/index.ts';
+import type { Summary, SummaryWarning } from '../../src/analyze/notes/notes.ts';
+import { summarize } from '../../src/analyze/summary.ts';
 import type { DiskProfile } from '../../src/scenario/profile.ts';
 import {
   buildRun,

@@ -1,14 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';
-import {
-  evaluateGate,
-  evaluateThreshold,
-  findOverload,
-  pairBySeed,
-  parseGate,
-} from '../../src/analyze/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import { findOverload } from '../../src/analyze/runs/overload.ts';
+import { evaluateGate, pairBySeed, parseGate } from '../../src/analyze/verdicts/compare.ts';
+import { evaluateThreshold } from '../../src/analyze/verdicts/thresholds.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
 
 const test = suite('analyze: verdicts with missing data');

@@ -1,9 +1,13 @@
 /** Which words of a benchmark are stored. Nothing is simulated. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import { ShownSettings } from '../../src/cli/benchmark/shown-settings.ts';
-import { printConfig, profilesByName, Redaction } from '../../src/import/index.ts';
-import { benchmarkOf, parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { printConfig } from '../../src/import/redaction/print.ts';
+import { Redaction } from '../../src/import/redaction/redaction.ts';
+import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { parse } from './support.ts';

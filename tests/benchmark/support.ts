@@ -1,10 +1,10 @@
 /** Runs small benchmarks whose files are given as texts. */
 import * as assert from 'uvu/assert';
-import { summarize } from '../../src/analyze/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { benchmarkFiles } from '../../src/output/index.ts';
-import { createRun } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { benchmarkFiles } from '../../src/output/benchmark/files.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const PAUSE = 'containers: [{name: app, image: "pause:3"}]';
 const workload = (kind: string, spec: string, pod = PAUSE) => `apiVersion: apps/v1

@@ -4,16 +4,15 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { ALL_FIGURES, questionOf } from '../../src/analyze/index.ts';
+import { questionOf } from '../../src/analyze/cluster/question.ts';
+import { ALL_FIGURES } from '../../src/analyze/figures/subject-figures.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
 import { etcdFields } from '../../src/scenario/fields/etcd.ts';
 import { kubernetesGroup } from '../../src/scenario/fields/kubernetes.ts';
-import {
-  canonicalScenario,
-  FIGURE_NAMES,
-  figuresOfField,
-  initTemplate,
-  SHORT_NAMES,
-} from '../../src/scenario/index.ts';
+import { figuresOfField } from '../../src/scenario/question/field-figures.ts';
+import { FIGURE_NAMES } from '../../src/scenario/question/figure-names.ts';
+import { SHORT_NAMES } from '../../src/scenario/short-names/table.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
 import { assertNames } from '../support/names.ts';
 import { scenarioOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';

@@ -4,15 +4,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { hashSeed } from '../../engine/core/index.ts';
-import { closedFormOf, measureWindow } from '../../src/analyze/index.ts';
-import {
-  createRun,
-  faultsOfPeriod,
-  type RunPlan,
-  type RunResult,
-  windowsOf,
-} from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { closedFormOf } from '../../src/analyze/figures/availability-estimates.ts';
+import { measureWindow } from '../../src/analyze/runs/availability.ts';
+import { faultsOfPeriod, windowsOf } from '../../src/run/availability.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunPlan } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { AvailabilityStudy } from '../../src/study/availability.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, notesText } from './answer-text.ts';

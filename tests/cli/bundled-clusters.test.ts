@@ -3,9 +3,9 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { nodeCount } from '../../src/analyze/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeCount } from '../../src/analyze/cluster/node-count.ts';
 import { parsePrinted } from '../../src/cli/load.ts';
-import type { Scenario } from '../../src/scenario/index.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused, sizeOf } from './typed-answers.ts';
 

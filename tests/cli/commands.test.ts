@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { everythingScenario, faultKinds, workloadKinds } from '../../src/cli/library.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { wordingOf } from '../support/wording.ts';
 import { GOOD } from './scenarios.ts';
 import { call, temporaryFolder } from './support.ts';

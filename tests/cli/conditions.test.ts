@@ -5,17 +5,14 @@ import { Commands, jsonOf } from '../../scripts/questions/commands.ts';
 import { Runs, read } from '../../scripts/questions/runs.ts';
 import { summaryOf } from '../../scripts/questions/silence-law.ts';
 import { User } from '../../scripts/questions/user.ts';
-import { etcdDisks } from '../../src/analyze/index.ts';
-import {
-  assessedOf,
-  judgeOnce,
-  type RunCondition,
-  underCondition,
-} from '../../src/assess/index.ts';
+import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
+import type { RunCondition } from '../../src/assess/conditions/condition.ts';
+import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
+import { underCondition } from '../../src/assess/under-conditions.ts';
 import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
-import { conditionParagraphs } from '../../src/output/index.ts';
-import type { CapacityAnswer, SizeAnswer } from '../../src/plan/index.ts';
-import { readScenario } from '../../src/study/index.ts';
+import { conditionParagraphs } from '../../src/output/diagnosis/condition-text.ts';
+import type { CapacityAnswer, SizeAnswer } from '../../src/plan/answers.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
 

@@ -1,9 +1,11 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { casesOf, drillsOf, uncheckedFacts } from '../../src/analyze/index.ts';
-import { localStudy, runDrill } from '../../src/assess/index.ts';
-import type { ReviewFindings } from '../../src/output/index.ts';
+import { casesOf, drillsOf } from '../../src/analyze/verdicts/drills/drills.ts';
+import { uncheckedFacts } from '../../src/analyze/verdicts/drills/real-runs.ts';
+import { runDrill } from '../../src/assess/faults/drill.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import type { ReviewFindings } from '../../src/output/review.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { reviewDrills } from '../../src/study/review-drills.ts';
 import { twoLevelSuite } from '../support/level.ts';

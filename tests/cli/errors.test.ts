@@ -4,8 +4,8 @@ import { suite } from 'uvu';
 import { reportError } from '../../src/cli/errors.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { ProgressDisplay } from '../../src/cli/progress.ts';
-import { UserError } from '../../src/host/index.ts';
-import { RunFailure, type RunFailureData } from '../../src/run/index.ts';
+import { UserError } from '../../src/host/user-error.ts';
+import { RunFailure, type RunFailureData } from '../../src/run/failure.ts';
 
 const test = suite('cli/errors');
 

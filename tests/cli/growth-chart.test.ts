@@ -4,8 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { growthLines } from '../../src/output/growth-lines.ts';
-import { growthPictures } from '../../src/output/index.ts';
-import type { GrowthCurve, SizeAnswer } from '../../src/plan/index.ts';
+import { growthPictures } from '../../src/output/html/growth.ts';
+import type { SizeAnswer } from '../../src/plan/answers.ts';
+import type { GrowthCurve } from '../../src/plan/growth.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('cli: growth chart');

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { findScenario } from '../../src/cli/bundled.ts';
-import { loadOptional, OPTIONAL_PACKAGES } from '../../src/host/index.ts';
+import { loadOptional, OPTIONAL_PACKAGES } from '../../src/host/optional.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 
 const test = suite('cli: install');

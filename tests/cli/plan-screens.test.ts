@@ -2,9 +2,10 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sizingAnswer } from '../../src/output/index.ts';
-import type { ManagedLimit, PlanLimit } from '../../src/plan/index.ts';
-import { initTemplate } from '../../src/scenario/index.ts';
+import { sizingAnswer } from '../../src/output/html/sizing.ts';
+import type { PlanLimit } from '../../src/plan/limits.ts';
+import type { ManagedLimit } from '../../src/plan/managed.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
 import { shareRuns } from '../support/shared-runs.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
-import { SUBJECT_FIGURES } from '../../src/analyze/index.ts';
+import { SUBJECT_FIGURES } from '../../src/analyze/figures/subject-figures.ts';
 import { numericAxes } from '../../src/output/tables/numeric-axes.ts';
 import { call, temporaryFolder } from './support.ts';
 

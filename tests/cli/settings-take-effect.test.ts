@@ -4,16 +4,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { demandsOf } from '../../src/cli/bundled-demands.ts';
 import { type LoadOptions, parseFile } from '../../src/cli/load.ts';
 import { parseScenario as parseInLibrary } from '../../src/index.ts';
-import {
-  askedIn,
-  canonicalScenario,
-  memberDisks,
-  type Scenario,
-} from '../../src/scenario/index.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { memberDisks } from '../../src/scenario/disks.ts';
+import { askedIn } from '../../src/scenario/short-names/asked.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';
 

@@ -3,14 +3,15 @@ import * as assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { Summary } from '../../src/analyze/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { reportInput } from '../../src/cli/exports.ts';
 import { readResults } from '../../src/cli/workbench/result-set.ts';
 import { moveText } from '../../src/output/diagnosis/trial-text.ts';
 import { lanesOf } from '../../src/output/html/course.ts';
 import { courseFigure } from '../../src/output/html/course-figure.ts';
-import { renderJson, reportPictures } from '../../src/output/index.ts';
-import { summarizeSet } from '../../src/study/index.ts';
+import { reportPictures } from '../../src/output/html/pictures.ts';
+import { renderJson } from '../../src/output/json.ts';
+import { summarizeSet } from '../../src/study/result-set.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
 
 const test = suite('cli: the stored answer');

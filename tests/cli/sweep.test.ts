@@ -11,7 +11,7 @@ import {
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { figuresOf } from '../../src/study/sensitivity.ts';
 import { assertShape, between } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

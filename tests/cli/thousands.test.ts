@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { separatorWarnings } from '../../spec/units/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { HEAD } from '../diagnosis/answers.ts';
 import { assertShape } from '../support/shape.ts';
 import { call } from './support.ts';

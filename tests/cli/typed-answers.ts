@@ -1,17 +1,19 @@
 /** The typed answer of a `call`, for tests whose subject is not the wording. */
 import * as assert from 'node:assert/strict';
-import type { Diagnosis, Note, PointSummary, Summary } from '../../src/analyze/index.ts';
+import type { Diagnosis, PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { Note } from '../../src/analyze/notes/note.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
 import type { ReplayOutcome } from '../../src/cli/replay-outcome.ts';
 import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
 import type { CheckReport } from '../../src/gate/answer/ci.ts';
 import type { ProposalReport } from '../../src/gate/answer/proposal-report.ts';
 import type { Advice } from '../../src/output/advice.ts';
 import type { Tone } from '../../src/output/answer.ts';
-import type { ComparisonFindings } from '../../src/output/index.ts';
+import type { ComparisonFindings } from '../../src/output/compare/comparison-details.ts';
 import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
 import type { SizeFindings } from '../../src/output/plan/size-details.ts';
 import type { ReviewFindings } from '../../src/output/review.ts';
-import type { RunWarning } from '../../src/run/index.ts';
+import type { RunWarning } from '../../src/run/result.ts';
 import { type Printed, replyOf } from './support.ts';
 
 function present<T>(value: T | undefined, { out, err }: Printed): T {

@@ -7,7 +7,7 @@ import { COMMAND_GROUPS } from '../../src/cli/command-list.ts';
 import { EXIT_TEXT } from '../../src/cli/exit-codes.ts';
 import { wantsColor } from '../../src/cli/io.ts';
 import { formatDuration } from '../../src/cli/progress.ts';
-import { VERSION } from '../../src/run/index.ts';
+import { VERSION } from '../../src/run/version.ts';
 import { call, ROOT } from './support.ts';
 
 const test = suite('cli/usage');

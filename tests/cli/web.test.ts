@@ -6,7 +6,7 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { main } from '../../src/cli/main.ts';
-import { servePage } from '../../src/host/index.ts';
+import { servePage } from '../../src/host/page-server.ts';
 import { call, temporaryFolder, testIo } from './support.ts';
 
 const test = suite('web');

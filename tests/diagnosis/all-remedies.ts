@@ -1,7 +1,7 @@
 /** Lists every remedy that the limits and the planner can give for a cluster, without a run. */
 import { SYNC_FLAGS } from '../../spec/limits/index.ts';
-import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
-import { LIMITS, type LimitKind, type Remedy } from '../../src/analyze/index.ts';
+import type { Remedy } from '../../src/analyze/diagnosis/cause.ts';
+import { LIMITS, type LimitKind, remediesFor } from '../../src/analyze/diagnosis/limits.ts';
 import { planHosts } from '../../src/plan/hosts.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { cause, choices, cluster, TEXT } from '../plan/constructed.ts';

@@ -1,10 +1,12 @@
 /** Diagnoses a small scenario, with or without reruns, and gives the lines that a user reads. */
 
-import { type Diagnosis, type PointSummary, remediesOf } from '../../src/analyze/index.ts';
-import { explain, localStudy } from '../../src/assess/index.ts';
+import type { Diagnosis, PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import { remediesOf } from '../../src/analyze/remedies/order.ts';
+import { explain } from '../../src/assess/causes/explain.ts';
+import { localStudy } from '../../src/assess/study.ts';
 import { explanation } from '../../src/output/diagnosis/explanation.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { simulate } from './clusters.ts';
 
 export interface Answered extends Diagnosis {

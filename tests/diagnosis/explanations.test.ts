@@ -2,11 +2,12 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
-import { defaultRemedy, settingName, summarize } from '../../src/analyze/index.ts';
+import { defaultRemedy, settingName } from '../../src/analyze/remedies/defaults.ts';
+import { summarize } from '../../src/analyze/summary.ts';
 import { checkRows } from '../../src/output/diagnosis/check-rows.ts';
 import { headline, missClause } from '../../src/output/diagnosis/headline.ts';
 import { changeText } from '../../src/output/diagnosis/remedy-text.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertShape, between, including, lacking } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { type Answered, HEAD, tried, untried } from './answers.ts';

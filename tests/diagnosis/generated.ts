@@ -3,9 +3,11 @@
  * faults and clock errors that are harmless.
  */
 
-import { budgetOf, explain, localStudy } from '../../src/assess/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { budgetOf } from '../../src/assess/budgets.ts';
+import { explain } from '../../src/assess/causes/explain.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { etcdCluster, kubernetesCluster, type Pick, picker, simulate } from './clusters.ts';
 import { PLANTED } from './planted.ts';
 

@@ -1,7 +1,8 @@
 /** The two searches of the reruns, on scripted outcomes. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { blame, improve, type Progress } from '../../src/assess/index.ts';
+import { blame } from '../../src/assess/causes/blame.ts';
+import { improve, type Progress } from '../../src/assess/causes/improve.ts';
 
 const test = suite('diagnosis: searches');
 

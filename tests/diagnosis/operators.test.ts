@@ -2,9 +2,10 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Workers } from '../../models/client-go/index.ts';
-import { summarize } from '../../src/analyze/index.ts';
-import { createRun, type OwnComponent } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { OwnComponent } from '../../src/run/setup/custom-components.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { above, assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { type Answered, answerOf, HEAD, tried, untried } from './answers.ts';

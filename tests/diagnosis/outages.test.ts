@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { RequestHealth } from '../../engine/metrics/health/requests.ts';
 import { VIRTUAL_IP } from '../../engine/metrics/index.ts';
-import { isFelt } from '../../src/analyze/index.ts';
+import { isFelt } from '../../src/analyze/runs/health.ts';
 import { recoveryOf } from '../../src/analyze/runs/recovery/recovery.ts';
 import { above, assertShape, between } from '../support/shape.ts';
 import { HEAD, tried, untried } from './answers.ts';

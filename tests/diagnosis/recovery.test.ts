@@ -1,7 +1,9 @@
 /** Whether a cluster comes back by itself, in `run`, `capacity` and `review`. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { type Diagnosis, isNearCollapse, type Summary } from '../../src/analyze/index.ts';
+import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import { isNearCollapse } from '../../src/analyze/runs/recovery/recovery.ts';
 import { openingText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { diagnosisOf, errorsOf, reviewOf } from '../cli/typed-answers.ts';

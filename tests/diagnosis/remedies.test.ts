@@ -1,8 +1,9 @@
 /** Checks the remedies of all limits against versions, providers and installations. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
-import { type LimitKind, type Remedy, settingWarnings } from '../../src/analyze/index.ts';
+import type { Remedy } from '../../src/analyze/diagnosis/cause.ts';
+import { type LimitKind, remediesFor } from '../../src/analyze/diagnosis/limits.ts';
+import { settingWarnings } from '../../src/analyze/notes/unused-settings.ts';
 import { changeText, followUpTexts } from '../../src/output/diagnosis/remedy-text.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { TEXT } from '../plan/constructed.ts';

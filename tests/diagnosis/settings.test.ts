@@ -1,19 +1,15 @@
 /** Settings as causes, the load as the last suspect, and remedies that exist. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { remediesFor } from '../../src/analyze/diagnosis/limits.ts';
+import { LIMITS, remediesFor } from '../../src/analyze/diagnosis/limits.ts';
 import { MEASURED } from '../../src/analyze/diagnosis/measured-work.ts';
-import {
-  defaultRemedy,
-  LIMITS,
-  remediesOf,
-  restoring,
-  settingName,
-} from '../../src/analyze/index.ts';
-import { blame } from '../../src/assess/index.ts';
+import { defaultRemedy, restoring, settingName } from '../../src/analyze/remedies/defaults.ts';
+import { remediesOf } from '../../src/analyze/remedies/order.ts';
+import { blame } from '../../src/assess/causes/blame.ts';
 import { metricCatalog } from '../../src/cli/metric-catalog.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { canonicalScenario, parseScenarioData } from '../../src/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';
 import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';
 import { explained } from './generated.ts';

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { FIXTURES } from '../../scripts/stored-data.ts';
-import { summarize } from '../../src/analyze/index.ts';
+import { summarize } from '../../src/analyze/summary.ts';
 import { parsePrinted } from '../../src/cli/load.ts';
-import { decodeRun } from '../../src/run/index.ts';
+import { decodeRun } from '../../src/run/result-codec.ts';
 import { ROOT } from '../cli/support.ts';
 import { assertShape } from '../support/shape.ts';
 

@@ -15,7 +15,8 @@ import { networkConstants } from '../../models/network/index.ts';
 import { nodeConstants } from '../../models/node/index.ts';
 import { schedulerConstants } from '../../models/scheduler/index.ts';
 import { featuresOf as schedulerFeatures } from '../../models/scheduler/versions.ts';
-import { type KubernetesScenario, parseScenario } from '../../src/scenario/index.ts';
+import type { KubernetesScenario } from '../../spec/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { isAsWritten } from '../support/page-part.ts';
 
 const test = suite('docs: control plane tables');

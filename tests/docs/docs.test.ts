@@ -2,7 +2,8 @@ import * as assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { suite } from 'uvu';
-import { parseScenario, renderProblem } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 import { assertNone, type Finding, paths, ROOT, read } from '../tidy/sources.ts';
 import {
   anchors,

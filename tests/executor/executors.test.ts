@@ -5,16 +5,15 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { suite } from 'uvu';
+import { AdaptiveExecutor } from '../../src/executor/adaptive.ts';
+import type { RunListener, SweepExecutor } from '../../src/executor/executor.ts';
 import { threadHeapMb } from '../../src/executor/heap-size.ts';
-import {
-  AdaptiveExecutor,
-  InProcessExecutor,
-  type RunListener,
-  type SweepExecutor,
-  ThreadExecutor,
-} from '../../src/executor/index.ts';
+import { InProcessExecutor } from '../../src/executor/in-process.ts';
+import { ThreadExecutor } from '../../src/executor/threads.ts';
 import { transferList } from '../../src/executor/worker.ts';
-import { planRuns, type RunFailure, type RunPlan, type RunResult } from '../../src/run/index.ts';
+import type { RunFailure } from '../../src/run/failure.ts';
+import { planRuns, type RunPlan } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { makeScenario } from '../run/support.ts';
 
 interface Context {

@@ -1,9 +1,9 @@
 /** V8 aborts the process if its main thread fills the heap. The end of a worker is WT2004. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { AdaptiveExecutor } from '../../src/executor/index.ts';
-import { planRuns, type RunPlan } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { AdaptiveExecutor } from '../../src/executor/adaptive.ts';
+import { planRuns, type RunPlan } from '../../src/run/plan.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { HEAD } from '../diagnosis/answers.ts';
 
 const test = suite('executor: large loads');

@@ -11,7 +11,7 @@ import { build } from '../../scripts/build.mjs';
 import { unpackBatch } from '../../src/executor/redis/messages.ts';
 import { encodePlain } from '../../src/executor/redis/plain-data.ts';
 import { QUEUE } from '../../src/executor/redis/queue.ts';
-import { VERSION } from '../../src/run/index.ts';
+import { VERSION } from '../../src/run/version.ts';
 import { GOOD } from '../cli/scenarios.ts';
 import { call, type Printed, ROOT, replyOf, temporaryFolder } from '../cli/support.ts';
 import { assertRefused } from '../cli/typed-answers.ts';

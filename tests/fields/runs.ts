@@ -1,10 +1,11 @@
 /** Builds the small scenarios of the walks, and compares their runs. */
 import * as assert from 'node:assert/strict';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import { modelFindings } from '../../src/analyze/notes/model-notes.ts';
 import { settingWarnings } from '../../src/analyze/notes/unused-settings.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { createRun, type Run } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { createRun, type Run } from '../../src/run/create-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const HEAD = '{ apiVersion: wavetank/v1alpha1, kind: Scenario, metadata: { name: walk } }';
 const SLICE_EVENTS = 50;

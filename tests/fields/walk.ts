@@ -3,10 +3,10 @@
  * change. cases.ts has the scenarios. `FIELDS=REGEX npm test -- fields/` selects fields by path.
  */
 import * as assert from 'node:assert/strict';
-import { type UnitKind, unitNames } from '../../spec/units/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { formatUnit, parseUnit, type UnitKind, unitNames } from '../../spec/units/index.ts';
 import type { Field, Group } from '../../src/scenario/field.ts';
 import { scenarioGroup } from '../../src/scenario/fields/scenario.ts';
-import { formatUnit, parseUnit, type Scenario } from '../../src/scenario/index.ts';
 import { IS_FULL } from '../support/level.ts';
 import { CASES, IDLE, NOTED, SCENES, WITHOUT_EFFECT } from './cases.ts';
 import { CHOICES } from './choice-cases.ts';

@@ -1,12 +1,9 @@
 /** Changes that the API server refuses, and changes that only look like them. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  type Applying,
-  manifestProposal,
-  readManifests,
-  reportedOmissions,
-} from '../../src/gate/index.ts';
+import { reportedOmissions } from '../../src/gate/answer/omissions.ts';
+import { type Applying, readManifests } from '../../src/gate/proposal/manifests.ts';
+import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
 import { applyingOf } from '../../src/repository/deployers/applying.ts';
 import { assertNames } from '../support/names.ts';
 import { web, workload, yaml } from './repository.ts';

@@ -5,7 +5,7 @@ import { clientCost } from '../../src/gate/cost/clients.ts';
 import { storageCost } from '../../src/gate/cost/storage.ts';
 import { certainDifference } from '../../src/gate/cost/traffic.ts';
 import type { ChangeCost } from '../../src/gate/cost/types.ts';
-import { parseScenarioData } from '../../src/scenario/index.ts';
+import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { proposalOf } from '../cli/typed-answers.ts';
 import { jobSpec, object } from '../import/batch-objects.ts';

@@ -1,9 +1,10 @@
 /** What a change leaves open, as far as the manifests show it. Nothing is simulated. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { omissionLines } from '../../src/gate/answer/omissions.ts';
+import { omissionLines, reportedOmissions } from '../../src/gate/answer/omissions.ts';
 import { itemsAt } from '../../src/gate/cluster/merge.ts';
-import { manifestProposal, readManifests, reportedOmissions } from '../../src/gate/index.ts';
+import { readManifests } from '../../src/gate/proposal/manifests.ts';
+import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
 import { assertShape } from '../support/shape.ts';
 import { inStore, web, webhook, yaml } from './repository.ts';
 

@@ -5,16 +5,12 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import { resourceInfos } from '../../spec/objects/index.ts';
 import { layerOf } from '../../src/gate/cluster/manifest-layer.ts';
-import { type Manifest, manifestProposal, readManifests } from '../../src/gate/index.ts';
 import { signatureOf } from '../../src/gate/proposal/effects.ts';
-import {
-  type FieldPath,
-  fieldText,
-  isMap,
-  type Json,
-  knownClusterOf,
-  mapOf,
-} from '../../src/import/index.ts';
+import { type Manifest, readManifests } from '../../src/gate/proposal/manifests.ts';
+import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
+import { isMap, type Json, mapOf } from '../../src/import/kubernetes/json.ts';
+import { knownClusterOf } from '../../src/import/kubernetes/known-cluster.ts';
+import { type FieldPath, fieldText } from '../../src/import/reader/paths.ts';
 import * as make from '../import/batch-objects.ts';
 import { flowSchema, kubeadm, LISTS_PODS, role, webhook, yaml } from './repository.ts';
 

@@ -1,7 +1,7 @@
 /** Which ill health of pods counts against a rollout. Nothing is simulated here. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { HealthSignal } from '../../src/analyze/index.ts';
+import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { countsInRollout } from '../../src/gate/judge/exercise-checks.ts';
 
 const test = suite('gate: health during a rollout');

@@ -19,10 +19,10 @@ import {
   createTextFile,
   readTextChunks,
   readTextFile,
-  UserError,
   writeFileAtomically,
   writeFilesAtomically,
-} from '../../src/host/index.ts';
+} from '../../src/host/files.ts';
+import { UserError } from '../../src/host/user-error.ts';
 
 const test = suite<{ folder: string }>('host/files');
 test.before.each((context) => {

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert';
 import { suite } from 'uvu';
-import { watchInterrupts } from '../../src/host/index.ts';
+import { watchInterrupts } from '../../src/host/signals.ts';
 
 const test = suite('host/signals');
 const EXIT_CODE = 105;

@@ -1,7 +1,8 @@
 /** Tests the times at which the calls of an audit log are replayed. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { readTrace, type Trace } from '../../src/import/index.ts';
+import { readTrace } from '../../src/import/replay/read-trace.ts';
+import type { Trace } from '../../src/import/replay/types.ts';
 
 const test = suite('import: audit log timestamps');
 const S = 1e9;

@@ -3,7 +3,9 @@ import * as assert from 'uvu/assert';
 import { stringify } from 'yaml';
 import { featuresOf } from '../../models/apiserver/features.ts';
 import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
-import { readTrace, type Trace, withHashedSubjects } from '../../src/import/index.ts';
+import { withHashedSubjects } from '../../src/import/replay/audit.ts';
+import { readTrace } from '../../src/import/replay/read-trace.ts';
+import type { Trace } from '../../src/import/replay/types.ts';
 
 const test = suite('import: audit logs');
 

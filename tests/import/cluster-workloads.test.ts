@@ -1,7 +1,8 @@
 /** Tests the import of workload fields and of pods that have no workload. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { pods, simulate } from '../run/kubernetes-support.ts';
 import { assertNames } from '../support/names.ts';
 import { wordingOf } from '../support/wording.ts';

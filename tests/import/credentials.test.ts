@@ -5,10 +5,12 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
-import { harmlessFlag, publicUrl, readTrace, withoutUserInfo } from '../../src/import/index.ts';
+import { harmlessFlag } from '../../src/import/kubernetes/allow-list.ts';
+import { readTrace } from '../../src/import/replay/read-trace.ts';
+import { publicUrl, withoutUserInfo } from '../../src/import/user-info.ts';
 import { etcdFlags, modelledFlags } from '../../src/scenario/etcd-flags.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
 import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { caseText, drafted, list, node } from './dumps.ts';
 

@@ -3,14 +3,12 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import {
-  ClusterDraft,
-  type ClusterImport,
-  importCluster,
-  observe,
-  type TextInput,
-} from '../../src/import/index.ts';
-import { type KubernetesScenario, parseScenario } from '../../src/scenario/index.ts';
+import type { KubernetesScenario } from '../../spec/scenario/index.ts';
+import { type ClusterImport, importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import type { TextInput } from '../../src/import/prometheus/read-text.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { NO_WORK } from './support.ts';
 
 export function importText(text: string, partial = false, pieces = 1): ClusterImport {

@@ -3,8 +3,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { stringify } from 'yaml';
-import { decodeText } from '../../src/host/index.ts';
-import { syntaxOf, topLevelValues } from '../../src/scenario/index.ts';
+import { decodeText } from '../../src/host/encoding.ts';
+import { syntaxOf, topLevelValues } from '../../src/scenario/flow-style.ts';
 import { deployment, importText, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: flow style');

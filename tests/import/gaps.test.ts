@@ -3,16 +3,14 @@ import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { cautionsOf } from '../../src/analyze/index.ts';
-import { ClusterDraft, observe } from '../../src/import/index.ts';
+import { COMPONENTS, type Scenario } from '../../spec/scenario/index.ts';
+import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
 import { marginOf } from '../../src/plan/margin.ts';
-import {
-  COMPONENTS,
-  canonicalScenario,
-  parseScenario,
-  printConfig,
-  type Scenario,
-} from '../../src/scenario/index.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 import { call as cli, temporaryFolder } from '../cli/support.ts';
 import { notesOf, warningsOf } from '../cli/typed-answers.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { ClusterDraft } from '../../src/import/index.ts';
 import { publicList } from '../../src/import/kubernetes/public-objects.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape, lacking } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

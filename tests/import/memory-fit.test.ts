@@ -1,7 +1,9 @@
 /** Tests what the calibration of an API server is fitted to. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { observe, observedUse, Questions } from '../../src/import/index.ts';
+import { observedUse } from '../../src/import/prometheus/components.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { Questions } from '../../src/import/prometheus/questions.ts';
 import { call, scenario, scrapes, type Values } from './scrapes.ts';
 
 const test = suite('fit of an API server');

@@ -1,7 +1,9 @@
 /** Tests how scrapes are assigned to processes, and how their rates become load. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { observe, observedUse, Questions } from '../../src/import/index.ts';
+import { observedUse } from '../../src/import/prometheus/components.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { Questions } from '../../src/import/prometheus/questions.ts';
 import { commonLabels } from '../../src/observed/real-names.ts';
 import { assertNames } from '../support/names.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,11 +1,13 @@
 /** Tests how the calls and watches of operators become load, and what `grow` does to it. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { profilesByName } from '../../src/import/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
 import { machineFactor } from '../../src/import/prometheus/machine-factor.ts';
 import { componentLoad, RunMetrics } from '../../src/observed/component-load.ts';
-import { growthAfter } from '../../src/plan/index.ts';
-import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+import { growthAfter } from '../../src/plan/scale-load.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 import { clusterOf, simulate } from '../run/kubernetes-support.ts';
 import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { call, objects, scenario, type Values } from './scrapes.ts';

@@ -4,7 +4,10 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { calibrate, detect, observe, pastedText } from '../../src/import/index.ts';
+import { calibrate } from '../../src/import/calibrate.ts';
+import { detect } from '../../src/import/detect.ts';
+import { pastedText } from '../../src/import/pasted/pasted-file.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
 import { assertShape } from '../support/shape.ts';
 import { file, idsOf, text } from './support.ts';
 

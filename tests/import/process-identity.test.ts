@@ -1,7 +1,10 @@
 /** Tests that processes, not scrape targets, are counted, and the limit on series. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { observe, observedUse, Questions, SERIES_MAX } from '../../src/import/index.ts';
+import { observedUse } from '../../src/import/prometheus/components.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { Questions } from '../../src/import/prometheus/questions.ts';
+import { SERIES_MAX } from '../../src/import/prometheus/size-limit.ts';
 import { call, scenario } from './scrapes.ts';
 
 const test = suite('process identity');

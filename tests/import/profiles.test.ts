@@ -4,10 +4,14 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { checkDistribution, mean, quantile } from '../../engine/dist/index.ts';
-import { calibrate, namedProfiles, profilesByName, profileYaml } from '../../src/import/index.ts';
+import { calibrate } from '../../src/import/calibrate.ts';
 import { distributionOf, latenciesOfSamples, quantileRow } from '../../src/import/latencies.ts';
+import { profileYaml } from '../../src/import/profile-yaml.ts';
 import { estimatedProfiles } from '../../src/import/profiles/estimates.ts';
-import { latencyBasisOf, parseDiskProfile, parseScenario } from '../../src/scenario/index.ts';
+import { namedProfiles, profilesByName } from '../../src/import/profiles/named.ts';
+import { latencyBasisOf } from '../../src/scenario/latency-basis.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { parseDiskProfile } from '../../src/scenario/profile.ts';
 import { example, histogramText, profileOf, testdata, text, WAL } from './support.ts';
 
 const test = suite('calibrate: profiles');

@@ -3,9 +3,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { decodeText } from '../../src/host/index.ts';
-import { ClusterDraft, type Observation, observe } from '../../src/import/index.ts';
-import { findIncident, observedTimeline } from '../../src/observed/index.ts';
+import { decodeText } from '../../src/host/encoding.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import type { Observation } from '../../src/import/prometheus/series.ts';
+import { findIncident } from '../../src/observed/incident.ts';
+import { observedTimeline } from '../../src/observed/timeline.ts';
 import { file, NO_WORK, text } from './support.ts';
 
 const test = suite('prometheus: real captures');

@@ -1,8 +1,10 @@
 /** Tests building a scenario from a real cluster's metrics in every supported format. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { ClusterDraft, observe, Questions } from '../../src/import/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { Questions } from '../../src/import/prometheus/questions.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { read } from '../tidy/sources.ts';

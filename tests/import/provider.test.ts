@@ -1,9 +1,10 @@
 /** Tests how an import recognizes a managed control plane. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { ClusterDraft, type ClusterImport } from '../../src/import/index.ts';
+import type { ClusterImport } from '../../src/import/kubernetes/import-cluster.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
 import { canonicalScenario } from '../../src/scenario/canonical.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { importText, list, node, scenarioOf } from './dumps.ts';
 import { call, objects, observed, scrapes } from './scrapes.ts';
 

@@ -3,8 +3,9 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { readTextChunks } from '../../src/host/index.ts';
-import { importCluster, publicList } from '../../src/import/index.ts';
+import { readTextChunks } from '../../src/host/files.ts';
+import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { publicList } from '../../src/import/kubernetes/public-objects.ts';
 import { ROOT } from '../cli/support.ts';
 
 const test = suite('public objects');

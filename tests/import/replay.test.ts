@@ -3,13 +3,11 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  nodeGroupsOf,
-  readTrace,
-  type Trace,
-  type TraceReadOptions,
-} from '../../src/import/index.ts';
-import { canonicalScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { nodeGroupsOf } from '../../src/import/replay/node-list.ts';
+import { readTrace } from '../../src/import/replay/read-trace.ts';
+import type { Trace, TraceReadOptions } from '../../src/import/replay/types.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,5 +1,6 @@
 /** Builds small scrapes, and imports them without a simulation. */
-import { ClusterDraft, observe } from '../../src/import/index.ts';
+import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
 import { NO_WORK } from './support.ts';
 
 export type Values = Record<string, number>;

@@ -1,8 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { importCluster } from '../../src/import/index.ts';
+import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
 import { publicSleepCommand, runTimeOf } from '../../src/import/kubernetes/run-time.ts';
-import { parseScenario, sleepOf } from '../../src/scenario/index.ts';
+import { sleepOf } from '../../src/scenario/kubernetes/sleep.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('import: sleep');
 

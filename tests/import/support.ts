@@ -2,13 +2,9 @@
 import { readFileSync } from 'node:fs';
 import * as assert from 'uvu/assert';
 import { checkDistribution } from '../../engine/dist/index.ts';
-import {
-  type CalibrateInput,
-  type CalibrateOptions,
-  type Calibration,
-  calibrate,
-} from '../../src/import/index.ts';
-import type { DiskProfile } from '../../src/scenario/index.ts';
+import { calibrate } from '../../src/import/calibrate.ts';
+import type { CalibrateInput, CalibrateOptions, Calibration } from '../../src/import/types.ts';
+import type { DiskProfile } from '../../src/scenario/profile.ts';
 
 const root = new URL('../../', import.meta.url);
 

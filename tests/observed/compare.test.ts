@@ -1,11 +1,13 @@
 /** Tests that a run matches its own exported metrics and that a different cluster does not. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { observe } from '../../src/import/index.ts';
-import { compareWithCluster } from '../../src/observed/index.ts';
-import { openMetrics } from '../../src/output/index.ts';
-import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { compareWithCluster } from '../../src/observed/compare.ts';
+import { openMetrics } from '../../src/output/export/open-metrics.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { wordingOf } from '../support/wording.ts';
 
 const test = suite("Compare a simulation with a real cluster's metrics");

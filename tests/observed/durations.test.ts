@@ -4,7 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { type Act, answeredCalls, hollowCluster, hollowPod } from '../support/hollow-cluster.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';

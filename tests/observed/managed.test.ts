@@ -6,10 +6,10 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { observe } from '../../src/import/index.ts';
-import { compareWithCluster } from '../../src/observed/index.ts';
-import { openMetrics } from '../../src/output/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { compareWithCluster } from '../../src/observed/compare.ts';
+import { openMetrics } from '../../src/output/export/open-metrics.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { resultOf } from '../support/result-of.ts';
 

@@ -4,7 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';
 

@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { HOLLOW_NODES, hollowPod } from '../support/hollow-cluster.ts';
 import { casesOfLevel } from '../support/level.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';

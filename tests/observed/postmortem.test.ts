@@ -1,19 +1,16 @@
 /** Tests postmortem on simulated incidents with a known fault and a different seed. */
 import * as assert from 'node:assert/strict';
-import { observe } from '../../src/import/index.ts';
-import {
-  candidatesOf,
-  changesOf,
-  findIncident,
-  type Incident,
-  observedTimeline,
-  Postmortem,
-  type SizedCandidate,
-  scheduleOf,
-} from '../../src/observed/index.ts';
-import { openMetrics } from '../../src/output/index.ts';
-import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { observe } from '../../src/import/prometheus/observe.ts';
+import { candidatesOf } from '../../src/observed/candidates.ts';
+import { changesOf, findIncident, type Incident } from '../../src/observed/incident.ts';
+import { Postmortem, type SizedCandidate, scheduleOf } from '../../src/observed/postmortem.ts';
+import { observedTimeline } from '../../src/observed/timeline.ts';
+import { openMetrics } from '../../src/output/export/open-metrics.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { twoLevelSuite } from '../support/level.ts';
 
 const test = twoLevelSuite('postmortem', {

@@ -2,7 +2,7 @@
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { ratioOf } from '../../validation/ledger/pairs.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';
 import { measuredRows } from '../support/measured.ts';

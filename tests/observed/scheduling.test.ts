@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import { meanOf } from '../../engine/metrics/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { assertAccepted, assertInLedger, Comparison } from '../support/ledger.ts';
 import { casesOfLevel } from '../support/level.ts';
 import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';

@@ -10,7 +10,7 @@ import {
   scanCostNs,
 } from '../../models/controllers/index.ts';
 import { minorVersion } from '../../spec/objects/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';
 import { measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';

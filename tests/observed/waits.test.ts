@@ -5,7 +5,7 @@
 import { median, sum } from 'simple-statistics';
 import { suite } from 'uvu';
 import { countOf, meanOf } from '../../engine/metrics/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { resultOf } from '../support/result-of.ts';

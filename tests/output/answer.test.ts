@@ -2,17 +2,16 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
-import {
-  type Diagnosis,
-  type Headroom,
-  type HealthSignal,
-  type Summary,
-  summarize,
-  type ThresholdResult,
-} from '../../src/analyze/index.ts';
+import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../../src/analyze/verdicts/thresholds.ts';
 import { briefText, renderMarkdown, runBrief } from '../../src/compat/index.ts';
+import { noColors } from '../../src/output/colors.ts';
 import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
-import { noColors, renderText } from '../../src/output/index.ts';
+import { renderText } from '../../src/output/run-text.ts';
 import { S, stallRun, stallScenario } from '../support/run-result.ts';
 
 const test = suite('the answer');

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { capacityReport, renderReport } from '../../src/compat/index.ts';
-import { noColors } from '../../src/output/index.ts';
-import type { CapacityAnswer } from '../../src/plan/index.ts';
+import { noColors } from '../../src/output/colors.ts';
+import type { CapacityAnswer } from '../../src/plan/answers.ts';
 
 const test = suite('output: capacity');
 

@@ -2,7 +2,8 @@
 import * as assert from 'node:assert/strict';
 import pc from 'picocolors';
 import { suite } from 'uvu';
-import { comparePaired, type FigureName } from '../../src/analyze/index.ts';
+import type { FigureName } from '../../src/analyze/runs/metric-row.ts';
+import { comparePaired } from '../../src/analyze/statistics/paired.ts';
 import { comparisonReport, renderReport } from '../../src/compat/index.ts';
 
 const test = suite('output: comparison');

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import { tables } from '../../src/output/csv-files.ts';
-import { outputsReference } from '../../src/output/index.ts';
+import { outputsReference } from '../../src/output/reference.ts';
 import { matchesGolden } from '../support/golden.ts';
 
 const test = suite('reference of outputs');

@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import pc from 'picocolors';
 import { suite } from 'uvu';
-import { type Summary, summarize } from '../../src/analyze/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import { summarize } from '../../src/analyze/summary.ts';
 import { renderMarkdown } from '../../src/compat/index.ts';
 import { span } from '../../src/output/answer.ts';
 import {
@@ -15,11 +16,12 @@ import {
   formatShare,
   formatValue,
 } from '../../src/output/format.ts';
-import { renderJson, renderText } from '../../src/output/index.ts';
+import { renderJson } from '../../src/output/json.ts';
 import { plot } from '../../src/output/plot.ts';
 import { blocksMarkup } from '../../src/output/render/html.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';
 import { textTable } from '../../src/output/render/text-table.ts';
+import { renderText } from '../../src/output/run-text.ts';
 import { thresholdsSection } from '../../src/output/sections.ts';
 import { matchesGolden } from '../support/golden.ts';
 import {

@@ -2,10 +2,13 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Metrics, parseSelector } from '../../engine/metrics/index.ts';
-import { figureValues, summarize } from '../../src/analyze/index.ts';
-import { csvFiles } from '../../src/output/index.ts';
-import { createRun, type RunResult } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { csvFiles } from '../../src/output/csv-files.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { clusterOf, simulate } from '../run/kubernetes-support.ts';
 
 const test = suite('output: timeline.csv');

@@ -4,14 +4,15 @@
  */
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
+import { localStudy, type Study } from '../../src/assess/study.ts';
 import {
   findCapacity,
   initTemplate,
   type LimitOptions,
   sizeControlPlane,
 } from '../../src/index.ts';
-import { PROFILES, profileSettings, type SizeAnswer } from '../../src/plan/index.ts';
-import { localStudy, type Study } from '../../src/study/index.ts';
+import type { SizeAnswer } from '../../src/plan/answers.ts';
+import { PROFILES, profileSettings } from '../../src/plan/size-question.ts';
 import { IS_FULL, twoLevelSuite } from '../support/level.ts';
 
 const test = twoLevelSuite('plan: size and capacity agree', { fullOnly: ['a grown file'] });

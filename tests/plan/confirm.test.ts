@@ -4,7 +4,9 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { BindingLimit, Diagnosis, LimitKind, Remedy } from '../../src/analyze/index.ts';
+import type { BindingLimit, Remedy } from '../../src/analyze/diagnosis/cause.ts';
+import type { LimitKind } from '../../src/analyze/diagnosis/limits.ts';
+import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
 import { type ConfirmationResult, confirm } from '../../src/plan/confirm.ts';
 import { diskOf } from '../../src/plan/disk.ts';
 import { type HostChoices, planHosts } from '../../src/plan/hosts.ts';

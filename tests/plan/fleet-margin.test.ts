@@ -3,7 +3,7 @@
 import * as assert from 'node:assert/strict';
 import { median } from 'simple-statistics';
 import { suite } from 'uvu';
-import { errorFactors } from '../../src/analyze/index.ts';
+import { errorFactors } from '../../src/analyze/figures/real-range.ts';
 import {
   FLEET_COVERAGE,
   FLEET_MARGIN,

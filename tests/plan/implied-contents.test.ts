@@ -1,10 +1,13 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { quantile, splitStalls } from '../../engine/dist/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { localStudy } from '../../src/assess/study.ts';
 import { type CapacityQuery, capacityQuestions } from '../../src/plan/capacity-questions.ts';
 import { sizeQuestion } from '../../src/plan/size-question.ts';
-import { memberDisks, podCount, type Scenario } from '../../src/scenario/index.ts';
-import { localStudy, readScenario } from '../../src/study/index.ts';
+import { memberDisks } from '../../src/scenario/disks.ts';
+import { podCount } from '../../src/scenario/kubernetes/counts.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 
 const test = suite('plan: what a plan adds to a scenario');

@@ -2,8 +2,9 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findSize } from '../../src/plan/index.ts';
-import { localStudy, readScenario, type Study } from '../../src/study/index.ts';
+import { localStudy, type Study } from '../../src/assess/study.ts';
+import { findSize } from '../../src/plan/released/size.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';
 import { sizeOf } from '../cli/typed-answers.ts';
 import { twoLevelSuite } from '../support/level.ts';

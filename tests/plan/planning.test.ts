@@ -1,15 +1,11 @@
 /** Checks estimates, their confirmation and the failover runs on simulated clusters. */
 import * as assert from 'node:assert/strict';
-import { nodeCount } from '../../src/analyze/index.ts';
+import { nodeCount } from '../../src/analyze/cluster/node-count.ts';
+import { localStudy, type Study } from '../../src/assess/study.ts';
+import { isDecline } from '../../src/plan/demand/declines.ts';
 import { failoverOutcome } from '../../src/plan/failover.ts';
-import { estimateSize, findSize, isDecline } from '../../src/plan/index.ts';
-import {
-  findCapacity,
-  localStudy,
-  readScenario,
-  type Study,
-  sizeControlPlane,
-} from '../../src/study/index.ts';
+import { estimateSize, findSize } from '../../src/plan/released/size.ts';
+import { findCapacity, readScenario, sizeControlPlane } from '../../src/study/library.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { profileModel } from '../../scripts/generate-profile-models.ts';
 import SHIPPED from '../../src/plan/demand/profile-models.json' with { type: 'json' };
-import { PROFILES } from '../../src/plan/index.ts';
+import { PROFILES } from '../../src/plan/size-question.ts';
 
 const test = suite('plan: shipped scale models');
 

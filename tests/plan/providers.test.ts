@@ -2,21 +2,24 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { profilesByName } from '../../src/import/index.ts';
 import {
-  type CitedSource,
+  MANAGED_PROVIDERS,
+  type ManagedProvider,
+  type ManagedUse,
+  tiersOf,
+} from '../../src/analyze/cluster/providers/managed.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import {
   CLOUD_PROVIDERS,
   type CloudProvider,
   type DiskNeed,
   diskOffer,
   instancesOf,
-  MANAGED_PROVIDERS,
-  type ManagedProvider,
-  type ManagedUse,
-  tiersOf,
   VOLUME_TYPES,
-} from '../../src/plan/providers/index.ts';
-import { instanceLimits, volumeLimits } from '../../src/scenario/index.ts';
+} from '../../src/plan/providers/orderable.ts';
+import { instanceLimits } from '../../src/scenario/instances/catalog.ts';
+import type { CitedSource } from '../../src/scenario/instances/source.ts';
+import { volumeLimits } from '../../src/scenario/volumes.ts';
 import { wordingOf } from '../support/wording.ts';
 
 const test = suite('plan: providers');

@@ -1,7 +1,7 @@
 /** The faults that a search with `--recovers-from` keeps. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { drillsOf, needsRun } from '../../src/analyze/index.ts';
+import { drillsOf, needsRun } from '../../src/analyze/verdicts/drills/drills.ts';
 import { drillSettings } from '../../src/assess/faults/drill.ts';
 import { recoveryFault, withoutTriggers } from '../../src/plan/recovery-fault.ts';
 import { readScenario } from '../../src/study/library.ts';

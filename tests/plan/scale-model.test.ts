@@ -2,17 +2,17 @@
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { fsyncsPerSecond } from '../../src/analyze/index.ts';
-import { whyQueuesFill, whyWorkloadsDiffer } from '../../src/plan/demand/declines.ts';
+import { COMPONENTS } from '../../spec/scenario/index.ts';
+import { fsyncsPerSecond } from '../../src/analyze/figures/disk-use.ts';
+import { type Decline, whyQueuesFill, whyWorkloadsDiffer } from '../../src/plan/demand/declines.ts';
 import type { ClusterDemand } from '../../src/plan/demand/demand.ts';
 import { PRICES, underConstants } from '../../src/plan/demand/prices.ts';
 import { demandAt } from '../../src/plan/demand/scale-model.ts';
 import { limitsOn } from '../../src/plan/growth.ts';
 import { planHosts } from '../../src/plan/hosts.ts';
-import { type Decline, declineText } from '../../src/plan/index.ts';
 import { GIB, MODEL_ERROR, marginOf } from '../../src/plan/margin.ts';
 import { peakOf } from '../../src/plan/peak.ts';
-import { COMPONENTS } from '../../src/scenario/index.ts';
+import { declineText } from '../../src/plan/released/declined.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,7 +1,7 @@
 /** The leases of the bundled operators while the disk of etcd's leader stalls. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
 
 const test = suite('run: leases of add-ons');

@@ -1,8 +1,9 @@
 /** Agents with a process of their own, k3s and RKE2, and `kubernetes.production`. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { workloadSettings } from '../../src/plan/index.ts';
-import { parseScenario, printConfig } from '../../src/scenario/index.ts';
+import { workloadSettings } from '../../src/plan/scale-load.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,7 +1,7 @@
 /** Generates small random etcd scenarios with many simultaneous faults, as plain YAML values. */
 import fc from 'fast-check';
 import { stringify } from 'yaml';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 type Plain = unknown;
 

@@ -1,7 +1,8 @@
 /** Tests how the sig-scalability profile measures API availability. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { figureValues, summarize } from '../../src/analyze/index.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
+import { summarize } from '../../src/analyze/summary.ts';
 import { thresholdValue } from '../../src/output/figures.ts';
 import { assertShape, between } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,7 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { componentUse } from '../../src/plan/index.ts';
-import { COMPONENT_FIELDS, printConfig } from '../../src/scenario/index.ts';
+import { COMPONENT_FIELDS } from '../../spec/scenario/index.ts';
+import { componentUse } from '../../src/plan/component-use.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 import { scenarioOf, summaryOf } from '../support/reports.ts';
 
 const test = suite('kubernetes.calibration');

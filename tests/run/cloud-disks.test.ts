@@ -1,9 +1,9 @@
 /** Volume types: the limits that a scenario gets, and what they do to a run. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { onCredits } from '../../src/analyze/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { onCredits } from '../../src/analyze/verdicts/credits.ts';
 import { headroomOf } from '../../src/analyze/verdicts/headroom.ts';
-import type { Scenario } from '../../src/scenario/index.ts';
 import { reportScenario, scenarioOf, summaryOf, verdictsOf } from '../support/reports.ts';
 
 const test = suite('run: cloud disks');

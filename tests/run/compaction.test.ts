@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { test } from 'uvu';
-import { diskRates } from '../../src/analyze/index.ts';
+import { diskRates } from '../../src/analyze/figures/disk-use.ts';
 import { compactionFindings } from '../../src/analyze/notes/compaction-note.ts';
-import { type Judged, judgeOnce } from '../../src/assess/index.ts';
-import { findSize } from '../../src/plan/index.ts';
-import { localStudy } from '../../src/study/index.ts';
+import { type Judged, judgeOnce } from '../../src/assess/judge.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { findSize } from '../../src/plan/released/size.ts';
 import { readScenario } from '../../src/study/library.ts';
 
 const TEXT = `apiVersion: wavetank/v1alpha1

@@ -2,15 +2,11 @@ import * as assert from 'node:assert';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
 import { InvariantViolation } from '../../engine/core/index.ts';
-import {
-  type ClusterBuilder,
-  contentKey,
-  createRun,
-  cutsOf,
-  planRuns,
-  type RunResult,
-  verifyRun,
-} from '../../src/run/index.ts';
+import { verifyRun } from '../../src/run/checks/verify.ts';
+import { contentKey, createRun, cutsOf } from '../../src/run/create-run.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import type { ClusterBuilder } from '../../src/run/setup/cluster.ts';
 import { assertNames } from '../support/names.ts';
 import { wordingOf } from '../support/wording.ts';
 import { makeScenario } from './support.ts';

@@ -1,8 +1,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { summarize } from '../../src/analyze/index.ts';
-import { csvFiles, csvText, renderText } from '../../src/output/index.ts';
-import { componentUse } from '../../src/plan/index.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { csvFiles, csvText } from '../../src/output/csv-files.ts';
+import { renderText } from '../../src/output/run-text.ts';
+import { componentUse } from '../../src/plan/component-use.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
 import { above, assertShape, including } from '../support/shape.ts';
 

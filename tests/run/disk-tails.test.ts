@@ -3,13 +3,12 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Simulation } from '../../engine/core/index.ts';
 import { createSampler } from '../../engine/dist/index.ts';
-import { etcdDisks, figureValues } from '../../src/analyze/index.ts';
-import {
-  hasAssumedStalls,
-  latencyBasisOf,
-  printConfig,
-  type Scenario,
-} from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
+import { hasAssumedStalls } from '../../src/scenario/assumed-stall.ts';
+import { latencyBasisOf } from '../../src/scenario/latency-basis.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 
 const test = suite('run: the tails of disks');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import { Constants } from '../../engine/core/index.ts';
 import { etcdConstants, residentBytes, walEntryBytes } from '../../models/etcd/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';
 import { reportScenario, runOnce, scenarioOf, verdictsOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { resourceInfos } from '../../spec/objects/index.ts';
 import { objectSetFields } from '../../src/scenario/fields/kubernetes-objects.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { resultOf } from '../support/result-of.ts';
 import { assertShape } from '../support/shape.ts';
 

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { suite } from 'uvu';
-import { createRun } from '../../src/run/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
 import { clusterOf } from './kubernetes-support.ts';
 
 const test = suite('run: memory');

@@ -1,16 +1,18 @@
 /** Checks each health signal, its text and `slos: [healthy]` on clusters with known faults. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  type HealthKind,
-  type HealthSignal,
-  recoveryThresholds,
-  summarize,
-} from '../../src/analyze/index.ts';
-import { impliedSlos } from '../../src/assess/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { HealthKind, HealthSignal } from '../../src/analyze/runs/health-signal.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { recoveryThresholds } from '../../src/analyze/verdicts/drills/failover.ts';
+import { impliedSlos } from '../../src/assess/implied-slos.ts';
 import { healthClause, healthName, healthValue } from '../../src/output/diagnosis/health-text.ts';
-import { createRun, decodeRun, encodeRun, planRuns, type RunResult } from '../../src/run/index.ts';
-import { isHealthThreshold, parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { isHealthThreshold } from '../../src/scenario/slos.ts';
 import { CONTROLS } from '../../web/controls.ts';
 import { scenarioText } from '../../web/state.ts';
 import { assertShape, between } from '../support/shape.ts';

@@ -5,7 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { cohortFigures } from '../../bench/cohorts.ts';
-import { conditionsOf } from '../../src/analyze/index.ts';
+import { conditionsOf } from '../../src/analyze/notes/model-notes.ts';
 import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: cohorts of heartbeats');

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { mergeHistograms } from '../../engine/metrics/index.ts';
 import { isBeingDeleted } from '../../spec/objects/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: loads of a cluster');

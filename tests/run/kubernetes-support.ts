@@ -14,9 +14,13 @@ import {
   type ResourceName,
   Uids,
 } from '../../spec/objects/index.ts';
-import { createRun, type QueueName, type RunResult } from '../../src/run/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { QueueName } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { buildKubernetes, type KubernetesCluster } from '../../src/run/setup/build-kubernetes.ts';
-import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 
 const EVENTS_MAX = 20_000_000;
 

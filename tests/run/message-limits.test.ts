@@ -1,7 +1,7 @@
 /** Size limits of messages to and from etcd. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { requestsOf, runFields } from '../support/reports.ts';
 
 const test = suite('message size limits');

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { meanOf, mergeHistograms } from '../../engine/metrics/index.ts';
 import { resourceNames } from '../../spec/objects/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runOnce, scenarioOf } from '../support/reports.ts';
 import { resultOf } from '../support/result-of.ts';
 import { assertShape, including } from '../support/shape.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { OperatedObject } from '../../spec/objects/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { requestCount } from '../support/request-counts.ts';
 import { wordingOf } from '../support/wording.ts';
 import { pointOf, type Ran, ran, unfinished } from './batch-support.ts';

@@ -2,14 +2,15 @@
 import * as assert from 'node:assert/strict';
 import { median } from 'simple-statistics';
 import { suite } from 'uvu';
-import { steadyWritesPerSecond } from '../../src/analyze/index.ts';
+import { steadyWritesPerSecond } from '../../src/analyze/cluster/store-contents.ts';
 import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { workloadSettings } from '../../src/plan/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
 import { extraCoresLeft } from '../../src/plan/margin.ts';
+import { workloadSettings } from '../../src/plan/scale-load.ts';
 import { profileSettings } from '../../src/plan/size-question.ts';
-import { initTemplate, parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
 import { measuredRows } from '../support/measured.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 

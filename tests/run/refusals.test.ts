@@ -1,7 +1,7 @@
 /** The API server refuses a pod that lacks what a quota counts, and ports beyond its range. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { CLUSTER, load, objects, simulated } from './small-cluster.ts';
 
 const test = suite('run: what the API server refuses');

@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { decodeRun, encodeRun, MODEL_REVISION } from '../../src/run/index.ts';
+import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';
+import { MODEL_REVISION } from '../../src/run/version.ts';
 import { buildRun, stallScenario } from '../support/run-result.ts';
 
 const test = suite('run: result codec');

@@ -1,8 +1,9 @@
 /** The example of docs/reference/library.md, and what a plugin changes. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createRun, type SchedulerPlugin } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('scheduler plugins of the library');
 

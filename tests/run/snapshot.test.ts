@@ -1,14 +1,12 @@
 /** Tests that sharing the initial objects changes neither results nor simulated costs. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  createRun,
-  encodeRun,
-  type RunResult,
-  runToEnd,
-  SnapshotCache,
-} from '../../src/run/index.ts';
-import type { Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { encodeRun } from '../../src/run/result-codec.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
+import { SnapshotCache } from '../../src/run/setup/snapshot.ts';
 import { clusterOf, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: the initial snapshot');

@@ -1,13 +1,12 @@
 /** Runs a scenario with access to its cluster, and checks that no request was lost. */
 import * as assert from 'node:assert/strict';
 import { stringify } from 'yaml';
-import {
-  buildCluster,
-  createRun,
-  type EtcdRunCluster,
-  type QueueName,
-} from '../../src/run/index.ts';
-import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { QueueName } from '../../src/run/plan.ts';
+import { buildCluster, type EtcdRunCluster } from '../../src/run/setup/build.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 
 /** Catches endless runs. These scenarios need only a few hundred thousand events. */
 const EVENTS_MAX = 20_000_000;

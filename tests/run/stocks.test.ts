@@ -1,7 +1,7 @@
 /** What has piled up costs as much as the same objects would if each were built. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { runFields } from '../support/reports.ts';
 
 const test = suite('stocks');

@@ -1,6 +1,7 @@
 /** A small real scenario, resolved by the parser: for tests that are about driving a run. */
 import * as assert from 'node:assert';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const TEXT = `
 apiVersion: wavetank/v1alpha1

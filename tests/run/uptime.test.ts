@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { steadyHistorySize } from '../../models/apiserver/index.ts';
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { runFields } from '../support/reports.ts';
 
 const test = suite('uptime');

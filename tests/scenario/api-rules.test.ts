@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { suite } from 'uvu';
-import { apiRefusals } from '../../src/scenario/index.ts';
+import { apiRefusals } from '../../src/scenario/api-rules/refusals.ts';
 import { refusalCases } from '../../validation/api-server/refusal-cases.ts';
 
 const test = suite('scenario: API rules');

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('`auto` for members and the horizon');
 const CLUSTER = `apiVersion: wavetank/v1alpha1

@@ -2,7 +2,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { modelledFlags } from '../../src/scenario/etcd-flags.ts';
-import { expandExperiment, parseScenario } from '../../src/scenario/index.ts';
+import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { componentSettings, settingsNamed } from '../../src/scenario/short-names/components.ts';
 
 const test = suite('component names');

@@ -1,7 +1,9 @@
 /** Tests that disaster fault verbs round-trip and are rejected where they do not apply. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario, printConfig, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 
 const test = suite('scenario: disasters');
 

@@ -1,14 +1,14 @@
 import * as assert from 'node:assert';
 import fc from 'fast-check';
 import { suite } from 'uvu';
+import { formatUnit } from '../../spec/units/index.ts';
 import {
   type ExpectationSyntax,
-  formatUnit,
   type Parsed,
   parseExpectation,
   parseMetric,
   parseWindow,
-} from '../../src/scenario/index.ts';
+} from '../../src/scenario/expression.ts';
 
 const test = suite('expressions');
 

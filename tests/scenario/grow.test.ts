@@ -1,12 +1,12 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { cautionsOf, clusterSize, NODES_WITHOUT_LOAD } from '../../src/analyze/index.ts';
-import {
-  canonicalScenario,
-  growthTo,
-  parseScenario,
-  printConfig,
-} from '../../src/scenario/index.ts';
+import { clusterSize } from '../../src/analyze/cluster/cluster-size.ts';
+import { NODES_WITHOUT_LOAD } from '../../src/analyze/notes/model-notes.ts';
+import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { growthTo } from '../../src/scenario/kubernetes/grow.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
 import { scenarioOf, summaryOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';
 

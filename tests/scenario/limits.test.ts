@@ -1,13 +1,10 @@
 import * as assert from 'node:assert';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import {
-  initTemplate,
-  type Problem,
-  parseScenario,
-  problemCodes,
-  renderProblem,
-} from '../../src/scenario/index.ts';
+import { problemCodes } from '../../src/scenario/codes.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { type Problem, renderProblem } from '../../src/scenario/problem.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
 
 const test = suite('scenario: malformed and oversized files');
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\n';

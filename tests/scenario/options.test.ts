@@ -1,11 +1,9 @@
 import * as assert from 'node:assert';
 import { suite } from 'uvu';
-import {
-  type DiskProfile,
-  expandExperiment,
-  parseScenario,
-  type Scenario,
-} from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import type { DiskProfile } from '../../src/scenario/profile.ts';
 
 const test = suite('parseScenario options');
 const SCENARIO = `apiVersion: wavetank/v1alpha1

@@ -1,5 +1,5 @@
 /** Builds a scenario around objects given as values. */
-import * as scenario from '../../src/scenario/index.ts';
+import * as scenario from '../../src/scenario/parse-scenario.ts';
 
 export type ParseResult = scenario.ParseResult;
 

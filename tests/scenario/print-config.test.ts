@@ -3,16 +3,16 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
 import type { DistributionSpec } from '../../engine/dist/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 import {
-  canonicalScenario,
   type DiskProfile,
   parseDiskProfile,
-  parseScenario,
-  printConfig,
   printDiskProfile,
-  renderProblem,
-  type Scenario,
-} from '../../src/scenario/index.ts';
+} from '../../src/scenario/profile.ts';
 import { scenarioValue } from './arbitrary.ts';
 import { kubernetesValue } from './arbitrary-kubernetes.ts';
 import { profiles } from './story.ts';

@@ -1,7 +1,12 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { milliOf, parseQuantity, QUANTITY_MAX, unitsOf } from '../../src/scenario/index.ts';
+import {
+  milliOf,
+  parseQuantity,
+  QUANTITY_MAX,
+  unitsOf,
+} from '../../src/scenario/kubernetes/quantity.ts';
 import { slowNano } from '../oracles/slow-quantity.ts';
 
 const test = suite('scenario: quantities of Kubernetes');

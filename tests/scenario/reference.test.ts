@@ -4,21 +4,18 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { allReferencePages } from '../../scripts/reference-pages.ts';
+import { problemCodes } from '../../src/scenario/codes.ts';
 import { parseTree } from '../../src/scenario/document.ts';
 import { etcdFlags, modelledFlags, replacedFlags } from '../../src/scenario/etcd-flags.ts';
-import { allPaths, fileGroups, groupInside } from '../../src/scenario/explain.ts';
+import { allPaths, explain, fileGroups, groupInside } from '../../src/scenario/explain.ts';
 import type { Field, Group } from '../../src/scenario/field.ts';
 import { distributionGroup } from '../../src/scenario/fields/distribution.ts';
-import {
-  explain,
-  initTemplate,
-  jsonSchema,
-  parseScenario,
-  problemCodes,
-} from '../../src/scenario/index.ts';
+import { jsonSchema } from '../../src/scenario/json-schema.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { ProblemList } from '../../src/scenario/problem.ts';
 import { parseDiskProfile } from '../../src/scenario/profile.ts';
 import { Reader } from '../../src/scenario/read.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
 import { schemaErrors } from '../oracles/json-schema.ts';
 import { scenarioValue } from './arbitrary.ts';
 import { profiles } from './story.ts';

@@ -3,21 +3,19 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { quantile } from '../../engine/dist/index.ts';
 import { pairBetween } from '../../models/network/index.ts';
-import { etcdDisks } from '../../src/analyze/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
 import { QUESTIONS_HELP } from '../../src/cli/help.ts';
-import { profilesByName } from '../../src/import/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
 import { networkHosts } from '../../src/run/setup/network-hosts.ts';
 import { NodeInterfaces } from '../../src/run/setup/node-interfaces.ts';
-import {
-  canonicalScenario,
-  expandExperiment,
-  knownFsync,
-  parseScenario,
-  podCount,
-  printConfig,
-  type Scenario,
-  SHORT_NAMES,
-} from '../../src/scenario/index.ts';
+import { knownFsync } from '../../src/scenario/assumed-stall.ts';
+import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { podCount } from '../../src/scenario/kubernetes/counts.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
+import { SHORT_NAMES } from '../../src/scenario/short-names/table.ts';
 
 import { assertShape } from '../support/shape.ts';
 

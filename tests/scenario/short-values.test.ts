@@ -6,11 +6,14 @@ import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import { mean, quantile } from '../../engine/dist/index.ts';
-import { etcdDisks } from '../../src/analyze/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { clusterDescription } from '../../src/output/cluster-description.ts';
 import { formatBytes, formatCount, formatSeconds, formatShare } from '../../src/output/format.ts';
-import { clusterDescription } from '../../src/output/index.ts';
-import { askedIn, knownFsync, parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { knownFsync } from '../../src/scenario/assumed-stall.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { askedIn } from '../../src/scenario/short-names/asked.ts';
 
 const test = suite('short values');
 const GIB = 1024 * 1024 * 1024;

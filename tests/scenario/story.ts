@@ -12,7 +12,10 @@
  * `parse` takes the text as it is, and `quick` does so in the quick variant. `file NAME` defines a
  * file that later cases reference.
  */
-import { type DiskProfile, parseScenario, renderProblem } from '../../src/scenario/index.ts';
+
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
+import type { DiskProfile } from '../../src/scenario/profile.ts';
 
 const HEADER = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: story }\n';
 

@@ -2,7 +2,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
-import { parseScenario, printConfig, renderProblem } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printConfig } from '../../src/scenario/print-config.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 
 const test = suite('scenario: faults of external dependencies');
 

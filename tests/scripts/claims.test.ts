@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import { claimsPage, experimentNames, judgeClaim } from '../../scripts/generate-claims.ts';
 import { INDEX, indexPage } from '../../scripts/generate-index.ts';
 import { nodeIo } from '../../src/cli/io.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('claims');
 

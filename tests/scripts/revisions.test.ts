@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { readTable } from '../../scripts/golden/tables.ts';
 import { revisionsIn } from '../../scripts/simulated-part.ts';
-import { MODEL_REVISION } from '../../src/run/index.ts';
+import { MODEL_REVISION } from '../../src/run/version.ts';
 import { paths, ROOT, read } from '../tidy/sources.ts';
 
 const test = suite('model revisions of committed results');

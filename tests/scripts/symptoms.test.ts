@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import { symptomSection, symptomsPage } from '../../scripts/generate-symptoms.ts';
 import { nodeIo } from '../../src/cli/io.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('symptoms');
 

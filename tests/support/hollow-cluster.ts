@@ -2,7 +2,7 @@
  * Reproduces the real cluster of validation/control-plane: ten hollow kubelets with a no-op
  * runtime, and a control plane on two cores.
  */
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 import { resultOf } from './result-of.ts';
 
 /** A workload step: its start time and the YAML fields of its load. */

@@ -1,10 +1,15 @@
 /** Runs a scenario with the named disk profiles, and the experiments of public reports. */
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { type Summary, summarize } from '../../src/analyze/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
-import { expandExperiment, parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 export function scenarioOf(text: string, overrides: readonly string[] = []): Scenario {
   const options = { file: 'x.yaml', overrides, profiles: profilesByName };

@@ -1,5 +1,5 @@
 /** Counts the API requests of a run. */
-import type { RunResult } from '../../src/run/index.ts';
+import type { RunResult } from '../../src/run/result.ts';
 
 export function requestCount({ metrics }: RunResult, wanted: Record<string, string>): number {
   return metrics.counters

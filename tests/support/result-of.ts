@@ -1,7 +1,9 @@
 /** Runs one replication of a scenario text to its horizon and returns the result. */
 import * as assert from 'node:assert/strict';
-import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 export function resultOf(text: string, overrides: readonly string[] = []): RunResult {
   const { scenario, problems } = parseScenario(text, {

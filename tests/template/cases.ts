@@ -1,11 +1,8 @@
 /** Generates templates from a seed, and renders them as tests/template/go/render.go does. */
 import { createStream, type Stream } from '../../engine/core/index.ts';
-import {
-  type Dialect,
-  parseTemplate,
-  type RenderOptions,
-  TemplateError,
-} from '../../src/template/index.ts';
+import { TemplateError } from '../../src/template/errors.ts';
+import type { RenderOptions } from '../../src/template/runtime.ts';
+import { type Dialect, parseTemplate } from '../../src/template/template.ts';
 
 export type Case = readonly [missingKey: RenderOptions['missingKey'], text: string];
 

@@ -2,10 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { TemplateError } from '../../src/template/errors.ts';
 import { clusterLoaderFunctions } from '../../src/template/functions/clusterloader2.ts';
 import { kubeBurnerFunctions } from '../../src/template/functions/kube-burner.ts';
-import { type Dialect, parseTemplate, TemplateError } from '../../src/template/index.ts';
 import { Runtime } from '../../src/template/runtime.ts';
+import { type Dialect, parseTemplate } from '../../src/template/template.ts';
 import { casesOf, DATA, optionsOf, outputOf, STORED } from './cases.ts';
 
 const test = suite('Go templates');

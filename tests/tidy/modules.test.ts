@@ -37,7 +37,7 @@ test('detects forbidden imports in every syntax', () => {
   for (const text of bad) assert.equal(messages('engine/core/bad.ts', text).length, 1, text);
 });
 
-test('imports must use index.ts, and type-only dependencies must use `import type`', () => {
+test('models import through index.ts, and type-only dependencies must use `import type`', () => {
   const say = (text: string) => messages('models/network/bad.ts', text).join();
   assert.equal(say("import { Host } from '../machine/index.ts';"), '');
   assert.match(say("import { Host } from '../machine/host.ts';"), /models\/machine\/index\.ts/);

@@ -7,8 +7,7 @@ import ts from 'typescript';
 import { type Finding, finding, LAYERS, nodes, type SourceFile } from './sources.ts';
 
 export interface Module {
-  readonly what: string;
-  /** Modules whose code and types it may import, through their index.ts. */
+  /** Modules whose code and types it may import. */
   readonly code: readonly string[];
   /** Modules from which it may import only types. */
   readonly types?: readonly string[];
@@ -48,65 +47,77 @@ const COMPONENT = [
   'models/client-go',
 ];
 
-const LIBRARY: Module = {
-  what: 'the library, safe in a browser',
-  code: [
-    'engine/core',
-    'src/scenario',
-    'src/import',
-    'src/run',
-    'src/analyze',
-    'src/output',
-    'src/validation',
-    'src/plan',
-    'src/study',
-    'src/gate',
-    'src/host',
+/**
+ * The modules of src, from the bottom up. Each may import those before it, and engine and spec.
+ * Only some may use the models, or Node's APIs.
+ */
+const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] = [
+  ['src/host', 'node'],
+  ['src/template'],
+  ['src/scenario'],
+  ['src/stalls'],
+  ['src/import'],
+  ['src/run', 'models'],
+  ['src/executor', 'node'],
+  ['src/analyze', 'models'],
+  ['src/assess'],
+  ['src/observed'],
+  ['src/plan', 'models'],
+  ['src/output'],
+  ['src/validation', 'models'],
+  ['src/study'],
+  ['src/gate'],
+  ['src/repository', 'node'],
+  ['src/cli', 'node'],
+  ['src/compat', 'models'],
+  ['src/index.ts', 'models'],
+];
+
+const SRC_MODULES = SRC.map(([name, ...uses], index): [string, Module] => {
+  const lower = SRC.slice(0, index).map(([other]) => other);
+  const models = uses.includes('models') ? MODELS : [];
+  const code = [
+    ...BELOW_MODELS,
     'spec/objects',
-    'models/client-go',
-  ],
-  types: ['engine/resource'],
-};
+    'spec/scenario',
+    'spec/units',
+    ...models,
+    ...lower,
+  ];
+  return [name, { code, types: MODELS, node: uses.includes('node') }];
+});
 
 export const MODULES: Readonly<Record<string, Module>> = {
-  'engine/core': { what: 'time, events, random streams, digest, mathematics', code: [] },
-  'engine/dist': { what: 'distributions and their samplers', code: ['engine/core'] },
-  'engine/metrics': { what: 'counters, levels, tallies, selectors', code: ['engine/core'] },
+  'engine/core': { code: [] },
+  'engine/dist': { code: ['engine/core'] },
+  'engine/metrics': { code: ['engine/core'] },
   'engine/resource': {
-    what: 'queues that measure themselves',
     code: ['engine/core', 'engine/metrics'],
   },
   'spec/scenario': {
-    what: 'types of a resolved scenario',
     code: ['spec/objects'],
     types: ['engine/dist'],
   },
-  'spec/units': { what: 'the grammar of numbers, durations and units', code: [] },
+  'spec/units': { code: [] },
   'spec/limits': {
-    what: 'how models declare their limits',
     code: ['spec/units'],
     types: ['spec/scenario'],
   },
   'models/machine': {
-    what: 'hosts: cores, memory, disks, clocks',
     code: [...BELOW_MODELS, 'spec/scenario'],
   },
   'models/network': {
-    what: 'connections, links, partitions',
     code: [...BELOW_MODELS, 'models/machine'],
     types: ['spec/scenario'],
   },
   'models/etcd': {
-    what: 'etcd members',
     code: [...BELOW_MODELS, 'models/machine', 'models/network', 'spec/scenario'],
   },
   'models/client': {
-    what: 'clients of etcd, stages of a request',
     code: [...BELOW_MODELS, 'models/etcd'],
     types: ['spec/scenario'],
   },
   'models/faults': {
-    what: 'faults by the clock, and what clients saw of them',
     code: [
       ...BELOW_MODELS,
       'models/machine',
@@ -122,232 +133,40 @@ export const MODULES: Readonly<Record<string, Module>> = {
     types: ['spec/scenario'],
   },
   'spec/objects': {
-    what: 'objects of the Kubernetes API, calls and watch events',
     code: ['engine/core', 'spec/units'],
     types: ['engine/metrics'],
   },
   'models/apiserver': {
-    what: 'kube-apiserver: request path, priority and fairness, storage, watch cache',
     code: [...BELOW_MODELS, 'models/machine', 'models/network', 'spec/objects', 'models/etcd'],
     types: ['spec/scenario'],
   },
   'models/client-go': {
-    what: 'clients of the API: transport, rate limits, informers, work queues, elections',
     code: [...BELOW_MODELS, 'models/machine', 'models/network', 'spec/objects'],
     types: ['spec/scenario'],
   },
   'models/scheduler': {
-    what: 'kube-scheduler: queues, plugins, preemption',
     code: COMPONENT,
     types: ['spec/scenario'],
   },
   'models/controllers': {
-    what: 'kube-controller-manager: its controllers as reconcile loops',
     code: COMPONENT,
     types: ['spec/scenario'],
   },
   'models/cloud': {
-    what: 'cloud-controller-manager, cluster autoscaler, CSI, the cloud behind them',
     code: [...COMPONENT, 'models/scheduler'],
     types: ['spec/scenario'],
   },
   'models/node': {
-    what: 'kubelets, runtimes, image pulls, kube-proxies',
     code: COMPONENT,
     types: ['spec/scenario'],
   },
   'models/workload': {
-    what: 'what happens to a cluster: objects, churn, requests',
     code: [...COMPONENT, 'spec/scenario'],
   },
   'models/operators': {
-    what: 'operators, JobSet, Kueue and agents',
     code: [...COMPONENT, 'spec/scenario', 'models/workload'],
   },
-  'src/template': { what: 'Go templates', code: ['engine/core'] },
-  'src/scenario': {
-    what: 'texts to validated plain data',
-    code: [
-      'engine/core',
-      'engine/dist',
-      'engine/metrics',
-      'spec/objects',
-      'spec/limits',
-      'src/template',
-    ],
-  },
-  'src/stalls': {
-    what: 'the tails of disks to elections and pauses per day',
-    code: ['engine/core', 'engine/dist', 'src/scenario'],
-  },
-  'src/import': {
-    what: 'measurements, dumps and traces to profiles and scenarios',
-    code: [
-      'engine/core',
-      'engine/dist',
-      'src/scenario',
-      'src/stalls',
-      'src/template',
-      'spec/objects',
-    ],
-  },
-  'src/run': {
-    what: 'builds the cluster of a scenario and drives it',
-    code: [...BELOW_MODELS, 'src/scenario', 'src/stalls', 'src/import', ...MODELS],
-  },
-  'src/executor': {
-    what: 'runs a plan: in process, in threads, on workers behind a Redis',
-    code: ['engine/core', 'engine/metrics', 'src/run', 'src/scenario', 'src/host'],
-    node: true,
-  },
-  'src/analyze': {
-    what: 'replications to verdicts',
-    // From the models, it takes the declarations of their limits, and what piles up.
-    code: [
-      'engine/core',
-      'engine/dist',
-      'engine/metrics',
-      'src/scenario',
-      'src/stalls',
-      'spec/scenario',
-      'spec/limits',
-      ...MODELS,
-    ],
-    types: ['src/run'],
-  },
-  'src/assess': {
-    what: 'the assessment behind every command',
-    code: [
-      'engine/core',
-      'engine/metrics',
-      'src/scenario',
-      'src/import',
-      'src/run',
-      'src/analyze',
-      'src/host',
-    ],
-  },
-  'src/plan': {
-    what: 'the planner: demand, peak, margin, limits and confirmation',
-    code: [
-      'engine/core',
-      'engine/dist',
-      'engine/metrics',
-      'spec/limits',
-      'spec/objects',
-      'spec/units',
-      'models/machine',
-      'models/etcd',
-      'models/apiserver',
-      'models/scheduler',
-      'models/workload',
-      'src/scenario',
-      'src/import',
-      'src/run',
-      'src/analyze',
-      'src/assess',
-      'src/host',
-    ],
-  },
-  'src/output': {
-    what: 'summaries to text, Markdown, JSON, CSV',
-    code: [
-      'engine/core',
-      'engine/dist',
-      'engine/metrics',
-      'src/scenario',
-      'src/stalls',
-      'src/analyze',
-      'src/plan',
-      'src/template',
-      'spec/objects',
-    ],
-    types: ['src/run'],
-  },
-  'src/validation': {
-    what: 'simulated against measured',
-    code: [...BELOW_MODELS, 'src/scenario', 'src/run', 'src/analyze', 'src/output', ...MODELS],
-  },
-  'src/observed': {
-    what: 'simulated against the metrics of a real cluster',
-    code: ['engine/core', 'engine/metrics', 'src/scenario', 'src/import', 'src/analyze'],
-    types: ['src/run'],
-  },
-  'src/study': {
-    what: 'questions that take many runs',
-    code: [
-      'engine/core',
-      'src/scenario',
-      'src/stalls',
-      'src/import',
-      'src/run',
-      'src/analyze',
-      'src/assess',
-      'src/plan',
-      'src/observed',
-      'src/output',
-      'src/host',
-    ],
-  },
-  'src/gate': {
-    what: 'judges a change against a baseline',
-    code: [
-      'engine/core',
-      'spec/limits',
-      'spec/objects',
-      'src/scenario',
-      'src/import',
-      'src/run',
-      'src/analyze',
-      'src/assess',
-      'src/output',
-      'src/plan',
-      'src/study',
-    ],
-  },
-  'src/repository': {
-    what: 'what a repository deploys, rendered by helm and kustomize',
-    code: ['engine/core', 'src/import', 'src/gate', 'src/host'],
-    node: true,
-  },
-  'src/host': { what: 'files, signals', code: [], node: true },
-  'src/cli': {
-    what: 'the command',
-    code: [
-      'engine/core',
-      'engine/dist',
-      'engine/metrics',
-      'src/scenario',
-      'src/stalls',
-      'src/import',
-      'src/run',
-      'src/executor',
-      'src/assess',
-      'src/repository',
-      'src/analyze',
-      'src/output',
-      'src/validation',
-      'src/observed',
-      'src/plan',
-      'src/study',
-      'src/gate',
-      'src/host',
-    ],
-    types: ['spec/objects'],
-    node: true,
-  },
-  'src/compat': { ...LIBRARY, what: 'undocumented exports of the library' },
-  'src/index.ts': { ...LIBRARY, code: [...LIBRARY.code, 'src/compat'] },
-};
-
-/** Files that may be imported directly instead of through index.ts, each with its reason. */
-export const OPEN_FILES: Readonly<Record<string, string>> = {
-  'src/run/result.ts': 'plain data, types alone',
-  'src/host/encoding.ts': 'safe in a browser',
-  'src/host/user-error.ts': 'one class, safe in a browser',
-  'src/study/defaults.ts': 'constants: --help must not load the models',
-  'src/run/version.ts': 'two constants: --version must not load the models',
-  'src/run/failure.ts': 'one class: the error handler must not load the models',
+  ...Object.fromEntries(SRC_MODULES),
 };
 
 /** Each runtime dependency and the files or directories that may import it. */
@@ -467,7 +286,6 @@ const ANALYSIS = [
   'remedies',
   'notes',
   'summary.ts',
-  'index.ts',
 ];
 
 function checkDirection(file: SourceFile, node: ts.Node, target: string): Finding[] {
@@ -483,15 +301,15 @@ function checkModule(file: SourceFile, { node, specifier, typeOnly }: Import): F
   const to = moduleOf(target);
   if (from === to) return from === 'src/analyze' ? checkDirection(file, node, target) : [];
   const module = MODULES[from];
-  const isSpec = ['spec/scenario', 'spec/units'].includes(to) && from.startsWith('src/');
-  const may = isSpec || module.code.includes(to) || (typeOnly && (module.types ?? []).includes(to));
+  const may = module.code.includes(to) || (typeOnly && (module.types ?? []).includes(to));
   if (!may) {
     const hint = (module.types ?? []).includes(to) ? ' (but for types)' : '';
     return [
       finding(file, node, `${from} must not import ${to}${hint}: see docs/dev/architecture.md`),
     ];
   }
-  if (target.endsWith('/index.ts') || target in OPEN_FILES) return [];
+  // Below src, a module hides the files that its index.ts does not export.
+  if (target.endsWith('/index.ts') || to.startsWith('src/')) return [];
   return [finding(file, node, `import ${to}/index.ts, not ${target}`)];
 }
 
@@ -506,13 +324,7 @@ export function checkImports(file: SourceFile): Finding[] {
     const { node, specifier } = imported;
     if (specifier.startsWith('node:')) {
       if (module.node) return [];
-      return [
-        finding(
-          file,
-          node,
-          `'${specifier}': only src/cli, src/executor, src/host, src/repository use node:*`,
-        ),
-      ];
+      return [finding(file, node, `'${specifier}': this module must also run in a browser`)];
     }
     if (!specifier.startsWith('.')) return checkPackage(file, imported);
     if (!/\.(ts|mjs|json)$/.test(specifier))

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { mean } from 'simple-statistics';
 import { test } from 'uvu';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { ETCD } from '../../validation/twin/etcd/subject.ts';
 import type { Observation } from '../../validation/twin/subject.ts';
 import { assertInLedger, Comparison } from '../support/ledger.ts';

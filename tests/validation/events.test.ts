@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
-import { isClose } from '../../src/analyze/index.ts';
+import { isClose } from '../../src/analyze/statistics/error-table.ts';
 import { median } from '../../src/validation/compare.ts';
 import { compareEvents, eventGroups } from '../../src/validation/events.ts';
 import { numberOf, parseRows } from '../../src/validation/rows.ts';

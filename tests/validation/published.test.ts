@@ -3,7 +3,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { allConstants } from '../../src/run/index.ts';
+import { allConstants } from '../../src/run/constants.ts';
 import { validationMarkdown, validationSections } from '../../src/validation/page.ts';
 import {
   comparePublished,

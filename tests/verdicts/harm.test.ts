@@ -7,7 +7,7 @@ import { briefText, gateBrief } from '../../src/compat/index.ts';
 import { gateChecks } from '../../src/gate/answer/checks.ts';
 import { checkResults, gateStatus } from '../../src/gate/judge/baseline.ts';
 import { noColors } from '../../src/output/colors.ts';
-import { MODEL_REVISION, VERSION } from '../../src/run/index.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, harmsOf, reportOf } from '../cli/typed-answers.ts';

@@ -2,8 +2,8 @@
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { judgeRuns } from '../../src/assess/index.ts';
-import { headFigures } from '../../src/output/index.ts';
+import { judgeRuns } from '../../src/assess/judge.ts';
+import { headFigures } from '../../src/output/html/what-if.ts';
 import { above, assertShape, between, including, type Shape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { assertFailsBy, HEAD, judged, type Loss } from './support.ts';

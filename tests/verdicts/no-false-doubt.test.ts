@@ -1,18 +1,18 @@
 /** No verdict rests on one noisy value. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  compareMetrics,
-  judgeSides,
-  lacksPods,
-  pairBySeed,
-  pendingPods,
-  remediesOf,
-} from '../../src/analyze/index.ts';
+import { remediesOf } from '../../src/analyze/remedies/order.ts';
 import { isOneByChance } from '../../src/analyze/runs/sparse-quantile.ts';
-import { assessedOf, judgeOnce, underConditions } from '../../src/assess/index.ts';
+import { compareMetrics, pairBySeed } from '../../src/analyze/verdicts/compare.ts';
+import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
+import { judgeSides } from '../../src/analyze/verdicts/judge-sides.ts';
+import { lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
+import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { underConditions } from '../../src/assess/under-conditions.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
-import { changeLimits, localStudy, readScenario } from '../../src/study/index.ts';
+import { changeLimits } from '../../src/study/change-limits.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { HEAD } from './support.ts';
 
 const test = suite('verdicts: no false doubt');

@@ -1,10 +1,11 @@
 /** What fails a scenario or leaves it open besides its thresholds, and how long a run lasts. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { summarize } from '../../src/analyze/index.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { localStudy } from '../../src/assess/study.ts';
 import { runScenario } from '../../src/index.ts';
-import { MODEL_REVISION, VERSION } from '../../src/run/index.ts';
-import { localStudy, readScenario } from '../../src/study/index.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { HEAD } from './support.ts';
 

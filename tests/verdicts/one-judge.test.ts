@@ -2,20 +2,18 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Change } from '../../src/analyze/index.ts';
-import { stepSelector } from '../../src/analyze/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
+import type { Change } from '../../src/analyze/verdicts/judge-sides.ts';
+import { stepSelector } from '../../src/analyze/verdicts/step-changes.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
 import { compareScenarios, comparisonBrief, effectOf, goalsOf } from '../../src/index.ts';
-import { adviceAnswer, noColors, remedyAnswer, screenText } from '../../src/output/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
-import {
-  adviseOn,
-  explainFirstRun,
-  localStudy,
-  readScenario,
-  remedyHarms,
-  remedyTrialOf,
-} from '../../src/study/index.ts';
+import { adviceAnswer, remedyAnswer } from '../../src/output/advice.ts';
+import { noColors } from '../../src/output/colors.ts';
+import { screenText } from '../../src/output/render/terminal.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { adviseOn } from '../../src/study/advise.ts';
+import { readScenario } from '../../src/study/library.ts';
+import { explainFirstRun, remedyHarms, remedyTrialOf } from '../../src/study/remedy.ts';
 import { verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, failuresOf } from '../cli/typed-answers.ts';

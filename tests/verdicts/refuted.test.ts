@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
-import { figureValues } from '../../src/analyze/index.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { backlogGrowth } from '../../src/analyze/statistics/growth.ts';
 import { headline, leadingPoint } from '../../src/output/diagnosis/headline.ts';
 import { findCapacity } from '../../src/study/library.ts';

@@ -1,9 +1,10 @@
 /** A threshold passes only with samples. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { evaluateThresholds, findOverload } from '../../src/analyze/index.ts';
-import { createRun } from '../../src/run/index.ts';
-import { POD_STARTUP_SLO } from '../../src/scenario/index.ts';
+import { findOverload } from '../../src/analyze/runs/overload.ts';
+import { evaluateThresholds } from '../../src/analyze/verdicts/scenario-thresholds.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import { POD_STARTUP_SLO } from '../../src/scenario/slos.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { HEAD, judged } from './support.ts';
 

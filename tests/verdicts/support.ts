@@ -1,16 +1,19 @@
 /** Judges one run of a scenario text as `wavetank run` does. */
 
 import * as assert from 'node:assert/strict';
-import {
-  evaluateThresholds,
-  exitStatusOf,
-  findOverload,
-  type PointSummary,
-} from '../../src/analyze/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import { findOverload } from '../../src/analyze/runs/overload.ts';
 import { lostWork, offeredWork, workOf } from '../../src/analyze/runs/work.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { planRuns, type RunResult, runToEnd, startRun } from '../../src/run/index.ts';
-import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+import { evaluateThresholds } from '../../src/analyze/verdicts/scenario-thresholds.ts';
+import { exitStatusOf } from '../../src/analyze/verdicts/thresholds.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { planRuns } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
 
 export const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: small }\n';

@@ -1,9 +1,12 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import * as plan from '../../src/plan/index.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { PROVIDERS as PLAN_PROVIDERS } from '../../src/plan/provider.ts';
+import { profileSettings } from '../../src/plan/size-question.ts';
 import { PRODUCTION_PROFILES } from '../../src/scenario/fields/production.ts';
-import { initTemplate, podCount } from '../../src/scenario/index.ts';
-import { localStudy, readScenario } from '../../src/study/index.ts';
+import { podCount } from '../../src/scenario/kubernetes/counts.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
+import { readScenario } from '../../src/study/library.ts';
 import { sized } from '../../web/sizer.ts';
 import {
   PODS_MAX,
@@ -28,7 +31,7 @@ test('the URL stores the inputs, and invalid values fall back to defaults', () =
 });
 
 test('the profiles and providers are those of the planner', () => {
-  assert.deepEqual(PROVIDERS, plan.PROVIDERS);
+  assert.deepEqual(PROVIDERS, PLAN_PROVIDERS);
   assert.deepEqual(PROFILES, Object.keys(PRODUCTION_PROFILES));
   assert.equal(PROFILE_PODS.light, PRODUCTION_PROFILES.light.podsPerNode);
   const set = ['kubernetes.production.profile=typical'];
@@ -67,7 +70,7 @@ test('a Kubernetes manifest gets the hint to import it', async () => {
 test('each profile is a valid scenario with the fewest and the most pods', () => {
   for (const profile of PROFILES) {
     for (const pods of [1, PODS_MAX]) {
-      const set = [...plan.profileSettings(20, profile), ...podSettings({ profile, pods })];
+      const set = [...profileSettings(20, profile), ...podSettings({ profile, pods })];
       assert.doesNotThrow(() => readScenario(initTemplate('capacity'), { set }));
     }
   }

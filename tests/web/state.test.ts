@@ -1,8 +1,8 @@
 /** Tests that the what-if controls produce valid scenarios and round-trip through the URL. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { profilesByName } from '../../src/import/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { CONTROLS, FAULTS } from '../../web/controls.ts';
 import {
   changes,

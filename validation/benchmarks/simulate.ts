@@ -8,8 +8,11 @@ import {
   quantileRank,
   sampleOfRank,
 } from '../../engine/metrics/index.ts';
-import { createRun, knownConstants, type RunResult, runToEnd } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { knownConstants } from '../../src/run/constants.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const MIB = 2 ** 20;
 const WRITES = ['POST', 'PUT', 'PATCH', 'DELETE'];

@@ -5,9 +5,12 @@
  */
 import { stringify } from 'csv-stringify/sync';
 import type { KubeObject, Lease, ObjectOf, ResourceName } from '../../spec/objects/index.ts';
-import { createRun, type RunResult, runToEnd } from '../../src/run/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
 import { buildKubernetes, type KubernetesCluster } from '../../src/run/setup/build-kubernetes.ts';
-import { parseScenario, renderProblem } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { renderProblem } from '../../src/scenario/problem.ts';
 import { CASES, type Case, DEADLINE_S, type Kind, MIN_READY_S, TTL_S, WATCHED_S } from './cases.ts';
 
 interface Simulated {

@@ -2,10 +2,13 @@
 import { quantile } from '../../engine/dist/index.ts';
 import type { Scenario, WindowScenario } from '../../spec/scenario/index.ts';
 import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { createRun, knownConstants, type RunResult, runToEnd } from '../../src/run/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { knownConstants } from '../../src/run/constants.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
 import { buildKubernetes } from '../../src/run/setup/build-kubernetes.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { PROFILE } from './plan.ts';
 import { bucketsOf, type CallBuckets, type CallSample, judgedWindow, SLI } from './slo.ts';
 

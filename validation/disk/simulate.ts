@@ -1,10 +1,11 @@
 /** The scenarios of the measurements in this directory. */
 
-import { judgeOnce } from '../../src/assess/index.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { knownConstants } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
-import { localStudy } from '../../src/study/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { judgeOnce } from '../../src/assess/judge.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { knownConstants } from '../../src/run/constants.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 /** A row of one of the CSV files. */
 export type Setting = Readonly<Record<string, string>>;

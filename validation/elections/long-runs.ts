@@ -2,9 +2,10 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { latenciesOf } from '../../src/import/latencies.ts';
 import { measuredTailFrom } from '../../src/import/measured-tail.ts';
-import { createRun, type RunResult } from '../../src/run/index.ts';
-import { parseScenarioData } from '../../src/scenario/index.ts';
-import { estimateStalls } from '../../src/stalls/index.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
+import { estimateStalls } from '../../src/stalls/estimate.ts';
 
 export interface LongRun {
   readonly name: string;

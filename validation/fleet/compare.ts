@@ -13,7 +13,7 @@ import { type Row, readTable } from '../../scripts/golden/tables.ts';
 import { COMPLETED_CODES } from '../../src/cli/exit-codes.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import { type ComponentUse, componentUse } from '../../src/plan/index.ts';
+import { type ComponentUse, componentUse } from '../../src/plan/component-use.ts';
 import { Comparison } from '../ledger/comparison.ts';
 import { tableWriter } from '../page-table.ts';
 import { simulatePoint } from '../simulate-point.ts';

@@ -8,11 +8,13 @@ import { fileURLToPath } from 'node:url';
 import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { groupBy } from '../../engine/core/index.ts';
-import { figureValues, SUBJECT_FIGURES } from '../../src/analyze/index.ts';
+import { SUBJECT_FIGURES } from '../../src/analyze/figures/subject-figures.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
-import { profilesByName } from '../../src/import/index.ts';
-import { createRun, type RunResult } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
+import { profilesByName } from '../../src/import/profiles/named.ts';
+import { createRun } from '../../src/run/create-run.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { Comparison } from '../ledger/comparison.ts';
 
 type Row = Record<string, string>;

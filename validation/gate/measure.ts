@@ -12,20 +12,16 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { withPart } from '../../scripts/page-part.ts';
-import { checkResults, gateStatus } from '../../src/gate/index.ts';
-import {
-  decodeRun,
-  encodeRun,
-  MODEL_REVISION,
-  planRuns,
-  type RunPlan,
-  type RunResult,
-  runToEnd,
-  startRun,
-  VERSION,
-} from '../../src/run/index.ts';
-import { initTemplate, parseScenario } from '../../src/scenario/index.ts';
-import type { ResultSet } from '../../src/study/index.ts';
+import { checkResults, gateStatus } from '../../src/gate/judge/baseline.ts';
+import { planRuns, type RunPlan } from '../../src/run/plan.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';
+import { runToEnd } from '../../src/run/run-to-end.ts';
+import { startRun } from '../../src/run/start-run.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { initTemplate } from '../../src/scenario/template.ts';
+import type { ResultSet } from '../../src/study/result-set.ts';
 
 const TRIALS = 'validation/gate/trials.csv';
 const COUNTS = 'validation/gate/counts.csv';

@@ -1,6 +1,8 @@
 /** Collects the pairs of one source, for a test or a script, and checks or stores them. */
-import { RATIO_HIGH, type Situation } from '../../src/analyze/index.ts';
-import { MODEL_REVISION } from '../../src/run/index.ts';
+
+import type { Situation } from '../../src/analyze/figures/situations.ts';
+import { RATIO_HIGH } from '../../src/analyze/statistics/error-table.ts';
+import { MODEL_REVISION } from '../../src/run/version.ts';
 import {
   isBlind,
   nameOf,

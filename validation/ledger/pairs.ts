@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { compareText } from '../../engine/core/index.ts';
-import { errorFactor, isClose, RATIO_HIGH } from '../../src/analyze/index.ts';
+import { errorFactor, isClose, RATIO_HIGH } from '../../src/analyze/statistics/error-table.ts';
 import { findPackageRoot } from '../../src/cli/io.ts';
 
 export interface Pair {

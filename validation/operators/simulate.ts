@@ -2,11 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { median } from 'simple-statistics';
 import { parse, stringify } from 'yaml';
-import { figureValues, type PointSummary, summarize } from '../../src/analyze/index.ts';
-import { componentUse } from '../../src/plan/index.ts';
-import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../src/run/index.ts';
-import { parseScenario } from '../../src/scenario/index.ts';
-import { localStudy } from '../../src/study/index.ts';
+import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import { figureValues } from '../../src/analyze/runs/figure-values.ts';
+import { summarize } from '../../src/analyze/summary.ts';
+import { localStudy } from '../../src/assess/study.ts';
+import { componentUse } from '../../src/plan/component-use.ts';
+import { knownConstants } from '../../src/run/constants.ts';
+import type { RunResult } from '../../src/run/result.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const MIB = 2 ** 20;
 const EVENT_S = 25;

@@ -4,7 +4,7 @@
  *
  *   npx tsx validation/overload/half-limit.ts > validation/overload/half-limit.csv
  */
-import { hasRecovered } from '../../src/analyze/index.ts';
+import { hasRecovered } from '../../src/analyze/runs/recovery/recovery.ts';
 import { WARNING_FACTOR } from '../../src/assess/conditions/slower-cpus.ts';
 import { simulatePoint } from '../simulate-point.ts';
 

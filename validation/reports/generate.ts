@@ -7,9 +7,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { withSimulatedPart } from '../../scripts/simulated-part.ts';
-import { isClose, type PointSummary, type ThresholdResult } from '../../src/analyze/index.ts';
+import { parseUnit } from '../../spec/units/index.ts';
+import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import { isClose } from '../../src/analyze/statistics/error-table.ts';
+import type { ThresholdResult } from '../../src/analyze/verdicts/thresholds.ts';
 import { formatValue } from '../../src/output/format.ts';
-import { parseUnit } from '../../src/scenario/index.ts';
 import { Comparison } from '../ledger/comparison.ts';
 import { simulatePoint } from '../simulate-point.ts';
 

@@ -1,7 +1,7 @@
 /** Estimates the elections of a replay from its scrapes, with the reader of `calibrate`. */
-import { calibrate } from '../../src/import/index.ts';
-import type { DiskProfile } from '../../src/scenario/index.ts';
-import { estimateStalls } from '../../src/stalls/index.ts';
+import { calibrate } from '../../src/import/calibrate.ts';
+import type { DiskProfile } from '../../src/scenario/profile.ts';
+import { estimateStalls } from '../../src/stalls/estimate.ts';
 import type { MemberScrapes, Replay } from './recording.ts';
 
 const DAY_SECONDS = 86_400;

@@ -1,5 +1,7 @@
 /** The size of a simulated cluster, for headlines. */
-import { podCount, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { podCount } from '../../scenario/kubernetes/counts.ts';
 import { nodeCount } from './node-count.ts';
 
 export interface ClusterSize {

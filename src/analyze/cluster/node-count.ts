@@ -1,7 +1,8 @@
 /** Counts the nodes of a scenario. */
 
 import { kindsWith } from '../../../spec/objects/index.ts';
-import { type Scenario, totalNodes, WITH_REPLICAS } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { totalNodes, WITH_REPLICAS } from '../../scenario/kubernetes/counts.ts';
 
 export function nodeCount({ kubernetes }: Scenario): number {
   return totalNodes(kubernetes?.nodeGroups ?? []);

@@ -1,7 +1,7 @@
 /**
  * Plain phrases for the loads and faults of short names and the gate. The user never named those.
  */
-import { PROBE_NAME } from '../../scenario/index.ts';
+import { PROBE_NAME } from '../../scenario/kubernetes/pod-probe.ts';
 
 const PREFIX = 'wavetank-';
 const PHRASES: ReadonlyMap<string, string> = new Map([

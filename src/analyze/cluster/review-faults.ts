@@ -1,5 +1,5 @@
 /** Lists the faults that a review injects one at a time, in scenario syntax. */
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 
 export interface ReviewFault {
   /** For example 'control-plane/0 crashes'. */

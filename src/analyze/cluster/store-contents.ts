@@ -10,8 +10,8 @@ import {
   stockAt,
   stocksOf,
 } from '../../../models/workload/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
-import { podCount, type Scenario } from '../../scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { podCount } from '../../scenario/kubernetes/counts.ts';
 
 export const REVISIONS = 'old revisions';
 export const OTHER = 'other';

@@ -6,8 +6,7 @@
  */
 import { groupsBy } from '../../../engine/core/index.ts';
 import { finishedPods, stockAt } from '../../../models/workload/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
 import {
   ageSeconds,
   OTHER,

@@ -8,14 +8,13 @@
  * scalings, rollouts, deletions, closed loops).
  */
 import { setsByTarget } from '../../../spec/objects/index.ts';
-import {
-  type KubernetesScenario,
-  type LoadScenario,
-  type ObjectSetScenario,
-  podsPerCopy,
-  type Scenario,
-  totalNodesWithJoining,
-} from '../../scenario/index.ts';
+import type {
+  KubernetesScenario,
+  LoadScenario,
+  ObjectSetScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
+import { podsPerCopy, totalNodesWithJoining } from '../../scenario/kubernetes/counts.ts';
 
 export interface ExceededLimit {
   /** 'nodes', 'pods per namespace', ... */

@@ -3,13 +3,9 @@
  * Parsing the changed scenario shows whether a change applies.
  */
 import { quantile } from '../../../engine/dist/index.ts';
-import {
-  type DiskProfile,
-  type DiskScenario,
-  hasAssumedStalls,
-  type Scenario,
-  WITHOUT_STALLS,
-} from '../../scenario/index.ts';
+import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { hasAssumedStalls } from '../../scenario/assumed-stall.ts';
+import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/profile.ts';
 
 export interface WhatIf {
   /** For example 'faster disk class: gp3'. */

@@ -6,7 +6,7 @@
  * whether a larger one helps. A delay that the fault left alone, and that takes most of the time,
  * needs no such proof.
  */
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { BindingLimit, Cause, LimitCause } from './cause.ts';
 import type { LimitKind } from './limits.ts';
 import { SHARE_ALONE } from './wait-causes.ts';

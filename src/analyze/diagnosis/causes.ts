@@ -13,8 +13,8 @@ import {
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { ALL_STEPS_DONE } from '../../scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { ALL_STEPS_DONE } from '../../scenario/slos.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { isWorkMissed, type WorkSummary } from '../runs/work.ts';

@@ -1,7 +1,7 @@
 /** Finds the limit whose wait grew most between two sets of runs, even if nothing missed. */
 import { parseSelector } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';
 import type { Cause } from './cause.ts';
 import { refusedPods } from './evidence.ts';

@@ -1,6 +1,6 @@
 /** Finds the largest user of a process's CPU or memory, from its accounts of demand. */
 import { componentOfProcess } from '../../../spec/scenario/index.ts';
-import type { CauseDemand, ReplicaDemand, RunResult } from '../../run/index.ts';
+import type { CauseDemand, ReplicaDemand, RunResult } from '../../run/result.ts';
 import type { Consumer } from './cause.ts';
 
 /** Memory that is a multiple of the rest, or that the kernel can reclaim, causes nothing. */

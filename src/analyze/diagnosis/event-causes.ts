@@ -1,7 +1,7 @@
 /** Names the events that stopped work: faults, and limits that ended a process or stopped etcd. */
 import type { EventRow, Stop } from '../../../engine/metrics/index.ts';
 import type { FaultAction, Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { isElection } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { BindingLimit, Cause, FaultCause, LimitCause } from './cause.ts';

@@ -1,7 +1,7 @@
 /** Collects the waits and refusals of one kind of work that missed, traced to limits. */
 import { type Segment, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import { clientOfQueue, disabledController } from '../../../models/controllers/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport } from '../../run/result.ts';
 import type { MissedWork } from './cause.ts';
 import { gangCause } from './gangs.ts';
 import { isInNamespace, POD_QUEUES, type WorkOwner } from './owners.ts';

@@ -1,6 +1,6 @@
 /** Finds the node groups in which more nodes would give waiting pods a place. */
 import { fitsEmptyNode } from '../../../spec/scenario/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport } from '../../run/result.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
 /** The names of the groups; undefined if the scenario does not have the spec of every pod. */

@@ -2,7 +2,7 @@
 import { type Segment, STEP_METRIC } from '../../../engine/metrics/index.ts';
 import { FAULT_ENDED, isStep, stepName } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { WaitReader } from './wait-reader.ts';
 
 /**

@@ -2,7 +2,7 @@
 import type { Segment } from '../../../engine/metrics/index.ts';
 import { RELIST_NS, SLOW_STEP_NS } from '../../../models/workload/index.ts';
 import { type PodStage, podStages } from '../../../spec/objects/index.ts';
-import type { PodReport, RunResult } from '../../run/index.ts';
+import type { PodReport, RunResult } from '../../run/result.ts';
 import { filterReason } from '../runs/pods.ts';
 import { APPLICATION } from './node-waits.ts';
 import { merged, type Wait, type WaitReader } from './wait-reader.ts';

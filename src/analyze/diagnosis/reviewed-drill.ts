@@ -1,7 +1,7 @@
 /** What a review found in one drill. */
 import type { Remedy } from '../../../spec/limits/index.ts';
 import type { Omission } from '../../../spec/scenario/index.ts';
-import type { CanaryResults } from '../../run/index.ts';
+import type { CanaryResults } from '../../run/result.ts';
 import type { Drill } from '../verdicts/drills/drills.ts';
 import type { Failover } from '../verdicts/drills/failover.ts';
 import type { Diagnosis } from './types.ts';

@@ -1,6 +1,7 @@
 /** Finds how much room is left when nothing missed. */
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { OS_BYTES } from '../cluster/os-memory.ts';
 import { compactionIsThrottled } from '../verdicts/compaction.ts';
 import { bottlenecksOf, type Headroom, UTILIZATION_HIGH } from '../verdicts/headroom.ts';

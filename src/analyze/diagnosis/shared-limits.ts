@@ -2,7 +2,7 @@
 import type { Segment } from '../../../engine/metrics/index.ts';
 import { podStages } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport } from '../../run/result.ts';
 import type { Consumer } from './cause.ts';
 import { CLEANUP_QUEUES, type Evidence, type WorkScope } from './evidence.ts';
 import { loadSpans } from './load-spans.ts';

@@ -1,8 +1,8 @@
 /** The cause of too many elections per day. They are estimated, so no simulated wait shows it. */
 import { etcdLimits } from '../../../models/etcd/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { ELECTIONS_METRIC } from '../../stalls/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
 import type { ThresholdResult } from '../verdicts/thresholds.ts';
 import type { StallsCause } from './cause.ts';
 

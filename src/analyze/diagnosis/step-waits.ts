@@ -1,7 +1,7 @@
 /** Finds what one step waited for: its own requests, its own controllers and its own pods. */
 import { type Segment, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport } from '../../run/result.ts';
 import {
   controllerEvidence,
   deletionEvidence,

@@ -12,7 +12,7 @@ import {
   type WaitRow,
   type WaitsResult,
 } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { counterSum } from '../runs/metric-row.ts';
 import { selectSegments } from '../runs/window.ts';
 import type { WorkStage } from './cause.ts';

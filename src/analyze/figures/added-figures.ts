@@ -1,6 +1,8 @@
 /** The figures of `show`, for the commands whose answer is not the summary of a run. */
-import type { RunResult } from '../../run/index.ts';
-import { figuresNamed, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { figuresNamed } from '../../scenario/question/figure-names.ts';
 import { type ShownFigure, shownFigures } from './subject-figures.ts';
 
 export interface AddedFigure {

@@ -1,6 +1,6 @@
 /** Estimates availability over replications, with intervals, elasticities and the closed form. */
 import { mean } from '../../../engine/dist/index.ts';
-import type { RandomFaultScenario, Scenario } from '../../scenario/index.ts';
+import type { RandomFaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { elasticity, type PeriodService, type StudiedPeriod } from '../runs/availability.ts';
 import { type KOfNAvailability, kOfNAvailability, majority } from '../statistics/closed-form.ts';
 import { type Estimate, estimate } from '../statistics/estimate.ts';

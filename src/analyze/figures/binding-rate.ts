@@ -1,7 +1,7 @@
 /** Measures how fast the scheduler binds pods while they wait for it, and what limits that. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { podStages } from '../../../spec/objects/index.ts';
-import type { PodReport, RunResult } from '../../run/index.ts';
+import type { PodReport, RunResult } from '../../run/result.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { boundNs } from '../runs/pods.ts';
 import { selectSegments } from '../runs/window.ts';

@@ -9,9 +9,11 @@ import {
   meanCommitWrite,
   meanWalWrite,
 } from '../../../models/etcd/index.ts';
-import type { DiskScenario } from '../../../spec/scenario/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { compactionPeriodNs } from '../../scenario/index.ts';
+import {
+  compactionPeriodNs,
+  type DiskScenario,
+  type Scenario,
+} from '../../../spec/scenario/index.ts';
 import { isLatencyLimit, readExpectation } from '../runs/expectation.ts';
 
 /** A write can wait for a batch in the previous WAL sync, in its own, and at the backend's lock. */

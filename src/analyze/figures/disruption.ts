@@ -6,7 +6,7 @@ import {
   type Segment,
   VIRTUAL_IP,
 } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';
 import { API_REQUESTS_METRIC } from '../runs/pods.ts';

@@ -1,6 +1,6 @@
 /** Measures how long the steps of a failover take in one run, from the start of their fault. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import type { RunFigure } from './disruption.ts';
 

@@ -7,8 +7,8 @@
  * long one.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { ServiceScenario } from '../../scenario/index.ts';
+import type { ServiceScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { rowsOf } from '../runs/availability.ts';
 
 /** Time-series rows are summed in blocks of this length, so low-rate services have samples. */

@@ -1,8 +1,8 @@
 /** The parts of a point's summary that need no verdict. */
 
 import type { Labels } from '../../../engine/metrics/index.ts';
-import type { OutageResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { OutageResult } from '../../run/result.ts';
 import type { ExportedUnit, FigureName, MetricFigures, MetricKind } from '../runs/metric-row.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import type { Estimate } from '../statistics/estimate.ts';

@@ -1,6 +1,8 @@
 /** What is known about a changed setting with which the runs stay the same. */
-import type { RunResult } from '../../run/index.ts';
-import type { FigureKey, Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { FigureKey } from '../../scenario/question/figure-names.ts';
 import { questionOf } from '../cluster/question.ts';
 import { figureSubjects } from '../cluster/subjects.ts';
 import { etcdDisks } from './disk-stalls.ts';

@@ -1,7 +1,7 @@
 /** Measures what the API server and etcd use in one run. The busiest replica counts. */
 
 import { NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { API_REQUESTS_METRIC } from '../runs/pods.ts';
 

@@ -1,9 +1,8 @@
 /** Follows the pods of a scenario's bursts and scale-ups: when all run, and what limits them. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type PodStage, podStages } from '../../../spec/objects/index.ts';
-import type { LoadScenario } from '../../../spec/scenario/index.ts';
-import type { PodReport, RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { PodReport, RunResult } from '../../run/result.ts';
 import { burstsOf } from '../cluster/subjects.ts';
 import { BACKLOG_PODS_MIN, type SchedulerLimit, schedulerLimit } from './binding-rate.ts';
 

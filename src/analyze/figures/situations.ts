@@ -2,7 +2,8 @@
  * Tells which measurements a figure can be compared with. The ledger of errors uses these names.
  */
 import { quantile } from '../../../engine/dist/index.ts';
-import { benchmarkOf, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
 import type { SchedulerLimit } from './binding-rate.ts';
 import { etcdDisks } from './disk-stalls.ts';
 

@@ -1,5 +1,5 @@
 /** The figures of the estimate of daily stalls. */
-import type { StallEstimate } from '../../stalls/index.ts';
+import type { StallEstimate } from '../../stalls/estimate.ts';
 import type { FigureValue, SubjectFigure } from './subject-figures.ts';
 
 type Bounds = Partial<Pick<FigureValue, 'low' | 'high'>>;

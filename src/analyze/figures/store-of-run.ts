@@ -1,7 +1,7 @@
 /** Forecasts the database from a run, which has the rates that a scenario does not state. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { OTHER, plainBytes, REVISIONS, revisionSeconds } from '../cluster/store-contents.ts';
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import { forecastOfParts, forecastStore } from '../cluster/store-growth.ts';

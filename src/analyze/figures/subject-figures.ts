@@ -2,9 +2,11 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mergeHistograms, parseSelector, STEP_METRIC } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { FigureKey } from '../../scenario/index.ts';
-import { REJECTED_CALLS, type Scenario, stepName } from '../../scenario/index.ts';
+import { stepName } from '../../../spec/objects/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { FigureKey } from '../../scenario/question/figure-names.ts';
+import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
 import type { AskedQuestion } from '../cluster/question.ts';
 import { type FigureSubject, hasDistantClients, rolloutsOf } from '../cluster/subjects.ts';
 import { figureValues } from '../runs/figure-values.ts';

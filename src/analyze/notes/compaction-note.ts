@@ -1,7 +1,7 @@
 /** Notes a compaction that the disk makes slow, because a run may underestimate it. */
 
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { compactionIsThrottled } from '../verdicts/compaction.ts';
 import type { Finding } from './note.ts';

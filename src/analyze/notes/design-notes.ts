@@ -2,8 +2,8 @@
 
 import { groupsBy, NS_PER_MS } from '../../../engine/core/index.ts';
 import { memberRttNs } from '../../../models/network/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import { memberDisks } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { memberDisks } from '../../scenario/disks.ts';
 import { ELECTION_TO_RTT } from '../cluster/timers.ts';
 import { diskFrom } from '../figures/disk-use.ts';
 import type { Finding } from './note.ts';

@@ -1,5 +1,5 @@
 /** Says when an API server sends as many watch events as real ones did when they slowed down. */
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import type { Finding } from './note.ts';
 

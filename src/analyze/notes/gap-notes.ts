@@ -1,6 +1,8 @@
 /** Repeats the gaps that an import recorded in a scenario. */
-import type { RunWarning } from '../../run/index.ts';
-import { type CaptureGap, printable, type Scenario } from '../../scenario/index.ts';
+
+import type { CaptureGap, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunWarning } from '../../run/result.ts';
+import { printable } from '../../scenario/saved-text.ts';
 
 export function importGaps({ kubernetes, etcd }: Scenario): CaptureGap[] {
   return [...(kubernetes?.gaps ?? []), ...(etcd.gaps ?? [])];

@@ -1,14 +1,9 @@
 /** Notes a disk that is slower than etcd's guidance, which `calibrate` reports too. */
 
 import { quantile } from '../../../engine/dist/index.ts';
-import type { DiskScenario } from '../../../spec/scenario/index.ts';
-import {
-  type DiskProfile,
-  isSlowWithoutStalls,
-  memberDisks,
-  type Scenario,
-  WAL_FSYNC_P99_NS,
-} from '../../scenario/index.ts';
+import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { memberDisks } from '../../scenario/disks.ts';
+import { type DiskProfile, isSlowWithoutStalls, WAL_FSYNC_P99_NS } from '../../scenario/profile.ts';
 import type { Finding } from './note.ts';
 
 const inMs = (ns: number): string => `${Number((ns / 1e6).toPrecision(3))} ms`;

@@ -2,8 +2,14 @@
 
 import { MODEL_OMISSIONS } from '../../../spec/limits/index.ts';
 import { resourceInfos } from '../../../spec/objects/index.ts';
-import { distributionFacts, type KubernetesScenario } from '../../../spec/scenario/index.ts';
-import { callGroupSize, hasProduction, isOpenEnded, type Scenario } from '../../scenario/index.ts';
+import {
+  distributionFacts,
+  type KubernetesScenario,
+  type Scenario,
+} from '../../../spec/scenario/index.ts';
+import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
+import { callGroupSize } from '../../scenario/kubernetes/heartbeat-cohort.ts';
+import { isOpenEnded } from '../../scenario/open-ended.ts';
 import { nodeCount } from '../cluster/node-count.ts';
 import { subjectsOf } from '../cluster/subjects.ts';
 import { SUPPORTED_LIMITS } from '../cluster/supported-limits.ts';

@@ -1,5 +1,6 @@
 /** Notes where a real maintenance step of etcd differs from the simulated one. */
-import { maintenanceSteps, type Scenario } from '../../scenario/index.ts';
+import { maintenanceSteps } from '../../../spec/objects/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { Finding, NoteCode } from './note.ts';
 
 export function maintenanceFindings(point: number, scenario: Scenario): Finding[] {

@@ -1,9 +1,9 @@
 /** Collects the notes of a summary, and derives the lists that earlier versions had instead. */
 
 import type { OmissionTopic } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { DiskProfile } from '../../scenario/index.ts';
-import { HOW_TO_MEASURE } from '../../stalls/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { DiskProfile } from '../../scenario/profile.ts';
+import { HOW_TO_MEASURE } from '../../stalls/text.ts';
 import { type AskedQuestion, questionOf } from '../cluster/question.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';

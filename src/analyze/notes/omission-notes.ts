@@ -4,8 +4,8 @@ import type {
   Omission,
   OmissionTopic,
 } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { printable } from '../../scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Finding } from './note.ts';
 
 const OF_COMPONENT: Readonly<Record<ControlPlaneComponent, readonly OmissionTopic[]>> = {

@@ -1,8 +1,7 @@
 /** Notes on how clients are spread over the API servers, and on who owns their paths. */
 import { unsimulatedWatches } from '../../../models/apiserver/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { Finding } from './note.ts';
 
 /** A server with less than this part of an even share is worth a note. */

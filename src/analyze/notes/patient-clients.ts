@@ -1,5 +1,7 @@
 /** Warns where a result rests on clients that wait for ever and never retry. */
-import { isProfileLoad, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { isProfileLoad } from '../../scenario/kubernetes/pod-probe.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import type { MetricSummary } from '../figures/measured.ts';
 import type { Finding } from './note.ts';

@@ -1,7 +1,7 @@
 /** Lists the omissions of a plan. */
 
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { conditionFindings } from './model-notes.ts';
 import { hasCode, type Note, rankedNotes } from './note.ts';
 import { metFindings } from './omission-notes.ts';

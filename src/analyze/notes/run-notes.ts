@@ -1,16 +1,11 @@
 /** Finds what makes the results of a run less reliable, each with a suggested action. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import {
-  type DiskProfile,
-  type DiskScenario,
-  hasAssumedStalls,
-  latencyBasisOf,
-  type Scenario,
-  WITHOUT_STALLS,
-  type WorkloadScenario,
-} from '../../scenario/index.ts';
+import type { DiskScenario, Scenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { hasAssumedStalls } from '../../scenario/assumed-stall.ts';
+import { latencyBasisOf } from '../../scenario/latency-basis.ts';
+import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/profile.ts';
 import { exceededLimits } from '../cluster/supported-limits.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { unsettledSeries } from '../runs/warm-up.ts';

@@ -1,5 +1,5 @@
 /** The notes of the two sides of a comparison. */
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { type AnswerFacts, answerFacts, variedTopics } from './answer-facts.ts';
 import { hasCode, type Note, type NoteCode } from './note.ts';

@@ -1,15 +1,11 @@
 /** Notes what the stalls of etcd's disks cost in a day, or that this is unknown. */
-import type { RunResult } from '../../run/index.ts';
-import { memberDisks, type Scenario } from '../../scenario/index.ts';
-import {
-  besideText,
-  ELECTIONS_METRIC,
-  HOW_TO_MEASURE,
-  hasKnownTail,
-  MEMBERS_MIN,
-  patienceText,
-  stallsText,
-} from '../../stalls/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { memberDisks } from '../../scenario/disks.ts';
+import { ELECTIONS_METRIC, hasKnownTail } from '../../stalls/estimate.ts';
+import { MEMBERS_MIN } from '../../stalls/terms.ts';
+import { besideText, HOW_TO_MEASURE, patienceText, stallsText } from '../../stalls/text.ts';
 import { variesTimeout } from '../cluster/subjects.ts';
 import { dailyStallsOf } from '../verdicts/harms.ts';
 import type { Finding } from './note.ts';

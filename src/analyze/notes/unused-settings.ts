@@ -1,7 +1,7 @@
 /** Reports the parts of a scenario that the run did not test as they were written. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import type { RunResult, RunWarning } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult, RunWarning } from '../../run/result.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { troubleWarnings } from './gap-notes.ts';
 import type { Finding } from './note.ts';

@@ -1,7 +1,7 @@
 /** Warns of flags that the real scheduler ignores. */
 import { flagsOf } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunWarning } from '../../run/index.ts';
+import type { RunWarning } from '../../run/result.ts';
 
 export function versionWarnings({ kubernetes }: Scenario): RunWarning[] {
   if (kubernetes === null) return [];

@@ -3,8 +3,9 @@
  * whether the effect holds across the ranges of the model constants.
  */
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { isHealthThreshold, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import type { WhatIf } from '../cluster/what-ifs.ts';
 import { isUpper, readExpectation, statisticOf } from '../runs/expectation.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';

@@ -1,7 +1,7 @@
 /** Computes the diagnosis of one point. */
 
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { roomOf } from '../diagnosis/room.ts';
 import type { Diagnosis, PointSummary } from '../diagnosis/types.ts';
 import { healthOf } from '../runs/health.ts';

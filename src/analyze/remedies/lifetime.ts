@@ -10,7 +10,7 @@ import type { SeriesResult } from '../../../engine/metrics/index.ts';
 import { logEntriesMax, walFileBytes } from '../../../models/etcd/index.ts';
 import { agentOf, processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { ageSeconds, REVISIONS } from '../cluster/store-contents.ts';
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import { FORECAST_SECONDS_MAX } from '../cluster/store-growth.ts';

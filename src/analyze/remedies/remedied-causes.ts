@@ -1,6 +1,6 @@
 /** Gives the proposed causes of a point the remedies that depend on more than one limit. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { Cause } from '../diagnosis/cause.ts';
 import { proposeCauses } from '../diagnosis/causes.ts';
 import type { PointSummary } from '../diagnosis/types.ts';

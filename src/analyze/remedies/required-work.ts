@@ -1,6 +1,8 @@
 /** The planner's stricter rules on work. */
-import type { RunResult } from '../../run/index.ts';
-import { ALL_STEPS_DONE, ALL_WORK_DONE, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { ALL_STEPS_DONE, ALL_WORK_DONE } from '../../scenario/slos.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { WHOLE_RUN } from '../runs/window.ts';
 import { hasFaults, lacksPods, missingPods } from '../verdicts/point-verdict.ts';

@@ -1,7 +1,7 @@
 /** The remedies for a full database: keep less, or raise the quota, which may only postpone it. */
 import { flagRemedy, type Remedy } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { ageSeconds } from '../cluster/store-contents.ts';
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import { canFollow, installed } from '../diagnosis/lifts/installation.ts';

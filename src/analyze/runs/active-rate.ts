@@ -1,6 +1,7 @@
 /** Computes each workload's request rate over the time in which it was active. */
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { counterSum } from './metric-row.ts';
 import { selectSegments } from './window.ts';
 

@@ -8,8 +8,9 @@
  * An outage shorter than two rows can be missed. An outage of d rows counts as d - 1 to d rows.
  */
 import { parseSelector } from '../../../engine/metrics/index.ts';
-import type { AvailabilityWindow, RunResult } from '../../run/index.ts';
-import type { AvailabilityScenario, ServiceScenario } from '../../scenario/index.ts';
+import type { AvailabilityScenario, ServiceScenario } from '../../../spec/scenario/index.ts';
+import type { AvailabilityWindow } from '../../run/availability.ts';
+import type { RunResult } from '../../run/result.ts';
 import { hasOutcomeLabel, isSuccess } from './outcome.ts';
 
 /** The availability of one service in one window. */

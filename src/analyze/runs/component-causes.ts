@@ -1,6 +1,7 @@
 /** Ranks the causes of each control-plane component's CPU and memory use. */
-import type { RunResult } from '../../run/index.ts';
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 
 export interface RankedCauses {
   readonly total: number;

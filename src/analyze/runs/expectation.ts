@@ -1,13 +1,9 @@
 /** Converts a threshold's parsed expectation into the form in which it is evaluated. */
 
 import { assert, NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  aggregateOf,
-  isHealthThreshold,
-  type Operator,
-  parseExpectation,
-  type ThresholdScenario,
-} from '../../scenario/index.ts';
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import { aggregateOf, type Operator, parseExpectation } from '../../scenario/expression.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 
 export type { Operator };
 

@@ -5,7 +5,7 @@ import {
   type HealthRecord,
   worstHealthFirst,
 } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { HealthSignal } from './health-signal.ts';
 
 /** Ill workloads that are reported by name, over all runs. */

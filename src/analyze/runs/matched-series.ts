@@ -12,7 +12,7 @@ import {
   sumOf,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
-import type { WindowScenario } from '../../scenario/index.ts';
+import type { WindowScenario } from '../../../spec/scenario/index.ts';
 import { type Expectation, exportedLimit, isWorseFigure } from './expectation.ts';
 import { labelText } from './labels.ts';
 import { counterSum, histogramFigures, levelRow, scaleOf, tallyData } from './metric-row.ts';

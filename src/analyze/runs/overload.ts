@@ -2,7 +2,7 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import type { MetricsResult } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { cappedGrowth, queueGrowth } from '../statistics/growth.ts';
 import { labelText } from './labels.ts';
 import { counterSum } from './metric-row.ts';

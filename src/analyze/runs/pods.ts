@@ -6,7 +6,7 @@
 import { compareText, NS_PER_S } from '../../../engine/core/index.ts';
 import { type CounterResult, sumOf } from '../../../engine/metrics/index.ts';
 import { podStages, type SchedulingAttempt } from '../../../spec/objects/index.ts';
-import type { PodCounts, PodReport, RunResult } from '../../run/index.ts';
+import type { PodCounts, PodReport, RunResult } from '../../run/result.ts';
 import { counterSum, tallyData } from './metric-row.ts';
 import { selectSegments } from './window.ts';
 

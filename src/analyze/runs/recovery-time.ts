@@ -11,7 +11,7 @@ import {
   parseSelector,
   type SeriesResult,
 } from '../../../engine/metrics/index.ts';
-import type { ThresholdScenario } from '../../scenario/index.ts';
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
 import { type Expectation, isUpper, readExpectation } from './expectation.ts';
 import { labelText } from './labels.ts';
 import { REQUEST_METRIC } from './outcome.ts';

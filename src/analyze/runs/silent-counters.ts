@@ -1,7 +1,7 @@
 /** Tells a counter that never counted from a selector with a typing error. */
 
 import type { MetricsResult, Selector } from '../../../engine/metrics/index.ts';
-import type { WindowScenario } from '../../scenario/index.ts';
+import type { WindowScenario } from '../../../spec/scenario/index.ts';
 import { type Expectation, isTotal } from './expectation.ts';
 import { type Matched, match, type SeriesFilter, selectorWith } from './matched-series.ts';
 

@@ -9,7 +9,7 @@ import {
   mergeHistograms,
   quantileOf,
 } from '../../../engine/metrics/index.ts';
-import type { WindowScenario } from '../../scenario/index.ts';
+import type { WindowScenario } from '../../../spec/scenario/index.ts';
 import { BATCHES, batchMeans, quantileInterval } from '../statistics/output-analysis.ts';
 import type { Expectation } from './expectation.ts';
 import { metricText } from './labels.ts';

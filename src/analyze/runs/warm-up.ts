@@ -4,8 +4,10 @@
  * unsettled only if that part, and most of its rows, differ from the rest by more than noise. A
  * rare early stall is thus not mistaken for warm-up.
  */
-import type { RunResult } from '../../run/index.ts';
-import { isOpenEnded, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { isOpenEnded } from '../../scenario/open-ended.ts';
 import { estimate } from '../statistics/estimate.ts';
 import { batchMeans, mser5 } from '../statistics/output-analysis.ts';
 import { medianSorted, quantileSorted } from '../statistics/simple-statistics.ts';

@@ -1,6 +1,6 @@
 /** Judges the figures of the subject that two sides differ in. No gate fails on these. */
 
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import { questionOf } from '../cluster/question.ts';
 import type { FigureSubject } from '../cluster/subjects.ts';
 import {

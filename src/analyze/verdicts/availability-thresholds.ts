@@ -6,7 +6,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseSelector } from '../../../engine/metrics/index.ts';
-import type { ThresholdScenario } from '../../scenario/index.ts';
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
 import type { AvailabilityEstimate } from '../figures/availability-estimates.ts';
 import type { PeriodService } from '../runs/availability.ts';
 import { isWorseFigure, readExpectation } from '../runs/expectation.ts';

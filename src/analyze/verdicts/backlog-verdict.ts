@@ -1,6 +1,6 @@
 /** Takes the pass from a threshold that a growing backlog would fail in a longer run. */
 import { HEALTH_METRIC, type Selector } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { isUpper } from '../runs/expectation.ts';
 import { backlogText, type WorkSummary, workOf } from '../runs/work.ts';
 import type { CountedResult } from './sample-count.ts';

@@ -1,15 +1,15 @@
 /** Whether a compaction could change the verdict of a run. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DiskLoad } from '../../../models/etcd/index.ts';
-import type { RunResult } from '../../run/index.ts';
 import {
   compactionPeriodNs,
   type DiskScenario,
   hasCompaction,
-  isHealthThreshold,
-  memberDisks,
   type Scenario,
-} from '../../scenario/index.ts';
+} from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { memberDisks } from '../../scenario/disks.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import {
   BATCHES_WAITED,
   batchRateMin,

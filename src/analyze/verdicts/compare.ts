@@ -5,9 +5,10 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { type Labels, parseSelector, SelectorError } from '../../../engine/metrics/index.ts';
+import type { WindowScenario } from '../../../spec/scenario/index.ts';
 import { unitNames } from '../../../spec/units/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { parseUnitValue, type WindowScenario } from '../../scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { parseUnitValue } from '../../scenario/range.ts';
 import { isUpper, statisticOf } from '../runs/expectation.ts';
 import { unitOf } from '../runs/figure-values.ts';
 import { match, valuesIn } from '../runs/matched-series.ts';

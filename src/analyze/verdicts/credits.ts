@@ -1,10 +1,6 @@
 /** Finds the disks and network interfaces that spend burst credits: those above their baseline. */
-import {
-  type DiskScenario,
-  type HostScenario,
-  type Scenario,
-  sustainedBitsPerSecond,
-} from '../../scenario/index.ts';
+import type { DiskScenario, HostScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { sustainedBitsPerSecond } from '../../scenario/instances/catalog.ts';
 import { headroomOf } from './headroom.ts';
 import type { PointResults } from './point-results.ts';
 

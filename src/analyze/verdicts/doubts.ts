@@ -1,13 +1,10 @@
 /** Finds what the runs of a point leave open: an event after their end, or a missing condition. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import {
-  type FaultScenario,
-  isOpenEnded,
-  reactionsTo,
-  type Scenario,
-  SETTLED_S,
-} from '../../scenario/index.ts';
+import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { SETTLED_S } from '../../scenario/horizon.ts';
+import { isOpenEnded } from '../../scenario/open-ended.ts';
+import { reactionsTo } from '../../scenario/reactions.ts';
 import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { onCredits } from './credits.ts';

@@ -1,6 +1,7 @@
 /** Judges a statistic that a study tries to improve. Any significant change counts. */
-import type { RunResult } from '../../run/index.ts';
-import type { ThresholdScenario } from '../../scenario/index.ts';
+
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { statisticOf } from '../runs/expectation.ts';
 import { NO_OVERLOAD } from '../runs/overload.ts';
 import { comparePaired, type PairedComparison } from '../statistics/paired.ts';

@@ -1,9 +1,10 @@
 /** The harm that fails a point without a threshold. docs/reference/answers.md has the rules. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type RunHealth, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { componentOfProcess, isHealthThreshold, type Scenario } from '../../scenario/index.ts';
-import { ELECTIONS_METRIC } from '../../stalls/index.ts';
+import { componentOfProcess, type Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
+import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
 import { healthOf, isFelt } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { DELAY_NS_MAX, periodsOf, staysDown } from '../runs/recovery/recovery.ts';

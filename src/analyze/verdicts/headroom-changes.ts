@@ -1,12 +1,12 @@
 /** Compares what is left of the nodes, of ResourceQuotas and of etcd's quota. */
-import { resourceOfSet } from '../../../spec/scenario/index.ts';
 import {
   type KubernetesScenario,
   type ObjectSetScenario,
-  podsOfSet,
+  resourceOfSet,
   type Scenario,
-  workerGroups,
-} from '../../scenario/index.ts';
+} from '../../../spec/scenario/index.ts';
+import { podsOfSet } from '../../scenario/kubernetes/counts.ts';
+import { workerGroups } from '../../scenario/kubernetes/grow-nodes.ts';
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import { fastestWriter, storeOfRun } from '../figures/store-of-run.ts';
 import { unscheduledReasons } from '../runs/pods.ts';

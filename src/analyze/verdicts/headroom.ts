@@ -5,7 +5,7 @@
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { processOf } from '../../../models/machine/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { MetricSummary } from '../figures/measured.ts';
 import type { PointResults } from './point-results.ts';
 

@@ -1,7 +1,7 @@
 /** Compares the health and the redundancy of paired runs. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { HealthRecord } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { healthOf } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { independentOf } from '../statistics/antithetic-pairs.ts';

@@ -1,7 +1,7 @@
 /** Judges a threshold on the time in ill health, such as the one of `slos: [healthy]`. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { HEALTH_METRIC, type RunHealth, type Selector } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { judge } from '../runs/expectation.ts';
 import type { ThresholdResult } from './thresholds.ts';
 

@@ -1,7 +1,7 @@
 /** The one judge of changes. `gate`, `compare` and `advise` only select and word what it finds. */
 
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { FigureSubject } from '../cluster/subjects.ts';
 import { findOverload } from '../runs/overload.ts';
 import { type AskedChange, askedChanges } from './asked-changes.ts';

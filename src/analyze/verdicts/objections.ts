@@ -1,7 +1,7 @@
 /** What keeps a point from passing, whatever its thresholds say. */
-import type { MemoryShortage } from '../../run/index.ts';
-import type { Reaction } from '../../scenario/index.ts';
-import type { StallEstimate } from '../../stalls/index.ts';
+import type { MemoryShortage } from '../../run/result.ts';
+import type { Reaction } from '../../scenario/reactions.ts';
+import type { StallEstimate } from '../../stalls/estimate.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';

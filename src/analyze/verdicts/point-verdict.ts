@@ -2,9 +2,8 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { runsThroughout } from '../../../spec/objects/index.ts';
-import type { LoadScenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { LoadScenario, Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { offeredWork, type WorkSummary } from '../runs/work.ts';
 import type { PointResults } from './point-results.ts';
 import { isMiss } from './verdict-order.ts';

@@ -1,7 +1,8 @@
 /** A threshold passes only with samples. This file counts them, and judges their absence. */
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { benchmarkFigureName, isHealthThreshold } from '../../scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import { type Expectation, isTotal } from '../runs/expectation.ts';
 import type { Matched, SeriesFilter } from '../runs/matched-series.ts';
 import { idleWorkText, lostWork, unsimulatedText, type WorkSummary, workOf } from '../runs/work.ts';

@@ -3,8 +3,10 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { resourceIs } from '../../../spec/objects/index.ts';
 import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { BURST_NAME, POD_STARTUP_SLO, REJECTED_CALLS } from '../../scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { BURST_NAME } from '../../scenario/kubernetes/grow.ts';
+import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
+import { POD_STARTUP_SLO } from '../../scenario/slos.ts';
 import { plainName } from '../cluster/plain-names.ts';
 import type { Overload } from '../runs/overload.ts';
 import { workOf } from '../runs/work.ts';

@@ -1,7 +1,8 @@
 /** Reads the durations of steps from runs, and compares them between paired runs. */
 import { STEP_METRIC, STEP_WORK } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { drainSteps, maintenanceSteps, type Scenario, stepName } from '../../scenario/index.ts';
+import { drainSteps, maintenanceSteps, stepName } from '../../../spec/objects/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { estimate } from '../statistics/estimate.ts';
 import type { ChangeLimits } from './change-limits.ts';

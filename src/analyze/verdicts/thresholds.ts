@@ -19,9 +19,8 @@ import {
   type Selector,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
-import type { WindowScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { ThresholdScenario } from '../../scenario/index.ts';
+import type { ThresholdScenario, WindowScenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import {
   type Expectation,
   exportedLimit,
@@ -30,8 +29,7 @@ import {
   type Operator,
   readExpectation,
 } from '../runs/expectation.ts';
-import type { FigureUnit } from '../runs/figure-values.ts';
-import { unitOf } from '../runs/figure-values.ts';
+import { type FigureUnit, unitOf } from '../runs/figure-values.ts';
 import {
   isEmpty,
   type Matched,

@@ -1,6 +1,6 @@
 /** How much health, redundancy, headroom, CPU and memory may worsen from a baseline. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { parseUnit } from '../../scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
 import type { Tolerance } from './regression.ts';
 
 export interface Tolerances {

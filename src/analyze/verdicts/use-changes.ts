@@ -1,6 +1,7 @@
 /** Compares the CPU and the peak memory of each component in paired runs. */
-import type { RunResult } from '../../run/index.ts';
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { componentCauses } from '../runs/component-causes.ts';
 import { statisticOf } from '../runs/expectation.ts';
 import { match, valuesIn } from '../runs/matched-series.ts';

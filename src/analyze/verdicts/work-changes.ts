@@ -1,6 +1,6 @@
 /** Compares the completed and the lost work of paired runs. */
 import { STEP_WORK } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import {
   LOST_SHARE_MAX,
   lostShare,

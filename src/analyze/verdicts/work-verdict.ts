@@ -8,7 +8,7 @@ import {
   READYZ_METRIC,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { isUpper, judge, statisticOf } from '../runs/expectation.ts';
 import { type Matched, match, type SeriesFilter } from '../runs/matched-series.ts';
 import { wilsonInterval } from '../runs/sparse-quantile.ts';

@@ -1,5 +1,8 @@
 /** Tries each change that may break a loop alone, because an owner can often make only some. */
-import { type Cause, hasRecovered, remediesToTry, type TriedBreaker } from '../../analyze/index.ts';
+import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import type { TriedBreaker } from '../../analyze/diagnosis/types.ts';
+import { remediesToTry } from '../../analyze/remedies/order.ts';
+import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import type { RemedySearch } from './remedies.ts';
 import type { Reruns } from './reruns.ts';
 

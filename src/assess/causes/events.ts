@@ -1,17 +1,12 @@
 /** Decides which faults and wrong clocks are causes, by reruns without them. */
 
-import {
-  type Cause,
-  causesOf,
-  clockCauses,
-  faultCauses,
-  isSameCause,
-  leadingId,
-  type Suspect,
-  shrinkages,
-  uniqueCauses,
-  withoutSuspects,
-} from '../../analyze/index.ts';
+import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import { isSameCause, uniqueCauses } from '../../analyze/diagnosis/causes.ts';
+import { leadingId, shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { faultCauses } from '../../analyze/diagnosis/event-causes.ts';
+import { clockCauses, withoutSuspects } from '../../analyze/diagnosis/suspects.ts';
+import type { Suspect } from '../../analyze/diagnosis/types.ts';
+import { causesOf } from '../../analyze/remedies/remedied-causes.ts';
 import { fails, hasCollapsed, type Outcome } from '../outcome.ts';
 import { type Blame, blame } from './blame.ts';
 import type { Reruns } from './reruns.ts';

@@ -6,21 +6,15 @@
  * waits for it without any fault. The load is a cause only if nothing else helps, and less does.
  */
 
-import {
-  type Cause,
-  type Diagnosis,
-  decidingObjection,
-  hasMisses,
-  LIMITS,
-  type LoadCause,
-  leadingId,
-  pacedLoads,
-  remediesToTry,
-  settingName,
-  shrinkages,
-  type TriedBreaker,
-} from '../../analyze/index.ts';
-import type { ChangedSetting } from '../../scenario/index.ts';
+import type { ChangedSetting } from '../../../spec/scenario/index.ts';
+import type { Cause, LoadCause } from '../../analyze/diagnosis/cause.ts';
+import { hasMisses, leadingId, shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { pacedLoads } from '../../analyze/diagnosis/lifts/less-load.ts';
+import { LIMITS } from '../../analyze/diagnosis/limits.ts';
+import type { Diagnosis, TriedBreaker } from '../../analyze/diagnosis/types.ts';
+import { settingName } from '../../analyze/remedies/defaults.ts';
+import { remediesToTry } from '../../analyze/remedies/order.ts';
+import { decidingObjection } from '../../analyze/verdicts/objections.ts';
 import { type Assessed, fails, hasCollapsed, type Outcome, outcomeOf } from '../outcome.ts';
 import type { Study } from '../study.ts';
 import { tryBreakers, withBreakers } from './breakers.ts';

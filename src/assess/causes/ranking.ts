@@ -1,17 +1,14 @@
 /** Selects and orders the causes of a diagnosis, from what the reruns have shown. */
-import {
-  type BindingLimit,
-  type Cause,
-  explaining,
-  isAbnormal,
-  isSameCause,
-  type LimitCause,
-  leadingId,
-  remediesToTry,
-  type SettingCause,
-  shrinkages,
-  uniqueCauses,
-} from '../../analyze/index.ts';
+import type {
+  BindingLimit,
+  Cause,
+  LimitCause,
+  SettingCause,
+} from '../../analyze/diagnosis/cause.ts';
+import { explaining, isSameCause, uniqueCauses } from '../../analyze/diagnosis/causes.ts';
+import { leadingId, shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { isAbnormal } from '../../analyze/diagnosis/wait-causes.ts';
+import { remediesToTry } from '../../analyze/remedies/order.ts';
 import { fails } from '../outcome.ts';
 import { isEvent } from './events.ts';
 import type { TriedRemedies } from './remedies.ts';

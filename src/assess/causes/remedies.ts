@@ -1,24 +1,17 @@
 /** Tries the remedies of a diagnosis, each exactly as it is printed. */
-import {
-  type Cause,
-  type DroppedRemedy,
-  harms,
-  hasMinorElection,
-  hasMisses,
-  hasRecovered,
-  healthCosts,
-  isSameCause,
-  LIMITS,
-  leadingId,
-  lifetimeOf,
-  type Remedy,
-  remediesToTry,
-  shrinkages,
-  type Trial,
-  toleranceRemedies,
-  uniqueCauses,
-} from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Cause, Remedy } from '../../analyze/diagnosis/cause.ts';
+import { isSameCause, uniqueCauses } from '../../analyze/diagnosis/causes.ts';
+import { hasMisses, healthCosts, leadingId, shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { LIMITS } from '../../analyze/diagnosis/limits.ts';
+import type { DroppedRemedy, Trial } from '../../analyze/diagnosis/types.ts';
+import { lifetimeOf } from '../../analyze/remedies/lifetime.ts';
+import { remediesToTry } from '../../analyze/remedies/order.ts';
+import { harms } from '../../analyze/remedies/remedy-harms.ts';
+import { toleranceRemedies } from '../../analyze/remedies/tolerance.ts';
+import { hasMinorElection } from '../../analyze/runs/health.ts';
+import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import { fails, hasCollapsed, type Outcome, troublesClients } from '../outcome.ts';
 import { type Improved, improve, type Progress } from './improve.ts';
 import type { Reruns } from './reruns.ts';

@@ -1,14 +1,9 @@
 /** Runs one replication again with changes, within a budget, and judges what each change did. */
 
-import {
-  type Cause,
-  leadingId,
-  type MissMeasure,
-  type Shrinkage,
-  shrinkages,
-} from '../../analyze/index.ts';
-import { contentKey } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Cause, MissMeasure } from '../../analyze/diagnosis/cause.ts';
+import { leadingId, type Shrinkage, shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { contentKey } from '../../run/create-run.ts';
 import { EVENTS, setupEvents } from '../budgets.ts';
 import { fails, hasCollapsed, type Outcome, outcomeOf } from '../outcome.ts';
 import { rerun, type Study } from '../study.ts';

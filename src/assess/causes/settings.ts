@@ -4,20 +4,15 @@
  * The settings that the waits point to are tested first, and then all others. Once a cause is found
  * and restored, the search goes on for the misses that are left.
  */
-import {
-  type Cause,
-  defaultRemedy,
-  harms,
-  hasMinorElection,
-  LIMITS,
-  type Remedy,
-  remediesToTry,
-  restoring,
-  type SettingCause,
-  settingName,
-  shrinkages,
-} from '../../analyze/index.ts';
-import type { ChangedSetting, Scenario } from '../../scenario/index.ts';
+
+import type { ChangedSetting, Scenario } from '../../../spec/scenario/index.ts';
+import type { Cause, Remedy, SettingCause } from '../../analyze/diagnosis/cause.ts';
+import { shrinkages } from '../../analyze/diagnosis/effects.ts';
+import { LIMITS } from '../../analyze/diagnosis/limits.ts';
+import { defaultRemedy, restoring, settingName } from '../../analyze/remedies/defaults.ts';
+import { remediesToTry } from '../../analyze/remedies/order.ts';
+import { harms } from '../../analyze/remedies/remedy-harms.ts';
+import { hasMinorElection } from '../../analyze/runs/health.ts';
 import { fails, type Outcome } from '../outcome.ts';
 import { blame, type RemovalEffect } from './blame.ts';
 import type { Reruns } from './reruns.ts';

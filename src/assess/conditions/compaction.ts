@@ -1,6 +1,8 @@
 /** Repeats a miss without the run's compaction, to show whether that is its cause. */
-import { compactionMayHarm, decidingObjection, isMiss, verdictOf } from '../../analyze/index.ts';
-import { withoutCompaction } from '../../scenario/index.ts';
+import { compactionMayHarm } from '../../analyze/verdicts/compaction.ts';
+import { decidingObjection, verdictOf } from '../../analyze/verdicts/objections.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import { withoutCompaction } from '../../scenario/compaction.ts';
 import type { RunCondition, RunVariant } from './condition.ts';
 
 const LEFT_OUT: RunVariant = {

@@ -1,6 +1,9 @@
 /** A condition is something that a real cluster meets, and that a scenario's runs may lack. */
-import type { Axes, ConditionResult, ConditionWording, Diagnosis } from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { ConditionResult, ConditionWording } from '../../analyze/diagnosis/conditions.ts';
+import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
+import type { Axes } from '../../analyze/figures/measured.ts';
 import type { Assessed } from '../outcome.ts';
 
 /** One form of a condition, such as one other leader. */

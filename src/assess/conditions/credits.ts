@@ -1,12 +1,11 @@
 /** A load above the baseline of a disk or an instance spends its burst credits, sooner or later. */
-import {
-  type CreditUse,
-  hasFaults,
-  hasSteadyLoad,
-  onCredits,
-  withSteadyLoad,
-} from '../../analyze/index.ts';
-import { atBaseline, type Scenario, withoutCompaction, withSeeds } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { type CreditUse, onCredits } from '../../analyze/verdicts/credits.ts';
+import { hasFaults, hasSteadyLoad, withSteadyLoad } from '../../analyze/verdicts/point-verdict.ts';
+import { withoutCompaction } from '../../scenario/compaction.ts';
+import { atBaseline } from '../../scenario/disk-limits.ts';
+import { withSeeds } from '../../scenario/seeds.ts';
 import { type Assessed, pointOf } from '../outcome.ts';
 import type { Study } from '../study.ts';
 import type { RunVariant } from './condition.ts';

@@ -1,6 +1,9 @@
 /** A plan judges a cluster without limits by the Kubernetes SLOs. Health allows a slow one. */
-import { estimateOf, isStationary, type ThresholdResult } from '../../analyze/index.ts';
-import { isHealthThreshold, profileThresholds, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
+import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isHealthThreshold, profileThresholds } from '../../scenario/slos.ts';
 import { impliedSlos, withDecidableStartup } from '../implied-slos.ts';
 import { pointOf } from '../outcome.ts';
 import type { RunCondition } from './condition.ts';

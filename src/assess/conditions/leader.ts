@@ -1,7 +1,7 @@
 /** Any voter can lead etcd. That matters if the members differ in disk, CPU or distance. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { otherLeaders, withLeader } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { otherLeaders, withLeader } from '../../run/leader-placements.ts';
 import type { RunVariant } from './condition.ts';
 
 export interface LeaderVariant extends RunVariant {

@@ -1,7 +1,11 @@
 /** A short run misses rare events, and what fills up slowly. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { isStationary, isUpper, type ThresholdResult, verdictOf } from '../../analyze/index.ts';
-import { isHealthThreshold, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { isUpper } from '../../analyze/runs/expectation.ts';
+import { verdictOf } from '../../analyze/verdicts/objections.ts';
+import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import { EVENTS } from '../budgets.ts';
 import { isSaturated } from '../seeds.ts';
 import type { RunCondition } from './condition.ts';

@@ -2,9 +2,13 @@
  * Tests whether a recovery depends on the model's CPU costs. Close to a collapse, a few percent of
  * CPU speed decide the outcome, which is far less than the error of those costs.
  */
-import { hasRecovered, processOf, type Recovery, slowerCpuWording } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import { processOf } from '../../../models/machine/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { slowerCpuWording } from '../../analyze/diagnosis/conditions.ts';
+import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
+import type { Recovery } from '../../analyze/runs/recovery/types.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { RunCondition } from './condition.ts';
 
 /** The error of the highest request rate that a server can serve (docs/accuracy.md). */

@@ -2,9 +2,12 @@
  * Keeps the canaries' load off a small cluster that limits its probes. They write in a copy of each
  * run, with the same seed. Only their own records are taken from that copy.
  */
-import { lostCanaryLeases, steadyWritesPerSecond } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { hasProbe, PROBE_SHARE, type Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { steadyWritesPerSecond } from '../../analyze/cluster/store-contents.ts';
+import { lostCanaryLeases } from '../../analyze/verdicts/drills/client-impact.ts';
+import type { RunResult } from '../../run/result.ts';
+import { hasProbe, PROBE_SHARE } from '../../scenario/kubernetes/pod-probe.ts';
 import type { Study } from '../study.ts';
 
 /** A user and a pod write once per second, and a leader renews its lease every 2 s. */

@@ -1,20 +1,17 @@
 /** Sets up a drill, and simulates its cases until it is clear whether the cluster survives. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
+import { risksLeases } from '../../analyze/verdicts/drills/client-impact.ts';
+import { casesOf, type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
 import {
-  casesOf,
-  type Diagnosis,
-  type Drill,
-  type DrillCase,
   judgeFailover,
-  RECOVERY_SECONDS_MAX,
   RECOVERY_WINDOW_NS,
   recoveryThresholds,
-  risksLeases,
-  worstCase,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+} from '../../analyze/verdicts/drills/failover.ts';
+import { type DrillCase, worstCase } from '../../analyze/verdicts/drills/worst-case.ts';
+import type { RunResult } from '../../run/result.ts';
 import { EVENTS } from '../budgets.ts';
 import { withTimes } from '../conditions/longer-run.ts';
 import { withoutFaultWindows } from '../implied-slos.ts';

@@ -1,6 +1,8 @@
 /** Simulates a trigger for as long as it takes to tell whether the cluster recovers. */
-import { hasRecovered, type Recovery } from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
+import type { Recovery } from '../../analyze/runs/recovery/types.ts';
 import { judgeOnce } from '../judge.ts';
 import type { Study } from '../study.ts';
 

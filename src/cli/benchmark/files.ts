@@ -2,8 +2,9 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { orEmpty, readTextFile, SCENARIO_BYTES_MAX, UserError } from '../../host/index.ts';
-import type { FileReader } from '../../scenario/index.ts';
+import { orEmpty, readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { FileReader } from '../../scenario/distribution.ts';
 
 /** A source archive has no .git, so the nearest directory with one of these is its root. */
 const ARCHIVE_MARKS = ['go.mod', 'LICENSE', '.github'];

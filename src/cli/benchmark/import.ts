@@ -1,8 +1,16 @@
 /** `wavetank import` for a benchmark: one scenario that needs no other file and no environment. */
-import { readTextFile, sizeOfFile, UserError } from '../../host/index.ts';
-import { type Diagnostic, keyOf, Redaction } from '../../import/index.ts';
-import { counted, span } from '../../output/index.ts';
-import { benchmarkOf, setsVariable, type TemplateValues, toolOf } from '../../scenario/index.ts';
+
+import type { TemplateValues } from '../../../spec/scenario/index.ts';
+import { readTextFile, sizeOfFile } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { Diagnostic } from '../../import/diagnostics.ts';
+import { keyOf } from '../../import/kubernetes/json.ts';
+import { Redaction } from '../../import/redaction/redaction.ts';
+import { span } from '../../output/answer.ts';
+import { counted } from '../../output/format.ts';
+import { setsVariable } from '../../scenario/benchmark/short-names.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { toolOf } from '../../scenario/benchmark/tools.ts';
 import { CommandLine } from '../command-line.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';

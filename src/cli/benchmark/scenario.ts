@@ -1,17 +1,16 @@
 /** Turns a benchmark's configuration and a command's flags into an ordinary scenario. */
 import { basename, dirname, parse, resolve } from 'node:path';
-import { hasNodes, layered, withAssumedCluster } from '../../gate/index.ts';
-import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/index.ts';
-import type { JsonMap } from '../../import/index.ts';
-import {
-  type BenchmarkTool,
-  type Problem,
-  printYaml,
-  readPlain,
-  type TemplateValues,
-  toolOf,
-  topLevelValues,
-} from '../../scenario/index.ts';
+import type { BenchmarkTool, TemplateValues } from '../../../spec/scenario/index.ts';
+import { withAssumedCluster } from '../../gate/cluster/benchmark-cluster.ts';
+import { hasNodes } from '../../gate/cluster/cluster.ts';
+import { layered } from '../../gate/cluster/merge.ts';
+import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
+import type { JsonMap } from '../../import/kubernetes/json.ts';
+import { toolOf } from '../../scenario/benchmark/tools.ts';
+import { readPlain } from '../../scenario/document.ts';
+import { topLevelValues } from '../../scenario/flow-style.ts';
+import { printYaml } from '../../scenario/print-yaml.ts';
+import type { Problem } from '../../scenario/problem.ts';
 import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
 import { demandsOf } from '../bundled-demands.ts';
 import { type FlagValues, flagsOf } from '../command-line.ts';

@@ -1,7 +1,10 @@
 /** Hides the values of a benchmark's variables in settings, which results and answers quote. */
-import type { ScenarioPoint } from '../../analyze/index.ts';
-import { isSimpleWord, Redaction, wordsOf } from '../../import/index.ts';
-import { type Scenario, setsVariable } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { ScenarioPoint } from '../../analyze/figures/measured.ts';
+import { Redaction } from '../../import/redaction/redaction.ts';
+import { isSimpleWord, wordsOf } from '../../import/redaction/words.ts';
+import { setsVariable } from '../../scenario/benchmark/short-names.ts';
 
 const valueIn = (setting: string): string => setting.slice(setting.indexOf('=') + 1);
 

@@ -1,7 +1,10 @@
 /** Writes a benchmark's files and variables into its scenario, for another machine or a user. */
 
-import type { Redaction } from '../../import/index.ts';
-import { benchmarkOf, NO_VARIABLES, printYaml, readPlain } from '../../scenario/index.ts';
+import type { Redaction } from '../../import/redaction/redaction.ts';
+import { NO_VARIABLES } from '../../scenario/benchmark/redacted.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { readPlain } from '../../scenario/document.ts';
+import { printYaml } from '../../scenario/print-yaml.ts';
 import type { Loaded } from '../load.ts';
 
 const COMMENTS = {

@@ -1,11 +1,9 @@
 /** Collects a benchmark's variables with the precedence and the types that its tool gives them. */
-import { orEmpty, readTextFile, SCENARIO_BYTES_MAX } from '../../host/index.ts';
-import {
-  type BenchmarkTool,
-  parseManifest,
-  plainYaml,
-  type TemplateValues,
-} from '../../scenario/index.ts';
+
+import type { BenchmarkTool, TemplateValues } from '../../../spec/scenario/index.ts';
+import { orEmpty, readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
+import { plainYaml } from '../../scenario/saved-text.ts';
 import { benchmarkError } from './error.ts';
 
 export interface VariableFlags {

@@ -4,27 +4,17 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { Constants } from '../../../engine/core/index.ts';
-import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
-import {
-  type Answer,
-  counted,
-  headline,
-  lines,
-  type Span,
-  section,
-  span,
-  table,
-} from '../../output/index.ts';
-import { etcdRunConstants } from '../../run/index.ts';
-import {
-  type DataFile,
-  parsePublished,
-  type ValidationReport,
-  validateAgainst,
-  validationCsv,
-  validationMarkdown,
-  validationSections,
-} from '../../validation/index.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { type Answer, lines, type Span, section, span, table } from '../../output/answer.ts';
+import { headline } from '../../output/diagnosis/headline.ts';
+import { counted } from '../../output/format.ts';
+import { etcdRunConstants } from '../../run/constants.ts';
+import { validationMarkdown, validationSections } from '../../validation/page.ts';
+import { parsePublished } from '../../validation/published-rows.ts';
+import { type ValidationReport, validateAgainst } from '../../validation/report.ts';
+import type { DataFile } from '../../validation/rows.ts';
+import { validationCsv } from '../../validation/tables.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { durationNs, examples, type Finish, integerBetween } from '../options.ts';

@@ -1,17 +1,13 @@
 /** `wavetank advise`: tries common changes to a scenario and ranks them by effect. */
 
 import type { Command } from 'commander';
-import { adviceAnswer, adviceJson, remedyAnswer, withAddedFigures } from '../../output/index.ts';
-import { knownConstants } from '../../run/index.ts';
+import { adviceAnswer, remedyAnswer } from '../../output/advice.ts';
+import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { adviceJson } from '../../output/json.ts';
+import { knownConstants } from '../../run/constants.ts';
+import { adviseOn, candidatesOf } from '../../study/advise.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import {
-  advisedCase,
-  adviseOn,
-  candidatesOf,
-  explainFirstRun,
-  remedyHarms,
-  remedyTrialOf,
-} from '../../study/index.ts';
+import { advisedCase, explainFirstRun, remedyHarms, remedyTrialOf } from '../../study/remedy.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
 import type { CommandIo } from '../io.ts';

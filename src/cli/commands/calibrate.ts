@@ -2,15 +2,12 @@
 
 import { type Command, Option } from 'commander';
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { sizeOfFile } from '../../host/index.ts';
-import {
-  type CalibrateOptions,
-  calibrateFiles,
-  calibrationText,
-  profileYaml,
-  type TimeUnit,
-} from '../../import/index.ts';
-import { jsonText } from '../../output/index.ts';
+import { sizeOfFile } from '../../host/files.ts';
+import { calibrateFiles } from '../../import/calibrate.ts';
+import { profileYaml } from '../../import/profile-yaml.ts';
+import { calibrationText } from '../../import/report.ts';
+import type { CalibrateOptions, TimeUnit } from '../../import/types.ts';
+import { jsonText } from '../../output/json.ts';
 import { calibrationAnswer } from '../calibration-answer.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';

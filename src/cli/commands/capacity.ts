@@ -1,35 +1,33 @@
 /** `wavetank capacity`: the limit of a parameter, its interval and its bottleneck. */
 
 import { type Command, Option } from 'commander';
+import type { Study } from '../../assess/study.ts';
+import { csvText } from '../../output/csv-files.ts';
+import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { frontierPicture } from '../../output/html/frontier.ts';
+import { growthPictures } from '../../output/html/growth.ts';
+import { capacityJson } from '../../output/json.ts';
 import {
-  type AddedFigures,
   capacityAnswer,
   capacityEstimateLine,
-  capacityFile,
-  capacityJson,
   capacityVerdict,
-  csvText,
-  frontierPicture,
-  growthPictures,
-  withAddedFigures,
-} from '../../output/index.ts';
+} from '../../output/plan/capacity-answer.ts';
+import { capacityFile } from '../../output/plan/capacity-details.ts';
+import type { CapacityAnswer } from '../../plan/answers.ts';
 import {
-  addedAtLimit,
-  type CapacityAnswer,
   type CapacityQuery,
   capacityQuestions,
   growthRange,
-  isDecline,
-  refuseUntestedSearch,
-  releasedCapacity,
-  studyCapacity,
-  type Tried,
-  triedIn,
-} from '../../plan/index.ts';
-import { knownConstants, MODEL_REVISION, VERSION } from '../../run/index.ts';
-import { valueText } from '../../scenario/index.ts';
+} from '../../plan/capacity-questions.ts';
+import { addedAtLimit, studyCapacity, type Tried, triedIn } from '../../plan/capacity-study.ts';
+import { isDecline } from '../../plan/demand/declines.ts';
+import { releasedCapacity } from '../../plan/released/capacity.ts';
+import { refuseUntestedSearch } from '../../plan/varied-field.ts';
+import { knownConstants } from '../../run/constants.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { valueText } from '../../scenario/range.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import type { ResultSet, Study } from '../../study/index.ts';
+import type { ResultSet } from '../../study/result-set.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';

@@ -2,12 +2,13 @@
 
 import { type Command, Option } from 'commander';
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { withHorizon } from '../../assess/index.ts';
-import { isDirectory } from '../../host/index.ts';
-import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/index.ts';
-import { jsonText, observedCsv } from '../../output/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { AVERAGING_S } from '../../study/index.ts';
+import { withHorizon } from '../../assess/asked-case.ts';
+import { isDirectory } from '../../host/directory.ts';
+import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/compare.ts';
+import { jsonText } from '../../output/json.ts';
+import { observedCsv } from '../../output/tables/observed.ts';
+import type { RunResult } from '../../run/result.ts';
+import { AVERAGING_S } from '../../study/cluster-fit.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';

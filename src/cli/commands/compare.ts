@@ -1,34 +1,27 @@
 /** `wavetank compare`: measures a change's effect, paired by seed, and checks it against gates. */
 
 import type { Command } from 'commander';
-import type { ScenarioPoint } from '../../analyze/index.ts';
-import {
-  type AddedFigure,
-  addedFigures,
-  clusterSize,
-  exitStatusOf,
-  NODES_WITHOUT_LOAD,
-  parseSelectorOrNull,
-} from '../../analyze/index.ts';
-import { UserError } from '../../host/index.ts';
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
+import { type AddedFigure, addedFigures } from '../../analyze/figures/added-figures.ts';
+import type { ScenarioPoint } from '../../analyze/figures/measured.ts';
+import { NODES_WITHOUT_LOAD } from '../../analyze/notes/model-notes.ts';
+import { parseSelectorOrNull } from '../../analyze/verdicts/compare.ts';
+import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
+import { UserError } from '../../host/user-error.ts';
+import { clusterText } from '../../output/cluster-lines.ts';
+import { comparedVerdicts, comparisonAnswer } from '../../output/compare/comparison-answer.ts';
 import {
   type ComparisonFindings,
-  clusterText,
-  comparedVerdicts,
-  comparisonAnswer,
   comparisonFiles,
-  comparisonJson,
-  PointRows,
-  withAddedFigures,
-} from '../../output/index.ts';
-import {
-  type Compared,
-  compareSettings,
-  type ResultSet,
-  readGates,
-  summarizeSet,
-  WarmUps,
-} from '../../study/index.ts';
+} from '../../output/compare/comparison-details.ts';
+import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { comparisonJson } from '../../output/json.ts';
+import { PointRows } from '../../output/tables/points.ts';
+import type { Compared } from '../../study/compare.ts';
+import { compareSettings } from '../../study/compare-settings.ts';
+import { readGates } from '../../study/gates.ts';
+import { type ResultSet, summarizeSet } from '../../study/result-set.ts';
+import { WarmUps } from '../../study/warm-ups.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';

@@ -5,18 +5,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { parse } from 'csv-parse/sync';
-import { readTextChunks, UserError } from '../../host/index.ts';
-import { linesOfChunks } from '../../import/index.ts';
-import {
-  type Answer,
-  type Cell,
-  lines,
-  PART_SEPARATOR,
-  right,
-  span,
-  table,
-} from '../../output/index.ts';
-import { nearestName } from '../../scenario/index.ts';
+import { readTextChunks } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { linesOfChunks } from '../../import/replay/lines.ts';
+import { type Answer, type Cell, lines, right, span, table } from '../../output/answer.ts';
+import { PART_SEPARATOR } from '../../output/tables/pods.ts';
+import { nearestName } from '../../scenario/nearest.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';

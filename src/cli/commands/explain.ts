@@ -1,9 +1,11 @@
 /** `wavetank explain`: describes a field, a flag or an error code. */
 
 import type { Command } from 'commander';
-import { ALL_FIGURES } from '../../analyze/index.ts';
-import { calibrateCodes } from '../../import/index.ts';
-import { explain, FIGURE_WORDS, figuresNamed, shortNameOf } from '../../scenario/index.ts';
+import { ALL_FIGURES } from '../../analyze/figures/subject-figures.ts';
+import { calibrateCodes } from '../../import/problems.ts';
+import { explain } from '../../scenario/explain.ts';
+import { FIGURE_WORDS, figuresNamed } from '../../scenario/question/figure-names.ts';
+import { shortNameOf } from '../../scenario/short-names/table.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';

@@ -1,7 +1,7 @@
 /** `wavetank export`: converts a results directory to other formats. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { UserError } from '../../host/index.ts';
+import { UserError } from '../../host/user-error.ts';
 import { EXPORT_KINDS, type Export, exportOf, START_DEFAULT_S } from '../export-kinds.ts';
 import { type ExportedRun, exportResults } from '../exports.ts';
 import type { Io } from '../io.ts';

@@ -3,18 +3,18 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from '../../analyze/index.ts';
 import {
-  type CheckReport,
-  checkAnswer,
-  gateJson,
-  gateStatus,
-  type JudgedProposal,
-  judgeProposal,
-  lacksLoad,
-} from '../../gate/index.ts';
-import { UserError } from '../../host/index.ts';
-import { PROFILES } from '../../plan/index.ts';
+  DEFAULT_TOLERANCES,
+  type Tolerances,
+  withTolerances,
+} from '../../analyze/verdicts/tolerances.ts';
+import { type CheckReport, checkAnswer } from '../../gate/answer/ci.ts';
+import { gateJson } from '../../gate/answer/json.ts';
+import { lacksLoad } from '../../gate/exercises/standard.ts';
+import { gateStatus } from '../../gate/judge/baseline.ts';
+import { type JudgedProposal, judgeProposal } from '../../gate/judge/judge.ts';
+import { UserError } from '../../host/user-error.ts';
+import { PROFILES } from '../../plan/size-question.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';

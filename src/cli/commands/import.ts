@@ -2,16 +2,13 @@
 
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
-import {
-  type ClusterImport,
-  type Diagnostic,
-  type ImportInput,
-  importCluster,
-  listed,
-  type PastedFile,
-} from '../../import/index.ts';
-import { isInside } from '../../repository/index.ts';
-import { printable } from '../../scenario/index.ts';
+import type { Diagnostic } from '../../import/diagnostics.ts';
+import type { ImportInput } from '../../import/kubernetes/documents.ts';
+import { type ClusterImport, importCluster } from '../../import/kubernetes/import-cluster.ts';
+import { listed } from '../../import/listed.ts';
+import type { PastedFile } from '../../import/pasted/pasted-file.ts';
+import { isInside } from '../../repository/files/programs.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { importBenchmark, isBenchmarkImport } from '../benchmark/import.ts';
 import { CommandLine } from '../command-line.ts';

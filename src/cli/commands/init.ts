@@ -1,9 +1,9 @@
 /** `wavetank init`: writes a commented starter scenario. */
 
 import { type Command, Option } from 'commander';
-import { createTextFile } from '../../host/index.ts';
-import { span } from '../../output/index.ts';
-import { initTemplate, type TemplateName } from '../../scenario/index.ts';
+import { createTextFile } from '../../host/files.ts';
+import { span } from '../../output/answer.ts';
+import { initTemplate, type TemplateName } from '../../scenario/template.ts';
 import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';

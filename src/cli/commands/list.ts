@@ -2,9 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { quantile } from '../../../engine/dist/index.ts';
-import { formatNs, namedProfiles } from '../../import/index.ts';
-import { section, span, table } from '../../output/index.ts';
-import { latencyBasisOf, SHORT_NAMES } from '../../scenario/index.ts';
+import { namedProfiles } from '../../import/profiles/named.ts';
+import { formatNs } from '../../import/units.ts';
+import { section, span, table } from '../../output/answer.ts';
+import { latencyBasisOf } from '../../scenario/latency-basis.ts';
+import { SHORT_NAMES } from '../../scenario/short-names/table.ts';
 import { CLUSTERS, exampleFiles, experimentFile, experimentNames } from '../bundled.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';

@@ -1,16 +1,16 @@
 /** `wavetank merge`: merges sweep shards into the directory that one process would have written. */
 
 import type { Command } from 'commander';
-import { UserError } from '../../host/index.ts';
-import { encodeRun, type RunResult } from '../../run/index.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { RunResult } from '../../run/result.ts';
+import { encodeRun } from '../../run/result-codec.ts';
 import { claimResults } from '../earlier-results.ts';
 import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
-import type { Loaded } from '../load.ts';
-import { plansOf } from '../load.ts';
+import { type Loaded, plansOf } from '../load.ts';
 import {
   detailsOption,
   examples,

@@ -1,40 +1,38 @@
 /** `wavetank postmortem`: finds the faults that best explain an incident's metrics. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { UserError } from '../../host/index.ts';
-import type { Observation } from '../../import/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { Observation } from '../../import/prometheus/series.ts';
+import { candidatesOf, type FaultCandidate } from '../../observed/candidates.ts';
 import {
-  candidatesOf,
   changesOf,
-  EXPLAINED_MIN,
-  type FaultCandidate,
   findIncident,
   type Incident,
-  type IncidentFit,
-  type IncidentTimeline,
   type ObservedChange,
-  observedTimeline,
+} from '../../observed/incident.ts';
+import {
+  EXPLAINED_MIN,
+  type IncidentFit,
   Postmortem,
-  partOf,
   type Schedule,
   type SizedCandidate,
   scheduleOf,
-} from '../../observed/index.ts';
+} from '../../observed/postmortem.ts';
+import { type IncidentTimeline, observedTimeline, partOf } from '../../observed/timeline.ts';
 import {
   type Answer,
   type Block,
-  formatShare,
-  formatValue,
-  jsonText,
   lines,
   right,
   section,
   span,
   table,
   verbatim,
-} from '../../output/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+} from '../../output/answer.ts';
+import { formatShare, formatValue } from '../../output/format.ts';
+import { jsonText } from '../../output/json.ts';
+import type { RunResult } from '../../run/result.ts';
 import { InvalidScenario } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';

@@ -5,23 +5,18 @@
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { HORIZON_NS_MAX, NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
-import { readTextChunks, UserError } from '../../host/index.ts';
-import {
-  nodeGroupsOf,
-  readTrace,
-  TRACE_IMAGE,
-  type Trace,
-  withCustomKind,
-  withHashedSubjects,
-} from '../../import/index.ts';
-import { knownConstants } from '../../run/index.ts';
-import {
-  type LoadScenario,
-  type NodeGroupScenario,
-  parseScenario,
-  type Scenario,
-  userOf,
-} from '../../scenario/index.ts';
+import type { LoadScenario, NodeGroupScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { readTextChunks } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { TRACE_IMAGE } from '../../import/replay/arrivals.ts';
+import { withHashedSubjects } from '../../import/replay/audit.ts';
+import { withCustomKind } from '../../import/replay/audit-kinds.ts';
+import { nodeGroupsOf } from '../../import/replay/node-list.ts';
+import { readTrace } from '../../import/replay/read-trace.ts';
+import type { Trace } from '../../import/replay/types.ts';
+import { knownConstants } from '../../run/constants.ts';
+import { userOf } from '../../scenario/kubernetes/load.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf } from '../inputs.ts';
 import type { CommandIo, Io } from '../io.ts';

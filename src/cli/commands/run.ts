@@ -1,20 +1,19 @@
 /** `wavetank run`: simulate, write CSV, print a summary; the exit code is the verdict. */
 
 import { type Command, Option } from 'commander';
-import { clusterSize, type Summary, sortRuns, summarize } from '../../analyze/index.ts';
-import { memoryStore } from '../../executor/index.ts';
-import { UserError } from '../../host/index.ts';
-import {
-  clusterText,
-  type OutputInput,
-  type RunAnswerOptions,
-  type RunRemarks,
-  renderJson,
-  runAnswer,
-  runsCsv,
-  tables,
-} from '../../output/index.ts';
-import { MODEL_REVISION, type QueueName, type RunResult, VERSION } from '../../run/index.ts';
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { sortRuns, summarize } from '../../analyze/summary.ts';
+import { memoryStore } from '../../executor/stored.ts';
+import { UserError } from '../../host/user-error.ts';
+import { clusterText } from '../../output/cluster-lines.ts';
+import { runsCsv, tables } from '../../output/csv-files.ts';
+import { renderJson } from '../../output/json.ts';
+import { type RunAnswerOptions, type RunRemarks, runAnswer } from '../../output/run-answer.ts';
+import type { OutputInput } from '../../output/tables/shared.ts';
+import type { QueueName } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';

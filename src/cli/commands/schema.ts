@@ -1,8 +1,8 @@
 /** `wavetank schema`: the field table as JSON Schema. */
 
 import type { Command } from 'commander';
-import { jsonText } from '../../output/index.ts';
-import { jsonSchema } from '../../scenario/index.ts';
+import { jsonText } from '../../output/json.ts';
+import { jsonSchema } from '../../scenario/json-schema.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 

@@ -1,33 +1,21 @@
 /** `wavetank size`: the smallest control-plane hosts that pass with one host down. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { UserError } from '../../host/index.ts';
-import {
-  type AddedFigures,
-  causeBars,
-  failsAsWritten,
-  growthPictures,
-  type SizeFindings,
-  sizeEstimateLine,
-  sizeFile,
-  sizesAnswer,
-  sizesJson,
-  useBars,
-  withAddedFigures,
-  worstVerdict,
-} from '../../output/index.ts';
-import {
-  findSize,
-  grownTo,
-  nodesFor,
-  type PodCount,
-  PROFILES,
-  type Profile,
-  profileSettings,
-  withPods,
-} from '../../plan/index.ts';
-import { initTemplate } from '../../scenario/index.ts';
-import type { ReadScenario } from '../../study/index.ts';
+import type { ReadScenario } from '../../assess/study.ts';
+import { UserError } from '../../host/user-error.ts';
+import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { causeBars } from '../../output/html/cause-bars.ts';
+import { growthPictures } from '../../output/html/growth.ts';
+import { useBars } from '../../output/html/use-bars.ts';
+import { sizesJson } from '../../output/json.ts';
+import { sizeEstimateLine } from '../../output/plan/size-answer.ts';
+import { type SizeFindings, sizeFile } from '../../output/plan/size-details.ts';
+import { failsAsWritten } from '../../output/plan/size-failure.ts';
+import { sizesAnswer, worstVerdict } from '../../output/plan/sizes-answer.ts';
+import { nodesFor, type PodCount, withPods } from '../../plan/pod-count.ts';
+import { findSize } from '../../plan/released/size.ts';
+import { grownTo, PROFILES, type Profile, profileSettings } from '../../plan/size-question.ts';
+import { initTemplate } from '../../scenario/template.ts';
 import { runsInsteadOfSize, setsHosts } from '../corrected-flags.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';

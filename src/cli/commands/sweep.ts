@@ -1,9 +1,9 @@
 /** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { killable } from '../../host/index.ts';
-import { span } from '../../output/index.ts';
-import { withoutUnreadValues } from '../../scenario/index.ts';
+import { killable } from '../../host/signals.ts';
+import { span } from '../../output/answer.ts';
+import { withoutUnreadValues } from '../../scenario/unread-values.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';

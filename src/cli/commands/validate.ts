@@ -1,17 +1,20 @@
 /** `wavetank validate`: reports all errors in all given files at once. */
 
 import type { Command } from 'commander';
-import { gapWarnings, settingWarnings } from '../../analyze/index.ts';
-import { UserError } from '../../host/index.ts';
-import { counted, span, validAnswer } from '../../output/index.ts';
-import { benchmarkWarnings, ineffectiveSettings, type RunWarning } from '../../run/index.ts';
-import {
-  benchmarkOf,
-  expandExperiment,
-  type ParseResult,
-  type Problem,
-  type Scenario,
-} from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { gapWarnings } from '../../analyze/notes/gap-notes.ts';
+import { settingWarnings } from '../../analyze/notes/unused-settings.ts';
+import { UserError } from '../../host/user-error.ts';
+import { span } from '../../output/answer.ts';
+import { validAnswer } from '../../output/diagnosis/note-text.ts';
+import { counted } from '../../output/format.ts';
+import type { RunWarning } from '../../run/result.ts';
+import { benchmarkWarnings } from '../../run/warnings/benchmark-warnings.ts';
+import { ineffectiveSettings } from '../../run/warnings/ineffective-settings.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { expandExperiment } from '../../scenario/experiment.ts';
+import type { ParseResult } from '../../scenario/parse-scenario.ts';
+import type { Problem } from '../../scenario/problem.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';

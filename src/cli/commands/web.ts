@@ -3,9 +3,12 @@
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import type { Command } from 'commander';
-import { openInBrowser, readTextFile, servePage, UserError } from '../../host/index.ts';
-import { inlineScript, whatIfPage } from '../../output/index.ts';
-import { parseScenario, withoutUnreadValues } from '../../scenario/index.ts';
+import { readTextFile } from '../../host/files.ts';
+import { openInBrowser, servePage } from '../../host/page-server.ts';
+import { UserError } from '../../host/user-error.ts';
+import { inlineScript, whatIfPage } from '../../output/html/what-if-page.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { withoutUnreadValues } from '../../scenario/unread-values.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';

@@ -1,7 +1,8 @@
 /** `wavetank worker`: simulates runs for sweeps on other machines. */
 
 import type { Command } from 'commander';
-import { coreCount, redis } from '../../executor/index.ts';
+import { redis } from '../../executor/create-executor.ts';
+import { coreCount } from '../../executor/threads.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween, JOBS_MAX, redisAddress } from '../options.ts';

@@ -1,17 +1,15 @@
 /** Joins the clusters' reports, and puts each changed file into exactly one state. */
 import { groupBy } from '../../../engine/core/index.ts';
-import {
-  type ChangeOmission,
-  type CheckReport,
-  type FileAccount,
-  gateStatus,
-  type JudgedProposal,
-  type Proposal,
-  type ProposalReport,
-  reportedOmissions,
-} from '../../gate/index.ts';
-import type { ClusterChange, RepositoryChange } from '../../repository/index.ts';
-import { printable } from '../../scenario/index.ts';
+import type { CheckReport } from '../../gate/answer/ci.ts';
+import { reportedOmissions } from '../../gate/answer/omissions.ts';
+import type { FileAccount, ProposalReport } from '../../gate/answer/proposal-report.ts';
+import { gateStatus } from '../../gate/judge/baseline.ts';
+import type { JudgedProposal } from '../../gate/judge/judge.ts';
+import type { ChangeOmission } from '../../gate/proposal/omission.ts';
+import type { Proposal } from '../../gate/proposal/types.ts';
+import type { RepositoryChange } from '../../repository/changes/change.ts';
+import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
+import { printable } from '../../scenario/saved-text.ts';
 
 /** Clusters whose scenarios are equal, with the runs of the first. */
 export interface JudgedCluster extends JudgedProposal {

@@ -1,21 +1,22 @@
 /** Judges stored results and scenarios with their own load. */
 
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
-import { type AskedCase, decidingSides, explainPoints } from '../../assess/index.ts';
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import type { AskedCase } from '../../assess/asked-case.ts';
+import { decidingSides } from '../../assess/deciding-case.ts';
+import { explainPoints } from '../../assess/under-conditions.ts';
+import type { CheckReport } from '../../gate/answer/ci.ts';
 import {
-  type CheckReport,
   checkResults,
   failuresUnderConditions,
   type GateOptions,
-} from '../../gate/index.ts';
-import { MODEL_REVISION } from '../../run/index.ts';
-import {
-  benchmarkOf,
-  expandExperiment,
-  type ThresholdScenario,
-  withSeeds,
-} from '../../scenario/index.ts';
-import { type ResultSet, simulatedSet, summarizeSet } from '../../study/index.ts';
+} from '../../gate/judge/baseline.ts';
+import { MODEL_REVISION } from '../../run/version.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { expandExperiment } from '../../scenario/experiment.ts';
+import { withSeeds } from '../../scenario/seeds.ts';
+import { simulatedSet } from '../../study/compare-settings.ts';
+import { type ResultSet, summarizeSet } from '../../study/result-set.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { Benchmarks } from '../benchmark/scenario.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';

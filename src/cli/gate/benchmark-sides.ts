@@ -1,7 +1,7 @@
 /** Prepares the sides of a gate when the benchmark itself is what changes. */
 
-import { hasBenchmark } from '../../gate/index.ts';
-import { toolOf } from '../../scenario/index.ts';
+import { hasBenchmark } from '../../gate/cluster/cluster.ts';
+import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { Benchmarks } from '../benchmark/scenario.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';

@@ -2,9 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { groupBy } from '../../../engine/core/index.ts';
-import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/index.ts';
-import { at, listed, textOf } from '../../import/index.ts';
-import type { ClusterChange, GivenVersion, RepositoryChange } from '../../repository/index.ts';
+import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/judge/judge.ts';
+import { at, textOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
+import type { RepositoryChange } from '../../repository/changes/change.ts';
+import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
+import type { GivenVersion } from '../../repository/roots/kube-versions.ts';
 import type { Io } from '../io.ts';
 import { accounted, type JudgedCluster } from './account.ts';
 import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';

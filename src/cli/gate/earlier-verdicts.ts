@@ -1,7 +1,7 @@
 /** Removes what an earlier gate wrote, so that a gate that never ends leaves no stale verdict. */
 import { basename, dirname, join } from 'node:path';
-import { writeFilesAtomically } from '../../host/index.ts';
-import { isInside } from '../../repository/index.ts';
+import { writeFilesAtomically } from '../../host/files.ts';
+import { isInside } from '../../repository/files/programs.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import { removeResults } from '../earlier-results.ts';
 import { readManifestListing } from '../listed-files.ts';

@@ -1,13 +1,11 @@
 /** Reads the manifests of both sides as they are deployed. */
 
-import type { ChangeOmission } from '../../gate/index.ts';
-import { UserError } from '../../host/index.ts';
-import {
-  type RenderToolOptions,
-  type RepositoryChange,
-  repositoryOn,
-} from '../../repository/index.ts';
-import { printable } from '../../scenario/index.ts';
+import type { ChangeOmission } from '../../gate/proposal/omission.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { RepositoryChange } from '../../repository/changes/change.ts';
+import { repositoryOn } from '../../repository/files/disk.ts';
+import type { RenderToolOptions } from '../../repository/render/tools.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';

@@ -1,17 +1,14 @@
 /** Turns the two sides of a gate, and the scenario files below them, into one proposal. */
 
-import {
-  hasNodes,
-  layered,
-  manifestProposal,
-  manifestsOf,
-  type Proposal,
-  scenarioProposal,
-} from '../../gate/index.ts';
-import type { JsonMap } from '../../import/index.ts';
-import { LARGE_HOST } from '../../plan/index.ts';
-import type { ClusterChange } from '../../repository/index.ts';
-import { readPlain } from '../../scenario/index.ts';
+import { hasNodes } from '../../gate/cluster/cluster.ts';
+import { layered } from '../../gate/cluster/merge.ts';
+import { manifestsOf } from '../../gate/proposal/manifests.ts';
+import { manifestProposal, scenarioProposal } from '../../gate/proposal/proposal.ts';
+import type { Proposal } from '../../gate/proposal/types.ts';
+import type { JsonMap } from '../../import/kubernetes/json.ts';
+import { LARGE_HOST } from '../../plan/demand/estimate.ts';
+import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
+import { readPlain } from '../../scenario/document.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';

@@ -1,24 +1,17 @@
 /** Reads one side of a gate: stored results, a scenario or manifests, from disk or from git. */
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import {
-  DATA_BYTES_MAX,
-  entriesOf,
-  filesBelow,
-  isDirectory,
-  orEmpty,
-  readTextFile,
-  textOfBytes,
-  UserError,
-} from '../../host/index.ts';
-import {
-  Git,
-  type GivenPath,
-  isManifestName,
-  type Repository,
-  repositoryAt,
-} from '../../repository/index.ts';
-import { type FileReader, toolOf, topLevelValues } from '../../scenario/index.ts';
+import { entriesOf, filesBelow, isDirectory } from '../../host/directory.ts';
+import { DATA_BYTES_MAX, orEmpty, readTextFile, textOfBytes } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { repositoryAt } from '../../repository/files/committed.ts';
+import type { GivenPath } from '../../repository/files/disk.ts';
+import { Git } from '../../repository/files/git.ts';
+import { isManifestName } from '../../repository/files/kinds.ts';
+import type { Repository } from '../../repository/files/tree.ts';
+import { toolOf } from '../../scenario/benchmark/tools.ts';
+import type { FileReader } from '../../scenario/distribution.ts';
+import { topLevelValues } from '../../scenario/flow-style.ts';
 import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
 import type { Io } from '../io.ts';
 import { headOf } from '../listed-files.ts';

@@ -1,26 +1,30 @@
 /** Simulates for a gate. Runs stay in memory, and those that --out asks for are written. */
 
 import { join } from 'node:path';
-import { summarize } from '../../analyze/index.ts';
-import type { RerunPlan } from '../../assess/index.ts';
-import { memoryStore, tuneCompiler } from '../../executor/index.ts';
-import type { ChangeStudy } from '../../gate/index.ts';
-import { type JsonMap, profilesByName } from '../../import/index.ts';
-import { knownConstants, MODEL_REVISION, type RunResult, VERSION } from '../../run/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { summarize } from '../../analyze/summary.ts';
+import type { RerunPlan } from '../../assess/study.ts';
+import { tuneCompiler } from '../../executor/compiler-flags.ts';
+import { memoryStore } from '../../executor/stored.ts';
+import type { ChangeStudy } from '../../gate/judge/comparisons.ts';
+import type { JsonMap } from '../../import/kubernetes/json.ts';
+import { profilesByName } from '../../import/profiles/named.ts';
+import { knownConstants } from '../../run/constants.ts';
+import type { RunResult } from '../../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { isShortName } from '../../scenario/benchmark/short-names.ts';
+import { expandExperiment } from '../../scenario/experiment.ts';
+import { topLevelValues } from '../../scenario/flow-style.ts';
+import { initialObjects } from '../../scenario/kubernetes/counts.ts';
 import {
-  expandExperiment,
-  initialObjects,
-  initTemplate,
-  isShortName,
-  namesClusterSetting,
   type ParseOptions,
-  type Problem,
   parseScenario,
   parseScenarioData,
-  type Scenario,
-  topLevelValues,
-} from '../../scenario/index.ts';
-import type { ResultSet } from '../../study/index.ts';
+} from '../../scenario/parse-scenario.ts';
+import type { Problem } from '../../scenario/problem.ts';
+import { namesClusterSetting } from '../../scenario/short-names/asked.ts';
+import { initTemplate } from '../../scenario/template.ts';
+import type { ResultSet } from '../../study/result-set.ts';
 import { claimResults, writeResults } from '../earlier-results.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';

@@ -1,6 +1,6 @@
 /** Captures a live cluster: its metrics, and then its objects. */
-import { withoutUserInfo } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { withoutUserInfo } from '../../import/user-info.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Io } from '../io.ts';
 import { LiveClient } from './client.ts';
 import { Kubectl } from './kubectl.ts';

@@ -1,6 +1,6 @@
 /** Classifies a failed kubectl run. Its error text is all that kubectl reports of a response. */
-import { withoutUserInfo } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { withoutUserInfo } from '../../import/user-info.ts';
+import { printable } from '../../scenario/saved-text.ts';
 
 /**
  * - `refused`: a final answer, such as Forbidden or NotFound.

@@ -1,12 +1,11 @@
 /** Names what a capture could not read, and checks its lists against the counts in the metrics. */
-import {
-  type Diagnostic,
-  listed,
-  type Observation,
-  Questions,
-  storedCounts,
-} from '../../import/index.ts';
-import { type CaptureGap, COMPONENTS } from '../../scenario/index.ts';
+
+import { type CaptureGap, COMPONENTS } from '../../../spec/scenario/index.ts';
+import type { Diagnostic } from '../../import/diagnostics.ts';
+import { listed } from '../../import/listed.ts';
+import { storedCounts } from '../../import/prometheus/objects.ts';
+import { Questions } from '../../import/prometheus/questions.ts';
+import type { Observation } from '../../import/prometheus/series.ts';
 import type { Capture, Listed } from './saved.ts';
 
 const NAMES_MAX = 12;

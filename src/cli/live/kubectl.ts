@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DATA_BYTES_MAX, UserError } from '../../host/index.ts';
+import { DATA_BYTES_MAX } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
 import type { Io } from '../io.ts';
 import { type Failure, failure, failureOf } from './failure.ts';
 import { PluginOutput } from './plugin-output.ts';

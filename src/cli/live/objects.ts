@@ -1,7 +1,7 @@
 /** Lists the objects of a live cluster. They are kept compressed, and without secrets. */
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { publicList } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { publicList } from '../../import/kubernetes/public-objects.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Io } from '../io.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { LiveClient } from './client.ts';

@@ -5,17 +5,18 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import { isDirectory } from '../../host/directory.ts';
 import {
   checkWritable,
-  isDirectory,
   readTextChunks,
   readTextFile,
   SCENARIO_BYTES_MAX,
-  UserError,
   writeFilesAtomically,
-} from '../../host/index.ts';
-import type { TextInput } from '../../import/index.ts';
-import { COMPONENTS, type ControlPlaneComponent, printable } from '../../scenario/index.ts';
+} from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { TextInput } from '../../import/prometheus/read-text.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { metricsInput } from '../observed/capture-files.ts';
 
 export interface CapturedPage {

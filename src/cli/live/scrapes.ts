@@ -2,8 +2,13 @@
  * Scrapes a live control plane twice. A load balancer picks the API server of each request, so
  * /metrics is read until every replica has answered. Start times tell the replicas apart.
  */
-import { excessOf, isSameStart, publicScrape, type TextInput } from '../../import/index.ts';
-import { type ControlPlaneComponent, printable } from '../../scenario/index.ts';
+
+import type { ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import { isSameStart } from '../../import/prometheus/identity.ts';
+import { publicScrape } from '../../import/prometheus/public-metrics.ts';
+import type { TextInput } from '../../import/prometheus/read-text.ts';
+import { excessOf } from '../../import/prometheus/size-limit.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Io } from '../io.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { LiveClient } from './client.ts';

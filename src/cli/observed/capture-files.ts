@@ -1,14 +1,11 @@
 /** Separates metrics and pasted output from dumps and manifests, by their contents. */
-import { filesBelow, readTextChunks, UserError } from '../../host/index.ts';
-import {
-  detect,
-  detected,
-  type ImportInput,
-  type InputKind,
-  isPasted,
-  type PastedFile,
-  type TextInput,
-} from '../../import/index.ts';
+import { filesBelow } from '../../host/directory.ts';
+import { readTextChunks } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { detect, detected, type InputKind } from '../../import/detect.ts';
+import type { ImportInput } from '../../import/kubernetes/documents.ts';
+import { isPasted, type PastedFile } from '../../import/pasted/pasted-file.ts';
+import type { TextInput } from '../../import/prometheus/read-text.ts';
 import { pastedOf, wholeText } from '../pasted-files.ts';
 
 function isMetrics(kinds: readonly InputKind[]): boolean {

@@ -1,22 +1,22 @@
 /** The answer of `compare-cluster`: how a scenario compares with its real cluster. */
 
-import { unitOfName } from '../../analyze/index.ts';
-import type { ClusterComparison, ComparedMetric, KeyFigure } from '../../observed/index.ts';
+import { unitOfName } from '../../analyze/runs/metric-row.ts';
+import type { ClusterComparison, ComparedMetric } from '../../observed/compare.ts';
+import type { KeyFigure } from '../../observed/key-figures.ts';
 import {
   type Answer,
   type Block,
-  formatShare,
-  formatValue,
   lines,
-  markOf,
   right,
   type Section,
   type Span,
   section,
   span,
   table,
-} from '../../output/index.ts';
-import { printable } from '../../scenario/index.ts';
+} from '../../output/answer.ts';
+import { markOf } from '../../output/diagnosis/check-rows.ts';
+import { formatShare, formatValue } from '../../output/format.ts';
+import { printable } from '../../scenario/saved-text.ts';
 
 export const nameOf = ({ component, figure }: KeyFigure): string =>
   `${component.replace('kube-', '')} ${figure}`;

@@ -1,6 +1,7 @@
 /** Sends HTTP requests through the environment's proxy, follows redirects and bounds the body. */
 import { Agent, type Dispatcher, fetch, Pool, ProxyAgent, type Response } from 'undici';
-import { DATA_BYTES_MAX, decodeText } from '../../host/index.ts';
+import { decodeText } from '../../host/encoding.ts';
+import { DATA_BYTES_MAX } from '../../host/files.ts';
 import { proxyOf } from './proxy.ts';
 
 const TIMEOUT_S = 60;

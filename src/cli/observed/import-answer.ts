@@ -1,20 +1,15 @@
 /** The answer of `import`: what was read, how the scenario fits, and what it assumes. */
 
-import type { ClusterImport, KindCount } from '../../import/index.ts';
-import { growthLines, listed, withoutIndices } from '../../import/index.ts';
-import {
-  type Block,
-  counted,
-  jsonText,
-  ledBy,
-  lines,
-  paragraphs,
-  right,
-  span,
-  table,
-} from '../../output/index.ts';
-import { printable } from '../../scenario/index.ts';
-import type { FittedCluster } from '../../study/index.ts';
+import { growthLines } from '../../import/growth/trend.ts';
+import type { ClusterImport } from '../../import/kubernetes/import-cluster.ts';
+import type { KindCount } from '../../import/kubernetes/tally.ts';
+import { listed } from '../../import/listed.ts';
+import { withoutIndices } from '../../import/reader/paths.ts';
+import { type Block, ledBy, lines, paragraphs, right, span, table } from '../../output/answer.ts';
+import { counted } from '../../output/format.ts';
+import { jsonText } from '../../output/json.ts';
+import { printable } from '../../scenario/saved-text.ts';
+import type { FittedCluster } from '../../study/cluster-fit.ts';
 import type { Reply } from '../reply.ts';
 import { ledByTrouble } from '../trouble-answer.ts';
 import { figureText, mark, nameOf } from './cluster-answer.ts';

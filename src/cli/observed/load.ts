@@ -1,12 +1,10 @@
 /** Reads the files or server given by `--from-prometheus` or OBSERVED into one observation. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { filesBelow, isDirectory, readTextChunks } from '../../host/index.ts';
-import {
-  type Observation,
-  observe,
-  type ScrapedLabels,
-  type TextInput,
-} from '../../import/index.ts';
+import { filesBelow, isDirectory } from '../../host/directory.ts';
+import { readTextChunks } from '../../host/files.ts';
+import { observe } from '../../import/prometheus/observe.ts';
+import type { TextInput } from '../../import/prometheus/read-text.ts';
+import type { Observation, ScrapedLabels } from '../../import/prometheus/series.ts';
 import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { savedCaptures } from '../live/saved.ts';

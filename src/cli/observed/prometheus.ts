@@ -1,6 +1,10 @@
 /** Fetches raw etcd and Kubernetes metrics for a time range from a Prometheus server. */
-import { DATA_BYTES_MAX, UserError } from '../../host/index.ts';
-import { isKnownMetric, publicLabels, type ScrapedLabels, SERIES_MAX } from '../../import/index.ts';
+import { DATA_BYTES_MAX } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { isKnownMetric } from '../../import/prometheus/names.ts';
+import { publicLabels } from '../../import/prometheus/public-metrics.ts';
+import type { ScrapedLabels } from '../../import/prometheus/series.ts';
+import { SERIES_MAX } from '../../import/prometheus/size-limit.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
 import { ProgressDisplay } from '../progress.ts';

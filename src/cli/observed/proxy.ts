@@ -1,6 +1,6 @@
 /** Chooses the proxy for a URL from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, as Go programs do. */
 import { BlockList, isIP } from 'node:net';
-import { UserError } from '../../host/index.ts';
+import { UserError } from '../../host/user-error.ts';
 
 export interface Proxy {
   readonly url: URL;

@@ -1,5 +1,6 @@
 /** Defines the PromQL query for each metric and converts its response to named series. */
-import { isCounter, REPLICA_LABELS } from '../../import/index.ts';
+import { isCounter } from '../../import/prometheus/names.ts';
+import { REPLICA_LABELS } from '../../import/prometheus/processes.ts';
 
 export interface ResultSeries {
   readonly metric?: Readonly<Record<string, string>>;

@@ -2,9 +2,9 @@
  * Calls the Prometheus HTTP API, with retries, and turns its failures into errors for the user.
  * https://prometheus.io/docs/prometheus/latest/querying/api/
  */
-import { UserError } from '../../host/index.ts';
-import { withoutUserInfo } from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { UserError } from '../../host/user-error.ts';
+import { withoutUserInfo } from '../../import/user-info.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Io } from '../io.ts';
 import { credentialsOf, SELECTING, serverOf } from './address.ts';
 import { HttpClient, type HttpFailure, type HttpResponse } from './http.ts';

@@ -1,19 +1,14 @@
 /** What a command wants to know about a repository. A job is plain data, for another process. */
 import { resolve } from 'node:path';
-import { sizeOfFile } from '../../host/index.ts';
-import {
-  type GivenPath,
-  isInside,
-  type RenderHooks,
-  type Repository,
-  type RepositoryChange,
-  type RepositoryDeployment,
-  type RepositoryReadOptions,
-  readChange,
-  readDeployment,
-  repositoryAt,
-  repositoryOn,
-} from '../../repository/index.ts';
+import { sizeOfFile } from '../../host/files.ts';
+import { type RepositoryChange, readChange } from '../../repository/changes/change.ts';
+import type { RepositoryReadOptions } from '../../repository/changes/selection.ts';
+import { type RepositoryDeployment, readDeployment } from '../../repository/deployment.ts';
+import { repositoryAt } from '../../repository/files/committed.ts';
+import { type GivenPath, repositoryOn } from '../../repository/files/disk.ts';
+import { isInside } from '../../repository/files/programs.ts';
+import type { Repository } from '../../repository/files/tree.ts';
+import type { RenderHooks } from '../../repository/render/tools.ts';
 
 export type JobOptions = Omit<RepositoryReadOptions, 'isForeign' | keyof RenderHooks>;
 

@@ -1,8 +1,9 @@
 /** Measures the figures of `show` on a scenario as it is written. */
-import { addedFigures } from '../../analyze/index.ts';
-import type { AddedFigures } from '../../output/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import type { Study } from '../../study/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { addedFigures } from '../../analyze/figures/added-figures.ts';
+import type { Study } from '../../assess/study.ts';
+import type { AddedFigures } from '../../output/diagnosis/added-figures.ts';
 
 export async function measureAdded(
   scenario: Scenario,

@@ -1,5 +1,6 @@
 /** Writes the table and the charts of a `size` or `capacity` answer. */
-import { type CsvFile, type Picture, svgFile } from '../../output/index.ts';
+import type { CsvFile } from '../../output/csv-files.ts';
+import { type Picture, svgFile } from '../../output/html/picture.ts';
 import { writeStudyFiles } from '../study-files.ts';
 
 /** Returns the files, as the details name them. */

@@ -1,11 +1,9 @@
 /** Replaces each point of a loaded scenario by the case that decides its verdict. */
-import {
-  type AskedCase,
-  decidingCaseOf,
-  type Study,
-  withAutoSeeds,
-  withTimeForWork,
-} from '../../assess/index.ts';
+import type { AskedCase } from '../../assess/asked-case.ts';
+import { decidingCaseOf } from '../../assess/deciding-case.ts';
+import { withTimeForWork } from '../../assess/lasting.ts';
+import { withAutoSeeds } from '../../assess/seeds.ts';
+import type { Study } from '../../assess/study.ts';
 import { Interrupted } from '../errors.ts';
 import type { Loaded } from '../load.ts';
 

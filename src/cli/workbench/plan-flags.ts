@@ -1,14 +1,12 @@
 /** The flags and exit codes that `size` and `capacity` share. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import {
-  declineText,
-  isDecline,
-  type NoEstimate,
-  type PlannerOptions,
-  PROVIDERS,
-} from '../../plan/index.ts';
+import type { Study } from '../../assess/study.ts';
+import type { PlannerOptions } from '../../plan/confirm.ts';
+import { isDecline } from '../../plan/demand/declines.ts';
+import type { NoEstimate } from '../../plan/duration.ts';
+import { PROVIDERS } from '../../plan/provider.ts';
+import { declineText } from '../../plan/released/declined.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import type { Study } from '../../study/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import {

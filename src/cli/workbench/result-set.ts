@@ -2,11 +2,14 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Axes } from '../../analyze/index.ts';
-import { DATA_BYTES_MAX, isDirectory, readTextFile, UserError } from '../../host/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { FileReader, Scenario } from '../../scenario/index.ts';
-import type { ResultSet } from '../../study/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Axes } from '../../analyze/figures/measured.ts';
+import { isDirectory } from '../../host/directory.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import type { RunResult } from '../../run/result.ts';
+import type { FileReader } from '../../scenario/distribution.ts';
+import type { ResultSet } from '../../study/result-set.ts';
 import { writingTo } from '../command-line.ts';
 import { refuseIfLocked } from '../directory-lock.ts';
 import type { Io } from '../io.ts';

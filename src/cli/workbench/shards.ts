@@ -6,8 +6,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashText } from '../../../engine/core/index.ts';
-import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
-import { contentKey, MODEL_REVISION, type RunPlan, VERSION } from '../../run/index.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { contentKey } from '../../run/create-run.ts';
+import type { RunPlan } from '../../run/plan.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import type { LoadedSource } from '../load.ts';
 import { writeStudyFile } from '../replaceable.ts';
 import { type SweepPlan, sweepCommandLine } from './sweep-plan.ts';

@@ -1,16 +1,15 @@
 /** Sequential stopping: replications are added while an interval or a verdict is open. */
 
-import { estimate, figureValues, sortRuns } from '../../analyze/index.ts';
-import {
-  autoSteps,
-  hasEnoughSeeds,
-  pointOf,
-  withAutoSeeds,
-  withEnoughSeeds,
-} from '../../assess/index.ts';
-import type { PlanOptions, RunResult } from '../../run/index.ts';
-import { type Scenario, withSeeds } from '../../scenario/index.ts';
-import { figuresOf, type SensitivityFigure } from '../../study/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import { estimate } from '../../analyze/statistics/estimate.ts';
+import { sortRuns } from '../../analyze/summary.ts';
+import { pointOf } from '../../assess/outcome.ts';
+import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from '../../assess/seeds.ts';
+import type { PlanOptions } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { withSeeds } from '../../scenario/seeds.ts';
+import { figuresOf, type SensitivityFigure } from '../../study/sensitivity.ts';
 import type { FirstRuns } from '../first-runs.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';

@@ -1,8 +1,8 @@
 /** Runs a study with a locked directory for its runs, and reads its scenario. */
 
-import { UserError } from '../../host/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
-import type { ReadScenario, Study } from '../../study/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { ReadScenario, Study } from '../../assess/study.ts';
+import { UserError } from '../../host/user-error.ts';
 import { checkExports } from '../check-exports.ts';
 import { lockDirectory } from '../directory-lock.ts';
 import { Interrupted, InvalidScenario } from '../errors.ts';

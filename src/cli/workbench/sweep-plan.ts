@@ -1,6 +1,6 @@
 /** Describes a sweep (file, axes, seeds) well enough to reload it and print its command. */
-import { latinHypercube, sobol } from '../../analyze/index.ts';
-import { UserError } from '../../host/index.ts';
+import { latinHypercube, sobol } from '../../analyze/statistics/sampling.ts';
+import { UserError } from '../../host/user-error.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';

@@ -3,38 +3,30 @@
  * time, however large the sweep.
  */
 
-import {
-  axisNames,
-  exitStatusAt,
-  figureSubjects,
-  joinedNoteLists,
-  type Note,
-  notesOf,
-  type PointSummary,
-  questionOf,
-  type Summary,
-  shownFigures,
-  summarize,
-  variedIn,
-  withVariedCauses,
-} from '../../analyze/index.ts';
-import {
-  csvFiles,
-  PointRows,
-  renderJson,
-  sensitivityCsv,
-  streamedRuns,
-  sweepAnswer,
-} from '../../output/index.ts';
-import { contentKey, type RunPlan, type RunResult } from '../../run/index.ts';
-import { asRun } from '../../scenario/index.ts';
+import { questionOf } from '../../analyze/cluster/question.ts';
+import { figureSubjects } from '../../analyze/cluster/subjects.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { shownFigures } from '../../analyze/figures/subject-figures.ts';
+import type { Note } from '../../analyze/notes/note.ts';
+import { joinedNoteLists, notesOf, type Summary, variedIn } from '../../analyze/notes/notes.ts';
+import { axisNames, exitStatusAt, summarize, withVariedCauses } from '../../analyze/summary.ts';
+import { csvFiles } from '../../output/csv-files.ts';
+import { renderJson } from '../../output/json.ts';
+import { sweepAnswer } from '../../output/sweep-answer.ts';
+import { PointRows } from '../../output/tables/points.ts';
+import { streamedRuns } from '../../output/tables/runs.ts';
+import { sensitivityCsv } from '../../output/tables/sensitivity.ts';
+import { contentKey } from '../../run/create-run.ts';
+import type { RunPlan } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { asRun } from '../../scenario/open-ended.ts';
 import {
   figuresOf,
   meanFigure,
   type PointFigures,
   sensitivityRows,
-  WarmUps,
-} from '../../study/index.ts';
+} from '../../study/sensitivity.ts';
+import { WarmUps } from '../../study/warm-ups.ts';
 import { replaceResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { type ChainableCommander, Redis, type RedisOptions } from 'ioredis';
-import { UserError } from '../../host/index.ts';
+import { UserError } from '../../host/user-error.ts';
 
 /** Prefix of all Redis keys. */
 export const PREFIX = 'wavetank';

@@ -4,16 +4,12 @@
  * message is executed as code. Each run's key verifies that its scenario arrived unchanged.
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
-import {
-  contentKey,
-  decodeRun,
-  encodeRun,
-  RunFailure,
-  type RunFailureData,
-  type RunPlan,
-  type RunResult,
-} from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { contentKey } from '../../run/create-run.ts';
+import { RunFailure, type RunFailureData } from '../../run/failure.ts';
+import type { RunPlan } from '../../run/plan.ts';
+import type { RunResult } from '../../run/result.ts';
+import { decodeRun, encodeRun } from '../../run/result-codec.ts';
 import { decodePlain, encodePlain } from './plain-data.ts';
 
 /** A batch of runs sent to one worker. */

@@ -1,5 +1,5 @@
 /** Names the job queue by version, so workers of another version never see its jobs. */
-import { MODEL_REVISION, VERSION } from '../../run/index.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { PREFIX } from './link.ts';
 
 export const QUEUE = `runs-${VERSION}-${MODEL_REVISION}`;

@@ -4,7 +4,7 @@
  */
 import { hostname } from 'node:os';
 import type { ReportedProgress } from '../../../engine/core/index.ts';
-import { MODEL_REVISION, VERSION } from '../../run/index.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { type Link, PREFIX } from './link.ts';
 
 /** Heartbeat interval of sweeps and workers. */

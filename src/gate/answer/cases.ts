@@ -1,14 +1,11 @@
 /** The checks of `gate` as test cases, for its details and for JUnit. */
 
-import type { ThresholdResult } from '../../analyze/index.ts';
-import {
-  type CheckedChange,
-  changeText,
-  formatValue,
-  inWindow,
-  thresholdValue,
-} from '../../output/index.ts';
-import { sloTitle } from '../../scenario/index.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { changeText } from '../../output/compare/change-text.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { inWindow, thresholdValue } from '../../output/figures.ts';
+import { formatValue } from '../../output/format.ts';
+import { sloTitle } from '../../scenario/slos.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { refusalsIn, unjudgedControlPlane } from './omissions.ts';

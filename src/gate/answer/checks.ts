@@ -1,35 +1,31 @@
 /** Ranks the checks of `gate`, and finds the cause of those that do not pass. */
 
+import { isAllWork } from '../../analyze/diagnosis/leading-miss.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import type { Objection } from '../../analyze/verdicts/objections.ts';
+import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../../analyze/verdicts/verdict-order.ts';
+import type { Paragraphs } from '../../output/answer.ts';
+import { changeText, harmCause } from '../../output/compare/change-text.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { stallRemedy } from '../../output/compare/stall-text.ts';
+import { remedyText } from '../../output/diagnosis/cause-text.ts';
+import { type CheckRow, thresholdRow } from '../../output/diagnosis/check-rows.ts';
+import { screenNote } from '../../output/diagnosis/explanation.ts';
+import { diagnosisOf, illHealth, missClause } from '../../output/diagnosis/headline.ts';
+import { healthClause } from '../../output/diagnosis/health-text.ts';
 import {
-  isAllWork,
-  logfmt,
-  type Objection,
-  type PointSummary,
-  type Verdict,
-  worstFirst,
-} from '../../analyze/index.ts';
-import {
-  type CheckedChange,
-  type CheckRow,
-  causeAndSuspect,
-  changeText,
-  diagnosisOf,
-  harmCause,
-  healthClause,
-  illHealth,
-  missClause,
   OBJECTION_NAMES,
   objectionClause,
   objectionRemedy,
-  type Paragraphs,
-  remedyText,
-  screenNote,
-  stallRemedy,
-  thresholdRow,
+} from '../../output/diagnosis/objection-text.ts';
+import {
+  causeAndSuspect,
   trialParagraphs,
   untriedText,
-} from '../../output/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+} from '../../output/diagnosis/trial-text.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import type { Checked, CheckReport } from './ci.ts';
 
 interface CheckFindings {

@@ -3,16 +3,15 @@
  * Metric Format. All are pure functions of the checked thresholds.
  */
 
-import { isUpper, type Summary, type ThresholdResult } from '../../analyze/index.ts';
-import {
-  type AddedFigures,
-  type Answer,
-  type CheckedChange,
-  inWindow,
-  markdownText,
-  withAddedFigures,
-  xml,
-} from '../../output/index.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { isUpper } from '../../analyze/runs/expectation.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { Answer } from '../../output/answer.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
+import { inWindow } from '../../output/figures.ts';
+import { markdownText } from '../../output/render/markdown.ts';
+import { xml } from '../../output/render/xml.ts';
 import { type Case, casesOf } from './cases.ts';
 import { placeText } from './file-states.ts';
 import { gateAnswer } from './gate-answer.ts';

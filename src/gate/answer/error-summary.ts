@@ -1,5 +1,7 @@
 /** The job summary of a gate that ends with an error. */
-import { markdownText, span, verbatim } from '../../output/index.ts';
+
+import { span, verbatim } from '../../output/answer.ts';
+import { markdownText } from '../../output/render/markdown.ts';
 
 export function errorMarkdown(code: number, lines: readonly string[]): string {
   const verdict = span(`Error (exit ${code}): nothing was judged.`, 'bad');

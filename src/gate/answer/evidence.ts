@@ -1,6 +1,6 @@
 /** What a tick stands on: a count of what the changed object did in the runs. */
 
-import { counted } from '../../output/index.ts';
+import { counted } from '../../output/format.ts';
 import type { JudgedChange, Located, ProposalReport } from './proposal-report.ts';
 
 /** `requests` is for the settings of the API server, and for a whole scenario. */

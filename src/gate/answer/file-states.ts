@@ -1,6 +1,6 @@
 /** Shows the state of each changed file. */
+
 import {
-  counted,
   type Fitted,
   firstOf,
   fitted,
@@ -10,7 +10,8 @@ import {
   paragraphs,
   type Section,
   section,
-} from '../../output/index.ts';
+} from '../../output/answer.ts';
+import { counted } from '../../output/format.ts';
 import type { FileAccount, Located, ProposalReport } from './proposal-report.ts';
 
 const STATES = {

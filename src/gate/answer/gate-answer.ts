@@ -2,31 +2,32 @@
 
 import {
   type Answer,
-  answerNotes,
-  caseParagraph,
-  checkTable,
-  conditionParagraphs,
-  conditionsAt,
-  counted,
   type Details,
   type Fitted,
-  type Headline,
-  hasOutage,
   hiddenRows,
-  illClause,
-  isGood,
-  lostClause,
   type Paragraphs,
   paragraphs,
   screenOnly,
   section,
   span,
   table,
-  unusedClause,
-  verdictTone,
+} from '../../output/answer.ts';
+import { checkTable, isGood, verdictTone } from '../../output/diagnosis/check-rows.ts';
+import {
+  conditionParagraphs,
+  conditionsAt,
   withConditionText,
-  withRangeRisk,
-} from '../../output/index.ts';
+} from '../../output/diagnosis/condition-text.ts';
+import {
+  type Headline,
+  hasOutage,
+  illClause,
+  lostClause,
+} from '../../output/diagnosis/headline.ts';
+import { answerNotes, unusedClause } from '../../output/diagnosis/note-text.ts';
+import { caseParagraph } from '../../output/diagnosis/objection-text.ts';
+import { withRangeRisk } from '../../output/diagnosis/real-range-text.ts';
+import { counted } from '../../output/format.ts';
 import { casesOf } from './cases.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf, WEIGHTS } from './checks.ts';
 import type { CheckReport } from './ci.ts';

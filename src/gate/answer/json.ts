@@ -1,5 +1,5 @@
 /** The JSON document of `gate`. Programs rely on its keys. */
-import { jsonText } from '../../output/index.ts';
+import { jsonText } from '../../output/json.ts';
 import { casesOf } from './cases.ts';
 import { type CheckReport, checkAnswer } from './ci.ts';
 import { tickOf } from './evidence.ts';

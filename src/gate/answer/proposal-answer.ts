@@ -1,26 +1,20 @@
 /** The answer of `gate` for manifests: which object does harm, and how the rest was tested. */
 
 import { groupBy } from '../../../engine/core/index.ts';
-import { readLogfmt, type Verdict } from '../../analyze/index.ts';
-import { listed } from '../../import/index.ts';
+import { readLogfmt } from '../../analyze/verdicts/compare.ts';
+import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
+import { listed } from '../../import/listed.ts';
 import {
   type Answer,
   type AnswerNote,
   abridged,
   type Block,
-  checkTable,
-  conditionParagraphs,
-  conditionsAt,
-  counted,
   type Details,
   type Fitted,
   firstOf,
   fitted,
-  formatCount,
   hiddenRows,
-  isGood,
   ledBy,
-  markOf,
   type Part,
   paragraphs,
   type Section,
@@ -29,9 +23,15 @@ import {
   span,
   table,
   verbatim,
+} from '../../output/answer.ts';
+import { checkTable, isGood, markOf } from '../../output/diagnosis/check-rows.ts';
+import {
+  conditionParagraphs,
+  conditionsAt,
   withConditionText,
-} from '../../output/index.ts';
-import { printable } from '../../scenario/index.ts';
+} from '../../output/diagnosis/condition-text.ts';
+import { counted, formatCount } from '../../output/format.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { causeOf, type GateCheck, gateChecks } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { CIRCUMSTANCES } from './circumstances.ts';

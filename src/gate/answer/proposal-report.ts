@@ -1,7 +1,7 @@
 /** What `gate` found about a change of manifests, besides its checks. */
 
 import type { Bias } from '../../../spec/scenario/index.ts';
-import type { CheckedChange } from '../../output/index.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
 import type { ChangeCost } from '../cost/types.ts';
 import type { CheckReport } from './ci.ts';
 import type { TickEvidence } from './evidence.ts';

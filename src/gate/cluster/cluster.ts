@@ -5,15 +5,15 @@ import {
   at,
   compact,
   type JsonMap,
-  listed,
   listOf,
   mapOf,
-  nodeLabelsAskedFor,
   numberOf,
   textOf,
   textsOf,
-} from '../../import/index.ts';
-import { grownCounts, workerGroups } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { nodeLabelsAskedFor } from '../../import/kubernetes/manifests/placement.ts';
+import { listed } from '../../import/listed.ts';
+import { grownCounts, workerGroups } from '../../scenario/kubernetes/grow-nodes.ts';
 import type { Proposal } from '../proposal/types.ts';
 import { assumedDevices, unknownClasses, withDevices } from './assumed-devices.ts';
 import { type AssumedNodeSize, assumedNodeSize, nodesFor } from './assumed-nodes.ts';

@@ -7,9 +7,9 @@ import {
   keyOf,
   listOf,
   mapOf,
-  pathKey,
   textOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { pathKey } from '../../import/reader/paths.ts';
 
 /** The keys of the lists whose items add up. Any other list is replaced as a whole. */
 const ADDING = `objects load agents crds nodeGroups webhooks priorityLevels flowSchemas accumulation

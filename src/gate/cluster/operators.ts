@@ -1,15 +1,8 @@
 /** Joins the operators of a cluster with those that its manifests need. */
 import { findKind } from '../../../spec/objects/index.ts';
-import {
-  at,
-  type JsonMap,
-  type KnownCluster,
-  knownClusterOf,
-  listOf,
-  mapOf,
-  PRESET_RESOURCES,
-  textOf,
-} from '../../import/index.ts';
+import { PRESET_RESOURCES } from '../../import/kubernetes/batch/kinds.ts';
+import { at, type JsonMap, listOf, mapOf, textOf } from '../../import/kubernetes/json.ts';
+import { type KnownCluster, knownClusterOf } from '../../import/kubernetes/known-cluster.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 
 /** With a preset's short form written out. */

@@ -6,9 +6,9 @@ import {
   listOf,
   mapOf,
   numberOf,
-  textList,
   textOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, setKey, withKubernetes, withoutLayer } from './merge.ts';
 import { joinedOperators } from './operators.ts';

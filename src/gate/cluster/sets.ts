@@ -1,7 +1,15 @@
 /** Reads and compares the object sets of scenarios that are given as data. */
 
-import { at, type JsonMap, listOf, numberOf, textOf, textsOf } from '../../import/index.ts';
-import { milliOf, parseQuantity, WITH_PODS } from '../../scenario/index.ts';
+import {
+  at,
+  type JsonMap,
+  listOf,
+  numberOf,
+  textOf,
+  textsOf,
+} from '../../import/kubernetes/json.ts';
+import { WITH_PODS } from '../../scenario/kubernetes/kind-fields.ts';
+import { milliOf, parseQuantity } from '../../scenario/kubernetes/quantity.ts';
 import { itemsAt, setKey } from './merge.ts';
 
 export interface SetChange {

@@ -1,7 +1,8 @@
 /** Compares what two scenarios store in etcd. It needs no run. */
-import { sizeAt, storeParts } from '../../analyze/index.ts';
-import { cronLoadOf } from '../../plan/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { sizeAt, storeParts } from '../../analyze/cluster/store-contents.ts';
+import { cronLoadOf } from '../../plan/demand/cron-bursts.ts';
 import type { StorageCost } from './types.ts';
 
 export const DAY_SECONDS = 86_400;

@@ -1,5 +1,5 @@
 /** What a change costs the control plane. Each figure is the change minus the baseline. */
-import type { ControlPlaneComponent } from '../../scenario/index.ts';
+import type { ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 
 /** A figure is absent unless it is larger than chance. */
 export interface TrafficCost {

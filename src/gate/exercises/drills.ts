@@ -1,16 +1,16 @@
 /** Runs the drills for the settings that matter only while a host stops or fails. */
 
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import {
   casesOf,
   type Drill,
   type DrillKind,
   drillsOf,
   needsRun,
-  uncheckedFacts,
-} from '../../analyze/index.ts';
-import { drillFields, drillSeconds } from '../../assess/index.ts';
-import type { JsonMap } from '../../import/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+} from '../../analyze/verdicts/drills/drills.ts';
+import { uncheckedFacts } from '../../analyze/verdicts/drills/real-runs.ts';
+import { drillFields, drillSeconds } from '../../assess/faults/drill.ts';
+import type { JsonMap } from '../../import/kubernetes/json.ts';
 import {
   type DrillExerciseKind,
   type Exercise,

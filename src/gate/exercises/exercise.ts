@@ -1,8 +1,10 @@
 /** One way to try a change, and the parts that several exercises share. */
 
-import type { Drill, DrillKind, UncheckedFact } from '../../analyze/index.ts';
-import { type JsonMap, listOf, textOf } from '../../import/index.ts';
-import { parseUnit, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
+import type { Drill, DrillKind } from '../../analyze/verdicts/drills/drills.ts';
+import type { UncheckedFact } from '../../analyze/verdicts/drills/real-runs.ts';
+import { type JsonMap, listOf, textOf } from '../../import/kubernetes/json.ts';
 import { workersOf } from '../cluster/cluster.ts';
 import { itemsAt, layered, withKubernetes } from '../cluster/merge.ts';
 import type { MatchingCalls } from './calls.ts';

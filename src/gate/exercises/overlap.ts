@@ -1,7 +1,7 @@
 /** Works out how many runs of a CronJob are active at once. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { at, type JsonMap, mapOf, numberOf, textOf } from '../../import/index.ts';
-import { JOB_RUNS_NS } from '../../scenario/index.ts';
+import { at, type JsonMap, mapOf, numberOf, textOf } from '../../import/kubernetes/json.ts';
+import { JOB_RUNS_NS } from '../../scenario/kubernetes/pods.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import { secondsOf } from './exercise.ts';
 import { createdFrom } from './rollouts.ts';

@@ -1,7 +1,15 @@
 /** Finds how far the difference of two scenarios can reach beyond the objects that differ. */
 
 import { parseUnit } from '../../../spec/units/index.ts';
-import { at, type JsonMap, keyOf, listOf, mapOf, numberOf, textOf } from '../../import/index.ts';
+import {
+  at,
+  type JsonMap,
+  keyOf,
+  listOf,
+  mapOf,
+  numberOf,
+  textOf,
+} from '../../import/kubernetes/json.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { withKubernetes } from '../cluster/merge.ts';
 import {

@@ -1,7 +1,15 @@
 /** Applies changed workloads to a running cluster, as the merge of the change would. */
 
-import { at, compact, type JsonMap, keyOf, listOf, mapOf, textOf } from '../../import/index.ts';
-import { WITH_PODS } from '../../scenario/index.ts';
+import {
+  at,
+  compact,
+  type JsonMap,
+  keyOf,
+  listOf,
+  mapOf,
+  textOf,
+} from '../../import/kubernetes/json.ts';
+import { WITH_PODS } from '../../scenario/kubernetes/kind-fields.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, setKey, withKubernetes } from '../cluster/merge.ts';
 import { operatorFinder, queuesIn } from '../cluster/operators.ts';
@@ -17,8 +25,14 @@ import {
 import { signatureOf } from '../proposal/effects.ts';
 import { ROLLING } from '../proposal/manifests.ts';
 import { callTargets, type MatchingCalls } from './calls.ts';
-import type { AppliedWorkload } from './exercise.ts';
-import { type Exercise, type Preview, SHORT_WARMUP_SECONDS, START, shortRun } from './exercise.ts';
+import {
+  type AppliedWorkload,
+  type Exercise,
+  type Preview,
+  SHORT_WARMUP_SECONDS,
+  START,
+  shortRun,
+} from './exercise.ts';
 import { pacedSeconds, turnSeconds } from './pace.ts';
 
 /** Kinds whose pods are never updated, so a new version is created. */

@@ -1,30 +1,30 @@
 /** The checks of `wavetank gate`: thresholds, and changes from a baseline. */
 
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import { causesOfChange } from '../../analyze/diagnosis/change-causes.ts';
+import { statisticOf } from '../../analyze/runs/expectation.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import { findOverload, NO_OVERLOAD } from '../../analyze/runs/overload.ts';
+import { WHOLE_RUN } from '../../analyze/runs/window.ts';
+import type { ChangeLimits } from '../../analyze/verdicts/change-limits.ts';
+import { pairBySeed } from '../../analyze/verdicts/compare.ts';
+import { NO_PAIRS } from '../../analyze/verdicts/figure-changes.ts';
+import { hasHealth } from '../../analyze/verdicts/health-changes.ts';
+import { type Change, isCheck, judgeSides } from '../../analyze/verdicts/judge-sides.ts';
+import { evaluateThresholds } from '../../analyze/verdicts/scenario-thresholds.ts';
+import { stepSelector, stepsOf } from '../../analyze/verdicts/step-changes.ts';
 import {
-  type Change,
-  type ChangeLimits,
-  causesOfChange,
   type ExitStatus,
   evaluateExpectation,
-  evaluateThresholds,
   exitStatusOf,
-  findOverload,
-  hasHealth,
-  isCheck,
-  judgeSides,
-  logfmt,
-  NO_OVERLOAD,
-  NO_PAIRS,
-  pairBySeed,
-  statisticOf,
-  stepSelector,
-  stepsOf,
-  WHOLE_RUN,
-} from '../../analyze/index.ts';
-import { leaderCases, type Study } from '../../assess/index.ts';
-import { type CheckedChange, checkedChange, stepOutcome } from '../../output/index.ts';
-import { benchmarkOf, type ThresholdScenario } from '../../scenario/index.ts';
-import { changeLimits, type ResultPoint, type ResultSet } from '../../study/index.ts';
+} from '../../analyze/verdicts/thresholds.ts';
+import { leaderCases } from '../../assess/leader-cases.ts';
+import type { Study } from '../../assess/study.ts';
+import { stepOutcome } from '../../output/compare/check-text.ts';
+import { type CheckedChange, checkedChange } from '../../output/compare/checked-change.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { changeLimits } from '../../study/change-limits.ts';
+import type { ResultPoint, ResultSet } from '../../study/result-set.ts';
 import { objectionsIn } from '../answer/checks.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { obstacleOf } from '../answer/gate-answer.ts';

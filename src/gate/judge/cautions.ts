@@ -1,21 +1,15 @@
 /** Describes harm that the runs show and that does not count against the change. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  answerFacts,
-  decisiveNotes,
-  LOST_SHARE_MAX,
-  notesOf,
-  type Summary,
-} from '../../analyze/index.ts';
-import {
-  type CheckedChange,
-  changeText,
-  counted,
-  formatShare,
-  healthClause,
-  stallClause,
-  uncheckedText,
-} from '../../output/index.ts';
+import { answerFacts } from '../../analyze/notes/answer-facts.ts';
+import { decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
+import { notesOf, type Summary } from '../../analyze/notes/notes.ts';
+import { LOST_SHARE_MAX } from '../../analyze/runs/work.ts';
+import { changeText } from '../../output/compare/change-text.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { stallClause } from '../../output/compare/stall-text.ts';
+import { healthClause } from '../../output/diagnosis/health-text.ts';
+import { uncheckedText } from '../../output/drills/case-text.ts';
+import { counted, formatShare } from '../../output/format.ts';
 import { CIRCUMSTANCES } from '../answer/circumstances.ts';
 import type { ToleratedHarm } from '../answer/proposal-report.ts';
 import { type ChangeComparison, passes } from './comparisons.ts';

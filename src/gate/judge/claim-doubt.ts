@@ -1,7 +1,7 @@
 /** Finds harm that comes from storage which the manifests lack. Larger nodes would not end it. */
-import { decidingFilter } from '../../analyze/index.ts';
-import { objectText } from '../../import/index.ts';
-import type { CheckedChange } from '../../output/index.ts';
+import { decidingFilter } from '../../analyze/runs/pods.ts';
+import { objectText } from '../../import/reader/paths.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
 import type { Doubt } from '../answer/proposal-report.ts';
 import { setKey } from '../cluster/merge.ts';
 import { missingClaims } from '../cluster/missing-storage.ts';

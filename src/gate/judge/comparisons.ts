@@ -1,15 +1,17 @@
 /** Runs one exercise on the baseline and on a version of the change, and checks the difference. */
 
-import { pendingPods, summarize } from '../../analyze/index.ts';
-import { type RunVariant, type Study, simulateUndisturbed } from '../../assess/index.ts';
-import { illHealth } from '../../output/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { summarize } from '../../analyze/summary.ts';
+import { pendingPods } from '../../analyze/verdicts/headroom-changes.ts';
+import type { RunVariant } from '../../assess/conditions/condition.ts';
+import { simulateUndisturbed } from '../../assess/faults/canary-copy.ts';
+import type { Study } from '../../assess/study.ts';
+import { illHealth } from '../../output/diagnosis/headline.ts';
 import type { Checked } from '../answer/ci.ts';
 import type { Exercise, ScenarioSource } from '../exercises/exercise.ts';
 import type { ManifestClient } from '../proposal/clients.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
-import type { GateOptions } from './baseline.ts';
-import { checkedDurations } from './baseline.ts';
+import { checkedDurations, type GateOptions } from './baseline.ts';
 import {
   checkExercise,
   comparesFigures,

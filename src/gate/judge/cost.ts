@@ -1,9 +1,10 @@
 /** Chooses the runs from which the cost of a change is read. */
 import { kindIs } from '../../../spec/objects/index.ts';
-import { pointOf } from '../../assess/index.ts';
-import { type JsonMap, keyOf } from '../../import/index.ts';
-import { shrunkRuns } from '../../plan/index.ts';
-import { type Scenario, withoutCompaction } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { pointOf } from '../../assess/outcome.ts';
+import { type JsonMap, keyOf } from '../../import/kubernetes/json.ts';
+import { shrunkRuns } from '../../plan/demand/estimate.ts';
+import { withoutCompaction } from '../../scenario/compaction.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';
 import { kindOf } from '../cluster/sets.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';

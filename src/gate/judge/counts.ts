@@ -1,8 +1,8 @@
 /** Counts what a changed object did in the runs, which decides whether it can get a tick. */
 
 import type { Labels } from '../../../spec/objects/index.ts';
-import { API_REQUESTS_METRIC } from '../../analyze/index.ts';
-import type { FieldPath } from '../../import/index.ts';
+import { API_REQUESTS_METRIC } from '../../analyze/runs/pods.ts';
+import type { FieldPath } from '../../import/reader/paths.ts';
 import { TickEvidence } from '../answer/evidence.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import { requestsOf } from '../cost/traffic.ts';

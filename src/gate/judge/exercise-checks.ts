@@ -1,13 +1,10 @@
 /** Chooses the checks that count in each kind of exercise, and their limits. */
-import {
-  clientImpact,
-  DEFAULT_TOLERANCES,
-  type HealthKind,
-  impactChanges,
-} from '../../analyze/index.ts';
-import { type CheckedChange, checkedChange } from '../../output/index.ts';
-import type { Exercise } from '../exercises/exercise.ts';
-import { isRoutine } from '../exercises/exercise.ts';
+
+import type { HealthKind } from '../../analyze/runs/health-signal.ts';
+import { clientImpact, impactChanges } from '../../analyze/verdicts/drills/client-impact.ts';
+import { DEFAULT_TOLERANCES } from '../../analyze/verdicts/tolerances.ts';
+import { type CheckedChange, checkedChange } from '../../output/compare/checked-change.ts';
+import { type Exercise, isRoutine } from '../exercises/exercise.ts';
 import type { GateOptions } from './baseline.ts';
 import { stuckPods } from './queued-pods.ts';
 import { checkSides, type SideChecks, type SimulatedSide } from './side-checks.ts';

@@ -1,20 +1,16 @@
 /** Judges a proposed change: exercises it on both sides, and finds the objects that do harm. */
 
-import {
-  type Blame,
-  blame,
-  leaderVariants,
-  seedSteps,
-  spentCredits,
-  withEnoughSeeds,
-} from '../../assess/index.ts';
-import type { CheckedChange } from '../../output/index.ts';
-import { drainSteps, totalNodes } from '../../scenario/index.ts';
+import { drainSteps } from '../../../spec/objects/index.ts';
+import { type Blame, blame } from '../../assess/causes/blame.ts';
+import { spentCredits } from '../../assess/conditions/credits.ts';
+import { leaderVariants } from '../../assess/conditions/leader.ts';
+import { seedSteps, withEnoughSeeds } from '../../assess/seeds.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { totalNodes } from '../../scenario/kubernetes/counts.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { reportedOmissions } from '../answer/omissions.ts';
 import type { Doubt } from '../answer/proposal-report.ts';
-import type { Exercise, Preview } from '../exercises/exercise.ts';
-import { isRoutine } from '../exercises/exercise.ts';
+import { type Exercise, isRoutine, type Preview } from '../exercises/exercise.ts';
 import { exercisesOf } from '../exercises/selection.ts';
 import type { ManifestChange, Proposal } from '../proposal/types.ts';
 import type { GateOptions } from './baseline.ts';

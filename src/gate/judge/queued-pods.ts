@@ -1,7 +1,7 @@
 /** Tells pods that wait for their turn from pods that fit on no node. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { boundNs } from '../../analyze/index.ts';
-import type { RunResult, WorkloadResult } from '../../run/index.ts';
+import { boundNs } from '../../analyze/runs/pods.ts';
+import type { RunResult, WorkloadResult } from '../../run/result.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { outcomesOf, podOwners, unplacedPods } from './run-objects.ts';
 

@@ -1,11 +1,13 @@
 /** Describes how each change was exercised, and what the runs assumed or left out. */
 
 import { groupBy } from '../../../engine/core/index.ts';
-import { type Summary, summarize } from '../../analyze/index.ts';
-import { underConditions } from '../../assess/index.ts';
-import { at, keyOf, listed } from '../../import/index.ts';
-import { formatCount, formatSeconds, inWords } from '../../output/index.ts';
-import { printable } from '../../scenario/index.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { summarize } from '../../analyze/summary.ts';
+import { underConditions } from '../../assess/under-conditions.ts';
+import { at, keyOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
+import { formatCount, formatSeconds, inWords } from '../../output/format.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { BoundClient, JudgedChange, ProposalReport } from '../answer/proposal-report.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import { mayOverlap, periodSeconds } from '../exercises/overlap.ts';

@@ -1,9 +1,11 @@
 /** Finds what a run recorded about the objects of a set. */
 
-import { decidingFilter, figureValues, stepSelector } from '../../analyze/index.ts';
-import { type Json, type JsonMap, numberOf } from '../../import/index.ts';
-import type { ObjectResults, PodReport, RunResult, WorkloadResult } from '../../run/index.ts';
-import { totalNodes } from '../../scenario/index.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import { decidingFilter } from '../../analyze/runs/pods.ts';
+import { stepSelector } from '../../analyze/verdicts/step-changes.ts';
+import { type Json, type JsonMap, numberOf } from '../../import/kubernetes/json.ts';
+import type { ObjectResults, PodReport, RunResult, WorkloadResult } from '../../run/result.ts';
+import { totalNodes } from '../../scenario/kubernetes/counts.ts';
 import { kindOf, nameOf, namespaceOf } from '../cluster/sets.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import type { SimulatedSide } from './side-checks.ts';

@@ -1,9 +1,13 @@
 /** Checks the runs of one exercise against those of the baseline. */
-import { judgeSides, logfmt, type PointSummary } from '../../analyze/index.ts';
-import { passedIfFarBelow } from '../../assess/index.ts';
-import type { CheckedChange } from '../../output/index.ts';
-import { MODEL_REVISION, VERSION } from '../../run/index.ts';
-import { changeLimits, type ResultPoint } from '../../study/index.ts';
+
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import { judgeSides } from '../../analyze/verdicts/judge-sides.ts';
+import { passedIfFarBelow } from '../../assess/few-samples.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { changeLimits } from '../../study/change-limits.ts';
+import type { ResultPoint } from '../../study/result-set.ts';
 import type { Checked } from '../answer/ci.ts';
 import { STANDARD_STEPS } from '../exercises/standard.ts';
 import { checkedDurations, type GateOptions, gatedChanges } from './baseline.ts';

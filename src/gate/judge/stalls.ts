@@ -2,12 +2,14 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
-import { filterReason, logfmt } from '../../analyze/index.ts';
-import type { JsonMap } from '../../import/index.ts';
-import { pathKey } from '../../import/index.ts';
-import type { CheckedChange, StallCause, StallFacts } from '../../output/index.ts';
-import type { RunResult, WorkloadResult } from '../../run/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import { filterReason } from '../../analyze/runs/pods.ts';
+import type { JsonMap } from '../../import/kubernetes/json.ts';
+import { pathKey } from '../../import/reader/paths.ts';
+import type { CheckedChange } from '../../output/compare/checked-change.ts';
+import type { StallCause, StallFacts } from '../../output/compare/stall-text.ts';
+import type { RunResult, WorkloadResult } from '../../run/result.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { setKey } from '../cluster/merge.ts';
 import { actsOn, workloadsUnder } from '../cluster/relations.ts';
 import { nameOf } from '../cluster/sets.ts';

@@ -1,5 +1,5 @@
 /** Finds what is in the scenario of a change, and still was not tried by any run. */
-import { formatCount } from '../../output/index.ts';
+import { formatCount } from '../../output/format.ts';
 import { podsOf } from '../cluster/sets.ts';
 import type { MatchingCalls } from '../exercises/calls.ts';
 import { concurrentRuns, mayOverlap, OVERLAP_PODS_MAX } from '../exercises/overlap.ts';

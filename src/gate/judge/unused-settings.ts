@@ -3,8 +3,15 @@
  * exactly if it measures something else with the old value.
  */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { at, compact, type Json, type JsonMap, listOf, mapOf } from '../../import/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import {
+  at,
+  compact,
+  type Json,
+  type JsonMap,
+  listOf,
+  mapOf,
+} from '../../import/kubernetes/json.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { Proposal } from '../proposal/types.ts';
 import type { ChangeComparison, ChangeStudy } from './comparisons.ts';
 import type { ChangedObject } from './subject.ts';

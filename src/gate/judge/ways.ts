@@ -1,6 +1,7 @@
 /** Names the exercises that tried a changed object. */
 
-import { formatSeconds, targetText } from '../../output/index.ts';
+import { targetText } from '../../output/drills/case-text.ts';
+import { formatSeconds } from '../../output/format.ts';
 import type { ExerciseWay } from '../answer/proposal-report.ts';
 import type { AppliedWorkload, Exercise } from '../exercises/exercise.ts';
 import type { ManifestClient } from '../proposal/clients.ts';

@@ -1,12 +1,14 @@
 /** Finds the changed objects that the API server refuses. The cluster keeps their old versions. */
-import { at, groupOf, isBuiltInGroup, listed } from '../../import/index.ts';
+import { at } from '../../import/kubernetes/json.ts';
+import { groupOf, isBuiltInGroup } from '../../import/kubernetes/kinds.ts';
+import { listed } from '../../import/listed.ts';
+import type { ApiRefusal } from '../../scenario/api-rules/manifest-field.ts';
 import {
-  type ApiRefusal,
   apiRefusals,
   looksLikePlaceholder,
-  printable,
   refusalText,
-} from '../../scenario/index.ts';
+} from '../../scenario/api-rules/refusals.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import {
   type Difference,
   differences,

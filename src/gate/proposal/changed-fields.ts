@@ -1,6 +1,7 @@
 /** Finds the fields in which two versions of an object differ. */
-import { at, type FieldPath, isMap, type Json, keyOf, listOf, mapOf } from '../../import/index.ts';
-import { parseQuantity } from '../../scenario/index.ts';
+import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/kubernetes/json.ts';
+import type { FieldPath } from '../../import/reader/paths.ts';
+import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
 
 /** A value that differs, or a whole part that only one side has. */
 export interface ChangedField {

@@ -3,18 +3,10 @@
  * fields are named, and only harmless ones have their values.
  */
 
-import {
-  at,
-  type FieldPath,
-  isKnownKey,
-  isMap,
-  type Json,
-  keyOf,
-  listed,
-  listOf,
-  mapOf,
-} from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
+import { type FieldPath, isKnownKey } from '../../import/reader/paths.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { isHarmless } from './harmless-fields.ts';
 
 const STEPS_MAX = 4;

@@ -11,12 +11,11 @@ import {
   type JsonMap,
   listOf,
   numberOf,
-  simulatedResources,
-  textList,
   textOf,
   textsOf,
-} from '../../import/index.ts';
-import { parseManifest } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { simulatedResources, textList } from '../../import/kubernetes/resource-rules.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { type Manifest, ROLLING } from './manifests.ts';
 
 export interface ManifestClient {

@@ -1,12 +1,9 @@
 /** Decides which objects act on the control plane itself, and so must be judged. */
-import {
-  at,
-  groupOf,
-  hostObjectOfMap,
-  installerObjectOf,
-  isMap,
-  textOf,
-} from '../../import/index.ts';
+
+import { hostObjectOfMap } from '../../import/kubernetes/host-files.ts';
+import { installerObjectOf } from '../../import/kubernetes/installers.ts';
+import { at, isMap, textOf } from '../../import/kubernetes/json.ts';
+import { groupOf } from '../../import/kubernetes/kinds.ts';
 import type { Manifest } from './manifests.ts';
 
 /** Every kind of these API groups admits, queues, serves or stores requests. */

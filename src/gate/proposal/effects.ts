@@ -1,5 +1,6 @@
 /** Describes how two scenarios differ. It shows no value that the models do not read. */
 
+import { COMPONENT_FIELDS, HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
 import {
   at,
   isMap,
@@ -8,10 +9,11 @@ import {
   keyOf,
   listOf,
   mapOf,
-  textList,
   textOf,
-} from '../../import/index.ts';
-import { COMPONENT_FIELDS, HIDDEN_VALUE, printable, unreadTextsIn } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
+import { printable } from '../../scenario/saved-text.ts';
+import { unreadTextsIn } from '../../scenario/unread-values.ts';
 import { itemKey } from '../cluster/merge.ts';
 
 /** Any edit changes the size of an object by a few bytes. */

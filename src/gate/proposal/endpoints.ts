@@ -4,8 +4,9 @@
  */
 import { groupBy } from '../../../engine/core/index.ts';
 import { type Labels, matches, selectorOf } from '../../../spec/objects/index.ts';
-import { at, type Json, type JsonMap, listOf, pathKey, textsOf } from '../../import/index.ts';
-import { looksLikePlaceholder } from '../../scenario/index.ts';
+import { at, type Json, type JsonMap, listOf, textsOf } from '../../import/kubernetes/json.ts';
+import { pathKey } from '../../import/reader/paths.ts';
+import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
 import { hasPods, namespaceOf, podLabelsOf, setsOf } from '../cluster/sets.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';
 import { isOpaque } from './object-omissions.ts';

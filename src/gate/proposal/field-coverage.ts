@@ -2,7 +2,9 @@
  * Names the changed fields that a tick would not cover. A field is covered if it is declared to
  * have no effect, or if it is read and the scenario differs without it.
  */
-import { at, type FieldPath, fieldText, type Json, listOf, textList } from '../../import/index.ts';
+import { at, type Json, listOf } from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
+import { type FieldPath, fieldText } from '../../import/reader/paths.ts';
 import type { AssumedFields } from '../cluster/assumed-fields.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { type ChangedField, changedFields } from './changed-fields.ts';

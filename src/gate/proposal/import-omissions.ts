@@ -1,8 +1,12 @@
 /** Finds the changed objects that the import rejects, or warns about. */
 import { groupBy } from '../../../engine/core/index.ts';
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import { at, type Diagnostic, type Json, keyOf, listed, objectText } from '../../import/index.ts';
-import { looksLikePlaceholder, printable } from '../../scenario/index.ts';
+import type { Diagnostic } from '../../import/diagnostics.ts';
+import { at, type Json, keyOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
+import { objectText } from '../../import/reader/paths.ts';
+import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { hasPods } from '../cluster/sets.ts';
 import type { Difference } from './manifests.ts';

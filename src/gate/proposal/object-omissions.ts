@@ -1,32 +1,33 @@
 /** Says why a changed object is not judged as a whole. */
 import { isCrdName } from '../../../spec/objects/index.ts';
+import { batchKindOf, KUEUE_GROUP } from '../../import/kubernetes/batch/kinds.ts';
+import type { Hold } from '../../import/kubernetes/batch/queues.ts';
+import { provisioningToolOf } from '../../import/kubernetes/declared/declared-clusters.ts';
+import { hostObjectOfMap } from '../../import/kubernetes/host-files.ts';
+import { installerObjectOf } from '../../import/kubernetes/installers.ts';
 import {
   at,
-  batchKindOf,
   compact,
-  customResourceOf,
-  groupOf,
-  type Hold,
-  hostObjectOfMap,
-  inert,
-  installerObjectOf,
-  isBuiltInGroup,
   isMap,
   type Json,
   type JsonMap,
-  type KnownCluster,
-  KUEUE_GROUP,
   keyOf,
-  listed,
-  METADATA,
   mapOf,
-  otherToolOfObject,
-  pathKey,
-  provisioningToolOf,
-  ruleAt,
   textOf,
-} from '../../import/index.ts';
-import { operatorDeclaration, queueDeclaration } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { groupOf, isBuiltInGroup } from '../../import/kubernetes/kinds.ts';
+import type { KnownCluster } from '../../import/kubernetes/known-cluster.ts';
+import { customResourceOf } from '../../import/kubernetes/manifests/custom-resource-definition.ts';
+import { METADATA } from '../../import/kubernetes/manifests/metadata.ts';
+import { otherToolOfObject } from '../../import/kubernetes/other-tools.ts';
+import { listed } from '../../import/listed.ts';
+import { pathKey } from '../../import/reader/paths.ts';
+import { ruleAt } from '../../import/reader/read-fields.ts';
+import { inert } from '../../import/reader/rules.ts';
+import {
+  operatorDeclaration,
+  queueDeclaration,
+} from '../../scenario/kubernetes/operator-declaration.ts';
 import { classesOf } from '../cluster/assumed-devices.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { setsOf } from '../cluster/sets.ts';

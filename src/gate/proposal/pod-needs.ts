@@ -11,14 +11,15 @@ import {
   type JsonMap,
   listOf,
   mapOf,
-  NAMESPACED,
-  pathKey,
-  podTemplateOf,
   textOf,
   textsOf,
-  withLimitRanges,
-} from '../../import/index.ts';
-import { limitRangeDemand, looksLikePlaceholder, quotaDemand } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { NAMESPACED } from '../../import/kubernetes/kinds.ts';
+import { withLimitRanges } from '../../import/kubernetes/manifests/limit-range.ts';
+import { podTemplateOf } from '../../import/kubernetes/manifests/pod-template.ts';
+import { pathKey } from '../../import/reader/paths.ts';
+import { limitRangeDemand, quotaDemand } from '../../scenario/api-rules/namespace-policies.ts';
+import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';
 import { type ChangeOmission, omissionOf } from './omission.ts';
 

@@ -1,19 +1,18 @@
 /** Compares two sides, and sorts their differences by what the models can say about them. */
 
+import { batchKindOf } from '../../import/kubernetes/batch/kinds.ts';
 import {
   at,
-  batchKindOf,
   type JsonMap,
   jsonBytes,
-  type KnownCluster,
   keyOf,
-  knownClusterOf,
-  listed,
   listOf,
-  maySkipMore,
   textOf,
-} from '../../import/index.ts';
-import { printable } from '../../scenario/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { type KnownCluster, knownClusterOf } from '../../import/kubernetes/known-cluster.ts';
+import { maySkipMore } from '../../import/kubernetes/webhooks.ts';
+import { listed } from '../../import/listed.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { AssumedFields } from '../cluster/assumed-fields.ts';
 import { type ClusterChoice, ImportedCluster } from '../cluster/cluster.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';

@@ -8,7 +8,7 @@ import {
   type SelectorRequirement,
 } from '../../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import { nodeName } from '../../scenario/index.ts';
+import { nodeName } from '../../scenario/kubernetes/grow-nodes.ts';
 
 export class AssumedLabels {
   readonly #nodes: readonly Labels[];

@@ -1,8 +1,7 @@
 /** Renders a benchmark's object templates and patches while it runs. */
 
 import { mixUniform } from '../../../engine/core/index.ts';
-import type { Labels } from '../../../spec/objects/index.ts';
-import { isCustomResource } from '../../../spec/objects/index.ts';
+import { isCustomResource, type Labels } from '../../../spec/objects/index.ts';
 import type {
   BenchmarkScenario,
   KindRef,
@@ -15,17 +14,11 @@ import type {
   Rendering,
   SkippedPart,
 } from '../../../spec/scenario/index.ts';
-import {
-  BenchmarkError,
-  contentRefusals,
-  documentsOf,
-  type FileReader,
-  type KindContext,
-  kindRefOf,
-  nameRefusals,
-  refusalText,
-  TemplateFiles,
-} from '../../scenario/index.ts';
+import { contentRefusals, nameRefusals, refusalText } from '../../scenario/api-rules/refusals.ts';
+import { type KindContext, kindRefOf } from '../../scenario/benchmark/kinds.ts';
+import { BenchmarkError } from '../../scenario/benchmark/settings.ts';
+import { documentsOf, TemplateFiles } from '../../scenario/benchmark/template-files.ts';
+import type { FileReader } from '../../scenario/distribution.ts';
 import {
   at,
   type Json,

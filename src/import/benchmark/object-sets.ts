@@ -3,7 +3,8 @@
 import { hashText } from '../../../engine/core/index.ts';
 import { isCustomResource, isPauseImage, JOB_SET, kindIs } from '../../../spec/objects/index.ts';
 import type { KindRef, ObjectSetScenario, Omission } from '../../../spec/scenario/index.ts';
-import { BenchmarkError, readObjectSet } from '../../scenario/index.ts';
+import { BenchmarkError } from '../../scenario/benchmark/settings.ts';
+import { readObjectSet } from '../../scenario/kubernetes/object-set-value.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import { batchKindOf } from '../kubernetes/batch/kinds.ts';
 import { at, compact, type JsonMap, keyOf, listOf, mapOf, textOf } from '../kubernetes/json.ts';

@@ -1,6 +1,6 @@
 /** Joins the growth that a dump and the metrics show into `kubernetes.accumulation`. */
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
-import type { YamlValue } from '../../scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import { at, listOf, textOf } from '../kubernetes/json.ts';
 import { setNamer } from '../prometheus/call-groups.ts';
 import type { Draft } from '../prometheus/draft.ts';

@@ -3,7 +3,7 @@
  * autoscaler sets, and RuntimeClass overhead. None of it is in the workload's template.
  */
 
-import { readPodSpec } from '../../scenario/index.ts';
+import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
 import { keyOf, trimmed } from './json.ts';
 import type { PodSpecManifest } from './manifests/pod-template.ts';
 import { cleanSpec } from './pod-spec.ts';

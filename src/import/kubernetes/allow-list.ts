@@ -3,7 +3,8 @@
  * reaches no scenario, message or saved capture.
  */
 import { parseGoDuration } from '../../../spec/units/index.ts';
-import { etcdFlagType, isKubernetesFlag } from '../../scenario/index.ts';
+import { etcdFlagType } from '../../scenario/etcd-flags.ts';
+import { isKubernetesFlag } from '../../scenario/kubernetes/flags.ts';
 import { withoutUserInfo } from '../user-info.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));

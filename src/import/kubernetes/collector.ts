@@ -2,7 +2,7 @@
 
 import { kindIs } from '../../../spec/objects/index.ts';
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import { parseManifest } from '../../scenario/index.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { NOWHERE, type ObjectField, type Place } from '../diagnostics.ts';
 import { CreationTimes } from '../growth/creation-times.ts';
 import { objectText } from '../reader/paths.ts';

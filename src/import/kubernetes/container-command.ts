@@ -1,6 +1,6 @@
 /** Finds the command and the environment of a container, behind shells and log wrappers. */
 
-import { COMPONENTS } from '../../scenario/index.ts';
+import { COMPONENTS } from '../../../spec/scenario/index.ts';
 import { type Json, textOf } from './json.ts';
 import type { ContainerManifest, VariableManifest } from './manifests/container.ts';
 import { textList } from './resource-rules.ts';

@@ -1,5 +1,5 @@
 /** Computes a cron expression's mean interval from how many minutes, hours and days it matches. */
-import { parseUnit } from '../../scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
 
 const MACROS: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',

@@ -3,7 +3,7 @@
  * JSON lines or concatenated JSON objects.
  */
 
-import { SYNTAX_CHARS, syntaxOf } from '../../scenario/index.ts';
+import { SYNTAX_CHARS, syntaxOf } from '../../scenario/flow-style.ts';
 import { detect, type InputKind, unusable } from '../detect.ts';
 import type { Place } from '../diagnostics.ts';
 import { hostObjectOfText } from './host-files.ts';

@@ -3,7 +3,7 @@
  * member list. https://etcd.io/docs/v3.6/op-guide/configuration/
  */
 
-import { isEtcdFlag } from '../../scenario/index.ts';
+import { isEtcdFlag } from '../../scenario/etcd-flags.ts';
 import { flagOfVariable, isSetting } from './allow-list.ts';
 import { at, type JsonMap, listOf, textsOf } from './json.ts';
 import type { VariableManifest } from './manifests/container.ts';

@@ -1,6 +1,7 @@
 /** Converts GOGC and GOMEMLIMIT to the API server's fields `gogc` and `goMemLimit`. */
 
-import { formatUnit, unitsOf } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { unitsOf } from '../../scenario/kubernetes/quantity.ts';
 import { nanoOf, type QuantityValue } from '../reader/values.ts';
 import { harmlessVariable, isGoVariable } from './allow-list.ts';
 import type { Json } from './json.ts';

@@ -1,6 +1,6 @@
 /** Imports the cluster configurations of Talos, k0s and RKE, which list flags by component. */
 
-import { parseManifest } from '../../scenario/index.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { kubePrismOf, pathsOfTalos } from './client-paths.ts';
 import { extraArgsOf } from './command-flags.ts';
 import type { Configuration } from './configuration.ts';

@@ -1,7 +1,8 @@
 /** Groups the identical nodes of a dump. */
 
 import { LABEL_HOSTNAME, LABEL_ZONE } from '../../../spec/objects/index.ts';
-import { formatUnit, unitsOf } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { unitsOf } from '../../scenario/kubernetes/quantity.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import type { Reading } from '../reader/reading.ts';
 import type { ObjectSource } from '../reader/source.ts';

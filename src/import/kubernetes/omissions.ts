@@ -2,8 +2,13 @@
 
 import { groupBy, groupsBy } from '../../../engine/core/index.ts';
 import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
-import type { CaptureGap, GapKind, Omission } from '../../../spec/scenario/index.ts';
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import {
+  type CaptureGap,
+  COMPONENTS,
+  type ControlPlaneComponent,
+  type GapKind,
+  type Omission,
+} from '../../../spec/scenario/index.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import { listed } from '../listed.ts';
 import { objectText } from '../reader/paths.ts';

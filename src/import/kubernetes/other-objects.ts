@@ -2,7 +2,8 @@
 
 import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import { formatUnit, readPodSpec } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
 import { pathKey } from '../reader/paths.ts';
 import { PRESET_RESOURCES } from './batch/kinds.ts';
 import { compact, type Json, type JsonMap, keyOf, numberOf } from './json.ts';

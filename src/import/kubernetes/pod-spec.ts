@@ -4,7 +4,7 @@
  */
 
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
-import { podFields } from '../../scenario/index.ts';
+import { podFields } from '../../scenario/kubernetes/pod-spec.ts';
 import { shownKey } from '../reader/paths.ts';
 import { withoutUserInfo } from '../user-info.ts';
 import { isMap, type Json, type JsonMap, trimmed, unless } from './json.ts';

@@ -1,5 +1,5 @@
 /** Text that tools and terminals print above the objects of a dump. */
-import { jsonStart } from '../../scenario/index.ts';
+import { jsonStart } from '../../scenario/saved-text.ts';
 
 export interface Preamble {
   /** Characters before the first object. */

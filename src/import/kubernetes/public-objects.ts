@@ -5,7 +5,7 @@
  */
 
 import type { KindWith } from '../../../spec/objects/index.ts';
-import { podFields } from '../../scenario/index.ts';
+import { podFields } from '../../scenario/kubernetes/pod-spec.ts';
 import { readFields } from '../reader/read-fields.ts';
 import { withoutUserInfo } from '../user-info.ts';
 import { type BatchKind, batchKindOf } from './batch/kinds.ts';

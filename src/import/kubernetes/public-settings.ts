@@ -1,6 +1,6 @@
 /** Reduces the control plane's commands, variables and configuration to the allow list. */
 
-import { parseManifest } from '../../scenario/index.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import {
   flagOfVariable,
   harmlessFlag,

@@ -3,7 +3,8 @@
  * dashes under `items:`, which is unambiguous because an item's contents are indented further.
  */
 
-import { parseManifest, plainYaml } from '../../scenario/index.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
+import { plainYaml } from '../../scenario/saved-text.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { isMap, type Json } from './json.ts';
 import { asItemOf } from './list-items.ts';

@@ -4,16 +4,16 @@
  * not start is an error instead, unless the cluster is known to run.
  */
 
-import type { GapKind, Omission, OmissionObject } from '../../../spec/scenario/index.ts';
 import {
   COMPONENTS,
-  type Problem,
-  parseScenario,
-  parseScenarioData,
-  printYaml,
-  TEXT_LENGTH_MAX,
-  type YamlValue,
-} from '../../scenario/index.ts';
+  type GapKind,
+  type Omission,
+  type OmissionObject,
+} from '../../../spec/scenario/index.ts';
+import { TEXT_LENGTH_MAX } from '../../scenario/document.ts';
+import { parseScenario, parseScenarioData } from '../../scenario/parse-scenario.ts';
+import { printYaml, type YamlValue } from '../../scenario/print-yaml.ts';
+import type { Problem } from '../../scenario/problem.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import { objectText } from '../reader/paths.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';

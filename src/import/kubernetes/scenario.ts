@@ -1,6 +1,6 @@
 /** Turns the collected objects into valid scenario text. */
 
-import { formatUnit } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
 import { NOWHERE } from '../diagnostics.ts';
 import { pathKey } from '../reader/paths.ts';
 import { nearestVersion } from '../versions.ts';

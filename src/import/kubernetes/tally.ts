@@ -1,8 +1,7 @@
 /** Counts what an import read, what it converted, and why it skipped the rest. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import type { GapKind, Omission } from '../../../spec/scenario/index.ts';
-import { COMPONENTS } from '../../scenario/index.ts';
+import { COMPONENTS, type GapKind, type Omission } from '../../../spec/scenario/index.ts';
 import { Diagnostics, type NoteSubject, type ObjectField, type Place } from '../diagnostics.ts';
 import { objectText, withoutIndices } from '../reader/paths.ts';
 import type { ObjectOrigin, Reading } from '../reader/reading.ts';

@@ -5,7 +5,7 @@
 
 import { hashText } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
-import { readPodSpec } from '../../scenario/index.ts';
+import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
 import { objectText, pathKey, shownKey } from '../reader/paths.ts';
 import type { Reading } from '../reader/reading.ts';
 import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';

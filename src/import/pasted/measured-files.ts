@@ -1,17 +1,16 @@
 /** Lets a scenario name a measurement. Only its numbers reach the scenario and the results. */
+import type { FileReader, FileUse } from '../../scenario/distribution.ts';
 import {
-  type FileReader,
-  type FileUse,
   type ParseOptions,
   type ParseResult,
-  type PingValue,
   parseScenario,
-  printDiskProfile,
-} from '../../scenario/index.ts';
+} from '../../scenario/parse-scenario.ts';
+import type { PingValue } from '../../scenario/ping.ts';
+import { printDiskProfile } from '../../scenario/profile.ts';
 import { calibrateFiles } from '../calibrate.ts';
 import { unusable } from '../detect.ts';
 import { FIO_COMMAND } from '../fio-review.ts';
-import { profilesByName } from '../profiles/index.ts';
+import { profilesByName } from '../profiles/named.ts';
 import { accountsOf, cautionsOf, troublesOf } from './file-remarks.ts';
 import { baseName, type PastedFile, pastedText } from './pasted-file.ts';
 import { lossEachWay, worstOf } from './round-trip.ts';

@@ -1,5 +1,5 @@
 /** A file of output that people paste, after it was read once. */
-import { plainText } from '../../scenario/index.ts';
+import { plainText } from '../../scenario/saved-text.ts';
 import { type DetectedInput, detected, type InputKind } from '../detect.ts';
 import type { CalibrateInput } from '../types.ts';
 import { type Paste, readPaste } from './paste.ts';

@@ -1,6 +1,6 @@
 /** Judges a disk by etcd-perf's summary, which has only its p99, and perhaps its p99.9. */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { P99_PER_MEDIAN } from '../../scenario/index.ts';
+import { P99_PER_MEDIAN } from '../../scenario/profile.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { NO_DEVICE_MEAN_NS } from '../evidence.ts';
 import type { DiskVerdict } from '../types.ts';

@@ -1,5 +1,5 @@
 /** Splits streamed text into lines, and joins those of a JSON object that a tool has indented. */
-import { plainText } from '../../scenario/index.ts';
+import { plainText } from '../../scenario/saved-text.ts';
 import { linesOfChunks } from '../replay/lines.ts';
 import type { Line } from './account.ts';
 

@@ -1,6 +1,8 @@
 /** Puts what pasted files say into an imported scenario. */
 
-import { distributionNode, formatUnit, LOSS_MAX } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { LOSS_MAX } from '../../scenario/ping.ts';
+import { distributionNode } from '../../scenario/print-distribution.ts';
 import { judgeDisks } from '../calibrate.ts';
 import { kindName } from '../detect.ts';
 import { hasDisk } from '../measure.ts';

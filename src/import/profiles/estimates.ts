@@ -5,7 +5,8 @@
  * has none, src/scenario/latency-basis.ts marks it. Stalls are assumed throughout.
  */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { assumedStall, type DiskProfile } from '../../scenario/index.ts';
+import { assumedStall } from '../../scenario/assumed-stall.ts';
+import type { DiskProfile } from '../../scenario/profile.ts';
 
 /** Assumed stalls per second for network and VM disks, and for local flash (none reported). */
 const STALLS_REMOTE = 0.005;

@@ -1,5 +1,5 @@
 /** Fits `kubernetes.calibration`: the CPU and memory use that objects and load do not explain. */
-import { COMPONENT_FIELDS } from '../../scenario/index.ts';
+import { COMPONENT_FIELDS } from '../../../spec/scenario/index.ts';
 import { observedUse, type Use } from './components.ts';
 import type { Draft } from './draft.ts';
 import { machineFactor } from './machine-factor.ts';

@@ -3,12 +3,12 @@
  * components is fitted in steps, each after one run of the draft so far.
  */
 
-import { writtenGap } from '../../../spec/scenario/index.ts';
-import { type CaptureGap, COMPONENTS, type YamlValue } from '../../scenario/index.ts';
+import { type CaptureGap, COMPONENTS, writtenGap } from '../../../spec/scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import { type Diagnostic, Diagnostics } from '../diagnostics.ts';
 import { putGrowth } from '../growth/accumulation.ts';
 import type { KindGrowth } from '../growth/trend.ts';
-import type { ClusterImport } from '../kubernetes/index.ts';
+import type { ClusterImport } from '../kubernetes/import-cluster.ts';
 import { numberOf } from '../kubernetes/json.ts';
 import { accountsOf } from '../pasted/file-remarks.ts';
 import type { PastedReading } from '../pasted/import-target.ts';

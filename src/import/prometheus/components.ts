@@ -1,5 +1,5 @@
 /** Tells the control plane's processes apart by their metrics, and reads their CPU and memory. */
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 import { cycleTopBytes } from './heap.ts';
 import type { Questions } from './questions.ts';
 import { instanceOf, type ScrapedLabels } from './series.ts';

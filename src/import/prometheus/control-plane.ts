@@ -1,5 +1,5 @@
 /** Adds the control plane's version, hosts and API server settings, where the dump has none. */
-import { formatUnit } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { nearestVersion } from '../versions.ts';
 import { REQUESTS } from './calls.ts';

@@ -1,7 +1,9 @@
 /** Derives scenario values, with their reasons, from etcd's metrics. */
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { distributionNode, formatUnit, WAL_FSYNC_P99_NS } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { distributionNode } from '../../scenario/print-distribution.ts';
+import { WAL_FSYNC_P99_NS } from '../../scenario/profile.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { distributionOf, interpolatedQuantileNs, type Latencies, meanNs } from '../latencies.ts';
 import { USUAL_MEMBERS } from '../pasted/endpoint-status.ts';

@@ -1,5 +1,5 @@
 /** Keeps the long fsyncs of each member, because one slow disk changes the elections per day. */
-import { measuredTailNode } from '../../scenario/index.ts';
+import { measuredTailNode } from '../../scenario/measured-tail.ts';
 import { measuredTailFrom } from '../measured-tail.ts';
 import type { Draft } from './draft.ts';
 import type { Match, Questions } from './questions.ts';

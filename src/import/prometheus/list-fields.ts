@@ -1,5 +1,5 @@
 /** Infers what an imported LIST returns, where it reads it, and in which encoding. */
-import type { YamlValue } from '../../scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import { numberOf } from '../kubernetes/json.ts';
 import { significant } from '../units.ts';
 import type { ObservedCallGroup } from './call-groups.ts';

@@ -1,7 +1,7 @@
 /** Adds the nodes and objects that the metrics count and the dump, if there is one, lacks. */
 
 import { isCrdName, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
-import type { YamlValue } from '../../scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { PRESET_RESOURCES } from '../kubernetes/batch/kinds.ts';
 import { at, listOf, numberOf } from '../kubernetes/json.ts';

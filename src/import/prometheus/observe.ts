@@ -1,6 +1,6 @@
 /** Combines all inputs into one observation of one cluster. */
 
-import { jsonStart, plainText } from '../../scenario/index.ts';
+import { jsonStart, plainText } from '../../scenario/saved-text.ts';
 import { Diagnostics } from '../diagnostics.ts';
 import { listed } from '../listed.ts';
 import { withCacheLists } from './cache-lists.ts';

@@ -7,7 +7,8 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { distributionNode, formatUnit } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import { distributionNode } from '../../scenario/print-distribution.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { distributionOf, type Latencies } from '../latencies.ts';
 import { formatNs } from '../units.ts';

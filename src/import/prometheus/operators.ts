@@ -5,7 +5,8 @@
  */
 import { groupBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { guessedPlural, pluralAndGroup } from '../../../spec/objects/index.ts';
-import { formatUnit, type YamlValue } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { at, listOf, textOf } from '../kubernetes/json.ts';
 import { listed } from '../listed.ts';

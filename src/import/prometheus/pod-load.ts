@@ -1,6 +1,6 @@
 /** Turns the observed pod creations into rollouts, Jobs and short-lived Deployments. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { YamlValue } from '../../scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
 import { type JsonMap, numberOf } from '../kubernetes/json.ts';
 import { significant } from '../units.ts';
 import { callRate, type Servers } from './calls.ts';

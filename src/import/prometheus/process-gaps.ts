@@ -1,5 +1,5 @@
 /** Records the components whose metrics are missing, or do not show their steady use. */
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { GC_PERIOD_SECONDS, PROCESS_START } from '../process-times.ts';
 import { formatNs } from '../units.ts';

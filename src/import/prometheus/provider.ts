@@ -1,5 +1,5 @@
 /** Adds `kubernetes.provider` from the API server's build, and says where the value is from. */
-import type { ClusterImport } from '../kubernetes/index.ts';
+import type { ClusterImport } from '../kubernetes/import-cluster.ts';
 import { providerOfBuild } from '../kubernetes/provider.ts';
 import { apiServerBuild } from './control-plane.ts';
 import type { Draft } from './draft.ts';

@@ -1,5 +1,5 @@
 /** Reduces metrics to what an import reads, without credentials and control characters. */
-import { printable } from '../../scenario/index.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import { publicUrl, withoutUserInfo } from '../user-info.ts';
 import { eachKnownLine, scrapeLines } from './lines.ts';
 import { SCRAPE_LINES } from './names.ts';

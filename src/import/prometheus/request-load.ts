@@ -1,6 +1,7 @@
 /** Turns the requests that the simulated components do not make into explicit load. */
 
-import { printable, type YamlValue } from '../../scenario/index.ts';
+import type { YamlValue } from '../../scenario/print-yaml.ts';
+import { printable } from '../../scenario/saved-text.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { significant } from '../units.ts';
 import { callGroups, isWorthALoad, type ObservedCallGroup } from './call-groups.ts';

@@ -3,7 +3,7 @@
  * timestamps, or Prometheus HTTP API responses.
  */
 
-import type { CaptureGap } from '../../scenario/index.ts';
+import type { CaptureGap } from '../../../spec/scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 
 export type ScrapedLabels = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** Counts the nodes and objects that a draft already has. */
 import { resourceInfos, resourcesWith } from '../../../spec/objects/index.ts';
-import { parseUnit } from '../../scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
 import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../kubernetes/json.ts';
 import type { Draft } from './draft.ts';
 

@@ -1,5 +1,5 @@
 /** Adds SIG Scalability's limits. */
-import { ALL_WORK_DONE } from '../../scenario/index.ts';
+import { ALL_WORK_DONE } from '../../scenario/slos.ts';
 import { at, listOf, textOf } from '../kubernetes/json.ts';
 import type { Draft } from './draft.ts';
 import { sumOf } from './sets.ts';

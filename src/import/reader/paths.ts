@@ -1,6 +1,6 @@
 /** Names objects and their fields. */
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import { isFieldName } from '../../scenario/index.ts';
+import { isFieldName } from '../../scenario/api-rules/field-names.ts';
 import { isKnownFlag } from '../kubernetes/allow-list.ts';
 
 export type FieldPath = readonly (string | number)[];

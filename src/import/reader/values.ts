@@ -1,6 +1,6 @@
 /** The rules for single values. Numbers and booleans may be quoted, as templates often do. */
 import { parseGoDuration } from '../../../spec/units/index.ts';
-import { parseQuantity } from '../../scenario/index.ts';
+import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
 import { isMap, type Json, type JsonMap } from '../kubernetes/json.ts';
 import { keyed, ValueRule } from './rules.ts';
 

@@ -1,21 +1,13 @@
 /** A benchmark with its real values: which words it allows, and whether filler changes it. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import {
-  BenchmarkError,
-  type BenchmarkInputs,
-  type BenchmarkReading,
-  benchmarkOf,
-  documentsOf,
-  isFieldName,
-  readAgain,
-} from '../../scenario/index.ts';
-import {
-  fieldsIn,
-  hasLogic,
-  logicIn,
-  mapLiterals,
-  quotedVariablesIn,
-} from '../../template/index.ts';
+import { isFieldName } from '../../scenario/api-rules/field-names.ts';
+import { type BenchmarkInputs, readAgain } from '../../scenario/benchmark/read.ts';
+import { BenchmarkError } from '../../scenario/benchmark/settings.ts';
+import { documentsOf } from '../../scenario/benchmark/template-files.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import type { BenchmarkReading } from '../../scenario/benchmark/used-variables.ts';
+import { fieldsIn, hasLogic, mapLiterals } from '../../template/literal-text.ts';
+import { logicIn, quotedVariablesIn } from '../../template/logic.ts';
 import { instancesOf, type SiteInstance } from './instances.ts';
 import { mapKeys, mapLeaves } from './map-leaves.ts';
 import { objectsOutline, planOutline } from './outline.ts';

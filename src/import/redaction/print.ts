@@ -1,12 +1,11 @@
 /** Prints scenarios for results, reports and the terminal. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
+import { NO_VARIABLES, variablesKey } from '../../scenario/benchmark/redacted.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
 import {
-  benchmarkOf,
-  NO_VARIABLES,
   type PrintOptions,
   printConfig as printWithRealValues,
-  variablesKey,
-} from '../../scenario/index.ts';
+} from '../../scenario/print-config.ts';
 import { type JsonMap, listOf, mapOf } from '../kubernetes/json.ts';
 import { Redaction } from './redaction.ts';
 

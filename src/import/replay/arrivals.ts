@@ -2,13 +2,10 @@
  * Converts trace arrivals to replay pods: applies window and scales, and shares equal templates.
  */
 
-import {
-  nameRefusals,
-  PODS_IN_ALL_MAX,
-  type PodTemplateScenario,
-  readPodSpec,
-  type TracePod,
-} from '../../scenario/index.ts';
+import type { PodTemplateScenario, TracePod } from '../../../spec/scenario/index.ts';
+import { nameRefusals } from '../../scenario/api-rules/refusals.ts';
+import { PODS_IN_ALL_MAX } from '../../scenario/kubernetes/limits.ts';
+import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import type { TraceArrival, TraceReadOptions } from './types.ts';

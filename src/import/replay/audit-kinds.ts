@@ -1,7 +1,7 @@
 /** Matches the custom resources of an audit log with the kinds of a scenario. */
 
 import { type CustomKind, namesResource, reportedAs } from '../../../spec/objects/index.ts';
-import type { LoadScenario } from '../../scenario/index.ts';
+import type { LoadScenario } from '../../../spec/scenario/index.ts';
 
 /**
  * A load from the log has its PLURAL.GROUP in `only`. If the scenario lacks that kind, the load

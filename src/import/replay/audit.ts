@@ -11,7 +11,11 @@ import {
   resourceNames,
   type Verb,
 } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario, LoadScenario, RateInterval } from '../../scenario/index.ts';
+import type {
+  KubernetesScenario,
+  LoadScenario,
+  RateInterval,
+} from '../../../spec/scenario/index.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
 import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
 import { isBuiltInGroup } from '../kubernetes/kinds.ts';

@@ -4,7 +4,8 @@
  * (docs/reference/inputs.md).
  */
 
-import { parseQuantity, parseUnit } from '../../scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
+import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
 import type { Place } from '../diagnostics.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import { epochUnitOf, timestampNs } from '../timestamp.ts';

@@ -1,9 +1,10 @@
 /** Reads a replay's nodes: openb's list, or Kubernetes Nodes in any format that import reads. */
 
 import { parse } from 'yaml';
-import { formatUnit } from '../../scenario/index.ts';
+import { formatUnit } from '../../../spec/units/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
-import { type ImportInput, importCluster } from '../kubernetes/index.ts';
+import type { ImportInput } from '../kubernetes/documents.ts';
+import { importCluster } from '../kubernetes/import-cluster.ts';
 import { at, type Json, type JsonMap, keyOf, listOf } from '../kubernetes/json.ts';
 import { GPU, GPU_MODEL } from './csv-traces.ts';
 import { type Header, headerOf, readRows } from './rows.ts';

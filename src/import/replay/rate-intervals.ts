@@ -5,7 +5,7 @@
  * split at its worst point (Douglas and Peucker 1973), so bursts and pauses emerge first and noise
  * last.
  */
-import type { RateInterval } from '../../scenario/index.ts';
+import type { RateInterval } from '../../../spec/scenario/index.ts';
 
 const STRETCHES_MAX = 256;
 /** Calls within this time of an evenly spaced schedule count as evenly spaced. */

@@ -4,9 +4,9 @@ import {
   csvCells,
   damagedUnitIn,
   isUnitsRow,
-  plainText,
   withDecimalPoint,
-} from '../../scenario/index.ts';
+} from '../../scenario/csv-table.ts';
+import { plainText } from '../../scenario/saved-text.ts';
 import { linesOfChunks } from './lines.ts';
 
 export type TraceRow = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** Defines the common types for traces of every format. */
 
-import type { LoadScenario, TracePod } from '../../scenario/index.ts';
+import type { LoadScenario, TracePod } from '../../../spec/scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 
 export interface TraceReadOptions {

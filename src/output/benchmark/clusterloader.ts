@@ -1,5 +1,5 @@
 /** The files of ClusterLoader2's report directory. */
-import type { BenchmarkReport } from '../../run/index.ts';
+import type { BenchmarkReport } from '../../run/result.ts';
 import { xml } from '../render/xml.ts';
 import { secondsBetween } from './timestamps.ts';
 

@@ -1,6 +1,9 @@
 /** The files that a benchmark's own tool would have written, and the list of what was skipped. */
-import type { RunResult } from '../../run/index.ts';
-import { benchmarkOf, type Scenario, totalNodes } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { totalNodes } from '../../scenario/kubernetes/counts.ts';
 import type { OutputInput } from '../tables/shared.ts';
 import { loaderFiles } from './clusterloader.ts';
 import { burnerFiles } from './kube-burner.ts';

@@ -1,7 +1,7 @@
 /** The documents of kube-burner's local indexer. */
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { BurnerPlan } from '../../../spec/scenario/index.ts';
-import type { BenchmarkReport } from '../../run/index.ts';
+import type { BenchmarkReport } from '../../run/result.ts';
 import { secondsBetween, timestampOf } from './timestamps.ts';
 
 type Latencies = BenchmarkReport['podLatencies'][number];

@@ -1,7 +1,7 @@
 /** Writes simulated time as the dates that the tools' files have. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { creationTimestampNs } from '../../../spec/objects/index.ts';
-import { rfc3339 } from '../../template/index.ts';
+import { rfc3339 } from '../../template/functions/time.ts';
 
 /** A run starts in the middle of a second. */
 export function timestampOf(ns: number): string {

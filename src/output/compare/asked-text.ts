@@ -1,7 +1,7 @@
 /** Words the figures of the subject that a comparison varies. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
-import type { AskedChange } from '../../analyze/index.ts';
+import type { AskedChange } from '../../analyze/verdicts/asked-changes.ts';
 import { type Cell, span } from '../answer.ts';
 import { askedFirst } from '../diagnosis/asked-figures.ts';
 import { figureText } from '../figures.ts';

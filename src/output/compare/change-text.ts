@@ -1,11 +1,10 @@
 /** Turns a change from the baseline into text. */
-import type {
-  HeadroomChange,
-  HealthChange,
-  ImpactChange,
-  Tolerance,
-  UseChange,
-} from '../../analyze/index.ts';
+
+import type { ImpactChange } from '../../analyze/verdicts/drills/client-impact.ts';
+import type { HeadroomChange } from '../../analyze/verdicts/headroom-changes.ts';
+import type { HealthChange } from '../../analyze/verdicts/health-changes.ts';
+import type { Tolerance } from '../../analyze/verdicts/regression.ts';
+import type { UseChange } from '../../analyze/verdicts/use-changes.ts';
 import { formatCores } from '../cluster-lines.ts';
 import { healthClause, healthName } from '../diagnosis/health-text.ts';
 import { figureLabel, thresholdSubject } from '../diagnosis/threshold-label.ts';

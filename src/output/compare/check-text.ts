@@ -1,7 +1,8 @@
 /** Words and orders the judged changes for `compare` and `advise`. */
 
-import type { Change, Check, StepChange } from '../../analyze/index.ts';
-import { stepText } from '../../analyze/index.ts';
+import { stepText } from '../../analyze/cluster/plain-names.ts';
+import type { Change, Check } from '../../analyze/verdicts/judge-sides.ts';
+import type { StepChange } from '../../analyze/verdicts/step-changes.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from '../diagnosis/threshold-label.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatValue } from '../format.ts';

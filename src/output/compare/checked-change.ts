@@ -1,18 +1,15 @@
 /** Gives a judged change the name and the limit that it has in the reports of `gate`. */
-import {
-  type Cause,
-  type Check,
-  type FigureChange,
-  type HeadroomChange,
-  type HealthChange,
-  type ImpactChange,
-  type JudgedStep,
-  stepSelector,
-  type ThresholdResult,
-  type UseChange,
-  WHOLE_RUN,
-} from '../../analyze/index.ts';
-import { sloTitle } from '../../scenario/index.ts';
+import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import { WHOLE_RUN } from '../../analyze/runs/window.ts';
+import type { ImpactChange } from '../../analyze/verdicts/drills/client-impact.ts';
+import type { FigureChange } from '../../analyze/verdicts/figure-changes.ts';
+import type { HeadroomChange } from '../../analyze/verdicts/headroom-changes.ts';
+import type { HealthChange } from '../../analyze/verdicts/health-changes.ts';
+import type { Check } from '../../analyze/verdicts/judge-sides.ts';
+import { type JudgedStep, stepSelector } from '../../analyze/verdicts/step-changes.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { UseChange } from '../../analyze/verdicts/use-changes.ts';
+import { sloTitle } from '../../scenario/slos.ts';
 import { isDuration } from '../drills/impact-text.ts';
 import { inWindow } from '../figures.ts';
 import { formatValue } from '../format.ts';

@@ -1,18 +1,16 @@
 /** Chooses, orders and names the values on the one screen of `compare`. */
 
 import { STEP_METRIC } from '../../../engine/metrics/index.ts';
+import { stepText } from '../../analyze/cluster/plain-names.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { comparedName, type MetricComparison, readLogfmt } from '../../analyze/verdicts/compare.ts';
 import {
   API_LATENCY_METRIC,
-  comparedName,
   KUBECTL_METRIC,
   LOAD_METRIC,
-  type MetricComparison,
-  POD_STARTUP_METRIC,
-  REQUEST_METRIC,
-  readLogfmt,
-  stepText,
-} from '../../analyze/index.ts';
-import { isProfileLoad, PROBE_NAME } from '../../scenario/index.ts';
+} from '../../analyze/verdicts/metric-changes.ts';
+import { isProfileLoad, PROBE_NAME } from '../../scenario/kubernetes/pod-probe.ts';
 import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
 import {
   type ComparisonFindings,

@@ -1,22 +1,16 @@
 /** The answer of `compare`: whether the change is better or worse, why, and the values. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import {
-  type Cause,
-  type Check,
-  comparedName,
-  conditionResults,
-  exitStatusOf,
-  isCheck,
-  isMiss,
-  type MetricChange,
-  POD_STARTUP,
-  POD_STARTUP_METRIC,
-  REQUEST_METRIC,
-  remediesOf,
-  type Verdict,
-  worstFirst,
-} from '../../analyze/index.ts';
+import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import { conditionResults } from '../../analyze/diagnosis/conditions.ts';
+import { remediesOf } from '../../analyze/remedies/order.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP, POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { comparedName } from '../../analyze/verdicts/compare.ts';
+import { type Check, isCheck } from '../../analyze/verdicts/judge-sides.ts';
+import type { MetricChange } from '../../analyze/verdicts/metric-changes.ts';
+import { exitStatusOf, type Verdict } from '../../analyze/verdicts/thresholds.ts';
+import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
 import {
   type Answer,
   firstOf,

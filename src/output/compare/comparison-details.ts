@@ -1,17 +1,17 @@
 /** The details of a comparison: gates, changed statistics, and the request stages behind them. */
 import { STEP_METRIC } from '../../../engine/metrics/index.ts';
+import type { SideNotes } from '../../analyze/notes/side-notes.ts';
+import type { Estimate } from '../../analyze/statistics/estimate.ts';
+import type { PairedComparison } from '../../analyze/statistics/paired.ts';
+import type { AskedChange } from '../../analyze/verdicts/asked-changes.ts';
 import {
-  type AskedChange,
-  type Change,
-  clientMetrics,
   comparedName,
-  type Estimate,
   type GateResult,
-  type PairedComparison,
   parseSelectorOrNull,
-  type SideNotes,
-  type StepChange,
-} from '../../analyze/index.ts';
+} from '../../analyze/verdicts/compare.ts';
+import type { Change } from '../../analyze/verdicts/judge-sides.ts';
+import { clientMetrics } from '../../analyze/verdicts/metric-changes.ts';
+import type { StepChange } from '../../analyze/verdicts/step-changes.ts';
 import {
   type Block,
   hiddenRows,

@@ -1,5 +1,6 @@
 /** The notes of a comparison: its own, then those of its sides. */
-import { decisiveNotes, type Note } from '../../analyze/index.ts';
+import { decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
+import type { Note } from '../../analyze/notes/note.ts';
 import type { Answer, AnswerNote } from '../answer.ts';
 import { notesInAnswer, SCREEN_NOTES } from '../diagnosis/note-text.ts';
 import type { ComparisonFindings } from './comparison-details.ts';

@@ -1,5 +1,5 @@
 /** Describes a workload or a drain that cannot go on. */
-import type { WorkloadResult } from '../../run/index.ts';
+import type { WorkloadResult } from '../../run/result.ts';
 
 export type StallCause =
   | NonNullable<WorkloadResult['obstacle']>

@@ -1,6 +1,6 @@
 /** The table on the screen of `compare`: the asked figures, the harms and the values. */
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
-import type { Check } from '../../analyze/index.ts';
+import type { Check } from '../../analyze/verdicts/judge-sides.ts';
 import {
   type Block,
   type Cell,

@@ -1,6 +1,6 @@
 /** Adds the figures of `show` to the answer of a search, a plan, a review, a gate or advice. */
 
-import type { AddedFigure } from '../../analyze/index.ts';
+import type { AddedFigure } from '../../analyze/figures/added-figures.ts';
 import type { Answer } from '../answer.ts';
 import { figureText } from '../figures.ts';
 import { unmeasuredRow } from './asked-figures.ts';

@@ -1,12 +1,10 @@
 /** Shows the figures of a point as rows, and those of a sweep as columns. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
-import type {
-  AskedQuestion,
-  PointSummary,
-  ScaleUpLimit,
-  ShownFigure,
-} from '../../analyze/index.ts';
+import type { AskedQuestion } from '../../analyze/cluster/question.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { ScaleUpLimit } from '../../analyze/figures/scale-up.ts';
+import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
 import { span } from '../answer.ts';
 import { figureText } from '../figures.ts';
 import { NONE } from '../format.ts';

@@ -1,18 +1,12 @@
 /** Turns the causes of a diagnosis into text. */
 
-import {
-  type BindingLimit,
-  type Cause,
-  type Diagnosis,
-  type LimitCause,
-  quotedName,
-  type Remedy,
-  remediesOf,
-  remediesToTry,
-  settingName,
-  workName,
-} from '../../analyze/index.ts';
-import type { ChangedSetting } from '../../scenario/index.ts';
+import type { ChangedSetting } from '../../../spec/scenario/index.ts';
+import { quotedName } from '../../analyze/cluster/plain-names.ts';
+import type { BindingLimit, Cause, LimitCause, Remedy } from '../../analyze/diagnosis/cause.ts';
+import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
+import { settingName } from '../../analyze/remedies/defaults.ts';
+import { remediesOf, remediesToTry } from '../../analyze/remedies/order.ts';
+import { workName } from '../../analyze/runs/work.ts';
 import { formatCount, formatSeconds, formatShare } from '../format.ts';
 import { clockText, faultText } from './fault-text.ts';
 import { clientName, consumerText, limitText, stopText } from './limit-text.ts';

@@ -1,20 +1,12 @@
 /** The table of an answer: ill health and thresholds that miss, then those that pass. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type {
-  HealthSignal,
-  HealthState,
-  PointSummary,
-  ThresholdResult,
-  Verdict,
-} from '../../analyze/index.ts';
-import {
-  isExpectedFailure,
-  isOwnMiss,
-  leadingMiss,
-  missedThresholds,
-} from '../../analyze/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+import { isOwnMiss, leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { HealthSignal, HealthState } from '../../analyze/runs/health-signal.ts';
+import { isExpectedFailure } from '../../analyze/verdicts/objections.ts';
+import type { ThresholdResult, Verdict } from '../../analyze/verdicts/thresholds.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import { type Block, type Section, type Span, span, type Tone, table } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatSeconds } from '../format.ts';

@@ -5,12 +5,11 @@ import {
   type ConditionResult,
   conditionResults,
   isHarmful,
-  isMiss,
-  logfmt,
-  lostWorkText,
-  type PointSummary,
-  worstFirst,
-} from '../../analyze/index.ts';
+} from '../../analyze/diagnosis/conditions.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import { lostWorkText } from '../../analyze/runs/work.ts';
+import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
 import { type Paragraphs, paragraphs, type Span, span } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatCount, formatSeconds, inWords } from '../format.ts';

@@ -1,22 +1,17 @@
 /** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
 
-import {
-  decidingObjection,
-  type Headroom,
-  isAllWork,
-  isBeyondLimit,
-  isHarmful,
-  isMiss,
-  leadingMiss,
-  nearlyFull,
-  OS_GIB,
-  type PointSummary,
-  QUEUE_MEAN_MIN,
-  type Summary,
-  type ThresholdResult,
-  UTILIZATION_HIGH,
-} from '../../analyze/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+import { OS_GIB } from '../../analyze/cluster/os-memory.ts';
+import { isHarmful } from '../../analyze/diagnosis/conditions.ts';
+import { isAllWork, leadingMiss } from '../../analyze/diagnosis/leading-miss.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { nearlyFull } from '../../analyze/notes/answer-facts.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { QUEUE_MEAN_MIN } from '../../analyze/notes/run-notes.ts';
+import { type Headroom, UTILIZATION_HIGH } from '../../analyze/verdicts/headroom.ts';
+import { decidingObjection } from '../../analyze/verdicts/objections.ts';
+import { isBeyondLimit, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
 import { formatShare } from '../format.ts';

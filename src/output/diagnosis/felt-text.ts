@@ -1,12 +1,10 @@
 /** Words what users feel of a fault, a bad link or a scale-up, for the first line of an answer. */
-import {
-  type Cause,
-  type HealthSignal,
-  isOfApi,
-  logfmt,
-  type PointSummary,
-  type ScaleUp,
-} from '../../analyze/index.ts';
+import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { isOfApi } from '../../analyze/figures/disruption.ts';
+import type { ScaleUp } from '../../analyze/figures/scale-up.ts';
+import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
 import { figureText, metricsNamed } from '../figures.ts';
 import { counted, formatDuration, formatRounded, inWords } from '../format.ts';
 import { failingBeyondOutage, figureOf, POD_LIMITS } from './asked-figures.ts';

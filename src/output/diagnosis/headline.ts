@@ -1,37 +1,41 @@
 /** The first line of every answer: the verdict, what missed, and any outage. */
 
 import { BENCHMARK_METRICS, STEP_WORK } from '../../../engine/metrics/index.ts';
+import { idleAxes } from '../../analyze/diagnosis/idle-axes.ts';
+import {
+  isAllWork,
+  isOwnMiss,
+  leadingMiss,
+  worstWork,
+} from '../../analyze/diagnosis/leading-miss.ts';
+import type { Diagnosis, PointSummary } from '../../analyze/diagnosis/types.ts';
+import { harmOf } from '../../analyze/runs/health.ts';
+import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
 import {
   backlogText,
-  type Diagnosis,
-  decidingObjection,
-  exitStatusOf,
-  failsAsExpected,
-  type HealthSignal,
-  harmOf,
-  idleAxes,
-  isAllWork,
-  isBeyondLimit,
-  isExpectedFailure,
-  isMiss,
-  isOwnMiss,
   isWorkMissed,
   LOST_SHARE_MAX,
-  lacksPods,
-  leadingMiss,
   lostShare,
   lostWork,
   lostWorkText,
-  type PointSummary,
-  pendingPods,
-  type ThresholdResult,
   unsimulatedText,
-  type Verdict,
+} from '../../analyze/runs/work.ts';
+import { pendingPods } from '../../analyze/verdicts/headroom-changes.ts';
+import {
+  decidingObjection,
+  failsAsExpected,
+  isExpectedFailure,
   verdictOf,
-  worstFirst,
-  worstWork,
-} from '../../analyze/index.ts';
-import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/index.ts';
+} from '../../analyze/verdicts/objections.ts';
+import { lacksPods } from '../../analyze/verdicts/point-verdict.ts';
+import {
+  exitStatusOf,
+  isBeyondLimit,
+  type ThresholdResult,
+  type Verdict,
+} from '../../analyze/verdicts/thresholds.ts';
+import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
+import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/slos.ts';
 import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';

@@ -1,6 +1,7 @@
 /** Turns health signals into text. */
 import { VIRTUAL_IP } from '../../../engine/metrics/index.ts';
-import { type HealthKind, type HealthSignal, plainName, quotedName } from '../../analyze/index.ts';
+import { plainName, quotedName } from '../../analyze/cluster/plain-names.ts';
+import type { HealthKind, HealthSignal } from '../../analyze/runs/health-signal.ts';
 import { formatCount, formatSeconds } from '../format.ts';
 
 type Time = Pick<HealthSignal, 'sinceNs' | 'durationNs' | 'recovered' | 'periods' | 'isSilent'>;

@@ -1,5 +1,6 @@
 /** Names what missed. */
-import { type Measure, workName } from '../../analyze/index.ts';
+import type { Measure } from '../../analyze/diagnosis/effects.ts';
+import { workName } from '../../analyze/runs/work.ts';
 import { healthSubject } from './health-text.ts';
 import { thresholdSubject } from './threshold-label.ts';
 

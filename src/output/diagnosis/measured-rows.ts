@@ -1,13 +1,10 @@
 /** The main results of a point, for the rows of an answer that no threshold judges. */
-import {
-  API_REQUESTS_METRIC,
-  lostShare,
-  type MetricSummary,
-  POD_STARTUP_METRIC,
-  type PointSummary,
-  REQUEST_METRIC,
-  REQUESTS_METRIC,
-} from '../../analyze/index.ts';
+
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { MetricSummary } from '../../analyze/figures/measured.ts';
+import { REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
+import { API_REQUESTS_METRIC, POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { lostShare } from '../../analyze/runs/work.ts';
 import type { Span } from '../answer.ts';
 import { availabilityOf, figureSpan, metricsNamed, requestSpan } from '../figures.ts';
 import { formatPercent, formatRounded, formatShare, formatWhole, NONE } from '../format.ts';

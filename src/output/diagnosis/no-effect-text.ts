@@ -1,6 +1,6 @@
 /** Words the settings that change no figure, with the evidence for that. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { Activity, NoEffect, Reserve } from '../../analyze/index.ts';
+import type { Activity, NoEffect, Reserve } from '../../analyze/figures/no-effect.ts';
 import { figureText } from '../figures.ts';
 import { formatDuration, inWords } from '../format.ts';
 

@@ -1,14 +1,9 @@
 /** Turns notes into text for every format. */
-import {
-  answerFacts,
-  type DecisiveNote,
-  decisiveNotes,
-  hasCode,
-  type Note,
-  notesOf,
-  type Summary,
-} from '../../analyze/index.ts';
-import type { RunWarning } from '../../run/index.ts';
+import { answerFacts } from '../../analyze/notes/answer-facts.ts';
+import { type DecisiveNote, decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
+import { hasCode, type Note } from '../../analyze/notes/note.ts';
+import { notesOf, type Summary } from '../../analyze/notes/notes.ts';
+import type { RunWarning } from '../../run/result.ts';
 import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';
 import { placesText } from './point-name.ts';
 

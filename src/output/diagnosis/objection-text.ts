@@ -1,12 +1,10 @@
 /** Words what decides a verdict beside the thresholds, and the case that the figures belong to. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  type Assessment,
-  type Objection,
-  quotedName,
-  type Unreached,
-} from '../../analyze/index.ts';
-import { ELECTIONS_METRIC, patienceText, stallsClause } from '../../stalls/index.ts';
+import { quotedName } from '../../analyze/cluster/plain-names.ts';
+import type { Assessment } from '../../analyze/figures/measured.ts';
+import type { Objection, Unreached } from '../../analyze/verdicts/objections.ts';
+import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
+import { patienceText, stallsClause } from '../../stalls/text.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { formatBytes } from '../format.ts';
 import { faultName } from './fault-text.ts';

@@ -1,5 +1,7 @@
 /** Names the points of a sweep on a screen, where whole paths of fields take too much room. */
-import { logfmt, type PointSummary } from '../../analyze/index.ts';
+
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
 
 const AXIS_CHARS_MAX = 30;
 /** Several axes share this many characters. */

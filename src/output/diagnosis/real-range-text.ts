@@ -1,6 +1,8 @@
 /** Words the likely real range of a figure. */
 
-import { type PointSummary, rangeRisks, type ShownFigure } from '../../analyze/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
+import { rangeRisks } from '../../analyze/verdicts/range-risks.ts';
 import { type Paragraphs, paragraphs, type Span, span } from '../answer.ts';
 import { formatRounded } from '../format.ts';
 import { placeOf } from './point-name.ts';

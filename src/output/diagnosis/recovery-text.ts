@@ -1,16 +1,10 @@
 /** Says whether the cluster came back by itself, and which loop keeps it down. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { EarlyTokens } from '../../../engine/metrics/index.ts';
-import {
-  type HealthSignal,
-  isNearCollapse,
-  type Loop,
-  plainName,
-  quotedName,
-  type Recovery,
-  type RunRecovery,
-  type Trigger,
-} from '../../analyze/index.ts';
+import { plainName, quotedName } from '../../analyze/cluster/plain-names.ts';
+import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
+import { isNearCollapse } from '../../analyze/runs/recovery/recovery.ts';
+import type { Loop, Recovery, RunRecovery, Trigger } from '../../analyze/runs/recovery/types.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { counted, formatCount, formatSeconds, formatShare } from '../format.ts';
 import { faultName } from './fault-text.ts';

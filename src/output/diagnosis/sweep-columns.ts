@@ -1,19 +1,14 @@
 /** Chooses the columns of the table about several points. */
 
 import { BENCHMARK_METRICS } from '../../../engine/metrics/index.ts';
-import {
-  decidingObjection,
-  isExpectedFailure,
-  isMiss,
-  leadingMiss,
-  missedThresholds,
-  type PointSummary,
-  type ShownFigure,
-  type Summary,
-  type ThresholdResult,
-  worstFirst,
-} from '../../analyze/index.ts';
-import { isHealthThreshold } from '../../scenario/index.ts';
+import { leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { decidingObjection, isExpectedFailure } from '../../analyze/verdicts/objections.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import { type Span, span } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { NONE } from '../format.ts';

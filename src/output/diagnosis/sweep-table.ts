@@ -1,11 +1,9 @@
 /** The table of an answer about several points. */
 
-import {
-  type PointSummary,
-  type Summary,
-  type ThresholdResult,
-  worstFirst,
-} from '../../analyze/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../../analyze/verdicts/verdict-order.ts';
 import {
   type Block,
   hiddenRows,

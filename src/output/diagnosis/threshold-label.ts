@@ -1,14 +1,12 @@
 /** Names thresholds and statistics in a user's words: 'API latency (POST), p99'. */
 
 import { parseSelector } from '../../../engine/metrics/index.ts';
-import type { PointSummary, ThresholdResult } from '../../analyze/index.ts';
-import {
-  benchmarkFigureName,
-  isHealthThreshold,
-  REJECTED_CALLS,
-  sloTitle,
-} from '../../scenario/index.ts';
-import { ELECTIONS_METRIC } from '../../stalls/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
+import { isHealthThreshold, sloTitle } from '../../scenario/slos.ts';
+import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
 import { formatRounded, formatValue, formatWhole } from '../format.ts';
 
 const METRIC_NAMES = new Map(

@@ -1,22 +1,21 @@
 /** The cause and the remedy of a diagnosis, with what reruns showed of them. */
 
-import {
-  type Cause,
-  type Diagnosis,
-  type DroppedRemedy,
-  hasRecovered,
-  isBeyondLimit,
-  isFelt,
-  isMiss,
-  type Move,
-  type Remedy,
-  runsToDecide,
-  type Suspect,
-  type ThresholdResult,
-  type Trial,
-  type TriedRemedy,
-} from '../../analyze/index.ts';
-import { benchmarkFigureName, isHealthThreshold } from '../../scenario/index.ts';
+import type { Cause, Remedy } from '../../analyze/diagnosis/cause.ts';
+import type { Move } from '../../analyze/diagnosis/effects.ts';
+import type {
+  Diagnosis,
+  DroppedRemedy,
+  Suspect,
+  Trial,
+  TriedRemedy,
+} from '../../analyze/diagnosis/types.ts';
+import { isFelt } from '../../analyze/runs/health.ts';
+import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
+import { runsToDecide } from '../../analyze/runs/sparse-quantile.ts';
+import { isBeyondLimit, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { isHealthThreshold } from '../../scenario/slos.ts';
 import {
   kept,
   ledBy,

@@ -1,17 +1,17 @@
 /** The opening of a review: one row for each drill, and the remedies. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
+import type { Remedy } from '../../analyze/diagnosis/cause.ts';
+import { isFatalDrill } from '../../analyze/diagnosis/review-verdict.ts';
+import type { ReviewedDrill } from '../../analyze/diagnosis/reviewed-drill.ts';
 import {
-  type Drill,
-  type Failover,
   harmsClients,
   type ImpactFigure,
-  isFatalDrill,
-  REAL_RUNS,
-  type Remedy,
-  type ReviewedDrill,
   risksLeases,
-} from '../../analyze/index.ts';
+} from '../../analyze/verdicts/drills/client-impact.ts';
+import type { Drill } from '../../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
+import { REAL_RUNS } from '../../analyze/verdicts/drills/real-runs.ts';
 import {
   type AnswerNote,
   abridged,

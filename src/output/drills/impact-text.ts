@@ -1,12 +1,11 @@
 /** Turns the result of a drill into text, for reviews, plans and the gate. */
 import {
   type ClientImpact,
-  type Drill,
-  type Failover,
   IMPACT_FIGURES,
   type ImpactFigure,
-  RECOVERY_SECONDS_MAX,
-} from '../../analyze/index.ts';
+} from '../../analyze/verdicts/drills/client-impact.ts';
+import { type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
 import { counted, formatSeconds, inWords } from '../format.ts';
 import { caseText } from './case-text.ts';
 

@@ -1,6 +1,7 @@
 /** Names the drills that a plan does not survive, and those that it did not try. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { type Drill, type Failover, needsRun } from '../../analyze/index.ts';
+import { type Drill, needsRun } from '../../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
 import { kept, ledBy, type Paragraphs, paragraphs, type Span, span, withFact } from '../answer.ts';
 import { inWords } from '../format.ts';
 import { uncheckedText } from './case-text.ts';

@@ -15,8 +15,8 @@ import {
   sumOf,
   type TallyResult,
 } from '../../../engine/metrics/index.ts';
-import { scaleOf } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { scaleOf } from '../../analyze/runs/metric-row.ts';
+import type { RunResult } from '../../run/result.ts';
 
 export interface OpenMetricsOptions {
   /** Unix time of the start of the run, s. */

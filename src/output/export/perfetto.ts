@@ -9,7 +9,7 @@
 
 import type { EventRow } from '../../../engine/metrics/index.ts';
 import { podStages } from '../../../spec/objects/index.ts';
-import type { PodReport, RunResult } from '../../run/index.ts';
+import type { PodReport, RunResult } from '../../run/result.ts';
 import { faultSpans } from '../html/time-lines.ts';
 
 const NS_PER_US = 1000;

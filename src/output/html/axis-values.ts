@@ -1,6 +1,6 @@
 /** Parses the values of a swept axis as numbers where possible: '250us', '5000/s', '3'. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { parseUnit } from '../../scenario/index.ts';
+import { parseUnit } from '../../../spec/units/index.ts';
 
 /** Unit kinds to try in order. An axis uses the first kind that parses all of its values. */
 const KINDS = ['number', 'duration', 'rate', 'ratio', 'bytes', 'bandwidth', 'cpu'] as const;

@@ -1,6 +1,6 @@
 /** Draws hosts and clients over time, for a run with canaries. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { CanaryResults } from '../../run/index.ts';
+import type { CanaryResults } from '../../run/result.ts';
 import { el, fragment, type Markup } from './markup.ts';
 import { type Picture, slug } from './picture.ts';
 

@@ -1,6 +1,6 @@
 /** Charts the control plane's CPU and memory by cause, with one colour per component. */
-import type { ComponentCauses } from '../../analyze/index.ts';
-import { GIB } from '../../plan/index.ts';
+import type { ComponentCauses } from '../../analyze/runs/component-causes.ts';
+import { GIB } from '../../plan/margin.ts';
 import { barChart } from './bar-chart.ts';
 import type { Picture } from './picture.ts';
 

@@ -1,20 +1,15 @@
 /** Chooses the figure and the run that show best why a point has its verdict. */
 import { parseSelector, type SeriesResult } from '../../../engine/metrics/index.ts';
-import {
-  estimateOf,
-  type HealthKind,
-  isAvailable,
-  isUpper,
-  leadingMiss,
-  lostWork,
-  missedThresholds,
-  POD_STARTUP_METRIC,
-  type PointSummary,
-  REQUEST_METRIC,
-  scaleOf,
-  type ThresholdResult,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { isUpper } from '../../analyze/runs/expectation.ts';
+import type { HealthKind } from '../../analyze/runs/health-signal.ts';
+import { scaleOf } from '../../analyze/runs/metric-row.ts';
+import { isAvailable, REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { lostWork } from '../../analyze/runs/work.ts';
+import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { RunResult } from '../../run/result.ts';
 import { illHealth } from '../diagnosis/headline.ts';
 import { metricLabel } from '../diagnosis/threshold-label.ts';
 import type { FormatUnit } from '../format.ts';

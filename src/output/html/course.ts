@@ -1,9 +1,9 @@
 /** Draws what happened in one run: faults, steps and ill health above the figure that missed. */
 
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
-import type { PointSummary } from '../../analyze/index.ts';
-import { isMiss } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import type { RunResult } from '../../run/result.ts';
 import { illHealth } from '../diagnosis/headline.ts';
 import { healthName, healthValue } from '../diagnosis/health-text.ts';
 import { thresholdLimit } from '../diagnosis/threshold-label.ts';

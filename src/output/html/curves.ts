@@ -1,15 +1,12 @@
 /** Plots the figures of a sweep and the values of its thresholds over each axis. */
 
-import {
-  estimate,
-  estimateOf,
-  figureValues,
-  judgesFigure,
-  type PointSummary,
-  type RealRange,
-  type ThresholdResult,
-  WHOLE_RUN,
-} from '../../analyze/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { RealRange } from '../../analyze/figures/real-range.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import { WHOLE_RUN } from '../../analyze/runs/window.ts';
+import { estimate } from '../../analyze/statistics/estimate.ts';
+import { judgesFigure } from '../../analyze/verdicts/range-risks.ts';
+import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { figureOf } from '../diagnosis/asked-figures.ts';
 import { capitalized } from '../diagnosis/felt-text.ts';
 import { axisTitle } from '../diagnosis/point-name.ts';

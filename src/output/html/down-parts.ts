@@ -1,6 +1,6 @@
 /** Finds the nodes, hosts and processes that failed in a run, so that none is drawn as idle. */
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import type { RunResult } from '../../run/result.ts';
 
 /** `down`: at the end of the run. `was down`: earlier, and it came back. */
 export type Downtime = 'down' | 'was down';

@@ -1,5 +1,5 @@
 /** Charts use against the node count, for `size`, `capacity` and the sizing view. */
-import type { StoreForecast } from '../../analyze/index.ts';
+import type { StoreForecast } from '../../analyze/cluster/store-forecast.ts';
 import { type Section, section, textPlot } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
 import { type GrowthAnswer, type GrowthLines, growthLines, markText } from '../growth-lines.ts';

@@ -1,15 +1,12 @@
 /** Defines a report's input data and the lookups that several charts share. */
 
 import type { Labels } from '../../../engine/metrics/index.ts';
-import {
-  type Axes,
-  type PointSummary,
-  REQUEST_METRIC,
-  type ScenarioPoint,
-  type Summary,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Axes, ScenarioPoint } from '../../analyze/figures/measured.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { RunRemarks } from '../run-answer.ts';
 import type { Picture } from './picture.ts';
 

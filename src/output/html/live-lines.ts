@@ -2,13 +2,9 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Labels } from '../../../engine/metrics/index.ts';
-import {
-  isAvailable,
-  POD_STARTUP_METRIC,
-  REQUEST_METRIC,
-  REQUESTS_METRIC,
-} from '../../analyze/index.ts';
-import type { RunSoFar } from '../../run/index.ts';
+import { isAvailable, REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import type { RunSoFar } from '../../run/create-run.ts';
 import { type ChartAxis, type ChartSeries, lineChart } from './line-chart.ts';
 import type { Picture } from './picture.ts';
 import {

@@ -1,7 +1,7 @@
 /** Selects a report's charts and places them next to its tables. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { isMiss } from '../../analyze/index.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import { leadingPoint } from '../diagnosis/headline.ts';
 import { busyBars } from './busy-bars.ts';
 import { canaryChart } from './canary-chart.ts';

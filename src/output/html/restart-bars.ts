@@ -1,5 +1,5 @@
 /** Plots where the time of a JobSet's restart goes, one bar per point. */
-import { RESTART_STAGE_METRIC, RESTART_STAGES } from '../../analyze/index.ts';
+import { RESTART_STAGE_METRIC, RESTART_STAGES } from '../../../models/operators/index.ts';
 import { type Bar, barChart } from './bar-chart.ts';
 import type { ReportPoint } from './inputs.ts';
 import type { Picture } from './picture.ts';

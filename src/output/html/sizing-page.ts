@@ -1,5 +1,5 @@
 /** Builds the fixed markup of the page's sizing view. web/sizing-view.ts fills it. */
-import type { Provider } from '../../plan/index.ts';
+import type { Provider } from '../../plan/provider.ts';
 import { providerName } from '../plan/plan-text.ts';
 import { type Child, el, type Markup } from './markup.ts';
 

@@ -1,5 +1,5 @@
 /** Renders the estimate of `wavetank size` for the page's sizing view. */
-import type { SizeAnswer } from '../../plan/index.ts';
+import type { SizeAnswer } from '../../plan/answers.ts';
 import type { Tone } from '../answer.ts';
 import { sizeScreen } from '../plan/size-answer.ts';
 import { planBlocks } from '../plan/size-details.ts';

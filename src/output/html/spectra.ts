@@ -10,7 +10,9 @@ import {
   mergeHistograms,
   quantileOf,
 } from '../../../engine/metrics/index.ts';
-import { POD_STARTUP_METRIC, REQUEST_METRIC, selectSegments } from '../../analyze/index.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { selectSegments } from '../../analyze/runs/window.ts';
 import { formatSeconds } from '../format.ts';
 import { kindName, type ReportPoint, requestLabels } from './inputs.ts';
 import { type ChartSeries, type LineChart, lineChart } from './line-chart.ts';

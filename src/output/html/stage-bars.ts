@@ -1,5 +1,5 @@
 /** Plots the stages of the mean request and of slow requests, one bar per point. */
-import type { OperationStages, StageRow } from '../../analyze/index.ts';
+import type { OperationStages, StageRow } from '../../analyze/runs/stages.ts';
 import { type Bar, barChart } from './bar-chart.ts';
 import type { ReportPoint } from './inputs.ts';
 import { type Picture, slug } from './picture.ts';

@@ -1,6 +1,6 @@
 /** Charts the forecast of etcd's database: its size over time, by kind, against its limits. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import type { StoreForecast, StoreLimit } from '../../analyze/index.ts';
+import type { StoreForecast, StoreLimit } from '../../analyze/cluster/store-forecast.ts';
 import { kindText, limitText, sizeText } from '../store-text.ts';
 import { type ChartSeries, type LineChart, lineChart } from './line-chart.ts';
 import { type Picture, slug } from './picture.ts';

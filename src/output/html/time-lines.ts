@@ -2,14 +2,10 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { EventRow, Labels, SeriesResult, TallyResult } from '../../../engine/metrics/index.ts';
-import {
-  isSuccess,
-  POD_STARTUP_METRIC,
-  REQUEST_METRIC,
-  REQUESTS_METRIC,
-  scaleOf,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { scaleOf } from '../../analyze/runs/metric-row.ts';
+import { isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import type { RunResult } from '../../run/result.ts';
 import type { FormatUnit } from '../format.ts';
 import { kindName, type ReportPoint } from './inputs.ts';
 import { type ChartPoint, type ChartSpan, type LineChart, lineChart } from './line-chart.ts';

@@ -3,9 +3,8 @@
  * its utilization as a colour and a number, unless it was down or the diagnosis names it.
  */
 
-import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { HostScenario, Scenario } from '../../scenario/index.ts';
+import type { HostScenario, NodeGroupScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type CheckRow, checkRows, isGood, markOf } from '../diagnosis/check-rows.ts';
 import { formatShare } from '../format.ts';
 import { type Downtime, downtimes, nodesDown } from './down-parts.ts';

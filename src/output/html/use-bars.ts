@@ -2,7 +2,10 @@
  * Draws the table of `size` with a bar below each row: the simulated use, the use with margin and
  * headroom, and the host or the provider's limit. All bars have their limit at the same place.
  */
-import { GIB, type PlanLimit, type SizeAnswer } from '../../plan/index.ts';
+
+import type { SizeAnswer } from '../../plan/answers.ts';
+import type { PlanLimit } from '../../plan/limits.ts';
+import { GIB } from '../../plan/margin.ts';
 import { amountText, numberText, publishedTable, unbounded } from '../plan/plan-text.ts';
 import { hostsTable } from '../plan/size-answer.ts';
 import { type Child, el, fragment } from './markup.ts';

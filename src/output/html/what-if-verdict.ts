@@ -1,6 +1,8 @@
 /** The answer of the what-if view. A pass that has cautions is not shown as a plain pass. */
-import { cautionsOf, type Summary } from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { cautionsOf } from '../../analyze/notes/plan-notes.ts';
 import type { Tone } from '../answer.ts';
 import { checkRows, isGood } from '../diagnosis/check-rows.ts';
 import { answerNotes } from '../diagnosis/note-text.ts';

@@ -1,15 +1,13 @@
 /** Builds the headline values and detail charts of a finished run for the what-if page. */
-import {
-  figureValues,
-  headroomOf,
-  lostShare,
-  lostWorkText,
-  POD_STARTUP_METRIC,
-  type PointSummary,
-  REQUEST_METRIC,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
+import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
+import { lostShare, lostWorkText } from '../../analyze/runs/work.ts';
+import { headroomOf } from '../../analyze/verdicts/headroom.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type FormatUnit, formatBytes, formatShare, formatValue } from '../format.ts';
 import { busyBars } from './busy-bars.ts';
 import type { ReportPoint } from './inputs.ts';

@@ -1,8 +1,9 @@
 /** The answer of `wavetank capacity`: the plan, and what happens beyond it. */
 
-import { type CapacityVerdict, isNodeCount } from '../../analyze/index.ts';
-import type { CapacityAnswer } from '../../plan/index.ts';
-import { GROW_PATH } from '../../scenario/index.ts';
+import { isNodeCount } from '../../analyze/cluster/node-count.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
+import type { CapacityAnswer } from '../../plan/answers.ts';
+import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
 import { type Answer, abridged, type Block, ledBy, paragraphs, span, textPlot } from '../answer.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { grouped } from '../cluster-lines.ts';

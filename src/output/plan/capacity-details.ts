@@ -1,14 +1,13 @@
 /** The details of `wavetank capacity`, for `--details`, Markdown and the HTML report. */
 
 import { type ConstantEntry, groupBy } from '../../../engine/core/index.ts';
-import {
-  type Headroom,
-  isNodeCount,
-  SATURATED,
-  type ThresholdResult,
-} from '../../analyze/index.ts';
-import { type CapacityAnswer, isUseOf, limitingCause } from '../../plan/index.ts';
-import { GROW_PATH, sloTitle } from '../../scenario/index.ts';
+import { isNodeCount } from '../../analyze/cluster/node-count.ts';
+import { type Headroom, SATURATED } from '../../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { CapacityAnswer } from '../../plan/answers.ts';
+import { isUseOf, limitingCause } from '../../plan/released/capacity-cause.ts';
+import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
+import { sloTitle } from '../../scenario/slos.ts';
 import { measurement } from '../advice.ts';
 import {
   type Block,

@@ -1,10 +1,15 @@
 /** The table of `wavetank capacity`: what happens at which size, and what helps. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
-import { isNodeCount, type Remedy, SATURATED, type ThresholdResult } from '../../analyze/index.ts';
-import type { CapacityAnswer, CapacityRow, CapacityStep, PlanLimit } from '../../plan/index.ts';
-import { P99_PREFIX } from '../../plan/index.ts';
-import { GROW_PATH, REJECTED_CALLS } from '../../scenario/index.ts';
+import { isNodeCount } from '../../analyze/cluster/node-count.ts';
+import type { Remedy } from '../../analyze/diagnosis/cause.ts';
+import { SATURATED } from '../../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import type { CapacityAnswer, CapacityRow, CapacityStep } from '../../plan/answers.ts';
+import { P99_PREFIX } from '../../plan/capacity-questions.ts';
+import type { PlanLimit } from '../../plan/limits.ts';
+import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
+import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
 import { type Block, right, table } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
 import { thresholdSubject } from '../diagnosis/threshold-label.ts';

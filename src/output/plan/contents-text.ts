@@ -1,5 +1,5 @@
 /** What a plan has added to a scenario without add-ons or without load. */
-import type { ImpliedContents } from '../../plan/index.ts';
+import type { ImpliedContents } from '../../plan/implied-contents.ts';
 import { kept, type Paragraphs, paragraphs } from '../answer.ts';
 
 function addedText({ hasAddOns, workload }: ImpliedContents): string {

@@ -1,16 +1,12 @@
 /** The room that a plan leaves, and the assumptions that decide it. */
 
-import { RECOVERY_SECONDS_MAX } from '../../analyze/index.ts';
-import {
-  FLEET_COVERAGE,
-  FLEET_NODES_MAX,
-  type HostPlan,
-  holds,
-  type ManagedLimit,
-  type ManagedPlan,
-  PUBLISHED_PODS_PER_NODE,
-  type SizeAnswer,
-} from '../../plan/index.ts';
+import { RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
+import type { SizeAnswer } from '../../plan/answers.ts';
+import { FLEET_COVERAGE, FLEET_NODES_MAX } from '../../plan/fleet-margin.ts';
+import type { HostPlan } from '../../plan/hosts.ts';
+import { holds } from '../../plan/limits.ts';
+import type { ManagedLimit, ManagedPlan } from '../../plan/managed.ts';
+import { PUBLISHED_PODS_PER_NODE } from '../../plan/margin.ts';
 import { kept, type Paragraphs, paragraphs } from '../answer.ts';
 import { amountText, numberText, providerName } from './plan-text.ts';
 import { runtimeAdvice, runtimeText } from './runtime-text.ts';

@@ -1,6 +1,8 @@
 /** What `capacity` adds for a disk or a link: the harms beyond the limit, and real disks. */
 
-import { type CapacityAnswer, FSYNC_P99_SECONDS_MAX, type Rung } from '../../plan/index.ts';
+import type { CapacityAnswer } from '../../plan/answers.ts';
+import { FSYNC_P99_SECONDS_MAX } from '../../plan/capacity-estimate.ts';
+import type { Rung } from '../../plan/ladder.ts';
 import { type Block, kept, ledBy, paragraphs, table } from '../answer.ts';
 import { effectClauses } from '../diagnosis/condition-text.ts';
 import { formatSeconds } from '../format.ts';

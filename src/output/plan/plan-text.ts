@@ -1,25 +1,20 @@
 /** The sentences on peaks, margins, limits and settings that `size` and `capacity` share. */
-import {
-  type CapacityVerdict,
-  type Diagnosis,
-  type Failover,
-  RECOVERY_SECONDS_MAX,
-  type Remedy,
-  remediesOf,
-} from '../../analyze/index.ts';
-import {
-  ESTIMATE_ERROR,
-  FLEET_COVERAGE,
-  GIB,
-  type HostLoad,
-  type HostPlan,
-  type HostSize,
-  type ManagedPlan,
-  MEASURED_ERROR,
-  MODEL_ERROR,
-  type PlanLimit,
-} from '../../plan/index.ts';
-import { COMPONENTS, ORDINARY_CPU_SPEED } from '../../scenario/index.ts';
+
+import { COMPONENTS } from '../../../spec/scenario/index.ts';
+import type { Remedy } from '../../analyze/diagnosis/cause.ts';
+import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
+import { remediesOf } from '../../analyze/remedies/order.ts';
+import { RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
+import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
+import { ESTIMATE_ERROR } from '../../plan/demand/error.ts';
+import { FLEET_COVERAGE } from '../../plan/fleet-margin.ts';
+import type { HostPlan, HostSize } from '../../plan/hosts.ts';
+import type { PlanLimit } from '../../plan/limits.ts';
+import type { ManagedPlan } from '../../plan/managed.ts';
+import { GIB, MEASURED_ERROR, MODEL_ERROR } from '../../plan/margin.ts';
+import type { HostLoad } from '../../plan/peak.ts';
+import { ORDINARY_CPU_SPEED } from '../../scenario/fields/cpu-speed.ts';
 import {
   type AnswerNote,
   type Paragraphs,

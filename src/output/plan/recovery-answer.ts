@@ -1,6 +1,6 @@
 /** Puts the limit of recovery from a fault before the steady answer of `capacity`. */
 
-import type { CapacityAnswer } from '../../plan/index.ts';
+import type { CapacityAnswer } from '../../plan/answers.ts';
 import { type Answer, abridged, kept, ledBy, paragraphs, span } from '../answer.ts';
 import { loopText, patientText, recoveryPhrase } from '../diagnosis/recovery-text.ts';
 import { blocksOf } from '../render/views.ts';

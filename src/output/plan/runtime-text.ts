@@ -1,5 +1,5 @@
 /** What `size` says when watch events fill the API servers' Go runtime. */
-import type { HostPlan, HostSize } from '../../plan/index.ts';
+import type { HostPlan, HostSize } from '../../plan/hosts.ts';
 
 type Limit = NonNullable<HostPlan['runtime']>;
 

@@ -1,8 +1,10 @@
 /** The answer of `wavetank size` for one cluster. */
 
-import { SUPPORTED_LIMITS } from '../../analyze/index.ts';
-import { GIB, type HostPlan, type HostSize, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
-import { ORDINARY_CPU_SPEED } from '../../scenario/index.ts';
+import { SUPPORTED_LIMITS } from '../../analyze/cluster/supported-limits.ts';
+import type { SizeAnswer } from '../../plan/answers.ts';
+import type { HostPlan, HostSize } from '../../plan/hosts.ts';
+import { GIB, OS_GIB } from '../../plan/margin.ts';
+import { ORDINARY_CPU_SPEED } from '../../scenario/fields/cpu-speed.ts';
 import {
   type Answer,
   fitted,

@@ -1,5 +1,5 @@
 /** The details of `wavetank size`, for `--details`, Markdown and the HTML report. */
-import type { SizeAnswer, SizeRow } from '../../plan/index.ts';
+import type { SizeAnswer, SizeRow } from '../../plan/answers.ts';
 import { type Block, ledBy, paragraphs, right, type Section, section, table } from '../answer.ts';
 import { runsText } from '../answer-lines.ts';
 import { causesSection } from '../causes.ts';

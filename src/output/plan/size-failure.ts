@@ -1,12 +1,10 @@
 /** Why `wavetank size` has no confirmed plan, and what to try. */
-import {
-  GIB,
-  type HostPlan,
-  isExceeded,
-  type ManagedPlan,
-  OS_GIB,
-  type SizeAnswer,
-} from '../../plan/index.ts';
+
+import type { SizeAnswer } from '../../plan/answers.ts';
+import type { HostPlan } from '../../plan/hosts.ts';
+import { isExceeded } from '../../plan/limits.ts';
+import type { ManagedPlan } from '../../plan/managed.ts';
+import { GIB, OS_GIB } from '../../plan/margin.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
 import { failoverText } from '../drills/impact-text.ts';

@@ -1,7 +1,7 @@
 /** The answer of `wavetank size` for all node counts. Several have one row each. */
 
-import type { CapacityVerdict } from '../../analyze/index.ts';
-import type { SizeAnswer } from '../../plan/index.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
+import type { SizeAnswer } from '../../plan/answers.ts';
 import {
   type Answer,
   ledBy,

@@ -1,6 +1,6 @@
 /** The answer of a plan whose database fills up within its uptime, and the load of its CronJobs. */
-import type { StoreForecast } from '../../analyze/index.ts';
-import type { SizeAnswer } from '../../plan/index.ts';
+import type { StoreForecast } from '../../analyze/cluster/store-forecast.ts';
+import type { SizeAnswer } from '../../plan/answers.ts';
 import {
   type Answer,
   type AnswerNote,

@@ -1,10 +1,10 @@
 /** availability.csv, availability-estimates.csv and windows.csv, for `availability` scenarios. */
+import type { AvailabilityEstimate } from '../../analyze/figures/availability-estimates.ts';
 import type {
-  AvailabilityEstimate,
   PeriodService,
   StudiedPeriod,
   StudiedWindow,
-} from '../../analyze/index.ts';
+} from '../../analyze/runs/availability.ts';
 import { column, type ResultTable, seconds } from '../csv.ts';
 import { axesText, type PointRowKey, pointColumns, type RunRowKey, runColumns } from './shared.ts';
 import type { JudgedPoint } from './thresholds.ts';

@@ -1,5 +1,5 @@
 /** capacity.csv: the capacity at each value of the second parameter, with both of its intervals. */
-import type { CapacityRow } from '../../plan/index.ts';
+import type { CapacityRow } from '../../plan/answers.ts';
 import { column, type ResultTable } from '../csv.ts';
 
 export const capacityTable: ResultTable<CapacityRow> = {

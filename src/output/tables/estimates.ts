@@ -1,5 +1,8 @@
 /** estimates.csv: each statistic of each metric over a point's replications, with its interval. */
-import type { Estimate, FigureName, MetricSummary } from '../../analyze/index.ts';
+
+import type { MetricSummary } from '../../analyze/figures/measured.ts';
+import type { FigureName } from '../../analyze/runs/metric-row.ts';
+import type { Estimate } from '../../analyze/statistics/estimate.ts';
 import { column, type ResultTable } from '../csv.ts';
 import { axesText, type OutputInput, type PointRowKey, pointColumns } from './shared.ts';
 

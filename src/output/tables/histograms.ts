@@ -2,8 +2,10 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { binEdges, mergeHistograms, type TallyResult } from '../../../engine/metrics/index.ts';
-import { labelText, scaleOf, selectSegments } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { labelText } from '../../analyze/runs/labels.ts';
+import { scaleOf } from '../../analyze/runs/metric-row.ts';
+import { selectSegments } from '../../analyze/runs/window.ts';
+import type { RunResult } from '../../run/result.ts';
 import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

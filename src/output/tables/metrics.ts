@@ -1,16 +1,15 @@
 /** metrics.csv: every metric of every run in every window. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { labelText } from '../../analyze/runs/labels.ts';
 import {
   type FigureName,
-  labelText,
   type MetricRow,
   metricRows,
-  selectSegments,
   sparseP99,
-  WHOLE_RUN,
-  type WindowSelection,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+} from '../../analyze/runs/metric-row.ts';
+import { selectSegments, WHOLE_RUN, type WindowSelection } from '../../analyze/runs/window.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type CsvColumn, column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

@@ -1,6 +1,7 @@
 /** Turns the axes of a sweep into columns of numbers: `network.peerRtt` becomes `peer_rtt_ms`. */
-import type { Axes } from '../../analyze/index.ts';
-import { parseUnit } from '../../scenario/index.ts';
+
+import { parseUnit } from '../../../spec/units/index.ts';
+import type { Axes } from '../../analyze/figures/measured.ts';
 import { type CsvColumn, column } from '../csv.ts';
 
 /** An axis takes the first kind that reads all of its values. */

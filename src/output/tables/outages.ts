@@ -1,5 +1,7 @@
 /** outages.csv: each fault as the clients saw it. */
-import { logfmt, type PointOutage } from '../../analyze/index.ts';
+
+import type { PointOutage } from '../../analyze/figures/measured.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
 import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

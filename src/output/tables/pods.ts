@@ -1,6 +1,6 @@
 /** pods.csv: the start-up stages of a run's pods (only the newest, if there are many). */
 import { podStages } from '../../../spec/objects/index.ts';
-import type { PodReport } from '../../run/index.ts';
+import type { PodReport } from '../../run/result.ts';
 import { column, type ResultTable, seconds } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

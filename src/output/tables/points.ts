@@ -1,24 +1,25 @@
 /** points.csv: one row per point, with numeric axes and the figures that answer the question. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { questionOf } from '../../analyze/cluster/question.ts';
+import { figureSubjects, subjectsOf } from '../../analyze/cluster/subjects.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Assessment, Axes } from '../../analyze/figures/measured.ts';
 import {
   ALL_FIGURES,
-  type Assessment,
-  type Axes,
-  decidingObjection,
   type FigureValue,
-  failsAsExpected,
-  figureSubjects,
-  type Objection,
-  type PointSummary,
-  questionOf,
   realRangeOf,
   SUBJECT_FIGURES,
   type SubjectFigure,
-  subjectsOf,
-  type Verdict,
+} from '../../analyze/figures/subject-figures.ts';
+import {
+  decidingObjection,
+  failsAsExpected,
+  type Objection,
   verdictOf,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+} from '../../analyze/verdicts/objections.ts';
+import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
 import { ADDED, withAddedLast } from './added-columns.ts';
 import { numericAxes } from './numeric-axes.ts';

@@ -1,14 +1,10 @@
 /** runs.csv: one wide row per run, with key columns, then axes and metrics sorted by name. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import {
-  type FigureName,
-  type MetricKind,
-  metricRows,
-  metricText,
-  selectSegments,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { metricText } from '../../analyze/runs/labels.ts';
+import { type FigureName, type MetricKind, metricRows } from '../../analyze/runs/metric-row.ts';
+import { selectSegments } from '../../analyze/runs/window.ts';
+import type { RunResult } from '../../run/result.ts';
 import {
   type CsvCell,
   type CsvColumn,

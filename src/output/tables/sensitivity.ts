@@ -1,5 +1,5 @@
 /** sensitivity.csv: how much each axis of a sweep affects each result. */
-import type { Interval, Sensitivity } from '../../analyze/index.ts';
+import type { Interval, Sensitivity } from '../../analyze/statistics/sensitivity.ts';
 import { type CsvColumn, column, csvChunks, type ResultTable } from '../csv.ts';
 
 export interface SensitivityRow extends Sensitivity {

@@ -1,9 +1,10 @@
 /** Types and helpers that all tables share. */
 import { compareText } from '../../../engine/core/index.ts';
-import type { Axes, ScenarioPoint, Summary } from '../../analyze/index.ts';
-import { logfmt } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import type { ControlPlaneComponent } from '../../scenario/index.ts';
+import type { ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import type { Axes, ScenarioPoint } from '../../analyze/figures/measured.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
+import { logfmt } from '../../analyze/runs/labels.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type CsvColumn, column } from '../csv.ts';
 
 export interface OutputInput {

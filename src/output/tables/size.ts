@@ -1,6 +1,6 @@
 /** size.csv: every host size that `wavetank size` simulated. */
-import type { CapacityVerdict } from '../../analyze/index.ts';
-import type { SizeRow } from '../../plan/index.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
+import type { SizeRow } from '../../plan/answers.ts';
 import { column, type ResultTable } from '../csv.ts';
 
 export const THRESHOLDS_WORD: Readonly<Record<CapacityVerdict, string>> = {

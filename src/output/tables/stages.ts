@@ -1,5 +1,5 @@
 /** stages.csv: request latency by stage, pooled over the replications of a point. */
-import type { StageRow } from '../../analyze/index.ts';
+import type { StageRow } from '../../analyze/runs/stages.ts';
 import { column, type ResultTable } from '../csv.ts';
 import { axesText, type OutputInput, type PointRowKey, pointColumns } from './shared.ts';
 

@@ -1,13 +1,10 @@
 /** summary.csv: one row per run with the headline figures, for spreadsheets. */
 
-import {
-  BACKLOG_PODS_MIN,
-  bindingRate,
-  componentCauses,
-  figureValues,
-} from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import { BACKLOG_PODS_MIN, bindingRate } from '../../analyze/figures/binding-rate.ts';
+import { componentCauses } from '../../analyze/runs/component-causes.ts';
+import { figureValues } from '../../analyze/runs/figure-values.ts';
+import type { RunResult } from '../../run/result.ts';
 import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import { axisColumns, componentWord, type OutputInput, runColumns } from './shared.ts';
 

@@ -1,5 +1,6 @@
 /** thresholds.csv: expected and actual values, one row per threshold and point. */
-import type { PointSummary, ThresholdResult } from '../../analyze/index.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { column, type ResultTable, seconds } from '../csv.ts';
 import { axesText, type PointRowKey, pointColumns } from './shared.ts';
 

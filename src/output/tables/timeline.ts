@@ -2,13 +2,9 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseSelector, type SeriesResult } from '../../../engine/metrics/index.ts';
-import type { RunResult } from '../../run/index.ts';
-import {
-  COMPONENTS,
-  type ControlPlaneComponent,
-  OPERATIONS,
-  type Operation,
-} from '../../scenario/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { OPERATIONS, type Operation } from '../../scenario/operations.ts';
 import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import {
   axisColumns,

@@ -2,8 +2,9 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { mergedSeries, type SeriesResult } from '../../../engine/metrics/index.ts';
-import { type ExportedUnit, labelText, scaleOf, unitOfName } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { labelText } from '../../analyze/runs/labels.ts';
+import { type ExportedUnit, scaleOf, unitOfName } from '../../analyze/runs/metric-row.ts';
+import type { RunResult } from '../../run/result.ts';
 import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

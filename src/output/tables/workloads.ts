@@ -1,5 +1,5 @@
 /** workloads.csv: the request rate of each workload while it was active. */
-import { type ActiveRate, activeRates } from '../../analyze/index.ts';
+import { type ActiveRate, activeRates } from '../../analyze/runs/active-rate.ts';
 import { column, type ResultTable } from '../csv.ts';
 import { type OutputInput, type RunRowKey, runColumns } from './shared.ts';
 

@@ -2,17 +2,19 @@
 import { assert, groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { crdCost } from '../../../models/apiserver/index.ts';
 import { decodedBytes, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import {
-  busyWorkers,
-  closedLoopRates,
-  type PointSummary,
   partsAhead,
   sizeAt,
   storeParts,
   uptimeSeconds,
-} from '../../analyze/index.ts';
-import { type Judged, podsPerSecondOf } from '../../assess/index.ts';
-import { podCount, type Scenario } from '../../scenario/index.ts';
+} from '../../analyze/cluster/store-contents.ts';
+import { busyWorkers } from '../../analyze/diagnosis/room.ts';
+import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import { closedLoopRates } from '../../analyze/figures/store-of-run.ts';
+import { podsPerSecondOf } from '../../assess/implied-slos.ts';
+import type { Judged } from '../../assess/judge.ts';
+import { podCount } from '../../scenario/kubernetes/counts.ts';
 import { cronLoadOf, meanShare } from './cron-bursts.ts';
 import type { ClusterDemand, DemandCause } from './demand.ts';
 

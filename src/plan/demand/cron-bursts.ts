@@ -1,10 +1,14 @@
 /** Makes a plan's runs contain the moment at which all CronJobs are due, such as the full hour. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { cronPeriodNs, stockAt, stocksOf } from '../../../models/workload/index.ts';
-import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import { uptimeSeconds } from '../../analyze/index.ts';
-import { podsPerSecondOf } from '../../assess/index.ts';
-import { podsPerCopy, type Scenario } from '../../scenario/index.ts';
+import type {
+  KubernetesScenario,
+  ObjectSetScenario,
+  Scenario,
+} from '../../../spec/scenario/index.ts';
+import { uptimeSeconds } from '../../analyze/cluster/store-contents.ts';
+import { podsPerSecondOf } from '../../assess/implied-slos.ts';
+import { podsPerCopy } from '../../scenario/kubernetes/counts.ts';
 
 interface CronLoad {
   readonly meanPodsPerSecond: number;

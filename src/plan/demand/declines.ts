@@ -1,8 +1,11 @@
 /** The cases that the scaling rules do not cover. Each function returns the reason, if any. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { isStationary, nodeCount, SATURATED } from '../../analyze/index.ts';
-import { podsPerCopy, type Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { nodeCount } from '../../analyze/cluster/node-count.ts';
+import { SATURATED } from '../../analyze/verdicts/headroom.ts';
+import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
+import { podsPerCopy } from '../../scenario/kubernetes/counts.ts';
 import { clusterOf } from '../lookups.ts';
 import { MODEL_ERROR } from '../margin.ts';
 import { countsBy } from './counts.ts';

@@ -2,10 +2,15 @@
 
 import { assert, groupsBy } from '../../../engine/core/index.ts';
 import type { DiskLoad } from '../../../models/etcd/index.ts';
-import { clusterSize, partsAhead, sizeAt } from '../../analyze/index.ts';
-import type { Judged } from '../../assess/index.ts';
+import {
+  COMPONENTS,
+  type ControlPlaneComponent,
+  type Scenario,
+} from '../../../spec/scenario/index.ts';
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
+import { partsAhead, sizeAt } from '../../analyze/cluster/store-contents.ts';
+import type { Judged } from '../../assess/judge.ts';
 import type { CauseDemand, ReplicaDemand } from '../../run/result.ts';
-import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../../scenario/index.ts';
 import { relistMemoryOf } from '../relist-memory.ts';
 import { countsOf, metricValues } from './counts.ts';
 import { meanShare } from './cron-bursts.ts';

@@ -5,16 +5,18 @@
  */
 
 import { hashText, NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  bottlenecksOf,
-  isLatencyLimit,
-  missingPods,
-  nodeCount,
-  SATURATED,
-} from '../../analyze/index.ts';
-import { judgeRuns, type ReadScenario, type Study, withTimes } from '../../assess/index.ts';
-import { constantsOf, MODEL_REVISION } from '../../run/index.ts';
-import { canonicalScenario, type Scenario, withoutCompaction } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { nodeCount } from '../../analyze/cluster/node-count.ts';
+import { isLatencyLimit } from '../../analyze/runs/expectation.ts';
+import { bottlenecksOf, SATURATED } from '../../analyze/verdicts/headroom.ts';
+import { missingPods } from '../../analyze/verdicts/point-verdict.ts';
+import { withTimes } from '../../assess/conditions/longer-run.ts';
+import { judgeRuns } from '../../assess/judge.ts';
+import type { ReadScenario, Study } from '../../assess/study.ts';
+import { constantsOf } from '../../run/constants.ts';
+import { MODEL_REVISION } from '../../run/version.ts';
+import { canonicalScenario } from '../../scenario/canonical.ts';
+import { withoutCompaction } from '../../scenario/compaction.ts';
 import { clusterOf } from '../lookups.ts';
 import { GIB } from '../margin.ts';
 import type { Replica } from '../peak.ts';

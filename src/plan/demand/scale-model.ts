@@ -12,9 +12,9 @@ import {
 } from '../../../models/apiserver/index.ts';
 import { logEntriesMax } from '../../../models/etcd/index.ts';
 import { nodesToFind } from '../../../models/scheduler/index.ts';
-import type { ConstantValues } from '../../analyze/index.ts';
-import { fsyncsPerSecond } from '../../analyze/index.ts';
-import type { ControlPlaneComponent, Scenario } from '../../scenario/index.ts';
+import type { ControlPlaneComponent, Scenario } from '../../../spec/scenario/index.ts';
+import { fsyncsPerSecond } from '../../analyze/figures/disk-use.ts';
+import type { ConstantValues } from '../../analyze/statistics/constant-samples.ts';
 import { diskOf } from '../disk.ts';
 import { byComponent, type ClusterDemand, type DemandCause, totalOf } from './demand.ts';
 import { scaledWakeUps } from './wake-ups.ts';

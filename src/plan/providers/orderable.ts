@@ -1,7 +1,8 @@
 /** Instances and disks that can be ordered from AWS, Google Cloud and Azure. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import { countText } from '../../analyze/index.ts';
-import type { CitedSource, CloudProvider, Instance } from '../../scenario/index.ts';
+import { countText } from '../../analyze/runs/work.ts';
+import type { CloudProvider, Instance } from '../../scenario/instances/offered.ts';
+import type { CitedSource } from '../../scenario/instances/source.ts';
 import { VOLUME_TYPES } from './volume-types.ts';
 
 export {
@@ -9,7 +10,7 @@ export {
   type CloudProvider,
   type Instance,
   instancesOf,
-} from '../../scenario/index.ts';
+} from '../../scenario/instances/offered.ts';
 export { VOLUME_TYPES, type VolumeType } from './volume-types.ts';
 
 export interface DiskNeed {

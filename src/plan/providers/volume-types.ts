@@ -1,6 +1,7 @@
 /** Each cloud's general-purpose SSD volume, whose IOPS and throughput are ordered with its size. */
 
-import type { CitedSource, CloudProvider } from '../../scenario/index.ts';
+import type { CloudProvider } from '../../scenario/instances/offered.ts';
+import type { CitedSource } from '../../scenario/instances/source.ts';
 
 export interface VolumeType {
   readonly name: string;

@@ -1,11 +1,8 @@
 /** Names what limits a capacity. The screen, the JSON output and capacity.csv all use it. */
-import {
-  type Headroom,
-  type HeadroomKind,
-  type LimitCause,
-  type LimitKind,
-  WINDOW_LIMITS,
-} from '../../analyze/index.ts';
+
+import type { LimitCause } from '../../analyze/diagnosis/cause.ts';
+import { type LimitKind, WINDOW_LIMITS } from '../../analyze/diagnosis/limits.ts';
+import type { Headroom, HeadroomKind } from '../../analyze/verdicts/headroom.ts';
 import type { CapacityAnswer, CapacityRow } from '../answers.ts';
 
 /** The limits whose use is measured, under their released names. */

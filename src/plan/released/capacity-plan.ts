@@ -1,11 +1,11 @@
 /** The fields of a `CapacityAnswer` that describe the value to plan for. */
 
-import { drillsOf } from '../../analyze/index.ts';
-import { GROW_PATH, valueText } from '../../scenario/index.ts';
+import { drillsOf } from '../../analyze/verdicts/drills/drills.ts';
+import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
+import { valueText } from '../../scenario/range.ts';
 import type { CapacityAnswer } from '../answers.ts';
 import { hostsOf, type Planned, type TriedPlan } from '../capacity-plan.ts';
-import type { Question } from '../capacity-questions.ts';
-import { growsCluster } from '../capacity-questions.ts';
+import { growsCluster, type Question } from '../capacity-questions.ts';
 import type { ConfirmationResult } from '../confirm.ts';
 import type { ClusterDemand } from '../demand/demand.ts';
 import { withSimulatedPeak } from '../failover.ts';

@@ -1,18 +1,15 @@
 /** The fields of a `CapacityAnswer` that describe the runs of a search. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  bottlenecksOf,
-  clusterSize,
-  type Headroom,
-  headroomOf,
-  isMiss,
-  isNodeCount,
-  missingPods,
-  variedTopics,
-} from '../../analyze/index.ts';
-import type { Judged } from '../../assess/index.ts';
-import { type Scenario, valueText } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
+import { isNodeCount } from '../../analyze/cluster/node-count.ts';
+import { variedTopics } from '../../analyze/notes/answer-facts.ts';
+import { bottlenecksOf, type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
+import { missingPods } from '../../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import type { Judged } from '../../assess/judge.ts';
+import { valueText } from '../../scenario/range.ts';
 import type { CapacityAnswer, CapacityRow } from '../answers.ts';
 import type { ConstantsInterval, Searched } from '../capacity-interval.ts';
 import type { Question } from '../capacity-questions.ts';

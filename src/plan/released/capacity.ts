@@ -2,13 +2,13 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { quantile, splitStalls } from '../../../engine/dist/index.ts';
-import { memberDisks, valueText } from '../../scenario/index.ts';
+import { memberDisks } from '../../scenario/disks.ts';
+import { valueText } from '../../scenario/range.ts';
 import type { CapacityAnswer } from '../answers.ts';
 import type { CapacityResult, EstimatedCapacity, SearchedCapacity } from '../capacity.ts';
 import type { CapacityEstimate } from '../capacity-estimate.ts';
 import { peakIn } from '../capacity-plan.ts';
-import type { Question } from '../capacity-questions.ts';
-import { growsCluster } from '../capacity-questions.ts';
+import { growsCluster, type Question } from '../capacity-questions.ts';
 import type { CapacityStudy } from '../capacity-study.ts';
 import { isDecline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';

@@ -1,17 +1,15 @@
 /** Builds the released `SizeAnswer` from the result of the planner. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import {
-  addedFigures,
-  bottlenecksOf,
-  drillsOf,
-  headroomOf,
-  isMiss,
-  missingPods,
-  nodeCount,
-} from '../../analyze/index.ts';
-import type { Judged, ReadScenario } from '../../assess/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { nodeCount } from '../../analyze/cluster/node-count.ts';
+import { addedFigures } from '../../analyze/figures/added-figures.ts';
+import { drillsOf } from '../../analyze/verdicts/drills/drills.ts';
+import { bottlenecksOf, headroomOf } from '../../analyze/verdicts/headroom.ts';
+import { missingPods } from '../../analyze/verdicts/point-verdict.ts';
+import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
+import type { Judged } from '../../assess/judge.ts';
+import type { ReadScenario } from '../../assess/study.ts';
 import type { SizeAnswer, SizeEstimate, SizeRow } from '../answers.ts';
 import { cronJobsOf } from '../demand/cron-bursts.ts';
 import type { Decline } from '../demand/declines.ts';

@@ -1,8 +1,9 @@
 /** How far a backlog of pods is from failing a run. */
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
-import type { PointResults } from '../../analyze/index.ts';
-import { BURST_PODS, MISSING_PODS_MAX, offeredWork, podWork } from '../../analyze/index.ts';
-import type { Scenario } from '../../scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { offeredWork } from '../../analyze/runs/work.ts';
+import type { PointResults } from '../../analyze/verdicts/point-results.ts';
+import { BURST_PODS, MISSING_PODS_MAX, podWork } from '../../analyze/verdicts/point-verdict.ts';
 
 /**
  * The pods that wait to be created, less those that may wait, as a share of the offered pods. It

@@ -7,7 +7,7 @@
  * Assumes monotonicity: if a value passes, every easier value passes too.
  */
 import { assert } from '../../../engine/core/index.ts';
-import type { CapacityVerdict } from '../../analyze/index.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
 
 export interface CapacityRange {
   readonly low: number;

@@ -4,8 +4,8 @@
  * direction, the safe end of the range and the two values that bracket the limit. With no
  * prediction, or after a wrong one, the search falls back towards bisection.
  */
-import type { CapacityVerdict } from '../../analyze/index.ts';
-import type { RunLength } from '../../assess/index.ts';
+import type { CapacityVerdict } from '../../analyze/verdicts/point-verdict.ts';
+import type { RunLength } from '../../assess/judge.ts';
 import { between, type Capacity, type CapacityRange, interiorValues } from './bisection.ts';
 import { type Demand, demandsOf, predictLimit, type Usage, usedAt } from './service-demands.ts';
 

@@ -2,7 +2,7 @@
  * Estimates service demands. By the utilization law, utilization is linear in the load, so two
  * simulated values give a resource's demand per unit and the value at which it saturates.
  */
-import type { Headroom } from '../../analyze/index.ts';
+import type { Headroom } from '../../analyze/verdicts/headroom.ts';
 
 /** The use of every resource at one value of the varied parameter. */
 export interface Usage {

@@ -1,8 +1,8 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
-import type { ChangeOmission } from '../../gate/index.ts';
-import type { Diagnostic } from '../../import/index.ts';
-import { listed } from '../../import/index.ts';
+import type { ChangeOmission } from '../../gate/proposal/omission.ts';
+import type { Diagnostic } from '../../import/diagnostics.ts';
+import { listed } from '../../import/listed.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
 import type { Repository } from '../files/tree.ts';
 import { Causes } from './causes.ts';

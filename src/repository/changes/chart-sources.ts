@@ -1,8 +1,9 @@
 /** Finds the template that a `# Source:` line of helm's output names. */
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { decodeText } from '../../host/index.ts';
-import { at, parseManifest } from '../../import/index.ts';
+import { decodeText } from '../../host/encoding.ts';
+import { at } from '../../import/kubernetes/json.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { Git } from '../files/git.ts';
 import { baseOf } from '../files/paths.ts';
 

@@ -1,6 +1,6 @@
 /** What the tests of a chart say about a change to it: the values in `ci/`, and snapshots. */
-import type { Manifest } from '../../gate/index.ts';
-import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/kubernetes/json.ts';
 import { baseOf } from '../files/paths.ts';
 import type { Root } from '../roots/root.ts';
 import type { Pair } from './pair.ts';

@@ -1,7 +1,8 @@
 /** Collects the objects of one cluster on both sides, each with the files that changed it. */
 
-import type { ChangeOmission, Manifest, Manifests } from '../../gate/index.ts';
-import { listed } from '../../import/index.ts';
+import type { Manifest, Manifests } from '../../gate/proposal/manifests.ts';
+import type { ChangeOmission } from '../../gate/proposal/omission.ts';
+import { listed } from '../../import/listed.ts';
 import { applyingOf } from '../deployers/applying.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import { fieldsOfKind } from '../fields/object-fields.ts';

@@ -1,7 +1,8 @@
 /** Chooses the unchanged roots that the simulation of a change needs. */
 
-import { isOpaque, type Manifest } from '../../gate/index.ts';
-import { at, listOf, textOf, textsOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { isOpaque } from '../../gate/proposal/object-omissions.ts';
+import { at, listOf, textOf, textsOf } from '../../import/kubernetes/json.ts';
 import { RELEASES } from '../deployers/deployers.ts';
 import { kindPattern, SETTINGS } from '../files/kinds.ts';
 import { parentOf } from '../files/paths.ts';

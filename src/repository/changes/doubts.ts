@@ -1,6 +1,7 @@
 /** Finds why the real tools may deploy something else than a root's rendering shows. */
-import { changedKeys } from '../../gate/index.ts';
-import { at, isMap, type Json, keyOf, listed, mapOf } from '../../import/index.ts';
+import { changedKeys } from '../../gate/proposal/changed-keys.ts';
+import { at, isMap, type Json, keyOf, mapOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
 import { unsupportedOf, valuesByField } from '../fields/field-table.ts';
 import { unreadAnnotations } from '../fields/object-fields.ts';
 import { baseOf } from '../files/paths.ts';

@@ -1,7 +1,9 @@
 /** Says which changed files cannot be judged, why, and what to do. */
 
-import { type ChangeOmission, changedKeys, labelled, type Manifest } from '../../gate/index.ts';
-import { at, type Json, keyOf } from '../../import/index.ts';
+import { changedKeys } from '../../gate/proposal/changed-keys.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { type ChangeOmission, labelled } from '../../gate/proposal/omission.ts';
+import { at, type Json, keyOf } from '../../import/kubernetes/json.ts';
 import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';

@@ -1,7 +1,7 @@
 /** Joins the objects of a cluster's roots. */
 
-import { type Manifest, type Manifests, manifestsOf } from '../../gate/index.ts';
-import { keyOf } from '../../import/index.ts';
+import { type Manifest, type Manifests, manifestsOf } from '../../gate/proposal/manifests.ts';
+import { keyOf } from '../../import/kubernetes/json.ts';
 import type { Deployed } from '../roots/deployed.ts';
 import { REPEATABLE } from '../roots/identity.ts';
 import type { Root } from '../roots/root.ts';

@@ -1,7 +1,13 @@
 /** One root on both sides of a change. */
 
-import { type Difference, differences, type Manifest, manifestsOf } from '../../gate/index.ts';
-import { keyOf, listed } from '../../import/index.ts';
+import {
+  type Difference,
+  differences,
+  type Manifest,
+  manifestsOf,
+} from '../../gate/proposal/manifests.ts';
+import { keyOf } from '../../import/kubernetes/json.ts';
+import { listed } from '../../import/listed.ts';
 import { Obstacle } from '../obstacle.ts';
 import { settled } from '../render/volatile.ts';
 import type { Root } from '../roots/root.ts';

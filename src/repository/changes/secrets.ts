@@ -1,5 +1,6 @@
 /** Collects the data of the Secrets that can be anywhere in a root's settings and objects. */
-import { type Json, parseManifest } from '../../import/index.ts';
+import type { Json } from '../../import/kubernetes/json.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { dataOf } from '../deployers/flux-sources.ts';
 import type { Pair } from './pair.ts';
 

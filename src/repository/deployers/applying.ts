@@ -1,6 +1,7 @@
 /** Reads how Flux and Argo CD send a root's objects to the API server. */
-import type { Applying, Manifest } from '../../gate/index.ts';
-import { at, textList } from '../../import/index.ts';
+import type { Applying, Manifest } from '../../gate/proposal/manifests.ts';
+import { at } from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import type { Recipe } from '../render/recipe.ts';
 
 /** `deployer` is a Kustomization, a HelmRelease, an Application or an ApplicationSet. */

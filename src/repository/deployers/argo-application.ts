@@ -1,6 +1,6 @@
 /** Reads an Application of Argo CD. Each of its sources is a target. */
 
-import type { Manifest } from '../../gate/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
 import {
   at,
   compact,
@@ -8,10 +8,10 @@ import {
   type JsonMap,
   listOf,
   mapOf,
-  publicUrl,
-  textList,
   textOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
+import { publicUrl } from '../../import/user-info.ts';
 import { ARGO_SOURCE } from '../fields/argo-fields.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { childOf, fromTop, matcher, resolved, restOf } from '../files/paths.ts';

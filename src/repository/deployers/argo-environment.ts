@@ -1,5 +1,6 @@
 /** Argo CD's build environment (reposerver/repository/repository.go, `newEnv`). */
-import { compact, type Json, type JsonMap, mapOf, textList, textOf } from '../../import/index.ts';
+import { compact, type Json, type JsonMap, mapOf, textOf } from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { mapTexts } from '../render/recipe.ts';
 
 export interface Application {

@@ -1,6 +1,6 @@
 /** Expands an ApplicationSet of Argo CD to its Applications. */
 
-import { type Manifest, manifestOf } from '../../gate/index.ts';
+import { type Manifest, manifestOf } from '../../gate/proposal/manifests.ts';
 import {
   at,
   type Json,
@@ -8,10 +8,10 @@ import {
   keyOf,
   listOf,
   mapOf,
-  textList,
   textOf,
   textsOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { baseOf, matcher, parentOf } from '../files/paths.ts';
 import { attempt, Obstacle, unsupported } from '../obstacle.ts';
 import { merged, type Recipe, yamlValue } from '../render/recipe.ts';

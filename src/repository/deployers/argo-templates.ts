@@ -1,5 +1,6 @@
 /** Fills in the templates of an ApplicationSet. */
-import { at, type Json, type JsonMap, listOf, textList, textOf } from '../../import/index.ts';
+import { at, type Json, type JsonMap, listOf, textOf } from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { attempt, Obstacle, unsupported } from '../obstacle.ts';
 import { mapTexts } from '../render/recipe.ts';
 import type { Tools } from '../render/tools.ts';

@@ -1,7 +1,7 @@
 /** The kinds of objects that deploy others. */
 
-import type { Manifest } from '../../gate/index.ts';
-import { at, textOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, textOf } from '../../import/kubernetes/json.ts';
 import { argoApplication } from './argo-application.ts';
 import { applicationSet } from './argo-set.ts';
 import { fluxKustomization, helmRelease } from './flux.ts';

@@ -1,7 +1,15 @@
 /** Resolves the references of Flux's objects: sources, ConfigMaps and Secrets. */
 
-import type { Manifest } from '../../gate/index.ts';
-import { at, compact, type Json, listOf, mapOf, textOf, textsOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import {
+  at,
+  compact,
+  type Json,
+  listOf,
+  mapOf,
+  textOf,
+  textsOf,
+} from '../../import/kubernetes/json.ts';
 import { fromTop, isWithin, restOf } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { missing } from '../render/recipe.ts';

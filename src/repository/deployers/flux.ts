@@ -1,7 +1,7 @@
 /** Reads Flux's Kustomization and HelmRelease. */
 
 import { createHash } from 'node:crypto';
-import type { Manifest } from '../../gate/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
 import {
   at,
   compact,
@@ -9,10 +9,10 @@ import {
   type JsonMap,
   listOf,
   mapOf,
-  textList,
   textOf,
   textsOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { fromTop } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { mappingAt } from '../render/chart-files.ts';

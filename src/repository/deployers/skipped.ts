@@ -1,6 +1,6 @@
 /** The objects that a tool renders, and then does not apply. */
-import type { Manifest } from '../../gate/index.ts';
-import { at, textOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, textOf } from '../../import/kubernetes/json.ts';
 
 /** Flux takes an annotation or a label, and ignores the case of its value. */
 export function isSkippedByFlux({ value }: Manifest): boolean {

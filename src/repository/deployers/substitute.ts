@@ -1,12 +1,12 @@
 /** Flux's `postBuild` substitution (fluxcd/pkg, kustomize/kustomize_varsub.go). */
 
-import { type Manifest, manifestOf } from '../../gate/index.ts';
-import { at, type Json, parseManifest } from '../../import/index.ts';
+import { type Manifest, manifestOf } from '../../gate/proposal/manifests.ts';
+import { at, type Json } from '../../import/kubernetes/json.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import { matcher } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { unsupported } from '../obstacle.ts';
-import type { RenderedObject } from '../render/recipe.ts';
-import { mapTexts } from '../render/recipe.ts';
+import { mapTexts, type RenderedObject } from '../render/recipe.ts';
 
 export interface Variables {
   /** Null for an encrypted value. */

@@ -1,7 +1,8 @@
 /** What an object of Flux or Argo CD deploys. */
 
-import type { Manifest } from '../../gate/index.ts';
-import type { FieldTable, Json, JsonMap } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import type { Json, JsonMap } from '../../import/kubernetes/json.ts';
+import type { FieldTable } from '../../import/reader/rules.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
 export interface DeployContext extends Workspace {

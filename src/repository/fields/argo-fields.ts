@@ -1,5 +1,5 @@
 /** The `spec` of Argo CD's kinds. A reader that refuses a field, such as a plugin, has read it. */
-import type { FieldTable } from '../../import/index.ts';
+import type { FieldTable } from '../../import/reader/rules.ts';
 import { fields } from './field-table.ts';
 
 export const ARGO_SOURCE = fields(

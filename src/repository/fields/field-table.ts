@@ -1,18 +1,17 @@
 /** Builds the field tables of Flux and Argo CD, and applies them with the importer's reader. */
 import { groupBy } from '../../../engine/core/index.ts';
 import type { Omission } from '../../../spec/scenario/index.ts';
+import type { Json, JsonMap } from '../../import/kubernetes/json.ts';
+import { readFields } from '../../import/reader/read-fields.ts';
 import {
-  anyValue,
   EitherRule,
   type FieldRule,
   type FieldTable,
   inert,
-  type Json,
-  type JsonMap,
   OmittedRule,
-  readFields,
   unread,
-} from '../../import/index.ts';
+} from '../../import/reader/rules.ts';
+import { anyValue } from '../../import/reader/values.ts';
 
 /**
  * - read: the rendering follows it.

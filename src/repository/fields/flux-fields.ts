@@ -1,5 +1,5 @@
 /** The `spec` of Flux's kinds, with the fields of its beta versions. */
-import type { FieldTable } from '../../import/index.ts';
+import type { FieldTable } from '../../import/reader/rules.ts';
 import { fields } from './field-table.ts';
 
 const reference = fields({ read: 'kind name namespace', inert: 'apiVersion' });

@@ -1,6 +1,7 @@
 /** Finds the fields, annotations and labels of Flux, Argo CD and Helm that no reader follows. */
-import type { Manifest } from '../../gate/index.ts';
-import { at, type FieldTable, mapOf, textOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, mapOf, textOf } from '../../import/kubernetes/json.ts';
+import type { FieldTable } from '../../import/reader/rules.ts';
 import { ARGO_SPECS } from './argo-fields.ts';
 import { type DeployerOmission, fields, omittedFields } from './field-table.ts';
 import { FLUX_SPECS } from './flux-fields.ts';

@@ -1,7 +1,7 @@
 /** Builds the trees of a commit and of the work tree. Only changed files are read from git. */
 import { existsSync, lstatSync, readFileSync, readlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { DIRECTORY_ENTRIES_MAX, tooManyEntries } from '../../host/index.ts';
+import { DIRECTORY_ENTRIES_MAX, tooManyEntries } from '../../host/directory.ts';
 import { Obstacle } from '../obstacle.ts';
 import { filesOnDisk, type GivenPath, givenFile } from './disk.ts';
 import { Git, gitError } from './git.ts';

@@ -1,7 +1,12 @@
 /** Builds trees from directories and files on disk. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { DIRECTORY_ENTRIES_MAX, entriesOf, isDirectory, tooManyEntries } from '../../host/index.ts';
+import {
+  DIRECTORY_ENTRIES_MAX,
+  entriesOf,
+  isDirectory,
+  tooManyEntries,
+} from '../../host/directory.ts';
 import { Git } from './git.ts';
 import { childOf, isWithin } from './paths.ts';
 import { isInside } from './programs.ts';

@@ -1,7 +1,7 @@
 /** Finds programs on the PATH, except where a pull request can have put them. */
 import { existsSync } from 'node:fs';
 import { delimiter, isAbsolute, join, relative, sep } from 'node:path';
-import { isDirectory } from '../../host/index.ts';
+import { isDirectory } from '../../host/directory.ts';
 
 export function isInside(directory: string, path: string): boolean {
   const rest = relative(directory, path);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { UserError } from '../../host/index.ts';
+import { UserError } from '../../host/user-error.ts';
 import { cached } from '../cached.ts';
 import { filesOnDisk } from '../files/disk.ts';
 import { Git } from '../files/git.ts';

@@ -1,5 +1,12 @@
 /** Collects the files of a chart and of its dependencies, as `helm dependency build` would. */
-import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../../import/index.ts';
+import {
+  at,
+  type Json,
+  type JsonMap,
+  listOf,
+  mapOf,
+  textOf,
+} from '../../import/kubernetes/json.ts';
 import { baseOf, childOf, matcher, resolved, restOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { type Obstacle, unsupported } from '../obstacle.ts';

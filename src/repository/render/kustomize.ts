@@ -1,7 +1,7 @@
 /** Renders a kustomization with `kustomize build`. */
 
 import { posix } from 'node:path';
-import { type Manifest, manifestOf } from '../../gate/index.ts';
+import { type Manifest, manifestOf } from '../../gate/proposal/manifests.ts';
 import {
   at,
   compact,
@@ -10,9 +10,9 @@ import {
   type JsonMap,
   listOf,
   mapOf,
-  textList,
   textOf,
-} from '../../import/index.ts';
+} from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { childOf, resolved, restOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';

@@ -1,11 +1,11 @@
 /** Reads an entry of a kustomization's `helmCharts`. kustomize itself must not call helm. */
 
-import { at, type Json, type JsonMap, mapOf, textList, textOf } from '../../import/index.ts';
+import { at, type Json, type JsonMap, mapOf, textOf } from '../../import/kubernetes/json.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { fields as fieldTable, omittedFields, unsupportedOf } from '../fields/field-table.ts';
 import { resolved } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
-import type { Obstacle } from '../obstacle.ts';
-import { unsupported } from '../obstacle.ts';
+import { type Obstacle, unsupported } from '../obstacle.ts';
 import type { Release } from './helm.ts';
 import { missing } from './recipe.ts';
 

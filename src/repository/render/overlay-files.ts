@@ -6,7 +6,15 @@
  * copies of its files, and a field that is not known here is refused.
  */
 
-import { at, isMap, type Json, type JsonMap, listOf, mapOf, textOf } from '../../import/index.ts';
+import {
+  at,
+  isMap,
+  type Json,
+  type JsonMap,
+  listOf,
+  mapOf,
+  textOf,
+} from '../../import/kubernetes/json.ts';
 import { baseOf, childOf, resolved } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle, unsupported } from '../obstacle.ts';

@@ -1,15 +1,9 @@
 /** How one part of a repository becomes objects. Making a recipe is cheap, and runs no tool. */
 
-import { type Manifest, manifestOf } from '../../gate/index.ts';
-import {
-  at,
-  isMap,
-  type Json,
-  type JsonMap,
-  mapOf,
-  NAMESPACED,
-  parseManifest,
-} from '../../import/index.ts';
+import { type Manifest, manifestOf } from '../../gate/proposal/manifests.ts';
+import { at, isMap, type Json, type JsonMap, mapOf } from '../../import/kubernetes/json.ts';
+import { NAMESPACED } from '../../import/kubernetes/kinds.ts';
+import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
 import type { Tree } from '../files/tree.ts';
 import { Obstacle, unsupported } from '../obstacle.ts';
 import type { ClusterQuestion } from './chart-inputs.ts';

@@ -1,6 +1,6 @@
 /** Finds what someone may apply by hand or from CI: overlays, charts and plain files. */
 
-import { textOf } from '../../import/index.ts';
+import { textOf } from '../../import/kubernetes/json.ts';
 import { DEPLOYS, RELEASES } from '../deployers/deployers.ts';
 import { isDocsOrCode, isManifestName, mayBeImportable } from '../files/kinds.ts';
 import { baseOf, childOf, isWithin, parentOf, restOf } from '../files/paths.ts';

@@ -1,6 +1,6 @@
 /** Finds the Kubernetes version that the charts of a cluster see. */
-import type { Manifest } from '../../gate/index.ts';
-import { at, textOf } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, textOf } from '../../import/kubernetes/json.ts';
 import { kindPattern } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
 import { clusterOfPath, sampleDirectoryOf } from './conventions.ts';

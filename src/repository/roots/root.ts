@@ -1,7 +1,8 @@
 /** One unit of rendering: an entry, or a target of an object that another root renders. */
 
-import type { Manifest } from '../../gate/index.ts';
-import { at, compact, type JsonMap, keyOf, mapOf, pathKey } from '../../import/index.ts';
+import type { Manifest } from '../../gate/proposal/manifests.ts';
+import { at, compact, type JsonMap, keyOf, mapOf } from '../../import/kubernetes/json.ts';
+import { pathKey } from '../../import/reader/paths.ts';
 import { cached } from '../cached.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import type { DeployContext, DeployTarget } from '../deployers/target.ts';
@@ -10,8 +11,13 @@ import { fieldsOfKind, unreadAnnotations } from '../fields/object-fields.ts';
 import { NODES } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
 import { attempt, Obstacle } from '../obstacle.ts';
-import type { RenderedObject } from '../render/recipe.ts';
-import { blocked, merged, type Recipe, type Workspace } from '../render/recipe.ts';
+import {
+  blocked,
+  merged,
+  type Recipe,
+  type RenderedObject,
+  type Workspace,
+} from '../render/recipe.ts';
 import type { Entry } from './entries.ts';
 import type { KubeVersion } from './kube-versions.ts';
 

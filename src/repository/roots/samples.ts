@@ -3,7 +3,7 @@
  * can be the name of a namespace or an application, and `kubectl apply -R` skips no directory.
  */
 import { groupBy } from '../../../engine/core/index.ts';
-import { textList } from '../../import/index.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { DEPLOYS } from '../deployers/deployers.ts';
 import { holdsObjects, NODES } from '../files/kinds.ts';
 import { childOf, isWithin, parentOf, resolved } from '../files/paths.ts';

@@ -72,8 +72,9 @@ import {
   type Scenario,
   surgeNames,
 } from '../../../spec/scenario/index.ts';
-import { BenchmarkManifests } from '../../import/index.ts';
-import { callGroupSize, IDEAL_CLOCK, isAggregated } from '../../scenario/index.ts';
+import { BenchmarkManifests } from '../../import/benchmark/manifests.ts';
+import { IDEAL_CLOCK } from '../../scenario/build.ts';
+import { callGroupSize, isAggregated } from '../../scenario/kubernetes/heartbeat-cohort.ts';
 import { asObject, Invariants } from '../checks/invariants.ts';
 import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';

@@ -4,7 +4,8 @@ import {
   parseSelector,
   type WorkIdentity,
 } from '../../../engine/metrics/index.ts';
-import { parseExpectation, type ThresholdScenario } from '../../scenario/index.ts';
+import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
+import { parseExpectation } from '../../scenario/expression.ts';
 
 export function workDeadlines(
   thresholds: readonly ThresholdScenario[],

@@ -1,7 +1,7 @@
 /** Finds the `requests` loads and agent calls whose objects differ from real ones. */
 import { storedAs } from '../../../models/workload/index.ts';
 import { JOB_SET, type ResourceName, resourcesWith } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario } from '../../scenario/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 import { listWarning } from './list-warning.ts';
 

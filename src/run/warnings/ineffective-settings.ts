@@ -1,7 +1,10 @@
 /** Finds settings that are accepted but have no effect, here or in a real cluster. */
 import { priorityLevels } from '../../../models/apiserver/index.ts';
-import type { FlowSchemaScenario } from '../../../spec/scenario/index.ts';
-import type { KubernetesScenario, PodTemplateScenario } from '../../scenario/index.ts';
+import type {
+  FlowSchemaScenario,
+  KubernetesScenario,
+  PodTemplateScenario,
+} from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 import { approximatedLoads } from './approximated-loads.ts';
 import { listWarning } from './list-warning.ts';

@@ -5,7 +5,9 @@ import type {
   TemplateValues,
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
-import { cleanPath, parseTemplate, type Template, TemplateError } from '../../template/index.ts';
+import { TemplateError } from '../../template/errors.ts';
+import { cleanPath } from '../../template/functions/strings.ts';
+import { parseTemplate, type Template } from '../../template/template.ts';
 import type { FileReader } from '../distribution.ts';
 import { parseManifest } from '../kubernetes/parse-manifest.ts';
 import { BenchmarkError } from './settings.ts';

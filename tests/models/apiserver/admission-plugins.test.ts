@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { calledWebhooks } from '../../../models/apiserver/admission/webhooks.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('API server: admission plugins');
 

@@ -1,7 +1,7 @@
 /** CRDs that are created and deleted during a run. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../../src/run/index.ts';
+import type { RunResult } from '../../../src/run/result.ts';
 import { requestCount } from '../../support/request-counts.ts';
 import { resultOf } from '../../support/result-of.ts';
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { Defaulting } from '../../../models/apiserver/admission/defaulting.ts';
 import { objectsOf } from '../../../models/workload/objects.ts';
 import { metaOf, type Pod, Uids } from '../../../spec/objects/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('API server: defaulting');
 

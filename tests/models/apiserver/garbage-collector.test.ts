@@ -1,9 +1,10 @@
 /** Go's garbage collector in the API server, and the memory that lists can take. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { type PointSummary, summarize } from '../../../src/analyze/index.ts';
-import { componentUse } from '../../../src/plan/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import type { PointSummary } from '../../../src/analyze/diagnosis/types.ts';
+import { summarize } from '../../../src/analyze/summary.ts';
+import { componentUse } from '../../../src/plan/component-use.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { resultOf } from '../../support/result-of.ts';
 
 const test = suite('garbage collection of the API server');

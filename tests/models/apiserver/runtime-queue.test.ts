@@ -6,7 +6,7 @@ import { LevelLocks } from '../../../models/apiserver/flow-control/level-locks.t
 import { remediesFor } from '../../../src/analyze/diagnosis/limits.ts';
 import { fanOutFindings } from '../../../src/analyze/notes/fan-out-note.ts';
 import { conditionsFor } from '../../../src/analyze/notes/model-notes.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { readScenario } from '../../../src/study/library.ts';
 import { simulate } from '../../diagnosis/clusters.ts';
 

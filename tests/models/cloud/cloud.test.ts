@@ -1,7 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { createRun, knownConstants } from '../../../src/run/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { knownConstants } from '../../../src/run/constants.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('cloud');
 

@@ -1,7 +1,7 @@
 /** Test bed: an etcd cluster run that a test can pause, inspect and modify. Times are in ms. */
 import * as assert from 'node:assert/strict';
-import type { HistogramData } from '../../../engine/metrics/index.ts';
 import {
+  type HistogramData,
   meanOf,
   mergeHistograms,
   quantileRank,
@@ -10,8 +10,9 @@ import {
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { EtcdCluster, EtcdMember } from '../../../models/etcd/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { buildCluster, createRun, type EtcdRunCluster } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
 import type { RunResult } from '../../../src/run/result.ts';
+import { buildCluster, type EtcdRunCluster } from '../../../src/run/setup/build.ts';
 import { type ClusterOptions, clusterScenario, MS, S } from '../../support/scenario.ts';
 
 const SLICE_EVENTS = 1 << 16;

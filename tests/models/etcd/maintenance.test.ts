@@ -3,9 +3,10 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { InvariantViolation } from '../../../engine/core/index.ts';
 import { meanOf, NO_SPARE_METRIC, STEP_METRIC } from '../../../engine/metrics/index.ts';
-import { summarize } from '../../../src/analyze/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { summarize } from '../../../src/analyze/summary.ts';
 import { maintenanceTexts } from '../../../src/output/maintenance-text.ts';
-import { parseScenario, type Scenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { resultOf } from '../../support/result-of.ts';
 import { near, type Outcome, open, simulate } from './bed.ts';
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { WallTicks } from '../../../models/etcd/lifecycle/wall-ticks.ts';
 import { Clock } from '../../../models/machine/index.ts';
-import { createRun } from '../../../src/run/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { at, clockScenario, world } from '../machine/world.ts';
 
 const test = suite('etcd/wall-ticks');

@@ -4,7 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import {
   clusterOf,
   codesOf,

@@ -1,7 +1,7 @@
 /** Tests what API servers and operators notice when one etcd member of several fails. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { createRun } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
 import {
   buildKubernetes,
   type KubernetesCluster,

@@ -1,7 +1,7 @@
 /** Checks which connections a network fault acts on, and that a run says so. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { simulate } from '../../diagnosis/clusters.ts';
 
 const test = suite('models/faults: the ends of a network fault');

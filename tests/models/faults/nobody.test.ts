@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { createRun } from '../../../src/run/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('faults: empty target group');
 

@@ -1,7 +1,7 @@
 /** Tests rolls of control-plane hosts, and faults that follow other faults. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printConfig } from '../../../src/scenario/print-config.ts';
 import { clusterOf, simulate, type Value } from '../../run/kubernetes-support.ts';
 

@@ -2,9 +2,11 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
-import { isClose, metricRows, selectSegments } from '../../../src/analyze/index.ts';
+import { metricRows } from '../../../src/analyze/runs/metric-row.ts';
+import { selectSegments } from '../../../src/analyze/runs/window.ts';
+import { isClose } from '../../../src/analyze/statistics/error-table.ts';
 import { RunMetrics } from '../../../src/observed/component-load.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { clusterOf, type Ended, simulate, type Value } from '../../run/kubernetes-support.ts';
 
 const test = suite('models/faults: a silent etcd member');

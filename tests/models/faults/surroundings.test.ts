@@ -5,7 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { EventRecord, KubeObject, Node, Pod, Service } from '../../../spec/objects/index.ts';
-import { createRun } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
 import {
   buildKubernetes,
   type KubernetesCluster,

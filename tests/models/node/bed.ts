@@ -24,7 +24,7 @@ import type {
   NodeGroupScenario,
   RuntimeScenario,
 } from '../../../spec/scenario/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import {
   type FakeCluster,
   type FakeClusterOptions,

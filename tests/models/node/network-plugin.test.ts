@@ -3,8 +3,8 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { RunResult } from '../../../src/run/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import type { RunResult } from '../../../src/run/result.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { reportScenario, runOnce, summaryOf, verdictsOf } from '../../support/reports.ts';
 import { resultOf } from '../../support/result-of.ts';
 import { assertShape } from '../../support/shape.ts';

@@ -8,7 +8,7 @@ import { suite } from 'uvu';
 import { Constants, NS_PER_S, Simulation } from '../../../engine/core/index.ts';
 import { clientGoConstants } from '../../../models/client-go/index.ts';
 import { schedulerConstants } from '../../../models/scheduler/index.ts';
-import { isClose } from '../../../src/analyze/index.ts';
+import { isClose } from '../../../src/analyze/statistics/error-table.ts';
 import { predict } from '../../../validation/control-plane/scheduler-perf/predict.ts';
 import { perfRows } from '../../../validation/control-plane/scheduler-perf/rows.ts';
 import { assertInLedger, Comparison } from '../../support/ledger.ts';

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { InitialState } from '../../../models/workload/index.ts';
 import { HEALTHY, metaOf, type Node, type Pod, Uids } from '../../../spec/objects/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('workload: pods with preassigned nodes');
 

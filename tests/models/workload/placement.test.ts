@@ -10,7 +10,7 @@ import {
   type PodSpec,
   Uids,
 } from '../../../spec/objects/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { nodeOf } from '../../run/kubernetes-support.ts';
 
 const test = suite('workload: placement at the start');

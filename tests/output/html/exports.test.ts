@@ -5,9 +5,12 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { openMetrics, perfettoTrace } from '../../../src/output/index.ts';
-import { planRuns, type RunResult, startRun } from '../../../src/run/index.ts';
-import { parseScenario } from '../../../src/scenario/index.ts';
+import { openMetrics } from '../../../src/output/export/open-metrics.ts';
+import { perfettoTrace } from '../../../src/output/export/perfetto.ts';
+import { planRuns } from '../../../src/run/plan.ts';
+import type { RunResult } from '../../../src/run/result.ts';
+import { startRun } from '../../../src/run/start-run.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 const test = suite('exports');
 

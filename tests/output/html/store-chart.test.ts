@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { StoreForecast } from '../../../src/analyze/index.ts';
+import type { StoreForecast } from '../../../src/analyze/cluster/store-forecast.ts';
 import { storePictures } from '../../../src/output/html/store-chart.ts';
 
 const test = suite('html: the database over time');

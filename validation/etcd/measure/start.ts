@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import type { Plain } from '../../../scripts/fuzz-draw.ts';
-import { parseScenarioData } from '../../../src/scenario/index.ts';
+import { parseScenarioData } from '../../../src/scenario/parse-scenario.ts';
 import { RealEtcd, type StartOptions } from '../../twin/etcd/cluster.ts';
 import { etcdVersion } from '../../twin/etcd/programs.ts';
 

@@ -8,7 +8,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { isKnownMetric } from '../../../src/import/index.ts';
+import { isKnownMetric } from '../../../src/import/prometheus/names.ts';
 import { dumpOf } from '../../measure/readings.ts';
 import { ControlPlane, PROCESSES } from '../../twin/processes/control-plane.ts';
 import { Cluster, SHAPES } from './clusters.ts';

@@ -19,7 +19,7 @@ import type {
   ObjectSetScenario,
   PodTemplateScenario,
 } from '../../../spec/scenario/index.ts';
-import { nodeName } from '../../../src/scenario/index.ts';
+import { nodeName } from '../../../src/scenario/kubernetes/grow-nodes.ts';
 import { type PodScript, SCRIPT } from '../processes/scripted-pods.ts';
 
 export interface Manifest {

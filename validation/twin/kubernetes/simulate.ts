@@ -14,7 +14,9 @@ import {
   type ResourceName,
 } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { createRun, type Run, type RunResult, runToEnd } from '../../../src/run/index.ts';
+import { createRun, type Run } from '../../../src/run/create-run.ts';
+import type { RunResult } from '../../../src/run/result.ts';
+import { runToEnd } from '../../../src/run/run-to-end.ts';
 import {
   buildKubernetes,
   type KubernetesCluster,

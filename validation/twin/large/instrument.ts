@@ -5,7 +5,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { mean } from 'simple-statistics';
-import type { Scenario } from '../../../src/scenario/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import { type Figure, isWithin } from '../compare.ts';
 import { recordings } from '../recordings.ts';
 import type { Observation } from '../subject.ts';

@@ -8,7 +8,9 @@ import {
 } from '../../../engine/metrics/index.ts';
 import { podStages } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { createRun, type RunResult, runToEnd } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import type { RunResult } from '../../../src/run/result.ts';
+import { runToEnd } from '../../../src/run/run-to-end.ts';
 import {
   buildKubernetes,
   type KubernetesCluster,

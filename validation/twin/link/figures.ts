@@ -1,7 +1,8 @@
 /** Reduces the calls of distant clients, real or simulated, to the same figures. */
 import { meanOf } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { createRun, runToEnd } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import { runToEnd } from '../../../src/run/run-to-end.ts';
 import { asOnRig } from '../kubernetes/simulate.ts';
 import { loadHarm } from '../replicated/simulate.ts';
 import type { Observation } from '../subject.ts';

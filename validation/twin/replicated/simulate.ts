@@ -1,6 +1,8 @@
 /** Simulates a replicated control plane, and observes what the rig observes of a real one. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { createRun, type RunResult, runToEnd } from '../../../src/run/index.ts';
+import { createRun } from '../../../src/run/create-run.ts';
+import type { RunResult } from '../../../src/run/result.ts';
+import { runToEnd } from '../../../src/run/run-to-end.ts';
 import { asOnRig } from '../kubernetes/simulate.ts';
 import type { Observation } from '../subject.ts';
 import { type LoadHarm, observationOf } from './harm.ts';

@@ -1,6 +1,7 @@
 /** Turns "more IOPS" or "more bandwidth" into a change that the volume's vendor sells. */
 import type { Binding, Remedy } from '../../../../spec/limits/index.ts';
-import { instanceLimits, type VolumeName, volumeLimits } from '../../../scenario/index.ts';
+import { instanceLimits } from '../../../scenario/instances/catalog.ts';
+import { type VolumeName, volumeLimits } from '../../../scenario/volumes.ts';
 
 type Rate = 'iops' | 'bandwidth';
 

@@ -2,7 +2,7 @@
 import { groupsBy } from '../../../../engine/core/index.ts';
 import type { EventRow, RunHealth } from '../../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
-import type { CauseDemand, RunResult } from '../../../run/index.ts';
+import type { CauseDemand, RunResult } from '../../../run/result.ts';
 import { counterRate, counterSeries, informersAt, type Phases } from './trends.ts';
 import type { Loop } from './types.ts';
 

@@ -9,7 +9,7 @@ import {
   WORK_DEADLINE_NS,
 } from '../../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
-import type { RunResult } from '../../../run/index.ts';
+import type { RunResult } from '../../../run/result.ts';
 import { workOf } from '../work.ts';
 import { type Aftermath, clientLoops, hasTimeout, killLoops, repeatedKills } from './loops.ts';
 import { informersAt, isImproving, type Phases, requestRates, wasFallingBehind } from './trends.ts';

@@ -7,7 +7,7 @@ import type {
   Segment,
   SeriesResult,
 } from '../../../../engine/metrics/index.ts';
-import type { RunResult } from '../../../run/index.ts';
+import type { RunResult } from '../../../run/result.ts';
 
 /** The time before the trigger, and the second and last third of the time after it. */
 export interface Phases {

@@ -3,7 +3,7 @@
 import type { EventRow } from '../../../../engine/metrics/index.ts';
 import { FAULT_ENDED, isHostRoll } from '../../../../spec/objects/index.ts';
 import type { AgentScenario, FaultAction, Scenario } from '../../../../spec/scenario/index.ts';
-import type { RunResult } from '../../../run/index.ts';
+import type { RunResult } from '../../../run/result.ts';
 import type { Trigger } from './types.ts';
 
 /** These need no repair. */

@@ -2,15 +2,14 @@
 
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { faultStepName } from '../../../../spec/objects/index.ts';
-import { surgeNames } from '../../../../spec/scenario/index.ts';
-import type { RunResult } from '../../../run/index.ts';
 import {
-  ALL_WORK_DONE,
   componentOfProcess,
   type Scenario,
-  sloTitle,
+  surgeNames,
   type ThresholdScenario,
-} from '../../../scenario/index.ts';
+} from '../../../../spec/scenario/index.ts';
+import type { RunResult } from '../../../run/result.ts';
+import { ALL_WORK_DONE, sloTitle } from '../../../scenario/slos.ts';
 import { isLatencyLimit, readExpectation } from '../../runs/expectation.ts';
 import { figureValues } from '../../runs/figure-values.ts';
 import { NO_OVERLOAD } from '../../runs/overload.ts';

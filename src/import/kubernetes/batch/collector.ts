@@ -2,7 +2,8 @@
 
 import { groupBy } from '../../../../engine/core/index.ts';
 import { LABEL_QUEUE } from '../../../../spec/objects/index.ts';
-import { formatUnit, readPodSpec } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { readPodSpec } from '../../../scenario/kubernetes/pod-spec-value.ts';
 import { listed } from '../../listed.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import type { ObjectSource } from '../../reader/source.ts';

@@ -1,6 +1,6 @@
 /** Applies the inline patches of a Cluster API ClusterClass to one of its templates. */
 
-import { parseManifest } from '../../../scenario/index.ts';
+import { parseManifest } from '../../../scenario/kubernetes/parse-manifest.ts';
 import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../json.ts';
 import {
   CAPI_OBJECT,

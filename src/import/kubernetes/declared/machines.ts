@@ -1,6 +1,7 @@
 /** Converts the machine groups that a provisioning tool declares to node groups and hosts. */
 
-import { formatUnit, type MachineSize, sizeOfMachineType } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { type MachineSize, sizeOfMachineType } from '../../../scenario/instances/sizes.ts';
 import { at, compact, isMap, type Json, type JsonMap, listOf, textOf } from '../json.ts';
 import { type KubeletManifest, kubeletOf } from '../manifests/kubelet-configuration.ts';
 import type { NodesFound } from '../nodes.ts';

@@ -1,6 +1,6 @@
 /** Reads the values that all provisioning tools share. */
 
-import { parseManifest } from '../../../scenario/index.ts';
+import { parseManifest } from '../../../scenario/kubernetes/parse-manifest.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import type { Configuration } from '../configuration.ts';
 import { type JsonMap, mapOf, numberOf, textOf } from '../json.ts';

@@ -1,7 +1,8 @@
 /** Reads a ClusterQueue of Kueue, v1beta1 or v1beta2. */
 
 import type { Bias } from '../../../../spec/scenario/index.ts';
-import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { milliOf, unitsOf } from '../../../scenario/kubernetes/quantity.ts';
 import type { Reading } from '../../reader/reading.ts';
 import { notModelled, type OmittedRule, type Read, seen, unread } from '../../reader/rules.ts';
 import { missingField, type ObjectSource } from '../../reader/source.ts';

@@ -2,7 +2,7 @@
 
 import type { CronJob } from 'kubernetes-types/batch/v1.js';
 import { NS_PER_S } from '../../../../engine/core/index.ts';
-import { formatUnit } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
 import { inert, notModelled, type TableFor, unread, ValueRule } from '../../reader/rules.ts';
 import { missingField, type ObjectSource } from '../../reader/source.ts';
 import { choice, count, flag } from '../../reader/values.ts';

@@ -16,7 +16,7 @@ import {
   isCrdName,
   resourceInfos,
 } from '../../../../spec/objects/index.ts';
-import { formatUnit } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
 import {
   inert,
   notModelled,

@@ -1,6 +1,6 @@
 /** The fields of a kOps Cluster and of its InstanceGroups (kops pkg/apis/kops/v1alpha2). */
 
-import { flagNamesOf } from '../../../scenario/index.ts';
+import { flagNamesOf } from '../../../scenario/kubernetes/flags.ts';
 import {
   type KeyedRule,
   keyed,

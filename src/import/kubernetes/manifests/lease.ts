@@ -2,7 +2,7 @@
 
 import type { Lease } from 'kubernetes-types/coordination/v1.js';
 import { NS_PER_S } from '../../../../engine/core/index.ts';
-import { formatUnit } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
 import { inert, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { countOrDefault, text } from '../../reader/values.ts';

@@ -1,7 +1,8 @@
 /** Reads a Node. */
 
 import type { Node } from 'kubernetes-types/core/v1.js';
-import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { milliOf, unitsOf } from '../../../scenario/kubernetes/quantity.ts';
 import { inert, OTHER_FIELDS, type Read, type TableFor } from '../../reader/rules.ts';
 import { flag, nanoOf, quantities, text, texts } from '../../reader/values.ts';
 import { compact, type JsonMap } from '../json.ts';

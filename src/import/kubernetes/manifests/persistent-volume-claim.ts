@@ -1,7 +1,8 @@
 /** Reads a PersistentVolumeClaim, and the template of one in a StatefulSet. */
 
 import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1.js';
-import { formatUnit, unitsOf } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { unitsOf } from '../../../scenario/kubernetes/quantity.ts';
 import {
   inert,
   keyed,

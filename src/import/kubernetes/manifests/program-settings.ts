@@ -1,6 +1,6 @@
 /** Reads the flags and variables of a program, and settings that another file holds. */
 
-import { UNLIMITED_QPS } from '../../../scenario/index.ts';
+import { UNLIMITED_QPS } from '../../../scenario/kubernetes/flags.ts';
 import { fieldText } from '../../reader/paths.ts';
 import { type MalformedField, readFields } from '../../reader/read-fields.ts';
 import type { Reading } from '../../reader/reading.ts';

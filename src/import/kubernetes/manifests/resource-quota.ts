@@ -2,7 +2,8 @@
 
 import type { ResourceQuota } from 'kubernetes-types/core/v1.js';
 import { isCrdName, resourceInfos } from '../../../../spec/objects/index.ts';
-import { formatUnit, milliOf, unitsOf } from '../../../scenario/index.ts';
+import { formatUnit } from '../../../../spec/units/index.ts';
+import { milliOf, unitsOf } from '../../../scenario/kubernetes/quantity.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import { seen, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';

@@ -1,17 +1,9 @@
 /** Runs the entries of a plan: in this process, in threads, or on other machines. */
-import { loadOptional } from '../host/index.ts';
+import { loadOptional } from '../host/optional.ts';
 import { AdaptiveExecutor } from './adaptive.ts';
 import type { SweepExecutor } from './executor.ts';
 import { InProcessExecutor } from './in-process.ts';
 import { coreCount, ThreadExecutor } from './threads.ts';
-
-export { AdaptiveExecutor } from './adaptive.ts';
-export { tuneCompiler } from './compiler-flags.ts';
-export type { RunListener, SweepExecutor } from './executor.ts';
-export { expectedWork } from './expected-work.ts';
-export { InProcessExecutor } from './in-process.ts';
-export { memoryStore, NO_STORE, type RunStore, type Stored, StoredExecutor } from './stored.ts';
-export { coreCount, ThreadExecutor, type ThreadOptions } from './threads.ts';
 
 /** Loads the Redis executor on demand, because its packages are optional. */
 export const redis = () => loadOptional('the Redis executor', () => import('./redis/index.ts'));

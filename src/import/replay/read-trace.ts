@@ -1,6 +1,9 @@
 /** Converts traces to pod arrivals and request loads. */
 
-import { DAMAGED_UNIT_HINT, jsonStart, type LoadScenario, syntaxOf } from '../../scenario/index.ts';
+import type { LoadScenario } from '../../../spec/scenario/index.ts';
+import { DAMAGED_UNIT_HINT } from '../../scenario/csv-table.ts';
+import { syntaxOf } from '../../scenario/flow-style.ts';
+import { jsonStart } from '../../scenario/saved-text.ts';
 import type { Place } from '../diagnostics.ts';
 import type { ImportInput } from '../kubernetes/documents.ts';
 import { ImportTally } from '../kubernetes/tally.ts';
@@ -11,13 +14,6 @@ import { addNativeRow, addOpenb, isOpenb, isOwnCsv, unknownColumns } from './csv
 import { LINE_END } from './lines.ts';
 import { HEADER_LINES_MAX, headerOf, readRows } from './rows.ts';
 import type { Trace, TraceReadOptions } from './types.ts';
-
-export { TRACE_IMAGE } from './arrivals.ts';
-export { withHashedSubjects } from './audit.ts';
-export { withCustomKind } from './audit-kinds.ts';
-export { linesOfChunks } from './lines.ts';
-export { nodeGroupsOf } from './node-list.ts';
-export type { Trace, TraceCounts, TraceReadOptions } from './types.ts';
 
 /** Read-ahead limit for format detection. It fits two audit events with their bodies. */
 const HEAD_CHARS_MAX = 16 * 1024 * 1024;

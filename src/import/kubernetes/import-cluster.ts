@@ -1,6 +1,6 @@
 /** Converts a cluster's dumps and manifests to a scenario and a report of what was read. */
 
-import type { CaptureGap } from '../../scenario/index.ts';
+import type { CaptureGap } from '../../../spec/scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import { Collector } from './collector.ts';
@@ -9,9 +9,6 @@ import type { Json } from './json.ts';
 import { recordOmissions } from './omissions.ts';
 import { type ScenarioOptions, scenarioOf } from './scenario.ts';
 import type { CountedOmission, KindCount } from './tally.ts';
-
-export type { ImportInput } from './documents.ts';
-export type { KindCount } from './tally.ts';
 
 export interface ClusterImport {
   /** The scenario as YAML, or null if the import failed. */
