@@ -18,7 +18,7 @@ caution=
 
 # Summaries
 
-# The same first lines as in src/cli/replaceable.ts.
+# The same first lines as in src/store/replaceable.ts.
 is_our_summary() {
   [ -f "$summary" ] && [ ! -L "$summary" ] &&
     head -n 1 -- "$summary" | grep -Eq '^(### wavetank(: .*)?|<!-- wavetank -->)$'

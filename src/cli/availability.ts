@@ -13,13 +13,13 @@ import type { AvailabilityReport } from '../output/tables/availability.ts';
 import type { RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { replaceResults } from '../store/result-directory.ts';
+import { chosenFiles, conclusionOf, withManifest } from '../store/result-files.ts';
 import { AvailabilityStudy } from '../study/availability.ts';
-import { replaceResults } from './earlier-results.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Io } from './io.ts';
 import type { Loaded } from './load.ts';
 import type { Reply } from './reply.ts';
-import { chosenFiles, conclusionOf, withManifest } from './results.ts';
 import type { Runner } from './runner.ts';
 
 export interface AvailabilityJob {

@@ -5,8 +5,8 @@
 
 import type { Command, Option } from 'commander';
 import { commandText, shellWord } from '../../engine/core/index.ts';
+import { exportOf } from '../store/exports/export-kinds.ts';
 import { HIDDEN_VALUE, isCredential, withoutCredentials } from './credentials.ts';
-import { exportOf } from './export-kinds.ts';
 
 export interface Flag {
   /** The long name, without its dashes. */

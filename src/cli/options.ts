@@ -8,7 +8,7 @@ import {
   type ExportKind,
   type ExtraOutputs,
   exportOf,
-} from './export-kinds.ts';
+} from '../store/exports/export-kinds.ts';
 import type { CommandOutcome, OutputFormat } from './reply.ts';
 import type { StoppingRule } from './workbench/stopping-rule.ts';
 

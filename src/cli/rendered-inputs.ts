@@ -13,8 +13,8 @@ import type { RepositoryDeployment } from '../repository/deployment.ts';
 import { isInside } from '../repository/files/programs.ts';
 import type { RenderToolOptions } from '../repository/render/tools.ts';
 import { printable } from '../scenario/saved-text.ts';
+import { headOf } from '../store/listed-files.ts';
 import type { Io } from './io.ts';
-import { headOf } from './listed-files.ts';
 import { jobOptions } from './rendering/jobs.ts';
 import { render } from './rendering/render.ts';
 

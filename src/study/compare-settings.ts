@@ -16,8 +16,8 @@ import {
 import type { Study } from '../assess/study.ts';
 import { underConditions } from '../assess/under-conditions.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import type { ResultPoint, ResultSet } from '../store/result-set.ts';
 import { type Compared, type CompareOptions, compareSets } from './compare.ts';
-import type { ResultPoint, ResultSet } from './result-set.ts';
 
 /** Stored results, or scenarios to simulate. */
 type Setting = ResultSet | { readonly name: string; readonly points: readonly AskedCase[] };

@@ -35,8 +35,8 @@ import type {
 } from '../output/tables/comparison.ts';
 import type { RunResult } from '../run/result.ts';
 import { clockWarnings } from '../run/warnings/clock-warning.ts';
+import { type ResultPoint, type ResultSet, withTried } from '../store/result-set.ts';
 import { changeLimits } from './change-limits.ts';
-import { type ResultPoint, type ResultSet, withTried } from './result-set.ts';
 
 export interface Compared {
   readonly metrics: MetricComparisonRow[];

@@ -6,8 +6,8 @@ import { parse } from 'csv-parse/sync';
 import { parquetReadObjects } from 'hyparquet';
 import { suite } from 'uvu';
 import { parseDocument } from 'yaml';
-import { pngRenderer } from '../../src/cli/png.ts';
 import { cellText } from '../../src/output/csv.ts';
+import { pngRenderer } from '../../src/store/exports/png.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';
 

@@ -4,14 +4,14 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
-import { reportInput } from '../../src/cli/exports.ts';
-import { readResults } from '../../src/cli/workbench/result-set.ts';
 import { moveText } from '../../src/output/diagnosis/trial-text.ts';
 import { lanesOf } from '../../src/output/html/course.ts';
 import { courseFigure } from '../../src/output/html/course-figure.ts';
 import { reportPictures } from '../../src/output/html/pictures.ts';
 import { renderJson } from '../../src/output/json.ts';
-import { summarizeSet } from '../../src/study/result-set.ts';
+import { reportInput } from '../../src/store/exports/exports.ts';
+import { readResults } from '../../src/store/read-results.ts';
+import { summarizeSet } from '../../src/store/result-set.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
 
 const test = suite('cli: the stored answer');

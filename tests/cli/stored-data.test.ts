@@ -13,8 +13,8 @@ import {
   type StoredData,
 } from '../../scripts/stored-data.ts';
 import { parsePrinted } from '../../src/cli/load.ts';
-import { runsHash } from '../../src/cli/workbench/shards.ts';
 import * as library from '../../src/index.ts';
+import { runsHash } from '../../src/store/shards.ts';
 import { assertShape } from '../support/shape.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';

@@ -12,12 +12,12 @@ import {
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { suite } from 'uvu';
-import { claimResults } from '../../src/cli/earlier-results.ts';
 import { execute } from '../../src/cli/execute.ts';
 import { loadScenario, plansOf } from '../../src/cli/load.ts';
-import { writeStudyFiles } from '../../src/cli/study-files.ts';
 import { createExecutor } from '../../src/executor/create-executor.ts';
 import { killable } from '../../src/host/signals.ts';
+import { claimResults } from '../../src/store/result-directory.ts';
+import { writeStudyFiles } from '../../src/store/study-files.ts';
 import { wordingOf } from '../support/wording.ts';
 import { call, ROOT, temporaryFolder, testIo } from './support.ts';
 import { reportOf } from './typed-answers.ts';

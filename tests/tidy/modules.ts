@@ -171,8 +171,8 @@ export const MODULES: Readonly<Record<string, Module>> = {
 
 /** Each runtime dependency and the files or directories that may import it. */
 export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
-  '@expo-google-fonts/inter': ['src/cli/png.ts'],
-  '@resvg/resvg-wasm': ['src/cli/png.ts'],
+  '@expo-google-fonts/inter': ['src/store/exports/png.ts'],
+  '@resvg/resvg-wasm': ['src/store/exports/png.ts'],
   '@streamparser/json': ['src/import/kubernetes/read-json.ts'],
   bullmq: ['src/executor/redis/redis-executor.ts', 'src/executor/redis/serve.ts'],
   'cli-progress': ['src/cli/progress.ts'],
@@ -197,7 +197,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'src/validation/rows.ts',
   ],
   'csv-stringify': ['src/output/csv.ts'],
-  'hyparquet-writer': ['src/cli/parquet.ts'],
+  'hyparquet-writer': ['src/store/exports/parquet.ts'],
   'fast-priority-queue': ['engine/core/queue/reference-queue.ts'],
   ioredis: ['src/executor/redis/link.ts'],
   picocolors: ['src/cli/io.ts'],

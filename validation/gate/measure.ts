@@ -21,7 +21,7 @@ import { startRun } from '../../src/run/start-run.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { initTemplate } from '../../src/scenario/template.ts';
-import type { ResultSet } from '../../src/study/result-set.ts';
+import type { ResultSet } from '../../src/store/result-set.ts';
 
 const TRIALS = 'validation/gate/trials.csv';
 const COUNTS = 'validation/gate/counts.csv';

@@ -10,6 +10,7 @@ import { type Answer, lines, type Span, section, span, table } from '../../outpu
 import { headline } from '../../output/diagnosis/headline.ts';
 import { counted } from '../../output/format.ts';
 import { etcdRunConstants } from '../../run/constants.ts';
+import { writeStudyFiles } from '../../store/study-files.ts';
 import { validationMarkdown, validationSections } from '../../validation/page.ts';
 import { parsePublished } from '../../validation/published-rows.ts';
 import { type ValidationReport, validateAgainst } from '../../validation/report.ts';
@@ -20,7 +21,6 @@ import type { Io } from '../io.ts';
 import { durationNs, examples, type Finish, integerBetween } from '../options.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { Reply } from '../reply.ts';
-import { writeStudyFiles } from '../study-files.ts';
 
 export interface AccuracyCommandOptions {
   readonly data?: string;

@@ -5,6 +5,7 @@ import { adviceAnswer, remedyAnswer } from '../../output/advice.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { adviceJson } from '../../output/json.ts';
 import { knownConstants } from '../../run/constants.ts';
+import { writeStudyFiles } from '../../store/study-files.ts';
 import { adviseOn, candidatesOf } from '../../study/advise.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { advisedCase, explainFirstRun, remedyHarms, remedyTrialOf } from '../../study/remedy.ts';
@@ -24,7 +25,6 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { writeStudyFiles } from '../study-files.ts';
 import { measureAdded } from '../workbench/added-figures.ts';
 import { loadCluster, onlyScenario, studyIn } from '../workbench/study.ts';
 

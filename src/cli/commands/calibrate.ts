@@ -8,6 +8,7 @@ import { profileYaml } from '../../import/profile-yaml.ts';
 import { calibrationText } from '../../import/report.ts';
 import type { CalibrateOptions, TimeUnit } from '../../import/types.ts';
 import { jsonText } from '../../output/json.ts';
+import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
 import { calibrationAnswer } from '../calibration-answer.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -15,7 +16,6 @@ import type { SourceOptions } from '../observed/load.ts';
 import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
 import { readPasted } from '../pasted-files.ts';
-import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 
 export interface CalibrateCommandOptions extends SourceOptions {

@@ -26,12 +26,13 @@ import { refuseUntestedSearch } from '../../plan/varied-field.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { valueText } from '../../scenario/range.ts';
+import { writeAnswerFiles } from '../../store/answer-files.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
+import type { ResultSet } from '../../store/result-set.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import type { ResultSet } from '../../study/result-set.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo } from '../io.ts';
 import { refuseOtherGrowth } from '../node-count.ts';
@@ -46,7 +47,6 @@ import {
   withPlaces,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   bracketPrinter,
   estimatePrinter,

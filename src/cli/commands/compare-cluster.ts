@@ -8,6 +8,7 @@ import { type ClusterComparisonVerdict, compareWithCluster } from '../../observe
 import { jsonText } from '../../output/json.ts';
 import { observedCsv } from '../../output/tables/observed.ts';
 import type { RunResult } from '../../run/result.ts';
+import { readResults } from '../../store/read-results.ts';
 import { AVERAGING_S } from '../../study/cluster-fit.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -27,7 +28,6 @@ import {
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
 import { casesOf } from '../workbench/deciding-cases.ts';
-import { readResults } from '../workbench/result-set.ts';
 
 export interface CompareClusterOptions extends SourceOptions {
   readonly set: readonly string[];

@@ -17,16 +17,18 @@ import {
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { comparisonJson } from '../../output/json.ts';
 import { PointRows } from '../../output/tables/points.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
+import { allOf, readSetting } from '../../store/read-results.ts';
+import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
+import { writeStudyFiles } from '../../store/study-files.ts';
 import type { Compared } from '../../study/compare.ts';
 import { compareSettings } from '../../study/compare-settings.ts';
 import { readGates } from '../../study/gates.ts';
-import { type ResultSet, summarizeSet } from '../../study/result-set.ts';
 import { WarmUps } from '../../study/warm-ups.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { EXIT } from '../exit-codes.ts';
-import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo, Io } from '../io.ts';
 import {
@@ -47,9 +49,7 @@ import {
   withPlaces,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { writeStudyFiles } from '../study-files.ts';
 import { casesOf } from '../workbench/deciding-cases.ts';
-import { allOf, readSetting } from '../workbench/result-set.ts';
 import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {

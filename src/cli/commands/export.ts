@@ -2,8 +2,13 @@
 
 import { type Command, InvalidArgumentError } from 'commander';
 import { UserError } from '../../host/user-error.ts';
-import { EXPORT_KINDS, type Export, exportOf, START_DEFAULT_S } from '../export-kinds.ts';
-import { type ExportedRun, exportResults } from '../exports.ts';
+import {
+  EXPORT_KINDS,
+  type Export,
+  exportOf,
+  START_DEFAULT_S,
+} from '../../store/exports/export-kinds.ts';
+import { type ExportedRun, exportResults } from '../../store/exports/exports.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
 import type { Reply } from '../reply.ts';

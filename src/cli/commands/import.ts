@@ -9,6 +9,7 @@ import { listed } from '../../import/listed.ts';
 import type { PastedFile } from '../../import/pasted/pasted-file.ts';
 import { isInside } from '../../repository/files/programs.ts';
 import { printable } from '../../scenario/saved-text.ts';
+import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { importBenchmark, isBenchmarkImport } from '../benchmark/import.ts';
 import { CommandLine } from '../command-line.ts';
@@ -36,7 +37,6 @@ import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish, setOption } from '../options.ts';
 import { withRendering } from '../render-options.ts';
 import { type RenderedFlags, renderedInputs } from '../rendered-inputs.ts';
-import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 
 export interface ImportCommandOptions extends TakesBenchmarks, SourceOptions, RenderedFlags {

@@ -4,10 +4,15 @@ import type { Command } from 'commander';
 import { UserError } from '../../host/user-error.ts';
 import type { RunResult } from '../../run/result.ts';
 import { encodeRun } from '../../run/result-codec.ts';
-import { claimResults } from '../earlier-results.ts';
+import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
+import { missingRuns, type StoredShard, storedKeys } from '../../store/merge-shards.ts';
+import { claimResults } from '../../store/result-directory.ts';
+import { defaultFolder } from '../../store/result-files.ts';
+import { DirectoryStore, isSameOrigin, type Origin, THIS_VERSION } from '../../store/run-store.ts';
+import { assignShards, keysOf, readShardFile, runsHash, shardCommand } from '../../store/shards.ts';
+import { storeAnswer } from '../../store/stored-answer.ts';
 import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
-import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
@@ -21,19 +26,8 @@ import {
 } from '../options.ts';
 import { ProgressDisplay } from '../progress.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { defaultFolder } from '../results.ts';
 import { withRunner } from '../runner.ts';
 import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { DirectoryStore, isSameOrigin, type Origin, THIS_VERSION } from '../workbench/run-store.ts';
-import { missingRuns, type StoredShard, storedKeys } from '../workbench/shard-runs.ts';
-import {
-  assignShards,
-  keysOf,
-  readShardFile,
-  runsHash,
-  shardCommand,
-} from '../workbench/shards.ts';
-import { storeAnswer } from '../workbench/stored-answer.ts';
 import { loadSweep, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';

@@ -33,6 +33,7 @@ import {
 import { formatShare, formatValue } from '../../output/format.ts';
 import { jsonText } from '../../output/json.ts';
 import type { RunResult } from '../../run/result.ts';
+import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
 import { InvalidScenario } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
@@ -41,7 +42,6 @@ import { loadObservation, type SourceOptions } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
 import { unixSeconds, withSource } from '../observed/source-options.ts';
 import { examples, type Finish, seedText, setOption, withExecutor } from '../options.ts';
-import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { type Runner, withRunner } from '../runner.ts';
 

@@ -1,12 +1,12 @@
 /** `wavetank report`: renders a results directory as an HTML page, charts or terminal text. */
 
 import type { Command } from 'commander';
-import type { Export } from '../export-kinds.ts';
-import { exportResults, plots, reportInput } from '../exports.ts';
+import type { Export } from '../../store/exports/export-kinds.ts';
+import { exportResults, plots, reportInput } from '../../store/exports/exports.ts';
+import { readResults } from '../../store/read-results.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 import type { Reply } from '../reply.ts';
-import { readResults } from '../workbench/result-set.ts';
 
 export interface ReportCommandOptions {
   readonly out?: string;

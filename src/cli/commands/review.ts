@@ -12,6 +12,7 @@ import { canaryChart } from '../../output/html/canary-chart.ts';
 import { answerPage } from '../../output/html/document.ts';
 import { reviewJson } from '../../output/json.ts';
 import { type ReviewFindings, reviewAnswer } from '../../output/review.ts';
+import { writeStudyFiles } from '../../store/study-files.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type Reviewed, review } from '../../study/review.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
@@ -32,7 +33,6 @@ import {
   withExecutor,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { writeStudyFiles } from '../study-files.ts';
 import { measureAdded } from '../workbench/added-figures.ts';
 import { loadCluster, onlyScenario, studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 

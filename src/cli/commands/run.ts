@@ -14,14 +14,23 @@ import type { OutputInput } from '../../output/tables/shared.ts';
 import type { QueueName } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import { type ExtraOutputs, wantsExtraOutputs } from '../../store/exports/export-kinds.ts';
+import { claimResults, tellReplaced, writeResults } from '../../store/result-directory.ts';
+import {
+  conclusionOf,
+  defaultFolder,
+  MINIMAL_FILES,
+  outputFiles,
+  printedConfig,
+} from '../../store/result-files.ts';
+import { DirectoryStore } from '../../store/run-store.ts';
+import { storeAnswer } from '../../store/stored-answer.ts';
 import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { claimResults, tellReplaced, writeResults } from '../earlier-results.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
-import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import { FirstRuns } from '../first-runs.ts';
 import type { CommandIo, Io } from '../io.ts';
@@ -44,18 +53,9 @@ import {
 } from '../options.ts';
 import type { CommandOutcome, OutputFormat, Reply } from '../reply.ts';
 import { withReruns } from '../reruns.ts';
-import {
-  conclusionOf,
-  defaultFolder,
-  MINIMAL_FILES,
-  outputFiles,
-  printedConfig,
-} from '../results.ts';
 import { type Runner, withRunner } from '../runner.ts';
 import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { DirectoryStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
-import { storeAnswer } from '../workbench/stored-answer.ts';
 
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
 const LONG_RUN_MS = 10_000;

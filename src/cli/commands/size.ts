@@ -16,8 +16,9 @@ import { nodesFor, type PodCount, withPods } from '../../plan/pod-count.ts';
 import { findSize } from '../../plan/released/size.ts';
 import { grownTo, PROFILES, type Profile, profileSettings } from '../../plan/size-question.ts';
 import { initTemplate } from '../../scenario/template.ts';
+import { writeAnswerFiles } from '../../store/answer-files.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import { runsInsteadOfSize, setsHosts } from '../corrected-flags.ts';
-import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo } from '../io.ts';
 import {
@@ -30,7 +31,6 @@ import {
   withPlaces,
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
   PLAN_EXITS,

@@ -4,14 +4,18 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { killable } from '../../host/signals.ts';
 import { span } from '../../output/answer.ts';
 import { withoutUnreadValues } from '../../scenario/unread-values.ts';
+import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
+import { claimResults, tellReplaced } from '../../store/result-directory.ts';
+import { defaultFolder } from '../../store/result-files.ts';
+import { DirectoryStore } from '../../store/run-store.ts';
+import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../../store/shards.ts';
+import { storeAnswer } from '../../store/stored-answer.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
 import { storedText } from '../benchmark/stored.ts';
 import { printCluster } from '../cluster-banner.ts';
-import { claimResults, tellReplaced } from '../earlier-results.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
-import type { ExtraOutputs } from '../export-kinds.ts';
 import { withExtras } from '../extra-outputs.ts';
 import { FirstRuns } from '../first-runs.ts';
 import type { CommandIo, Io } from '../io.ts';
@@ -36,13 +40,9 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withReruns } from '../reruns.ts';
-import { defaultFolder } from '../results.ts';
 import { type Runner, withRunner } from '../runner.ts';
 import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { DirectoryStore } from '../workbench/run-store.ts';
-import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
-import { storeAnswer } from '../workbench/stored-answer.ts';
 import {
   loadSweep,
   type Sample,

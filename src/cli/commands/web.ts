@@ -9,10 +9,10 @@ import { UserError } from '../../host/user-error.ts';
 import { inlineScript, whatIfPage } from '../../output/html/what-if-page.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { withoutUnreadValues } from '../../scenario/unread-values.ts';
+import { writeStudyFile } from '../../store/replaceable.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
-import { writeStudyFile } from '../replaceable.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { readerBeside } from '../scenario-file.ts';
 

@@ -1,7 +1,7 @@
 /** Measures the figures of `gate --show` in the runs that the gate has made anyway. */
 import { addedFigures } from '../../analyze/figures/added-figures.ts';
 import type { AddedFigures } from '../../output/diagnosis/added-figures.ts';
-import type { ResultSet } from '../../study/result-set.ts';
+import type { ResultSet } from '../../store/result-set.ts';
 
 type Points = ResultSet['points'];
 

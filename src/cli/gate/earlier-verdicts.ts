@@ -2,10 +2,10 @@
 import { basename, dirname, join } from 'node:path';
 import { writeFilesAtomically } from '../../host/files.ts';
 import { isInside } from '../../repository/files/programs.ts';
-import { refuseIfLocked } from '../directory-lock.ts';
-import { removeResults } from '../earlier-results.ts';
-import { readManifestListing } from '../listed-files.ts';
-import { reasonToKeep } from '../replaceable.ts';
+import { refuseIfLocked } from '../../store/directory-lock.ts';
+import { readManifestListing } from '../../store/listed-files.ts';
+import { reasonToKeep } from '../../store/replaceable.ts';
+import { removeResults } from '../../store/result-directory.ts';
 import type { RepositoryFlags } from './manifests.ts';
 import { reportFiles } from './reports.ts';
 

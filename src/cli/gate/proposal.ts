@@ -9,12 +9,12 @@ import type { JsonMap } from '../../import/kubernetes/json.ts';
 import { LARGE_HOST } from '../../plan/demand/estimate.ts';
 import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
 import { readPlain } from '../../scenario/document.ts';
+import { storedScenario } from '../../store/read-results.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
-import { storedScenario } from '../workbench/result-set.ts';
 import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';
 import { type ManifestSide, readSide, type ScenarioSide, type Side } from './sides.ts';
 

@@ -10,7 +10,7 @@ import {
   junitXml,
 } from '../../gate/answer/ci.ts';
 import { UserError } from '../../host/user-error.ts';
-import { checkReplaceable, type OutputKind, writeStudyFile } from '../replaceable.ts';
+import { checkReplaceable, type OutputKind, writeStudyFile } from '../../store/replaceable.ts';
 import type { Reply } from '../reply.ts';
 
 export interface ReportFlags {

@@ -12,9 +12,9 @@ import type { Repository } from '../../repository/files/tree.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { FileReader } from '../../scenario/distribution.ts';
 import { topLevelValues } from '../../scenario/flow-style.ts';
+import { headOf } from '../../store/listed-files.ts';
 import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
 import type { Io } from '../io.ts';
-import { headOf } from '../listed-files.ts';
 import { readerBeside, type ScenarioFile } from '../scenario-file.ts';
 
 export interface ScenarioSide extends ScenarioFile {

@@ -24,15 +24,15 @@ import {
 import type { Problem } from '../../scenario/problem.ts';
 import { namesClusterSetting } from '../../scenario/short-names/asked.ts';
 import { initTemplate } from '../../scenario/template.ts';
-import type { ResultSet } from '../../study/result-set.ts';
-import { claimResults, writeResults } from '../earlier-results.ts';
+import { claimResults, writeResults } from '../../store/result-directory.ts';
+import { MINIMAL_FILES, outputFiles } from '../../store/result-files.ts';
+import type { ResultSet } from '../../store/result-set.ts';
+import { storeAnswer } from '../../store/stored-answer.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, printProblems } from '../load.ts';
-import { MINIMAL_FILES, outputFiles } from '../results.ts';
 import { Runner } from '../runner.ts';
 import { inItsLayer, readerOfLayers, recording } from '../scenario-file.ts';
-import { storeAnswer } from '../workbench/stored-answer.ts';
 import type { ScenarioSide } from './sides.ts';
 
 export interface SimulationFlags {

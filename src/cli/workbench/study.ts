@@ -3,15 +3,15 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { ReadScenario, Study } from '../../assess/study.ts';
 import { UserError } from '../../host/user-error.ts';
-import { checkExports } from '../check-exports.ts';
-import { lockDirectory } from '../directory-lock.ts';
+import { lockDirectory } from '../../store/directory-lock.ts';
+import { checkExports } from '../../store/exports/check-exports.ts';
+import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
+import { DirectoryStore } from '../../store/run-store.ts';
 import { Interrupted, InvalidScenario } from '../errors.ts';
-import type { ExtraOutputs } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, type LoadOptions, loadScenario } from '../load.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { type RunnerOptions, withRunner } from '../runner.ts';
-import { DirectoryStore } from './run-store.ts';
 
 export interface WorkbenchOptions extends RunnerOptions {
   /** Directory for the output files and the stored runs. */

@@ -20,6 +20,9 @@ import { contentKey } from '../../run/create-run.ts';
 import type { RunPlan } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
 import { asRun } from '../../scenario/open-ended.ts';
+import { replaceResults } from '../../store/result-directory.ts';
+import { type StreamedFile, withManifest } from '../../store/result-files.ts';
+import type { DirectoryStore } from '../../store/run-store.ts';
 import {
   figuresOf,
   meanFigure,
@@ -27,13 +30,10 @@ import {
   sensitivityRows,
 } from '../../study/sensitivity.ts';
 import { WarmUps } from '../../study/warm-ups.ts';
-import { replaceResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import type { Reply } from '../reply.ts';
 import type { Simulated } from '../reruns.ts';
-import { type StreamedFile, withManifest } from '../results.ts';
-import type { DirectoryStore } from './run-store.ts';
 
 export interface FinishedSweep {
   readonly loaded: Loaded;

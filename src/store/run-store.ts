@@ -14,12 +14,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { RunStore } from '../../executor/stored.ts';
-import { writePart } from '../../host/files.ts';
-import { UserError } from '../../host/user-error.ts';
-import type { RunResult } from '../../run/result.ts';
-import { decodeRun, encodeRun, type StoredRun } from '../../run/result-codec.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
+import type { RunStore } from '../executor/stored.ts';
+import { writePart } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import type { RunResult } from '../run/result.ts';
+import { decodeRun, encodeRun, type StoredRun } from '../run/result-codec.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
 
 const RUNS_FOLDER = 'runs';
 const SUFFIX = '.json.gz';

@@ -1,21 +1,25 @@
 /** Exports results as an HTML page, charts, tables and the formats of other tools. */
 
-import { assert } from '../../engine/core/index.ts';
-import { sortRuns } from '../analyze/summary.ts';
-import type { OutputFile } from '../host/files.ts';
-import { UserError } from '../host/user-error.ts';
-import { printConfig } from '../import/redaction/print.ts';
-import type { Answer } from '../output/answer.ts';
-import { type CsvFile, csvFiles } from '../output/csv-files.ts';
-import { openMetrics } from '../output/export/open-metrics.ts';
-import { perfettoTrace } from '../output/export/perfetto.ts';
-import { answerPage, resultsPage } from '../output/html/document.ts';
-import type { PageInput } from '../output/html/inputs.ts';
-import { type Picture, svgFile } from '../output/html/picture.ts';
-import { pictureLayout, reportPictures } from '../output/html/pictures.ts';
-import { knownConstants } from '../run/constants.ts';
-import type { RunResult } from '../run/result.ts';
-import { type ResultSet, summarizeSet } from '../study/result-set.ts';
+import { assert } from '../../../engine/core/index.ts';
+import { sortRuns } from '../../analyze/summary.ts';
+import type { Io } from '../../cli/io.ts';
+import type { OutputFile } from '../../host/files.ts';
+import { UserError } from '../../host/user-error.ts';
+import { printConfig } from '../../import/redaction/print.ts';
+import type { Answer } from '../../output/answer.ts';
+import { type CsvFile, csvFiles } from '../../output/csv-files.ts';
+import { openMetrics } from '../../output/export/open-metrics.ts';
+import { perfettoTrace } from '../../output/export/perfetto.ts';
+import { answerPage, resultsPage } from '../../output/html/document.ts';
+import type { PageInput } from '../../output/html/inputs.ts';
+import { type Picture, svgFile } from '../../output/html/picture.ts';
+import { pictureLayout, reportPictures } from '../../output/html/pictures.ts';
+import { knownConstants } from '../../run/constants.ts';
+import type { RunResult } from '../../run/result.ts';
+import { readResults } from '../read-results.ts';
+import { withChecksum, writeStudyFile } from '../replaceable.ts';
+import { type ResultSet, summarizeSet } from '../result-set.ts';
+import { writeStudyFiles } from '../study-files.ts';
 import { checkExports, loadParquet, loadPng, placeOf } from './check-exports.ts';
 import {
   type Export,
@@ -23,10 +27,6 @@ import {
   type ExtraOutputs,
   START_DEFAULT_S,
 } from './export-kinds.ts';
-import type { Io } from './io.ts';
-import { withChecksum, writeStudyFile } from './replaceable.ts';
-import { writeStudyFiles } from './study-files.ts';
-import { readResults } from './workbench/result-set.ts';
 
 /** Selects the run for export formats that hold a single run. */
 export interface ExportedRun {

@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { Io } from '../cli/io.ts';
 import { type OutputFile, writeFileAtomically } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
 import { refuseIfLocked } from './directory-lock.ts';
-import type { Io } from './io.ts';
 import { EDITED, FOREIGN_FILE_MESSAGE, headOf, isOccupied, notReplaced } from './listed-files.ts';
 
 /** How each kind of output begins, in every released version. */

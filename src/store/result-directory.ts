@@ -1,14 +1,15 @@
 /** Result directories of runs and sweeps: only what manifest.json lists is replaced. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Io } from '../cli/io.ts';
+import type { Loaded } from '../cli/load.ts';
 import { type OutputFile, writeFilesAtomically } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
 import { tables } from '../output/csv-files.ts';
 import type { RunResult } from '../run/result.ts';
-import { checkExports } from './check-exports.ts';
 import { lockDirectory } from './directory-lock.ts';
-import type { ExtraOutputs } from './export-kinds.ts';
-import type { Io } from './io.ts';
+import { checkExports } from './exports/check-exports.ts';
+import type { ExtraOutputs } from './exports/export-kinds.ts';
 import {
   EDITED,
   FOREIGN_FILE_MESSAGE,
@@ -19,10 +20,9 @@ import {
   notReplaced,
   readManifestListing,
 } from './listed-files.ts';
-import type { Loaded } from './load.ts';
 import { isOutputOfKind, reasonToKeep } from './replaceable.ts';
-import { printedConfig } from './results.ts';
-import { DirectoryStore } from './workbench/run-store.ts';
+import { printedConfig } from './result-files.ts';
+import { DirectoryStore } from './run-store.ts';
 
 const MANIFEST = 'manifest.json';
 const REPORT = 'report.html';

@@ -5,15 +5,15 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { conditionResults } from '../../analyze/diagnosis/conditions.ts';
-import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
-import type { Assessment } from '../../analyze/figures/measured.ts';
-import type { Summary } from '../../analyze/notes/notes.ts';
-import { DATA_BYTES_MAX, readTextFile, writeFileAtomically } from '../../host/files.ts';
-import { jsonText } from '../../output/json.ts';
-import type { RunRemarks } from '../../output/run-answer.ts';
-import { fromTaggedJson, toTaggedJson } from '../../run/result-codec.ts';
-import { MODEL_REVISION } from '../../run/version.ts';
+import { conditionResults } from '../analyze/diagnosis/conditions.ts';
+import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import type { Assessment } from '../analyze/figures/measured.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import { DATA_BYTES_MAX, readTextFile, writeFileAtomically } from '../host/files.ts';
+import { jsonText } from '../output/json.ts';
+import type { RunRemarks } from '../output/run-answer.ts';
+import { fromTaggedJson, toTaggedJson } from '../run/result-codec.ts';
+import { MODEL_REVISION } from '../run/version.ts';
 
 interface StoredAnswer {
   readonly tried: readonly { readonly point: number; readonly diagnosis: Diagnosis }[];

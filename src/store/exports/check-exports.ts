@@ -1,9 +1,9 @@
 /** Checks before a simulation starts that the requested exports can be written after it. */
 import { join } from 'node:path';
-import { checkWritable } from '../host/files.ts';
-import { loadOptional } from '../host/optional.ts';
+import { checkWritable } from '../../host/files.ts';
+import { loadOptional } from '../../host/optional.ts';
+import { checkReplaceable } from '../replaceable.ts';
 import type { Export, ExportKind } from './export-kinds.ts';
-import { checkReplaceable } from './replaceable.ts';
 
 export const loadParquet = () => loadOptional('Parquet export', () => import('./parquet.ts'));
 

@@ -1,7 +1,7 @@
 /** Writes the table and the charts of a `size` or `capacity` answer. */
-import type { CsvFile } from '../../output/csv-files.ts';
-import { type Picture, svgFile } from '../../output/html/picture.ts';
-import { writeStudyFiles } from '../study-files.ts';
+import type { CsvFile } from '../output/csv-files.ts';
+import { type Picture, svgFile } from '../output/html/picture.ts';
+import { writeStudyFiles } from './study-files.ts';
 
 /** Returns the files, as the details name them. */
 export function writeAnswerFiles(

@@ -4,6 +4,9 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
+import type { Executed } from '../cli/execute.ts';
+import { EXIT } from '../cli/exit-codes.ts';
+import type { Loaded } from '../cli/load.ts';
 import type { OutputFile } from '../host/files.ts';
 import { printConfigs } from '../import/redaction/print.ts';
 import { benchmarkFiles } from '../output/benchmark/files.ts';
@@ -12,9 +15,6 @@ import { type FileEntry, manifest } from '../output/manifest.ts';
 import { sequenceDiagram } from '../output/sequence.ts';
 import type { OutputInput } from '../output/tables/shared.ts';
 import { knownConstants } from '../run/constants.ts';
-import type { Executed } from './execute.ts';
-import { EXIT } from './exit-codes.ts';
-import type { Loaded } from './load.ts';
 
 /** The CSV files of --minimal. */
 export const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];

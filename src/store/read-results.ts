@@ -2,17 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { Axes } from '../../analyze/figures/measured.ts';
-import { isDirectory } from '../../host/directory.ts';
-import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
-import { UserError } from '../../host/user-error.ts';
-import type { RunResult } from '../../run/result.ts';
-import type { FileReader } from '../../scenario/distribution.ts';
-import type { ResultSet } from '../../study/result-set.ts';
-import { writingTo } from '../command-line.ts';
-import { refuseIfLocked } from '../directory-lock.ts';
-import type { Io } from '../io.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { Axes } from '../analyze/figures/measured.ts';
+import { writingTo } from '../cli/command-line.ts';
+import type { Io } from '../cli/io.ts';
 import {
   type Loaded,
   type LoadOptions,
@@ -21,8 +14,15 @@ import {
   parsePrinted,
   profilesOf,
   storedReader,
-} from '../load.ts';
-import { splitOverrides } from '../options.ts';
+} from '../cli/load.ts';
+import { splitOverrides } from '../cli/options.ts';
+import { isDirectory } from '../host/directory.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import type { RunResult } from '../run/result.ts';
+import type { FileReader } from '../scenario/distribution.ts';
+import { refuseIfLocked } from './directory-lock.ts';
+import type { ResultSet } from './result-set.ts';
 import { DirectoryStore } from './run-store.ts';
 import { isShard } from './shards.ts';
 import { type AnsweredManifest, storedAnswer } from './stored-answer.ts';

@@ -5,15 +5,15 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashText } from '../../../engine/core/index.ts';
-import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
-import { UserError } from '../../host/user-error.ts';
-import { contentKey } from '../../run/create-run.ts';
-import type { RunPlan } from '../../run/plan.ts';
-import { MODEL_REVISION, VERSION } from '../../run/version.ts';
-import type { LoadedSource } from '../load.ts';
-import { writeStudyFile } from '../replaceable.ts';
-import { type SweepPlan, sweepCommandLine } from './sweep-plan.ts';
+import { hashText } from '../../engine/core/index.ts';
+import type { LoadedSource } from '../cli/load.ts';
+import { type SweepPlan, sweepCommandLine } from '../cli/workbench/sweep-plan.ts';
+import { DATA_BYTES_MAX, readTextFile } from '../host/files.ts';
+import { UserError } from '../host/user-error.ts';
+import { contentKey } from '../run/create-run.ts';
+import type { RunPlan } from '../run/plan.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { writeStudyFile } from './replaceable.ts';
 
 /** `index` counts from 1. */
 export interface Shard {

@@ -1,9 +1,9 @@
 /** Finds each planned run in the shards of a sweep, whichever version stored them. */
-import { hashText } from '../../../engine/core/index.ts';
-import { UserError } from '../../host/user-error.ts';
-import type { RunPlan } from '../../run/plan.ts';
-import { VERSION } from '../../run/version.ts';
-import { canonicalScenario } from '../../scenario/canonical.ts';
+import { hashText } from '../../engine/core/index.ts';
+import { UserError } from '../host/user-error.ts';
+import type { RunPlan } from '../run/plan.ts';
+import { VERSION } from '../run/version.ts';
+import { canonicalScenario } from '../scenario/canonical.ts';
 import type { DirectoryStore } from './run-store.ts';
 import { assignShards, keysOf, runsHash, type ShardFile, shardCommand } from './shards.ts';
 

@@ -1,7 +1,7 @@
 /** Writes tables as Apache Parquet. Numbers keep their type, and empty CSV cells become null. */
 import { parquetWriteBuffer } from 'hyparquet-writer';
-import type { CellTable } from '../output/csv.ts';
-import { VERSION } from '../run/version.ts';
+import type { CellTable } from '../../output/csv.ts';
+import { VERSION } from '../../run/version.ts';
 
 type Value = string | number | boolean | null;
 
