@@ -4,8 +4,7 @@
  */
 
 import type { Command, Option } from 'commander';
-import { commandText, shellWord } from '../../engine/core/index.ts';
-import { exportOf } from '../store/exports/export-kinds.ts';
+import { commandText } from '../../engine/core/index.ts';
 import { HIDDEN_VALUE, isCredential, withoutCredentials } from './credentials.ts';
 
 export interface Flag {
@@ -171,9 +170,4 @@ export class CommandLine {
   get text(): string {
     return commandText(this.words);
   }
-}
-
-/** The stored command of a result directory, which has no --out, so that it writes there again. */
-export function writingTo(directory: string, stored: string): string {
-  return `${stored} --out ${shellWord(exportOf(directory) === null ? directory : `./${directory}`)}`;
 }

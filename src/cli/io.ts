@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
+import type { Messages } from '../host/messages.ts';
 import { type Interrupts, watchInterrupts } from '../host/signals.ts';
 import type { Answer } from '../output/answer.ts';
 import type { CommandLine, Correction } from './command-line.ts';
@@ -12,9 +13,7 @@ import { EXIT } from './exit-codes.ts';
 
 export type TerminalColors = ReturnType<typeof pc.createColors>;
 
-export interface Io {
-  /** Writes progress, warnings and errors to stderr. */
-  readonly err: (text: string) => void;
+export interface Io extends Messages {
   /** Terminal width of stderr; 0 if it is not a terminal. */
   readonly errColumns: number;
   readonly errColors: TerminalColors;

@@ -2,25 +2,24 @@
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { ScenarioPoint } from '../analyze/figures/measured.ts';
-import { readTextFile, SCENARIO_BYTES_MAX, sizeOfFile } from '../host/files.ts';
+import { readTextFile, SCENARIO_BYTES_MAX } from '../host/files.ts';
+import { noteLongRead } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
 import { detect, unusable } from '../import/detect.ts';
-import { storedName, withMeasurements } from '../import/pasted/measured-files.ts';
 import { isPasted } from '../import/pasted/pasted-file.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
 import { type PlanOptions, planRuns, type RunPlan } from '../run/plan.ts';
 import { toolOf } from '../scenario/benchmark/tools.ts';
-import type { FileReader } from '../scenario/distribution.ts';
 import { type Experiment, expandExperiment } from '../scenario/experiment.ts';
-import { topLevelValues } from '../scenario/flow-style.ts';
 import { isOpenEnded } from '../scenario/open-ended.ts';
 import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
 import { type Problem, renderProblem } from '../scenario/problem.ts';
-import { type DiskProfile, parseDiskProfile } from '../scenario/profile.ts';
+import type { DiskProfile } from '../scenario/profile.ts';
 import { printable } from '../scenario/saved-text.ts';
 import { withSeeds } from '../scenario/seeds.ts';
 import type { SweepOptions } from '../scenario/sweep-file.ts';
+import { profilesOf, storedReader } from '../store/stored-scenario.ts';
 import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';
@@ -34,9 +33,6 @@ import {
 import { findPackageRoot, type Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 import { inItsLayer, readerBeside, recording } from './scenario-file.ts';
-
-/** A scenario of this size takes seconds to read. */
-const LONG_READ_BYTES = 1e6;
 
 export interface LoadOptions {
   /** Field overrides as `path=value`, applied in order. */
@@ -156,41 +152,6 @@ function inTheirLayers(
   return problems.map((one) => (one.file === options.file ? inItsLayer(one, own) : one));
 }
 
-/** Reads the files that a manifest stores beside its scenario. */
-export function storedReader(
-  files: LoadedSource['files'],
-  otherwise: FileReader = (path) => ({ error: `the manifest lacks ${path}` }),
-): FileReader {
-  const asWritten = withMeasurements((path) => ({ text: files[path] }));
-  return (path, config, use) => {
-    const storedAs = use && storedName(path, use);
-    if (storedAs && Object.hasOwn(files, storedAs)) return { text: files[storedAs], storedAs };
-    return (Object.hasOwn(files, path) ? asWritten : otherwise)(path, config, use);
-  };
-}
-
-/**
- * Parses what `printConfig` wrote. The name is replaced, because a point's name includes its axis
- * values and is not valid in a file. The name does not affect a run.
- */
-export function parsePrinted(
-  text: string,
-  file: string,
-  files: LoadedSource['files'],
-): ParseResult {
-  return parseScenario(text, {
-    file,
-    reader: storedReader(files),
-    profiles: profilesByName,
-    constants: knownConstants(),
-    overrides: ['metadata.name=point'],
-    printed: true,
-    hasRun: true,
-    // Later releases print every field whose default has changed.
-    hasFormerDefaults: true,
-  });
-}
-
 /** For a file of another known kind, replaces all errors with the command that reads it. */
 function pointToImport(
   problems: readonly Problem[],
@@ -219,16 +180,6 @@ export function printProblems(problems: readonly Problem[], io: Io): void {
       `${red(bold(text.slice(0, problem.code.length)))}${text.slice(problem.code.length)}\n\n`,
     );
   }
-}
-
-export function profilesOf(files: Readonly<Record<string, string>>): DiskProfile[] {
-  const profiles: DiskProfile[] = [];
-  for (const [file, text] of Object.entries(files)) {
-    if (!topLevelValues(text, 'kind').includes('DiskProfile')) continue;
-    const { profile } = parseDiskProfile(text, { file });
-    if (profile !== null) profiles.push(profile);
-  }
-  return [...profiles, ...Object.values(profilesByName)];
 }
 
 /** Plans a run for every point and replication. */
@@ -261,11 +212,6 @@ export function loadScenario(file: string, options: LoadOptions, io: Io): Loaded
   });
   checkEvenReplications(points, file);
   return { ...loaded, points, antithetic: true };
-}
-
-export function noteLongRead(file: string, io: Io): void {
-  const bytes = sizeOfFile(file);
-  if (bytes > LONG_READ_BYTES) io.err(`${file}: reading ${Math.round(bytes / 1e6)} MB\n`);
 }
 
 function readLoaded(file: string, options: LoadOptions, io: Io): Loaded | null {

@@ -1,31 +1,23 @@
 /** Loads a result set from a results directory. */
 
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
+import { shellWord } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { Axes } from '../analyze/figures/measured.ts';
-import { writingTo } from '../cli/command-line.ts';
-import type { Io } from '../cli/io.ts';
-import {
-  type Loaded,
-  type LoadOptions,
-  loadScenario,
-  noteLongRead,
-  parsePrinted,
-  profilesOf,
-  storedReader,
-} from '../cli/load.ts';
-import { splitOverrides } from '../cli/options.ts';
-import { isDirectory } from '../host/directory.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../host/files.ts';
+import type { Messages } from '../host/messages.ts';
+import { noteLongRead } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
 import type { RunResult } from '../run/result.ts';
 import type { FileReader } from '../scenario/distribution.ts';
 import { refuseIfLocked } from './directory-lock.ts';
+import { exportOf } from './exports/export-kinds.ts';
 import type { ResultSet } from './result-set.ts';
 import { DirectoryStore } from './run-store.ts';
 import { isShard } from './shards.ts';
 import { type AnsweredManifest, storedAnswer } from './stored-answer.ts';
+import { parsePrinted, profilesOf, storedReader } from './stored-scenario.ts';
 
 /** The fields of manifest.json that this module reads. */
 interface Manifest extends AnsweredManifest {
@@ -41,6 +33,11 @@ interface Manifest extends AnsweredManifest {
     readonly key: string;
   }>;
   readonly profiles: Readonly<Record<string, string>>;
+}
+
+/** The stored command of a result directory, which has no --out, so that it writes there again. */
+function writingTo(directory: string, stored: string): string {
+  return `${stored} --out ${shellWord(exportOf(directory) === null ? directory : `./${directory}`)}`;
 }
 
 function readManifest(folder: string): Manifest {
@@ -113,7 +110,7 @@ function whatIsMissing(
 }
 
 /** The results of `wavetank run` or `wavetank sweep`. Prints a warning if they are incomplete. */
-export function readResults(folder: string, io: Io): ResultSet {
+export function readResults(folder: string, io: Messages): ResultSet {
   refuseIfLocked(folder);
   noteLongRead(join(folder, 'manifest.json'), io);
   const manifest = readManifest(folder);
@@ -152,36 +149,4 @@ export function readResults(folder: string, io: Io): ResultSet {
       return { axes, scenario: scenarios[point], assessment, runs: own, tried };
     }),
   };
-}
-
-/** Merges result sets, adding a `setting` axis with each file name and its distinct overrides. */
-export function allOf(sets: readonly ResultSet[]): ResultSet {
-  const parts = sets.map(({ name }) => {
-    const { file, set } = splitOverrides(name);
-    return [basename(file), ...set];
-  });
-  const names = parts.map((own) =>
-    own.filter((part, i) => i === 0 || !parts.every((other) => other.includes(part))).join('@'),
-  );
-  const distinct = new Set(names).size === sets.length;
-  const points = sets.flatMap(({ name, points }, i) =>
-    points.map((point) => ({
-      ...point,
-      axes: { setting: distinct ? names[i] : `${i + 1}: ${name}`, ...point.axes },
-    })),
-  );
-  return { ...sets[0], points, incomplete: sets.find((set) => set.incomplete)?.incomplete };
-}
-
-/** Reads a result directory, or loads a scenario without simulating it. Null if it is invalid. */
-export function readSetting(
-  text: string,
-  options: LoadOptions & { readonly seeds?: number },
-  io: Io,
-): ResultSet | Loaded | null {
-  if (isDirectory(text) && !existsSync(join(text, 'experiment.yaml'))) return readResults(text, io);
-  const { file, set } = splitOverrides(text);
-  const { seed, seeds, antithetic, benchmarks } = options;
-  const load = { set: [...options.set, ...set], seed, replications: seeds, antithetic, benchmarks };
-  return loadScenario(file, load, io);
 }

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Io } from '../cli/io.ts';
 import { type OutputFile, writeFileAtomically } from '../host/files.ts';
+import type { Messages } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import { EDITED, FOREIGN_FILE_MESSAGE, headOf, isOccupied, notReplaced } from './listed-files.ts';
@@ -73,7 +73,7 @@ export function refuseOtherFiles(path: string, kind: 'Scenario' | 'DiskProfile')
 }
 
 /** People edit scenarios and profiles, so a version that differs is kept as NAME.bak. */
-export function writeWithBackup(path: string, text: string, io: Io): void {
+export function writeWithBackup(path: string, text: string, io: Messages): void {
   if (isOccupied(path) && readFileSync(path, 'utf8') !== text) {
     let backup = `${path}.bak`;
     for (let n = 2; existsSync(backup); n++) backup = `${path}.bak${n}`;

@@ -1,9 +1,8 @@
 /** Result directories of runs and sweeps: only what manifest.json lists is replaced. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Io } from '../cli/io.ts';
-import type { Loaded } from '../cli/load.ts';
 import { type OutputFile, writeFilesAtomically } from '../host/files.ts';
+import type { Messages } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
 import { tables } from '../output/csv-files.ts';
 import type { RunResult } from '../run/result.ts';
@@ -21,7 +20,7 @@ import {
   readManifestListing,
 } from './listed-files.ts';
 import { isOutputOfKind, reasonToKeep } from './replaceable.ts';
-import { printedConfig } from './result-files.ts';
+import { printedConfig, type Written } from './result-files.ts';
 import { DirectoryStore } from './run-store.ts';
 
 const MANIFEST = 'manifest.json';
@@ -93,7 +92,7 @@ export async function claimResults(
 }
 
 /** The default directory has the scenario's name, so it can hold the results of other settings. */
-export function tellReplaced(folder: string, loaded: Loaded, io: Io): void {
+export function tellReplaced(folder: string, loaded: Written, io: Messages): void {
   const earlier = readManifestListing(folder)?.scenario;
   if (earlier === undefined || earlier === printedConfig(loaded, { isRecord: true })) return;
   io.err(`wavetank: replacing the results of other settings in ${folder}; --out DIR keeps both\n`);

@@ -1,12 +1,11 @@
 /** The files of a result directory. */
+
 import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
-import type { Executed } from '../cli/execute.ts';
-import { EXIT } from '../cli/exit-codes.ts';
-import type { Loaded } from '../cli/load.ts';
 import type { OutputFile } from '../host/files.ts';
 import { printConfigs } from '../import/redaction/print.ts';
 import { benchmarkFiles } from '../output/benchmark/files.ts';
@@ -15,12 +14,16 @@ import { type FileEntry, manifest } from '../output/manifest.ts';
 import { sequenceDiagram } from '../output/sequence.ts';
 import type { OutputInput } from '../output/tables/shared.ts';
 import { knownConstants } from '../run/constants.ts';
+import type { StoredFiles } from './stored-scenario.ts';
 
 /** The CSV files of --minimal. */
 export const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];
 
 /** What a manifest records of a loaded scenario. */
-type Written = Pick<Loaded, 'points' | 'files'>;
+export interface Written {
+  readonly points: readonly { readonly scenario: Scenario }[];
+  readonly files: StoredFiles;
+}
 
 /** Returns results/<name>, replacing characters that are unsafe in file names. */
 export function defaultFolder(name: string): string {
@@ -41,7 +44,7 @@ export function printedConfig(loaded: Written, { isRecord = false } = {}): strin
 export function outputFiles(
   input: OutputInput,
   loaded: Written,
-  executed: Pick<Executed, 'wallMs' | 'executor'>,
+  executed: { readonly wallMs: number; readonly executor: string },
   names?: readonly string[],
   withDiagram = true,
 ): OutputFile[] {
@@ -108,14 +111,4 @@ export function withManifest(
     ...files.map((file) => ({ name: file.name, text: listed(file) })),
     { name: 'manifest.json', text: manifestText() },
   ];
-}
-
-/** Returns the conclusion that the experiment file gives for this verdict; '' if there is none. */
-export function conclusionOf(
-  summary: Pick<Summary, 'interrupted' | 'exitStatus'>,
-  loaded: Loaded,
-): string {
-  const verdict = loaded.experiment?.verdict;
-  if (verdict === undefined || summary.interrupted) return '';
-  return (summary.exitStatus === EXIT.good ? verdict.good : verdict.bad).trim();
 }

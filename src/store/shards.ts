@@ -6,19 +6,34 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashText } from '../../engine/core/index.ts';
-import type { LoadedSource } from '../cli/load.ts';
-import { type SweepPlan, sweepCommandLine } from '../cli/workbench/sweep-plan.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
 import { contentKey } from '../run/create-run.ts';
 import type { RunPlan } from '../run/plan.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { writeStudyFile } from './replaceable.ts';
+import type { StoredFiles } from './stored-scenario.ts';
 
 /** `index` counts from 1. */
 export interface Shard {
   readonly index: number;
   readonly count: number;
+}
+
+export interface Sample {
+  readonly kind: 'lhs' | 'sobol';
+  readonly points: number;
+}
+
+/** The options that determine a sweep's runs. */
+export interface StoredSweep {
+  readonly set: readonly string[];
+  readonly seeds?: number;
+  readonly seed?: string;
+  readonly antithetic?: boolean;
+  readonly sample?: Sample;
+  readonly nodes?: number;
+  readonly quick: boolean;
 }
 
 export interface ShardFile {
@@ -31,8 +46,9 @@ export interface ShardFile {
   /** Hash of the keys of all runs of the sweep, in their order. */
   readonly runs: string;
   readonly file: string;
-  readonly plan: SweepPlan;
-  readonly source: LoadedSource;
+  readonly plan: StoredSweep;
+  /** `growth` is the factor by which --nodes scales the scenario. */
+  readonly source: { readonly text: string; readonly files: StoredFiles; readonly growth?: number };
 }
 
 const KIND = 'wavetank/shard/v1';
@@ -54,10 +70,6 @@ export function assignShards(keys: readonly string[], count: number): Map<string
 
 export function runsHash(keys: readonly string[]): string {
   return hashText(keys.join('\n'));
-}
-
-export function shardCommand({ file, plan }: ShardFile, { index, count }: Shard): string {
-  return sweepCommandLine(file, plan).with({ shard: `${index}/${count}` }).text;
 }
 
 export function writeShardFile(

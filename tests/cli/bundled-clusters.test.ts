@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { nodeCount } from '../../src/analyze/cluster/node-count.ts';
-import { parsePrinted } from '../../src/cli/load.ts';
+import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused, sizeOf } from './typed-answers.ts';
 

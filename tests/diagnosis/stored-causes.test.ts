@@ -6,8 +6,8 @@ import { brotliDecompressSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { FIXTURES } from '../../scripts/stored-data.ts';
 import { summarize } from '../../src/analyze/summary.ts';
-import { parsePrinted } from '../../src/cli/load.ts';
 import { decodeRun } from '../../src/run/result-codec.ts';
+import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { ROOT } from '../cli/support.ts';
 import { assertShape } from '../support/shape.ts';
 

@@ -64,6 +64,7 @@ const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] 
   ['src/observed'],
   ['src/plan', 'models'],
   ['src/output'],
+  ['src/store', 'node'],
   ['src/validation', 'models'],
   ['src/study'],
   ['src/gate'],

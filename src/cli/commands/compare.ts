@@ -18,7 +18,6 @@ import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { comparisonJson } from '../../output/json.ts';
 import { PointRows } from '../../output/tables/points.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
-import { allOf, readSetting } from '../../store/read-results.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
 import type { Compared } from '../../study/compare.ts';
@@ -50,6 +49,7 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { casesOf } from '../workbench/deciding-cases.ts';
+import { allOf, readSetting } from '../workbench/settings.ts';
 import { studyIn, type WorkbenchOptions } from '../workbench/study.ts';
 
 export interface CompareCommandOptions extends TakesBenchmarks, WorkbenchOptions, ExtraOutputs {

@@ -1,15 +1,12 @@
 /** `wavetank merge`: merges sweep shards into the directory that one process would have written. */
 
 import type { Command } from 'commander';
-import { UserError } from '../../host/user-error.ts';
-import type { RunResult } from '../../run/result.ts';
-import { encodeRun } from '../../run/result-codec.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
-import { missingRuns, type StoredShard, storedKeys } from '../../store/merge-shards.ts';
+import { mergeRuns, originText, readShards, storedKeys } from '../../store/merge-shards.ts';
 import { claimResults } from '../../store/result-directory.ts';
 import { defaultFolder } from '../../store/result-files.ts';
-import { DirectoryStore, isSameOrigin, type Origin, THIS_VERSION } from '../../store/run-store.ts';
-import { assignShards, keysOf, readShardFile, runsHash, shardCommand } from '../../store/shards.ts';
+import { type DirectoryStore, isSameOrigin, THIS_VERSION } from '../../store/run-store.ts';
+import { keysOf, runsHash } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -28,70 +25,13 @@ import { ProgressDisplay } from '../progress.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
 import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
-import { loadSweep, sweepCommandLine } from '../workbench/sweep-plan.ts';
+import { loadSweep, shardCommand, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';
 
 export interface MergeCommandOptions extends ExtraOutputs {
   readonly out?: string;
   readonly files?: readonly string[];
-}
-
-function originText({ version, modelRevision }: Origin): string {
-  return `version ${version} (model revision ${modelRevision})`;
-}
-
-/** Throws unless all shards belong to the same version and sweep. */
-function readShards(folders: readonly string[]): StoredShard[] {
-  const shards = folders.map((folder) => {
-    const file = readShardFile(folder);
-    return { ...file, folder, store: new DirectoryStore(folder, file) };
-  });
-  const [first] = shards;
-  const mixed = shards.find((shard) => !isSameOrigin(shard, first));
-  if (mixed !== undefined) {
-    throw new UserError({
-      code: 'WT8052',
-      message:
-        `'${mixed.folder}' was simulated by ${originText(mixed)}, and '${first.folder}' by ` +
-        originText(first),
-      path: mixed.folder,
-      hint: 'Run all shards with the same version.',
-    });
-  }
-  const other = shards.find(({ runs }) => runs !== first.runs);
-  if (other === undefined) return shards;
-  throw new UserError({
-    code: 'WT8053',
-    message: `'${first.folder}' and '${other.folder}' are shards of different sweeps`,
-    path: other.folder,
-    hint:
-      'Their scenario, input files, axes or seeds differ:\n    ' +
-      `${shardCommand(first, first.shard)}\n    ${shardCommand(other, other.shard)}`,
-  });
-}
-
-/** The first store with a run; null if none has it. Throws unless all copies are identical. */
-function storeWith(key: string, shards: readonly StoredShard[]): DirectoryStore | null {
-  let found: { readonly result: RunResult; readonly store: DirectoryStore } | null = null;
-  for (const { store } of shards) {
-    const result = store.load(key);
-    if (result === null) continue;
-    if (found === null) found = { result, store };
-    else if (encodeRun(result) !== encodeRun(found.result)) {
-      throw new UserError({
-        code: 'WT8054',
-        message:
-          `the same run has two different results: '${found.store.pathOf(key)}' and ` +
-          `'${store.pathOf(key)}'`,
-        path: store.pathOf(key),
-        hint:
-          'One machine computed a wrong result. Delete its file, run `wavetank run --verify` ' +
-          'there, and merge again.',
-      });
-    }
-  }
-  return found?.store ?? null;
 }
 
 /** Shards run the scenario as it is written. This makes the runs that its verdict needs besides. */
@@ -118,7 +58,7 @@ async function mergeCommand(
   io: Io,
 ): Promise<CommandOutcome> {
   checkFileNames(options.files ?? []);
-  const shards = readShards(folders);
+  const shards = readShards(folders, shardCommand);
   const [first] = shards;
   const loaded = loadSweep(first.file, first.plan, io, first);
   if (loaded === null) return EXIT.invalidScenario;
@@ -127,21 +67,10 @@ async function mergeCommand(
   const unlock = await claimResults(folder, 'sweep', options);
   const progress = new ProgressDisplay(io, 'merge');
   try {
-    const store = new DirectoryStore(folder, first);
-    const distinct = [...new Set(keys)];
-    const missing: string[] = [];
-    for (const [i, key] of distinct.entries()) {
-      progress.update(i / distinct.length, `${i}/${distinct.length} runs`);
-      const from = storeWith(key, shards);
-      if (from === null) missing.push(key);
-      else store.copy(key, from);
-    }
+    const store = mergeRuns(keys, shards, folder, (done, all) =>
+      progress.update(done / all, `${done}/${all} runs`),
+    );
     progress.stop();
-    if (missing.length > 0) {
-      const dealt = assignShards(keys, first.shard.count);
-      const indexes = missing.map((key) => dealt.get(key) ?? 0);
-      throw missingRuns(missing.length, distinct.length, indexes, first);
-    }
     if (!isSameOrigin(first, THIS_VERSION)) {
       io.err(`wavetank: these are results of ${originText(first)}, which simulated the shards\n`);
     }

@@ -17,7 +17,6 @@ import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced, writeResults } from '../../store/result-directory.ts';
 import {
-  conclusionOf,
   defaultFolder,
   MINIMAL_FILES,
   outputFiles,
@@ -29,6 +28,7 @@ import { asksForAvailability, runAvailability } from '../availability.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
+import { conclusionOf } from '../conclusion.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withExtras } from '../extra-outputs.ts';

@@ -8,7 +8,14 @@ import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced } from '../../store/result-directory.ts';
 import { defaultFolder } from '../../store/result-files.ts';
 import { DirectoryStore } from '../../store/run-store.ts';
-import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../../store/shards.ts';
+import {
+  assignShards,
+  keysOf,
+  runsHash,
+  type Sample,
+  type Shard,
+  writeShardFile,
+} from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
 import { ShownSettings } from '../benchmark/shown-settings.ts';
@@ -43,12 +50,7 @@ import { withReruns } from '../reruns.ts';
 import { type Runner, withRunner } from '../runner.ts';
 import { withDecidingCases, withEnoughTime } from '../workbench/deciding-cases.ts';
 import { type UntilOptions, untilDecided, withAutoDecided } from '../workbench/stopping-rule.ts';
-import {
-  loadSweep,
-  type Sample,
-  type SweepPlan,
-  sweepCommandLine,
-} from '../workbench/sweep-plan.ts';
+import { loadSweep, type SweepPlan, sweepCommandLine } from '../workbench/sweep-plan.ts';
 import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';
 

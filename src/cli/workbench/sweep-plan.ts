@@ -1,27 +1,14 @@
 /** Describes a sweep (file, axes, seeds) well enough to reload it and print its command. */
+
 import { latinHypercube, sobol } from '../../analyze/statistics/sampling.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { Sample, Shard, ShardFile, StoredSweep } from '../../store/shards.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, type LoadedSource, loadScenario } from '../load.ts';
 
-export interface Sample {
-  readonly kind: 'lhs' | 'sobol';
-  readonly points: number;
-}
-
-/** The options that determine a sweep's runs. */
-export interface SweepPlan extends TakesBenchmarks {
-  readonly set: readonly string[];
-  readonly seeds?: number;
-  readonly seed?: string;
-  readonly antithetic?: boolean;
-  readonly sample?: Sample;
-  /** For the command line of a shard, which stores no `benchmarks`. */
-  readonly nodes?: number;
-  readonly quick: boolean;
-}
+export type SweepPlan = StoredSweep & TakesBenchmarks;
 
 const DIMENSIONS = { lhs: 1000, sobol: 21 } as const;
 
@@ -74,4 +61,8 @@ export function sweepCommandLine(file: string, plan: SweepPlan): CommandLine {
     sample,
     quick,
   });
+}
+
+export function shardCommand({ file, plan }: ShardFile, { index, count }: Shard): string {
+  return sweepCommandLine(file, plan).with({ shard: `${index}/${count}` }).text;
 }

@@ -2,8 +2,8 @@
 
 import { assert } from '../../../engine/core/index.ts';
 import { sortRuns } from '../../analyze/summary.ts';
-import type { Io } from '../../cli/io.ts';
 import type { OutputFile } from '../../host/files.ts';
+import type { Messages } from '../../host/messages.ts';
 import { UserError } from '../../host/user-error.ts';
 import { printConfig } from '../../import/redaction/print.ts';
 import type { Answer } from '../../output/answer.ts';
@@ -69,7 +69,7 @@ export function reportInput(set: ResultSet): Omit<PageInput, 'findings'> {
 /** Writes each export and returns their paths in the same order. */
 export async function exportResults(
   folder: string,
-  io: Io,
+  io: Messages,
   exports: readonly Export[],
   which: ExportedRun = FIRST_RUN,
 ): Promise<string[]> {
@@ -170,7 +170,11 @@ export function plots(input: PageInput): string {
 }
 
 /** Writes the extra exports of a run or a sweep. Returns the plots, if they were requested. */
-export async function exportRuns(folder: string, also: ExtraOutputs, io: Io): Promise<string> {
+export async function exportRuns(
+  folder: string,
+  also: ExtraOutputs,
+  io: Messages,
+): Promise<string> {
   for (const place of await exportResults(folder, io, also.exports ?? []))
     io.err(`also: ${place}\n`);
   return also.plot ? plots(reportInput(readResults(folder, io))) : '';
@@ -181,7 +185,7 @@ export async function exportStudy(
   findings: StudyFindings,
   set: ResultSet | null,
   also: ExtraOutputs & { readonly out: string },
-  io: Io,
+  io: Messages,
 ): Promise<string> {
   const { answer, pictures, tables } = findings;
   const points = (set?.points ?? []).map(({ runs, ...point }, index) => ({

@@ -1,0 +1,51 @@
+import { storedName, withMeasurements } from '../import/pasted/measured-files.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { knownConstants } from '../run/constants.ts';
+import type { FileReader } from '../scenario/distribution.ts';
+import { topLevelValues } from '../scenario/flow-style.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { type DiskProfile, parseDiskProfile } from '../scenario/profile.ts';
+
+/** The text of each file that a scenario references, by its name there. */
+export type StoredFiles = Readonly<Record<string, string>>;
+
+/** Reads the files that a manifest stores beside its scenario. */
+export function storedReader(
+  files: StoredFiles,
+  otherwise: FileReader = (path) => ({ error: `the manifest lacks ${path}` }),
+): FileReader {
+  const asWritten = withMeasurements((path) => ({ text: files[path] }));
+  return (path, config, use) => {
+    const storedAs = use && storedName(path, use);
+    if (storedAs && Object.hasOwn(files, storedAs)) return { text: files[storedAs], storedAs };
+    return (Object.hasOwn(files, path) ? asWritten : otherwise)(path, config, use);
+  };
+}
+
+/**
+ * Parses what `printConfig` wrote. The name is replaced, because a point's name includes its axis
+ * values and is not valid in a file. The name does not affect a run.
+ */
+export function parsePrinted(text: string, file: string, files: StoredFiles): ParseResult {
+  return parseScenario(text, {
+    file,
+    reader: storedReader(files),
+    profiles: profilesByName,
+    constants: knownConstants(),
+    overrides: ['metadata.name=point'],
+    printed: true,
+    hasRun: true,
+    // Later releases print every field whose default has changed.
+    hasFormerDefaults: true,
+  });
+}
+
+export function profilesOf(files: StoredFiles): DiskProfile[] {
+  const profiles: DiskProfile[] = [];
+  for (const [file, text] of Object.entries(files)) {
+    if (!topLevelValues(text, 'kind').includes('DiskProfile')) continue;
+    const { profile } = parseDiskProfile(text, { file });
+    if (profile !== null) profiles.push(profile);
+  }
+  return [...profiles, ...Object.values(profilesByName)];
+}
