@@ -36,7 +36,7 @@ export function nodeOptions(outdir) {
     entryPoints: {
       cli: 'src/cli/entry.ts',
       worker: 'src/executor/worker.ts',
-      renderer: 'src/cli/rendering/renderer.ts',
+      renderer: 'src/sources/rendering/renderer.ts',
       index: 'src/index.ts',
     },
     outdir,

@@ -7,9 +7,9 @@ import { createStream, type Stream } from '../engine/core/index.ts';
 import type { FaultAction, Scenario } from '../spec/scenario/index.ts';
 import { specOf } from '../src/scenario/faults/specs.ts';
 import { TargetNames } from '../src/scenario/faults/targets.ts';
-import type { Field } from '../src/scenario/field.ts';
 import { faultFields, faultVerbs, lastingVerbs } from '../src/scenario/fields/faults.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';
+import type { Field } from '../src/scenario/schema/field.ts';
 
 export type Plain = { readonly [key: string]: unknown };
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { type Io, nodeIo } from '../src/cli/io.ts';
 import { loadScenario } from '../src/cli/load.ts';
 import { type FormatUnit, formatValue } from '../src/output/format.ts';
-import type { Experiment } from '../src/scenario/experiment.ts';
+import type { Experiment } from '../src/scenario/experiments/experiment.ts';
 import { type Row, readTable } from './golden/tables.ts';
 
 type Claim = Experiment['claims'][number];

@@ -11,7 +11,7 @@ import {
   sizeQuestion,
   smallForms,
 } from '../src/plan/size-question.ts';
-import { initTemplate } from '../src/scenario/template.ts';
+import { initTemplate } from '../src/scenario/help/template.ts';
 import { readScenario } from '../src/study/library.ts';
 
 const NODES_MAX = 20_000;

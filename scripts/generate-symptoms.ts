@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Io, nodeIo } from '../src/cli/io.ts';
-import type { Experiment } from '../src/scenario/experiment.ts';
+import type { Experiment } from '../src/scenario/experiments/experiment.ts';
 import { experimentsWith, judgeFigure, list } from './generate-claims.ts';
 import type { Row } from './golden/tables.ts';
 

@@ -3,10 +3,10 @@
 import type { Argument, Command, Option } from 'commander';
 import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
 import type { CommandIo } from '../src/cli/io.ts';
-import { metricCatalog } from '../src/cli/metric-catalog.ts';
 import { createProgram } from '../src/cli/program.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
-import { referencePages } from '../src/scenario/reference.ts';
+import { metricCatalog } from '../src/questions/validate/metric-catalog.ts';
+import { referencePages } from '../src/scenario/help/reference.ts';
 import { providersPage } from './providers-page.ts';
 
 const GENERATED =

@@ -15,7 +15,7 @@ export { summarize } from './analyze/summary.ts';
 // Everything else that a release has exported.
 export * from './compat/index.ts';
 export { UserError } from './host/user-error.ts';
-export { parseMeasuredScenario as parseScenario } from './import/pasted/measured-files.ts';
+export { parseMeasuredScenario as parseScenario } from './import/calibrate/measured-files.ts';
 export { csvFiles } from './output/csv-files.ts';
 export { renderText } from './output/run-text.ts';
 export { type ComponentUse, componentUse } from './plan/component-use.ts';

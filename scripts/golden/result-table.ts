@@ -2,7 +2,7 @@
 import { max, mean, sum } from 'simple-statistics';
 import { type FormatUnit, formatValue, NONE } from '../../src/output/format.ts';
 import { markdownTable } from '../../src/output/render/markdown-table.ts';
-import type { Experiment } from '../../src/scenario/experiment.ts';
+import type { Experiment } from '../../src/scenario/experiments/experiment.ts';
 import { type Row, readTable } from './tables.ts';
 
 /** An entry of table.yaml. */

@@ -1,8 +1,8 @@
 /** Lists the numeric fields of a scenario from the table of fields, and scales their values. */
 import { formatUnit, type UnitKind, valueOfUnit } from '../../spec/units/index.ts';
-import type { Field, Fields } from '../../src/scenario/field.ts';
 import { baseFields } from '../../src/scenario/fields/scenario.ts';
-import { groupOf } from '../../src/scenario/read.ts';
+import { groupOf } from '../../src/scenario/reader/read.ts';
+import type { Field, Fields } from '../../src/scenario/schema/field.ts';
 import type { Plain } from '../fuzz-draw.ts';
 
 export interface NumericField {

@@ -10,7 +10,7 @@ import { planRuns, type RunPlan } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { resultsByPoint } from '../../src/run/run-to-end.ts';
 import { startRun } from '../../src/run/start-run.ts';
-import { initialObjects } from '../../src/scenario/kubernetes/counts.ts';
+import { initialObjects } from '../../src/scenario/derived/counts.ts';
 import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import type { Plain } from '../fuzz-draw.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { RunResult } from '../run/result.ts';
-import { initialObjects } from '../scenario/kubernetes/counts.ts';
+import { initialObjects } from '../scenario/derived/counts.ts';
 
 export const EVENTS = {
   /** With `replications: auto`, a search starts with one seed from this many events on. */

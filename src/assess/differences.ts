@@ -3,7 +3,7 @@ import type { ConditionEffect } from '../analyze/diagnosis/conditions.ts';
 import { isWorkMissed } from '../analyze/runs/work.ts';
 import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';
-import { isHealthThreshold } from '../scenario/slos.ts';
+import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
 import type { RunCondition } from './conditions/condition.ts';
 import { passedIfFarBelow } from './few-samples.ts';
 import type { Assessed } from './outcome.ts';

@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { WHOLE_RUN } from '../analyze/runs/window.ts';
 import { isStationary } from '../analyze/verdicts/point-verdict.ts';
-import { ALL_STEPS_DONE, HEALTHY, isHealthThreshold } from '../scenario/slos.ts';
+import { ALL_STEPS_DONE, HEALTHY, isHealthThreshold } from '../scenario/thresholds/slos.ts';
 
 const POD_STARTUP = 'wavetank_schedulable_pod_startup_duration_seconds';
 /** The pod starts per run from which a few runs decide a p99, or a median. */

@@ -12,10 +12,10 @@ import {
   unexercisedIn,
 } from '../analyze/figures/no-effect.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
-import { canonicalScenario } from '../scenario/canonical.ts';
-import { atBaseline } from '../scenario/disk-limits.ts';
-import { sustainedBitsPerSecond } from '../scenario/instances/catalog.ts';
-import { withSeeds } from '../scenario/seeds.ts';
+import { canonicalScenario } from '../scenario/derived/canonical.ts';
+import { withSeeds } from '../scenario/derived/seeds.ts';
+import { sustainedBitsPerSecond } from '../scenario/hardware/instances.ts';
+import { atBaseline } from '../scenario/resolve/disk-limits.ts';
 import type { Study } from './study.ts';
 
 /** Credits that the user has fixed stay. An instance's CPUs always run at their baseline. */

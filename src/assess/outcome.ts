@@ -7,7 +7,7 @@ import { isElection, isFelt } from '../analyze/runs/health.ts';
 import { summarize } from '../analyze/summary.ts';
 import type { RunResult } from '../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
-import { isHealthThreshold } from '../scenario/slos.ts';
+import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
 
 export interface Assessed {
   readonly scenario: Scenario;

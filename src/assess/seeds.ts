@@ -16,9 +16,9 @@ import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
 import { estimateOf, type ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';
 import type { RunResult } from '../run/result.ts';
-import { hasLoss } from '../scenario/network.ts';
-import { withSeeds } from '../scenario/seeds.ts';
-import { isHealthThreshold } from '../scenario/slos.ts';
+import { withSeeds } from '../scenario/derived/seeds.ts';
+import { hasLoss } from '../scenario/resolve/network.ts';
+import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
 import { isCheap } from './budgets.ts';
 import type { Assessed } from './outcome.ts';
 

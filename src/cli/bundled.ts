@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UserError } from '../host/user-error.ts';
 import type { Profile } from '../plan/size-question.ts';
-import { nearestName } from '../scenario/nearest.ts';
+import { nearestName } from '../scenario/syntax/nearest.ts';
 
 export const CLUSTERS: Readonly<Record<Profile, string>> = {
   light: 'A production cluster with about 50 CRDs and no sidecars.',

@@ -4,7 +4,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { clusterDescription } from '../output/cluster-description.ts';
 import { SCREEN_COLUMNS, wrapped } from '../output/render/wrap.ts';
-import { askedIn } from '../scenario/short-names/asked.ts';
+import { askedIn } from '../scenario/settings/asked.ts';
 import type { TakesBenchmarks } from './benchmark/flags.ts';
 import { isBundledCluster } from './bundled.ts';
 import type { Io } from './io.ts';

@@ -1,9 +1,9 @@
 /** Finds the command lines that a user can have meant by a refused setting. */
 
 import type { ParseResult } from '../scenario/parse-scenario.ts';
-import type { Problem } from '../scenario/problem.ts';
-import { nameReadings, type SettingReading } from '../scenario/short-names/name-readings.ts';
-import { valueReadings } from '../scenario/short-names/value-readings.ts';
+import { nameReadings, type SettingReading } from '../scenario/settings/name-readings.ts';
+import { valueReadings } from '../scenario/settings/value-readings.ts';
+import type { Problem } from '../scenario/syntax/problem.ts';
 import type { CommandLine, Correction } from './command-line.ts';
 import { splitOverrides } from './options.ts';
 

@@ -5,22 +5,23 @@ import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../host/files.ts';
 import { noteLongRead } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
-import { detect, unusable } from '../import/detect.ts';
-import { isPasted } from '../import/pasted/pasted-file.ts';
+import { detect, unusable } from '../import/formats/detect.ts';
+import { isPasted } from '../import/formats/pasted-file.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
 import { type PlanOptions, planRuns, type RunPlan } from '../run/plan.ts';
 import { toolOf } from '../scenario/benchmark/tools.ts';
-import { type Experiment, expandExperiment } from '../scenario/experiment.ts';
-import { isOpenEnded } from '../scenario/open-ended.ts';
+import { isOpenEnded } from '../scenario/derived/open-ended.ts';
+import { withSeeds } from '../scenario/derived/seeds.ts';
+import { type Experiment, expandExperiment } from '../scenario/experiments/experiment.ts';
+import type { SweepOptions } from '../scenario/experiments/sweep-file.ts';
 import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
-import { type Problem, renderProblem } from '../scenario/problem.ts';
-import type { DiskProfile } from '../scenario/profile.ts';
-import { printable } from '../scenario/saved-text.ts';
-import { withSeeds } from '../scenario/seeds.ts';
-import type { SweepOptions } from '../scenario/sweep-file.ts';
+import type { DiskProfile } from '../scenario/reader/profile.ts';
+import { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
+import { printable } from '../scenario/syntax/saved-text.ts';
+import { benchmarkError } from '../sources/benchmark/error.ts';
+import { inItsLayer, readerBeside, recording } from '../sources/files/scenario-file.ts';
 import { profilesOf, storedReader } from '../store/stored-scenario.ts';
-import { benchmarkError } from './benchmark/error.ts';
 import type { Benchmarks, Composed } from './benchmark/scenario.ts';
 import { findScenario } from './bundled.ts';
 import { CommandLine, type Correction } from './command-line.ts';
@@ -32,7 +33,6 @@ import {
 } from './corrected-settings.ts';
 import { findPackageRoot, type Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
-import { inItsLayer, readerBeside, recording } from './scenario-file.ts';
 
 export interface LoadOptions {
   /** Field overrides as `path=value`, applied in order. */

@@ -1,8 +1,8 @@
 /** Applies `--nodes` to a user's scenario. */
 import { UserError } from '../host/user-error.ts';
-import { topLevelValues } from '../scenario/flow-style.ts';
 import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
 import { type ParseOptions, parseScenario } from '../scenario/parse-scenario.ts';
+import { topLevelValues } from '../scenario/syntax/flow-style.ts';
 
 const SIZE_SETTING = /kubernetes\.(grow|nodeGroups([^=]*\.count)?)(?==)/;
 

@@ -5,9 +5,9 @@ import type { CheckReport } from '../gate/answer/ci.ts';
 import { type Answer, span } from '../output/answer.ts';
 import { markdownText } from '../output/render/markdown.ts';
 import { detailsText, screenText } from '../output/render/terminal.ts';
+import type { ReplayOutcome } from '../questions/replay/result.ts';
 import type { RunWarning } from '../run/result.ts';
 import type { AnswerStart, Provisional, Streams } from './io.ts';
-import type { ReplayOutcome } from './replay-outcome.ts';
 
 export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
 

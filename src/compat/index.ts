@@ -374,6 +374,7 @@ export {
   type Verdict,
 } from '../analyze/verdicts/thresholds.ts';
 export { localStudy, type Study } from '../assess/study.ts';
+export { printConfig } from '../benchmarks/redaction/print.ts';
 export { thresholdName } from '../gate/answer/cases.ts';
 export {
   bencherJson,
@@ -383,11 +384,10 @@ export {
   githubBenchmark,
   junitXml,
 } from '../gate/answer/ci.ts';
-export { calibrate } from '../import/calibrate.ts';
-export { profileYaml } from '../import/profile-yaml.ts';
+export { calibrate } from '../import/calibrate/calibrate.ts';
+export { profileYaml } from '../import/calibrate/profile-yaml.ts';
+export { calibrationText } from '../import/calibrate/report.ts';
 export { namedProfiles, profilesByName } from '../import/profiles/named.ts';
-export { printConfig } from '../import/redaction/print.ts';
-export { calibrationText } from '../import/report.ts';
 export type { Advice } from '../output/advice.ts';
 export type { Span, Tone } from '../output/answer.ts';
 export { availabilityCsv } from '../output/availability.ts';
@@ -503,17 +503,21 @@ export type {
   StartedComponent,
 } from '../run/setup/custom-components.ts';
 export { MODEL_REVISION, VERSION } from '../run/version.ts';
-export { canonicalScenario } from '../scenario/canonical.ts';
-export { problemCodes } from '../scenario/codes.ts';
-export type { FileReader, Profiles } from '../scenario/distribution.ts';
-export { type Experiment, type ExperimentPoint, expandExperiment } from '../scenario/experiment.ts';
-export { explain } from '../scenario/explain.ts';
-export { jsonSchema } from '../scenario/json-schema.ts';
-export { WITH_REPLICAS } from '../scenario/kubernetes/counts.ts';
+export { canonicalScenario } from '../scenario/derived/canonical.ts';
+export { WITH_REPLICAS } from '../scenario/derived/counts.ts';
+export {
+  type Experiment,
+  type ExperimentPoint,
+  expandExperiment,
+} from '../scenario/experiments/experiment.ts';
+export { explain } from '../scenario/help/explain.ts';
+export { jsonSchema } from '../scenario/help/json-schema.ts';
+export { initTemplate } from '../scenario/help/template.ts';
 export type { ParseOptions, ParseResult } from '../scenario/parse-scenario.ts';
-export { type Problem, renderProblem } from '../scenario/problem.ts';
-export { parseDiskProfile } from '../scenario/profile.ts';
-export { initTemplate } from '../scenario/template.ts';
+export type { FileReader, Profiles } from '../scenario/reader/distribution.ts';
+export { parseDiskProfile } from '../scenario/reader/profile.ts';
+export { problemCodes } from '../scenario/syntax/codes.ts';
+export { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
 export type { Compared } from '../study/compare.ts';
 export type { LimitOptions, StudyOptions } from '../study/library.ts';
 export type { Reviewed } from '../study/review.ts';

@@ -1,8 +1,8 @@
 /** Runs plans in this process, and hands them to threads once those would finish sooner. */
 import { fractionDone } from '../run/create-run.ts';
 import type { RunPlan } from '../run/plan.ts';
-import { totalNodes } from '../scenario/kubernetes/counts.ts';
-import { isOpenEnded } from '../scenario/open-ended.ts';
+import { totalNodes } from '../scenario/derived/counts.ts';
+import { isOpenEnded } from '../scenario/derived/open-ended.ts';
 import { tuneCompiler } from './compiler-flags.ts';
 import { isOutOfMemory, type RunListener, type SweepExecutor } from './executor.ts';
 import { expectedWork } from './expected-work.ts';

@@ -1,7 +1,7 @@
 /** Estimates the relative cost of runs, for the progress line and the choice of threads. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { nominalHorizonNs } from '../scenario/open-ended.ts';
+import { nominalHorizonNs } from '../scenario/derived/open-ended.ts';
 
 /** Counts heartbeats, rates and clients. */
 export function expectedWork(scenario: Scenario): number {

@@ -3,7 +3,7 @@ import { killable } from '../host/signals.ts';
 import type { Run } from '../run/create-run.ts';
 import type { RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
-import { initialObjects } from '../scenario/kubernetes/counts.ts';
+import { initialObjects } from '../scenario/derived/counts.ts';
 import {
   advanceSlice,
   failureOf,

@@ -2,7 +2,7 @@
 import { groupsBy } from '../../engine/core/index.ts';
 import type { KubernetesScenario, ObjectSetScenario, Scenario } from '../../spec/scenario/index.ts';
 import { BURST_NAME } from '../scenario/kubernetes/grow.ts';
-import type { AskedSettings } from '../scenario/short-names/asked.ts';
+import type { AskedSettings } from '../scenario/settings/asked.ts';
 import { OUTAGE_NAME, SKEW_NAME } from '../scenario/short-names/faults.ts';
 import { ROLLED_NAME } from '../scenario/short-names/pods.ts';
 import { counted, formatCount, formatNanoseconds, formatShare, inWords } from './format.ts';

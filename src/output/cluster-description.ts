@@ -17,14 +17,14 @@ import {
 } from '../../spec/scenario/index.ts';
 import { clusterSize } from '../analyze/cluster/cluster-size.ts';
 import { steadyWritesPerSecond } from '../analyze/cluster/store-contents.ts';
-import { hasAssumedStalls } from '../scenario/assumed-stall.ts';
 import { baselineSpeed } from '../scenario/fields/cpu-speed.ts';
-import { AUTO_HORIZON_NS } from '../scenario/horizon.ts';
-import { instanceType } from '../scenario/instances/catalog.ts';
+import { hasAssumedStalls } from '../scenario/hardware/assumed-stall.ts';
+import { instanceType } from '../scenario/hardware/instances.ts';
 import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
-import { latencyBasisOf } from '../scenario/latency-basis.ts';
-import { isSlowWithoutStalls } from '../scenario/profile.ts';
-import type { AskedSettings } from '../scenario/short-names/asked.ts';
+import { isSlowWithoutStalls } from '../scenario/reader/profile.ts';
+import { AUTO_HORIZON_NS } from '../scenario/resolve/horizon.ts';
+import { latencyBasisOf } from '../scenario/resolve/latency-basis.ts';
+import type { AskedSettings } from '../scenario/settings/asked.ts';
 import type { LatencyStatistic } from '../scenario/short-names/latency.ts';
 import { askedTexts } from './asked-description.ts';
 import {

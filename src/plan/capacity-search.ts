@@ -5,7 +5,7 @@ import { EVENTS, eventsOf } from '../assess/budgets.ts';
 import { type Judged, judgeTrial, ONE_RUN, usualSeeds } from '../assess/judge.ts';
 import { driven } from '../assess/study.ts';
 import { GROW_PATH } from '../scenario/kubernetes/grow.ts';
-import { valueText } from '../scenario/range.ts';
+import { valueText } from '../scenario/syntax/range.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import type { PlannerOptions } from './confirm.ts';

@@ -3,7 +3,7 @@
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { type AddedFigure, addedFigures } from '../analyze/figures/added-figures.ts';
 import type { Axes } from '../analyze/figures/measured.ts';
-import { valueText } from '../scenario/range.ts';
+import { valueText } from '../scenario/syntax/range.ts';
 import {
   type CapacityOptions,
   type CapacityResult,

@@ -4,7 +4,7 @@ import { SLOWER_CPUS } from '../assess/conditions/slower-cpus.ts';
 import { assessedOf } from '../assess/judge.ts';
 import type { Study } from '../assess/study.ts';
 import { underCondition } from '../assess/under-conditions.ts';
-import { valueText } from '../scenario/range.ts';
+import { valueText } from '../scenario/syntax/range.ts';
 import { rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';

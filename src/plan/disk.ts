@@ -10,7 +10,7 @@ import {
   type PlannedDisk,
   toleratedStallSeconds,
 } from '../analyze/figures/disk-use.ts';
-import { memberDisks } from '../scenario/disks.ts';
+import { memberDisks } from '../scenario/resolve/disks.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 
 /** bbolt syncs its pages, and then its meta page. */

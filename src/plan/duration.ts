@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { clusterSize } from '../analyze/cluster/cluster-size.ts';
 import { podsPerSecondOf } from '../assess/implied-slos.ts';
-import { podCount } from '../scenario/kubernetes/counts.ts';
+import { podCount } from '../scenario/derived/counts.ts';
 import { ATTEMPTS_MAX, type PlannerOptions } from './confirm.ts';
 import type { Decline } from './demand/declines.ts';
 import { simulatesFailover } from './failover.ts';

@@ -7,8 +7,8 @@ import type { KubernetesScenario, Scenario } from '../../spec/scenario/index.ts'
 import { nodeCount } from '../analyze/cluster/node-count.ts';
 import { hasBareNodes } from '../analyze/notes/kubernetes-notes.ts';
 import type { ReadScenario } from '../assess/study.ts';
-import { podCount } from '../scenario/kubernetes/counts.ts';
-import { isOpenEnded } from '../scenario/open-ended.ts';
+import { podCount } from '../scenario/derived/counts.ts';
+import { isOpenEnded } from '../scenario/derived/open-ended.ts';
 
 /** The mean life of a pod in the profile `typical`. */
 const POD_LIFE_NS = 2 * 3600 * NS_PER_S;

@@ -2,8 +2,8 @@
 import { nodeCount } from '../analyze/cluster/node-count.ts';
 import type { ReadScenario } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
+import { podCount } from '../scenario/derived/counts.ts';
 import { hasProduction } from '../scenario/kubernetes/added-nodes.ts';
-import { podCount } from '../scenario/kubernetes/counts.ts';
 import { clusterOf } from './lookups.ts';
 
 /** Includes the pods of DaemonSets. */

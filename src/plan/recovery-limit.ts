@@ -7,7 +7,7 @@ import { CPU_COST_FACTOR, onSlowerCpus } from '../assess/conditions/slower-cpus.
 import { runUntilRecovery } from '../assess/faults/recovery.ts';
 import type { SearchOptions } from '../assess/judge.ts';
 import { driven } from '../assess/study.ts';
-import { valueText } from '../scenario/range.ts';
+import { valueText } from '../scenario/syntax/range.ts';
 import type { Question } from './capacity-questions.ts';
 import { type Fault, withFault } from './recovery-fault.ts';
 import { searchCapacity } from './search/bisection.ts';

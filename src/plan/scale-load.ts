@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { WITH_PODS } from '../analyze/cluster/node-count.ts';
-import { WITH_REPLICAS } from '../scenario/kubernetes/counts.ts';
+import { WITH_REPLICAS } from '../scenario/derived/counts.ts';
 import { scaledLoad } from '../scenario/kubernetes/grow-load.ts';
 import { writtenLoadIndex } from '../scenario/kubernetes/written.ts';
 

@@ -12,7 +12,7 @@ import { assessedOf, type Judged, measureOnce } from '../assess/judge.ts';
 import { outcomeOf } from '../assess/outcome.ts';
 import type { ReadScenario } from '../assess/study.ts';
 import { underCondition } from '../assess/under-conditions.ts';
-import { podCount } from '../scenario/kubernetes/counts.ts';
+import { podCount } from '../scenario/derived/counts.ts';
 import {
   type Attempt,
   CONFIRMED_PODS_MAX,

@@ -7,11 +7,11 @@ import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
 import type { Study } from '../assess/study.ts';
 import { UserError } from '../host/user-error.ts';
 import { benchmarkOf } from '../scenario/benchmark/thresholds.ts';
-import { canonicalScenario } from '../scenario/canonical.ts';
+import { canonicalScenario } from '../scenario/derived/canonical.ts';
+import { withSeeds } from '../scenario/derived/seeds.ts';
 import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
 import { workerGroups } from '../scenario/kubernetes/grow-nodes.ts';
-import type { Range } from '../scenario/range.ts';
-import { withSeeds } from '../scenario/seeds.ts';
+import type { Range } from '../scenario/syntax/range.ts';
 import type { Question } from './capacity-questions.ts';
 
 interface VariedField {

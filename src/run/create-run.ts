@@ -16,10 +16,10 @@ import { type Countdown, Metrics, type MetricsResult } from '../../engine/metric
 import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
 import { raisedOmissions } from '../../spec/limits/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { canonicalScenario } from '../scenario/canonical.ts';
-import { SERIES_ROWS_USUAL } from '../scenario/checks.ts';
-import { isOpenEnded } from '../scenario/open-ended.ts';
-import { OPERATION_POOLS } from '../scenario/operations.ts';
+import { canonicalScenario } from '../scenario/derived/canonical.ts';
+import { isOpenEnded } from '../scenario/derived/open-ended.ts';
+import { OPERATION_POOLS } from '../scenario/derived/operations.ts';
+import { SERIES_ROWS_USUAL } from '../scenario/resolve/checks.ts';
 import { constantsOf } from './constants.ts';
 import { withDailyStalls } from './daily-stalls.ts';
 import { otherLeaders } from './leader-placements.ts';

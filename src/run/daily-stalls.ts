@@ -1,7 +1,7 @@
 /** Adds the estimate of daily stalls to a result, and a gauge by which thresholds judge it. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { memberDisks } from '../scenario/disks.ts';
+import { memberDisks } from '../scenario/resolve/disks.ts';
 import { ELECTIONS_METRIC, estimateStalls } from '../stalls/estimate.ts';
 import type { RunResult } from './result.ts';
 

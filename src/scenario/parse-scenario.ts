@@ -2,27 +2,27 @@
 
 import type { Scenario, TemplateValues } from '../../spec/scenario/index.ts';
 import { checkShortNames } from './benchmark/unused-settings.ts';
-import { buildScenario } from './build.ts';
-import { Checker, type KnownConstants } from './checker.ts';
-import { describeNode, headSpan } from './descriptions.ts';
-import type { FileReader, Profiles } from './distribution.ts';
-import { entryOf, type MapNode, parseTree, treeOf } from './document.ts';
-import { type Experiment, parseExperiment } from './experiment.ts';
-import { elsewhere } from './explain.ts';
+import { withSeeds } from './derived/seeds.ts';
+import { type Experiment, parseExperiment } from './experiments/experiment.ts';
+import { parseSweep, type SweepOptions } from './experiments/sweep-file.ts';
 import { API_VERSION, scenarioGroup } from './fields/scenario.ts';
-import { refuseIdleSettings } from './idle-settings.ts';
+import { elsewhere } from './help/explain.ts';
 import { withAddedNodes } from './kubernetes/added-nodes.ts';
-import { nearestName } from './nearest.ts';
-import { type Override, parseOverride } from './path.ts';
-import { type Problem, ProblemList } from './problem.ts';
-import { parseDiskProfile } from './profile.ts';
-import { Reader } from './read.ts';
-import { withSeeds } from './seeds.ts';
-import { applySettings } from './short-names/apply.ts';
+import { Checker, type KnownConstants } from './reader/checker.ts';
+import type { FileReader, Profiles } from './reader/distribution.ts';
+import { parseDiskProfile } from './reader/profile.ts';
+import { Reader } from './reader/read.ts';
+import { buildScenario } from './resolve/build.ts';
+import { refuseIdleSettings } from './resolve/idle-settings.ts';
+import { withMaskedExcerpts } from './resolve/unread-values.ts';
+import { describeNode, headSpan } from './schema/descriptions.ts';
+import { applySettings } from './settings/apply.ts';
+import { type Override, parseOverride } from './settings/path.ts';
 import { settingsNamed } from './short-names/components.ts';
 import { shortNameOf } from './short-names/table.ts';
-import { parseSweep, type SweepOptions } from './sweep-file.ts';
-import { withMaskedExcerpts } from './unread-values.ts';
+import { entryOf, type MapNode, parseTree, treeOf } from './syntax/document.ts';
+import { nearestName } from './syntax/nearest.ts';
+import { type Problem, ProblemList } from './syntax/problem.ts';
 
 export interface ParseOptions {
   /** Name of the file, for messages. */

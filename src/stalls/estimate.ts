@@ -1,7 +1,7 @@
 /** Estimates what the stalls of etcd's disks cost in a day, which a short run cannot show. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { DiskScenario, MeasuredTail } from '../../spec/scenario/index.ts';
-import { hasWrittenStalls } from '../scenario/assumed-stall.ts';
+import { hasWrittenStalls } from '../scenario/hardware/assumed-stall.ts';
 import { measuredDays, type Tail, tailOfDistribution, tailOfMeasurement } from './tail.ts';
 import { dailySeconds, electionsPerDay, pausesOf } from './terms.ts';
 

@@ -6,7 +6,7 @@ import type { RunPlan } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';
 import { encodeRun } from '../run/result-codec.ts';
 import { VERSION } from '../run/version.ts';
-import { canonicalScenario } from '../scenario/canonical.ts';
+import { canonicalScenario } from '../scenario/derived/canonical.ts';
 import { DirectoryStore, isSameOrigin, type Origin } from './run-store.ts';
 import {
   assignShards,

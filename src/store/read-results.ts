@@ -10,7 +10,7 @@ import type { Messages } from '../host/messages.ts';
 import { noteLongRead } from '../host/messages.ts';
 import { UserError } from '../host/user-error.ts';
 import type { RunResult } from '../run/result.ts';
-import type { FileReader } from '../scenario/distribution.ts';
+import type { FileReader } from '../scenario/reader/distribution.ts';
 import { refuseIfLocked } from './directory-lock.ts';
 import { exportOf } from './exports/export-kinds.ts';
 import type { ResultSet } from './result-set.ts';

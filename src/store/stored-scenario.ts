@@ -1,10 +1,10 @@
-import { storedName, withMeasurements } from '../import/pasted/measured-files.ts';
+import { storedName, withMeasurements } from '../import/calibrate/measured-files.ts';
 import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
-import type { FileReader } from '../scenario/distribution.ts';
-import { topLevelValues } from '../scenario/flow-style.ts';
 import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
-import { type DiskProfile, parseDiskProfile } from '../scenario/profile.ts';
+import type { FileReader } from '../scenario/reader/distribution.ts';
+import { type DiskProfile, parseDiskProfile } from '../scenario/reader/profile.ts';
+import { topLevelValues } from '../scenario/syntax/flow-style.ts';
 
 /** The text of each file that a scenario references, by its name there. */
 export type StoredFiles = Readonly<Record<string, string>>;

@@ -9,8 +9,8 @@ import { explain } from '../assess/causes/explain.ts';
 import { decidingCase } from '../assess/deciding-case.ts';
 import { pointOf } from '../assess/outcome.ts';
 import type { Study } from '../assess/study.ts';
+import { withSeeds } from '../scenario/derived/seeds.ts';
 import type { ParseResult } from '../scenario/parse-scenario.ts';
-import { withSeeds } from '../scenario/seeds.ts';
 import { changeLimits } from './change-limits.ts';
 
 export interface AdvisedCase {

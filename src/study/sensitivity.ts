@@ -9,8 +9,8 @@ import { POD_STARTUP_METRIC } from '../analyze/runs/pods.ts';
 import { type Sensitivity, sensitivities } from '../analyze/statistics/sensitivity.ts';
 import type { SensitivityRow } from '../output/tables/sensitivity.ts';
 import type { RunResult } from '../run/result.ts';
-import { parseUnitValue } from '../scenario/range.ts';
-import { isHealthThreshold } from '../scenario/slos.ts';
+import { parseUnitValue } from '../scenario/syntax/range.ts';
+import { isHealthThreshold } from '../scenario/thresholds/slos.ts';
 
 /** A statistic of a metric: `SELECTOR p99`. */
 export interface SensitivityFigure {

@@ -2,8 +2,8 @@
 
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { operationsWithoutTarget, patched } from '../../src/import/benchmark/patches.ts';
-import type { JsonMap } from '../../src/import/kubernetes/json.ts';
+import { operationsWithoutTarget, patched } from '../../src/benchmarks/objects/patches.ts';
+import type { JsonMap } from '../../src/import/text/json.ts';
 
 const test = suite('patches');
 

@@ -2,10 +2,10 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { ShownSettings } from '../../src/cli/benchmark/shown-settings.ts';
+import { printConfig } from '../../src/benchmarks/redaction/print.ts';
+import { Redaction } from '../../src/benchmarks/redaction/redaction.ts';
+import { ShownSettings } from '../../src/benchmarks/redaction/shown-settings.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { printConfig } from '../../src/import/redaction/print.ts';
-import { Redaction } from '../../src/import/redaction/redaction.ts';
 import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';

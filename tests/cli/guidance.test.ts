@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { designFindings } from '../../src/analyze/notes/design-notes.ts';
-import { explain } from '../../src/scenario/explain.ts';
+import { explain } from '../../src/scenario/help/explain.ts';
 import { scenarioOfFields } from '../support/reports.ts';
 import { call, replyOf, temporaryFolder } from './support.ts';
 

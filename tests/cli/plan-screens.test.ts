@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { sizingAnswer } from '../../src/output/html/sizing.ts';
 import type { PlanLimit } from '../../src/plan/limits.ts';
 import type { ManagedLimit } from '../../src/plan/managed.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';
 import { shareRuns } from '../support/shared-runs.ts';

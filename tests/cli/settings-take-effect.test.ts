@@ -9,9 +9,9 @@ import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { demandsOf } from '../../src/cli/bundled-demands.ts';
 import { type LoadOptions, parseFile } from '../../src/cli/load.ts';
 import { parseScenario as parseInLibrary } from '../../src/index.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
-import { memberDisks } from '../../src/scenario/disks.ts';
-import { askedIn } from '../../src/scenario/short-names/asked.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
+import { memberDisks } from '../../src/scenario/resolve/disks.ts';
+import { askedIn } from '../../src/scenario/settings/asked.ts';
 import { call, temporaryFolder } from './support.ts';
 import { assertRefused } from './typed-answers.ts';
 

@@ -3,7 +3,6 @@ import * as assert from 'node:assert/strict';
 import type { Diagnosis, PointSummary } from '../../src/analyze/diagnosis/types.ts';
 import type { Note } from '../../src/analyze/notes/note.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
-import type { ReplayOutcome } from '../../src/cli/replay-outcome.ts';
 import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
 import type { CheckReport } from '../../src/gate/answer/ci.ts';
 import type { ProposalReport } from '../../src/gate/answer/proposal-report.ts';
@@ -13,6 +12,7 @@ import type { ComparisonFindings } from '../../src/output/compare/comparison-det
 import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
 import type { SizeFindings } from '../../src/output/plan/size-details.ts';
 import type { ReviewFindings } from '../../src/output/review.ts';
+import type { ReplayOutcome } from '../../src/questions/replay/result.ts';
 import type { RunWarning } from '../../src/run/result.ts';
 import { type Printed, replyOf } from './support.ts';
 

@@ -6,9 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { effectsBetween } from '../../src/gate/proposal/effects.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('cli: values that no model reads');

@@ -9,12 +9,12 @@ import { formatUnit, parseGoDuration, type UnitKind, valueOfUnit } from '../../s
 import { outcomeOf } from '../../src/assess/outcome.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import { startRun } from '../../src/run/start-run.ts';
-import { modelledFlags } from '../../src/scenario/etcd-flags.ts';
-import type { Field, Fields } from '../../src/scenario/field.ts';
+import { modelledFlags } from '../../src/scenario/components/etcd-flags.ts';
+import { flagNamesOf } from '../../src/scenario/components/kubernetes-flags.ts';
 import { baseFields } from '../../src/scenario/fields/scenario.ts';
-import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
 import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
-import { groupOf } from '../../src/scenario/read.ts';
+import { groupOf } from '../../src/scenario/reader/read.ts';
+import type { Field, Fields } from '../../src/scenario/schema/field.ts';
 import { ROOT } from '../cli/support.ts';
 import { etcdCluster, kubernetesCluster, type Pick, picker } from './clusters.ts';
 import { SCENES } from './drawn-scenes.ts';

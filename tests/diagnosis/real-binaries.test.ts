@@ -14,8 +14,8 @@ import {
   hasFlag,
   type RealSetting,
 } from '../../spec/limits/index.ts';
-import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
-import { CONTROLLERS, lackOf } from '../../src/scenario/kubernetes/real-names.ts';
+import { flagNamesOf } from '../../src/scenario/components/kubernetes-flags.ts';
+import { CONTROLLERS, lackOf } from '../../src/scenario/components/real-names.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { allRemedies } from './all-remedies.ts';

@@ -1,9 +1,9 @@
 /** Walks every accepted flag, and the names in the flags that take lists. */
 import * as assert from 'node:assert/strict';
 import { flagRule, flagVersions, hasFlag } from '../../spec/limits/index.ts';
-import { etcdFlags } from '../../src/scenario/etcd-flags.ts';
-import { flagNamesOf } from '../../src/scenario/kubernetes/flags.ts';
-import { flagsWithoutEffectIn } from '../../src/scenario/unread-values.ts';
+import { etcdFlags } from '../../src/scenario/components/etcd-flags.ts';
+import { flagNamesOf } from '../../src/scenario/components/kubernetes-flags.ts';
+import { flagsWithoutEffectIn } from '../../src/scenario/resolve/unread-values.ts';
 import { SCENES } from './cases.ts';
 import { COMPONENTS, FLAG_CASES, IGNORED_ITEMS, LIMIT_CASES } from './flag-cases.ts';
 import { baselineOf, failuresIn, isNamedInNote, parse, scenarioOf, settingsOf } from './runs.ts';

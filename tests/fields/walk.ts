@@ -5,8 +5,8 @@
 import * as assert from 'node:assert/strict';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { formatUnit, parseUnit, type UnitKind, unitNames } from '../../spec/units/index.ts';
-import type { Field, Group } from '../../src/scenario/field.ts';
 import { scenarioGroup } from '../../src/scenario/fields/scenario.ts';
+import type { Field, Group } from '../../src/scenario/schema/field.ts';
 import { IS_FULL } from '../support/level.ts';
 import { CASES, IDLE, NOTED, SCENES, WITHOUT_EFFECT } from './cases.ts';
 import { CHOICES } from './choice-cases.ts';

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { reportedOmissions } from '../../src/gate/answer/omissions.ts';
 import { type Applying, readManifests } from '../../src/gate/proposal/manifests.ts';
 import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
-import { applyingOf } from '../../src/repository/deployers/applying.ts';
+import { applyingOf } from '../../src/sources/repository/deployers/applying.ts';
 import { assertNames } from '../support/names.ts';
 import { web, workload, yaml } from './repository.ts';
 

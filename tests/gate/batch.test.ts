@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { reportedOmissions } from '../../src/gate/answer/omissions.ts';
 import { readManifests } from '../../src/gate/proposal/manifests.ts';
 import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
-import { at, type JsonMap, listOf } from '../../src/import/kubernetes/json.ts';
+import { at, type JsonMap, listOf } from '../../src/import/text/json.ts';
 import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import { temporaryFolder } from '../cli/support.ts';
 import * as make from '../import/batch-objects.ts';

@@ -6,8 +6,8 @@ import { layered } from '../../src/gate/cluster/merge.ts';
 import { type Exercise, isRoutine } from '../../src/gate/exercises/exercise.ts';
 import { exercisesOf } from '../../src/gate/exercises/selection.ts';
 import { scenarioProposal } from '../../src/gate/proposal/proposal.ts';
-import type { JsonMap } from '../../src/import/kubernetes/json.ts';
-import { totalNodes } from '../../src/scenario/kubernetes/counts.ts';
+import type { JsonMap } from '../../src/import/text/json.ts';
+import { totalNodes } from '../../src/scenario/derived/counts.ts';
 import { parseScenario, parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('gate: choice of exercises');

@@ -8,9 +8,9 @@ import { layerOf } from '../../src/gate/cluster/manifest-layer.ts';
 import { signatureOf } from '../../src/gate/proposal/effects.ts';
 import { type Manifest, readManifests } from '../../src/gate/proposal/manifests.ts';
 import { manifestProposal } from '../../src/gate/proposal/proposal.ts';
-import { isMap, type Json, mapOf } from '../../src/import/kubernetes/json.ts';
 import { knownClusterOf } from '../../src/import/kubernetes/known-cluster.ts';
 import { type FieldPath, fieldText } from '../../src/import/reader/paths.ts';
+import { isMap, type Json, mapOf } from '../../src/import/text/json.ts';
 import * as make from '../import/batch-objects.ts';
 import { flowSchema, kubeadm, LISTS_PODS, role, webhook, yaml } from './repository.ts';
 

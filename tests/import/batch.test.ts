@@ -1,8 +1,8 @@
 /** Custom kinds, quotas on devices, Kueue, JobSet, gangs and device claims in a dump. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { at, type JsonMap, listOf } from '../../src/import/kubernetes/json.ts';
-import { publicList } from '../../src/import/kubernetes/public-objects.ts';
+import { publicList } from '../../src/import/dump/public-objects.ts';
+import { at, type JsonMap, listOf } from '../../src/import/text/json.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import * as make from './batch-objects.ts';

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { checkDistribution } from '../../engine/dist/index.ts';
-import { calibrate } from '../../src/import/calibrate.ts';
-import { calibrateCodes } from '../../src/import/problems.ts';
-import { calibrationText } from '../../src/import/report.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
+import { calibrationText } from '../../src/import/calibrate/report.ts';
+import { calibrateCodes } from '../../src/import/text/problems.ts';
 import { codesOf, example, histogramText, profileOf, testdata, text, WAL } from './support.ts';
 
 const test = suite('calibrate');

@@ -1,8 +1,8 @@
 /** Tests what the import finds about the paths to the API servers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { pathsOfPod } from '../../src/import/kubernetes/client-paths.ts';
-import { publicList } from '../../src/import/kubernetes/public-objects.ts';
+import { pathsOfPod } from '../../src/import/configuration/client-paths.ts';
+import { publicList } from '../../src/import/dump/public-objects.ts';
 import { assertShape } from '../support/shape.ts';
 import { importText, list, node, scenarioOf } from './dumps.ts';
 

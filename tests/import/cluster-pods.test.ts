@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { ObjectSetScenario } from '../../spec/scenario/index.ts';
-import { type ClusterImport, importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { type ClusterImport, importCluster } from '../../src/import/dump/import-cluster.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 const test = suite('import: pods and their placement');

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cronPeriodS } from '../../src/import/kubernetes/cron.ts';
 import { hashedUser } from '../../src/import/replay/audit.ts';
-import { timestampNs } from '../../src/import/timestamp.ts';
+import { timestampNs } from '../../src/import/text/timestamp.ts';
 
 const test = suite('import: times and names');
 

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { mean } from '../../engine/dist/index.ts';
-import { calibrate } from '../../src/import/calibrate.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
 import { wordingOf } from '../support/wording.ts';
 import {
   COMMIT,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { publicList } from '../../src/import/kubernetes/public-objects.ts';
-import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
+import { publicList } from '../../src/import/dump/public-objects.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape, lacking } from '../support/shape.ts';

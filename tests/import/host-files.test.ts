@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
-import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { importCluster } from '../../src/import/dump/import-cluster.ts';
 import { list, node } from './dumps.ts';
 
 const test = suite('import: files of a host');

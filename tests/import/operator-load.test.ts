@@ -7,7 +7,7 @@ import { machineFactor } from '../../src/import/prometheus/machine-factor.ts';
 import { componentLoad, RunMetrics } from '../../src/observed/component-load.ts';
 import { growthAfter } from '../../src/plan/scale-load.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { clusterOf, simulate } from '../run/kubernetes-support.ts';
 import { above, assertShape, including, lacking } from '../support/shape.ts';
 import { call, objects, scenario, type Values } from './scrapes.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { type PastedFile, pastedText } from '../../src/import/pasted/pasted-file.ts';
+import { type PastedFile, pastedText } from '../../src/import/formats/pasted-file.ts';
 import { file } from './support.ts';
 
 const test = suite('pasted output: the account of lines');

@@ -4,9 +4,9 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { calibrate } from '../../src/import/calibrate.ts';
-import { detect } from '../../src/import/detect.ts';
-import { pastedText } from '../../src/import/pasted/pasted-file.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
+import { detect } from '../../src/import/formats/detect.ts';
+import { pastedText } from '../../src/import/formats/pasted-file.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
 import { assertShape } from '../support/shape.ts';
 import { file, idsOf, text } from './support.ts';

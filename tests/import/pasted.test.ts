@@ -5,9 +5,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { mean, quantile } from '../../engine/dist/index.ts';
-import { calibrate } from '../../src/import/calibrate.ts';
-import { detect } from '../../src/import/detect.ts';
-import { pastedText } from '../../src/import/pasted/pasted-file.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
+import { detect } from '../../src/import/formats/detect.ts';
+import { pastedText } from '../../src/import/formats/pasted-file.ts';
 import { parseScenario } from '../../src/index.ts';
 import { assertShape } from '../support/shape.ts';
 import { example, file, profileOf, text } from './support.ts';

@@ -4,14 +4,18 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { checkDistribution, mean, quantile } from '../../engine/dist/index.ts';
-import { calibrate } from '../../src/import/calibrate.ts';
-import { distributionOf, latenciesOfSamples, quantileRow } from '../../src/import/latencies.ts';
-import { profileYaml } from '../../src/import/profile-yaml.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
+import { profileYaml } from '../../src/import/calibrate/profile-yaml.ts';
+import {
+  distributionOf,
+  latenciesOfSamples,
+  quantileRow,
+} from '../../src/import/disk/latencies.ts';
 import { estimatedProfiles } from '../../src/import/profiles/estimates.ts';
 import { namedProfiles, profilesByName } from '../../src/import/profiles/named.ts';
-import { latencyBasisOf } from '../../src/scenario/latency-basis.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { parseDiskProfile } from '../../src/scenario/profile.ts';
+import { parseDiskProfile } from '../../src/scenario/reader/profile.ts';
+import { latencyBasisOf } from '../../src/scenario/resolve/latency-basis.ts';
 import { example, histogramText, profileOf, testdata, text, WAL } from './support.ts';
 
 const test = suite('calibrate: profiles');

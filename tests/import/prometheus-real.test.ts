@@ -4,11 +4,11 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import { decodeText } from '../../src/host/encoding.ts';
-import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
 import type { Observation } from '../../src/import/prometheus/series.ts';
-import { findIncident } from '../../src/observed/incident.ts';
-import { observedTimeline } from '../../src/observed/timeline.ts';
+import { findIncident } from '../../src/questions/postmortem/incident.ts';
+import { observedTimeline } from '../../src/questions/postmortem/timeline.ts';
 import { file, NO_WORK, text } from './support.ts';
 
 const test = suite('prometheus: real captures');

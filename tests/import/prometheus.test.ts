@@ -1,7 +1,7 @@
 /** Tests building a scenario from a real cluster's metrics in every supported format. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
 import { Questions } from '../../src/import/prometheus/questions.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';

@@ -1,9 +1,9 @@
 /** Tests how an import recognizes a managed control plane. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { ClusterImport } from '../../src/import/kubernetes/import-cluster.ts';
-import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
+import type { ClusterImport } from '../../src/import/dump/import-cluster.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { importText, list, node, scenarioOf } from './dumps.ts';
 import { call, objects, observed, scrapes } from './scrapes.ts';

@@ -2,12 +2,12 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parse, parseAllDocuments, stringify } from 'yaml';
-import { RESOURCES } from '../../src/cli/live/resources.ts';
-import { at, type Json, listOf } from '../../src/import/kubernetes/json.ts';
-import { publicList } from '../../src/import/kubernetes/public-objects.ts';
-import { CLOUD_PROVIDERS, instancesOf } from '../../src/scenario/instances/offered.ts';
-import { sizeOfMachineType } from '../../src/scenario/instances/sizes.ts';
+import { publicList } from '../../src/import/dump/public-objects.ts';
+import { at, type Json, listOf } from '../../src/import/text/json.ts';
+import { sizeOfMachineType } from '../../src/scenario/hardware/instance-sizes.ts';
+import { CLOUD_PROVIDERS, instancesOf } from '../../src/scenario/hardware/offered-instances.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { RESOURCES } from '../../src/sources/kubectl/resources.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

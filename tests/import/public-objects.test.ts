@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { readTextChunks } from '../../src/host/files.ts';
-import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
-import { publicList } from '../../src/import/kubernetes/public-objects.ts';
+import { importCluster } from '../../src/import/dump/import-cluster.ts';
+import { publicList } from '../../src/import/dump/public-objects.ts';
 import { ROOT } from '../cli/support.ts';
 
 const test = suite('public objects');

@@ -2,13 +2,13 @@
 import * as assert from 'node:assert/strict';
 import type { Service } from 'kubernetes-types/core/v1.js';
 import { suite } from 'uvu';
-import { Collector } from '../../src/import/kubernetes/collector.ts';
-import { importCollected } from '../../src/import/kubernetes/import-cluster.ts';
-import type { JsonMap } from '../../src/import/kubernetes/json.ts';
+import { Collector } from '../../src/import/dump/collector.ts';
+import { importCollected } from '../../src/import/dump/import-cluster.ts';
 import { knownClusterOf } from '../../src/import/kubernetes/known-cluster.ts';
 import { readFields } from '../../src/import/reader/read-fields.ts';
 import { inert, type TableFor } from '../../src/import/reader/rules.ts';
 import { text } from '../../src/import/reader/values.ts';
+import type { JsonMap } from '../../src/import/text/json.ts';
 import { assertShape } from '../support/shape.ts';
 import {
   claimTemplate,

@@ -7,7 +7,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { nodeGroupsOf } from '../../src/import/replay/node-list.ts';
 import { readTrace } from '../../src/import/replay/read-trace.ts';
 import type { Trace, TraceReadOptions } from '../../src/import/replay/types.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

@@ -1,5 +1,5 @@
 /** Builds small scrapes, and imports them without a simulation. */
-import { ClusterDraft } from '../../src/import/prometheus/cluster-draft.ts';
+import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
 import { NO_WORK } from './support.ts';
 

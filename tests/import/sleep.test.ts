@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { importCluster } from '../../src/import/dump/import-cluster.ts';
 import { publicSleepCommand, runTimeOf } from '../../src/import/kubernetes/run-time.ts';
-import { sleepOf } from '../../src/scenario/kubernetes/sleep.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { sleepOf } from '../../src/scenario/pod-spec/sleep.ts';
 
 const test = suite('import: sleep');
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Simulation } from '../../engine/core/index.ts';
 import { createSampler, type DistributionSpec } from '../../engine/dist/index.ts';
-import { fitStalls, type LatencySeries, stallThresholdNs } from '../../src/import/stalls.ts';
+import { fitStalls, type LatencySeries, stallThresholdNs } from '../../src/import/disk/stalls.ts';
 
 const test = suite('calibrate: stalls');
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import * as assert from 'uvu/assert';
 import { checkDistribution } from '../../engine/dist/index.ts';
-import { calibrate } from '../../src/import/calibrate.ts';
-import type { CalibrateInput, CalibrateOptions, Calibration } from '../../src/import/types.ts';
-import type { DiskProfile } from '../../src/scenario/profile.ts';
+import { calibrate } from '../../src/import/calibrate/calibrate.ts';
+import type { CalibrateInput, CalibrateOptions, Calibration } from '../../src/import/disk/types.ts';
+import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
 
 const root = new URL('../../', import.meta.url);
 

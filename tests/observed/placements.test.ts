@@ -5,7 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { SchedulingAttempt } from '../../spec/objects/index.ts';
-import { importCluster } from '../../src/import/kubernetes/import-cluster.ts';
+import { importCluster } from '../../src/import/dump/import-cluster.ts';
 import {
   COMMON,
   drawCluster,

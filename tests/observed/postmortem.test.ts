@@ -2,11 +2,15 @@
 import * as assert from 'node:assert/strict';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
-import { candidatesOf } from '../../src/observed/candidates.ts';
-import { changesOf, findIncident, type Incident } from '../../src/observed/incident.ts';
-import { Postmortem, type SizedCandidate, scheduleOf } from '../../src/observed/postmortem.ts';
-import { observedTimeline } from '../../src/observed/timeline.ts';
 import { openMetrics } from '../../src/output/export/open-metrics.ts';
+import { candidatesOf } from '../../src/questions/postmortem/candidates.ts';
+import { changesOf, findIncident, type Incident } from '../../src/questions/postmortem/incident.ts';
+import {
+  Postmortem,
+  type SizedCandidate,
+  scheduleOf,
+} from '../../src/questions/postmortem/ranking.ts';
+import { observedTimeline } from '../../src/questions/postmortem/timeline.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { startRun } from '../../src/run/start-run.ts';

@@ -5,8 +5,8 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { type CapacityQuery, capacityQuestions } from '../../src/plan/capacity-questions.ts';
 import { sizeQuestion } from '../../src/plan/size-question.ts';
-import { memberDisks } from '../../src/scenario/disks.ts';
-import { podCount } from '../../src/scenario/kubernetes/counts.ts';
+import { podCount } from '../../src/scenario/derived/counts.ts';
+import { memberDisks } from '../../src/scenario/resolve/disks.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { cautionsOf, conditionsOf, valueWithMargin } from '../../src/index.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('plan: margin and cautions');

@@ -17,9 +17,9 @@ import {
   instancesOf,
   VOLUME_TYPES,
 } from '../../src/plan/providers/orderable.ts';
-import { instanceLimits } from '../../src/scenario/instances/catalog.ts';
-import type { CitedSource } from '../../src/scenario/instances/source.ts';
-import { volumeLimits } from '../../src/scenario/volumes.ts';
+import { instanceLimits } from '../../src/scenario/hardware/instances.ts';
+import type { CitedSource } from '../../src/scenario/hardware/source.ts';
+import { volumeLimits } from '../../src/scenario/hardware/volumes.ts';
 import { wordingOf } from '../support/wording.ts';
 
 const test = suite('plan: providers');

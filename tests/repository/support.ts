@@ -5,9 +5,9 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Test } from 'uvu';
 import { differences } from '../../src/gate/proposal/manifests.ts';
-import { readChange } from '../../src/repository/changes/change.ts';
-import { repositoryAt } from '../../src/repository/files/committed.ts';
-import { findProgram } from '../../src/repository/files/programs.ts';
+import { readChange } from '../../src/sources/repository/changes/change.ts';
+import { repositoryAt } from '../../src/sources/repository/files/committed.ts';
+import { findProgram } from '../../src/sources/repository/files/programs.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { URL } from './objects.ts';
 

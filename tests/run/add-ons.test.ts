@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { workloadSettings } from '../../src/plan/scale-load.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

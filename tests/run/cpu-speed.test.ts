@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { speedReport } from '../../src/cli/commands/cpu-speed.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { call } from '../cli/support.ts';
 import { cpuNsOf, runFields, scenarioOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';

@@ -6,9 +6,9 @@ import { createSampler } from '../../engine/dist/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
 import { figureValues } from '../../src/analyze/runs/figure-values.ts';
-import { hasAssumedStalls } from '../../src/scenario/assumed-stall.ts';
-import { latencyBasisOf } from '../../src/scenario/latency-basis.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { hasAssumedStalls } from '../../src/scenario/hardware/assumed-stall.ts';
+import { latencyBasisOf } from '../../src/scenario/resolve/latency-basis.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 
 const test = suite('run: the tails of disks');

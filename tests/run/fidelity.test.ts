@@ -4,7 +4,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { call } from '../cli/support.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 

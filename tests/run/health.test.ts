@@ -12,7 +12,7 @@ import { planRuns } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { isHealthThreshold } from '../../src/scenario/slos.ts';
+import { isHealthThreshold } from '../../src/scenario/thresholds/slos.ts';
 import { CONTROLS } from '../../web/controls.ts';
 import { scenarioText } from '../../web/state.ts';
 import { assertShape, between } from '../support/shape.ts';

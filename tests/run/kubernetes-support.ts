@@ -20,7 +20,7 @@ import type { QueueName } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { buildKubernetes, type KubernetesCluster } from '../../src/run/setup/build-kubernetes.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 const EVENTS_MAX = 20_000_000;
 

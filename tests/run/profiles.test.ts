@@ -9,8 +9,8 @@ import { profilesByName } from '../../src/import/profiles/named.ts';
 import { extraCoresLeft } from '../../src/plan/margin.ts';
 import { workloadSettings } from '../../src/plan/scale-load.ts';
 import { profileSettings } from '../../src/plan/size-question.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
 import { measuredRows } from '../support/measured.ts';
 import { runOnce, scenarioOf, summaryOf } from '../support/reports.ts';
 

@@ -6,7 +6,7 @@ import { createRun } from '../../src/run/create-run.ts';
 import type { QueueName } from '../../src/run/plan.ts';
 import { buildCluster, type EtcdRunCluster } from '../../src/run/setup/build.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 /** Catches endless runs. These scenarios need only a few hundred thousand events. */
 const EVENTS_MAX = 20_000_000;

@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import { parse } from 'yaml';
-import type { Field, Group } from '../../src/scenario/field.ts';
 import { kubernetesGroup } from '../../src/scenario/fields/kubernetes.ts';
 import { operatorFields } from '../../src/scenario/fields/kubernetes-operators.ts';
 import { kindsOfField } from '../../src/scenario/kubernetes/kind-fields.ts';
+import type { Field, Group } from '../../src/scenario/schema/field.ts';
 import { latency } from './arbitrary.ts';
 
 type Plain = unknown;

@@ -1,8 +1,8 @@
 /** Tests that a flag or a configuration field works under the name that its component gives it. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { modelledFlags } from '../../src/scenario/etcd-flags.ts';
-import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { modelledFlags } from '../../src/scenario/components/etcd-flags.ts';
+import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { componentSettings, settingsNamed } from '../../src/scenario/short-names/components.ts';
 

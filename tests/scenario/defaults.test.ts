@@ -2,9 +2,9 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { readScenario } from '../../src/study/library.ts';
 

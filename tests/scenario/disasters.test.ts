@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 
 const test = suite('scenario: disasters');
 

@@ -8,7 +8,7 @@ import {
   parseExpectation,
   parseMetric,
   parseWindow,
-} from '../../src/scenario/expression.ts';
+} from '../../src/scenario/syntax/expression.ts';
 
 const test = suite('expressions');
 

@@ -3,10 +3,10 @@ import { suite } from 'uvu';
 import { clusterSize } from '../../src/analyze/cluster/cluster-size.ts';
 import { NODES_WITHOUT_LOAD } from '../../src/analyze/notes/model-notes.ts';
 import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { growthTo } from '../../src/scenario/kubernetes/grow.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { scenarioOf, summaryOf } from '../support/reports.ts';
 import { assertShape } from '../support/shape.ts';
 

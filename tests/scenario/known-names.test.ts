@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { defaultWeights } from '../../models/scheduler/framework/profile.ts';
 import { filterNames } from '../../models/scheduler/framework/verdict.ts';
-import { type ComponentName, FlagReader } from '../../src/scenario/kubernetes/flags.ts';
+import { type ComponentName, FlagReader } from '../../src/scenario/components/kubernetes-flags.ts';
 import {
   schedulerPlugins,
   scorePlugins,

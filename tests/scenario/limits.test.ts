@@ -1,10 +1,10 @@
 import * as assert from 'node:assert';
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { problemCodes } from '../../src/scenario/codes.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { type Problem, renderProblem } from '../../src/scenario/problem.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { problemCodes } from '../../src/scenario/syntax/codes.ts';
+import { type Problem, renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 const test = suite('scenario: malformed and oversized files');
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\n';

@@ -1,9 +1,9 @@
 import * as assert from 'node:assert';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import type { DiskProfile } from '../../src/scenario/profile.ts';
+import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
 
 const test = suite('parseScenario options');
 const SCENARIO = `apiVersion: wavetank/v1alpha1

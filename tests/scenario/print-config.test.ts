@@ -4,15 +4,15 @@ import { suite } from 'uvu';
 import { stringify } from 'yaml';
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
 import {
   type DiskProfile,
   parseDiskProfile,
   printDiskProfile,
-} from '../../src/scenario/profile.ts';
+} from '../../src/scenario/reader/profile.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { scenarioValue } from './arbitrary.ts';
 import { kubernetesValue } from './arbitrary-kubernetes.ts';
 import { profiles } from './story.ts';

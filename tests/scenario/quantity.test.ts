@@ -6,7 +6,7 @@ import {
   parseQuantity,
   QUANTITY_MAX,
   unitsOf,
-} from '../../src/scenario/kubernetes/quantity.ts';
+} from '../../src/scenario/syntax/quantity.ts';
 import { slowNano } from '../oracles/slow-quantity.ts';
 
 const test = suite('scenario: quantities of Kubernetes');

@@ -4,18 +4,22 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
 import { allReferencePages } from '../../scripts/reference-pages.ts';
-import { problemCodes } from '../../src/scenario/codes.ts';
-import { parseTree } from '../../src/scenario/document.ts';
-import { etcdFlags, modelledFlags, replacedFlags } from '../../src/scenario/etcd-flags.ts';
-import { allPaths, explain, fileGroups, groupInside } from '../../src/scenario/explain.ts';
-import type { Field, Group } from '../../src/scenario/field.ts';
+import {
+  etcdFlags,
+  modelledFlags,
+  replacedFlags,
+} from '../../src/scenario/components/etcd-flags.ts';
 import { distributionGroup } from '../../src/scenario/fields/distribution.ts';
-import { jsonSchema } from '../../src/scenario/json-schema.ts';
+import { allPaths, explain, fileGroups, groupInside } from '../../src/scenario/help/explain.ts';
+import { jsonSchema } from '../../src/scenario/help/json-schema.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { ProblemList } from '../../src/scenario/problem.ts';
-import { parseDiskProfile } from '../../src/scenario/profile.ts';
-import { Reader } from '../../src/scenario/read.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { parseDiskProfile } from '../../src/scenario/reader/profile.ts';
+import { Reader } from '../../src/scenario/reader/read.ts';
+import type { Field, Group } from '../../src/scenario/schema/field.ts';
+import { problemCodes } from '../../src/scenario/syntax/codes.ts';
+import { parseTree } from '../../src/scenario/syntax/document.ts';
+import { ProblemList } from '../../src/scenario/syntax/problem.ts';
 import { schemaErrors } from '../oracles/json-schema.ts';
 import { scenarioValue } from './arbitrary.ts';
 import { profiles } from './story.ts';

@@ -9,12 +9,12 @@ import { QUESTIONS_HELP } from '../../src/cli/help.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { networkHosts } from '../../src/run/setup/network-hosts.ts';
 import { NodeInterfaces } from '../../src/run/setup/node-interfaces.ts';
-import { knownFsync } from '../../src/scenario/assumed-stall.ts';
-import { canonicalScenario } from '../../src/scenario/canonical.ts';
-import { expandExperiment } from '../../src/scenario/experiment.ts';
-import { podCount } from '../../src/scenario/kubernetes/counts.ts';
+import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
+import { podCount } from '../../src/scenario/derived/counts.ts';
+import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
+import { knownFsync } from '../../src/scenario/hardware/assumed-stall.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { SHORT_NAMES } from '../../src/scenario/short-names/table.ts';
 
 import { assertShape } from '../support/shape.ts';

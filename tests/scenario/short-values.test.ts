@@ -11,9 +11,9 @@ import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { clusterDescription } from '../../src/output/cluster-description.ts';
 import { formatBytes, formatCount, formatSeconds, formatShare } from '../../src/output/format.ts';
-import { knownFsync } from '../../src/scenario/assumed-stall.ts';
+import { knownFsync } from '../../src/scenario/hardware/assumed-stall.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { askedIn } from '../../src/scenario/short-names/asked.ts';
+import { askedIn } from '../../src/scenario/settings/asked.ts';
 
 const test = suite('short values');
 const GIB = 1024 * 1024 * 1024;

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseSelector } from '../../engine/metrics/index.ts';
-import { parseMetric } from '../../src/scenario/expression.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { parseMetric } from '../../src/scenario/syntax/expression.ts';
 
 const test = suite('scenario: SLOs');
 

@@ -14,8 +14,8 @@
  */
 
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
-import type { DiskProfile } from '../../src/scenario/profile.ts';
+import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 const HEADER = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: story }\n';
 

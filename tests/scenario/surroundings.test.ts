@@ -3,8 +3,8 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../src/scenario/print-config.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { printConfig } from '../../src/scenario/resolve/print-config.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 const test = suite('scenario: faults of external dependencies');
 

@@ -10,7 +10,7 @@ import {
   unitPattern,
   unitWords,
 } from '../../spec/units/index.ts';
-import { editDistance, nearestName } from '../../src/scenario/nearest.ts';
+import { editDistance, nearestName } from '../../src/scenario/syntax/nearest.ts';
 import { slowEditDistance } from '../oracles/edit-distance.ts';
 
 const test = suite('units and names');

@@ -8,7 +8,7 @@ import { profilesByName } from '../../src/import/profiles/named.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { startRun } from '../../src/run/start-run.ts';
-import { expandExperiment } from '../../src/scenario/experiment.ts';
+import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
 export function scenarioOf(text: string, overrides: readonly string[] = []): Scenario {

@@ -79,7 +79,7 @@ export const FREE_MODULES = [
   'src/cli',
   'src/executor',
   'src/host',
-  'src/repository',
+  'src/sources/repository',
   'src/study',
   'src/gate/judge',
 ];

@@ -6,7 +6,7 @@ import { POD_STARTUP_METRIC } from '../../src/analyze/runs/pods.ts';
 import { lostWorkText } from '../../src/analyze/runs/work.ts';
 import { healthClause } from '../../src/output/diagnosis/health-text.ts';
 import { thresholdLabel } from '../../src/output/diagnosis/threshold-label.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { answerText, notesText, verdictText } from '../cli/answer-text.ts';
 import { call, type Printed, ROOT, temporaryFolder } from '../cli/support.ts';
 import { comparisonOf, diagnosisOf, harmsOf, pointOf, reportOf } from '../cli/typed-answers.ts';

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isMiss } from '../../src/analyze/verdicts/verdict-order.ts';
 import { faultVerbs } from '../../src/scenario/fields/faults.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import type { Shape } from '../support/shape.ts';
 import { assertFailsBy, judged, type Loss } from './support.ts';
 

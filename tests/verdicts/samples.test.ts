@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { findOverload } from '../../src/analyze/runs/overload.ts';
 import { evaluateThresholds } from '../../src/analyze/verdicts/scenario-thresholds.ts';
 import { createRun } from '../../src/run/create-run.ts';
-import { POD_STARTUP_SLO } from '../../src/scenario/slos.ts';
+import { POD_STARTUP_SLO } from '../../src/scenario/thresholds/slos.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { HEAD, judged } from './support.ts';
 

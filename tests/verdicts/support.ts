@@ -13,7 +13,7 @@ import type { RunResult } from '../../src/run/result.ts';
 import { runToEnd } from '../../src/run/run-to-end.ts';
 import { startRun } from '../../src/run/start-run.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { assertShape, including, type Shape } from '../support/shape.ts';
 
 export const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: small }\n';

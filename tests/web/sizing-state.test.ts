@@ -3,9 +3,9 @@ import { suite } from 'uvu';
 import { localStudy } from '../../src/assess/study.ts';
 import { PROVIDERS as PLAN_PROVIDERS } from '../../src/plan/provider.ts';
 import { profileSettings } from '../../src/plan/size-question.ts';
+import { podCount } from '../../src/scenario/derived/counts.ts';
 import { PRODUCTION_PROFILES } from '../../src/scenario/fields/production.ts';
-import { podCount } from '../../src/scenario/kubernetes/counts.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { sized } from '../../web/sizer.ts';
 import {

@@ -10,7 +10,7 @@ import type { RunResult } from '../../src/run/result.ts';
 import { runToEnd } from '../../src/run/run-to-end.ts';
 import { buildKubernetes, type KubernetesCluster } from '../../src/run/setup/build-kubernetes.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { renderProblem } from '../../src/scenario/problem.ts';
+import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { CASES, type Case, DEADLINE_S, type Kind, MIN_READY_S, TTL_S, WATCHED_S } from './cases.ts';
 
 interface Simulated {

@@ -1,6 +1,6 @@
 /** Runs one case on real programs, inside the twin rig's sandbox. */
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { parsePrometheus } from '../../src/import/prometheus-text.ts';
+import { parsePrometheus } from '../../src/import/text/prometheus-text.ts';
 import { total } from '../measure/readings.ts';
 import { keyOf, RealEtcd } from '../twin/etcd/cluster.ts';
 import { RealFaults } from '../twin/etcd/faults.ts';

@@ -1,7 +1,7 @@
 /** Compares the estimate with the elections of long runs. It gets only what an operator has. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { latenciesOf } from '../../src/import/latencies.ts';
-import { measuredTailFrom } from '../../src/import/measured-tail.ts';
+import { latenciesOf } from '../../src/import/disk/latencies.ts';
+import { measuredTailFrom } from '../../src/import/disk/measured-tail.ts';
 import { createRun } from '../../src/run/create-run.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';

@@ -19,8 +19,8 @@ import { decodeRun, encodeRun } from '../../src/run/result-codec.ts';
 import { runToEnd } from '../../src/run/run-to-end.ts';
 import { startRun } from '../../src/run/start-run.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { initTemplate } from '../../src/scenario/template.ts';
 import type { ResultSet } from '../../src/store/result-set.ts';
 
 const TRIALS = 'validation/gate/trials.csv';

@@ -9,14 +9,14 @@ import { summarize } from '../../src/analyze/summary.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import { metricsFilesBelow } from '../../src/cli/observed/capture-files.ts';
-import { loadObservation } from '../../src/cli/observed/load.ts';
 import { Questions } from '../../src/import/prometheus/questions.ts';
 import { type KeyFigure, keyFigures } from '../../src/observed/key-figures.ts';
 import { forecastOf } from '../../src/plan/forecast.ts';
 import { MODEL_ERROR } from '../../src/plan/margin.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { metricsFilesBelow } from '../../src/sources/files/capture-files.ts';
+import { loadObservation } from '../../src/sources/observation.ts';
 import { Comparison } from '../ledger/comparison.ts';
 
 const CLUSTERS = [

@@ -1,7 +1,7 @@
 /** Lists the fields that a scenario file sets, and those that no recorded run has covered. */
 import type { Plain } from '../../scripts/fuzz-draw.ts';
-import type { Group } from '../../src/scenario/field.ts';
 import { scenarioGroup } from '../../src/scenario/fields/scenario.ts';
+import type { Group } from '../../src/scenario/schema/field.ts';
 
 /** Paths without list indices and host names. Flags are named: `etcd.extraArgs.pre-vote`. */
 export function fieldsOf(value: Plain, group: Group = scenarioGroup, prefix = ''): string[] {

@@ -1,7 +1,7 @@
 /** The size of a simulated cluster, for headlines. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { podCount } from '../../scenario/kubernetes/counts.ts';
+import { podCount } from '../../scenario/derived/counts.ts';
 import { nodeCount } from './node-count.ts';
 
 export interface ClusterSize {

@@ -2,7 +2,7 @@
 
 import { kindsWith } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { totalNodes, WITH_REPLICAS } from '../../scenario/kubernetes/counts.ts';
+import { totalNodes, WITH_REPLICAS } from '../../scenario/derived/counts.ts';
 
 export function nodeCount({ kubernetes }: Scenario): number {
   return totalNodes(kubernetes?.nodeGroups ?? []);

@@ -1,9 +1,9 @@
 /** What the user asked, as opposed to what came with the cluster. It selects figures and notes. */
 import type { OmissionTopic, Scenario } from '../../../spec/scenario/index.ts';
+import { isOfThresholds } from '../../scenario/fields/asked.ts';
+import { figuresOfField } from '../../scenario/fields/field-figures.ts';
+import { type FigureKey, figuresNamed } from '../../scenario/fields/figure-names.ts';
 import { hasProbe } from '../../scenario/kubernetes/pod-probe.ts';
-import { isOfThresholds } from '../../scenario/question/asked.ts';
-import { figuresOfField } from '../../scenario/question/field-figures.ts';
-import { type FigureKey, figuresNamed } from '../../scenario/question/figure-names.ts';
 
 export interface AskedQuestion {
   /** The paths and short names of the settings that all points have. */

@@ -11,7 +11,7 @@ import {
   stocksOf,
 } from '../../../models/workload/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { podCount } from '../../scenario/kubernetes/counts.ts';
+import { podCount } from '../../scenario/derived/counts.ts';
 
 export const REVISIONS = 'old revisions';
 export const OTHER = 'other';

@@ -1,8 +1,8 @@
 /** Finds what a set of scenarios asks about, from their differences and their load. */
 import { mean } from '../../../engine/dist/index.ts';
 import { isNodeEnd, type LoadScenario, type Scenario } from '../../../spec/scenario/index.ts';
+import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
 import { WITH_PODS } from '../../scenario/kubernetes/kind-fields.ts';
-import { isOpenEnded } from '../../scenario/open-ended.ts';
 
 export type QuestionSubject = 'clock' | 'scheduler' | 'operator' | 'storage';
 /**

@@ -14,7 +14,7 @@ import type {
   ObjectSetScenario,
   Scenario,
 } from '../../../spec/scenario/index.ts';
-import { podsPerCopy, totalNodesWithJoining } from '../../scenario/kubernetes/counts.ts';
+import { podsPerCopy, totalNodesWithJoining } from '../../scenario/derived/counts.ts';
 
 export interface ExceededLimit {
   /** 'nodes', 'pods per namespace', ... */

@@ -4,8 +4,8 @@
  */
 import { quantile } from '../../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { hasAssumedStalls } from '../../scenario/assumed-stall.ts';
-import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/profile.ts';
+import { hasAssumedStalls } from '../../scenario/hardware/assumed-stall.ts';
+import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/reader/profile.ts';
 
 export interface WhatIf {
   /** For example 'faster disk class: gp3'. */

@@ -14,7 +14,7 @@ import {
 } from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { ALL_STEPS_DONE } from '../../scenario/slos.ts';
+import { ALL_STEPS_DONE } from '../../scenario/thresholds/slos.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { isWorkMissed, type WorkSummary } from '../runs/work.ts';

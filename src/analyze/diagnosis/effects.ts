@@ -8,7 +8,7 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { LOST_SHARE_MAX, STEP_WORK, WORK_METRIC } from '../../../engine/metrics/index.ts';
-import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/slos.ts';
+import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { isUpper } from '../runs/expectation.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { isWorkMissed, lostShare, lostWork, workName } from '../runs/work.ts';

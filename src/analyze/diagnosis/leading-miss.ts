@@ -1,7 +1,7 @@
 /** Chooses the miss that an answer names and explains first. */
 
 import { LOST_SHARE_MAX, WORK_METRIC } from '../../../engine/metrics/index.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { lostShare, lostWork, offeredWork, type WorkSummary } from '../runs/work.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { isMiss, worstFirst } from '../verdicts/verdict-order.ts';

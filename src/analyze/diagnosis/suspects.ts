@@ -1,7 +1,7 @@
 /** The faults and the wrong clocks of a scenario, and the scenario without some of them. */
 import { pathStep } from '../../../spec/limits/index.ts';
 import type { ClockScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { IDEAL_CLOCK } from '../../scenario/build.ts';
+import { IDEAL_CLOCK } from '../../scenario/resolve/build.ts';
 import type { ClockCause, Remedy } from './cause.ts';
 import type { Suspect } from './types.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { figuresNamed } from '../../scenario/question/figure-names.ts';
+import { figuresNamed } from '../../scenario/fields/figure-names.ts';
 import { type ShownFigure, shownFigures } from './subject-figures.ts';
 
 export interface AddedFigure {

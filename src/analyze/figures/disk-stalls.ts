@@ -4,7 +4,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type DistributionSpec, quantile } from '../../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { memberDisks } from '../../scenario/disks.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
 import { figureValues } from '../runs/figure-values.ts';
 
 const FSYNC_METRIC = 'etcd_disk_wal_fsync_duration_seconds';

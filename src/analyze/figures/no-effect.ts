@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import type { FigureKey } from '../../scenario/question/figure-names.ts';
+import type { FigureKey } from '../../scenario/fields/figure-names.ts';
 import { questionOf } from '../cluster/question.ts';
 import { figureSubjects } from '../cluster/subjects.ts';
 import { etcdDisks } from './disk-stalls.ts';

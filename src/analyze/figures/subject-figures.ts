@@ -5,7 +5,7 @@ import { mergeHistograms, parseSelector, STEP_METRIC } from '../../../engine/met
 import { stepName } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import type { FigureKey } from '../../scenario/question/figure-names.ts';
+import type { FigureKey } from '../../scenario/fields/figure-names.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
 import type { AskedQuestion } from '../cluster/question.ts';
 import { type FigureSubject, hasDistantClients, rolloutsOf } from '../cluster/subjects.ts';

@@ -3,7 +3,7 @@
 import { groupsBy, NS_PER_MS } from '../../../engine/core/index.ts';
 import { memberRttNs } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { memberDisks } from '../../scenario/disks.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
 import { ELECTION_TO_RTT } from '../cluster/timers.ts';
 import { diskFrom } from '../figures/disk-use.ts';
 import type { Finding } from './note.ts';

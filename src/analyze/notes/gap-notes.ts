@@ -2,7 +2,7 @@
 
 import type { CaptureGap, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../../run/result.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 
 export function importGaps({ kubernetes, etcd }: Scenario): CaptureGap[] {
   return [...(kubernetes?.gaps ?? []), ...(etcd.gaps ?? [])];

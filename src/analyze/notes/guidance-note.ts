@@ -2,8 +2,12 @@
 
 import { quantile } from '../../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { memberDisks } from '../../scenario/disks.ts';
-import { type DiskProfile, isSlowWithoutStalls, WAL_FSYNC_P99_NS } from '../../scenario/profile.ts';
+import {
+  type DiskProfile,
+  isSlowWithoutStalls,
+  WAL_FSYNC_P99_NS,
+} from '../../scenario/reader/profile.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
 import type { Finding } from './note.ts';
 
 const inMs = (ns: number): string => `${Number((ns / 1e6).toPrecision(3))} ms`;

@@ -7,9 +7,9 @@ import {
   type KubernetesScenario,
   type Scenario,
 } from '../../../spec/scenario/index.ts';
+import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
 import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
 import { callGroupSize } from '../../scenario/kubernetes/heartbeat-cohort.ts';
-import { isOpenEnded } from '../../scenario/open-ended.ts';
 import { nodeCount } from '../cluster/node-count.ts';
 import { subjectsOf } from '../cluster/subjects.ts';
 import { SUPPORTED_LIMITS } from '../cluster/supported-limits.ts';

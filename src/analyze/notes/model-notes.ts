@@ -7,7 +7,7 @@ import { quantile } from '../../../engine/dist/index.ts';
 import type { Omission, Scenario } from '../../../spec/scenario/index.ts';
 import { ORDINARY_CPU_SPEED } from '../../scenario/fields/cpu-speed.ts';
 import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
-import { hasLoss } from '../../scenario/network.ts';
+import { hasLoss } from '../../scenario/resolve/network.ts';
 import { isNodeCount, timesObservedSize } from '../cluster/node-count.ts';
 import type { ScenarioPoint } from '../figures/measured.ts';
 import { gapText, openGaps } from './gap-notes.ts';

@@ -5,7 +5,7 @@ import type {
   OmissionTopic,
 } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import type { Finding } from './note.ts';
 
 const OF_COMPONENT: Readonly<Record<ControlPlaneComponent, readonly OmissionTopic[]>> = {

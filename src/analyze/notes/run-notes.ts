@@ -3,9 +3,9 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DiskScenario, Scenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { hasAssumedStalls } from '../../scenario/assumed-stall.ts';
-import { latencyBasisOf } from '../../scenario/latency-basis.ts';
-import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/profile.ts';
+import { hasAssumedStalls } from '../../scenario/hardware/assumed-stall.ts';
+import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/reader/profile.ts';
+import { latencyBasisOf } from '../../scenario/resolve/latency-basis.ts';
 import { exceededLimits } from '../cluster/supported-limits.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { unsettledSeries } from '../runs/warm-up.ts';

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { memberDisks } from '../../scenario/disks.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
 import { ELECTIONS_METRIC, hasKnownTail } from '../../stalls/estimate.ts';
 import { MEMBERS_MIN } from '../../stalls/terms.ts';
 import { besideText, HOW_TO_MEASURE, patienceText, stallsText } from '../../stalls/text.ts';

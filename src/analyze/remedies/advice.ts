@@ -5,7 +5,7 @@
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import type { WhatIf } from '../cluster/what-ifs.ts';
 import { isUpper, readExpectation, statisticOf } from '../runs/expectation.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';

@@ -1,7 +1,7 @@
 /** The harm for which a remedy is dropped: a large miss that is new, or that has doubled. */
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import {
   ILL_SECONDS_LARGE,
   LOST_SHARE_LARGE,

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { ALL_STEPS_DONE, ALL_WORK_DONE } from '../../scenario/slos.ts';
+import { ALL_STEPS_DONE, ALL_WORK_DONE } from '../../scenario/thresholds/slos.ts';
 import type { PointSummary } from '../diagnosis/types.ts';
 import { WHOLE_RUN } from '../runs/window.ts';
 import { hasFaults, lacksPods, missingPods } from '../verdicts/point-verdict.ts';

@@ -2,8 +2,8 @@
 
 import { assert, NS_PER_S } from '../../../engine/core/index.ts';
 import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
-import { aggregateOf, type Operator, parseExpectation } from '../../scenario/expression.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { aggregateOf, type Operator, parseExpectation } from '../../scenario/syntax/expression.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 
 export type { Operator };
 

@@ -7,7 +7,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { isOpenEnded } from '../../scenario/open-ended.ts';
+import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
 import { estimate } from '../statistics/estimate.ts';
 import { batchMeans, mser5 } from '../statistics/output-analysis.ts';
 import { medianSorted, quantileSorted } from '../statistics/simple-statistics.ts';

@@ -8,8 +8,8 @@ import {
   type Scenario,
 } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { memberDisks } from '../../scenario/disks.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import {
   BATCHES_WAITED,
   batchRateMin,

@@ -8,7 +8,7 @@ import { type Labels, parseSelector, SelectorError } from '../../../engine/metri
 import type { WindowScenario } from '../../../spec/scenario/index.ts';
 import { unitNames } from '../../../spec/units/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { parseUnitValue } from '../../scenario/range.ts';
+import { parseUnitValue } from '../../scenario/syntax/range.ts';
 import { isUpper, statisticOf } from '../runs/expectation.ts';
 import { unitOf } from '../runs/figure-values.ts';
 import { match, valuesIn } from '../runs/matched-series.ts';

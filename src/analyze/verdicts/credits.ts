@@ -1,6 +1,6 @@
 /** Finds the disks and network interfaces that spend burst credits: those above their baseline. */
 import type { DiskScenario, HostScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { sustainedBitsPerSecond } from '../../scenario/instances/catalog.ts';
+import { sustainedBitsPerSecond } from '../../scenario/hardware/instances.ts';
 import { headroomOf } from './headroom.ts';
 import type { PointResults } from './point-results.ts';
 

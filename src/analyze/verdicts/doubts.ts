@@ -2,9 +2,9 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { SETTLED_S } from '../../scenario/horizon.ts';
-import { isOpenEnded } from '../../scenario/open-ended.ts';
-import { reactionsTo } from '../../scenario/reactions.ts';
+import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
+import { reactionsTo } from '../../scenario/derived/reactions.ts';
+import { SETTLED_S } from '../../scenario/resolve/horizon.ts';
 import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { onCredits } from './credits.ts';

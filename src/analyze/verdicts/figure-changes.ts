@@ -1,7 +1,7 @@
 /** Compares the statistic of each threshold, and the latencies that every cluster depends on. */
 import { parseSelector, STEP_METRIC, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { Scenario, WindowScenario } from '../../../spec/scenario/index.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { isUpper, readExpectation } from '../runs/expectation.ts';
 import { figureValues } from '../runs/figure-values.ts';
 import { POD_STARTUP_METRIC } from '../runs/pods.ts';

@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type RunHealth, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import { componentOfProcess, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
 import { healthOf, isFelt } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';

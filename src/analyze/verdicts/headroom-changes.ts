@@ -5,7 +5,7 @@ import {
   resourceOfSet,
   type Scenario,
 } from '../../../spec/scenario/index.ts';
-import { podsOfSet } from '../../scenario/kubernetes/counts.ts';
+import { podsOfSet } from '../../scenario/derived/counts.ts';
 import { workerGroups } from '../../scenario/kubernetes/grow-nodes.ts';
 import type { StoreForecast } from '../cluster/store-forecast.ts';
 import { fastestWriter, storeOfRun } from '../figures/store-of-run.ts';

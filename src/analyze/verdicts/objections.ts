@@ -1,6 +1,6 @@
 /** What keeps a point from passing, whatever its thresholds say. */
 import type { MemoryShortage } from '../../run/result.ts';
-import type { Reaction } from '../../scenario/reactions.ts';
+import type { Reaction } from '../../scenario/derived/reactions.ts';
 import type { StallEstimate } from '../../stalls/estimate.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';

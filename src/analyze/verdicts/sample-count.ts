@@ -2,7 +2,7 @@
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Expectation, isTotal } from '../runs/expectation.ts';
 import type { Matched, SeriesFilter } from '../runs/matched-series.ts';
 import { idleWorkText, lostWork, unsimulatedText, type WorkSummary, workOf } from '../runs/work.ts';

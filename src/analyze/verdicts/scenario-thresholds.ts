@@ -6,7 +6,7 @@ import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import { BURST_NAME } from '../../scenario/kubernetes/grow.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
-import { POD_STARTUP_SLO } from '../../scenario/slos.ts';
+import { POD_STARTUP_SLO } from '../../scenario/thresholds/slos.ts';
 import { plainName } from '../cluster/plain-names.ts';
 import type { Overload } from '../runs/overload.ts';
 import { workOf } from '../runs/work.ts';

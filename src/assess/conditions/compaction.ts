@@ -2,7 +2,7 @@
 import { compactionMayHarm } from '../../analyze/verdicts/compaction.ts';
 import { decidingObjection, verdictOf } from '../../analyze/verdicts/objections.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
-import { withoutCompaction } from '../../scenario/compaction.ts';
+import { withoutCompaction } from '../../scenario/resolve/compaction.ts';
 import type { RunCondition, RunVariant } from './condition.ts';
 
 const LEFT_OUT: RunVariant = {

@@ -3,9 +3,9 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { type CreditUse, onCredits } from '../../analyze/verdicts/credits.ts';
 import { hasFaults, hasSteadyLoad, withSteadyLoad } from '../../analyze/verdicts/point-verdict.ts';
-import { withoutCompaction } from '../../scenario/compaction.ts';
-import { atBaseline } from '../../scenario/disk-limits.ts';
-import { withSeeds } from '../../scenario/seeds.ts';
+import { withSeeds } from '../../scenario/derived/seeds.ts';
+import { withoutCompaction } from '../../scenario/resolve/compaction.ts';
+import { atBaseline } from '../../scenario/resolve/disk-limits.ts';
 import { type Assessed, pointOf } from '../outcome.ts';
 import type { Study } from '../study.ts';
 import type { RunVariant } from './condition.ts';

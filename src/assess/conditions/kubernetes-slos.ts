@@ -3,7 +3,7 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
 import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
-import { isHealthThreshold, profileThresholds } from '../../scenario/slos.ts';
+import { isHealthThreshold, profileThresholds } from '../../scenario/thresholds/slos.ts';
 import { impliedSlos, withDecidableStartup } from '../implied-slos.ts';
 import { pointOf } from '../outcome.ts';
 import type { RunCondition } from './condition.ts';

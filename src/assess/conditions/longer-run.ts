@@ -5,7 +5,7 @@ import { isUpper } from '../../analyze/runs/expectation.ts';
 import { verdictOf } from '../../analyze/verdicts/objections.ts';
 import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { EVENTS } from '../budgets.ts';
 import { isSaturated } from '../seeds.ts';
 import type { RunCondition } from './condition.ts';

@@ -1,16 +1,18 @@
 /** `wavetank import` for a benchmark: one scenario that needs no other file and no environment. */
 
 import type { TemplateValues } from '../../../spec/scenario/index.ts';
+import { Redaction } from '../../benchmarks/redaction/redaction.ts';
+import { storedText } from '../../benchmarks/redaction/stored-text.ts';
 import { readTextFile, sizeOfFile } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
-import type { Diagnostic } from '../../import/diagnostics.ts';
-import { keyOf } from '../../import/kubernetes/json.ts';
-import { Redaction } from '../../import/redaction/redaction.ts';
+import type { Diagnostic } from '../../import/text/diagnostics.ts';
+import { keyOf } from '../../import/text/json.ts';
 import { span } from '../../output/answer.ts';
 import { counted } from '../../output/format.ts';
 import { setsVariable } from '../../scenario/benchmark/short-names.ts';
 import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
+import { benchmarkError } from '../../sources/benchmark/error.ts';
 import { writeWithBackup } from '../../store/replaceable.ts';
 import { printedConfig } from '../../store/result-files.ts';
 import { CommandLine } from '../command-line.ts';
@@ -19,9 +21,7 @@ import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
 import { printNotes } from '../notes.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { benchmarkError } from './error.ts';
 import type { TakesBenchmarks } from './flags.ts';
-import { storedText } from './stored.ts';
 
 interface BenchmarkImportOptions extends TakesBenchmarks {
   readonly out: string;

@@ -5,19 +5,23 @@ import { withAssumedCluster } from '../../gate/cluster/benchmark-cluster.ts';
 import { hasNodes } from '../../gate/cluster/cluster.ts';
 import { layered } from '../../gate/cluster/merge.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
-import type { JsonMap } from '../../import/kubernetes/json.ts';
+import type { JsonMap } from '../../import/text/json.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
-import { readPlain } from '../../scenario/document.ts';
-import { topLevelValues } from '../../scenario/flow-style.ts';
-import { printYaml } from '../../scenario/print-yaml.ts';
-import type { Problem } from '../../scenario/problem.ts';
+import { readPlain } from '../../scenario/syntax/document.ts';
+import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
+import { printYaml } from '../../scenario/syntax/print-yaml.ts';
+import type { Problem } from '../../scenario/syntax/problem.ts';
+import { benchmarkError } from '../../sources/benchmark/error.ts';
+import { type VariableFlags, variablesFor } from '../../sources/benchmark/variables.ts';
+import {
+  readerBeside,
+  readerOfLayers,
+  type ScenarioFile,
+} from '../../sources/files/scenario-file.ts';
 import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
 import { demandsOf } from '../bundled-demands.ts';
 import { type FlagValues, flagsOf } from '../command-line.ts';
 import { findPackageRoot } from '../io.ts';
-import { readerBeside, readerOfLayers, type ScenarioFile } from '../scenario-file.ts';
-import { benchmarkError } from './error.ts';
-import { type VariableFlags, variablesFor } from './variables.ts';
 
 export interface BenchmarkFlags extends VariableFlags {
   readonly over?: readonly string[];

@@ -3,20 +3,20 @@
 import { type Command, Option } from 'commander';
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { sizeOfFile } from '../../host/files.ts';
-import { calibrateFiles } from '../../import/calibrate.ts';
-import { profileYaml } from '../../import/profile-yaml.ts';
-import { calibrationText } from '../../import/report.ts';
-import type { CalibrateOptions, TimeUnit } from '../../import/types.ts';
+import { calibrateFiles } from '../../import/calibrate/calibrate.ts';
+import { profileYaml } from '../../import/calibrate/profile-yaml.ts';
+import { calibrationText } from '../../import/calibrate/report.ts';
+import type { CalibrateOptions, TimeUnit } from '../../import/disk/types.ts';
 import { jsonText } from '../../output/json.ts';
+import { calibrationAnswer } from '../../questions/calibrate/answer.ts';
+import { readPasted } from '../../sources/files/pasted-files.ts';
+import type { SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
-import { calibrationAnswer } from '../calibration-answer.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import type { SourceOptions } from '../observed/load.ts';
-import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
-import { readPasted } from '../pasted-files.ts';
 import type { CommandOutcome } from '../reply.ts';
+import { withSource } from '../source-options.ts';
 
 export interface CalibrateCommandOptions extends SourceOptions {
   /**

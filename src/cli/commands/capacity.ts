@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { Study } from '../../assess/study.ts';
+import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { csvText } from '../../output/csv-files.ts';
 import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { frontierPicture } from '../../output/html/frontier.ts';
@@ -25,13 +26,12 @@ import { releasedCapacity } from '../../plan/released/capacity.ts';
 import { refuseUntestedSearch } from '../../plan/varied-field.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
-import { valueText } from '../../scenario/range.ts';
+import { valueText } from '../../scenario/syntax/range.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import type { ResultSet } from '../../store/result-set.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { shownOptions } from '../benchmark/shown-settings.ts';
 import { printCluster } from '../cluster-banner.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { CommandIo } from '../io.ts';

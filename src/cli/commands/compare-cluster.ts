@@ -7,15 +7,14 @@ import { isDirectory } from '../../host/directory.ts';
 import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/compare.ts';
 import { jsonText } from '../../output/json.ts';
 import { observedCsv } from '../../output/tables/observed.ts';
+import { clusterAnswer } from '../../questions/compare-cluster/answer.ts';
+import { AVERAGING_S } from '../../questions/import/ask.ts';
 import type { RunResult } from '../../run/result.ts';
+import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
 import { readResults } from '../../store/read-results.ts';
-import { AVERAGING_S } from '../../study/cluster-fit.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
-import { clusterAnswer } from '../observed/cluster-answer.ts';
-import { loadObservation, type SourceOptions } from '../observed/load.ts';
-import { withSource } from '../observed/source-options.ts';
 import {
   detailsOption,
   examples,
@@ -27,6 +26,7 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
+import { withSource } from '../source-options.ts';
 import { casesOf } from '../workbench/deciding-cases.ts';
 
 export interface CompareClusterOptions extends SourceOptions {

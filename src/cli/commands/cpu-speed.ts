@@ -1,6 +1,6 @@
 /** `wavetank cpu-speed`: measures one core of this machine and prints a scenario's `cpuSpeed`. */
 import type { Command } from 'commander';
-import { benchmarkRoundsUs } from '../cpu-benchmark.ts';
+import { benchmarkRoundsUs } from '../../sources/cpu-benchmark.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 

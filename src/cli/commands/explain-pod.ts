@@ -10,7 +10,7 @@ import { UserError } from '../../host/user-error.ts';
 import { linesOfChunks } from '../../import/replay/lines.ts';
 import { type Answer, type Cell, lines, right, span, table } from '../../output/answer.ts';
 import { PART_SEPARATOR } from '../../output/tables/pods.ts';
-import { nearestName } from '../../scenario/nearest.ts';
+import { nearestName } from '../../scenario/syntax/nearest.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';

@@ -2,9 +2,9 @@
 
 import type { Command } from 'commander';
 import { ALL_FIGURES } from '../../analyze/figures/subject-figures.ts';
-import { calibrateCodes } from '../../import/problems.ts';
-import { explain } from '../../scenario/explain.ts';
-import { FIGURE_WORDS, figuresNamed } from '../../scenario/question/figure-names.ts';
+import { calibrateCodes } from '../../import/text/problems.ts';
+import { FIGURE_WORDS, figuresNamed } from '../../scenario/fields/figure-names.ts';
+import { explain } from '../../scenario/help/explain.ts';
 import { shortNameOf } from '../../scenario/short-names/table.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';

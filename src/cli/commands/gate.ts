@@ -8,6 +8,7 @@ import {
   type Tolerances,
   withTolerances,
 } from '../../analyze/verdicts/tolerances.ts';
+import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { type CheckReport, checkAnswer } from '../../gate/answer/ci.ts';
 import { gateJson } from '../../gate/answer/json.ts';
 import { lacksLoad } from '../../gate/exercises/standard.ts';
@@ -17,7 +18,6 @@ import { UserError } from '../../host/user-error.ts';
 import { PROFILES } from '../../plan/size-question.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { shownOptions } from '../benchmark/shown-settings.ts';
 import type { CommandLine } from '../command-line.ts';
 import { InvalidScenario, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';

@@ -2,42 +2,52 @@
 
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
-import type { Diagnostic } from '../../import/diagnostics.ts';
-import type { ImportInput } from '../../import/kubernetes/documents.ts';
-import { type ClusterImport, importCluster } from '../../import/kubernetes/import-cluster.ts';
-import { listed } from '../../import/listed.ts';
-import type { PastedFile } from '../../import/pasted/pasted-file.ts';
-import { isInside } from '../../repository/files/programs.ts';
-import { printable } from '../../scenario/saved-text.ts';
-import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
-import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
-import { importBenchmark, isBenchmarkImport } from '../benchmark/import.ts';
-import { CommandLine } from '../command-line.ts';
-import { Interrupted } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
-import { inputsOf, manifestFiles } from '../inputs.ts';
-import type { Io } from '../io.ts';
-import { captureCluster } from '../live/capture.ts';
-import { gapsOf, hasSomeNodesOnly, skippedLines, unsavedNotes } from '../live/gaps.ts';
-import { roleYaml } from '../live/resources.ts';
-import { type Capture, checkSavable, saveCapture, savedCaptures } from '../live/saved.ts';
-import { printNotes } from '../notes.ts';
-import { isAddress } from '../observed/address.ts';
-import { onlyObjects } from '../observed/capture-files.ts';
-import { importReply } from '../observed/import-answer.ts';
+import type { ImportInput } from '../../import/dump/documents.ts';
+import { type ClusterImport, importCluster } from '../../import/dump/import-cluster.ts';
+import type { PastedFile } from '../../import/formats/pasted-file.ts';
+import type { Diagnostic } from '../../import/text/diagnostics.ts';
+import { listed } from '../../import/text/listed.ts';
+import { importReply } from '../../questions/import/answer.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import { onlyObjects } from '../../sources/files/capture-files.ts';
+import { inputsOf, manifestFiles } from '../../sources/files/inputs.ts';
+import { captureCluster } from '../../sources/kubectl/capture.ts';
+import {
+  gapsOf,
+  hasSomeNodesOnly,
+  skippedLines,
+  unsavedNotes,
+} from '../../sources/kubectl/gaps.ts';
+import { roleYaml } from '../../sources/kubectl/resources.ts';
+import {
+  type Capture,
+  checkSavable,
+  saveCapture,
+  savedCaptures,
+} from '../../sources/kubectl/saved.ts';
 import {
   type Fetched,
   fetchSources,
   loadObservation,
   type SourceOptions,
   sourceLine,
-} from '../observed/load.ts';
+} from '../../sources/observation.ts';
+import { isAddress } from '../../sources/prometheus/address.ts';
+import { type RenderedFlags, renderedInputs } from '../../sources/rendered-inputs.ts';
+import { isInside } from '../../sources/repository/files/programs.ts';
+import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
+import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
+import { importBenchmark, isBenchmarkImport } from '../benchmark/import.ts';
+import { CommandLine } from '../command-line.ts';
+import { Interrupted } from '../errors.ts';
+import { EXIT } from '../exit-codes.ts';
+import type { Io } from '../io.ts';
+import { printNotes } from '../notes.ts';
 import { runFit } from '../observed/run-fit.ts';
-import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish, setOption } from '../options.ts';
 import { withRendering } from '../render-options.ts';
-import { type RenderedFlags, renderedInputs } from '../rendered-inputs.ts';
 import type { CommandOutcome } from '../reply.ts';
+import { withSource } from '../source-options.ts';
 
 export interface ImportCommandOptions extends TakesBenchmarks, SourceOptions, RenderedFlags {
   readonly set?: readonly string[];

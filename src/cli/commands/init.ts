@@ -3,7 +3,7 @@
 import { type Command, Option } from 'commander';
 import { createTextFile } from '../../host/files.ts';
 import { span } from '../../output/answer.ts';
-import { initTemplate, type TemplateName } from '../../scenario/template.ts';
+import { initTemplate, type TemplateName } from '../../scenario/help/template.ts';
 import { CommandLine } from '../command-line.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';

@@ -4,22 +4,6 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { UserError } from '../../host/user-error.ts';
 import type { Observation } from '../../import/prometheus/series.ts';
-import { candidatesOf, type FaultCandidate } from '../../observed/candidates.ts';
-import {
-  changesOf,
-  findIncident,
-  type Incident,
-  type ObservedChange,
-} from '../../observed/incident.ts';
-import {
-  EXPLAINED_MIN,
-  type IncidentFit,
-  Postmortem,
-  type Schedule,
-  type SizedCandidate,
-  scheduleOf,
-} from '../../observed/postmortem.ts';
-import { type IncidentTimeline, observedTimeline, partOf } from '../../observed/timeline.ts';
 import {
   type Answer,
   type Block,
@@ -32,18 +16,38 @@ import {
 } from '../../output/answer.ts';
 import { formatShare, formatValue } from '../../output/format.ts';
 import { jsonText } from '../../output/json.ts';
+import { candidatesOf, type FaultCandidate } from '../../questions/postmortem/candidates.ts';
+import {
+  changesOf,
+  findIncident,
+  type Incident,
+  type ObservedChange,
+} from '../../questions/postmortem/incident.ts';
+import {
+  EXPLAINED_MIN,
+  type IncidentFit,
+  Postmortem,
+  type Schedule,
+  type SizedCandidate,
+  scheduleOf,
+} from '../../questions/postmortem/ranking.ts';
+import {
+  type IncidentTimeline,
+  observedTimeline,
+  partOf,
+} from '../../questions/postmortem/timeline.ts';
 import type { RunResult } from '../../run/result.ts';
+import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
 import { InvalidScenario } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
-import { loadObservation, type SourceOptions } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
-import { unixSeconds, withSource } from '../observed/source-options.ts';
 import { examples, type Finish, seedText, setOption, withExecutor } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { type Runner, withRunner } from '../runner.ts';
+import { unixSeconds, withSource } from '../source-options.ts';
 
 export interface PostmortemOptions extends SourceOptions {
   readonly fromPrometheus: readonly string[];

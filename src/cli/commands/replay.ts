@@ -14,22 +14,22 @@ import { withCustomKind } from '../../import/replay/audit-kinds.ts';
 import { nodeGroupsOf } from '../../import/replay/node-list.ts';
 import { readTrace } from '../../import/replay/read-trace.ts';
 import type { Trace } from '../../import/replay/types.ts';
-import { knownConstants } from '../../run/constants.ts';
-import { userOf } from '../../scenario/kubernetes/load.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { EXIT } from '../exit-codes.ts';
-import { inputsOf } from '../inputs.ts';
-import type { CommandIo, Io } from '../io.ts';
-import { type Loaded, loadScenario, printProblems } from '../load.ts';
-import { printNotes } from '../notes.ts';
-import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
 import {
   LONG_TAIL_NS,
   needsLongTail,
   replayLines,
   replayOutcome,
   SHORT_TAIL_NS,
-} from '../replay-outcome.ts';
+} from '../../questions/replay/result.ts';
+import { knownConstants } from '../../run/constants.ts';
+import { userOf } from '../../scenario/kubernetes/load.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { inputsOf } from '../../sources/files/inputs.ts';
+import { EXIT } from '../exit-codes.ts';
+import type { CommandIo, Io } from '../io.ts';
+import { type Loaded, loadScenario, printProblems } from '../load.ts';
+import { printNotes } from '../notes.ts';
+import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { checkFileNames, type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { jsonText } from '../../output/json.ts';
-import { jsonSchema } from '../../scenario/json-schema.ts';
+import { jsonSchema } from '../../scenario/help/json-schema.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
 

@@ -15,7 +15,7 @@ import { sizesAnswer, worstVerdict } from '../../output/plan/sizes-answer.ts';
 import { nodesFor, type PodCount, withPods } from '../../plan/pod-count.ts';
 import { findSize } from '../../plan/released/size.ts';
 import { grownTo, PROFILES, type Profile, profileSettings } from '../../plan/size-question.ts';
-import { initTemplate } from '../../scenario/template.ts';
+import { initTemplate } from '../../scenario/help/template.ts';
 import { writeAnswerFiles } from '../../store/answer-files.ts';
 import { type ExtraOutputs, STUDY_KINDS } from '../../store/exports/export-kinds.ts';
 import { runsInsteadOfSize, setsHosts } from '../corrected-flags.ts';

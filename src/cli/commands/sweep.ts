@@ -1,9 +1,11 @@
 /** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { ShownSettings } from '../../benchmarks/redaction/shown-settings.ts';
+import { storedText } from '../../benchmarks/redaction/stored-text.ts';
 import { killable } from '../../host/signals.ts';
 import { span } from '../../output/answer.ts';
-import { withoutUnreadValues } from '../../scenario/unread-values.ts';
+import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { claimResults, tellReplaced } from '../../store/result-directory.ts';
 import { defaultFolder } from '../../store/result-files.ts';
@@ -18,8 +20,6 @@ import {
 } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
 import { withBenchmarks } from '../benchmark/flags.ts';
-import { ShownSettings } from '../benchmark/shown-settings.ts';
-import { storedText } from '../benchmark/stored.ts';
 import { printCluster } from '../cluster-banner.ts';
 import type { Executed } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';

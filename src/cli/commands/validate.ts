@@ -8,21 +8,21 @@ import { UserError } from '../../host/user-error.ts';
 import { span } from '../../output/answer.ts';
 import { validAnswer } from '../../output/diagnosis/note-text.ts';
 import { counted } from '../../output/format.ts';
+import { type CatalogEntry, metricCatalog } from '../../questions/validate/metric-catalog.ts';
+import { podsThatDoNotFit, unknownMetrics } from '../../questions/validate/plausibility.ts';
 import type { RunWarning } from '../../run/result.ts';
 import { benchmarkWarnings } from '../../run/warnings/benchmark-warnings.ts';
 import { ineffectiveSettings } from '../../run/warnings/ineffective-settings.ts';
 import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
-import { expandExperiment } from '../../scenario/experiment.ts';
+import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import type { ParseResult } from '../../scenario/parse-scenario.ts';
-import type { Problem } from '../../scenario/problem.ts';
+import type { Problem } from '../../scenario/syntax/problem.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import { reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { type LoadedSource, parseFile, printProblems } from '../load.ts';
-import { type CatalogEntry, metricCatalog } from '../metric-catalog.ts';
 import { examples, type Finish, setOption } from '../options.ts';
-import { podsThatDoNotFit, unknownMetrics } from '../plausibility.ts';
 import type { Reply } from '../reply.ts';
 
 export interface ValidateCommandOptions extends TakesBenchmarks {

@@ -8,13 +8,13 @@ import { openInBrowser, servePage } from '../../host/page-server.ts';
 import { UserError } from '../../host/user-error.ts';
 import { inlineScript, whatIfPage } from '../../output/html/what-if-page.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { withoutUnreadValues } from '../../scenario/unread-values.ts';
+import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
+import { readerBeside } from '../../sources/files/scenario-file.ts';
 import { writeStudyFile } from '../../store/replaceable.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
-import { readerBeside } from '../scenario-file.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
 /** The page stores the scenario in its URL, which browsers limit to 2 MB. */

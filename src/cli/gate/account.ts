@@ -7,9 +7,9 @@ import { gateStatus } from '../../gate/judge/baseline.ts';
 import type { JudgedProposal } from '../../gate/judge/judge.ts';
 import type { ChangeOmission } from '../../gate/proposal/omission.ts';
 import type { Proposal } from '../../gate/proposal/types.ts';
-import type { RepositoryChange } from '../../repository/changes/change.ts';
-import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { RepositoryChange } from '../../sources/repository/changes/change.ts';
+import type { ClusterChange } from '../../sources/repository/changes/cluster-change.ts';
 
 /** Clusters whose scenarios are equal, with the runs of the first. */
 export interface JudgedCluster extends JudgedProposal {

@@ -5,6 +5,7 @@ import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
 import { decidingSides } from '../../assess/deciding-case.ts';
 import { explainPoints } from '../../assess/under-conditions.ts';
+import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import type { CheckReport } from '../../gate/answer/ci.ts';
 import {
   checkResults,
@@ -13,14 +14,13 @@ import {
 } from '../../gate/judge/baseline.ts';
 import { MODEL_REVISION } from '../../run/version.ts';
 import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
-import { expandExperiment } from '../../scenario/experiment.ts';
-import { withSeeds } from '../../scenario/seeds.ts';
+import { withSeeds } from '../../scenario/derived/seeds.ts';
+import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import { readResults } from '../../store/read-results.ts';
 import { type ResultSet, summarizeSet } from '../../store/result-set.ts';
 import { simulatedSet } from '../../study/compare-settings.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { Benchmarks } from '../benchmark/scenario.ts';
-import { shownOptions } from '../benchmark/shown-settings.ts';
 import { CommandLine } from '../command-line.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';

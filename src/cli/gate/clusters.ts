@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { groupBy } from '../../../engine/core/index.ts';
 import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/judge/judge.ts';
-import { at, textOf } from '../../import/kubernetes/json.ts';
-import { listed } from '../../import/listed.ts';
-import type { RepositoryChange } from '../../repository/changes/change.ts';
-import type { ClusterChange } from '../../repository/changes/cluster-change.ts';
-import type { GivenVersion } from '../../repository/roots/kube-versions.ts';
+import { at, textOf } from '../../import/text/json.ts';
+import { listed } from '../../import/text/listed.ts';
+import type { RepositoryChange } from '../../sources/repository/changes/change.ts';
+import type { ClusterChange } from '../../sources/repository/changes/cluster-change.ts';
+import type { GivenVersion } from '../../sources/repository/roots/kube-versions.ts';
 import type { Io } from '../io.ts';
 import { accounted, type JudgedCluster } from './account.ts';
 import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';

@@ -1,7 +1,7 @@
 /** Removes what an earlier gate wrote, so that a gate that never ends leaves no stale verdict. */
 import { basename, dirname, join } from 'node:path';
 import { writeFilesAtomically } from '../../host/files.ts';
-import { isInside } from '../../repository/files/programs.ts';
+import { isInside } from '../../sources/repository/files/programs.ts';
 import { refuseIfLocked } from '../../store/directory-lock.ts';
 import { readManifestListing } from '../../store/listed-files.ts';
 import { reasonToKeep } from '../../store/replaceable.ts';

@@ -2,15 +2,15 @@
 
 import type { ChangeOmission } from '../../gate/proposal/omission.ts';
 import { UserError } from '../../host/user-error.ts';
-import type { RepositoryChange } from '../../repository/changes/change.ts';
-import { repositoryOn } from '../../repository/files/disk.ts';
-import type { RenderToolOptions } from '../../repository/render/tools.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import { type ChangeJob, type JobOptions, jobOptions } from '../../sources/rendering/jobs.ts';
+import { render } from '../../sources/rendering/render.ts';
+import type { RepositoryChange } from '../../sources/repository/changes/change.ts';
+import { repositoryOn } from '../../sources/repository/files/disk.ts';
+import type { RenderToolOptions } from '../../sources/repository/render/tools.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
-import { type ChangeJob, type JobOptions, jobOptions } from '../rendering/jobs.ts';
-import { render } from '../rendering/render.ts';
 import { type ReportFlags, reportFiles } from './reports.ts';
 import type { ManifestSide, Side } from './sides.ts';
 

@@ -4,18 +4,18 @@ import { join, posix } from 'node:path';
 import { entriesOf, filesBelow, isDirectory } from '../../host/directory.ts';
 import { DATA_BYTES_MAX, orEmpty, readTextFile, textOfBytes } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
-import { repositoryAt } from '../../repository/files/committed.ts';
-import type { GivenPath } from '../../repository/files/disk.ts';
-import { Git } from '../../repository/files/git.ts';
-import { isManifestName } from '../../repository/files/kinds.ts';
-import type { Repository } from '../../repository/files/tree.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
-import type { FileReader } from '../../scenario/distribution.ts';
-import { topLevelValues } from '../../scenario/flow-style.ts';
+import type { FileReader } from '../../scenario/reader/distribution.ts';
+import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
+import { readerBeside, type ScenarioFile } from '../../sources/files/scenario-file.ts';
+import { repositoryAt } from '../../sources/repository/files/committed.ts';
+import type { GivenPath } from '../../sources/repository/files/disk.ts';
+import { Git } from '../../sources/repository/files/git.ts';
+import { isManifestName } from '../../sources/repository/files/kinds.ts';
+import type { Repository } from '../../sources/repository/files/tree.ts';
 import { headOf } from '../../store/listed-files.ts';
 import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
 import type { Io } from '../io.ts';
-import { readerBeside, type ScenarioFile } from '../scenario-file.ts';
 
 export interface ScenarioSide extends ScenarioFile {
   readonly kind: 'scenario';

@@ -7,23 +7,24 @@ import type { RerunPlan } from '../../assess/study.ts';
 import { tuneCompiler } from '../../executor/compiler-flags.ts';
 import { memoryStore } from '../../executor/stored.ts';
 import type { ChangeStudy } from '../../gate/judge/comparisons.ts';
-import type { JsonMap } from '../../import/kubernetes/json.ts';
 import { profilesByName } from '../../import/profiles/named.ts';
+import type { JsonMap } from '../../import/text/json.ts';
 import { knownConstants } from '../../run/constants.ts';
 import type { RunResult } from '../../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { isShortName } from '../../scenario/benchmark/short-names.ts';
-import { expandExperiment } from '../../scenario/experiment.ts';
-import { topLevelValues } from '../../scenario/flow-style.ts';
-import { initialObjects } from '../../scenario/kubernetes/counts.ts';
+import { initialObjects } from '../../scenario/derived/counts.ts';
+import { expandExperiment } from '../../scenario/experiments/experiment.ts';
+import { initTemplate } from '../../scenario/help/template.ts';
 import {
   type ParseOptions,
   parseScenario,
   parseScenarioData,
 } from '../../scenario/parse-scenario.ts';
-import type { Problem } from '../../scenario/problem.ts';
-import { namesClusterSetting } from '../../scenario/short-names/asked.ts';
-import { initTemplate } from '../../scenario/template.ts';
+import { namesClusterSetting } from '../../scenario/settings/asked.ts';
+import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
+import type { Problem } from '../../scenario/syntax/problem.ts';
+import { inItsLayer, readerOfLayers, recording } from '../../sources/files/scenario-file.ts';
 import { claimResults, writeResults } from '../../store/result-directory.ts';
 import { MINIMAL_FILES, outputFiles } from '../../store/result-files.ts';
 import type { ResultSet } from '../../store/result-set.ts';
@@ -32,7 +33,6 @@ import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, printProblems } from '../load.ts';
 import { Runner } from '../runner.ts';
-import { inItsLayer, readerOfLayers, recording } from '../scenario-file.ts';
 import type { ScenarioSide } from './sides.ts';
 
 export interface SimulationFlags {

@@ -1,8 +1,8 @@
 /** Runs the fit of a cluster with a progress bar, and prints its notes. */
 
-import type { ClusterOptions } from '../../import/prometheus/cluster-draft.ts';
+import type { ClusterOptions } from '../../import/draft/cluster-draft.ts';
 import type { Observation } from '../../import/prometheus/series.ts';
-import { type FittedCluster, fitCluster } from '../../study/cluster-fit.ts';
+import { type FittedCluster, fitCluster } from '../../questions/import/ask.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
 import { withRunner } from '../runner.ts';

@@ -8,7 +8,7 @@ import { pointOf } from '../../assess/outcome.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from '../../assess/seeds.ts';
 import type { PlanOptions } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
-import { withSeeds } from '../../scenario/seeds.ts';
+import { withSeeds } from '../../scenario/derived/seeds.ts';
 import { figuresOf, type SensitivityFigure } from '../../study/sensitivity.ts';
 import type { FirstRuns } from '../first-runs.ts';
 import type { Io } from '../io.ts';

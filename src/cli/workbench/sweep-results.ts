@@ -19,7 +19,7 @@ import { sensitivityCsv } from '../../output/tables/sensitivity.ts';
 import { contentKey } from '../../run/create-run.ts';
 import type { RunPlan } from '../../run/plan.ts';
 import type { RunResult } from '../../run/result.ts';
-import { asRun } from '../../scenario/open-ended.ts';
+import { asRun } from '../../scenario/derived/open-ended.ts';
 import { replaceResults } from '../../store/result-directory.ts';
 import { type StreamedFile, withManifest } from '../../store/result-files.ts';
 import type { DirectoryStore } from '../../store/run-store.ts';

@@ -5,7 +5,7 @@ import { changeText } from '../../output/compare/change-text.ts';
 import type { CheckedChange } from '../../output/compare/checked-change.ts';
 import { inWindow, thresholdValue } from '../../output/figures.ts';
 import { formatValue } from '../../output/format.ts';
-import { sloTitle } from '../../scenario/slos.ts';
+import { sloTitle } from '../../scenario/thresholds/slos.ts';
 import { causeOf, type GateCheck, gateChecks, triedOf } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { refusalsIn, unjudgedControlPlane } from './omissions.ts';

@@ -25,7 +25,7 @@ import {
   trialParagraphs,
   untriedText,
 } from '../../output/diagnosis/trial-text.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import type { Checked, CheckReport } from './ci.ts';
 
 interface CheckFindings {

@@ -1,9 +1,9 @@
 /** Describes what a change costs the control plane. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { listed } from '../../import/listed.ts';
+import { listed } from '../../import/text/listed.ts';
 import { type Part, paragraphs } from '../../output/answer.ts';
 import { counted, formatBytes, formatCount } from '../../output/format.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import { DAY_SECONDS } from '../cost/storage.ts';
 import type { ChangeCost, MeasuredTraffic, TrafficCost } from '../cost/types.ts';
 

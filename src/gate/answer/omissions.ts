@@ -1,9 +1,9 @@
 /** Turns the omissions of a change into the entries of a report, and into lines of an answer. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { listed } from '../../import/listed.ts';
 import { objectText } from '../../import/reader/paths.ts';
+import { listed } from '../../import/text/listed.ts';
 import { firstOf } from '../../output/answer.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import type { ChangeOmission } from '../proposal/omission.ts';
 import { placeText } from './file-states.ts';
 import type { ProposalReport, ReportedOmission } from './proposal-report.ts';

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../engine/core/index.ts';
 import { readLogfmt } from '../../analyze/verdicts/compare.ts';
 import type { Verdict } from '../../analyze/verdicts/thresholds.ts';
-import { listed } from '../../import/listed.ts';
+import { listed } from '../../import/text/listed.ts';
 import {
   type Answer,
   type AnswerNote,
@@ -31,7 +31,7 @@ import {
   withConditionText,
 } from '../../output/diagnosis/condition-text.ts';
 import { counted, formatCount } from '../../output/format.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import { causeOf, type GateCheck, gateChecks } from './checks.ts';
 import type { CheckReport } from './ci.ts';
 import { CIRCUMSTANCES } from './circumstances.ts';

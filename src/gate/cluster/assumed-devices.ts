@@ -1,6 +1,6 @@
 /** The extended resources, such as GPUs, and the devices that nodes are assumed to have. */
 
-import { at, type JsonMap, listOf, mapOf, numberOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, listOf, mapOf, numberOf } from '../../import/text/json.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, withKubernetes } from './merge.ts';
 import { requestOf } from './sets.ts';

@@ -1,6 +1,6 @@
 /** Chooses the number and the size of the nodes if nobody has stated them. */
 import { kindIs } from '../../../spec/objects/index.ts';
-import { at, type JsonMap, listOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, listOf } from '../../import/text/json.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt } from './merge.ts';
 import { kindOf, podsOf, requestOf } from './sets.ts';

@@ -1,5 +1,5 @@
 /** The cluster that `--nodes` assumes below a benchmark. */
-import { at, type JsonMap } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap } from '../../import/text/json.ts';
 import {
   FOR_BENCHMARKS,
   THREE_HOSTS,

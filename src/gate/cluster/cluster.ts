@@ -1,6 +1,7 @@
 /** Chooses the cluster on which a change is judged, and fills in what nobody has stated. */
 
 import type { Labels } from '../../../spec/objects/index.ts';
+import { nodeLabelsAskedFor } from '../../import/kubernetes/manifests/placement.ts';
 import {
   at,
   compact,
@@ -10,9 +11,8 @@ import {
   numberOf,
   textOf,
   textsOf,
-} from '../../import/kubernetes/json.ts';
-import { nodeLabelsAskedFor } from '../../import/kubernetes/manifests/placement.ts';
-import { listed } from '../../import/listed.ts';
+} from '../../import/text/json.ts';
+import { listed } from '../../import/text/listed.ts';
 import { grownCounts, workerGroups } from '../../scenario/kubernetes/grow-nodes.ts';
 import type { Proposal } from '../proposal/types.ts';
 import { assumedDevices, unknownClasses, withDevices } from './assumed-devices.ts';

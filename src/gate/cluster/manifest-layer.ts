@@ -1,16 +1,16 @@
 /** Imports manifests as a layer: only what they state, without the defaults of a scenario. */
 
-import type { Diagnostic } from '../../import/diagnostics.ts';
+import { Collector } from '../../import/dump/collector.ts';
+import { importCollected } from '../../import/dump/import-cluster.ts';
+import { servicePathOf } from '../../import/dump/webhook-servers.ts';
 import type { Hold } from '../../import/kubernetes/batch/queues.ts';
-import { Collector } from '../../import/kubernetes/collector.ts';
-import { importCollected } from '../../import/kubernetes/import-cluster.ts';
-import { at, compact, type JsonMap, mapOf, textOf } from '../../import/kubernetes/json.ts';
 import type { KnownCluster } from '../../import/kubernetes/known-cluster.ts';
 import { setNameOf } from '../../import/kubernetes/other-objects.ts';
 import type { Rejection } from '../../import/kubernetes/tally.ts';
-import { servicePathOf } from '../../import/kubernetes/webhook-servers.ts';
 import { pathKey } from '../../import/reader/paths.ts';
 import type { ObjectReading } from '../../import/reader/reading.ts';
+import type { Diagnostic } from '../../import/text/diagnostics.ts';
+import { at, compact, type JsonMap, mapOf, textOf } from '../../import/text/json.ts';
 import type { Manifest } from '../proposal/manifests.ts';
 import { withMinimumReplicas } from './autoscaled.ts';
 import { itemsAt, withKubernetes } from './merge.ts';

@@ -1,4 +1,6 @@
 /** Lays one part of a scenario over another. List items of the same name are replaced. */
+
+import { pathKey } from '../../import/reader/paths.ts';
 import {
   at,
   isMap,
@@ -8,8 +10,7 @@ import {
   listOf,
   mapOf,
   textOf,
-} from '../../import/kubernetes/json.ts';
-import { pathKey } from '../../import/reader/paths.ts';
+} from '../../import/text/json.ts';
 
 /** The keys of the lists whose items add up. Any other list is replaced as a whole. */
 const ADDING = `objects load agents crds nodeGroups webhooks priorityLevels flowSchemas accumulation

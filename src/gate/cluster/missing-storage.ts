@@ -1,5 +1,5 @@
 /** Finds the storage that manifests use, and that is defined somewhere else. */
-import { at, type JsonMap, listOf, textOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, listOf, textOf } from '../../import/text/json.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, setKey } from './merge.ts';
 import { DEFAULT_CLASS, mountedClaims } from './relations.ts';

@@ -1,8 +1,8 @@
 /** Joins the operators of a cluster with those that its manifests need. */
 import { findKind } from '../../../spec/objects/index.ts';
 import { PRESET_RESOURCES } from '../../import/kubernetes/batch/kinds.ts';
-import { at, type JsonMap, listOf, mapOf, textOf } from '../../import/kubernetes/json.ts';
 import { type KnownCluster, knownClusterOf } from '../../import/kubernetes/known-cluster.ts';
+import { at, type JsonMap, listOf, mapOf, textOf } from '../../import/text/json.ts';
 import { itemsAt, layered, withKubernetes } from './merge.ts';
 
 /** With a preset's short form written out. */

@@ -1,4 +1,6 @@
 /** Lays imported manifests over the scenario of a cluster. */
+
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import {
   at,
   compact,
@@ -7,8 +9,7 @@ import {
   mapOf,
   numberOf,
   textOf,
-} from '../../import/kubernetes/json.ts';
-import { textList } from '../../import/kubernetes/resource-rules.ts';
+} from '../../import/text/json.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, layered, setKey, withKubernetes, withoutLayer } from './merge.ts';
 import { joinedOperators } from './operators.ts';

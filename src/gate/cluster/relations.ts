@@ -1,14 +1,7 @@
 /** Finds the workloads that another object selects, limits or serves. */
 
 import { kindIs } from '../../../spec/objects/index.ts';
-import {
-  at,
-  type Json,
-  type JsonMap,
-  listOf,
-  textOf,
-  textsOf,
-} from '../../import/kubernetes/json.ts';
+import { at, type Json, type JsonMap, listOf, textOf, textsOf } from '../../import/text/json.ts';
 import { itemsAt } from './merge.ts';
 import { hasPods, kindOf, nameOf, namespaceOf, podLabelsOf, podsOf } from './sets.ts';
 

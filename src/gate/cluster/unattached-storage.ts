@@ -4,7 +4,7 @@
  * gate simulates such a claim as ReadWriteMany.
  */
 
-import { type JsonMap, textOf } from '../../import/kubernetes/json.ts';
+import { type JsonMap, textOf } from '../../import/text/json.ts';
 import { itemsAt, withKubernetes } from './merge.ts';
 import { DEFAULT_CLASS } from './relations.ts';
 import { kindOf, nameOf } from './sets.ts';

@@ -1,5 +1,5 @@
 /** Decides which webhooks of a scenario depend on the pods behind their Service. */
-import { at, type JsonMap, mapOf, textOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, mapOf, textOf } from '../../import/text/json.ts';
 import type { Layer } from './manifest-layer.ts';
 import { itemsAt, withKubernetes } from './merge.ts';
 import { serversOf } from './relations.ts';

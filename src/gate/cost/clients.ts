@@ -1,7 +1,7 @@
 /** Compares the API clients of two scenarios. A short run misses the calls of a slow poll. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { totalNodes } from '../../scenario/kubernetes/counts.ts';
+import { totalNodes } from '../../scenario/derived/counts.ts';
 import { DAY_SECONDS } from './storage.ts';
 import type { ClientCost } from './types.ts';
 

@@ -1,5 +1,5 @@
 /** Builds the runs that show what one pod of a CronJob costs. Most schedules miss a short run. */
-import { at, compact, type JsonMap, numberOf } from '../../import/kubernetes/json.ts';
+import { at, compact, type JsonMap, numberOf } from '../../import/text/json.ts';
 import { changedSets, kindOf } from '../cluster/sets.ts';
 import type { TrafficCost } from './types.ts';
 

@@ -1,8 +1,8 @@
 /** Builds API calls that match the webhooks and FlowSchemas of a change. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { PRESET_RESOURCES } from '../../import/kubernetes/batch/kinds.ts';
-import { at, compact, type JsonMap, keyOf, textOf } from '../../import/kubernetes/json.ts';
 import { textList } from '../../import/kubernetes/resource-rules.ts';
+import { at, compact, type JsonMap, keyOf, textOf } from '../../import/text/json.ts';
 import { itemsAt } from '../cluster/merge.ts';
 import { operatorFinder } from '../cluster/operators.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';

@@ -5,8 +5,8 @@
  */
 
 import { kindIs } from '../../../spec/objects/index.ts';
-import { isMap, type Json, type JsonMap, listOf, mapOf } from '../../import/kubernetes/json.ts';
-import { podStartVerbs } from '../../import/kubernetes/webhook-servers.ts';
+import { podStartVerbs } from '../../import/dump/webhook-servers.ts';
+import { isMap, type Json, type JsonMap, listOf, mapOf } from '../../import/text/json.ts';
 import { withKubernetes } from '../cluster/merge.ts';
 import { hasPods, kindOf } from '../cluster/sets.ts';
 import { withoutService, withWebhooks } from '../cluster/webhook-servers.ts';

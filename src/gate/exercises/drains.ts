@@ -1,8 +1,8 @@
 /** Chooses the nodes to drain, so that each workload has a pod on one of them. */
 
 import type { Labels } from '../../../spec/objects/index.ts';
-import { at, type JsonMap, textsOf } from '../../import/kubernetes/json.ts';
 import { textList } from '../../import/kubernetes/resource-rules.ts';
+import { at, type JsonMap, textsOf } from '../../import/text/json.ts';
 import { lastWorker } from '../cluster/cluster.ts';
 import { podsOf } from '../cluster/sets.ts';
 import { START } from './exercise.ts';

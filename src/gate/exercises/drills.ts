@@ -10,7 +10,7 @@ import {
 } from '../../analyze/verdicts/drills/drills.ts';
 import { uncheckedFacts } from '../../analyze/verdicts/drills/real-runs.ts';
 import { drillFields, drillSeconds } from '../../assess/faults/drill.ts';
-import type { JsonMap } from '../../import/kubernetes/json.ts';
+import type { JsonMap } from '../../import/text/json.ts';
 import {
   type DrillExerciseKind,
   type Exercise,

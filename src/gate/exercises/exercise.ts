@@ -4,7 +4,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { parseUnit } from '../../../spec/units/index.ts';
 import type { Drill, DrillKind } from '../../analyze/verdicts/drills/drills.ts';
 import type { UncheckedFact } from '../../analyze/verdicts/drills/real-runs.ts';
-import { type JsonMap, listOf, textOf } from '../../import/kubernetes/json.ts';
+import { type JsonMap, listOf, textOf } from '../../import/text/json.ts';
 import { workersOf } from '../cluster/cluster.ts';
 import { itemsAt, layered, withKubernetes } from '../cluster/merge.ts';
 import type { MatchingCalls } from './calls.ts';

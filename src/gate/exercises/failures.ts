@@ -1,7 +1,7 @@
 /** The exercises in which something fails: a webhook, a host or the disks of etcd. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { type JsonMap, mapOf } from '../../import/kubernetes/json.ts';
+import { type JsonMap, mapOf } from '../../import/text/json.ts';
 import { firstWorker } from '../cluster/cluster.ts';
 import { itemsAt } from '../cluster/merge.ts';
 import type { MatchingCalls } from './calls.ts';

@@ -1,6 +1,6 @@
 /** Works out how many runs of a CronJob are active at once. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { at, type JsonMap, mapOf, numberOf, textOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, mapOf, numberOf, textOf } from '../../import/text/json.ts';
 import { JOB_RUNS_NS } from '../../scenario/kubernetes/pods.ts';
 import { kindOf, podsOf } from '../cluster/sets.ts';
 import { secondsOf } from './exercise.ts';

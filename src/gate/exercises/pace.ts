@@ -1,7 +1,7 @@
 /** Estimates how long a workload waits for its own pods. It only sets the length of a run. */
 
 import { kindIs } from '../../../spec/objects/index.ts';
-import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../../import/text/json.ts';
 import { mountedClaims } from '../cluster/relations.ts';
 import { isSmallJob, kindOf } from '../cluster/sets.ts';
 import { secondsOf } from './exercise.ts';

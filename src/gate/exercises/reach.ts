@@ -9,7 +9,7 @@ import {
   mapOf,
   numberOf,
   textOf,
-} from '../../import/kubernetes/json.ts';
+} from '../../import/text/json.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { withKubernetes } from '../cluster/merge.ts';
 import {

@@ -1,14 +1,6 @@
 /** Applies changed workloads to a running cluster, as the merge of the change would. */
 
-import {
-  at,
-  compact,
-  type JsonMap,
-  keyOf,
-  listOf,
-  mapOf,
-  textOf,
-} from '../../import/kubernetes/json.ts';
+import { at, compact, type JsonMap, keyOf, listOf, mapOf, textOf } from '../../import/text/json.ts';
 import { WITH_PODS } from '../../scenario/kubernetes/kind-fields.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, setKey, withKubernetes } from '../cluster/merge.ts';

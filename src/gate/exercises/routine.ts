@@ -1,7 +1,7 @@
 /** Builds the exercises of the day after the merge. `RoutineKind` describes them. */
 
 import { kindIs } from '../../../spec/objects/index.ts';
-import { compact, type JsonMap, listOf, numberOf } from '../../import/kubernetes/json.ts';
+import { compact, type JsonMap, listOf, numberOf } from '../../import/text/json.ts';
 import { hasNodes, nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, setKey } from '../cluster/merge.ts';
 import { actsOn } from '../cluster/relations.ts';

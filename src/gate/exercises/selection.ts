@@ -1,5 +1,5 @@
 /** Chooses the exercises that a change can affect. */
-import { at, type JsonMap, numberOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, numberOf } from '../../import/text/json.ts';
 import { nodesFor } from '../cluster/assumed-nodes.ts';
 import { nodesOf, withNodesAtMost } from '../cluster/cluster.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';

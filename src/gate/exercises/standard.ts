@@ -1,6 +1,6 @@
 /** Builds the exercises that compare the figures of both sides: standard and steady. */
 
-import { at, compact, type JsonMap, listOf } from '../../import/kubernetes/json.ts';
+import { at, compact, type JsonMap, listOf } from '../../import/text/json.ts';
 import { hasBenchmark, nodesOf } from '../cluster/cluster.ts';
 import { itemsAt, layered, setKey, withKubernetes } from '../cluster/merge.ts';
 import { changedSets, isSmallJob } from '../cluster/sets.ts';

@@ -1,7 +1,7 @@
 /** Finds the workloads that a change touches, directly or through another object. */
 
-import { type JsonMap, keyOf, textsOf } from '../../import/kubernetes/json.ts';
-import { admitsPodsOf } from '../../import/kubernetes/webhook-servers.ts';
+import { admitsPodsOf } from '../../import/dump/webhook-servers.ts';
+import { type JsonMap, keyOf, textsOf } from '../../import/text/json.ts';
 import { nodesOf } from '../cluster/cluster.ts';
 import { itemsAt } from '../cluster/merge.ts';
 import { actsOn, actsOnPods, serversOf, workloadsUnder } from '../cluster/relations.ts';

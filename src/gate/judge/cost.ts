@@ -2,9 +2,9 @@
 import { kindIs } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { pointOf } from '../../assess/outcome.ts';
-import { type JsonMap, keyOf } from '../../import/kubernetes/json.ts';
+import { type JsonMap, keyOf } from '../../import/text/json.ts';
 import { shrunkRuns } from '../../plan/demand/estimate.ts';
-import { withoutCompaction } from '../../scenario/compaction.ts';
+import { withoutCompaction } from '../../scenario/resolve/compaction.ts';
 import { itemsAt, withKubernetes } from '../cluster/merge.ts';
 import { kindOf } from '../cluster/sets.ts';
 import { withServersUp } from '../cluster/webhook-servers.ts';

@@ -6,7 +6,7 @@ import { spentCredits } from '../../assess/conditions/credits.ts';
 import { leaderVariants } from '../../assess/conditions/leader.ts';
 import { seedSteps, withEnoughSeeds } from '../../assess/seeds.ts';
 import type { CheckedChange } from '../../output/compare/checked-change.ts';
-import { totalNodes } from '../../scenario/kubernetes/counts.ts';
+import { totalNodes } from '../../scenario/derived/counts.ts';
 import type { Checked, CheckReport } from '../answer/ci.ts';
 import { reportedOmissions } from '../answer/omissions.ts';
 import type { Doubt } from '../answer/proposal-report.ts';

@@ -3,9 +3,9 @@
 import { figureValues } from '../../analyze/runs/figure-values.ts';
 import { decidingFilter } from '../../analyze/runs/pods.ts';
 import { stepSelector } from '../../analyze/verdicts/step-changes.ts';
-import { type Json, type JsonMap, numberOf } from '../../import/kubernetes/json.ts';
+import { type Json, type JsonMap, numberOf } from '../../import/text/json.ts';
 import type { ObjectResults, PodReport, RunResult, WorkloadResult } from '../../run/result.ts';
-import { totalNodes } from '../../scenario/kubernetes/counts.ts';
+import { totalNodes } from '../../scenario/derived/counts.ts';
 import { kindOf, nameOf, namespaceOf } from '../cluster/sets.ts';
 import type { ChangeComparison } from './comparisons.ts';
 import type { SimulatedSide } from './side-checks.ts';

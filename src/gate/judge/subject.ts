@@ -1,7 +1,7 @@
 /** Finds the parts of a scenario that stand for one changed object. */
 import { groupsBy } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
-import { at, compact, type JsonMap, textOf } from '../../import/kubernetes/json.ts';
+import { at, compact, type JsonMap, textOf } from '../../import/text/json.ts';
 import { setKey } from '../cluster/merge.ts';
 import { actsOnPods, workloadsUnder } from '../cluster/relations.ts';
 import { changedSets, hasPods, setsOf } from '../cluster/sets.ts';

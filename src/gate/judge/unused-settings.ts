@@ -3,14 +3,7 @@
  * exactly if it measures something else with the old value.
  */
 import { groupsBy } from '../../../engine/core/index.ts';
-import {
-  at,
-  compact,
-  type Json,
-  type JsonMap,
-  listOf,
-  mapOf,
-} from '../../import/kubernetes/json.ts';
+import { at, compact, type Json, type JsonMap, listOf, mapOf } from '../../import/text/json.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { Proposal } from '../proposal/types.ts';
 import type { ChangeComparison, ChangeStudy } from './comparisons.ts';

@@ -1,14 +1,15 @@
 /** Finds the changed objects that the API server refuses. The cluster keeps their old versions. */
-import { at } from '../../import/kubernetes/json.ts';
-import { groupOf, isBuiltInGroup } from '../../import/kubernetes/kinds.ts';
-import { listed } from '../../import/listed.ts';
+
+import { groupOf, isBuiltInGroup } from '../../import/reader/kinds.ts';
+import { at } from '../../import/text/json.ts';
+import { listed } from '../../import/text/listed.ts';
 import type { ApiRefusal } from '../../scenario/api-rules/manifest-field.ts';
 import {
   apiRefusals,
   looksLikePlaceholder,
   refusalText,
 } from '../../scenario/api-rules/refusals.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import {
   type Difference,
   differences,

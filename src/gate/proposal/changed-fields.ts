@@ -1,7 +1,8 @@
 /** Finds the fields in which two versions of an object differ. */
-import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/kubernetes/json.ts';
+
 import type { FieldPath } from '../../import/reader/paths.ts';
-import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
+import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../import/text/json.ts';
+import { parseQuantity } from '../../scenario/syntax/quantity.ts';
 
 /** A value that differs, or a whole part that only one side has. */
 export interface ChangedField {

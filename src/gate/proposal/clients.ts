@@ -3,6 +3,7 @@
  * from the preset of a known add-on, or else from all that its RBAC rules let it list and watch.
  */
 import { isCrdName, namesResource, resourceInfos } from '../../../spec/objects/index.ts';
+import { simulatedResources, textList } from '../../import/kubernetes/resource-rules.ts';
 import {
   at,
   compact,
@@ -13,9 +14,8 @@ import {
   numberOf,
   textOf,
   textsOf,
-} from '../../import/kubernetes/json.ts';
-import { simulatedResources, textList } from '../../import/kubernetes/resource-rules.ts';
-import { parseManifest } from '../../scenario/kubernetes/parse-manifest.ts';
+} from '../../import/text/json.ts';
+import { parseManifest } from '../../scenario/syntax/parse-manifest.ts';
 import { type Manifest, ROLLING } from './manifests.ts';
 
 export interface ManifestClient {

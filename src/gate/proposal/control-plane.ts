@@ -1,9 +1,9 @@
 /** Decides which objects act on the control plane itself, and so must be judged. */
 
-import { hostObjectOfMap } from '../../import/kubernetes/host-files.ts';
-import { installerObjectOf } from '../../import/kubernetes/installers.ts';
-import { at, isMap, textOf } from '../../import/kubernetes/json.ts';
-import { groupOf } from '../../import/kubernetes/kinds.ts';
+import { hostObjectOfMap } from '../../import/configuration/host-files.ts';
+import { installerObjectOf } from '../../import/configuration/installers.ts';
+import { groupOf } from '../../import/reader/kinds.ts';
+import { at, isMap, textOf } from '../../import/text/json.ts';
 import type { Manifest } from './manifests.ts';
 
 /** Every kind of these API groups admits, queues, serves or stores requests. */

@@ -1,6 +1,7 @@
 /** Describes how two scenarios differ. It shows no value that the models do not read. */
 
 import { COMPONENT_FIELDS, HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
+import { textList } from '../../import/kubernetes/resource-rules.ts';
 import {
   at,
   isMap,
@@ -10,10 +11,9 @@ import {
   listOf,
   mapOf,
   textOf,
-} from '../../import/kubernetes/json.ts';
-import { textList } from '../../import/kubernetes/resource-rules.ts';
-import { printable } from '../../scenario/saved-text.ts';
-import { unreadTextsIn } from '../../scenario/unread-values.ts';
+} from '../../import/text/json.ts';
+import { unreadTextsIn } from '../../scenario/resolve/unread-values.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import { itemKey } from '../cluster/merge.ts';
 
 /** Any edit changes the size of an object by a few bytes. */

@@ -2,9 +2,10 @@
  * Names the changed fields that a tick would not cover. A field is covered if it is declared to
  * have no effect, or if it is read and the scenario differs without it.
  */
-import { at, type Json, listOf } from '../../import/kubernetes/json.ts';
+
 import { textList } from '../../import/kubernetes/resource-rules.ts';
 import { type FieldPath, fieldText } from '../../import/reader/paths.ts';
+import { at, type Json, listOf } from '../../import/text/json.ts';
 import type { AssumedFields } from '../cluster/assumed-fields.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { type ChangedField, changedFields } from './changed-fields.ts';

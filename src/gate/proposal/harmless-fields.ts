@@ -1,6 +1,6 @@
 /** The allow list of unmodelled fields whose values an answer shows. */
-import { harmlessFlag } from '../../import/kubernetes/allow-list.ts';
-import type { Json } from '../../import/kubernetes/json.ts';
+import { harmlessFlag } from '../../import/reader/allow-list.ts';
+import type { Json } from '../../import/text/json.ts';
 
 const COUNT = /^\d{1,5}$/;
 const QUANTITY = /^(\d{1,3}(\.\d{1,3})?|\d{1,5}(\.\d{1,3})?(m|k|[KMGT]i?))$/;

@@ -1,12 +1,12 @@
 /** Finds the changed objects that the import rejects, or warns about. */
 import { groupBy } from '../../../engine/core/index.ts';
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import type { Diagnostic } from '../../import/diagnostics.ts';
-import { at, type Json, keyOf } from '../../import/kubernetes/json.ts';
-import { listed } from '../../import/listed.ts';
 import { objectText } from '../../import/reader/paths.ts';
+import type { Diagnostic } from '../../import/text/diagnostics.ts';
+import { at, type Json, keyOf } from '../../import/text/json.ts';
+import { listed } from '../../import/text/listed.ts';
 import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import type { Layer } from '../cluster/manifest-layer.ts';
 import { hasPods } from '../cluster/sets.ts';
 import type { Difference } from './manifests.ts';

@@ -2,13 +2,13 @@
 
 import { hashText } from '../../../engine/core/index.ts';
 import { kindsWith } from '../../../spec/objects/index.ts';
-import { type Diagnostic, Diagnostics, type Place } from '../../import/diagnostics.ts';
-import { type ParseFailure, readObjects } from '../../import/kubernetes/documents.ts';
-import { at, type Json, keyOf, listOf, textOf } from '../../import/kubernetes/json.ts';
-import { groupOf, isBuiltInGroup, kindOf, NAMESPACED } from '../../import/kubernetes/kinds.ts';
-import { RENDER_HINT } from '../../import/kubernetes/parse-errors.ts';
+import { type ParseFailure, readObjects } from '../../import/dump/documents.ts';
+import { RENDER_HINT } from '../../import/dump/parse-errors.ts';
+import { groupOf, isBuiltInGroup, kindOf, NAMESPACED } from '../../import/reader/kinds.ts';
 import { objectText, pathKey } from '../../import/reader/paths.ts';
-import { printable } from '../../scenario/saved-text.ts';
+import { type Diagnostic, Diagnostics, type Place } from '../../import/text/diagnostics.ts';
+import { at, type Json, keyOf, listOf, textOf } from '../../import/text/json.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
 import { actsOnControlPlane } from './control-plane.ts';
 import type { ManifestChange } from './types.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the objects of a change that can be left without their namespace. */
 import { SYSTEM_NAMESPACES } from '../../../spec/objects/index.ts';
-import { NAMESPACED } from '../../import/kubernetes/kinds.ts';
+import { NAMESPACED } from '../../import/reader/kinds.ts';
 import { pathKey } from '../../import/reader/paths.ts';
 import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
 import { type Difference, hasMarker, type Manifest, type Manifests } from './manifests.ts';

@@ -5,7 +5,7 @@ import {
   type PortRange,
   parsePortRange,
 } from '../../../spec/limits/index.ts';
-import { at, type JsonMap, listOf, textOf } from '../../import/kubernetes/json.ts';
+import { at, type JsonMap, listOf, textOf } from '../../import/text/json.ts';
 import type { Difference, Manifest } from './manifests.ts';
 import { type ChangeOmission, FAILING, omissionOf } from './omission.ts';
 

@@ -1,10 +1,18 @@
 /** Says why a changed object is not judged as a whole. */
 import { isCrdName } from '../../../spec/objects/index.ts';
+import { provisioningToolOf } from '../../import/configuration/declared/declared-clusters.ts';
+import { hostObjectOfMap } from '../../import/configuration/host-files.ts';
+import { installerObjectOf } from '../../import/configuration/installers.ts';
+import { otherToolOfObject } from '../../import/dump/other-tools.ts';
 import { batchKindOf, KUEUE_GROUP } from '../../import/kubernetes/batch/kinds.ts';
 import type { Hold } from '../../import/kubernetes/batch/queues.ts';
-import { provisioningToolOf } from '../../import/kubernetes/declared/declared-clusters.ts';
-import { hostObjectOfMap } from '../../import/kubernetes/host-files.ts';
-import { installerObjectOf } from '../../import/kubernetes/installers.ts';
+import type { KnownCluster } from '../../import/kubernetes/known-cluster.ts';
+import { customResourceOf } from '../../import/kubernetes/manifests/custom-resource-definition.ts';
+import { METADATA } from '../../import/kubernetes/manifests/metadata.ts';
+import { groupOf, isBuiltInGroup } from '../../import/reader/kinds.ts';
+import { pathKey } from '../../import/reader/paths.ts';
+import { ruleAt } from '../../import/reader/read-fields.ts';
+import { inert } from '../../import/reader/rules.ts';
 import {
   at,
   compact,
@@ -14,16 +22,8 @@ import {
   keyOf,
   mapOf,
   textOf,
-} from '../../import/kubernetes/json.ts';
-import { groupOf, isBuiltInGroup } from '../../import/kubernetes/kinds.ts';
-import type { KnownCluster } from '../../import/kubernetes/known-cluster.ts';
-import { customResourceOf } from '../../import/kubernetes/manifests/custom-resource-definition.ts';
-import { METADATA } from '../../import/kubernetes/manifests/metadata.ts';
-import { otherToolOfObject } from '../../import/kubernetes/other-tools.ts';
-import { listed } from '../../import/listed.ts';
-import { pathKey } from '../../import/reader/paths.ts';
-import { ruleAt } from '../../import/reader/read-fields.ts';
-import { inert } from '../../import/reader/rules.ts';
+} from '../../import/text/json.ts';
+import { listed } from '../../import/text/listed.ts';
 import {
   operatorDeclaration,
   queueDeclaration,

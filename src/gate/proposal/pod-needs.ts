@@ -5,6 +5,10 @@
 
 import { groupBy } from '../../../engine/core/index.ts';
 import { kindIs } from '../../../spec/objects/index.ts';
+import { withLimitRanges } from '../../import/kubernetes/manifests/limit-range.ts';
+import { podTemplateOf } from '../../import/kubernetes/manifests/pod-template.ts';
+import { NAMESPACED } from '../../import/reader/kinds.ts';
+import { pathKey } from '../../import/reader/paths.ts';
 import {
   at,
   type Json,
@@ -13,11 +17,7 @@ import {
   mapOf,
   textOf,
   textsOf,
-} from '../../import/kubernetes/json.ts';
-import { NAMESPACED } from '../../import/kubernetes/kinds.ts';
-import { withLimitRanges } from '../../import/kubernetes/manifests/limit-range.ts';
-import { podTemplateOf } from '../../import/kubernetes/manifests/pod-template.ts';
-import { pathKey } from '../../import/reader/paths.ts';
+} from '../../import/text/json.ts';
 import { limitRangeDemand, quotaDemand } from '../../scenario/api-rules/namespace-policies.ts';
 import { looksLikePlaceholder } from '../../scenario/api-rules/refusals.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';

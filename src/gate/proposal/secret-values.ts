@@ -1,6 +1,6 @@
 /** Hides the data of Secrets that a rendering has put into fields that are simulated. */
 
-import type { Json, JsonMap } from '../../import/kubernetes/json.ts';
+import type { Json, JsonMap } from '../../import/text/json.ts';
 import { withWebhooks } from '../cluster/webhook-servers.ts';
 import { effectsBetween } from './effects.ts';
 import type { Difference } from './manifests.ts';

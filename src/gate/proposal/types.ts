@@ -1,6 +1,6 @@
 /** A proposed change to a cluster, as plain data. */
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
-import type { JsonMap } from '../../import/kubernetes/json.ts';
+import type { JsonMap } from '../../import/text/json.ts';
 import type { ManifestClient } from './clients.ts';
 import type { ChangeOmission } from './omission.ts';
 

@@ -1,6 +1,7 @@
 /** Imports the manifests with any subset of their differences, each subset once. */
-import { type Json, keyOf } from '../../import/kubernetes/json.ts';
+
 import type { KnownCluster } from '../../import/kubernetes/known-cluster.ts';
+import { type Json, keyOf } from '../../import/text/json.ts';
 import { type Layer, layerOf } from '../cluster/manifest-layer.ts';
 import { clientsOf, type ManifestClient } from './clients.ts';
 import { type Difference, type Manifests, undone } from './manifests.ts';

@@ -4,7 +4,7 @@
  */
 
 import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
-import { keyOf, trimmed } from './json.ts';
+import { keyOf, trimmed } from '../text/json.ts';
 import type { PodSpecManifest } from './manifests/pod-template.ts';
 import { cleanSpec } from './pod-spec.ts';
 

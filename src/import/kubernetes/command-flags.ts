@@ -1,5 +1,5 @@
 /** Parses the flags of a command line, and converts those of node components to their fields. */
-import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
+import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../text/json.ts';
 
 export type Flags = Readonly<Record<string, string>>;
 

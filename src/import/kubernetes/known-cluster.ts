@@ -5,7 +5,7 @@ import {
   isCrdName,
   type ResourceName,
 } from '../../../spec/objects/index.ts';
-import { at, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
+import { at, type Json, type JsonMap, listOf, mapOf, textOf } from '../text/json.ts';
 
 export interface KnownCluster {
   readonly kinds: readonly CustomKind[];

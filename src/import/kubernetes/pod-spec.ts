@@ -4,10 +4,10 @@
  */
 
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
-import { podFields } from '../../scenario/kubernetes/pod-spec.ts';
+import { podFields } from '../../scenario/pod-spec/pod-spec.ts';
 import { shownKey } from '../reader/paths.ts';
-import { withoutUserInfo } from '../user-info.ts';
-import { isMap, type Json, type JsonMap, trimmed, unless } from './json.ts';
+import { isMap, type Json, type JsonMap, trimmed, unless } from '../text/json.ts';
+import { withoutUserInfo } from '../text/user-info.ts';
 import type { ContainerManifest, VariableManifest } from './manifests/container.ts';
 import type { TolerationManifest } from './manifests/placement.ts';
 import type { PodSpecManifest } from './manifests/pod-template.ts';

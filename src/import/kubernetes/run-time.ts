@@ -4,7 +4,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { isPauseImage, kindIs } from '../../../spec/objects/index.ts';
 import { formatUnit, parseGoDuration } from '../../../spec/units/index.ts';
 import { JOB_RUNS_NS } from '../../scenario/kubernetes/pods.ts';
-import { type Sleep, sleepOf } from '../../scenario/kubernetes/sleep.ts';
+import { type Sleep, sleepOf } from '../../scenario/pod-spec/sleep.ts';
 import type { Reading } from '../reader/reading.ts';
 import { wordsOf } from './container-command.ts';
 import type { ContainerManifest } from './manifests/container.ts';

@@ -2,8 +2,9 @@
  * Estimates the bytes that etcd stores for a dumped object. Custom resources are stored as JSON.
  * Built-in objects are protobuf, without field names, except in their managedFields.
  */
-import { at, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
-import { groupOf, isBuiltInGroup } from './kinds.ts';
+
+import { groupOf, isBuiltInGroup } from '../reader/kinds.ts';
+import { at, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from '../text/json.ts';
 
 /** A tag and a length, and a share of the empty fields, which Kubernetes also encodes. */
 const FIELD_BYTES = 4;

@@ -2,9 +2,14 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { COMPONENTS, type GapKind, type Omission } from '../../../spec/scenario/index.ts';
-import { Diagnostics, type NoteSubject, type ObjectField, type Place } from '../diagnostics.ts';
 import { objectText, withoutIndices } from '../reader/paths.ts';
 import type { ObjectOrigin, Reading } from '../reader/reading.ts';
+import {
+  Diagnostics,
+  type NoteSubject,
+  type ObjectField,
+  type Place,
+} from '../text/diagnostics.ts';
 
 export interface KindCount {
   readonly kind: string;

@@ -2,7 +2,7 @@
 import { groupsBy } from '../../../engine/core/index.ts';
 import { namesResource, resourceInfos } from '../../../spec/objects/index.ts';
 import type { Reading } from '../reader/reading.ts';
-import { compact, type JsonMap } from './json.ts';
+import { compact, type JsonMap } from '../text/json.ts';
 import type { WebhookRule } from './manifests/webhook-configuration.ts';
 import { simulatedResources } from './resource-rules.ts';
 

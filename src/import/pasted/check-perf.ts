@@ -1,6 +1,7 @@
 /** Reads the output of `etcdctl check perf`. Source: etcdctl/ctlv3/command/check.go. */
-import { formatCount } from '../units.ts';
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
+import { formatCount } from '../text/units.ts';
 
 export interface CheckPerf {
   readonly line: number;

@@ -1,6 +1,7 @@
 /** The lines that can stand in the output of any program, or around it. */
-import { formatShare } from '../units.ts';
-import type { IrrelevanceRule, Line, LineAccount, TroubleKind } from './account.ts';
+
+import type { IrrelevanceRule, Line, LineAccount, TroubleKind } from '../text/account.ts';
+import { formatShare } from '../text/units.ts';
 
 /** A shell's prompt: `$`, `user@host:~#`, `[user@host dir]$`, `sh-5.1#`, `/ #` or `PS C:\>`. */
 const PROMPT = new RegExp(

@@ -1,5 +1,5 @@
 /** Reads `etcdctl endpoint health` as lines, as a table or as JSON. Addresses are not kept. */
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
 
 export interface HealthReport {
   readonly line: number;

@@ -4,7 +4,7 @@
  *
  * Source: wal/wal.go, etcdserver/raft.go, etcdserver/util.go and raft/node.go of etcd 3.2 to 3.6.
  */
-import { nsPer, unitOf } from '../units.ts';
+import { nsPer, unitOf } from '../text/units.ts';
 
 export type LogEvent =
   | { readonly kind: 'slow-fsync' | 'slow-apply'; readonly ns: number }

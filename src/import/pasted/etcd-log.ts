@@ -1,7 +1,7 @@
 /** Sums up an etcd log of any size in bounded memory, for each member that wrote it. */
 import { NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
-import type { EtcdLogSummary, LoggedDelays } from '../types.ts';
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import type { EtcdLogSummary, LoggedDelays } from '../disk/types.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
 import {
   clockDifferenceNs,
   eventOf,

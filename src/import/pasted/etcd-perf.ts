@@ -1,8 +1,8 @@
 /** Reads the summary of OpenShift's etcd-perf, which runs fio and prints its percentiles. */
-import type { FioJsonReader } from '../fio-json.ts';
-import { LATENCY_NS_MAX } from '../latencies.ts';
-import { nsPer, unitOf } from '../units.ts';
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import type { FioJsonReader } from '../disk/fio-json.ts';
+import { LATENCY_NS_MAX } from '../disk/latencies.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
+import { nsPer, unitOf } from '../text/units.ts';
 
 export interface EtcdPerf {
   readonly line: number;

@@ -5,13 +5,13 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec, StallSpec } from '../../../engine/dist/index.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { FIO_COMMAND } from '../fio-review.ts';
-import { latenciesOfSamples } from '../latencies.ts';
-import { measuredTailFrom } from '../measured-tail.ts';
-import { lengthOf } from '../stalls.ts';
-import type { DiskVerdict, EtcdLogSummary, LoggedDelays, VerdictRule } from '../types.ts';
-import { formatCount, formatNs, significant } from '../units.ts';
+import { FIO_COMMAND } from '../disk/fio-review.ts';
+import { latenciesOfSamples } from '../disk/latencies.ts';
+import { measuredTailFrom } from '../disk/measured-tail.ts';
+import { lengthOf } from '../disk/stalls.ts';
+import type { DiskVerdict, EtcdLogSummary, LoggedDelays, VerdictRule } from '../disk/types.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { formatCount, formatNs, significant } from '../text/units.ts';
 import type { EtcdLog } from './etcd-log.ts';
 
 /** `warnSyncDuration` in etcd's wal/wal.go. */

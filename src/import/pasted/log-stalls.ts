@@ -1,5 +1,5 @@
 /** Counts the stalls of one member in bounded memory. */
-import { LATENCY_NS_MAX } from '../latencies.ts';
+import { LATENCY_NS_MAX } from '../disk/latencies.ts';
 
 const LENGTHS_KEPT_MAX = 20_000;
 /** Lines about one stall end this close together, and so do their lengths. */

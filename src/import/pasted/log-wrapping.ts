@@ -2,7 +2,7 @@
  * Finds a log record, its host and its time in whatever wraps it: a prefix of journald, kubectl,
  * talosctl, Docker or a CRI runtime, a row of a CSV, or JSON of any depth.
  */
-import { timestampNs } from '../timestamp.ts';
+import { timestampNs } from '../text/timestamp.ts';
 
 /** journald and syslog name the month in the host's language. */
 const MONTHS = [

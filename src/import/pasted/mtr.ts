@@ -2,7 +2,7 @@
  * Reads mtr's report, its screen, its CSV and its JSON. Only the last hop counts, because routers
  * on the way answer late or not at all. Source: the output of mtr 0.95.
  */
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
 import { commonRuleOf } from './common-lines.ts';
 import { noteRoundTrip, nsOfMs, type RoundTrip, timesOfSummary } from './round-trip.ts';
 

@@ -4,10 +4,10 @@
  */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { interpolatedQuantileNs, latenciesOf } from '../latencies.ts';
-import { isScrapeLine, parsePrometheus, parseValue } from '../prometheus-text.ts';
-import { formatNs } from '../units.ts';
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import { interpolatedQuantileNs, latenciesOf } from '../disk/latencies.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
+import { isScrapeLine, parsePrometheus, parseValue } from '../text/prometheus-text.ts';
+import { formatNs } from '../text/units.ts';
 import type { RoundTrip } from './round-trip.ts';
 
 const NAME = 'etcd_network_peer_round_trip_time_seconds';

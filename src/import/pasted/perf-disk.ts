@@ -1,11 +1,11 @@
 /** Judges a disk by etcd-perf's summary, which has only its p99, and perhaps its p99.9. */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { P99_PER_MEDIAN } from '../../scenario/profile.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { NO_DEVICE_MEAN_NS } from '../evidence.ts';
-import type { DiskVerdict } from '../types.ts';
-import { formatNs } from '../units.ts';
-import { printedP99Rule } from '../verdict.ts';
+import { P99_PER_MEDIAN } from '../../scenario/reader/profile.ts';
+import { NO_DEVICE_MEAN_NS } from '../disk/evidence.ts';
+import type { DiskVerdict } from '../disk/types.ts';
+import { printedP99Rule } from '../disk/verdict.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { formatNs } from '../text/units.ts';
 import type { EtcdPerf } from './etcd-perf.ts';
 
 export interface PerfDisk {

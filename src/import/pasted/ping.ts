@@ -1,7 +1,7 @@
 /** Collects the lines of ping into one report for each run. */
 import { NS_PER_MS, NS_PER_S } from '../../../engine/core/index.ts';
-import { distributionOf, latenciesOfSamples } from '../latencies.ts';
-import type { Line, LineAccount, LineReader, LineUse } from './account.ts';
+import { distributionOf, latenciesOfSamples } from '../disk/latencies.ts';
+import type { Line, LineAccount, LineReader, LineUse } from '../text/account.ts';
 import {
   addressOf,
   BELOW_ONE_MS_NS,

@@ -1,8 +1,8 @@
 /** The round trip to one host, whichever program measured it. Addresses are not kept. */
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { formatShare } from '../units.ts';
-import type { Line, LineAccount } from './account.ts';
+import type { Line, LineAccount } from '../text/account.ts';
+import { formatShare } from '../text/units.ts';
 
 export interface RoundTripTimes {
   readonly rtt: DistributionSpec;

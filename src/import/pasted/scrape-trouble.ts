@@ -1,6 +1,7 @@
 /** Finds the trouble that etcd's own metrics show: no leader, an alarm, or a full quota. */
-import { parsePrometheus } from '../prometheus-text.ts';
-import type { Line, LineAccount } from './account.ts';
+
+import type { Line, LineAccount } from '../text/account.ts';
+import { parsePrometheus } from '../text/prometheus-text.ts';
 import { NO_LEADER, noteEtcdTrouble, noteFullQuota } from './common-lines.ts';
 
 const HAS_LEADER = 'etcd_server_has_leader';

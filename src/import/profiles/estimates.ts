@@ -2,11 +2,11 @@
  * Disk profiles of common storage: a lognormal body, and assumed stalls.
  *
  * A figure is the median of the published runs in validation/disk/data/volumes.csv. Where a disk
- * has none, src/scenario/latency-basis.ts marks it. Stalls are assumed throughout.
+ * has none, src/scenario/resolve/latency-basis.ts marks it. Stalls are assumed throughout.
  */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
-import { assumedStall } from '../../scenario/assumed-stall.ts';
-import type { DiskProfile } from '../../scenario/profile.ts';
+import { assumedStall } from '../../scenario/hardware/assumed-stall.ts';
+import type { DiskProfile } from '../../scenario/reader/profile.ts';
 
 /** Assumed stalls per second for network and VM disks, and for local flash (none reported). */
 const STALLS_REMOTE = 0.005;

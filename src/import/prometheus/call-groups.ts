@@ -3,7 +3,7 @@
  * can send each group.
  */
 import { compareText, groupsBy } from '../../../engine/core/index.ts';
-import { textOf } from '../kubernetes/json.ts';
+import { textOf } from '../text/json.ts';
 import { type Call, type ComponentLoad, callOf, REQUESTS, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { resourceKey } from './resources.ts';

@@ -1,7 +1,7 @@
 /** Adds the control plane's version, hosts and API server settings, where the dump has none. */
 import { formatUnit } from '../../../spec/units/index.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { nearestVersion } from '../versions.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { nearestVersion } from '../text/versions.ts';
 import { REQUESTS } from './calls.ts';
 import { observedUse } from './components.ts';
 import type { Draft } from './draft.ts';

@@ -2,13 +2,18 @@
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import { distributionNode } from '../../scenario/print-distribution.ts';
-import { WAL_FSYNC_P99_NS } from '../../scenario/profile.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { distributionOf, interpolatedQuantileNs, type Latencies, meanNs } from '../latencies.ts';
+import { WAL_FSYNC_P99_NS } from '../../scenario/reader/profile.ts';
+import { distributionNode } from '../../scenario/schema/print-distribution.ts';
+import {
+  distributionOf,
+  interpolatedQuantileNs,
+  type Latencies,
+  meanNs,
+} from '../disk/latencies.ts';
 import { USUAL_MEMBERS } from '../pasted/endpoint-status.ts';
-import { formatCount, formatNs, significant } from '../units.ts';
-import { nearestVersion } from '../versions.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { formatCount, formatNs, significant } from '../text/units.ts';
+import { nearestVersion } from '../text/versions.ts';
 import type { Draft } from './draft.ts';
 import { addTails } from './etcd-tails.ts';
 import type { Questions } from './questions.ts';

@@ -1,6 +1,6 @@
 /** Keeps the long fsyncs of each member, because one slow disk changes the elections per day. */
-import { measuredTailNode } from '../../scenario/measured-tail.ts';
-import { measuredTailFrom } from '../measured-tail.ts';
+import { measuredTailNode } from '../../scenario/fields/measured-tail.ts';
+import { measuredTailFrom } from '../disk/measured-tail.ts';
 import type { Draft } from './draft.ts';
 import type { Match, Questions } from './questions.ts';
 import { instanceOf } from './series.ts';

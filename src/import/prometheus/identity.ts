@@ -9,8 +9,8 @@
  */
 
 import { groupsBy } from '../../../engine/core/index.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { PROCESS_START } from '../process-times.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { PROCESS_START } from '../text/process-times.ts';
 import { balancedReplicas } from './balanced.ts';
 import { CPU, componentsOf, MEMORY } from './components.ts';
 import { increaseOf, instanceOf, labelsKey, type MetricSeries, withoutTarget } from './series.ts';

@@ -1,7 +1,7 @@
 /** Infers what an imported LIST returns, where it reads it, and in which encoding. */
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import { numberOf } from '../kubernetes/json.ts';
-import { significant } from '../units.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
+import { numberOf } from '../text/json.ts';
+import { significant } from '../text/units.ts';
 import type { ObservedCallGroup } from './call-groups.ts';
 import { callKey, REQUESTS, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';

@@ -1,12 +1,12 @@
 /** Adds the nodes and objects that the metrics count and the dump, if there is one, lacks. */
 
 import { isCrdName, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import type { Diagnostics } from '../diagnostics.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import { PRESET_RESOURCES } from '../kubernetes/batch/kinds.ts';
-import { at, listOf, numberOf } from '../kubernetes/json.ts';
 import type { KindCount } from '../kubernetes/tally.ts';
-import { formatCount } from '../units.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { at, listOf, numberOf } from '../text/json.ts';
+import { formatCount } from '../text/units.ts';
 import type { Draft } from './draft.ts';
 import type { Match, Questions } from './questions.ts';
 import { resourceKey, resourceOf, UNMODELLED } from './resources.ts';

@@ -1,8 +1,8 @@
 /** Combines all inputs into one observation of one cluster. */
 
-import { jsonStart, plainText } from '../../scenario/saved-text.ts';
-import { Diagnostics } from '../diagnostics.ts';
-import { listed } from '../listed.ts';
+import { jsonStart, plainText } from '../../scenario/syntax/saved-text.ts';
+import { Diagnostics } from '../text/diagnostics.ts';
+import { listed } from '../text/listed.ts';
 import { withCacheLists } from './cache-lists.ts';
 import { POINTS_MAX, SeriesCollector } from './collector.ts';
 import { byProcess } from './identity.ts';

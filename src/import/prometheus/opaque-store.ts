@@ -8,10 +8,10 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import { distributionNode } from '../../scenario/print-distribution.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { distributionOf, type Latencies } from '../latencies.ts';
-import { formatNs } from '../units.ts';
+import { distributionNode } from '../../scenario/schema/print-distribution.ts';
+import { distributionOf, type Latencies } from '../disk/latencies.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { formatNs } from '../text/units.ts';
 import type { ComponentLoad } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { roundedNs } from './etcd-part.ts';

@@ -2,8 +2,8 @@
  * Reads the work queue of a controller. A declared operator gets work only from its own requeues,
  * so any other work and any backlog that they do not explain is a gap.
  */
-import type { Diagnostics } from '../diagnostics.ts';
-import { significant } from '../units.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { significant } from '../text/units.ts';
 import type { Match, Questions } from './questions.ts';
 
 const RECONCILES = 'controller_runtime_reconcile_total';

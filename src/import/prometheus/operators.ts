@@ -6,11 +6,11 @@
 import { groupBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { guessedPlural, pluralAndGroup } from '../../../spec/objects/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { at, listOf, textOf } from '../kubernetes/json.ts';
-import { listed } from '../listed.ts';
-import { significant } from '../units.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { at, listOf, textOf } from '../text/json.ts';
+import { listed } from '../text/listed.ts';
+import { significant } from '../text/units.ts';
 import { REQUESTS } from './calls.ts';
 import { ELECTION } from './components.ts';
 import type { Draft } from './draft.ts';

@@ -1,8 +1,8 @@
 /** Turns the observed pod creations into rollouts, Jobs and short-lived Deployments. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import { type JsonMap, numberOf } from '../kubernetes/json.ts';
-import { significant } from '../units.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
+import { type JsonMap, numberOf } from '../text/json.ts';
+import { significant } from '../text/units.ts';
 import { callRate, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { amountOf, copiesOf, nodesOf, replicasOf, setsOf, sumOf } from './sets.ts';

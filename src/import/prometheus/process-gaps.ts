@@ -1,8 +1,8 @@
 /** Records the components whose metrics are missing, or do not show their steady use. */
 import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { GC_PERIOD_SECONDS, PROCESS_START } from '../process-times.ts';
-import { formatNs } from '../units.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { GC_PERIOD_SECONDS, PROCESS_START } from '../text/process-times.ts';
+import { formatNs } from '../text/units.ts';
 import { REQUESTS } from './calls.ts';
 import { CPU, componentInstances, ELECTION, observedUse } from './components.ts';
 import type { Questions } from './questions.ts';

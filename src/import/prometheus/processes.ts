@@ -1,5 +1,5 @@
 /** Keeps each process once, and keeps `apiserver_*` metrics only of kube-apiserver. */
-import type { Diagnostics } from '../diagnostics.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
 import { isBuiltInResource } from './resources.ts';
 import { instanceOf, labelsKey, type MetricSeries, type ScrapedLabels } from './series.ts';
 

@@ -1,6 +1,7 @@
 /** Adds `kubernetes.provider` from the API server's build, and says where the value is from. */
-import type { ClusterImport } from '../kubernetes/import-cluster.ts';
-import { providerOfBuild } from '../kubernetes/provider.ts';
+
+import { providerOfBuild } from '../configuration/provider.ts';
+import type { ClusterImport } from '../dump/import-cluster.ts';
 import { apiServerBuild } from './control-plane.ts';
 import type { Draft } from './draft.ts';
 import { hasEtcd } from './etcd-part.ts';

@@ -1,6 +1,6 @@
 /** Reduces metrics to what an import reads, without credentials and control characters. */
-import { printable } from '../../scenario/saved-text.ts';
-import { publicUrl, withoutUserInfo } from '../user-info.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import { publicUrl, withoutUserInfo } from '../text/user-info.ts';
 import { eachKnownLine, scrapeLines } from './lines.ts';
 import { SCRAPE_LINES } from './names.ts';
 import type { ScrapedLabels } from './series.ts';

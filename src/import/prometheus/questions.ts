@@ -1,9 +1,9 @@
 /** Queries an observation for rates, means, gauges and distributions over all its processes. */
 
 import { groupBy, NS_PER_S } from '../../../engine/core/index.ts';
-import { Diagnostics } from '../diagnostics.ts';
-import { type Bucket, type Latencies, latenciesOf, mergeLatencies } from '../latencies.ts';
-import { parseValue } from '../prometheus-text.ts';
+import { type Bucket, type Latencies, latenciesOf, mergeLatencies } from '../disk/latencies.ts';
+import { Diagnostics } from '../text/diagnostics.ts';
+import { parseValue } from '../text/prometheus-text.ts';
 import { isCounter } from './names.ts';
 import { resourceKey, withResource } from './resources.ts';
 import {

@@ -3,9 +3,9 @@
  * etcd's id and by process start time. The scrape time comes from timestamps, from --elapsed, or
  * from Go's last garbage collection.
  */
-import type { Diagnostics } from '../diagnostics.ts';
-import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../process-times.ts';
-import { type PrometheusSample, parsePrometheus, scrapesIn } from '../prometheus-text.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../text/process-times.ts';
+import { type PrometheusSample, parsePrometheus, scrapesIn } from '../text/prometheus-text.ts';
 import type { SeriesCollector } from './collector.ts';
 import { componentsOf } from './components.ts';
 import { isSameStart } from './identity.ts';

@@ -2,9 +2,9 @@
  * Finds out how many API servers the metrics cover. Every node renews its Lease at a fixed rate, so
  * the renewals that the scraped servers count show their share of the clients.
  */
-import type { Diagnostics } from '../diagnostics.ts';
-import { at, listOf, numberOf } from '../kubernetes/json.ts';
-import { significant } from '../units.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { at, listOf, numberOf } from '../text/json.ts';
+import { significant } from '../text/units.ts';
 import { REQUESTS, type Servers } from './calls.ts';
 import { REPLICAS_MAX } from './control-plane.ts';
 import type { Draft } from './draft.ts';

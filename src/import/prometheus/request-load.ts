@@ -1,9 +1,9 @@
 /** Turns the requests that the simulated components do not make into explicit load. */
 
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import { printable } from '../../scenario/saved-text.ts';
-import type { Diagnostics } from '../diagnostics.ts';
-import { significant } from '../units.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { Diagnostics } from '../text/diagnostics.ts';
+import { significant } from '../text/units.ts';
 import { callGroups, isWorthALoad, type ObservedCallGroup } from './call-groups.ts';
 import { type ComponentLoad, callKey, callRate, REQUESTS, type Servers } from './calls.ts';
 import { changedShare } from './changed-share.ts';

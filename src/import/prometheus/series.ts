@@ -4,7 +4,7 @@
  */
 
 import type { CaptureGap } from '../../../spec/scenario/index.ts';
-import type { Diagnostic } from '../diagnostics.ts';
+import type { Diagnostic } from '../text/diagnostics.ts';
 
 export type ScrapedLabels = Readonly<Record<string, string>>;
 

@@ -1,7 +1,7 @@
 /** Counts the nodes and objects that a draft already has. */
 import { resourceInfos, resourcesWith } from '../../../spec/objects/index.ts';
 import { parseUnit } from '../../../spec/units/index.ts';
-import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../kubernetes/json.ts';
+import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../text/json.ts';
 import type { Draft } from './draft.ts';
 
 export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number =>

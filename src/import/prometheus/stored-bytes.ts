@@ -1,6 +1,6 @@
 /** Finds the mean stored size of a resource's objects, in a draft or in the metrics. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
-import { at } from '../kubernetes/json.ts';
+import { at } from '../text/json.ts';
 import type { Draft } from './draft.ts';
 import { observedBytes } from './objects.ts';
 import type { Questions } from './questions.ts';

@@ -1,6 +1,6 @@
 /** Adds SIG Scalability's limits. */
-import { ALL_WORK_DONE } from '../../scenario/slos.ts';
-import { at, listOf, textOf } from '../kubernetes/json.ts';
+import { ALL_WORK_DONE } from '../../scenario/thresholds/slos.ts';
+import { at, listOf, textOf } from '../text/json.ts';
 import type { Draft } from './draft.ts';
 import { sumOf } from './sets.ts';
 

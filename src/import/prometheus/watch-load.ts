@@ -3,8 +3,8 @@
  * events cost CPU time, so they are found per resource. The others cost the same memory on any
  * resource, so one load stands for all of them.
  */
-import type { YamlValue } from '../../scenario/print-yaml.ts';
-import { textOf } from '../kubernetes/json.ts';
+import type { YamlValue } from '../../scenario/syntax/print-yaml.ts';
+import { textOf } from '../text/json.ts';
 import type { ComponentLoad, Servers } from './calls.ts';
 import { changeRate } from './changed-share.ts';
 import type { Draft } from './draft.ts';

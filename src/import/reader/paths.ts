@@ -1,7 +1,7 @@
 /** Names objects and their fields. */
 import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import { isFieldName } from '../../scenario/api-rules/field-names.ts';
-import { isKnownFlag } from '../kubernetes/allow-list.ts';
+import { isKnownFlag } from './allow-list.ts';
 
 export type FieldPath = readonly (string | number)[];
 

@@ -1,6 +1,6 @@
 /** One object as an importer sees it, with the record of which fields reached the scenario. */
 import type { Omission, OmissionObject } from '../../../spec/scenario/index.ts';
-import type { Place } from '../diagnostics.ts';
+import type { Place } from '../text/diagnostics.ts';
 import { type FieldPath, fieldText, isWithin, pathTo } from './paths.ts';
 import { type FieldsRead, type OmittedField, ruleAt } from './read-fields.ts';
 import { type FieldRule, inert, NOT_READ, OmittedRule } from './rules.ts';

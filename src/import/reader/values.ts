@@ -1,7 +1,7 @@
 /** The rules for single values. Numbers and booleans may be quoted, as templates often do. */
 import { parseGoDuration } from '../../../spec/units/index.ts';
-import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
-import { isMap, type Json, type JsonMap } from '../kubernetes/json.ts';
+import { parseQuantity } from '../../scenario/syntax/quantity.ts';
+import { isMap, type Json, type JsonMap } from '../text/json.ts';
 import { keyed, ValueRule } from './rules.ts';
 
 export type QuantityValue = string | number;

@@ -6,8 +6,8 @@ import type { PodTemplateScenario, TracePod } from '../../../spec/scenario/index
 import { nameRefusals } from '../../scenario/api-rules/refusals.ts';
 import { PODS_IN_ALL_MAX } from '../../scenario/kubernetes/limits.ts';
 import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
-import { NOWHERE, type Place } from '../diagnostics.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
+import { NOWHERE, type Place } from '../text/diagnostics.ts';
 import type { TraceArrival, TraceReadOptions } from './types.ts';
 
 /** The image of all replayed pods. It is preloaded on every node. */

@@ -16,11 +16,11 @@ import type {
   LoadScenario,
   RateInterval,
 } from '../../../spec/scenario/index.ts';
-import { NOWHERE, type Place } from '../diagnostics.ts';
-import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
-import { isBuiltInGroup } from '../kubernetes/kinds.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
-import { timestampNs } from '../timestamp.ts';
+import { isBuiltInGroup } from '../reader/kinds.ts';
+import { NOWHERE, type Place } from '../text/diagnostics.ts';
+import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../text/json.ts';
+import { timestampNs } from '../text/timestamp.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { documentOf, reviewOf } from './audit-routes.ts';
 import { isComponentLoad, whySkipped } from './audit-skipped.ts';

@@ -5,11 +5,11 @@
  */
 
 import { parseUnit } from '../../../spec/units/index.ts';
-import { parseQuantity } from '../../scenario/kubernetes/quantity.ts';
-import type { Place } from '../diagnostics.ts';
+import { parseQuantity } from '../../scenario/syntax/quantity.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
-import { epochUnitOf, timestampNs } from '../timestamp.ts';
-import { nsPer } from '../units.ts';
+import type { Place } from '../text/diagnostics.ts';
+import { epochUnitOf, timestampNs } from '../text/timestamp.ts';
+import { nsPer } from '../text/units.ts';
 import { type Arrivals, TRACE_IMAGE, TRACE_KIND } from './arrivals.ts';
 import type { TraceRow } from './rows.ts';
 import type { TraceArrival } from './types.ts';

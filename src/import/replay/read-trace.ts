@@ -1,12 +1,12 @@
 /** Converts traces to pod arrivals and request loads. */
 
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
-import { DAMAGED_UNIT_HINT } from '../../scenario/csv-table.ts';
-import { syntaxOf } from '../../scenario/flow-style.ts';
-import { jsonStart } from '../../scenario/saved-text.ts';
-import type { Place } from '../diagnostics.ts';
-import type { ImportInput } from '../kubernetes/documents.ts';
+import { DAMAGED_UNIT_HINT } from '../../scenario/syntax/csv-table.ts';
+import { syntaxOf } from '../../scenario/syntax/flow-style.ts';
+import { jsonStart } from '../../scenario/syntax/saved-text.ts';
+import type { ImportInput } from '../dump/documents.ts';
 import { ImportTally } from '../kubernetes/tally.ts';
+import type { Place } from '../text/diagnostics.ts';
 import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
 import { isAuditYaml, isJsonLines, readAuditDocuments, readAuditLines } from './audit-file.ts';

@@ -5,8 +5,8 @@ import {
   damagedUnitIn,
   isUnitsRow,
   withDecimalPoint,
-} from '../../scenario/csv-table.ts';
-import { plainText } from '../../scenario/saved-text.ts';
+} from '../../scenario/syntax/csv-table.ts';
+import { plainText } from '../../scenario/syntax/saved-text.ts';
 import { linesOfChunks } from './lines.ts';
 
 export type TraceRow = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /** Defines the common types for traces of every format. */
 
 import type { LoadScenario, TracePod } from '../../../spec/scenario/index.ts';
-import type { Diagnostic } from '../diagnostics.ts';
+import type { Diagnostic } from '../text/diagnostics.ts';
 
 export interface TraceReadOptions {
   /** The time range to replay, in ns from the start of the trace. Null replays all of it. */

@@ -3,7 +3,7 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
-import { totalNodes } from '../../scenario/kubernetes/counts.ts';
+import { totalNodes } from '../../scenario/derived/counts.ts';
 import type { OutputInput } from '../tables/shared.ts';
 import { loaderFiles } from './clusterloader.ts';
 import { burnerFiles } from './kube-burner.ts';

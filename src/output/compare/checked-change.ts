@@ -9,7 +9,7 @@ import type { Check } from '../../analyze/verdicts/judge-sides.ts';
 import { type JudgedStep, stepSelector } from '../../analyze/verdicts/step-changes.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import type { UseChange } from '../../analyze/verdicts/use-changes.ts';
-import { sloTitle } from '../../scenario/slos.ts';
+import { sloTitle } from '../../scenario/thresholds/slos.ts';
 import { isDuration } from '../drills/impact-text.ts';
 import { inWindow } from '../figures.ts';
 import { formatValue } from '../format.ts';

@@ -6,7 +6,7 @@ import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import type { HealthSignal, HealthState } from '../../analyze/runs/health-signal.ts';
 import { isExpectedFailure } from '../../analyze/verdicts/objections.ts';
 import type { ThresholdResult, Verdict } from '../../analyze/verdicts/thresholds.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Block, type Section, type Span, span, type Tone, table } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatSeconds } from '../format.ts';

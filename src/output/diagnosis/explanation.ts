@@ -11,7 +11,7 @@ import { type Headroom, UTILIZATION_HIGH } from '../../analyze/verdicts/headroom
 import { decidingObjection } from '../../analyze/verdicts/objections.ts';
 import { isBeyondLimit, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Paragraphs, paragraphs } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
 import { formatShare } from '../format.ts';

@@ -35,7 +35,7 @@ import {
   type Verdict,
 } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
-import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/slos.ts';
+import { ALL_STEPS_DONE, isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { counted, formatShare } from '../format.ts';

@@ -8,7 +8,7 @@ import type { Summary } from '../../analyze/notes/notes.ts';
 import { decidingObjection, isExpectedFailure } from '../../analyze/verdicts/objections.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Span, span } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { NONE } from '../format.ts';

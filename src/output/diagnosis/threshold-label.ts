@@ -5,7 +5,7 @@ import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
-import { isHealthThreshold, sloTitle } from '../../scenario/slos.ts';
+import { isHealthThreshold, sloTitle } from '../../scenario/thresholds/slos.ts';
 import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';
 import { formatRounded, formatValue, formatWhole } from '../format.ts';
 

@@ -15,7 +15,7 @@ import { runsToDecide } from '../../analyze/runs/sparse-quantile.ts';
 import { isBeyondLimit, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
-import { isHealthThreshold } from '../../scenario/slos.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import {
   kept,
   ledBy,

@@ -1,6 +1,6 @@
 /** Plots the frontier of `wavetank capacity`: one parameter's limit against a second parameter. */
 import { unitPattern } from '../../../spec/units/index.ts';
-import { parseUnitValue } from '../../scenario/range.ts';
+import { parseUnitValue } from '../../scenario/syntax/range.ts';
 import { axisValues } from './axis-values.ts';
 import { type ChartPoint, type ChartSeries, lineChart } from './line-chart.ts';
 import type { Picture } from './picture.ts';

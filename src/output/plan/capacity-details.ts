@@ -7,7 +7,7 @@ import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import type { CapacityAnswer } from '../../plan/answers.ts';
 import { isUseOf, limitingCause } from '../../plan/released/capacity-cause.ts';
 import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
-import { sloTitle } from '../../scenario/slos.ts';
+import { sloTitle } from '../../scenario/thresholds/slos.ts';
 import { measurement } from '../advice.ts';
 import {
   type Block,

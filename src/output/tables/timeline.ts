@@ -4,7 +4,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseSelector, type SeriesResult } from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { OPERATIONS, type Operation } from '../../scenario/operations.ts';
+import { OPERATIONS, type Operation } from '../../scenario/derived/operations.ts';
 import { type CsvColumn, column, type ResultTable } from '../csv.ts';
 import {
   axisColumns,

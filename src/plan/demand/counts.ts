@@ -14,7 +14,7 @@ import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import { closedLoopRates } from '../../analyze/figures/store-of-run.ts';
 import { podsPerSecondOf } from '../../assess/implied-slos.ts';
 import type { Judged } from '../../assess/judge.ts';
-import { podCount } from '../../scenario/kubernetes/counts.ts';
+import { podCount } from '../../scenario/derived/counts.ts';
 import { cronLoadOf, meanShare } from './cron-bursts.ts';
 import type { ClusterDemand, DemandCause } from './demand.ts';
 

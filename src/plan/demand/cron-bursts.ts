@@ -8,7 +8,7 @@ import type {
 } from '../../../spec/scenario/index.ts';
 import { uptimeSeconds } from '../../analyze/cluster/store-contents.ts';
 import { podsPerSecondOf } from '../../assess/implied-slos.ts';
-import { podsPerCopy } from '../../scenario/kubernetes/counts.ts';
+import { podsPerCopy } from '../../scenario/derived/counts.ts';
 
 interface CronLoad {
   readonly meanPodsPerSecond: number;

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { nodeCount } from '../../analyze/cluster/node-count.ts';
 import { SATURATED } from '../../analyze/verdicts/headroom.ts';
 import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
-import { podsPerCopy } from '../../scenario/kubernetes/counts.ts';
+import { podsPerCopy } from '../../scenario/derived/counts.ts';
 import { clusterOf } from '../lookups.ts';
 import { MODEL_ERROR } from '../margin.ts';
 import { countsBy } from './counts.ts';

@@ -1,8 +1,8 @@
 /** Instances and disks that can be ordered from AWS, Google Cloud and Azure. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { countText } from '../../analyze/runs/work.ts';
-import type { CloudProvider, Instance } from '../../scenario/instances/offered.ts';
-import type { CitedSource } from '../../scenario/instances/source.ts';
+import type { CloudProvider, Instance } from '../../scenario/hardware/offered-instances.ts';
+import type { CitedSource } from '../../scenario/hardware/source.ts';
 import { VOLUME_TYPES } from './volume-types.ts';
 
 export {
@@ -10,7 +10,7 @@ export {
   type CloudProvider,
   type Instance,
   instancesOf,
-} from '../../scenario/instances/offered.ts';
+} from '../../scenario/hardware/offered-instances.ts';
 export { VOLUME_TYPES, type VolumeType } from './volume-types.ts';
 
 export interface DiskNeed {

@@ -1,7 +1,7 @@
 /** Each cloud's general-purpose SSD volume, whose IOPS and throughput are ordered with its size. */
 
-import type { CloudProvider } from '../../scenario/instances/offered.ts';
-import type { CitedSource } from '../../scenario/instances/source.ts';
+import type { CloudProvider } from '../../scenario/hardware/offered-instances.ts';
+import type { CitedSource } from '../../scenario/hardware/source.ts';
 
 export interface VolumeType {
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import { drillsOf } from '../../analyze/verdicts/drills/drills.ts';
 import { GROW_PATH } from '../../scenario/kubernetes/grow.ts';
-import { valueText } from '../../scenario/range.ts';
+import { valueText } from '../../scenario/syntax/range.ts';
 import type { CapacityAnswer } from '../answers.ts';
 import { hostsOf, type Planned, type TriedPlan } from '../capacity-plan.ts';
 import { growsCluster, type Question } from '../capacity-questions.ts';

@@ -9,7 +9,7 @@ import { bottlenecksOf, type Headroom, headroomOf } from '../../analyze/verdicts
 import { missingPods } from '../../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import type { Judged } from '../../assess/judge.ts';
-import { valueText } from '../../scenario/range.ts';
+import { valueText } from '../../scenario/syntax/range.ts';
 import type { CapacityAnswer, CapacityRow } from '../answers.ts';
 import type { ConstantsInterval, Searched } from '../capacity-interval.ts';
 import type { Question } from '../capacity-questions.ts';

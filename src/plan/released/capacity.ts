@@ -2,8 +2,8 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { quantile, splitStalls } from '../../../engine/dist/index.ts';
-import { memberDisks } from '../../scenario/disks.ts';
-import { valueText } from '../../scenario/range.ts';
+import { memberDisks } from '../../scenario/resolve/disks.ts';
+import { valueText } from '../../scenario/syntax/range.ts';
 import type { CapacityAnswer } from '../answers.ts';
 import type { CapacityResult, EstimatedCapacity, SearchedCapacity } from '../capacity.ts';
 import type { CapacityEstimate } from '../capacity-estimate.ts';

@@ -9,7 +9,7 @@ import {
   type KubernetesScenario,
   operatedResources,
 } from '../../../spec/scenario/index.ts';
-import { IDEAL_CLOCK } from '../../scenario/build.ts';
+import { IDEAL_CLOCK } from '../../scenario/resolve/build.ts';
 import type { ClientPaths } from './client-paths.ts';
 
 export interface AddOnPlace {

@@ -72,9 +72,9 @@ import {
   type Scenario,
   surgeNames,
 } from '../../../spec/scenario/index.ts';
-import { BenchmarkManifests } from '../../import/benchmark/manifests.ts';
-import { IDEAL_CLOCK } from '../../scenario/build.ts';
+import { BenchmarkManifests } from '../../benchmarks/objects/manifests.ts';
 import { callGroupSize, isAggregated } from '../../scenario/kubernetes/heartbeat-cohort.ts';
+import { IDEAL_CLOCK } from '../../scenario/resolve/build.ts';
 import { asObject, Invariants } from '../checks/invariants.ts';
 import type { ObjectResults, RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';

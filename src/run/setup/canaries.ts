@@ -14,7 +14,7 @@ import { Host } from '../../../models/machine/index.ts';
 import { CANARY_PERIOD_NS, Canary, loadHost } from '../../../models/workload/index.ts';
 import { clusterAdmin, type Lease, type User } from '../../../spec/objects/index.ts';
 import type { LeaderElectionScenario } from '../../../spec/scenario/index.ts';
-import { IDEAL_CLOCK } from '../../scenario/build.ts';
+import { IDEAL_CLOCK } from '../../scenario/resolve/build.ts';
 import type { CanaryResults } from '../result.ts';
 import type { ClientPaths } from './client-paths.ts';
 

@@ -16,7 +16,7 @@ import {
   type Uids,
 } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { canonicalContents } from '../../scenario/canonical.ts';
+import { canonicalContents } from '../../scenario/derived/canonical.ts';
 
 export interface SnapshotSource {
   readonly sim: Simulation;

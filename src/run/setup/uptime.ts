@@ -16,7 +16,7 @@ import {
 } from '../../../models/workload/index.ts';
 import type { ResourceName } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { nominalHorizonNs } from '../../scenario/open-ended.ts';
+import { nominalHorizonNs } from '../../scenario/derived/open-ended.ts';
 import type { RunWarning } from '../result.ts';
 import { addIntervalCompaction } from './interval-compaction.ts';
 

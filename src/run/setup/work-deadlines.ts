@@ -5,7 +5,7 @@ import {
   type WorkIdentity,
 } from '../../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
-import { parseExpectation } from '../../scenario/expression.ts';
+import { parseExpectation } from '../../scenario/syntax/expression.ts';
 
 export function workDeadlines(
   thresholds: readonly ThresholdScenario[],

@@ -4,7 +4,7 @@ import { NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
 import { machineConstants } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import { stepsNodeBack } from '../../scenario/horizon.ts';
+import { stepsNodeBack } from '../../scenario/resolve/horizon.ts';
 import type { RunWarning } from '../result.ts';
 import { hasDatedCredentials } from '../setup/clock-errors.ts';
 

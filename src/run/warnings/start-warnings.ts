@@ -1,7 +1,7 @@
 /** Warns about anomalies in a cluster's initial pods. */
 import { type CustomKind, isUndeclared } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import { podsPerCopy } from '../../scenario/kubernetes/counts.ts';
+import { podsPerCopy } from '../../scenario/derived/counts.ts';
 import type { RunWarning } from '../result.ts';
 
 export function unplacedWarning(unplaced: number): RunWarning[] {

@@ -1,5 +1,5 @@
 /** A place in a parsed manifest. The rules read through it, and report what they refuse to it. */
-import { parseQuantity } from '../kubernetes/quantity.ts';
+import { parseQuantity } from '../syntax/quantity.ts';
 
 export type ApiRule =
   | 'required'

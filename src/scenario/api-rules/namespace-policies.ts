@@ -4,7 +4,7 @@
  *
  * Left out: quotas with scopes, and the items of a LimitRange for whole pods and for claims.
  */
-import { parseQuantity } from '../kubernetes/quantity.ts';
+import { parseQuantity } from '../syntax/quantity.ts';
 
 type Amounts = Readonly<Record<string, string | undefined>>;
 

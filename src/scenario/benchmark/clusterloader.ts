@@ -10,7 +10,7 @@ import type {
   LoaderStep,
   Pace,
 } from '../../../spec/scenario/index.ts';
-import { topLevelValues } from '../flow-style.ts';
+import { topLevelValues } from '../syntax/flow-style.ts';
 import { MeasurementReader } from './clusterloader-measurements.ts';
 import type { Settings } from './settings.ts';
 import type { Survey } from './survey.ts';

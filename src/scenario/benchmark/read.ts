@@ -10,9 +10,9 @@ import type {
   TemplateUse,
   TemplateValues,
 } from '../../../spec/scenario/index.ts';
-import type { FileReader } from '../distribution.ts';
 import type { BenchmarkValue } from '../fields/kubernetes-benchmark.ts';
-import { CONTROL, plainYaml } from '../saved-text.ts';
+import type { FileReader } from '../reader/distribution.ts';
+import { CONTROL, plainYaml } from '../syntax/saved-text.ts';
 import { loaderPlanOf } from './clusterloader.ts';
 import { burnerPlanOf } from './kube-burner.ts';
 import { withOcpFlags } from './kube-burner-ocp.ts';

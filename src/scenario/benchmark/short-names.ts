@@ -1,6 +1,7 @@
 /** With a benchmark, `-s NAME=VALUE` sets one of its variables, and `-s nodes=N` the node count. */
-import { type DocumentNode, entryOf, type MapNode } from '../document.ts';
+
 import { scenarioGroup } from '../fields/scenario.ts';
+import { type DocumentNode, entryOf, type MapNode } from '../syntax/document.ts';
 
 export const NODES_NAME = /^[Nn]odes$/;
 

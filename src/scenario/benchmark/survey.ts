@@ -19,7 +19,7 @@ import type {
 } from '../../../spec/scenario/index.ts';
 import { isFieldName } from '../api-rules/field-names.ts';
 import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../kubernetes/limits.ts';
-import { repeatedKeyOf } from '../kubernetes/parse-manifest.ts';
+import { repeatedKeyOf } from '../syntax/parse-manifest.ts';
 import { kindRefOf } from './kinds.ts';
 import { BenchmarkPopulation } from './population.ts';
 import type { BenchmarkContext } from './read.ts';

@@ -8,8 +8,8 @@ import type {
 import { TemplateError } from '../../template/errors.ts';
 import { cleanPath } from '../../template/functions/strings.ts';
 import { parseTemplate, type Template } from '../../template/template.ts';
-import type { FileReader } from '../distribution.ts';
-import { parseManifest } from '../kubernetes/parse-manifest.ts';
+import type { FileReader } from '../reader/distribution.ts';
+import { parseManifest } from '../syntax/parse-manifest.ts';
 import { BenchmarkError } from './settings.ts';
 import { TOOL_RULES } from './tools.ts';
 

@@ -1,6 +1,6 @@
 /** How each benchmark tool's configuration is recognized, and how the tool treats its templates. */
 import type { BenchmarkTool } from '../../../spec/scenario/index.ts';
-import { hasTopLevel } from '../flow-style.ts';
+import { hasTopLevel } from '../syntax/flow-style.ts';
 
 interface ToolRules {
   /** The top-level field that marks a configuration. */

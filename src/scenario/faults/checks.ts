@@ -2,11 +2,11 @@
 
 import type { EtcdScenario, FaultScenario } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-import type { Checker } from '../checker.ts';
-import { checkOnly } from '../checks.ts';
-import { targetsOf } from '../faults.ts';
 import { type FaultValue, faultFields, verbOf } from '../fields/faults.ts';
-import { faultSpan, type RunTimes } from '../thresholds.ts';
+import type { Checker } from '../reader/checker.ts';
+import { checkOnly } from '../resolve/checks.ts';
+import { faultSpan, type RunTimes } from '../thresholds/thresholds.ts';
+import { targetsOf } from './convert.ts';
 import { checkSharedHosts } from './shared-hosts.ts';
 import { specOf } from './specs.ts';
 import { TargetNames } from './targets.ts';

@@ -1,6 +1,6 @@
 /** Fault verbs for disks. */
 import type { DiskAction } from '../../../spec/scenario/index.ts';
-import { distributionNode } from '../print-distribution.ts';
+import { distributionNode } from '../schema/print-distribution.ts';
 import { partOf, type TargetClass, type VerbSpecs } from './verb.ts';
 
 /** Nodes are not valid targets: their disk I/O is modelled only as part of other latencies. */

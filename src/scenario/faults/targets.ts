@@ -5,7 +5,7 @@
 
 import { ALL_HOSTS } from '../../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import type { ReadOptions } from '../read.ts';
+import type { ReadOptions } from '../reader/read.ts';
 import type { FaultWorldNames, TargetClass } from './verb.ts';
 
 /** Maximum node names per group to suggest in an error message. */

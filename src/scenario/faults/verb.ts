@@ -9,9 +9,9 @@ import type {
   KubernetesScenario,
   TargetFraction,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { FaultValue } from '../fields/faults.ts';
-import type { YamlValue } from '../print-yaml.ts';
+import type { Checker } from '../reader/checker.ts';
+import type { YamlValue } from '../syntax/print-yaml.ts';
 
 /**
  * member: `etcd/0`; members: `etcd/leader`, `etcd/followers`, `etcd/all`; host: a machine of

@@ -1,5 +1,5 @@
 /** Fields of objects that pile up without a load that creates them. */
-import * as field from '../field.ts';
+import * as field from '../schema/field.ts';
 
 const fields = {
   name: field.string({

@@ -1,7 +1,7 @@
 /** Fields that fit the CPU and memory use of the models to a real cluster. */
 
-import type { ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 const componentGroup = {
   name: 'componentCalibration',

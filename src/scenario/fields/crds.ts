@@ -1,6 +1,6 @@
 /** Fields of installed CustomResourceDefinitions. */
-import type { ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 const crdFields = {
   name: field.string({

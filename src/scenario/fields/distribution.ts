@@ -1,7 +1,7 @@
 /** Fields of a distribution. `value` below has the unit of the enclosing field. */
 
-import type { Field, Fields, Group } from '../field.ts';
-import * as field from '../field.ts';
+import type { Field, Fields, Group } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 type DistributionUnit = 'duration' | 'bytes';
 

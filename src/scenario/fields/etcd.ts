@@ -1,9 +1,9 @@
 /** Fields of the etcd cluster. Its real settings are flags, in extraArgs. */
 
-import { hasWrittenStalls } from '../assumed-stall.ts';
-import type { Group } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import { hasWrittenStalls } from '../hardware/assumed-stall.ts';
+import type { Group } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { etcdGaps } from './gaps.ts';
 import { clockGroup, diskGroup } from './machine.ts';
 

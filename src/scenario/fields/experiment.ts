@@ -1,7 +1,7 @@
 /** Fields of an experiment: a base scenario, what is varied, and how often. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 import { baseGroup, headFields, thresholdFields } from './scenario.ts';
 
 export const axisFields = {

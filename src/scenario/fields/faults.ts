@@ -2,8 +2,8 @@
  * Fields of faults: time, repetition and one verb each. Each topic's verbs are in their own file.
  */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 import {
   clockOptions,
   clockVerbs,

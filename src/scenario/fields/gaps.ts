@@ -1,6 +1,6 @@
 /** Fields that record what an import skipped, assumed or saw only in part. */
 import { COMPONENTS, GAP_KINDS } from '../../../spec/scenario/index.ts';
-import * as field from '../field.ts';
+import * as field from '../schema/field.ts';
 
 const objectGroup = {
   name: 'gapObject',

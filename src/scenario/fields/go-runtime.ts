@@ -1,5 +1,5 @@
 /** Fields of the Go garbage collector of a process. */
-import * as field from '../field.ts';
+import * as field from '../schema/field.ts';
 
 export const garbageCollectorFields = {
   gogc: field.integer({

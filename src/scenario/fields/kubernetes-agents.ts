@@ -1,7 +1,7 @@
 /** Fields of agents: long-running API clients outside the control plane. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { agentClientGroup } from './kubernetes-client.ts';
 import { requestFields } from './kubernetes-requests.ts';
 

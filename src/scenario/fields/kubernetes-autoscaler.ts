@@ -1,6 +1,6 @@
 /** Fields of the cluster autoscaler. */
-import type { Group } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 const autoscalerFields = {
   groups: field.list(

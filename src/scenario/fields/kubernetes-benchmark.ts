@@ -1,6 +1,6 @@
 /** Fields of a load that runs a kube-burner or ClusterLoader2 benchmark. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 const benchmarkFields = {
   config: field.string({

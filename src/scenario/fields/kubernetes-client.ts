@@ -1,7 +1,7 @@
 /** Fields of the API client of a load or an agent. The defaults are client-go's. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 
 const clientFields = {
   timeout: field.duration({

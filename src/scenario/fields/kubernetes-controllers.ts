@@ -1,5 +1,5 @@
 /** Fields of object sets that control when their controllers proceed, wait and give up. */
-import * as field from '../field.ts';
+import * as field from '../schema/field.ts';
 
 /** These fields are int32 in the Kubernetes API. */
 const INT32 = { min: '0', max: '2147483647' } as const;

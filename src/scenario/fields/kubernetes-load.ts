@@ -2,9 +2,9 @@
 
 import { readKubectl, withoutUnreadWords } from '../../../spec/objects/index.ts';
 import { HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { benchmarkGroup } from './kubernetes-benchmark.ts';
 import { loadClientGroup } from './kubernetes-client.ts';
 import { objectSetGroup, templateGroup } from './kubernetes-objects.ts';

@@ -1,8 +1,8 @@
 /** Fields of nodes: kubelet, runtime and kube-proxy. Settings use their upstream names. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { networkPluginGroup } from './network-plugin.ts';
 
 const kubeletFields = {

@@ -1,10 +1,10 @@
 /** Fields of the objects in a cluster. */
 
 import { kindsWith, minorVersion } from '../../../spec/objects/index.ts';
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import { storedSpec } from '../kubernetes/unread-spec.ts';
-import * as need from '../need.ts';
+import { storedSpec } from '../pod-spec/unread-spec.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { controllerFields } from './kubernetes-controllers.ts';
 import { imageGroup } from './kubernetes-nodes.ts';
 import { storageFields } from './kubernetes-storage.ts';

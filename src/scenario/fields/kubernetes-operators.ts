@@ -1,7 +1,7 @@
 /** Fields of operators: controllers outside the control plane. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { electionGroup } from './kubernetes-agents.ts';
 import { objectSetGroup } from './kubernetes-objects.ts';
 

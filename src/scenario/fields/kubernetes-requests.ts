@@ -1,8 +1,8 @@
 /** Fields of plain API requests, which loads and agents send. */
 
-import type { ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 
 const PICKING = ['get', 'update', 'patch', 'apply', 'delete', 'deletecollection'];
 const BODILESS = ['get', 'list', 'watch', 'deletecollection'];

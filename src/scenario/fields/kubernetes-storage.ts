@@ -1,5 +1,5 @@
 /** Fields of object sets that are about storage: claims, volumes and their classes. */
-import * as field from '../field.ts';
+import * as field from '../schema/field.ts';
 
 export const storageFields = {
   storageClass: field.string({

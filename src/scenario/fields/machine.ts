@@ -1,12 +1,12 @@
 /** Fields of hosts, their disks and clocks, and of the network between them. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import { instanceNames, knownDiskCaps } from '../instances/catalog.ts';
-import { measuredTailField } from '../measured-tail.ts';
-import * as need from '../need.ts';
-import { volumeNames } from '../volumes.ts';
+import { instanceNames, knownDiskCaps } from '../hardware/instances.ts';
+import { volumeNames } from '../hardware/volumes.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 import { cpuSpeed } from './cpu-speed.ts';
+import { measuredTailField } from './measured-tail.ts';
 
 const WITH_NTP = need.where(
   'ntp: slew or step, or an ntp fault',

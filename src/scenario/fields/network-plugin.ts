@@ -1,7 +1,7 @@
 /** Fields of the network plugin (CNI) of a node group. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 
 const addressFields = {
   warm: field.integer({

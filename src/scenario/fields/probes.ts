@@ -1,7 +1,7 @@
 /** Probes of static pods, with the defaults that kubeadm writes into their manifests. */
-import type { Field, Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Field, Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 
 interface Defaults {
   readonly initialDelay: string;

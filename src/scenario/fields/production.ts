@@ -1,6 +1,6 @@
 /** Fields of the typical contents of a production cluster. Sources: docs/models/add-ons.md. */
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 
 /** Each profile lists only the values that differ from the field defaults. */
 export const PRODUCTION_PROFILES = {

@@ -1,7 +1,7 @@
 /** Fields of random faults, and of availability over a long time. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
 import { failureTimeDistributions } from './distribution.ts';
 import { faultFields, faultVerbs } from './faults.ts';
 

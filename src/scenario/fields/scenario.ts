@@ -1,14 +1,14 @@
 /** The root of the field table: the top-level fields of a scenario. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
-import { askedField } from '../question/asked.ts';
-import { SHOWN_NAMES } from '../question/figure-names.ts';
-import { serverHosts } from '../server-hosts.ts';
+import { serverHosts } from '../derived/server-hosts.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
+import { askedField } from './asked.ts';
 import { cpuSpeed } from './cpu-speed.ts';
 import { etcdGroup } from './etcd.ts';
 import { faultGroup } from './faults.ts';
+import { SHOWN_NAMES } from './figure-names.ts';
 import { kubernetesGroup } from './kubernetes.ts';
 import { hostGroup, networkGroup } from './machine.ts';
 import { availabilityGroup, randomFaultGroup } from './random-faults.ts';

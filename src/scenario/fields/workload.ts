@@ -1,8 +1,8 @@
 /** Fields of etcd workloads: their clients, operations and rates. */
 
-import type { Group, ValueOf } from '../field.ts';
-import * as field from '../field.ts';
-import * as need from '../need.ts';
+import type { Group, ValueOf } from '../schema/field.ts';
+import * as field from '../schema/field.ts';
+import * as need from '../schema/need.ts';
 
 const ops = [
   'put',

@@ -2,8 +2,8 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { parseUnit } from '../../../spec/units/index.ts';
-import { type DocumentNode, entryOf } from '../document.ts';
-import { isOpenEnded } from '../open-ended.ts';
+import { isOpenEnded } from '../derived/open-ended.ts';
+import { type DocumentNode, entryOf } from '../syntax/document.ts';
 
 const LOAD_SETTING = /^kubernetes\.(objects|load)(\b.*\.(copies|replicas|pods|rate|clients))?$/;
 

@@ -1,8 +1,8 @@
 /** Resolves and checks the agents of a scenario. Their presets have been applied. */
 import { isCustomResource, isKindPattern } from '../../../spec/objects/index.ts';
 import type { AgentProcessScenario, AgentScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { AgentValue } from '../fields/kubernetes-agents.ts';
+import type { Checker } from '../reader/checker.ts';
 import { clientOf, RETRY_NS_MIN } from './client.ts';
 import { resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';

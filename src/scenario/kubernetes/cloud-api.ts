@@ -1,8 +1,8 @@
 /** Converts the limits and latencies of a cloud API to model input. */
 
 import type { CloudApiScenario } from '../../../spec/scenario/index.ts';
-import type { ValueOf } from '../field.ts';
 import type { cloudFields } from '../fields/kubernetes.ts';
+import type { ValueOf } from '../schema/field.ts';
 
 export function cloudApiOf(v: ValueOf<typeof cloudFields>): CloudApiScenario {
   return {

@@ -18,17 +18,18 @@ import {
   ownedSets,
   type SchedulerScenario,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
+import { admissionPluginsOf, tolerationsOf } from '../components/admission-plugins.ts';
+import { disabledControllersOf } from '../components/disabled-controllers.ts';
+import { type ComponentName, FlagReader, flagNamesOf } from '../components/kubernetes-flags.ts';
+import { checkRealFlags } from '../components/real-flags.ts';
+import { totalNodes } from '../derived/counts.ts';
 import { cloudGroup, type KubernetesValue } from '../fields/kubernetes.ts';
-import { admissionPluginsOf, tolerationsOf } from './admission-plugins.ts';
+import type { Checker } from '../reader/checker.ts';
 import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
-import { totalNodes } from './counts.ts';
 import { installedCrdsOf } from './crds.ts';
 import { declaredKinds } from './custom-kinds.ts';
-import { disabledControllersOf } from './disabled-controllers.ts';
-import { type ComponentName, FlagReader, flagNamesOf } from './flags.ts';
 import { grown } from './grow.ts';
 import { grownCounts, workerGroups } from './grow-nodes.ts';
 import { isWithinLimits } from './limits.ts';
@@ -43,7 +44,6 @@ import { namedImage, objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { productionStorage, withProduction } from './production.ts';
 import { checkSchedulerConfig } from './real-config.ts';
-import { checkRealFlags } from './real-flags.ts';
 import { profilesOf } from './scheduler-profiles.ts';
 import { withKindsApart } from './undeclared-kinds.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';

@@ -13,11 +13,11 @@ import {
   resourceNames,
 } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { CrdsValue } from '../fields/crds.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';
-import { nearestName } from '../nearest.ts';
+import type { Checker } from '../reader/checker.ts';
+import { nearestName } from '../syntax/nearest.ts';
 import { OPERATOR_PRESETS } from './operator-presets.ts';
 
 const CRD_NAME = 'PLURAL.GROUP in lower case, such as trainjobs.trainer.example.com';

@@ -1,8 +1,8 @@
 /** Fills the fields that the file leaves out with the values of its distribution. */
 import { distributionFacts, leaseChecks } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { BaseValue } from '../fields/scenario.ts';
+import type { Checker } from '../reader/checker.ts';
 
 const API = 'kubernetes.kubeAPIServer';
 

@@ -1,7 +1,7 @@
 /** Multiplies the worker nodes of a cluster, for `kubernetes.grow`. */
 
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import { totalNodes } from './counts.ts';
+import { totalNodes } from '../derived/counts.ts';
 
 export const CONTROL_PLANE_ROLES: readonly string[] = [
   'node-role.kubernetes.io/control-plane',

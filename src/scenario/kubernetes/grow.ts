@@ -6,9 +6,9 @@ import type {
   ObjectSetScenario,
   Scenario,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
+import { podCount, totalNodes } from '../derived/counts.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
-import { podCount, totalNodes } from './counts.ts';
+import type { Checker } from '../reader/checker.ts';
 import { grownAgent, grownLoad, scaledCount } from './grow-load.ts';
 import { grownGroups, nodeClones, workerGroups } from './grow-nodes.ts';
 import { clonesOf } from './grow-objects.ts';

@@ -3,8 +3,8 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
 import type { ComponentScenario, FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { isOpenEnded } from '../open-ended.ts';
-import { totalNodesWithJoining } from './counts.ts';
+import { totalNodesWithJoining } from '../derived/counts.ts';
+import { isOpenEnded } from '../derived/open-ended.ts';
 
 /** Above this node count, cohorts are the default. Their size is nodes / 5,000, from 15 to 50. */
 const ALWAYS_ABOVE_NODES = 10_000;

@@ -1,13 +1,13 @@
 /** Lists the object set fields that apply only to some kinds and would have no effect on others. */
 
 import { kindIs, kindsWith } from '../../../spec/objects/index.ts';
-import type { Checker } from '../checker.ts';
 import {
   kindsWithPods,
   type ObjectSetValue,
   objectSetGroup,
 } from '../fields/kubernetes-objects.ts';
-import { groupNode } from '../print-fields.ts';
+import type { Checker } from '../reader/checker.ts';
+import { groupNode } from '../reader/print-fields.ts';
 import { SURGING } from './update-strategy.ts';
 
 export const WITH_PODS: readonly string[] = kindsWithPods;

@@ -8,9 +8,9 @@ import {
   type ObjectSetScenario,
   withOwned,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
-import { nominalHorizonNs } from '../open-ended.ts';
-import { podsPerCopy } from './counts.ts';
+import { podsPerCopy } from '../derived/counts.ts';
+import { nominalHorizonNs } from '../derived/open-ended.ts';
+import type { Checker } from '../reader/checker.ts';
 import { setsOf } from './names.ts';
 
 export const NODES_IN_ALL_MAX = 2_000_000;

@@ -4,8 +4,8 @@ import { clusterAdmin, readKubectl, type User } from '../../../spec/objects/inde
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import { type BenchmarkContext, readBenchmark } from '../benchmark/read.ts';
 import { BenchmarkError } from '../benchmark/settings.ts';
-import type { Checker } from '../checker.ts';
 import type { LoadValue } from '../fields/kubernetes-load.ts';
+import type { Checker } from '../reader/checker.ts';
 import { clientOf } from './client.ts';
 import { resourceOf, withCrdNames } from './custom-kinds.ts';
 import { objectSetOf, templateOf } from './pods.ts';

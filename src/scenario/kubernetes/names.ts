@@ -3,7 +3,7 @@
  */
 import { isRestartable, kindsWith, setsByTarget } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
+import type { Checker } from '../reader/checker.ts';
 import { checkNetworkPlugins } from './network-plugin.ts';
 
 /** Rejects objects with the same kind, namespace and name: one would overwrite the other. */

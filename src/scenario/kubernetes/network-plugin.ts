@@ -1,8 +1,8 @@
 /** Resolves the network plugin of a node group: its preset, then the fields that override it. */
 
 import type { NetworkPluginScenario, NodeGroupScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { NetworkPluginValue } from '../fields/network-plugin.ts';
+import type { Checker } from '../reader/checker.ts';
 
 const S = 1e9;
 const MIB = 1024 * 1024;

@@ -11,8 +11,8 @@ import {
   type KubernetesScenario,
   withOwned,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
-import type { FlagReader } from './flags.ts';
+import type { FlagReader } from '../components/kubernetes-flags.ts';
+import type { Checker } from '../reader/checker.ts';
 
 export function nodePortsOf(flags: FlagReader): Pick<ApiServerScenario, 'nodePorts'> {
   const { first, last } = DEFAULT_NODE_PORTS;

@@ -8,8 +8,8 @@ import type {
   NodeGroupScenario,
   RuntimeScenario,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { NodeGroupValue } from '../fields/kubernetes-nodes.ts';
+import type { Checker } from '../reader/checker.ts';
 import { networkPluginOf } from './network-plugin.ts';
 import { imageOf } from './pods.ts';
 import { checkNodeConfig } from './real-config.ts';

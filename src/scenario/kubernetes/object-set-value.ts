@@ -1,11 +1,11 @@
 /** Validates an object set that is given as a value instead of text. */
 import type { ObjectSetScenario } from '../../../spec/scenario/index.ts';
-import { Checker } from '../checker.ts';
-import { type MapNode, treeOf } from '../document.ts';
 import { objectSetGroup } from '../fields/kubernetes-objects.ts';
-import { type Problem, ProblemList } from '../problem.ts';
-import { parseDiskProfile } from '../profile.ts';
-import { Reader } from '../read.ts';
+import { Checker } from '../reader/checker.ts';
+import { parseDiskProfile } from '../reader/profile.ts';
+import { Reader } from '../reader/read.ts';
+import { type MapNode, treeOf } from '../syntax/document.ts';
+import { type Problem, ProblemList } from '../syntax/problem.ts';
 import { objectSetOf } from './pods.ts';
 
 const NOWHERE = { source: { file: '', text: '' }, start: 0, end: 0 };

@@ -1,6 +1,7 @@
 /** How earlier versions of controller-runtime and of Kueue differ from the latest. */
-import type { Checker } from '../checker.ts';
+
 import type { OperatorValue } from '../fields/kubernetes-operators.ts';
+import type { Checker } from '../reader/checker.ts';
 
 /** The first minor versions without a default rate limit, and with the priority queue. */
 const RUNTIME_SINCE = { unlimited: 21, priorities: 23 } as const;

@@ -16,9 +16,9 @@ import {
   resourceOfSet,
   type WebhookScenario,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { OperatorValue } from '../fields/kubernetes-operators.ts';
 import { defaultOperatorName } from '../fields/kubernetes-operators.ts';
+import type { Checker } from '../reader/checker.ts';
 import { electionOf } from './agents.ts';
 import { declaredResourceOf, resourceOf } from './custom-kinds.ts';
 import { userOf } from './load.ts';

@@ -4,8 +4,8 @@
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { LoadScenario, Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
+import type { Checker } from '../reader/checker.ts';
 import { readDefaults } from './presets.ts';
 import { JOBS_NAME, REPLICAS, ROLLOUTS_NAME } from './production-facts.ts';
 import { scaleOf } from './production-scale.ts';

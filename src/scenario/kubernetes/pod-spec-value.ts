@@ -1,9 +1,9 @@
 /** Validates a PodSpec given as a value instead of text, and computes its requests. */
 
 import { IDLE_BEHAVIOUR, type PodSpec } from '../../../spec/objects/index.ts';
-import type { DocumentNode, MapEntry } from '../document.ts';
-import { Cursor } from './cursor.ts';
-import { podSpecOf } from './pod-spec.ts';
+import { Cursor } from '../pod-spec/cursor.ts';
+import { podSpecOf } from '../pod-spec/pod-spec.ts';
+import type { DocumentNode, MapEntry } from '../syntax/document.ts';
 import { imageOf } from './pods.ts';
 
 const NOWHERE = { source: { file: '', text: '' }, start: 0, end: 0 };

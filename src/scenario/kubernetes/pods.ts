@@ -20,19 +20,19 @@ import {
 } from '../../../spec/objects/index.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../../../spec/scenario/index.ts';
 import { podSpecRefusal } from '../api-rules/object-sets.ts';
-import type { Checker } from '../checker.ts';
-import { plainOf } from '../document.ts';
 import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import {
   type ObjectSetValue,
   type TemplateValue,
   templateGroup,
 } from '../fields/kubernetes-objects.ts';
-import { Cursor } from './cursor.ts';
+import { Cursor } from '../pod-spec/cursor.ts';
+import { nodeTermOf } from '../pod-spec/pod-placement.ts';
+import { podSpecOf } from '../pod-spec/pod-spec.ts';
+import type { Checker } from '../reader/checker.ts';
+import { plainOf } from '../syntax/document.ts';
 import { kindOfSet, resourceOf } from './custom-kinds.ts';
 import { checkKindFields, WITH_PODS } from './kind-fields.ts';
-import { nodeTermOf } from './pod-placement.ts';
-import { podSpecOf } from './pod-spec.ts';
 import { intOrFraction, updateStrategyOf } from './update-strategy.ts';
 
 const S = 1e9;

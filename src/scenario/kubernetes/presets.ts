@@ -2,13 +2,14 @@
  * Presets of agents, production and distributions: values for the fields that the file leaves out.
  * docs/models/add-ons.md has their sources.
  */
-import type { Checker } from '../checker.ts';
-import { treeOf } from '../document.ts';
-import type { Fields, Group, ValueOf } from '../field.ts';
+
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import { type AgentPreset, type AgentValue, agentGroup } from '../fields/kubernetes-agents.ts';
 import { PRODUCTION_PROFILES, productionGroup } from '../fields/production.ts';
 import type { BaseValue } from '../fields/scenario.ts';
+import type { Checker } from '../reader/checker.ts';
+import type { Fields, Group, ValueOf } from '../schema/field.ts';
+import { treeOf } from '../syntax/document.ts';
 import { withDistribution } from './distribution-defaults.ts';
 
 const DISCOVERY = ['services', 'endpointslices', 'namespaces'];

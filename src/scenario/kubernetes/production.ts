@@ -5,9 +5,9 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { LABEL_AGENT } from '../../../spec/objects/index.ts';
 import type { AddOnStorage } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import type { ProductionValue } from '../fields/production.ts';
+import type { Checker } from '../reader/checker.ts';
 import { agentPreset, readDefaults } from './presets.ts';
 import {
   CRD,

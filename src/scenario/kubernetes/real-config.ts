@@ -3,9 +3,9 @@
  * are the packages apis/config/validation of these components.
  */
 import { NFTABLES_SINCE } from '../../../spec/limits/index.ts';
-import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { NodeGroupValue } from '../fields/kubernetes-nodes.ts';
+import type { Checker } from '../reader/checker.ts';
 
 const INT32_MAX = 2_147_483_647;
 const KUBELET_INTEGERS = [

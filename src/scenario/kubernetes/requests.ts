@@ -2,8 +2,8 @@
 
 import type { Verb } from '../../../spec/objects/index.ts';
 import type { RequestsScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { RequestsValue } from '../fields/kubernetes-requests.ts';
+import type { Checker } from '../reader/checker.ts';
 import { resourceOf } from './custom-kinds.ts';
 
 type Route = Pick<RequestsScenario, 'verb' | 'resource' | 'subresource'>;

@@ -7,7 +7,7 @@
 
 import { groupBy, groupsBy } from '../../../engine/core/index.ts';
 import type { ObjectSetScenario as ObjectSet } from '../../../spec/scenario/index.ts';
-import { WITH_REPLICAS } from './counts.ts';
+import { WITH_REPLICAS } from '../derived/counts.ts';
 
 /** Multiples of the golden ratio spread any prefix of the namespaces evenly over the file. */
 const GOLDEN_RATIO = 0.6180339887498949;

@@ -1,8 +1,8 @@
 /** Validates scheduler profiles. The scheduler does not start with unknown plugins. */
 
 import type { SchedulerProfileScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
+import type { Checker } from '../reader/checker.ts';
 
 type ProfileValue = KubernetesValue['kubeScheduler']['config']['profiles'][number];
 

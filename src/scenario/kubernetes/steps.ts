@@ -8,8 +8,8 @@ import {
   stepName,
 } from '../../../spec/objects/index.ts';
 import type { LoadScenario, Scenario } from '../../../spec/scenario/index.ts';
-import { parseMetric } from '../expression.ts';
-import { ALL_STEPS_DONE } from '../slos.ts';
+import { parseMetric } from '../syntax/expression.ts';
+import { ALL_STEPS_DONE } from '../thresholds/slos.ts';
 
 /**
  * Marks the loads that must finish, and adds the threshold that judges them: those that `after`

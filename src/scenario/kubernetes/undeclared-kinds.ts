@@ -19,7 +19,7 @@ import {
   type ObjectSetScenario,
   type RequestsScenario,
 } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
+import type { Checker } from '../reader/checker.ts';
 import { setsOf } from './names.ts';
 
 const ANY = 'customresources';

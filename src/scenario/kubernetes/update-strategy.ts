@@ -5,8 +5,8 @@ import {
   kindIs,
   kindsWith,
 } from '../../../spec/objects/index.ts';
-import type { Checker } from '../checker.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';
+import type { Checker } from '../reader/checker.ts';
 
 interface Strategies {
   /** The strategy beside RollingUpdate. */

@@ -2,8 +2,8 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { resourceInfo } from '../../../spec/objects/index.ts';
 import type { AccumulationScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
+import type { Checker } from '../reader/checker.ts';
 import { resourceOf } from './custom-kinds.ts';
 
 const WEEK_NS = 7 * 86_400 * NS_PER_S;

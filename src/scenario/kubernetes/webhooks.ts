@@ -1,8 +1,8 @@
 /** Resolves the webhooks of a scenario. */
 import { type LabelSelector, parseLabelSelector } from '../../../spec/objects/index.ts';
 import type { WebhookScenario } from '../../../spec/scenario/index.ts';
-import type { Checker } from '../checker.ts';
 import type { WebhookValue } from '../fields/kubernetes.ts';
+import type { Checker } from '../reader/checker.ts';
 import { ruleResourceOf } from './custom-kinds.ts';
 
 export function webhooksOf(values: readonly WebhookValue[], checker: Checker): WebhookScenario[] {

@@ -9,13 +9,13 @@ import {
   type LoadScenario,
   type WrittenValue,
 } from '../../../spec/scenario/index.ts';
-import type { Group } from '../field.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import { nodeGroupGroup } from '../fields/kubernetes-nodes.ts';
 import { objectSetGroup } from '../fields/kubernetes-objects.ts';
-import { groupNode } from '../print-fields.ts';
-import { groupOf, type Reader } from '../read.ts';
-import { COMPONENTS } from '../search-fields.ts';
+import { COMPONENTS } from '../help/search-fields.ts';
+import { groupNode } from '../reader/print-fields.ts';
+import { groupOf, type Reader } from '../reader/read.ts';
+import type { Group } from '../schema/field.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 type Written = Readonly<Record<string, WrittenValue>>;

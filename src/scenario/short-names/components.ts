@@ -7,14 +7,14 @@ import { NS_PER_MS } from '../../../engine/core/index.ts';
 import { NODE_FIELD_NAMES } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import type { MapNode } from '../document.ts';
-import { etcdFlags } from '../etcd-flags.ts';
-import { allPaths } from '../explain.ts';
-import type { Field } from '../field.ts';
+import { etcdFlags } from '../components/etcd-flags.ts';
+import { flagNamesOf } from '../components/kubernetes-flags.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
-import { flagNamesOf } from '../kubernetes/flags.ts';
-import { fold } from '../nearest.ts';
-import { COMPONENTS } from '../search-fields.ts';
+import { allPaths } from '../help/explain.ts';
+import { COMPONENTS } from '../help/search-fields.ts';
+import type { Field } from '../schema/field.ts';
+import type { MapNode } from '../syntax/document.ts';
+import { fold } from '../syntax/nearest.ts';
 import { itemsAt, nodeAt, textAt } from './short-name.ts';
 
 export interface ComponentSetting {

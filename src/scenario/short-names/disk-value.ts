@@ -1,5 +1,5 @@
 /** Reads the value of `disk`: one disk for all hosts, or one for each. */
-import { AZURE_PREMIUM_GIB } from '../volumes.ts';
+import { AZURE_PREMIUM_GIB } from '../hardware/volumes.ts';
 import { type LatencyStatistic, takeLatency } from './latency.ts';
 import { type Expansion, type FieldValue, ShortValueError } from './short-name.ts';
 import { partsOf, readParts, withMegabytes } from './value-parts.ts';

@@ -1,9 +1,9 @@
 /** The short name for etcd's disk: a product, a latency or a measurement, with a size and IOPS. */
 
 import { pathStep } from '../../../spec/limits/index.ts';
-import type { AssumedTail } from '../assumed-tail.ts';
-import { OF_ONE_FSYNC } from '../disks.ts';
-import type { DocumentNode, MapNode } from '../document.ts';
+import type { AssumedTail } from '../resolve/assumed-tail.ts';
+import { OF_ONE_FSYNC } from '../resolve/disks.ts';
+import type { DocumentNode, MapNode } from '../syntax/document.ts';
 import { type DiskValue, disksIn } from './disk-value.ts';
 import { memberHosts, memberNames, onEveryDisk } from './hosts.ts';
 import {

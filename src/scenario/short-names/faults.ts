@@ -3,7 +3,7 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { ALL_HOSTS } from '../../../spec/objects/index.ts';
 import { formatUnit, valueOfUnit } from '../../../spec/units/index.ts';
-import type { MapNode } from '../document.ts';
+import type { MapNode } from '../syntax/document.ts';
 import { HOST_WORDS, memberHosts, planeHosts } from './hosts.ts';
 import {
   type Expansion,

@@ -1,11 +1,11 @@
 /** The short names for the hosts of the control plane: their number and their size. */
 
-import type { DocumentNode, MapNode } from '../document.ts';
 import { baselineSpeed } from '../fields/cpu-speed.ts';
 import { etcdFields } from '../fields/etcd.ts';
 import { controlPlaneFields } from '../fields/kubernetes.ts';
-import { instanceNames, instanceType, spelledInstance } from '../instances/catalog.ts';
-import { typosOf } from '../nearest.ts';
+import { instanceNames, instanceType, spelledInstance } from '../hardware/instances.ts';
+import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { typosOf } from '../syntax/nearest.ts';
 import {
   type Expansion,
   entriesAt,

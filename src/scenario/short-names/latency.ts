@@ -2,8 +2,8 @@
 
 import { exp, log, normalCdf, normalQuantile } from '../../../engine/core/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import { P99_PER_MEDIAN } from '../profile.ts';
-import { AZURE_PREMIUM_GIB } from '../volumes.ts';
+import { AZURE_PREMIUM_GIB } from '../hardware/volumes.ts';
+import { P99_PER_MEDIAN } from '../reader/profile.ts';
 import { type FieldValue, ShortValueError } from './short-name.ts';
 import { isOfKind, onlyOne, type PartReader, type ValuePart } from './value-parts.ts';
 

@@ -3,8 +3,8 @@
 import { NS_PER_MS } from '../../../engine/core/index.ts';
 import { ALL_NODES, CONTROL_PLANE } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import type { MapNode } from '../document.ts';
-import { modelledFlags } from '../etcd-flags.ts';
+import { modelledFlags } from '../components/etcd-flags.ts';
+import type { MapNode } from '../syntax/document.ts';
 import { HOST_WORDS, hostCount, memberHosts, planeHosts } from './hosts.ts';
 import {
   type Expansion,

@@ -1,8 +1,8 @@
 /** The short names for work on pods, and for the rate limits that pace it. */
 
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import type { MapNode } from '../document.ts';
 import { BURST_NAME } from '../kubernetes/grow.ts';
+import type { MapNode } from '../syntax/document.ts';
 import {
   type Expansion,
   entriesAt,

@@ -2,9 +2,9 @@
 
 import type { FieldNote } from '../../../spec/scenario/index.ts';
 import { childOf } from '../benchmark/short-names.ts';
-import type { Profiles } from '../distribution.ts';
-import type { DocumentNode, MapNode } from '../document.ts';
-import type { ProblemDetails } from '../problem.ts';
+import type { Profiles } from '../reader/distribution.ts';
+import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import type { ProblemDetails } from '../syntax/problem.ts';
 
 /** Plain data, in which a node stands for itself. Null removes a single value. */
 export type FieldValue =

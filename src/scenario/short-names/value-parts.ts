@@ -3,7 +3,7 @@
  * that it knows. A part that is given twice, or that no reader takes, refuses the value.
  */
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import { typosOf } from '../nearest.ts';
+import { typosOf } from '../syntax/nearest.ts';
 import { ShortValueError } from './short-name.ts';
 
 export type PartKind = 'word' | 'number' | 'duration' | 'size' | 'bandwidth' | 'percent';

@@ -2,10 +2,10 @@
 
 import { assert } from '../../../engine/core/index.ts';
 import { sortRuns } from '../../analyze/summary.ts';
+import { printConfig } from '../../benchmarks/redaction/print.ts';
 import type { OutputFile } from '../../host/files.ts';
 import type { Messages } from '../../host/messages.ts';
 import { UserError } from '../../host/user-error.ts';
-import { printConfig } from '../../import/redaction/print.ts';
 import type { Answer } from '../../output/answer.ts';
 import { type CsvFile, csvFiles } from '../../output/csv-files.ts';
 import { openMetrics } from '../../output/export/open-metrics.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { printConfig } from '../../../src/scenario/print-config.ts';
+import { printConfig } from '../../../src/scenario/resolve/print-config.ts';
 import { clusterOf, simulate, type Value } from '../../run/kubernetes-support.ts';
 
 const test = suite('faults: rolls');

@@ -1,6 +1,6 @@
 /** The published limits of Azure Kubernetes Service. Azure's GB is taken as 10^9 bytes. */
 
-import type { CitedSource } from '../../../scenario/instances/source.ts';
+import type { CitedSource } from '../../../scenario/hardware/source.ts';
 import { advised, isAtLeast, limit, type ManagedCluster, type Tier } from './limits.ts';
 
 const QUOTAS: CitedSource = {

@@ -1,6 +1,6 @@
 /** The published limits of Amazon EKS. AWS writes GB, which is taken as 10^9 bytes. */
 
-import type { CitedSource } from '../../../scenario/instances/source.ts';
+import type { CitedSource } from '../../../scenario/hardware/source.ts';
 import { isAtLeast, limit, type ManagedCluster, type Tier } from './limits.ts';
 
 const PROVISIONED: CitedSource = {

@@ -3,7 +3,7 @@
  * of cluster size take their place. Google writes GB and MB, which are taken as powers of ten.
  */
 
-import type { CitedSource } from '../../../scenario/instances/source.ts';
+import type { CitedSource } from '../../../scenario/hardware/source.ts';
 import { advised, isAtLeast, limit, type ManagedCluster, type Tier } from './limits.ts';
 
 const LARGE_CLUSTERS: CitedSource = {

@@ -1,5 +1,5 @@
 /** The quantities that providers of managed control planes limit, and how to use less of each. */
-import type { CitedSource } from '../../../scenario/instances/source.ts';
+import type { CitedSource } from '../../../scenario/hardware/source.ts';
 
 /** What a cluster uses at one size, over all its API servers. An absent quantity is not known. */
 export interface ManagedUse {

@@ -1,7 +1,7 @@
 /** Turns "more IOPS" or "more bandwidth" into a change that the volume's vendor sells. */
 import type { Binding, Remedy } from '../../../../spec/limits/index.ts';
-import { instanceLimits } from '../../../scenario/instances/catalog.ts';
-import { type VolumeName, volumeLimits } from '../../../scenario/volumes.ts';
+import { instanceLimits } from '../../../scenario/hardware/instances.ts';
+import { type VolumeName, volumeLimits } from '../../../scenario/hardware/volumes.ts';
 
 type Rate = 'iops' | 'bandwidth';
 

@@ -9,7 +9,7 @@ import {
   type ThresholdScenario,
 } from '../../../../spec/scenario/index.ts';
 import type { RunResult } from '../../../run/result.ts';
-import { ALL_WORK_DONE, sloTitle } from '../../../scenario/slos.ts';
+import { ALL_WORK_DONE, sloTitle } from '../../../scenario/thresholds/slos.ts';
 import { isLatencyLimit, readExpectation } from '../../runs/expectation.ts';
 import { figureValues } from '../../runs/figure-values.ts';
 import { NO_OVERLOAD } from '../../runs/overload.ts';

@@ -1,10 +1,10 @@
 /** Collects Kueue's queues, and finds the ClusterQueue of a workload. */
 
 import { LABEL_QUEUE, type ResourceList } from '../../../../spec/objects/index.ts';
-import { listed } from '../../listed.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import type { ObjectSource } from '../../reader/source.ts';
-import { type JsonMap, trimmed } from '../json.ts';
+import { type JsonMap, trimmed } from '../../text/json.ts';
+import { listed } from '../../text/listed.ts';
 import {
   type ClusterQueueManifest,
   queueFields,

@@ -1,11 +1,11 @@
 /** Reads the static pod of a control-plane component. Only its settings reach the scenario. */
 
 import type { Pod } from 'kubernetes-types/core/v1.js';
+import { isSetting } from '../../reader/allow-list.ts';
 import type { Reading } from '../../reader/reading.ts';
 import { inert, OTHER_FIELDS, type Read, seen, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { text } from '../../reader/values.ts';
-import { isSetting } from '../allow-list.ts';
 import { managedEtcdOf, programOf } from '../container-command.ts';
 import type { NoteTaker } from '../tally.ts';
 import { RESOURCES, VARIABLE } from './container.ts';

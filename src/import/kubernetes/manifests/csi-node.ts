@@ -4,7 +4,7 @@ import type { CSINode } from 'kubernetes-types/storage/v1.js';
 import { inert, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { count, text } from '../../reader/values.ts';
-import { compact, type JsonMap } from '../json.ts';
+import { compact, type JsonMap } from '../../text/json.ts';
 import { ANY_OBJECT } from './metadata.ts';
 
 const CSI_NODE = {

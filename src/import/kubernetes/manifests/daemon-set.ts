@@ -4,7 +4,7 @@ import type { DaemonSet } from 'kubernetes-types/apps/v1.js';
 import { type TableFor, unread } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count, countOrPercent } from '../../reader/values.ts';
-import { unless } from '../json.ts';
+import { unless } from '../../text/json.ts';
 import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
 
 const DAEMON_SET = {

@@ -5,7 +5,7 @@ import { resourceInfos } from '../../../../spec/objects/index.ts';
 import type { Reading } from '../../reader/reading.ts';
 import type { Read, TableFor } from '../../reader/rules.ts';
 import { choice, count, flag, text } from '../../reader/values.ts';
-import { compact, type JsonMap } from '../json.ts';
+import { compact, type JsonMap } from '../../text/json.ts';
 import { simulatedResources } from '../resource-rules.ts';
 import type { ImportTally } from '../tally.ts';
 import { FLOW_OBJECT, isExempt, type LevelReading, skipBootstrap } from './priority-level.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { choice, count, flag } from '../../reader/values.ts';
-import { type JsonMap, unless } from '../json.ts';
+import { type JsonMap, unless } from '../../text/json.ts';
 import { CONDITIONS } from './metadata.ts';
 import { SELECTED_PODS, WORKLOAD, type WorkloadManifest, workloadOf } from './workload.ts';
 

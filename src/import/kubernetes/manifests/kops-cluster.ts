@@ -1,6 +1,7 @@
 /** The fields of a kOps Cluster and of its InstanceGroups (kops pkg/apis/kops/v1alpha2). */
 
-import { flagNamesOf } from '../../../scenario/kubernetes/flags.ts';
+import { flagNamesOf } from '../../../scenario/components/kubernetes-flags.ts';
+import { isSetting } from '../../reader/allow-list.ts';
 import {
   type KeyedRule,
   keyed,
@@ -23,9 +24,8 @@ import {
   texts,
   versionText,
 } from '../../reader/values.ts';
-import { isSetting } from '../allow-list.ts';
+import type { Json } from '../../text/json.ts';
 import type { Flags } from '../command-flags.ts';
-import type { Json } from '../json.ts';
 import { VARIABLE } from './container.ts';
 import { KUBELET_CONFIGURATION } from './kubelet-configuration.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';

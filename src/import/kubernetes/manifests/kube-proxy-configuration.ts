@@ -2,7 +2,7 @@
 
 import type { Read } from '../../reader/rules.ts';
 import { duration, text } from '../../reader/values.ts';
-import { compact, type JsonMap, unless } from '../json.ts';
+import { compact, type JsonMap, unless } from '../../text/json.ts';
 import type { NoteTaker } from '../tally.ts';
 import { ANY_OBJECT } from './metadata.ts';
 import { CLIENT_CONNECTION, rateLimitOf } from './program-settings.ts';

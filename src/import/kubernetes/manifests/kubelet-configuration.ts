@@ -2,7 +2,7 @@
 
 import { inert, type Read } from '../../reader/rules.ts';
 import { choice, count, countOrDefault, decimal, duration, flag } from '../../reader/values.ts';
-import { compact, type JsonMap, unless } from '../json.ts';
+import { compact, type JsonMap, unless } from '../../text/json.ts';
 
 /** Each becomes the scenario field of the same name. */
 const KUBELET_SETTINGS = {

@@ -6,8 +6,8 @@ import { formatUnit } from '../../../../spec/units/index.ts';
 import { inert, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { countOrDefault, text } from '../../reader/values.ts';
-import { timestampNs } from '../../timestamp.ts';
-import { compact, type JsonMap } from '../json.ts';
+import { compact, type JsonMap } from '../../text/json.ts';
+import { timestampNs } from '../../text/timestamp.ts';
 import type { ImportTally } from '../tally.ts';
 import { ANY_OBJECT } from './metadata.ts';
 

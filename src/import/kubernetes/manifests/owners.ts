@@ -1,9 +1,9 @@
 /** Reads the controller of an object. */
 
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
+import { kindOf } from '../../reader/kinds.ts';
 import { inert, type Read, type TableFor, unread } from '../../reader/rules.ts';
 import { flag, text } from '../../reader/values.ts';
-import { kindOf } from '../kinds.ts';
 
 export const OWNERS = {
   ownerReferences: [

@@ -3,7 +3,7 @@
 import type { PersistentVolume } from 'kubernetes-types/core/v1.js';
 import { seen, type TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
-import { compact } from '../json.ts';
+import { compact } from '../../text/json.ts';
 import { CLASSED, classOf, NO_CLASS, storageAmount, storageOf } from './persistent-volume-claim.ts';
 import { NODE_TERM } from './placement.ts';
 import type { ObjectContent } from './readers.ts';

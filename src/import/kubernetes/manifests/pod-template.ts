@@ -19,7 +19,7 @@ import {
   ValueRule,
 } from '../../reader/rules.ts';
 import { choice, count, flag, integer, quantities, text } from '../../reader/values.ts';
-import { at, isMap, type Json, type JsonMap } from '../json.ts';
+import { at, isMap, type Json, type JsonMap } from '../../text/json.ts';
 import { CONTAINER, RESOURCES } from './container.ts';
 import { metadataKeys, selectedLabels } from './metadata.ts';
 import { PLACEMENT } from './placement.ts';

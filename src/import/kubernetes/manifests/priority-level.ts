@@ -4,7 +4,7 @@ import type { PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1
 import type { Reading } from '../../reader/reading.ts';
 import type { Read, TableFor } from '../../reader/rules.ts';
 import { choice, count, text } from '../../reader/values.ts';
-import { compact, type JsonMap } from '../json.ts';
+import { compact, type JsonMap } from '../../text/json.ts';
 import type { ImportTally } from '../tally.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
 

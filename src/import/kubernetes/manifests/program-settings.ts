@@ -1,6 +1,7 @@
 /** Reads the flags and variables of a program, and settings that another file holds. */
 
-import { UNLIMITED_QPS } from '../../../scenario/kubernetes/flags.ts';
+import { UNLIMITED_QPS } from '../../../scenario/components/kubernetes-flags.ts';
+import { flagOfVariable, isGoVariable, isSetting } from '../../reader/allow-list.ts';
 import { fieldText } from '../../reader/paths.ts';
 import { type MalformedField, readFields } from '../../reader/read-fields.ts';
 import type { Reading } from '../../reader/reading.ts';
@@ -15,8 +16,7 @@ import {
 } from '../../reader/rules.ts';
 import { malformedText } from '../../reader/source.ts';
 import { decimal, integer, text } from '../../reader/values.ts';
-import { flagOfVariable, isGoVariable, isSetting } from '../allow-list.ts';
-import { compact, isList, type Json, type JsonMap, unless } from '../json.ts';
+import { compact, isList, type Json, type JsonMap, unless } from '../../text/json.ts';
 import { unreadPart } from '../omissions.ts';
 import type { NoteTaker } from '../tally.ts';
 import type { VariableManifest } from './container.ts';

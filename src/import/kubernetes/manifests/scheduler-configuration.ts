@@ -2,8 +2,8 @@
 
 import { inert, keyed, type Read, seen, unread } from '../../reader/rules.ts';
 import { anyMapping, count, duration, flag, text } from '../../reader/values.ts';
+import { textsOf, unless } from '../../text/json.ts';
 import type { Flags } from '../command-flags.ts';
-import { textsOf, unless } from '../json.ts';
 import { ANY_OBJECT } from './metadata.ts';
 import { CLIENT_CONNECTION } from './program-settings.ts';
 

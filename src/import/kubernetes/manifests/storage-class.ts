@@ -4,7 +4,7 @@ import type { StorageClass } from 'kubernetes-types/storage/v1.js';
 import { type TableFor, unread } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { choice, text } from '../../reader/values.ts';
-import { compact } from '../json.ts';
+import { compact } from '../../text/json.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
 import type { ObjectContent } from './readers.ts';
 

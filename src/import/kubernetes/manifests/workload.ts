@@ -6,7 +6,7 @@ import type { Reading } from '../../reader/reading.ts';
 import type { Read, TableFor } from '../../reader/rules.ts';
 import type { ObjectSource } from '../../reader/source.ts';
 import { text, texts } from '../../reader/values.ts';
-import { compact, type JsonMap } from '../json.ts';
+import { compact, type JsonMap } from '../../text/json.ts';
 import { ANY_OBJECT, METADATA, metadataKeys } from './metadata.ts';
 import { controllerOf, OWNERS, type Owner } from './owners.ts';
 import type { ClaimEntry } from './persistent-volume-claim.ts';

@@ -1,5 +1,5 @@
 /** Scenario fields for clock faults. */
-import * as field from '../../field.ts';
+import * as field from '../../schema/field.ts';
 import { verb } from './target.ts';
 
 export const clockVerbs = {

@@ -1,5 +1,5 @@
 /** Scenario fields for certificate faults. */
-import * as field from '../../field.ts';
+import * as field from '../../schema/field.ts';
 import { verb } from './target.ts';
 
 export const credentialVerbs = {

@@ -1,6 +1,6 @@
 /** Fields for memory faults, noisy neighbours, and etcd restores, replacements and upgrades. */
-import * as field from '../../field.ts';
-import * as need from '../../need.ts';
+import * as field from '../../schema/field.ts';
+import * as need from '../../schema/need.ts';
 import { verb } from './target.ts';
 
 export const disasterVerbs = {

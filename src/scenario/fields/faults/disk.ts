@@ -1,6 +1,6 @@
 /** Scenario fields for disk faults. */
-import * as field from '../../field.ts';
-import * as need from '../../need.ts';
+import * as field from '../../schema/field.ts';
+import * as need from '../../schema/need.ts';
 import { verb } from './target.ts';
 
 export const diskVerbs = {

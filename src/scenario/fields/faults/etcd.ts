@@ -1,5 +1,5 @@
 /** Fields of etcd maintenance operations. */
-import * as field from '../../field.ts';
+import * as field from '../../schema/field.ts';
 import { verb } from './target.ts';
 
 export const etcdVerbs = {

@@ -1,5 +1,5 @@
 /** Scenario fields for network faults. */
-import * as field from '../../field.ts';
+import * as field from '../../schema/field.ts';
 
 const ends = 'members, hosts, components, nodes, zones or clients';
 

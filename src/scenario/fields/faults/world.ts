@@ -1,5 +1,5 @@
 /** Faults of external dependencies: webhooks, registries, clouds, runtimes and operators. */
-import * as field from '../../field.ts';
+import * as field from '../../schema/field.ts';
 import { verb } from './target.ts';
 
 export const worldVerbs = {

@@ -1,0 +1,13 @@
+/** Error messages that the parsers of several formats share. */
+import type { Place } from '../text/diagnostics.ts';
+import type { ParseFailure } from './documents.ts';
+
+export const RENDER_HINT = 'Render it first: helm template CHART > manifests.yaml';
+
+export function cutAt(place: Place): ParseFailure {
+  return {
+    place,
+    message: `the file ends in the middle of object ${place.index}`,
+    hint: 'The file is truncated. Export it again, or import the complete objects with --partial.',
+  };
+}

@@ -1,0 +1,23 @@
+/** Puts the trouble that a user's files show before the answer that was built from them. */
+
+import { printable } from '../scenario/syntax/saved-text.ts';
+import { type Answer, paragraphs, span } from './answer.ts';
+
+/** The worst of `troubles` comes first. */
+export function ledByTrouble(answer: Answer, troubles: readonly string[]): Answer {
+  if (troubles.length === 0) return answer;
+  const [worst, ...others] = troubles.map((text) => printable(text).replace(/\.?$/, '.'));
+  return {
+    ...answer,
+    verdict: span(`Trouble: ${worst}`, 'bad'),
+    diagnosis: [
+      paragraphs(
+        '',
+        others.map((text) => `Also: ${text}`),
+        'bad',
+      ),
+      paragraphs('', [answer.verdict.text]),
+      ...(answer.diagnosis ?? []),
+    ],
+  };
+}

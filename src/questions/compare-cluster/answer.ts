@@ -1,0 +1,95 @@
+/** The answer of `compare-cluster`: how a scenario compares with its real cluster. */
+
+import { unitOfName } from '../../analyze/runs/metric-row.ts';
+import type { ClusterComparison, ComparedMetric } from '../../observed/compare.ts';
+import type { KeyFigure } from '../../observed/key-figures.ts';
+import {
+  type Answer,
+  type Block,
+  lines,
+  right,
+  type Section,
+  type Span,
+  section,
+  span,
+  table,
+} from '../../output/answer.ts';
+import { markOf } from '../../output/diagnosis/check-rows.ts';
+import { formatShare, formatValue } from '../../output/format.ts';
+import { printable } from '../../scenario/syntax/saved-text.ts';
+
+export const nameOf = ({ component, figure }: KeyFigure): string =>
+  `${component.replace('kube-', '')} ${figure}`;
+
+export function figureText({ unit }: KeyFigure, value: number | null): string {
+  return unit === 'cores' && value !== null
+    ? `${formatValue(1000 * value, '1')}m`
+    : formatValue(value, unit === 'cores' ? '1' : unit);
+}
+
+function worstFirst<T extends { readonly ratio: number }>(rows: readonly T[]): T[] {
+  const closeness = ({ ratio }: T): number => Math.min(ratio, 1 / ratio);
+  return rows.toSorted((a, b) => closeness(a) - closeness(b) || 0);
+}
+
+export function mark(close: boolean): Span {
+  return markOf(close ? 'pass' : 'fail');
+}
+
+function metricTable(rows: readonly ComparedMetric[]): Block {
+  const cells = rows.map(({ name, labels, kind, observed, simulated, ratio, close, leftOut }) => [
+    name,
+    printable(labels),
+    kind,
+    ...[observed, simulated].map((value) =>
+      formatValue(value, kind === 'rate' ? '1/s' : unitOfName(name)),
+    ),
+    leftOut === '' ? ratio.toFixed(2) : '–',
+    leftOut || mark(close),
+  ]);
+  const values = ['observed', 'simulated', 'ratio'].map(right);
+  return table(['metric', 'labels', 'figure', ...values, ''], cells);
+}
+
+/** With `all`, the details also list the metrics that the verdict leaves out. */
+function metricsSection(
+  { rows, onlyObserved, onlySimulated }: ClusterComparison,
+  all: boolean,
+): Section {
+  const judged = worstFirst(rows.filter(({ leftOut }) => leftOut === ''));
+  const excluded = rows.filter(({ leftOut }) => leftOut !== '');
+  return section(
+    'Metrics',
+    metricTable(all ? [...judged, ...excluded] : judged),
+    lines(
+      `${excluded.length} metrics are constants, have too few samples or are zero (--all shows them).`,
+      `${onlyObserved.length} metrics exist only in the cluster, ${onlySimulated.length} only in the simulation (-o json lists them).`,
+    ),
+  );
+}
+
+const TONES = { close: 'good', 'not close': 'bad', undecided: 'warn' } as const;
+
+export function clusterAnswer(against: ClusterComparison, all: boolean): Answer {
+  const { figures, counted: judged, close, verdict, note } = against;
+  const cells = worstFirst(figures).map((one) => [
+    nameOf(one),
+    ...[one.observed, one.simulated].map((value) => figureText(one, value)),
+    one.ratio.toFixed(2),
+    mark(one.close),
+    one.close ? '' : one.field,
+  ]);
+  const share = judged === 0 ? '' : ` (${formatShare(close / judged)})`;
+  return {
+    verdict: span(`Verdict: ${verdict}${note && `: ${note}`}.`, TONES[verdict]),
+    blocks: [
+      lines(
+        `${figures.filter((one) => one.close).length} of ${figures.length} key figures are 0.66 to 1.50 times the real ones.`,
+      ),
+      table(['figure', ...['real', 'simulated', 'ratio'].map(right), '', 'change'], cells),
+    ],
+    footer: `${close} of ${judged} metrics${share} are in that range${verdict === 'close' ? '' : '; 90 % are required'}.`,
+    more: 'Every metric',
+    details: () => ({ title: '', sections: [metricsSection(against, all)] }),
+  };
+}

@@ -1,0 +1,78 @@
+/** Checks the order of loads and faults that `after` gives. */
+import { awaitedKind, isStep, type OrderedKind, stepName } from '../../../spec/objects/index.ts';
+import type { FaultScenario, LoadScenario } from '../../../spec/scenario/index.ts';
+import type { Checker } from '../reader/checker.ts';
+
+interface Entry {
+  readonly kind: OrderedKind;
+  readonly name: string;
+  readonly path: string;
+  readonly after: readonly string[];
+  readonly hasEnd: boolean;
+}
+
+export function checkOrder(
+  loads: readonly LoadScenario[],
+  faults: readonly FaultScenario[],
+  checker: Checker,
+): void {
+  const known = { load: new Map<string, Entry>(), fault: new Map<string, Entry>() };
+  for (const load of loads) {
+    const name = stepName(load);
+    if (known.load.has(name)) continue;
+    const path = `kubernetes.load[${known.load.size}].after`;
+    const hasEnd = isStep(load) || load.stopNs < Infinity;
+    known.load.set(name, { kind: 'load', name, path, after: load.after ?? [], hasEnd });
+  }
+  for (const [i, { name, after, everyNs }] of faults.entries()) {
+    const path = `faults[${i}].after`;
+    known.fault.set(name, {
+      kind: 'fault',
+      name,
+      path,
+      after: after?.names ?? [],
+      hasEnd: everyNs === 0,
+    });
+  }
+  const all = [...known.load.values(), ...known.fault.values()];
+  const find = ({ kind }: Entry, name: string): Entry | undefined =>
+    known[awaitedKind(kind, name, known)].get(name);
+  for (const entry of all) {
+    for (const name of entry.after) {
+      const earlier = find(entry, name);
+      if (earlier === undefined) {
+        const others = all.filter((one) => one !== entry).map((one) => one.name);
+        checker.unknown(entry.path, `there is no load or fault named ${name}`, name, others);
+      } else if (!earlier.hasEnd) {
+        const isLoad = earlier.kind === 'load';
+        const reason = isLoad ? `the load ${name} never ends` : `the fault ${name} repeats`;
+        const hint = isLoad ? `give ${name} a \`stop\`` : `remove \`every\` from ${name}`;
+        checker.at(entry.path, 'WT1113', `${entry.name} would never start, because ${reason}`, {
+          hint,
+        });
+      }
+    }
+  }
+  const cycle = cycleIn(all, (entry) => entry.after.flatMap((name) => find(entry, name) ?? []));
+  if (cycle === null) return;
+  const kinds = [...new Set(cycle.map(({ kind }) => `${kind}s`))].join(' and ');
+  const message = `the ${kinds} wait for each other: ${cycle.map(({ name }) => name).join(' after ')}`;
+  const hint = `remove one \`after\`, so that a ${cycle[0].kind} can go first`;
+  checker.at(cycle[0].path, 'WT1112', message, { hint });
+}
+
+/** The entries along one cycle, with the first one repeated at the end; null if there is none. */
+function cycleIn(all: readonly Entry[], earlierOf: (entry: Entry) => Entry[]): Entry[] | null {
+  const blocked = new Set(all);
+  const blockerOf = (entry: Entry): Entry | undefined =>
+    earlierOf(entry).find((other) => blocked.has(other));
+  for (let size = Infinity; blocked.size < size; ) {
+    size = blocked.size;
+    for (const entry of blocked) if (blockerOf(entry) === undefined) blocked.delete(entry);
+  }
+  if (blocked.size === 0) return null;
+  const path: Entry[] = [];
+  let [entry] = blocked;
+  for (; !path.includes(entry); entry = blockerOf(entry)!) path.push(entry);
+  return [...path.slice(path.indexOf(entry)), entry];
+}

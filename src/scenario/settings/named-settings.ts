@@ -1,0 +1,94 @@
+/** Tells what the name of each setting means, and in which order the settings apply. */
+import { fullPath } from '../benchmark/short-names.ts';
+import type { Reader } from '../reader/read.ts';
+import type { Group } from '../schema/field.ts';
+import { type ComponentSetting, isInScenario, settingsNamed } from '../short-names/components.ts';
+import type { ShortName } from '../short-names/short-name.ts';
+import { SHORT_NAMES, shortNameOf } from '../short-names/table.ts';
+import type { MapNode } from '../syntax/document.ts';
+import { setAtPath } from './path.ts';
+import type { Setting } from './sweep.ts';
+
+/** With neither `short` nor `component`, the path is that of a field or a benchmark's variable. */
+export interface NamedSetting extends Setting {
+  readonly short?: ShortName;
+  readonly component?: ComponentSetting;
+  /** For a short name that is repeated: the paths that were set since its first use. */
+  readonly replaced?: readonly string[];
+}
+
+/** Undefined after an error. A field comes first, then a benchmark's variable. */
+export function namedSetting(
+  setting: Setting,
+  root: MapNode,
+  group: Group,
+  reader: Reader,
+): NamedSetting | undefined {
+  const { path, value, span } = setting;
+  if (fullPath(root, path) !== path && !reader.options.notVariables?.includes(path)) return setting;
+  // `hosts` is also a list of the scenario.
+  const isOfList = path === 'hosts' && (value.kind !== 'scalar' || value.isNull);
+  const short = isOfList ? undefined : shortNameOf(path);
+  if (short !== undefined) return { ...setting, short };
+  const isVariableName = fullPath(root, path) !== path;
+  if (!isVariableName && 'root' in setAtPath(root, group, path, value, span)) return setting;
+  const named = settingsNamed(path);
+  if (named.length === 0) return setting;
+  const present = named.filter((one) => isInScenario(one, root));
+  if (present.length === 1) return { ...setting, component: present[0] };
+  const owners = (present.length > 0 ? present : named)
+    .map(({ component }) => component)
+    .join(', ');
+  const message =
+    present.length > 0
+      ? `\`${path}\` is a setting of several components: ${owners}`
+      : `\`${path}\` is a setting of ${owners}, which this scenario does not have`;
+  const hint =
+    present.length > 0 ? `name one, as in ${present[0].component}.${present[0].name}` : '';
+  reader.problem('WT1502', path, span, message, { hint });
+  return undefined;
+}
+
+const rankOf = ({ short }: NamedSetting): number | undefined => short && SHORT_NAMES.indexOf(short);
+
+/** Where a short name goes among the settings before it. */
+function placeOf(setting: NamedSetting, ordered: readonly NamedSetting[]): number {
+  const rank = rankOf(setting) ?? Infinity;
+  const firstPassable = setting.short?.comesFirst
+    ? 0
+    : ordered.findLastIndex(({ short }) => !short) + 1;
+  const later = ordered.findIndex((one, i) => i >= firstPassable && (rankOf(one) ?? 0) > rank);
+  return later < 0 ? ordered.length : later;
+}
+
+/**
+ * Short names that stand together are sorted, so that their order does not matter. Only one that
+ * others depend on moves ahead of a field, because a field can replace the list that a name adds
+ * to. A repeated name has its last value, and sets again what a field has replaced in between.
+ */
+export function inOrder(settings: readonly NamedSetting[]): NamedSetting[] {
+  const ordered: NamedSetting[] = [];
+  for (const setting of settings) {
+    const { short } = setting;
+    const first = ordered.findIndex((one) => short && one.short === short);
+    if (first < 0 || short?.isCumulative) {
+      ordered.splice(placeOf(setting, ordered), 0, setting);
+      continue;
+    }
+    const replaced = ordered.slice(first).flatMap((one) => (one.short ? [] : one.path));
+    for (const [i, one] of ordered.entries())
+      if (one.short === short) ordered[i] = { ...setting, replaced: one.replaced };
+    if (replaced.length > 0) ordered.push({ ...setting, replaced });
+  }
+  return ordered;
+}
+
+/** A second order: a short name also passes fields, to stand before one of a later rank. */
+export function namesFirst(settings: readonly NamedSetting[]): NamedSetting[] {
+  const ordered: NamedSetting[] = [];
+  for (const setting of inOrder(settings)) {
+    const later = ordered.findIndex((one) => (rankOf(one) ?? 0) > (rankOf(setting) ?? Infinity));
+    ordered.splice(later < 0 ? ordered.length : later, 0, setting);
+  }
+  return ordered;
+}
