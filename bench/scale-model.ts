@@ -3,11 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { stringify } from 'csv-stringify/sync';
 import { localStudy, type Study } from '../src/assess/study.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
-import type { SizeRow } from '../src/plan/answers.ts';
-import { isDecline } from '../src/plan/demand/declines.ts';
-import { declineText } from '../src/plan/released/declined.ts';
-import { estimateSize, findSize } from '../src/plan/released/size.ts';
-import { readScenario } from '../src/study/library.ts';
+import { readScenario } from '../src/questions/library.ts';
+import type { SizeRow } from '../src/questions/plan/capacity/result.ts';
+import { isDecline } from '../src/questions/plan/demand/declines.ts';
+import { estimateSize, findSize } from '../src/questions/plan/size/evidence.ts';
+import { declineText } from '../src/questions/plan/text/declined.ts';
 import { generatedCluster } from './cluster-generator.ts';
 
 /** No rule may be tuned on these clusters. After a change that they prompted, draw new ones. */
@@ -20,7 +20,7 @@ const SETTINGS = [
   'thresholds=[{ metric: wavetank_offered_work, expect: availability > 99% }]',
 ];
 const COLUMNS = ['cluster', 'vCPUs', 'CPU ratio', 'GiB', 'memory ratio'];
-const ERROR_FILE = new URL('../src/plan/demand/error.ts', import.meta.url);
+const ERROR_FILE = new URL('../src/questions/plan/demand/error.ts', import.meta.url);
 
 interface Use {
   readonly cpu: number;

@@ -1,4 +1,4 @@
-/** The reference page of the providers' limits, instances and disks, from src/plan/providers. */
+/** The reference page of the providers' limits, instances and disks, from src/questions/plan/providers. */
 
 import { formatUnit } from '../spec/units/index.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type CloudProvider,
   instancesOf,
   VOLUME_TYPES,
-} from '../src/plan/providers/orderable.ts';
+} from '../src/questions/plan/providers/orderable.ts';
 import type { CitedSource } from '../src/scenario/hardware/source.ts';
 
 const CLUSTER = { version: '1.35', nodes: 1000 };

@@ -18,12 +18,6 @@ export { UserError } from './host/user-error.ts';
 export { parseMeasuredScenario as parseScenario } from './import/calibrate/measured-files.ts';
 export { csvFiles } from './output/csv-files.ts';
 export { renderText } from './output/run-text.ts';
-export { type ComponentUse, componentUse } from './plan/component-use.ts';
-export { type ComponentForecast, forecastOf } from './plan/forecast.ts';
-export { createRun } from './run/create-run.ts';
-export { planRuns } from './run/plan.ts';
-export type { OwnComponent } from './run/setup/custom-components.ts';
-export { startRun } from './run/start-run.ts';
 export {
   adviseScenario,
   compareScenarios,
@@ -31,4 +25,10 @@ export {
   reviewScenario,
   runScenario,
   sizeControlPlane,
-} from './study/library.ts';
+} from './questions/library.ts';
+export { type ComponentUse, componentUse } from './questions/plan/demand/component-use.ts';
+export { type ComponentForecast, forecastOf } from './questions/plan/demand/forecast.ts';
+export { createRun } from './run/create-run.ts';
+export { planRuns } from './run/plan.ts';
+export type { OwnComponent } from './run/setup/custom-components.ts';
+export { startRun } from './run/start-run.ts';

@@ -1,8 +1,8 @@
 /** Runs a scenario, or one point of an experiment, for a comparison with published figures. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { PointSummary } from '../src/analyze/causes/diagnosis.ts';
 import { clusterSize } from '../src/analyze/cluster/cluster-size.ts';
-import type { PointSummary } from '../src/analyze/diagnosis/types.ts';
 import { summarize } from '../src/analyze/summary.ts';
 import { localStudy } from '../src/assess/study.ts';
 import { findPackageRoot } from '../src/cli/io.ts';

@@ -1,8 +1,8 @@
 /** Defines the messages between the page and its worker. */
 import type { HeadFigure } from '../src/index.ts';
-import type { SizingAnswer } from '../src/output/html/sizing.ts';
 import type { RunVerdict } from '../src/output/html/what-if-verdict.ts';
-import type { Provider } from '../src/plan/provider.ts';
+import type { Provider } from '../src/questions/plan/providers/provider.ts';
+import type { SizingAnswer } from '../src/questions/plan/size/page-answer.ts';
 import type { PageCluster } from './sizing-state.ts';
 
 /** A request to simulate a scenario and its baseline. The texts are equal if nothing changed. */

@@ -1,6 +1,6 @@
 /** Checks every law on the answers to one question, and shrinks a question that violates one. */
 
-import type { Cause } from '../../src/analyze/diagnosis/cause.ts';
+import type { Cause } from '../../src/analyze/causes/cause.ts';
 import { isCheap } from '../../src/assess/budgets.ts';
 import { fails } from '../../src/assess/outcome.ts';
 import type { Plain } from '../fuzz-draw.ts';

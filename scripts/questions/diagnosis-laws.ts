@@ -1,13 +1,13 @@
 /** The laws on a run with harm: a cause is a cause, and advice helps. */
-import type { Cause, Remedy } from '../../src/analyze/diagnosis/cause.ts';
-import { leadingId, shrinkages } from '../../src/analyze/diagnosis/effects.ts';
-import { LIMITS } from '../../src/analyze/diagnosis/limits.ts';
-import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
-import { remediesOf } from '../../src/analyze/remedies/order.ts';
+import type { Cause, Remedy } from '../../src/analyze/causes/cause.ts';
+import type { Diagnosis } from '../../src/analyze/causes/diagnosis.ts';
+import { leadingId, shrinkages } from '../../src/analyze/causes/effects.ts';
+import { LIMITS } from '../../src/analyze/causes/limits/limits.ts';
+import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
 import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { budgetOf } from '../../src/assess/budgets.ts';
-import { explain } from '../../src/assess/causes/explain.ts';
 import { fails, type Outcome } from '../../src/assess/outcome.ts';
+import { explain } from '../../src/assess/trial/explain.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { excused, held, type LawCase, violated } from './question.ts';
 import { relieved } from './relief.ts';

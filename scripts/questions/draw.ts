@@ -5,7 +5,7 @@
 
 import { parse } from 'yaml';
 import { fails } from '../../src/assess/outcome.ts';
-import { PROFILES } from '../../src/plan/size-question.ts';
+import { PROFILES } from '../../src/questions/plan/size/profiles.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
 import { Dice, type Plain } from '../fuzz-draw.ts';
 import { drawCluster, drawFailover, drawVerb, withFault, withLaterStep } from './clusters.ts';

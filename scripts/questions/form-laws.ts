@@ -4,7 +4,7 @@ import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { compareScenarios, reviewScenario } from '../../src/index.ts';
 import type { Label } from '../../src/output/answer.ts';
 import type { ComparisonFindings } from '../../src/output/compare/comparison-details.ts';
-import type { ReviewFindings } from '../../src/output/review.ts';
+import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { type LawCase, lawCase } from './question.ts';
 import type { Runs } from './runs.ts';

@@ -1,7 +1,7 @@
 /** The laws on plans: no other command refutes one, and more need never gets a smaller one. */
 import { findCapacity, sizeControlPlane } from '../../src/index.ts';
-import type { ReviewFindings } from '../../src/output/review.ts';
-import type { CapacityAnswer, SizeAnswer } from '../../src/plan/answers.ts';
+import type { CapacityAnswer, SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import type { Plain } from '../fuzz-draw.ts';
 import { type Asked, hasText, jsonOf } from './commands.ts';
 import { withValue } from './fields.ts';

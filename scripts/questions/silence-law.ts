@@ -1,6 +1,6 @@
 /** The first law: harm that one command finds, no other passes in silence. */
 
-import { hasMisses } from '../../src/analyze/diagnosis/effects.ts';
+import { hasMisses } from '../../src/analyze/causes/effects.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
 import { isCheck } from '../../src/analyze/verdicts/judge-sides.ts';

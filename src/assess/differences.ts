@@ -1,5 +1,5 @@
 /** What differs between the runs of a scenario and its runs under a condition. */
-import type { ConditionEffect } from '../analyze/diagnosis/conditions.ts';
+import type { ConditionEffect } from '../analyze/causes/conditions.ts';
 import { isWorkMissed } from '../analyze/runs/work.ts';
 import { hasFaults } from '../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';

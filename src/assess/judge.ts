@@ -1,8 +1,7 @@
 /** Simulates and judges one point of a capacity or sizing study, as briefly as it allows. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
-import { withRequiredWork } from '../analyze/remedies/required-work.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import { endsBeforeReaction } from '../analyze/verdicts/doubts.ts';
 import {
   type CapacityVerdict,
@@ -24,6 +23,7 @@ import { KUBERNETES_SLOS } from './conditions/kubernetes-slos.ts';
 import { leaderVariants } from './conditions/leader.ts';
 import { LONGER_RUN, withTimes } from './conditions/longer-run.ts';
 import { type Assessed, pointOf } from './outcome.ts';
+import { withRequiredWork } from './required-work.ts';
 import { hasEnoughSeeds, seedSteps, withEnoughSeeds } from './seeds.ts';
 import type { Study } from './study.ts';
 

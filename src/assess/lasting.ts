@@ -2,8 +2,8 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { stepName } from '../../spec/objects/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
+import { RECOVERY_SECONDS_MAX } from '../analyze/drills/drills.ts';
 import { unreachedOf } from '../analyze/verdicts/doubts.ts';
-import { RECOVERY_SECONDS_MAX } from '../analyze/verdicts/drills/drills.ts';
 import { verdictOf } from '../analyze/verdicts/objections.ts';
 import { isStationary } from '../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';

@@ -1,8 +1,7 @@
 /** Looks for the evidence behind "no change": a reserve can hide a limit for a whole run. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { axesWithSameEvents } from '../analyze/diagnosis/idle-axes.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import {
   changedFigure,
   iopsIn,
@@ -12,6 +11,7 @@ import {
   unexercisedIn,
 } from '../analyze/figures/no-effect.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
+import { axesWithSameEvents } from '../analyze/verdicts/idle-axes.ts';
 import { canonicalScenario } from '../scenario/derived/canonical.ts';
 import { withSeeds } from '../scenario/derived/seeds.ts';
 import { sustainedBitsPerSecond } from '../scenario/hardware/instances.ts';

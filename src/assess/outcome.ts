@@ -1,8 +1,8 @@
 /** A scenario with what its runs showed. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { hasMisses } from '../analyze/diagnosis/effects.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
+import { hasMisses } from '../analyze/causes/effects.ts';
 import { isElection, isFelt } from '../analyze/runs/health.ts';
 import { summarize } from '../analyze/summary.ts';
 import type { RunResult } from '../run/result.ts';

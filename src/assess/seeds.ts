@@ -4,9 +4,9 @@
  */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
+import { hasMisses } from '../analyze/causes/effects.ts';
 import { subjectsOf } from '../analyze/cluster/subjects.ts';
-import { hasMisses } from '../analyze/diagnosis/effects.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
 import { mayStall } from '../analyze/figures/disk-stalls.ts';
 import { toleratedStallSeconds } from '../analyze/figures/disk-use.ts';
 import { shownFigures } from '../analyze/figures/subject-figures.ts';

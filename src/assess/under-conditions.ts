@@ -1,6 +1,6 @@
 /** Repeats the runs of a point under a condition, and records what that changes. */
-import { type ConditionResult, NO_DIFFERENCE } from '../analyze/diagnosis/conditions.ts';
-import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
+import { type ConditionResult, NO_DIFFERENCE } from '../analyze/causes/conditions.ts';
+import type { Diagnosis, PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { planRuns } from '../run/plan.ts';
 import type { RunResult } from '../run/result.ts';

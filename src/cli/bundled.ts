@@ -1,16 +1,11 @@
 /** The clusters, experiments and examples that ship with wavetank, found by name. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UserError } from '../host/user-error.ts';
-import type { Profile } from '../plan/size-question.ts';
+import { CLUSTERS, type Profile } from '../questions/plan/size/profiles.ts';
 import { nearestName } from '../scenario/syntax/nearest.ts';
 
-export const CLUSTERS: Readonly<Record<Profile, string>> = {
-  light: 'A production cluster with about 50 CRDs and no sidecars.',
-  typical: 'A production cluster with 150 CRDs.',
-  heavy: 'A production cluster with 400 CRDs and a service mesh.',
-  bare: 'A cluster with few pods and no add-ons.',
-};
 /** The size of a bundled cluster without --nodes. */
 export const CLUSTER_NODES = 100;
 

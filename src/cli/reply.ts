@@ -1,10 +1,10 @@
 /** What a command returns, and the one place that prints it. */
 
 import type { Summary } from '../analyze/notes/notes.ts';
-import type { CheckReport } from '../gate/answer/ci.ts';
 import { type Answer, span } from '../output/answer.ts';
 import { markdownText } from '../output/render/markdown.ts';
 import { detailsText, screenText } from '../output/render/terminal.ts';
+import type { CheckReport } from '../questions/gate/answer/ci.ts';
 import type { ReplayOutcome } from '../questions/replay/result.ts';
 import type { RunWarning } from '../run/result.ts';
 import type { AnswerStart, Provisional, Streams } from './io.ts';

@@ -1,13 +1,14 @@
 /** Completes the summary of `run` or `sweep` with the causes of a miss. */
-import { hasMisses } from '../analyze/diagnosis/effects.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
+import { hasMisses } from '../analyze/causes/effects.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { isExpectedFailure, verdictOf } from '../analyze/verdicts/objections.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';
 import { budgetOf } from '../assess/budgets.ts';
-import { explain } from '../assess/causes/explain.ts';
 import { withIdleAxesTried } from '../assess/no-effect.ts';
 import { announcing, type Study } from '../assess/study.ts';
+import { explain } from '../assess/trial/explain.ts';
 import { explainPoints } from '../assess/under-conditions.ts';
 import { leadingPoint } from '../output/diagnosis/headline.ts';
 import { runAnswer } from '../output/run-answer.ts';

@@ -1,22 +1,22 @@
 /** The released functions that return one view or one format of an answer. */
 
 import type { Summary } from '../analyze/notes/notes.ts';
-import { gateAnswer } from '../gate/answer/gate-answer.ts';
 import { adviceAnswer } from '../output/advice.ts';
 import { type Answer, paragraphs, span, type TableColumn } from '../output/answer.ts';
 import { availabilityAnswer } from '../output/availability.ts';
 import type { Colors } from '../output/colors.ts';
 import { verdictTone } from '../output/diagnosis/check-rows.ts';
 import { answerNotes } from '../output/diagnosis/note-text.ts';
-import { capacityAnswer } from '../output/plan/capacity-answer.ts';
-import type { SizeFindings } from '../output/plan/size-details.ts';
-import { sizesAnswer } from '../output/plan/sizes-answer.ts';
 import { markdownText } from '../output/render/markdown.ts';
 import { detailsText, paintOf } from '../output/render/terminal.ts';
 import { noteSections } from '../output/render/views.ts';
-import { reviewAnswer } from '../output/review.ts';
 import { figureColumns, type RunAnswerOptions, runAnswer } from '../output/run-answer.ts';
 import type { AvailabilityReport } from '../output/tables/availability.ts';
+import { gateAnswer } from '../questions/gate/answer/gate-answer.ts';
+import { capacityAnswer } from '../questions/plan/capacity/answer.ts';
+import { sizesAnswer } from '../questions/plan/size/answer.ts';
+import type { SizeFindings } from '../questions/plan/size/text/details.ts';
+import { reviewAnswer } from '../questions/review/answer.ts';
 import { anyComparisonAnswer } from './changes.ts';
 import { type BriefOf, briefOf, type Report, reportOf } from './documents.ts';
 

@@ -1,7 +1,7 @@
 /** Adapts released calls that have no scenarios, and so cannot use `judgeSides`. */
 
-import type { WhatIf } from '../analyze/cluster/what-ifs.ts';
-import { type Effect, effectOn } from '../analyze/remedies/advice.ts';
+import { type Effect, effectOn } from '../analyze/advice/effects.ts';
+import type { WhatIf } from '../analyze/advice/what-ifs.ts';
 import { type Goal, goalChange } from '../analyze/verdicts/goal-changes.ts';
 import { metricChanges } from '../analyze/verdicts/metric-changes.ts';
 import { workChanges } from '../analyze/verdicts/work-changes.ts';

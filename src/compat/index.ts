@@ -183,11 +183,21 @@ export {
   withSpec,
 } from '../../spec/objects/index.ts';
 export type { Scenario } from '../../spec/scenario/index.ts';
+export {
+  agrees,
+  bestOf,
+  type Effect,
+  type EffectVerdict,
+  type GoalAdvice,
+  gainOf,
+  goalsOf,
+  rankEffects,
+  relativeChange,
+} from '../analyze/advice/effects.ts';
+export { standardWhatIfs, type WhatIf } from '../analyze/advice/what-ifs.ts';
+export type { PointSummary } from '../analyze/causes/diagnosis.ts';
 export { isNodeCount, nodeCount } from '../analyze/cluster/node-count.ts';
-export { type ReviewFault, reviewFaults } from '../analyze/cluster/review-faults.ts';
 export { type TimerRule, timerRules } from '../analyze/cluster/timers.ts';
-export { standardWhatIfs, type WhatIf } from '../analyze/cluster/what-ifs.ts';
-export type { PointSummary } from '../analyze/diagnosis/types.ts';
 export {
   type AvailabilityEstimate,
   closedFormOf,
@@ -212,17 +222,6 @@ export { conditionsOf, VALIDATED_CONDITIONS } from '../analyze/notes/model-notes
 export type { Summary, SummaryWarning } from '../analyze/notes/notes.ts';
 export { cautionsOf } from '../analyze/notes/plan-notes.ts';
 export { QUEUE_MEAN_MIN } from '../analyze/notes/run-notes.ts';
-export {
-  agrees,
-  bestOf,
-  type Effect,
-  type EffectVerdict,
-  type GoalAdvice,
-  gainOf,
-  goalsOf,
-  rankEffects,
-  relativeChange,
-} from '../analyze/remedies/advice.ts';
 export { type ActiveRate, activeRates } from '../analyze/runs/active-rate.ts';
 export {
   elasticity,
@@ -375,15 +374,6 @@ export {
 } from '../analyze/verdicts/thresholds.ts';
 export { localStudy, type Study } from '../assess/study.ts';
 export { printConfig } from '../benchmarks/redaction/print.ts';
-export { thresholdName } from '../gate/answer/cases.ts';
-export {
-  bencherJson,
-  type Checked,
-  type CheckReport,
-  checkMarkdown,
-  githubBenchmark,
-  junitXml,
-} from '../gate/answer/ci.ts';
 export { calibrate } from '../import/calibrate/calibrate.ts';
 export { profileYaml } from '../import/calibrate/profile-yaml.ts';
 export { calibrationText } from '../import/calibrate/report.ts';
@@ -404,26 +394,18 @@ export { type OpenMetricsOptions, openMetrics } from '../output/export/open-metr
 export { perfettoTrace } from '../output/export/perfetto.ts';
 export { inWindow, thresholdValue } from '../output/figures.ts';
 export { type FormatUnit, formatSeconds, formatShare, formatValue } from '../output/format.ts';
-export { type FrontierRow, frontierPicture } from '../output/html/frontier.ts';
+export { headroomTable } from '../output/headroom-table.ts';
 export type { ReportPoint } from '../output/html/inputs.ts';
 export { LIVE_METRICS, type LiveView, liveLines } from '../output/html/live-lines.ts';
 export { type Picture, svgFile, svgOf } from '../output/html/picture.ts';
 export { pictureLayout, reportPictures } from '../output/html/pictures.ts';
 export { closerPictures, type HeadFigure, headFigures } from '../output/html/what-if.ts';
-export { inlineScript, type WhatIfScripts, whatIfPage } from '../output/html/what-if-page.ts';
 export { renderJson } from '../output/json.ts';
 export { type FileEntry, type ManifestInput, manifest } from '../output/manifest.ts';
-export {
-  type CapacityFindings,
-  capacityFile,
-  headroomTable,
-} from '../output/plan/capacity-details.ts';
-export { type SizeFindings, sizeFile } from '../output/plan/size-details.ts';
 export { type PlotOptions, plot } from '../output/plot.ts';
 export { outputsReference } from '../output/reference.ts';
 export { type MarkdownColumn, markdownTable } from '../output/render/markdown-table.ts';
 export { textTable } from '../output/render/text-table.ts';
-export type { ReviewFindings } from '../output/review.ts';
 export type { TextOptions } from '../output/run-text.ts';
 export { sequenceDiagram } from '../output/sequence.ts';
 export type { AvailabilityReport } from '../output/tables/availability.ts';
@@ -437,23 +419,54 @@ export {
   sensitivityTable,
 } from '../output/tables/sensitivity.ts';
 export type { OutputInput } from '../output/tables/shared.ts';
-export type { CapacityAnswer, CapacityRow, SizeRow, Sizing } from '../plan/answers.ts';
-export { type HostSize, type HostUse, hostUse, type SizeResult } from '../plan/hosts.ts';
-export { MODEL_ERROR, OS_GIB, valueWithMargin } from '../plan/margin.ts';
-export { scaleLoad, workloadSettings } from '../plan/scale-load.ts';
-export { type Capacity, type CapacityRange, searchCapacity } from '../plan/search/bisection.ts';
+export { thresholdName } from '../questions/gate/answer/cases.ts';
+export {
+  bencherJson,
+  type Checked,
+  type CheckReport,
+  checkMarkdown,
+  githubBenchmark,
+  junitXml,
+} from '../questions/gate/answer/ci.ts';
+export type { LimitOptions, StudyOptions } from '../questions/library.ts';
+export { inlineScript, type WhatIfScripts, whatIfPage } from '../questions/page.ts';
+export type {
+  CapacityAnswer,
+  CapacityRow,
+  SizeRow,
+  Sizing,
+} from '../questions/plan/capacity/result.ts';
+export { type CapacityFindings, capacityFile } from '../questions/plan/capacity/text/details.ts';
+export { scaleLoad, workloadSettings } from '../questions/plan/demand/scale-load.ts';
+export { MODEL_ERROR, OS_GIB, valueWithMargin } from '../questions/plan/limits/margin.ts';
+export { type FrontierRow, frontierPicture } from '../questions/plan/pictures/frontier.ts';
+export {
+  type Capacity,
+  type CapacityRange,
+  searchCapacity,
+} from '../questions/plan/search/bisection.ts';
 export {
   type SearchStep as Trial,
   searchByPrediction,
   type TrialResult,
-} from '../plan/search/predicted-search.ts';
+} from '../questions/plan/search/predicted-search.ts';
 export {
   type Demand,
   demandsOf,
   limitUnder,
   predictLimit,
   type Usage,
-} from '../plan/search/service-demands.ts';
+} from '../questions/plan/search/service-demands.ts';
+export {
+  type HostSize,
+  type HostUse,
+  hostUse,
+  type SizeResult,
+} from '../questions/plan/size/hosts.ts';
+export { type SizeFindings, sizeFile } from '../questions/plan/size/text/details.ts';
+export type { ReviewFindings } from '../questions/review/answer.ts';
+export type { Reviewed } from '../questions/review/ask.ts';
+export { type ReviewFault, reviewFaults } from '../questions/review/faults.ts';
 export {
   type AvailabilityWindow,
   faultsOfPeriod,
@@ -519,8 +532,6 @@ export { parseDiskProfile } from '../scenario/reader/profile.ts';
 export { problemCodes } from '../scenario/syntax/codes.ts';
 export { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
 export type { Compared } from '../study/compare.ts';
-export type { LimitOptions, StudyOptions } from '../study/library.ts';
-export type { Reviewed } from '../study/review.ts';
 export * from './answers.ts';
 export { effectOf } from './changes.ts';
 export {

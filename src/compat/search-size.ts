@@ -3,9 +3,14 @@
  * diagnosis, so after a failure it tries cores, a faster disk and more hosts in turn.
  */
 
-import type { Sizing } from '../plan/answers.ts';
-import { HOST_SIZES, type HostSize, hostUse, type SizeResult } from '../plan/hosts.ts';
-import { MODEL_ERROR } from '../plan/margin.ts';
+import type { Sizing } from '../questions/plan/capacity/result.ts';
+import { MODEL_ERROR } from '../questions/plan/limits/margin.ts';
+import {
+  HOST_SIZES,
+  type HostSize,
+  hostUse,
+  type SizeResult,
+} from '../questions/plan/size/hosts.ts';
 
 export interface SizeTrial {
   readonly size: HostSize;

@@ -1,9 +1,9 @@
 /** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
-import type { Diagnosis } from '../analyze/diagnosis/types.ts';
-import { bestOf, type Effect, type GoalAdvice } from '../analyze/remedies/advice.ts';
-import { isResolved, type RemedyTrial } from '../analyze/remedies/order.ts';
+import { bestOf, type Effect, type GoalAdvice } from '../analyze/advice/effects.ts';
+import type { Diagnosis } from '../analyze/causes/diagnosis.ts';
+import { isResolved, type RemedyTrial } from '../analyze/causes/remedy-order.ts';
 import type { DecidingConstant } from '../analyze/statistics/constant-samples.ts';
 import type { Goal } from '../analyze/verdicts/goal-changes.ts';
 import type { Check } from '../analyze/verdicts/judge-sides.ts';

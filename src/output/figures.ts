@@ -1,6 +1,6 @@
 /** Formats a statistic and its uncertainty as text spans. */
 
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { MetricSummary } from '../analyze/figures/measured.ts';
 import type { ShownFigure } from '../analyze/figures/subject-figures.ts';
 import type { Summary } from '../analyze/notes/notes.ts';

@@ -2,7 +2,7 @@
 
 import { compareText } from '../../engine/core/index.ts';
 import { podStages } from '../../spec/objects/index.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { MetricSummary } from '../analyze/figures/measured.ts';
 import {
   API_REQUESTS_METRIC,

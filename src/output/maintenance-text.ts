@@ -1,6 +1,6 @@
 /** How long each maintenance step of etcd took, and for how long no member could be lost. */
 import { NO_SPARE_METRIC, STEP_METRIC } from '../../engine/metrics/index.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { MetricSummary } from '../analyze/figures/measured.ts';
 import { metricsNamed } from './figures.ts';
 import { formatSeconds } from './format.ts';

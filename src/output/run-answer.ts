@@ -1,8 +1,8 @@
 /** The answer of `run`, `replay`, `sweep` and `merge`. */
 
-import { idleAxes } from '../analyze/diagnosis/idle-axes.ts';
 import { hasCode } from '../analyze/notes/note.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
+import { idleAxes } from '../analyze/verdicts/idle-axes.ts';
 import {
   type Answer,
   fitted,

@@ -1,7 +1,7 @@
 /** The details of a run: one point in detail, or an experiment as a table of points. */
 
 import { groupBy, isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import { VALIDATED_CONDITIONS } from '../analyze/notes/model-notes.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { logfmt } from '../analyze/runs/labels.ts';

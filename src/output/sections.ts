@@ -1,7 +1,7 @@
 /** Builds the report sections for one point, in the order in which an SRE needs them. */
 
 import { groupBy, NS_PER_S } from '../../engine/core/index.ts';
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { MetricSummary, PointOutage } from '../analyze/figures/measured.ts';
 import { QUEUE_MEAN_MIN } from '../analyze/notes/run-notes.ts';
 import { isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from '../analyze/runs/outcome.ts';

@@ -1,6 +1,6 @@
 /** Shows what became of the offered work. */
 
-import type { PointSummary } from '../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
 import { logfmt } from '../analyze/runs/labels.ts';
 import { lostShare, lostWorkText, workName } from '../analyze/runs/work.ts';
 import { lines, right, type Section, section, span, table } from './answer.ts';

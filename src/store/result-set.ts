@@ -1,7 +1,7 @@
 /** The runs of a scenario or sweep, grouped by point. */
 
 import type { Scenario, ThresholdScenario } from '../../spec/scenario/index.ts';
-import type { Diagnosis, PointSummary } from '../analyze/diagnosis/types.ts';
+import type { Diagnosis, PointSummary } from '../analyze/causes/diagnosis.ts';
 import type { Assessment, Axes } from '../analyze/figures/measured.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { summarize } from '../analyze/summary.ts';

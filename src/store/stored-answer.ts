@@ -5,8 +5,8 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { conditionResults } from '../analyze/diagnosis/conditions.ts';
-import type { Diagnosis } from '../analyze/diagnosis/types.ts';
+import { conditionResults } from '../analyze/causes/conditions.ts';
+import type { Diagnosis } from '../analyze/causes/diagnosis.ts';
 import type { Assessment } from '../analyze/figures/measured.ts';
 import type { Summary } from '../analyze/notes/notes.ts';
 import { DATA_BYTES_MAX, readTextFile, writeFileAtomically } from '../host/files.ts';

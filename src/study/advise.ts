@@ -1,7 +1,6 @@
 /** Runs `wavetank advise`: compares each change with the unchanged scenario. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { standardWhatIfs, type WhatIf } from '../analyze/cluster/what-ifs.ts';
 import {
   agrees,
   bestOf,
@@ -11,8 +10,9 @@ import {
   goalsOf,
   rankEffects,
   relativeChange,
-} from '../analyze/remedies/advice.ts';
-import type { RemedyTrial } from '../analyze/remedies/order.ts';
+} from '../analyze/advice/effects.ts';
+import { standardWhatIfs, type WhatIf } from '../analyze/advice/what-ifs.ts';
+import type { RemedyTrial } from '../analyze/causes/remedy-order.ts';
 import type { ConstantValues, DecidingConstant } from '../analyze/statistics/constant-samples.ts';
 import type { Goal } from '../analyze/verdicts/goal-changes.ts';
 import { judgeSides } from '../analyze/verdicts/judge-sides.ts';

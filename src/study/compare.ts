@@ -1,11 +1,11 @@
 /** Compares two result sets by point and seed, including the effect of the model constants. */
 
 import { WORK_METRIC } from '../../engine/metrics/index.ts';
+import { diagnoseChange } from '../analyze/causes/change-diagnosis.ts';
 import { failoverSubjects, feltSubjects, variedSubjects } from '../analyze/cluster/subjects.ts';
 import { notesOf } from '../analyze/notes/notes.ts';
 import { type SideNotes, sideNotesOf } from '../analyze/notes/side-notes.ts';
 import { timeoutNotes } from '../analyze/notes/stall-notes.ts';
-import { diagnoseChange } from '../analyze/remedies/change-diagnosis.ts';
 import { logfmt } from '../analyze/runs/labels.ts';
 import { LOST_SHARE_MAX } from '../analyze/runs/work.ts';
 import { summarize } from '../analyze/summary.ts';

@@ -1,14 +1,14 @@
 /** Explains the first replication of a scenario for `advise`, without a budget of events. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { Diagnosis } from '../analyze/diagnosis/types.ts';
-import type { RemedyTrial } from '../analyze/remedies/order.ts';
+import type { Diagnosis } from '../analyze/causes/diagnosis.ts';
+import type { RemedyTrial } from '../analyze/causes/remedy-order.ts';
 import { type Check, harmsAmong, judgeSides } from '../analyze/verdicts/judge-sides.ts';
 import type { AskedCase } from '../assess/asked-case.ts';
-import { explain } from '../assess/causes/explain.ts';
 import { decidingCase } from '../assess/deciding-case.ts';
 import { pointOf } from '../assess/outcome.ts';
 import type { Study } from '../assess/study.ts';
+import { explain } from '../assess/trial/explain.ts';
 import { withSeeds } from '../scenario/derived/seeds.ts';
 import type { ParseResult } from '../scenario/parse-scenario.ts';
 import { changeLimits } from './change-limits.ts';

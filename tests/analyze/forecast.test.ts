@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import type { MetricSummary } from '../../src/analyze/figures/measured.ts';
 import { modelFindings } from '../../src/analyze/notes/model-notes.ts';
 import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
-import { atTopOfForecast, forecastOf } from '../../src/plan/forecast.ts';
+import { atTopOfForecast, forecastOf } from '../../src/questions/plan/demand/forecast.ts';
 import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('analyze: forecast');

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { suite } from 'uvu';
-import { sizingAnswer } from '../../src/output/html/sizing.ts';
+import { sizingAnswer } from '../../src/questions/plan/size/page-answer.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { CHROMIUM, HOW_TO_INSTALL, hasChromium, launch } from './chromium.ts';
 import { writePage } from './web-page.ts';

@@ -7,10 +7,10 @@ import { mergedSeries, type SeriesResult } from '../../engine/metrics/index.ts';
 import { CommandLine } from '../../src/cli/command-line.ts';
 import { quickerCommand } from '../../src/cli/long-runs.ts';
 import { ProgressDisplay } from '../../src/cli/progress.ts';
-import { withKnownDigits } from '../../src/plan/capacity-plan.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import { withKnownDigits } from '../../src/questions/plan/capacity/plan.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import type { Range } from '../../src/scenario/syntax/range.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { call, temporaryFolder, testIo } from './support.ts';
 import { capacityOf, comparisonOf, pointOf } from './typed-answers.ts';
 

@@ -1,11 +1,11 @@
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Remedy } from '../../src/analyze/diagnosis/cause.ts';
+import type { Remedy } from '../../src/analyze/causes/cause.ts';
 import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
 import { durationNs } from '../../src/cli/options.ts';
-import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
-import { limitingCause } from '../../src/plan/released/capacity-cause.ts';
+import { limitingCause } from '../../src/questions/plan/capacity/bottleneck.ts';
+import type { CapacityFindings } from '../../src/questions/plan/capacity/text/details.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertNames } from '../support/names.ts';
 import { above, assertShape, between, including } from '../support/shape.ts';

@@ -9,10 +9,10 @@ import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
 import type { RunCondition } from '../../src/assess/conditions/condition.ts';
 import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
 import { underCondition } from '../../src/assess/under-conditions.ts';
-import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { conditionParagraphs } from '../../src/output/diagnosis/condition-text.ts';
-import type { CapacityAnswer, SizeAnswer } from '../../src/plan/answers.ts';
-import { readScenario } from '../../src/study/library.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import type { CapacityAnswer, SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { assertShape, including } from '../support/shape.ts';
 

@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { casesOf, drillsOf } from '../../src/analyze/verdicts/drills/drills.ts';
-import { uncheckedFacts } from '../../src/analyze/verdicts/drills/real-runs.ts';
+import { casesOf, drillsOf } from '../../src/analyze/drills/drills.ts';
+import { uncheckedFacts } from '../../src/analyze/drills/real-runs.ts';
 import { runDrill } from '../../src/assess/faults/drill.ts';
 import { localStudy } from '../../src/assess/study.ts';
-import type { ReviewFindings } from '../../src/output/review.ts';
-import { readScenario } from '../../src/study/library.ts';
-import { reviewDrills } from '../../src/study/review-drills.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import type { ReviewFindings } from '../../src/questions/review/answer.ts';
+import { reviewDrills } from '../../src/questions/review/drills.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';

@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import { Commands } from '../../scripts/questions/commands.ts';
 import { comparisonEffectCase, sweepEffectCase } from '../../scripts/questions/effect-law.ts';
 import { Runs } from '../../scripts/questions/runs.ts';
-import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import { figureOf, leadingFigure } from '../../src/output/diagnosis/asked-figures.ts';
 import { scaleUpClause } from '../../src/output/diagnosis/felt-text.ts';
 import { missClause } from '../../src/output/diagnosis/headline.ts';

@@ -3,10 +3,10 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { growthLines } from '../../src/output/growth-lines.ts';
-import { growthPictures } from '../../src/output/html/growth.ts';
-import type { SizeAnswer } from '../../src/plan/answers.ts';
-import type { GrowthCurve } from '../../src/plan/growth.ts';
+import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import type { GrowthCurve } from '../../src/questions/plan/limits/growth.ts';
+import { growthPictures } from '../../src/questions/plan/pictures/growth.ts';
+import { growthLines } from '../../src/questions/plan/pictures/growth-lines.ts';
 import { call, temporaryFolder } from './support.ts';
 
 const test = suite('cli: growth chart');

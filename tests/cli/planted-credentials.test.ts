@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { printConfig } from '../../src/benchmarks/redaction/print.ts';
-import { changedKeys } from '../../src/gate/proposal/changed-keys.ts';
+import { changedKeys } from '../../src/questions/gate/proposal/changed-keys.ts';
 import { apiRefusals, refusalText } from '../../src/scenario/api-rules/refusals.ts';
 import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';

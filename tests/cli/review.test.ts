@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { ReviewFindings } from '../../src/output/review.ts';
+import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText } from './answer-text.ts';
 import { GOOD } from './scenarios.ts';

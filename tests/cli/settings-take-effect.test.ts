@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
-import { demandsOf } from '../../src/cli/bundled-demands.ts';
 import { type LoadOptions, parseFile } from '../../src/cli/load.ts';
 import { parseScenario as parseInLibrary } from '../../src/index.ts';
+import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
+import { demandsOf } from '../../src/questions/plan/size/bundled-demands.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { memberDisks } from '../../src/scenario/resolve/disks.ts';
 import { askedIn } from '../../src/scenario/settings/asked.ts';
@@ -131,13 +131,13 @@ test('refuses a search over a field without effect', async () => {
 });
 
 test('the hosts of a bundled cluster hold the largest database of its sides', async () => {
-  const memoryFor = async (...operands: string[]): Promise<number> => {
-    const { text } = await bundledCluster('light', 3, demandsOf(operands, [], false));
+  const memoryFor = async (...sides: string[][]): Promise<number> => {
+    const { text } = await bundledCluster('light', 3, demandsOf(sides, false));
     return parseInLibrary(text, { file: '' }).scenario!.hosts[0].memoryBytes;
   };
-  const large = await memoryFor('light@database=3GiB');
-  assert.ok(large > (await memoryFor('light')));
-  assert.equal(await memoryFor('light', 'light@database=3GiB'), large);
+  const large = await memoryFor(['database=3GiB']);
+  assert.ok(large > (await memoryFor([])));
+  assert.equal(await memoryFor([], ['database=3GiB']), large);
 });
 
 test('the library knows the named disks', () => {

@@ -1,18 +1,18 @@
 /** The typed answer of a `call`, for tests whose subject is not the wording. */
 import * as assert from 'node:assert/strict';
-import type { Diagnosis, PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { Diagnosis, PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import type { Note } from '../../src/analyze/notes/note.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
-import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
-import type { CheckReport } from '../../src/gate/answer/ci.ts';
-import type { ProposalReport } from '../../src/gate/answer/proposal-report.ts';
 import type { Advice } from '../../src/output/advice.ts';
 import type { Tone } from '../../src/output/answer.ts';
 import type { ComparisonFindings } from '../../src/output/compare/comparison-details.ts';
-import type { CapacityFindings } from '../../src/output/plan/capacity-details.ts';
-import type { SizeFindings } from '../../src/output/plan/size-details.ts';
-import type { ReviewFindings } from '../../src/output/review.ts';
+import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
+import type { CheckReport } from '../../src/questions/gate/answer/ci.ts';
+import type { ProposalReport } from '../../src/questions/gate/answer/proposal-report.ts';
+import type { CapacityFindings } from '../../src/questions/plan/capacity/text/details.ts';
+import type { SizeFindings } from '../../src/questions/plan/size/text/details.ts';
 import type { ReplayOutcome } from '../../src/questions/replay/result.ts';
+import type { ReviewFindings } from '../../src/questions/review/answer.ts';
 import type { RunWarning } from '../../src/run/result.ts';
 import { type Printed, replyOf } from './support.ts';
 

@@ -1,9 +1,9 @@
 /** Diagnoses a small scenario, with or without reruns, and gives the lines that a user reads. */
 
-import type { Diagnosis, PointSummary } from '../../src/analyze/diagnosis/types.ts';
-import { remediesOf } from '../../src/analyze/remedies/order.ts';
-import { explain } from '../../src/assess/causes/explain.ts';
+import type { Diagnosis, PointSummary } from '../../src/analyze/causes/diagnosis.ts';
+import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
 import { localStudy } from '../../src/assess/study.ts';
+import { explain } from '../../src/assess/trial/explain.ts';
 import { explanation } from '../../src/output/diagnosis/explanation.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
-import { defaultRemedy, settingName } from '../../src/analyze/remedies/defaults.ts';
+import { defaultRemedy, settingName } from '../../src/analyze/causes/changed-settings.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { checkRows } from '../../src/output/diagnosis/check-rows.ts';
 import { headline, missClause } from '../../src/output/diagnosis/headline.ts';

@@ -4,8 +4,8 @@
  */
 
 import { budgetOf } from '../../src/assess/budgets.ts';
-import { explain } from '../../src/assess/causes/explain.ts';
 import { localStudy } from '../../src/assess/study.ts';
+import { explain } from '../../src/assess/trial/explain.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { etcdCluster, kubernetesCluster, type Pick, picker, simulate } from './clusters.ts';

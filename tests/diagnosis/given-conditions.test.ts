@@ -1,7 +1,7 @@
 /** Advice never undoes what the user asks about: a link, a neighbour, or the axis of a sweep. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { remediesOf } from '../../src/analyze/remedies/order.ts';
+import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { adviceTexts } from '../../src/output/diagnosis/cause-text.ts';
 import { assertNames } from '../support/names.ts';

@@ -1,8 +1,8 @@
 /** Plants each limit in a seeded cluster. Set PLANTED_SEED to try other clusters. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { LIMITS } from '../../src/analyze/diagnosis/limits.ts';
-import { remediesToTry } from '../../src/analyze/remedies/order.ts';
+import { LIMITS } from '../../src/analyze/causes/limits/limits.ts';
+import { remediesToTry } from '../../src/analyze/causes/remedy-order.ts';
 import { causeText, remedyText } from '../../src/output/diagnosis/cause-text.ts';
 import { casesOfLevel } from '../support/level.ts';
 import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';

@@ -1,7 +1,7 @@
 /** Whether a cluster comes back by itself, in `run`, `capacity` and `review`. */
 import * as assert from 'node:assert/strict';
 import { join } from 'node:path';
-import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
+import type { Diagnosis } from '../../src/analyze/causes/diagnosis.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { isNearCollapse } from '../../src/analyze/runs/recovery/recovery.ts';
 import { openingText } from '../cli/answer-text.ts';

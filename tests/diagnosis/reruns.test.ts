@@ -3,12 +3,12 @@
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shrinkages } from '../../src/analyze/diagnosis/effects.ts';
-import { leadingMiss } from '../../src/analyze/diagnosis/leading-miss.ts';
-import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../src/analyze/causes/diagnosis.ts';
+import { shrinkages } from '../../src/analyze/causes/effects.ts';
+import { leadingMiss } from '../../src/analyze/causes/leading-miss.ts';
 import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
-import { explain } from '../../src/assess/causes/explain.ts';
 import { localStudy } from '../../src/assess/study.ts';
+import { explain } from '../../src/assess/trial/explain.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
 import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
 import { call, ROOT, temporaryFolder } from '../cli/support.ts';

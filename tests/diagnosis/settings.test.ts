@@ -1,11 +1,15 @@
 /** Settings as causes, the load as the last suspect, and remedies that exist. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { LIMITS, remediesFor } from '../../src/analyze/diagnosis/limits.ts';
-import { MEASURED } from '../../src/analyze/diagnosis/measured-work.ts';
-import { defaultRemedy, restoring, settingName } from '../../src/analyze/remedies/defaults.ts';
-import { remediesOf } from '../../src/analyze/remedies/order.ts';
-import { blame } from '../../src/assess/causes/blame.ts';
+import {
+  defaultRemedy,
+  restoring,
+  settingName,
+} from '../../src/analyze/causes/changed-settings.ts';
+import { LIMITS, remediesFor } from '../../src/analyze/causes/limits/limits.ts';
+import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
+import { MEASURED } from '../../src/analyze/causes/waits/measured-work.ts';
+import { blame } from '../../src/assess/trial/blame.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { metricCatalog } from '../../src/questions/validate/metric-catalog.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';

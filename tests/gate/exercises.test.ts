@@ -1,12 +1,12 @@
 /** Which exercises a change gets. Nothing is simulated here. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { nodesOf } from '../../src/gate/cluster/cluster.ts';
-import { layered } from '../../src/gate/cluster/merge.ts';
-import { type Exercise, isRoutine } from '../../src/gate/exercises/exercise.ts';
-import { exercisesOf } from '../../src/gate/exercises/selection.ts';
-import { scenarioProposal } from '../../src/gate/proposal/proposal.ts';
 import type { JsonMap } from '../../src/import/text/json.ts';
+import { nodesOf } from '../../src/questions/gate/cluster/cluster.ts';
+import { layered } from '../../src/questions/gate/cluster/merge.ts';
+import { type Exercise, isRoutine } from '../../src/questions/gate/exercises/exercise.ts';
+import { exercisesOf } from '../../src/questions/gate/exercises/selection.ts';
+import { scenarioProposal } from '../../src/questions/gate/proposal/proposal.ts';
 import { totalNodes } from '../../src/scenario/derived/counts.ts';
 import { parseScenario, parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 

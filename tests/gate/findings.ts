@@ -1,8 +1,8 @@
 /** What `gate` found about a change of manifests, in the terms of the tests' tables. */
 import { basename } from 'node:path';
-import { type GateCheck, gateChecks } from '../../src/gate/answer/checks.ts';
-import { tickOf } from '../../src/gate/answer/evidence.ts';
-import { accused } from '../../src/gate/answer/proposal-answer.ts';
+import { type GateCheck, gateChecks } from '../../src/questions/gate/answer/checks.ts';
+import { tickOf } from '../../src/questions/gate/answer/evidence.ts';
+import { accused } from '../../src/questions/gate/answer/proposal-answer.ts';
 import type { Printed } from '../cli/support.ts';
 import { proposalOf, reportOf } from '../cli/typed-answers.ts';
 

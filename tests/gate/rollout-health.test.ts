@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
-import { countsInRollout } from '../../src/gate/judge/exercise-checks.ts';
+import { countsInRollout } from '../../src/questions/gate/judge/exercise-checks.ts';
 
 const test = suite('gate: health during a rollout');
 

@@ -7,7 +7,7 @@ import { COMPONENTS, type Scenario } from '../../spec/scenario/index.ts';
 import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
 import { ClusterDraft } from '../../src/import/draft/cluster-draft.ts';
 import { observe } from '../../src/import/prometheus/observe.ts';
-import { marginOf } from '../../src/plan/margin.ts';
+import { marginOf } from '../../src/questions/plan/limits/margin.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { printConfig } from '../../src/scenario/resolve/print-config.ts';

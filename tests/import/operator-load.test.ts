@@ -5,7 +5,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { machineFactor } from '../../src/import/prometheus/machine-factor.ts';
 import { componentLoad, RunMetrics } from '../../src/observed/component-load.ts';
-import { growthAfter } from '../../src/plan/scale-load.ts';
+import { growthAfter } from '../../src/questions/plan/demand/scale-load.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { clusterOf, simulate } from '../run/kubernetes-support.ts';

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
-import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
+import type { Diagnosis } from '../../src/analyze/causes/diagnosis.ts';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { summarize } from '../../src/analyze/summary.ts';

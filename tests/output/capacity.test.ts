@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { capacityReport, renderReport } from '../../src/compat/index.ts';
 import { noColors } from '../../src/output/colors.ts';
-import type { CapacityAnswer } from '../../src/plan/answers.ts';
+import type { CapacityAnswer } from '../../src/questions/plan/capacity/result.ts';
 
 const test = suite('output: capacity');
 

@@ -11,8 +11,8 @@ import {
   type LimitOptions,
   sizeControlPlane,
 } from '../../src/index.ts';
-import type { SizeAnswer } from '../../src/plan/answers.ts';
-import { PROFILES, profileSettings } from '../../src/plan/size-question.ts';
+import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import { PROFILES, profileSettings } from '../../src/questions/plan/size/profiles.ts';
 import { IS_FULL, twoLevelSuite } from '../support/level.ts';
 
 const test = twoLevelSuite('plan: size and capacity agree', { fullOnly: ['a grown file'] });

@@ -4,14 +4,14 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { BindingLimit, Remedy } from '../../src/analyze/diagnosis/cause.ts';
-import type { LimitKind } from '../../src/analyze/diagnosis/limits.ts';
-import type { Diagnosis } from '../../src/analyze/diagnosis/types.ts';
-import { type ConfirmationResult, confirm } from '../../src/plan/confirm.ts';
-import { diskOf } from '../../src/plan/disk.ts';
-import { type HostChoices, planHosts } from '../../src/plan/hosts.ts';
-import { type Candidate, revised } from '../../src/plan/revise.ts';
-import { readScenario } from '../../src/study/library.ts';
+import type { BindingLimit, Remedy } from '../../src/analyze/causes/cause.ts';
+import type { Diagnosis } from '../../src/analyze/causes/diagnosis.ts';
+import type { LimitKind } from '../../src/analyze/causes/limits/limits.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import { type ConfirmationResult, confirm } from '../../src/questions/plan/confirm.ts';
+import { diskOf } from '../../src/questions/plan/limits/disk.ts';
+import { type HostChoices, planHosts } from '../../src/questions/plan/size/hosts.ts';
+import { type Candidate, revised } from '../../src/questions/plan/size/revise.ts';
 import { choices, cluster, scenario, TEXT } from './constructed.ts';
 
 const test = suite('plan: scripted confirmation');

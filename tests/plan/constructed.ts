@@ -1,7 +1,12 @@
 /** A cluster whose demand is given by formulas, so that planning it needs no simulation. */
-import { byComponent, type ClusterDemand, type DemandCause } from '../../src/plan/demand/demand.ts';
+
+import { readScenario } from '../../src/questions/library.ts';
+import {
+  byComponent,
+  type ClusterDemand,
+  type DemandCause,
+} from '../../src/questions/plan/demand/demand.ts';
 import { knownConstants } from '../../src/run/constants.ts';
-import { readScenario } from '../../src/study/library.ts';
 
 export const TEXT = `apiVersion: wavetank/v1alpha1
 kind: Scenario

@@ -9,8 +9,12 @@ import {
   FLEET_MARGIN,
   FLEET_NODES_MAX,
   LOAD_TEST_USE,
-} from '../../src/plan/fleet-margin.ts';
-import { MODEL_ERROR, marginOf, PUBLISHED_PODS_PER_NODE } from '../../src/plan/margin.ts';
+} from '../../src/questions/plan/limits/fleet-margin.ts';
+import {
+  MODEL_ERROR,
+  marginOf,
+  PUBLISHED_PODS_PER_NODE,
+} from '../../src/questions/plan/limits/margin.ts';
 import { cpuMargin } from '../../validation/fleet/margin.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { scenario } from './constructed.ts';

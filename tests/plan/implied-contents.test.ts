@@ -3,11 +3,14 @@ import { suite } from 'uvu';
 import { quantile, splitStalls } from '../../engine/dist/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { localStudy } from '../../src/assess/study.ts';
-import { type CapacityQuery, capacityQuestions } from '../../src/plan/capacity-questions.ts';
-import { sizeQuestion } from '../../src/plan/size-question.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import {
+  type CapacityQuery,
+  capacityQuestions,
+} from '../../src/questions/plan/capacity/question.ts';
+import { sizeQuestion } from '../../src/questions/plan/size/question.ts';
 import { podCount } from '../../src/scenario/derived/counts.ts';
 import { memberDisks } from '../../src/scenario/resolve/disks.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 
 const test = suite('plan: what a plan adds to a scenario');

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { findCapacity } from '../../src/index.ts';
+import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
 
 const test = suite('plan: the harms beyond the limit of a disk');
 

@@ -2,10 +2,10 @@
 import * as assert from 'node:assert/strict';
 import { nodeCount } from '../../src/analyze/cluster/node-count.ts';
 import { localStudy, type Study } from '../../src/assess/study.ts';
-import { isDecline } from '../../src/plan/demand/declines.ts';
-import { failoverOutcome } from '../../src/plan/failover.ts';
-import { estimateSize, findSize } from '../../src/plan/released/size.ts';
-import { findCapacity, readScenario, sizeControlPlane } from '../../src/study/library.ts';
+import { findCapacity, readScenario, sizeControlPlane } from '../../src/questions/library.ts';
+import { isDecline } from '../../src/questions/plan/demand/declines.ts';
+import { failoverOutcome } from '../../src/questions/plan/failover.ts';
+import { estimateSize, findSize } from '../../src/questions/plan/size/evidence.ts';
 import { twoLevelSuite } from '../support/level.ts';
 import { wordingOf } from '../support/wording.ts';
 

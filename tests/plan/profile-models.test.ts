@@ -2,8 +2,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { profileModel } from '../../scripts/generate-profile-models.ts';
-import SHIPPED from '../../src/plan/demand/profile-models.json' with { type: 'json' };
-import { PROFILES } from '../../src/plan/size-question.ts';
+import SHIPPED from '../../src/questions/plan/demand/profile-models.json' with { type: 'json' };
+import { PROFILES } from '../../src/questions/plan/size/profiles.ts';
 
 const test = suite('plan: shipped scale models');
 

@@ -16,7 +16,7 @@ import {
   diskOffer,
   instancesOf,
   VOLUME_TYPES,
-} from '../../src/plan/providers/orderable.ts';
+} from '../../src/questions/plan/providers/orderable.ts';
 import { instanceLimits } from '../../src/scenario/hardware/instances.ts';
 import type { CitedSource } from '../../src/scenario/hardware/source.ts';
 import { volumeLimits } from '../../src/scenario/hardware/volumes.ts';

@@ -1,10 +1,13 @@
 /** The faults that a search with `--recovers-from` keeps. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { drillsOf, needsRun } from '../../src/analyze/verdicts/drills/drills.ts';
+import { drillsOf, needsRun } from '../../src/analyze/drills/drills.ts';
 import { drillSettings } from '../../src/assess/faults/drill.ts';
-import { recoveryFault, withoutTriggers } from '../../src/plan/recovery-fault.ts';
-import { readScenario } from '../../src/study/library.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import {
+  recoveryFault,
+  withoutTriggers,
+} from '../../src/questions/plan/capacity/recovery-fault.ts';
 import { TEXT } from './constructed.ts';
 
 const test = suite('plan: the fault of --recovers-from');

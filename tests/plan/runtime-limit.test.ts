@@ -1,10 +1,10 @@
 /** Plans for large clusters: the limit of Go's runtime, and more hosts against larger ones. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { runtimeAdvice, runtimeText } from '../../src/output/plan/runtime-text.ts';
-import { limitsOn } from '../../src/plan/growth.ts';
-import { planHosts } from '../../src/plan/hosts.ts';
-import { readScenario } from '../../src/study/library.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import { limitsOn } from '../../src/questions/plan/limits/growth.ts';
+import { planHosts } from '../../src/questions/plan/size/hosts.ts';
+import { runtimeAdvice, runtimeText } from '../../src/questions/plan/text/runtime.ts';
 import { wordingOf } from '../support/wording.ts';
 import { cause, choices, cluster, scenario, TEXT } from './constructed.ts';
 

@@ -4,16 +4,20 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { COMPONENTS } from '../../spec/scenario/index.ts';
 import { fsyncsPerSecond } from '../../src/analyze/figures/disk-use.ts';
-import { type Decline, whyQueuesFill, whyWorkloadsDiffer } from '../../src/plan/demand/declines.ts';
-import type { ClusterDemand } from '../../src/plan/demand/demand.ts';
-import { PRICES, underConstants } from '../../src/plan/demand/prices.ts';
-import { demandAt } from '../../src/plan/demand/scale-model.ts';
-import { limitsOn } from '../../src/plan/growth.ts';
-import { planHosts } from '../../src/plan/hosts.ts';
-import { GIB, MODEL_ERROR, marginOf } from '../../src/plan/margin.ts';
-import { peakOf } from '../../src/plan/peak.ts';
-import { declineText } from '../../src/plan/released/declined.ts';
-import { readScenario } from '../../src/study/library.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import {
+  type Decline,
+  whyQueuesFill,
+  whyWorkloadsDiffer,
+} from '../../src/questions/plan/demand/declines.ts';
+import type { ClusterDemand } from '../../src/questions/plan/demand/demand.ts';
+import { PRICES, underConstants } from '../../src/questions/plan/demand/prices.ts';
+import { demandAt } from '../../src/questions/plan/demand/scale-model.ts';
+import { limitsOn } from '../../src/questions/plan/limits/growth.ts';
+import { GIB, MODEL_ERROR, marginOf } from '../../src/questions/plan/limits/margin.ts';
+import { peakOf } from '../../src/questions/plan/limits/peak.ts';
+import { planHosts } from '../../src/questions/plan/size/hosts.ts';
+import { declineText } from '../../src/questions/plan/text/declined.ts';
 import { assertShape } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { cause, choices, cluster, constants, model, scenario, TEXT } from './constructed.ts';

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import { parseAllDocuments } from 'yaml';
-import { manifestOf } from '../../src/gate/proposal/manifests.ts';
+import { manifestOf } from '../../src/questions/gate/proposal/manifests.ts';
 import { substituted } from '../../src/sources/repository/deployers/substitute.ts';
 import { settled } from '../../src/sources/repository/render/volatile.ts';
 import { call } from '../cli/support.ts';

@@ -4,8 +4,8 @@ import { diskRates } from '../../src/analyze/figures/disk-use.ts';
 import { compactionFindings } from '../../src/analyze/notes/compaction-note.ts';
 import { type Judged, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
-import { findSize } from '../../src/plan/released/size.ts';
-import { readScenario } from '../../src/study/library.ts';
+import { readScenario } from '../../src/questions/library.ts';
+import { findSize } from '../../src/questions/plan/size/evidence.ts';
 
 const TEXT = `apiVersion: wavetank/v1alpha1
 kind: Scenario

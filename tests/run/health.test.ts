@@ -2,9 +2,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
+import { recoveryThresholds } from '../../src/analyze/drills/failover.ts';
 import type { HealthKind, HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { summarize } from '../../src/analyze/summary.ts';
-import { recoveryThresholds } from '../../src/analyze/verdicts/drills/failover.ts';
 import { impliedSlos } from '../../src/assess/implied-slos.ts';
 import { healthClause, healthName, healthValue } from '../../src/output/diagnosis/health-text.ts';
 import { createRun } from '../../src/run/create-run.ts';

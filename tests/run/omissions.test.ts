@@ -2,9 +2,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ModelOmissionKind } from '../../spec/limits/index.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { createRun } from '../../src/run/create-run.ts';
 import { runToEnd } from '../../src/run/run-to-end.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { API, CLUSTER, fault, later, load, NODES, objects, operator } from './small-cluster.ts';
 
 const test = suite('run: omissions');

@@ -6,9 +6,9 @@ import { steadyWritesPerSecond } from '../../src/analyze/cluster/store-contents.
 import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { estimateOf } from '../../src/analyze/verdicts/thresholds.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { extraCoresLeft } from '../../src/plan/margin.ts';
-import { workloadSettings } from '../../src/plan/scale-load.ts';
-import { profileSettings } from '../../src/plan/size-question.ts';
+import { workloadSettings } from '../../src/questions/plan/demand/scale-load.ts';
+import { extraCoresLeft } from '../../src/questions/plan/limits/margin.ts';
+import { profileSettings } from '../../src/questions/plan/size/profiles.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { measuredRows } from '../support/measured.ts';

@@ -2,11 +2,11 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { printConfig } from '../../src/scenario/resolve/print-config.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
-import { readScenario } from '../../src/study/library.ts';
 
 const test = suite('default compaction and CPU speed');
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: defaults }\n';

@@ -2,9 +2,9 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { controllerLimits } from '../../models/controllers/limits.ts';
-import { canFollow } from '../../src/analyze/diagnosis/lifts/installation.ts';
+import { canFollow } from '../../src/analyze/causes/limits/installation.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { readScenario } from '../../src/study/library.ts';
 
 const test = suite('scenario: what real components refuse');
 

@@ -81,10 +81,10 @@ export const FREE_MODULES = [
   'src/host',
   'src/sources/repository',
   'src/study',
-  'src/gate/judge',
+  'src/questions/gate/judge',
 ];
 /** Modules that wait for runs. They may use `async`, and nothing else that is banned. */
-const WAITING_MODULES = ['src/plan', 'src/assess'];
+const WAITING_MODULES = ['src/questions/plan', 'src/assess'];
 
 function isReference(node: ts.Identifier): boolean {
   const { parent } = node;

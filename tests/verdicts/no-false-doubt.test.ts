@@ -1,7 +1,7 @@
 /** No verdict rests on one noisy value. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { remediesOf } from '../../src/analyze/remedies/order.ts';
+import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
 import { isOneByChance } from '../../src/analyze/runs/sparse-quantile.ts';
 import { compareMetrics, pairBySeed } from '../../src/analyze/verdicts/compare.ts';
 import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
@@ -11,8 +11,8 @@ import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { underConditions } from '../../src/assess/under-conditions.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { changeLimits } from '../../src/study/change-limits.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { HEAD } from './support.ts';
 
 const test = suite('verdicts: no false doubt');

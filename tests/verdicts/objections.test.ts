@@ -4,8 +4,8 @@ import { suite } from 'uvu';
 import { summarize } from '../../src/analyze/summary.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { runScenario } from '../../src/index.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { HEAD } from './support.ts';
 

@@ -10,9 +10,9 @@ import { compareScenarios, comparisonBrief, effectOf, goalsOf } from '../../src/
 import { adviceAnswer, remedyAnswer } from '../../src/output/advice.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
+import { readScenario } from '../../src/questions/library.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { adviseOn } from '../../src/study/advise.ts';
-import { readScenario } from '../../src/study/library.ts';
 import { explainFirstRun, remedyHarms, remedyTrialOf } from '../../src/study/remedy.ts';
 import { verdictText } from '../cli/answer-text.ts';
 import { call, replyOf, temporaryFolder } from '../cli/support.ts';

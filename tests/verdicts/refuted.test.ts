@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { backlogGrowth } from '../../src/analyze/statistics/growth.ts';
 import { headline, leadingPoint } from '../../src/output/diagnosis/headline.ts';
-import { findCapacity } from '../../src/study/library.ts';
+import { findCapacity } from '../../src/questions/library.ts';
 import { simulate } from '../diagnosis/clusters.ts';
 
 const test = suite('verdicts: answers that another run must not refute');

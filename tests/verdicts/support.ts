@@ -2,7 +2,7 @@
 
 import * as assert from 'node:assert/strict';
 import type { Scenario } from '../../spec/scenario/index.ts';
-import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import { findOverload } from '../../src/analyze/runs/overload.ts';
 import { lostWork, offeredWork, workOf } from '../../src/analyze/runs/work.ts';
 import { evaluateThresholds } from '../../src/analyze/verdicts/scenario-thresholds.ts';

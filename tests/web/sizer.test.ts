@@ -1,8 +1,8 @@
 /** The sizing view must show what the command that it displays prints. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { useBars } from '../../src/output/html/use-bars.ts';
-import type { SizeAnswer } from '../../src/plan/answers.ts';
+import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
+import { useBars } from '../../src/questions/plan/pictures/use-bars.ts';
 import { sized } from '../../web/sizer.ts';
 import { PROFILE_PODS } from '../../web/sizing-state.ts';
 import { call, temporaryFolder } from '../cli/support.ts';

@@ -1,8 +1,8 @@
 /** Simulates the bundled cluster on one disk, and notes the load that a real one must get. */
 import { quantile } from '../../engine/dist/index.ts';
 import type { Scenario, WindowScenario } from '../../spec/scenario/index.ts';
-import { bundledCluster } from '../../src/cli/bundled-cluster.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
+import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
 import { knownConstants } from '../../src/run/constants.ts';
 import { createRun } from '../../src/run/create-run.ts';
 import type { RunResult } from '../../src/run/result.ts';

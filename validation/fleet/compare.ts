@@ -13,7 +13,7 @@ import { type Row, readTable } from '../../scripts/golden/tables.ts';
 import { COMPLETED_CODES } from '../../src/cli/exit-codes.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
-import { type ComponentUse, componentUse } from '../../src/plan/component-use.ts';
+import { type ComponentUse, componentUse } from '../../src/questions/plan/demand/component-use.ts';
 import { Comparison } from '../ledger/comparison.ts';
 import { tableWriter } from '../page-table.ts';
 import { simulatePoint } from '../simulate-point.ts';
@@ -59,7 +59,7 @@ function writeMargin(rows: readonly Row[]): void {
   );
   const { cores, coresPer1000 } = cpu.margin;
   const text = `{ cores: ${cores}, coresPer1000Nodes: ${coresPer1000} }`;
-  const source = join(ROOT, 'src/plan/fleet-margin.ts');
+  const source = join(ROOT, 'src/questions/plan/limits/fleet-margin.ts');
   writeFileSync(source, readFileSync(source, 'utf8').replace(/\{ cores: \d.*Nodes: .* \}/, text));
 }
 

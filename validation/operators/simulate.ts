@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { median } from 'simple-statistics';
 import { parse, stringify } from 'yaml';
-import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import { figureValues } from '../../src/analyze/runs/figure-values.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { localStudy } from '../../src/assess/study.ts';
-import { componentUse } from '../../src/plan/component-use.ts';
+import { componentUse } from '../../src/questions/plan/demand/component-use.ts';
 import { knownConstants } from '../../src/run/constants.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';

@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { withSimulatedPart } from '../../scripts/simulated-part.ts';
 import { parseUnit } from '../../spec/units/index.ts';
-import type { PointSummary } from '../../src/analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../src/analyze/causes/diagnosis.ts';
 import { isClose } from '../../src/analyze/statistics/error-table.ts';
 import type { ThresholdResult } from '../../src/analyze/verdicts/thresholds.ts';
 import { formatValue } from '../../src/output/format.ts';

@@ -1,10 +1,10 @@
 /** What an answer claims and what it rests on. `decisive-notes.ts` selects notes by these facts. */
 import type { OmissionTopic, Scenario } from '../../../spec/scenario/index.ts';
+import type { Cause } from '../causes/cause.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
+import { isLimitKind, topicOfLimit } from '../causes/limits/limits.ts';
 import { nodeCount } from '../cluster/node-count.ts';
 import { variedSubjects } from '../cluster/subjects.ts';
-import type { Cause } from '../diagnosis/cause.ts';
-import { isLimitKind, topicOfLimit } from '../diagnosis/limits.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
 import type { HealthKind } from '../runs/health-signal.ts';
 import { lostWork } from '../runs/work.ts';
 import type { Headroom, HeadroomKind } from '../verdicts/headroom.ts';

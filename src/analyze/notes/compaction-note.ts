@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
 import { compactionIsThrottled } from '../verdicts/compaction.ts';
 import type { Finding } from './note.ts';
 

@@ -1,6 +1,6 @@
 /** Says when an API server sends as many watch events as real ones did when they slowed down. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
 import type { Finding } from './note.ts';
 
 /** Two measured clusters slowed at about twice this rate (validation/load-test/README.md). */

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { isProfileLoad } from '../../scenario/kubernetes/pod-probe.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
 import type { MetricSummary } from '../figures/measured.ts';
 import type { Finding } from './note.ts';
 

@@ -1,6 +1,6 @@
 /** The notes of the two sides of a comparison. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
 import { type AnswerFacts, answerFacts, variedTopics } from './answer-facts.ts';
 import { hasCode, type Note, type NoteCode } from './note.ts';
 import { joinedNoteLists } from './notes.ts';

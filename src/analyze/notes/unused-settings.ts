@@ -2,7 +2,7 @@
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult, RunWarning } from '../../run/result.ts';
-import type { PointSummary } from '../diagnosis/types.ts';
+import type { PointSummary } from '../causes/diagnosis.ts';
 import { troubleWarnings } from './gap-notes.ts';
 import type { Finding } from './note.ts';
 import { versionWarnings } from './version-notes.ts';

@@ -1,8 +1,8 @@
 /** A condition is something that a real cluster meets, and that a scenario's runs may lack. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { ConditionResult, ConditionWording } from '../../analyze/diagnosis/conditions.ts';
-import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
+import type { ConditionResult, ConditionWording } from '../../analyze/causes/conditions.ts';
+import type { Diagnosis } from '../../analyze/causes/diagnosis.ts';
 import type { Axes } from '../../analyze/figures/measured.ts';
 import type { Assessed } from '../outcome.ts';
 

@@ -5,7 +5,7 @@
 
 import { processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { slowerCpuWording } from '../../analyze/diagnosis/conditions.ts';
+import { slowerCpuWording } from '../../analyze/causes/conditions.ts';
 import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import type { Recovery } from '../../analyze/runs/recovery/types.ts';
 import type { RunResult } from '../../run/result.ts';

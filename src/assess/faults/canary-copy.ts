@@ -5,7 +5,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { steadyWritesPerSecond } from '../../analyze/cluster/store-contents.ts';
-import { lostCanaryLeases } from '../../analyze/verdicts/drills/client-impact.ts';
+import { lostCanaryLeases } from '../../analyze/drills/client-impact.ts';
 import type { RunResult } from '../../run/result.ts';
 import { hasProbe, PROBE_SHARE } from '../../scenario/kubernetes/pod-probe.ts';
 import type { Study } from '../study.ts';

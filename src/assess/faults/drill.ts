@@ -2,15 +2,15 @@
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
-import { risksLeases } from '../../analyze/verdicts/drills/client-impact.ts';
-import { casesOf, type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
+import type { Diagnosis } from '../../analyze/causes/diagnosis.ts';
+import { risksLeases } from '../../analyze/drills/client-impact.ts';
+import { casesOf, type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/drills/drills.ts';
 import {
   judgeFailover,
   RECOVERY_WINDOW_NS,
   recoveryThresholds,
-} from '../../analyze/verdicts/drills/failover.ts';
-import { type DrillCase, worstCase } from '../../analyze/verdicts/drills/worst-case.ts';
+} from '../../analyze/drills/failover.ts';
+import { type DrillCase, worstCase } from '../../analyze/drills/worst-case.ts';
 import type { RunResult } from '../../run/result.ts';
 import { EVENTS } from '../budgets.ts';
 import { withTimes } from '../conditions/longer-run.ts';

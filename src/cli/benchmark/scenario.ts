@@ -1,11 +1,13 @@
 /** Turns a benchmark's configuration and a command's flags into an ordinary scenario. */
+
 import { basename, dirname, parse, resolve } from 'node:path';
 import type { BenchmarkTool, TemplateValues } from '../../../spec/scenario/index.ts';
-import { withAssumedCluster } from '../../gate/cluster/benchmark-cluster.ts';
-import { hasNodes } from '../../gate/cluster/cluster.ts';
-import { layered } from '../../gate/cluster/merge.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
 import type { JsonMap } from '../../import/text/json.ts';
+import { withAssumedCluster } from '../../questions/gate/cluster/benchmark-cluster.ts';
+import { hasNodes } from '../../questions/gate/cluster/cluster.ts';
+import { layered } from '../../questions/gate/cluster/merge.ts';
+import { demandsOf } from '../../questions/plan/size/bundled-demands.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
@@ -19,9 +21,9 @@ import {
   type ScenarioFile,
 } from '../../sources/files/scenario-file.ts';
 import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
-import { demandsOf } from '../bundled-demands.ts';
 import { type FlagValues, flagsOf } from '../command-line.ts';
 import { findPackageRoot } from '../io.ts';
+import { splitOverrides } from '../options.ts';
 
 export interface BenchmarkFlags extends VariableFlags {
   readonly over?: readonly string[];
@@ -87,9 +89,12 @@ export class Benchmarks {
   async buildClusters(words: readonly string[], isSweep = false): Promise<void> {
     const names = words.map((word) => word.split('@')[0]).filter(isBundledCluster);
     for (const name of new Set(names)) {
-      const { bundledCluster } = await import('../bundled-cluster.ts');
+      const { bundledCluster } = await import('../../questions/plan/size/bundled-cluster.ts');
       const sides = words.filter((word) => word.split('@')[0] === name);
-      const demands = demandsOf(sides, this.#flags.set ?? [], isSweep);
+      const demands = demandsOf(
+        sides.map((side) => [...(this.#flags.set ?? []), ...splitOverrides(side).set]),
+        isSweep,
+      );
       this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES, demands));
     }
   }

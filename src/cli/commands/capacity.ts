@@ -5,25 +5,30 @@ import type { Study } from '../../assess/study.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { csvText } from '../../output/csv-files.ts';
 import { type AddedFigures, withAddedFigures } from '../../output/diagnosis/added-figures.ts';
-import { frontierPicture } from '../../output/html/frontier.ts';
-import { growthPictures } from '../../output/html/growth.ts';
-import { capacityJson } from '../../output/json.ts';
 import {
   capacityAnswer,
   capacityEstimateLine,
+  capacityJson,
   capacityVerdict,
-} from '../../output/plan/capacity-answer.ts';
-import { capacityFile } from '../../output/plan/capacity-details.ts';
-import type { CapacityAnswer } from '../../plan/answers.ts';
+} from '../../questions/plan/capacity/answer.ts';
+import { releasedCapacity } from '../../questions/plan/capacity/estimated.ts';
 import {
   type CapacityQuery,
   capacityQuestions,
   growthRange,
-} from '../../plan/capacity-questions.ts';
-import { addedAtLimit, studyCapacity, type Tried, triedIn } from '../../plan/capacity-study.ts';
-import { isDecline } from '../../plan/demand/declines.ts';
-import { releasedCapacity } from '../../plan/released/capacity.ts';
-import { refuseUntestedSearch } from '../../plan/varied-field.ts';
+} from '../../questions/plan/capacity/question.ts';
+import type { CapacityAnswer } from '../../questions/plan/capacity/result.ts';
+import {
+  addedAtLimit,
+  studyCapacity,
+  type Tried,
+  triedIn,
+} from '../../questions/plan/capacity/study.ts';
+import { capacityFile } from '../../questions/plan/capacity/text/details.ts';
+import { refuseUntestedSearch } from '../../questions/plan/capacity/varied-field.ts';
+import { isDecline } from '../../questions/plan/demand/declines.ts';
+import { frontierPicture } from '../../questions/plan/pictures/frontier.ts';
+import { growthPictures } from '../../questions/plan/pictures/growth.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { valueText } from '../../scenario/syntax/range.ts';

@@ -9,19 +9,19 @@ import {
   withTolerances,
 } from '../../analyze/verdicts/tolerances.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
-import { type CheckReport, checkAnswer } from '../../gate/answer/ci.ts';
-import { gateJson } from '../../gate/answer/json.ts';
-import { lacksLoad } from '../../gate/exercises/standard.ts';
-import { gateStatus } from '../../gate/judge/baseline.ts';
-import { type JudgedProposal, judgeProposal } from '../../gate/judge/judge.ts';
 import { UserError } from '../../host/user-error.ts';
-import { PROFILES } from '../../plan/size-question.ts';
+import { addedOfSides } from '../../questions/gate/added-figures.ts';
+import { type CheckReport, checkAnswer } from '../../questions/gate/answer/ci.ts';
+import { gateJson } from '../../questions/gate/answer/json.ts';
+import { lacksLoad } from '../../questions/gate/exercises/standard.ts';
+import { gateStatus } from '../../questions/gate/judge/baseline.ts';
+import { type JudgedProposal, judgeProposal } from '../../questions/gate/judge/judge.ts';
+import { PROFILES } from '../../questions/plan/size/profiles.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type TakesBenchmarks, withBenchmarks } from '../benchmark/flags.ts';
 import type { CommandLine } from '../command-line.ts';
 import { InvalidScenario, reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
-import { addedOfSides } from '../gate/added-figures.ts';
 import { judgeAsWritten, type WrittenFlags } from '../gate/as-written.ts';
 import { isBenchmarkSide, onCluster } from '../gate/benchmark-sides.ts';
 import { judgeClusters, type SelectionFlags } from '../gate/clusters.ts';

@@ -1,20 +1,19 @@
 /** `wavetank review`: runs the drills, and reviews the design of a scenario. */
 
 import { type Command, Option } from 'commander';
-import type { ReviewedDrill } from '../../analyze/diagnosis/reviewed-drill.ts';
-import { ROLL_STRATEGIES, type RollStrategy } from '../../analyze/verdicts/drills/drills.ts';
+import { ROLL_STRATEGIES, type RollStrategy } from '../../analyze/drills/drills.ts';
 import { exitStatusOf } from '../../analyze/verdicts/thresholds.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
 import { withAddedFigures } from '../../output/diagnosis/added-figures.ts';
 import { caseText } from '../../output/drills/case-text.ts';
-import { drillVerdict } from '../../output/drills/drill-blocks.ts';
 import { canaryChart } from '../../output/html/canary-chart.ts';
 import { answerPage } from '../../output/html/document.ts';
-import { reviewJson } from '../../output/json.ts';
-import { type ReviewFindings, reviewAnswer } from '../../output/review.ts';
+import { type ReviewFindings, reviewAnswer, reviewJson } from '../../questions/review/answer.ts';
+import { type Reviewed, review } from '../../questions/review/ask.ts';
+import { drillVerdict } from '../../questions/review/drill-blocks.ts';
+import type { ReviewedDrill } from '../../questions/review/result.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
-import { type Reviewed, review } from '../../study/review.ts';
 import { type TakesBenchmarks, withClusters } from '../benchmark/flags.ts';
 import { printCluster } from '../cluster-banner.ts';
 import type { CommandLine } from '../command-line.ts';

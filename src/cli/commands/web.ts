@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { readTextFile } from '../../host/files.ts';
 import { openInBrowser, servePage } from '../../host/page-server.ts';
 import { UserError } from '../../host/user-error.ts';
-import { inlineScript, whatIfPage } from '../../output/html/what-if-page.ts';
+import { inlineScript, whatIfPage } from '../../questions/page.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { withoutUnreadValues } from '../../scenario/resolve/unread-values.ts';
 import { readerBeside } from '../../sources/files/scenario-file.ts';

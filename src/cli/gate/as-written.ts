@@ -6,12 +6,13 @@ import type { AskedCase } from '../../assess/asked-case.ts';
 import { decidingSides } from '../../assess/deciding-case.ts';
 import { explainPoints } from '../../assess/under-conditions.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
-import type { CheckReport } from '../../gate/answer/ci.ts';
+import { addedOfSides } from '../../questions/gate/added-figures.ts';
+import type { CheckReport } from '../../questions/gate/answer/ci.ts';
 import {
   checkResults,
   failuresUnderConditions,
   type GateOptions,
-} from '../../gate/judge/baseline.ts';
+} from '../../questions/gate/judge/baseline.ts';
 import { MODEL_REVISION } from '../../run/version.ts';
 import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
@@ -25,7 +26,6 @@ import { CommandLine } from '../command-line.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { loadScenario, printProblems } from '../load.ts';
-import { addedOfSides } from './added-figures.ts';
 import type { ScenarioSide, Side } from './sides.ts';
 import type { GateSimulation, SimulationFlags } from './simulation.ts';
 

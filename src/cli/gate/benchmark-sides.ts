@@ -1,6 +1,6 @@
 /** Prepares the sides of a gate when the benchmark itself is what changes. */
 
-import { hasBenchmark } from '../../gate/cluster/cluster.ts';
+import { hasBenchmark } from '../../questions/gate/cluster/cluster.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { Benchmarks } from '../benchmark/scenario.ts';
 import { InvalidScenario } from '../errors.ts';

@@ -2,14 +2,17 @@
 
 import { existsSync } from 'node:fs';
 import { groupBy } from '../../../engine/core/index.ts';
-import { type ChangeOptions, type JudgedProposal, judgeProposal } from '../../gate/judge/judge.ts';
 import { at, textOf } from '../../import/text/json.ts';
 import { listed } from '../../import/text/listed.ts';
-import type { RepositoryChange } from '../../sources/repository/changes/change.ts';
-import type { ClusterChange } from '../../sources/repository/changes/cluster-change.ts';
+import { accounted, type JudgedCluster } from '../../questions/gate/account.ts';
+import {
+  type ChangeOptions,
+  type JudgedProposal,
+  judgeProposal,
+} from '../../questions/gate/judge/judge.ts';
+import type { ClusterChange, RepositoryChange } from '../../questions/gate/repository-change.ts';
 import type { GivenVersion } from '../../sources/repository/roots/kube-versions.ts';
 import type { Io } from '../io.ts';
-import { accounted, type JudgedCluster } from './account.ts';
 import { changeOf, type RepositoryFlags, requireTools, sideError } from './manifests.ts';
 import { type ClusterFlags, layersOf, plainScenario, proposalOfCluster } from './proposal.ts';
 import type { ManifestSide, ScenarioSide, Side } from './sides.ts';

@@ -1,11 +1,11 @@
 /** Reads the manifests of both sides as they are deployed. */
 
-import type { ChangeOmission } from '../../gate/proposal/omission.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { ChangeOmission } from '../../questions/gate/proposal/omission.ts';
+import type { RepositoryChange } from '../../questions/gate/repository-change.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import { type ChangeJob, type JobOptions, jobOptions } from '../../sources/rendering/jobs.ts';
 import { render } from '../../sources/rendering/render.ts';
-import type { RepositoryChange } from '../../sources/repository/changes/change.ts';
 import { repositoryOn } from '../../sources/repository/files/disk.ts';
 import type { RenderToolOptions } from '../../sources/repository/render/tools.ts';
 import { InvalidScenario } from '../errors.ts';

@@ -1,14 +1,14 @@
 /** Turns the two sides of a gate, and the scenario files below them, into one proposal. */
 
-import { hasNodes } from '../../gate/cluster/cluster.ts';
-import { layered } from '../../gate/cluster/merge.ts';
-import { manifestsOf } from '../../gate/proposal/manifests.ts';
-import { manifestProposal, scenarioProposal } from '../../gate/proposal/proposal.ts';
-import type { Proposal } from '../../gate/proposal/types.ts';
 import type { JsonMap } from '../../import/text/json.ts';
-import { LARGE_HOST } from '../../plan/demand/estimate.ts';
+import { hasNodes } from '../../questions/gate/cluster/cluster.ts';
+import { layered } from '../../questions/gate/cluster/merge.ts';
+import { manifestsOf } from '../../questions/gate/proposal/manifests.ts';
+import { manifestProposal, scenarioProposal } from '../../questions/gate/proposal/proposal.ts';
+import type { Proposal } from '../../questions/gate/proposal/types.ts';
+import type { ClusterChange } from '../../questions/gate/repository-change.ts';
+import { LARGE_HOST } from '../../questions/plan/demand/estimate.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
-import type { ClusterChange } from '../../sources/repository/changes/cluster-change.ts';
 import { storedScenario } from '../../store/read-results.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { InvalidScenario } from '../errors.ts';

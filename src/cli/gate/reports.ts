@@ -1,15 +1,15 @@
 /** Writes the reports of a gate for CI systems. */
 import { createHash } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
-import { githubAnnotations } from '../../gate/answer/annotations.ts';
+import { UserError } from '../../host/user-error.ts';
+import { githubAnnotations } from '../../questions/gate/answer/annotations.ts';
 import {
   bencherJson,
   type CheckReport,
   checkMarkdown,
   githubBenchmark,
   junitXml,
-} from '../../gate/answer/ci.ts';
-import { UserError } from '../../host/user-error.ts';
+} from '../../questions/gate/answer/ci.ts';
 import { checkReplaceable, type OutputKind, writeStudyFile } from '../../store/replaceable.ts';
 import type { Reply } from '../reply.ts';
 

@@ -3,9 +3,9 @@
  * time, however large the sweep.
  */
 
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { questionOf } from '../../analyze/cluster/question.ts';
 import { figureSubjects } from '../../analyze/cluster/subjects.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import { shownFigures } from '../../analyze/figures/subject-figures.ts';
 import type { Note } from '../../analyze/notes/note.ts';
 import { joinedNoteLists, notesOf, type Summary, variedIn } from '../../analyze/notes/notes.ts';

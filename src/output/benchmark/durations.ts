@@ -1,6 +1,6 @@
 /** How long a benchmark and its longest steps took, for the screen. */
 import { STEP_METRIC } from '../../../engine/metrics/index.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { metricsNamed } from '../figures.ts';
 import { formatSeconds } from '../format.ts';
 

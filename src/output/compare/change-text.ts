@@ -1,6 +1,6 @@
 /** Turns a change from the baseline into text. */
 
-import type { ImpactChange } from '../../analyze/verdicts/drills/client-impact.ts';
+import type { ImpactChange } from '../../analyze/drills/client-impact.ts';
 import type { HeadroomChange } from '../../analyze/verdicts/headroom-changes.ts';
 import type { HealthChange } from '../../analyze/verdicts/health-changes.ts';
 import type { Tolerance } from '../../analyze/verdicts/regression.ts';

@@ -1,7 +1,7 @@
 /** Gives a judged change the name and the limit that it has in the reports of `gate`. */
-import type { Cause } from '../../analyze/diagnosis/cause.ts';
+import type { Cause } from '../../analyze/causes/cause.ts';
+import type { ImpactChange } from '../../analyze/drills/client-impact.ts';
 import { WHOLE_RUN } from '../../analyze/runs/window.ts';
-import type { ImpactChange } from '../../analyze/verdicts/drills/client-impact.ts';
 import type { FigureChange } from '../../analyze/verdicts/figure-changes.ts';
 import type { HeadroomChange } from '../../analyze/verdicts/headroom-changes.ts';
 import type { HealthChange } from '../../analyze/verdicts/health-changes.ts';

@@ -1,9 +1,9 @@
 /** The answer of `compare`: whether the change is better or worse, why, and the values. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import type { Cause } from '../../analyze/diagnosis/cause.ts';
-import { conditionResults } from '../../analyze/diagnosis/conditions.ts';
-import { remediesOf } from '../../analyze/remedies/order.ts';
+import type { Cause } from '../../analyze/causes/cause.ts';
+import { conditionResults } from '../../analyze/causes/conditions.ts';
+import { remediesOf } from '../../analyze/causes/remedy-order.ts';
 import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
 import { POD_STARTUP, POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';
 import { comparedName } from '../../analyze/verdicts/compare.ts';

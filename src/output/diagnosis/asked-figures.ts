@@ -1,8 +1,8 @@
 /** Shows the figures of a point as rows, and those of a sweep as columns. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { AskedQuestion } from '../../analyze/cluster/question.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import type { ScaleUpLimit } from '../../analyze/figures/scale-up.ts';
 import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
 import { span } from '../answer.ts';

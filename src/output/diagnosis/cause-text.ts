@@ -1,11 +1,11 @@
 /** Turns the causes of a diagnosis into text. */
 
 import type { ChangedSetting } from '../../../spec/scenario/index.ts';
+import type { BindingLimit, Cause, LimitCause, Remedy } from '../../analyze/causes/cause.ts';
+import { settingName } from '../../analyze/causes/changed-settings.ts';
+import type { Diagnosis } from '../../analyze/causes/diagnosis.ts';
+import { remediesOf, remediesToTry } from '../../analyze/causes/remedy-order.ts';
 import { quotedName } from '../../analyze/cluster/plain-names.ts';
-import type { BindingLimit, Cause, LimitCause, Remedy } from '../../analyze/diagnosis/cause.ts';
-import type { Diagnosis } from '../../analyze/diagnosis/types.ts';
-import { settingName } from '../../analyze/remedies/defaults.ts';
-import { remediesOf, remediesToTry } from '../../analyze/remedies/order.ts';
 import { workName } from '../../analyze/runs/work.ts';
 import { formatCount, formatSeconds, formatShare } from '../format.ts';
 import { clockText, faultText } from './fault-text.ts';

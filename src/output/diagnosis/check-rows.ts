@@ -1,8 +1,8 @@
 /** The table of an answer: ill health and thresholds that miss, then those that pass. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { isOwnMiss, leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { isOwnMiss, leadingMiss, missedThresholds } from '../../analyze/causes/leading-miss.ts';
 import type { HealthSignal, HealthState } from '../../analyze/runs/health-signal.ts';
 import { isExpectedFailure } from '../../analyze/verdicts/objections.ts';
 import type { ThresholdResult, Verdict } from '../../analyze/verdicts/thresholds.ts';

@@ -5,8 +5,8 @@ import {
   type ConditionResult,
   conditionResults,
   isHarmful,
-} from '../../analyze/diagnosis/conditions.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+} from '../../analyze/causes/conditions.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
 import { lostWorkText } from '../../analyze/runs/work.ts';
 import { isMiss, worstFirst } from '../../analyze/verdicts/verdict-order.ts';

@@ -1,9 +1,9 @@
 /** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
 
+import { isHarmful } from '../../analyze/causes/conditions.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { isAllWork, leadingMiss } from '../../analyze/causes/leading-miss.ts';
 import { OS_GIB } from '../../analyze/cluster/os-memory.ts';
-import { isHarmful } from '../../analyze/diagnosis/conditions.ts';
-import { isAllWork, leadingMiss } from '../../analyze/diagnosis/leading-miss.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import { nearlyFull } from '../../analyze/notes/answer-facts.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { QUEUE_MEAN_MIN } from '../../analyze/notes/run-notes.ts';

@@ -1,7 +1,7 @@
 /** Says what a fault did, or what is wrong with a clock. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { ClockCause, FaultCause } from '../../analyze/causes/cause.ts';
 import { plainName } from '../../analyze/cluster/plain-names.ts';
-import type { ClockCause, FaultCause } from '../../analyze/diagnosis/cause.ts';
 import { formatSeconds } from '../format.ts';
 
 /** `*` stands for the target. */

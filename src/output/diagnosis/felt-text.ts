@@ -1,6 +1,6 @@
 /** Words what users feel of a fault, a bad link or a scale-up, for the first line of an answer. */
-import type { Cause } from '../../analyze/diagnosis/cause.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Cause } from '../../analyze/causes/cause.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { isOfApi } from '../../analyze/figures/disruption.ts';
 import type { ScaleUp } from '../../analyze/figures/scale-up.ts';
 import type { HealthSignal } from '../../analyze/runs/health-signal.ts';

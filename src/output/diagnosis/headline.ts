@@ -1,14 +1,8 @@
 /** The first line of every answer: the verdict, what missed, and any outage. */
 
 import { BENCHMARK_METRICS, STEP_WORK } from '../../../engine/metrics/index.ts';
-import { idleAxes } from '../../analyze/diagnosis/idle-axes.ts';
-import {
-  isAllWork,
-  isOwnMiss,
-  leadingMiss,
-  worstWork,
-} from '../../analyze/diagnosis/leading-miss.ts';
-import type { Diagnosis, PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { isAllWork, isOwnMiss, leadingMiss, worstWork } from '../../analyze/causes/leading-miss.ts';
 import { harmOf } from '../../analyze/runs/health.ts';
 import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
 import {
@@ -21,6 +15,7 @@ import {
   unsimulatedText,
 } from '../../analyze/runs/work.ts';
 import { pendingPods } from '../../analyze/verdicts/headroom-changes.ts';
+import { idleAxes } from '../../analyze/verdicts/idle-axes.ts';
 import {
   decidingObjection,
   failsAsExpected,

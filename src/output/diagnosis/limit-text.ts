@@ -1,8 +1,8 @@
 /** The user's names for the limits that the models declare. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { BindingLimit, Consumer } from '../../analyze/causes/cause.ts';
+import type { LimitKind } from '../../analyze/causes/limits/limits.ts';
 import { quotedName } from '../../analyze/cluster/plain-names.ts';
-import type { BindingLimit, Consumer } from '../../analyze/diagnosis/cause.ts';
-import type { LimitKind } from '../../analyze/diagnosis/limits.ts';
 import { formatCount, formatSeconds } from '../format.ts';
 
 /** 'the job controller' for 'kube-controller-manager/job'; a load or agent by its own name. */

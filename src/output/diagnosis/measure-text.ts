@@ -1,5 +1,5 @@
 /** Names what missed. */
-import type { Measure } from '../../analyze/diagnosis/effects.ts';
+import type { Measure } from '../../analyze/causes/effects.ts';
 import { workName } from '../../analyze/runs/work.ts';
 import { healthSubject } from './health-text.ts';
 import { thresholdSubject } from './threshold-label.ts';

@@ -1,6 +1,6 @@
 /** The main results of a point, for the rows of an answer that no threshold judges. */
 
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { MetricSummary } from '../../analyze/figures/measured.ts';
 import { REQUEST_METRIC, REQUESTS_METRIC } from '../../analyze/runs/outcome.ts';
 import { API_REQUESTS_METRIC, POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';

@@ -1,5 +1,5 @@
 /** The parts of a run's answer that the terminal, the report and the what-if page share. */
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Answer, type Block, hiddenRows } from '../answer.ts';

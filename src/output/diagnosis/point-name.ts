@@ -1,6 +1,6 @@
 /** Names the points of a sweep on a screen, where whole paths of fields take too much room. */
 
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
 
 const AXIS_CHARS_MAX = 30;

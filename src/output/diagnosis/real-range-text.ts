@@ -1,6 +1,6 @@
 /** Words the likely real range of a figure. */
 
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
 import { rangeRisks } from '../../analyze/verdicts/range-risks.ts';
 import { type Paragraphs, paragraphs, type Span, span } from '../answer.ts';

@@ -1,7 +1,7 @@
 /** Turns one remedy into text. */
 
 import { groupsBy, shellWord } from '../../../engine/core/index.ts';
-import type { Remedy } from '../../analyze/diagnosis/cause.ts';
+import type { Remedy } from '../../analyze/causes/cause.ts';
 import { formatBytes, formatSeconds } from '../format.ts';
 
 const MIB = 1024 * 1024;

@@ -1,8 +1,8 @@
 /** Chooses the columns of the table about several points. */
 
 import { BENCHMARK_METRICS } from '../../../engine/metrics/index.ts';
-import { leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { leadingMiss, missedThresholds } from '../../analyze/causes/leading-miss.ts';
 import type { ShownFigure } from '../../analyze/figures/subject-figures.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { decidingObjection, isExpectedFailure } from '../../analyze/verdicts/objections.ts';

@@ -1,6 +1,6 @@
 /** The table of an answer about several points. */
 
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { worstFirst } from '../../analyze/verdicts/verdict-order.ts';

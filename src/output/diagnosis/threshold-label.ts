@@ -1,7 +1,7 @@
 /** Names thresholds and statistics in a user's words: 'API latency (POST), p99'. */
 
 import { parseSelector } from '../../../engine/metrics/index.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';

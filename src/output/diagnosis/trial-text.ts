@@ -1,14 +1,14 @@
 /** The cause and the remedy of a diagnosis, with what reruns showed of them. */
 
-import type { Cause, Remedy } from '../../analyze/diagnosis/cause.ts';
-import type { Move } from '../../analyze/diagnosis/effects.ts';
+import type { Cause, Remedy } from '../../analyze/causes/cause.ts';
 import type {
   Diagnosis,
   DroppedRemedy,
   Suspect,
   Trial,
   TriedRemedy,
-} from '../../analyze/diagnosis/types.ts';
+} from '../../analyze/causes/diagnosis.ts';
+import type { Move } from '../../analyze/causes/effects.ts';
 import { isFelt } from '../../analyze/runs/health.ts';
 import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import { runsToDecide } from '../../analyze/runs/sparse-quantile.ts';

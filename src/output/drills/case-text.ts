@@ -1,11 +1,7 @@
 /** Names what a drill did, and what no real run has checked. */
-import {
-  type Drill,
-  type RollStrategy,
-  rollStrategyOf,
-} from '../../analyze/verdicts/drills/drills.ts';
-import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
-import type { UncheckedFact } from '../../analyze/verdicts/drills/real-runs.ts';
+import { type Drill, type RollStrategy, rollStrategyOf } from '../../analyze/drills/drills.ts';
+import type { Failover } from '../../analyze/drills/failover.ts';
+import type { UncheckedFact } from '../../analyze/drills/real-runs.ts';
 import { inWords } from '../format.ts';
 
 const ROLLS: Readonly<Record<RollStrategy, string>> = {

@@ -3,9 +3,9 @@ import {
   type ClientImpact,
   IMPACT_FIGURES,
   type ImpactFigure,
-} from '../../analyze/verdicts/drills/client-impact.ts';
-import { type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/verdicts/drills/drills.ts';
-import type { Failover } from '../../analyze/verdicts/drills/failover.ts';
+} from '../../analyze/drills/client-impact.ts';
+import { type Drill, RECOVERY_SECONDS_MAX } from '../../analyze/drills/drills.ts';
+import type { Failover } from '../../analyze/drills/failover.ts';
 import { counted, formatSeconds, inWords } from '../format.ts';
 import { caseText } from './case-text.ts';
 

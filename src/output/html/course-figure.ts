@@ -1,7 +1,7 @@
 /** Chooses the figure and the run that show best why a point has its verdict. */
 import { parseSelector, type SeriesResult } from '../../../engine/metrics/index.ts';
-import { leadingMiss, missedThresholds } from '../../analyze/diagnosis/leading-miss.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { leadingMiss, missedThresholds } from '../../analyze/causes/leading-miss.ts';
 import { isUpper } from '../../analyze/runs/expectation.ts';
 import type { HealthKind } from '../../analyze/runs/health-signal.ts';
 import { scaleOf } from '../../analyze/runs/metric-row.ts';

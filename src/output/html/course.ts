@@ -1,7 +1,7 @@
 /** Draws what happened in one run: faults, steps and ill health above the figure that missed. */
 
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import type { RunResult } from '../../run/result.ts';
 import { illHealth } from '../diagnosis/headline.ts';

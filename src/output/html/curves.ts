@@ -1,6 +1,6 @@
 /** Plots the figures of a sweep and the values of its thresholds over each axis. */
 
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { RealRange } from '../../analyze/figures/real-range.ts';
 import { figureValues } from '../../analyze/runs/figure-values.ts';
 import { WHOLE_RUN } from '../../analyze/runs/window.ts';

@@ -2,7 +2,7 @@
 
 import type { Labels } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { Axes, ScenarioPoint } from '../../analyze/figures/measured.ts';
 import type { Summary } from '../../analyze/notes/notes.ts';
 import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';

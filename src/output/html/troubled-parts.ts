@@ -1,6 +1,6 @@
 /** Finds the parts of a cluster that a diagnosis names. Low utilization does not make them well. */
-import type { Cause } from '../../analyze/diagnosis/cause.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { Cause } from '../../analyze/causes/cause.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { diagnosisOf, illHealth } from '../diagnosis/headline.ts';
 
 /** 'kube-scheduler' and its client 'kube-scheduler/binder' both mean every 'kube-scheduler/N'. */

@@ -1,7 +1,7 @@
 /** Builds the headline values and detail charts of a finished run for the what-if page. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { figureValues } from '../../analyze/runs/figure-values.ts';
 import { REQUEST_METRIC } from '../../analyze/runs/outcome.ts';
 import { POD_STARTUP_METRIC } from '../../analyze/runs/pods.ts';

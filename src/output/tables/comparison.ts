@@ -1,7 +1,7 @@
 /** comparison.csv and stage-comparison.csv: changes between two configurations, paired by seed. */
 
+import type { ChangeDiagnosis } from '../../analyze/causes/change-diagnosis.ts';
 import type { NoEffect } from '../../analyze/figures/no-effect.ts';
-import type { ChangeDiagnosis } from '../../analyze/remedies/change-diagnosis.ts';
 import type { PairedComparison } from '../../analyze/statistics/paired.ts';
 import type { MetricComparison, StageComparison } from '../../analyze/verdicts/compare.ts';
 import type { Objection } from '../../analyze/verdicts/objections.ts';

@@ -1,9 +1,9 @@
 /** points.csv: one row per point, with numeric axes and the figures that answer the question. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { questionOf } from '../../analyze/cluster/question.ts';
 import { figureSubjects, subjectsOf } from '../../analyze/cluster/subjects.ts';
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
 import type { Assessment, Axes } from '../../analyze/figures/measured.ts';
 import {
   ALL_FIGURES,

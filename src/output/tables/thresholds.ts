@@ -1,5 +1,5 @@
 /** thresholds.csv: expected and actual values, one row per threshold and point. */
-import type { PointSummary } from '../../analyze/diagnosis/types.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { column, type ResultTable, seconds } from '../csv.ts';
 import { axesText, type PointRowKey, pointColumns } from './shared.ts';

@@ -1,7 +1,8 @@
 /** What a command wants to know about a repository. A job is plain data, for another process. */
 import { resolve } from 'node:path';
 import { sizeOfFile } from '../../host/files.ts';
-import { type RepositoryChange, readChange } from '../repository/changes/change.ts';
+import type { RepositoryChange } from '../../questions/gate/repository-change.ts';
+import { readChange } from '../repository/changes/change.ts';
 import type { RepositoryReadOptions } from '../repository/changes/selection.ts';
 import { type RepositoryDeployment, readDeployment } from '../repository/deployment.ts';
 import { repositoryAt } from '../repository/files/committed.ts';

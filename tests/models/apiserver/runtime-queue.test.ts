@@ -3,11 +3,11 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Simulation } from '../../../engine/core/index.ts';
 import { LevelLocks } from '../../../models/apiserver/flow-control/level-locks.ts';
-import { remediesFor } from '../../../src/analyze/diagnosis/limits.ts';
+import { remediesFor } from '../../../src/analyze/causes/limits/limits.ts';
 import { fanOutFindings } from '../../../src/analyze/notes/fan-out-note.ts';
 import { conditionsFor } from '../../../src/analyze/notes/model-notes.ts';
+import { readScenario } from '../../../src/questions/library.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { readScenario } from '../../../src/study/library.ts';
 import { simulate } from '../../diagnosis/clusters.ts';
 
 const test = suite("the serial parts of the API server's runtime");

@@ -1,7 +1,7 @@
 /** Traces a rendered difference back to the changed files. The likeliest file comes first. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import { keyOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { cached } from '../cached.ts';
 import { baseOf, childOf, parentOf } from '../files/paths.ts';
 import { Tree } from '../files/tree.ts';

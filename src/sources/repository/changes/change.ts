@@ -1,40 +1,19 @@
 /** Reads a change to a repository: the objects of each cluster, and what could not be read. */
 
-import type { ChangeOmission } from '../../../gate/proposal/omission.ts';
 import type { Diagnostic } from '../../../import/text/diagnostics.ts';
 import { listed } from '../../../import/text/listed.ts';
+import type { RepositoryChange } from '../../../questions/gate/repository-change.ts';
 import { holdsObjects, kindPattern, SETTINGS } from '../files/kinds.ts';
 import type { Repository } from '../files/tree.ts';
 import { Causes } from './causes.ts';
 import { isSnapshot } from './chart-tests.ts';
-import { type ClusterChange, clusterChange } from './cluster-change.ts';
+import { clusterChange } from './cluster-change.ts';
 import { clustersOf, type RepositoryCluster } from './clusters.ts';
 import { contextOf } from './context.ts';
 import { isTemplate, omissionOfFile } from './file-omissions.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 import { type RepositoryReadOptions, reachOf } from './selection.ts';
-
-/** Every path in it is the one that messages show. */
-export interface RepositoryChange {
-  /** The clusters that the change reaches. */
-  readonly clusters: readonly ClusterChange[];
-  /** All clusters that were found. */
-  readonly names: readonly string[];
-  /** The changed files, without docs and source code. */
-  readonly files: readonly string[];
-  /** Some unchanged applications were not rendered. */
-  readonly isPartial: boolean;
-  readonly docsAndCode: number;
-  readonly excluded: readonly string[];
-  /** About the files that no cluster reads. */
-  readonly omissions: readonly ChangeOmission[];
-  readonly cautions: readonly string[];
-  /** Syntax errors in changed manifests. */
-  readonly errors: readonly Diagnostic[];
-  /** The proposed side has nothing that could be deployed. */
-  readonly isEmpty: boolean;
-}
 
 const LIMITS = kindPattern('ResourceQuota LimitRange FlowSchema \\w+WebhookConfiguration');
 

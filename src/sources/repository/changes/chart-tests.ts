@@ -1,6 +1,7 @@
 /** What the tests of a chart say about a change to it: the values in `ci/`, and snapshots. */
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
+
 import { at, isMap, type Json, keyOf, listOf, mapOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { baseOf } from '../files/paths.ts';
 import type { Root } from '../roots/root.ts';
 import type { Pair } from './pair.ts';

@@ -1,8 +1,8 @@
 /** Collects the objects of one cluster on both sides, each with the files that changed it. */
 
-import type { Manifest, Manifests } from '../../../gate/proposal/manifests.ts';
-import type { ChangeOmission } from '../../../gate/proposal/omission.ts';
 import { listed } from '../../../import/text/listed.ts';
+import type { Manifest, Manifests } from '../../../questions/gate/proposal/manifests.ts';
+import type { ClusterChange } from '../../../questions/gate/repository-change.ts';
 import { applyingOf } from '../deployers/applying.ts';
 import { targetsOf } from '../deployers/deployers.ts';
 import { fieldsOfKind } from '../fields/object-fields.ts';
@@ -16,15 +16,6 @@ import { isRedeployed, joined } from './objects.ts';
 import type { Pair } from './pair.ts';
 import type { Reach } from './reach.ts';
 import { secretsOf } from './secrets.ts';
-
-export interface ClusterChange extends Pick<RepositoryCluster, 'name' | 'within'> {
-  readonly before: Manifests;
-  readonly after: Manifests;
-  /** The changed files that its roots read. */
-  readonly files: readonly string[];
-  readonly omissions: readonly ChangeOmission[];
-  readonly assumptions: readonly string[];
-}
 
 const OBJECTS = kindPattern('\\w+');
 

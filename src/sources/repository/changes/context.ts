@@ -1,8 +1,8 @@
 /** Chooses the unchanged roots that the simulation of a change needs. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
-import { isOpaque } from '../../../gate/proposal/object-omissions.ts';
 import { at, listOf, textOf, textsOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
+import { isOpaque } from '../../../questions/gate/proposal/object-omissions.ts';
 import { RELEASES } from '../deployers/deployers.ts';
 import { kindPattern, SETTINGS } from '../files/kinds.ts';
 import { parentOf } from '../files/paths.ts';

@@ -1,7 +1,8 @@
 /** Finds why the real tools may deploy something else than a root's rendering shows. */
-import { changedKeys } from '../../../gate/proposal/changed-keys.ts';
+
 import { at, isMap, type Json, keyOf, mapOf } from '../../../import/text/json.ts';
 import { listed } from '../../../import/text/listed.ts';
+import { changedKeys } from '../../../questions/gate/proposal/changed-keys.ts';
 import { unsupportedOf, valuesByField } from '../fields/field-table.ts';
 import { unreadAnnotations } from '../fields/object-fields.ts';
 import { baseOf } from '../files/paths.ts';

@@ -1,9 +1,9 @@
 /** Says which changed files cannot be judged, why, and what to do. */
 
-import { changedKeys } from '../../../gate/proposal/changed-keys.ts';
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
-import { type ChangeOmission, labelled } from '../../../gate/proposal/omission.ts';
 import { at, type Json, keyOf } from '../../../import/text/json.ts';
+import { changedKeys } from '../../../questions/gate/proposal/changed-keys.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
+import { type ChangeOmission, labelled } from '../../../questions/gate/proposal/omission.ts';
 import { baseOf } from '../files/paths.ts';
 import type { TreeFile } from '../files/tree.ts';
 import { Obstacle } from '../obstacle.ts';

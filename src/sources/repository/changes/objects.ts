@@ -1,7 +1,11 @@
 /** Joins the objects of a cluster's roots. */
 
-import { type Manifest, type Manifests, manifestsOf } from '../../../gate/proposal/manifests.ts';
 import { keyOf } from '../../../import/text/json.ts';
+import {
+  type Manifest,
+  type Manifests,
+  manifestsOf,
+} from '../../../questions/gate/proposal/manifests.ts';
 import type { Deployed } from '../roots/deployed.ts';
 import { REPEATABLE } from '../roots/identity.ts';
 import type { Root } from '../roots/root.ts';

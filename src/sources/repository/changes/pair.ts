@@ -1,13 +1,13 @@
 /** One root on both sides of a change. */
 
+import { keyOf } from '../../../import/text/json.ts';
+import { listed } from '../../../import/text/listed.ts';
 import {
   type Difference,
   differences,
   type Manifest,
   manifestsOf,
-} from '../../../gate/proposal/manifests.ts';
-import { keyOf } from '../../../import/text/json.ts';
-import { listed } from '../../../import/text/listed.ts';
+} from '../../../questions/gate/proposal/manifests.ts';
 import { Obstacle } from '../obstacle.ts';
 import { settled } from '../render/volatile.ts';
 import type { Root } from '../roots/root.ts';

@@ -1,7 +1,8 @@
 /** Reads how Flux and Argo CD send a root's objects to the API server. */
-import type { Applying, Manifest } from '../../../gate/proposal/manifests.ts';
+
 import { textList } from '../../../import/kubernetes/resource-rules.ts';
 import { at } from '../../../import/text/json.ts';
+import type { Applying, Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import type { Recipe } from '../render/recipe.ts';
 
 /** `deployer` is a Kustomization, a HelmRelease, an Application or an ApplicationSet. */

@@ -1,6 +1,5 @@
 /** Reads an Application of Argo CD. Each of its sources is a target. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import { textList } from '../../../import/kubernetes/resource-rules.ts';
 import {
   at,
@@ -12,6 +11,7 @@ import {
   textOf,
 } from '../../../import/text/json.ts';
 import { publicUrl } from '../../../import/text/user-info.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { ARGO_SOURCE } from '../fields/argo-fields.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { childOf, fromTop, matcher, resolved, restOf } from '../files/paths.ts';

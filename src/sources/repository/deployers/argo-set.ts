@@ -1,6 +1,5 @@
 /** Expands an ApplicationSet of Argo CD to its Applications. */
 
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { textList } from '../../../import/kubernetes/resource-rules.ts';
 import {
   at,
@@ -12,6 +11,7 @@ import {
   textOf,
   textsOf,
 } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 import { baseOf, matcher, parentOf } from '../files/paths.ts';
 import { attempt, Obstacle, unsupported } from '../obstacle.ts';
 import { merged, type Recipe, yamlValue } from '../render/recipe.ts';

@@ -1,7 +1,7 @@
 /** The kinds of objects that deploy others. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import { at, textOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { argoApplication } from './argo-application.ts';
 import { applicationSet } from './argo-set.ts';
 import { fluxKustomization, helmRelease } from './flux.ts';

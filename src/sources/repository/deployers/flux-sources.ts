@@ -1,6 +1,5 @@
 /** Resolves the references of Flux's objects: sources, ConfigMaps and Secrets. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import {
   at,
   compact,
@@ -10,6 +9,7 @@ import {
   textOf,
   textsOf,
 } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { fromTop, isWithin, restOf } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { missing } from '../render/recipe.ts';

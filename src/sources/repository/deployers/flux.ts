@@ -1,7 +1,6 @@
 /** Reads Flux's Kustomization and HelmRelease. */
 
 import { createHash } from 'node:crypto';
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import { textList } from '../../../import/kubernetes/resource-rules.ts';
 import {
   at,
@@ -13,6 +12,7 @@ import {
   textOf,
   textsOf,
 } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { fromTop } from '../files/paths.ts';
 import { Obstacle } from '../obstacle.ts';
 import { mappingAt } from '../render/chart-files.ts';

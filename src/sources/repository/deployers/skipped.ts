@@ -1,6 +1,7 @@
 /** The objects that a tool renders, and then does not apply. */
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
+
 import { at, textOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 
 /** Flux takes an annotation or a label, and ignores the case of its value. */
 export function isSkippedByFlux({ value }: Manifest): boolean {

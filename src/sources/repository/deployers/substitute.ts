@@ -1,7 +1,7 @@
 /** Flux's `postBuild` substitution (fluxcd/pkg, kustomize/kustomize_varsub.go). */
 
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { at, type Json } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 import { parseManifest } from '../../../scenario/syntax/parse-manifest.ts';
 import { matcher } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';

@@ -1,8 +1,8 @@
 /** What an object of Flux or Argo CD deploys. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import type { FieldTable } from '../../../import/reader/rules.ts';
 import type { Json, JsonMap } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import type { Recipe, Workspace } from '../render/recipe.ts';
 
 export interface DeployContext extends Workspace {

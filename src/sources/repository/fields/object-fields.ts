@@ -1,7 +1,8 @@
 /** Finds the fields, annotations and labels of Flux, Argo CD and Helm that no reader follows. */
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
+
 import type { FieldTable } from '../../../import/reader/rules.ts';
 import { at, mapOf, textOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { ARGO_SPECS } from './argo-fields.ts';
 import { type DeployerOmission, fields, omittedFields } from './field-table.ts';
 import { FLUX_SPECS } from './flux-fields.ts';

@@ -1,8 +1,8 @@
 /** One version of a repository. All reading goes through it, so no path can lead elsewhere. */
 
-import { type Manifests, readManifests } from '../../../gate/proposal/manifests.ts';
 import { DATA_BYTES_MAX, textOfBytes } from '../../../host/files.ts';
 import { UserError } from '../../../host/user-error.ts';
+import { type Manifests, readManifests } from '../../../questions/gate/proposal/manifests.ts';
 import { cached } from '../cached.ts';
 import { Obstacle } from '../obstacle.ts';
 import { parentOf } from './paths.ts';

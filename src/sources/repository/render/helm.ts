@@ -1,7 +1,7 @@
 /** Renders a release with `helm template`. */
 
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { at, compact, type JsonMap, textOf } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 import { ASSUMED_APIS, builtInApis } from './api-versions.ts';
 import type { RemoteChart } from './chart-cache.ts';
 import { ChartFiles } from './chart-files.ts';

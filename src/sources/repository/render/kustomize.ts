@@ -1,7 +1,6 @@
 /** Renders a kustomization with `kustomize build`. */
 
 import { posix } from 'node:path';
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { textList } from '../../../import/kubernetes/resource-rules.ts';
 import {
   at,
@@ -13,6 +12,7 @@ import {
   mapOf,
   textOf,
 } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 import { holdsObjects } from '../files/kinds.ts';
 import { childOf, resolved, restOf } from '../files/paths.ts';
 import type { Tree } from '../files/tree.ts';

@@ -1,8 +1,8 @@
 /** How one part of a repository becomes objects. Making a recipe is cheap, and runs no tool. */
 
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { NAMESPACED } from '../../../import/reader/kinds.ts';
 import { at, isMap, type Json, type JsonMap, mapOf } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 import { parseManifest } from '../../../scenario/syntax/parse-manifest.ts';
 import type { Tree } from '../files/tree.ts';
 import { Obstacle, unsupported } from '../obstacle.ts';

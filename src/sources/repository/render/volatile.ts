@@ -3,8 +3,8 @@
  * certificates and times. They are no change, and would make the simulation vary.
  */
 
-import { type Manifest, manifestOf } from '../../../gate/proposal/manifests.ts';
 import { at, isMap, type Json, listOf } from '../../../import/text/json.ts';
+import { type Manifest, manifestOf } from '../../../questions/gate/proposal/manifests.ts';
 
 type Twice<T> = readonly [T, T];
 type Values = Twice<Json | undefined>;

@@ -1,5 +1,5 @@
 /** Tells which objects one cluster cannot have twice. */
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 
 /** Several parts of one cluster often define these. */
 export const REPEATABLE = /^(Namespace|CustomResourceDefinition|PriorityClass|\w+Repository)$/;

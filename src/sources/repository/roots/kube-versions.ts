@@ -1,6 +1,7 @@
 /** Finds the Kubernetes version that the charts of a cluster see. */
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
+
 import { at, textOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { kindPattern } from '../files/kinds.ts';
 import type { Tree } from '../files/tree.ts';
 import { clusterOfPath, sampleDirectoryOf } from './conventions.ts';

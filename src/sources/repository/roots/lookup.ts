@@ -1,7 +1,7 @@
 /** Finds the object that a root refers to, and renders only the roots that may have it. */
 
-import type { Manifest } from '../../../gate/proposal/manifests.ts';
 import { at, listOf } from '../../../import/text/json.ts';
+import type { Manifest } from '../../../questions/gate/proposal/manifests.ts';
 import { cached } from '../cached.ts';
 import { kindPattern } from '../files/kinds.ts';
 import { sharedDepth } from '../files/paths.ts';

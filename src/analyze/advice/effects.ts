@@ -1,0 +1,125 @@
+/**
+ * Measures a change's effect on the statistics that thresholds check, paired by seed. Also tests
+ * whether the effect holds across the ranges of the model constants.
+ */
+import { WORK_METRIC } from '../../../engine/metrics/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/result.ts';
+import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
+import { isUpper, readExpectation, statisticOf } from '../runs/expectation.ts';
+import { REQUEST_METRIC } from '../runs/outcome.ts';
+import { NO_OVERLOAD } from '../runs/overload.ts';
+import { POD_STARTUP_METRIC } from '../runs/pods.ts';
+import { WHOLE_RUN } from '../runs/window.ts';
+import type { DecidingConstant } from '../statistics/constant-samples.ts';
+import type { PairedComparison } from '../statistics/paired.ts';
+import { type Goal, type GoalChange, goalValue } from '../verdicts/goal-changes.ts';
+import { type Change, type Check, harmsAmong, isNewLoss } from '../verdicts/judge-sides.ts';
+import { evaluateExpectation } from '../verdicts/thresholds.ts';
+import type { WhatIf } from './what-ifs.ts';
+
+const API_DURATION = 'apiserver_request_sli_duration_seconds';
+
+function figuresWithoutThresholds({ kubernetes }: Scenario): string[] {
+  return kubernetes === null ? [REQUEST_METRIC] : [API_DURATION, POD_STARTUP_METRIC];
+}
+
+/**
+ * Returns the statistics that the thresholds check, pooling each threshold's series. Without
+ * thresholds, the goal is client request latency. The mean replaces a percentile if any run has too
+ * few samples for it.
+ */
+export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] {
+  const window = { text: WHOLE_RUN, fromNs: 0, toNs: Infinity };
+  const usual = scenario.thresholds.every(isHealthThreshold)
+    ? figuresWithoutThresholds(scenario)
+    : [];
+  const figures = [
+    ...scenario.thresholds.map((one) => ({ ...one, wanted: readExpectation(one.expect) })),
+    // advice.json shows a goal as a threshold.
+    ...usual.map((metric) => ({ metric, expect: 'p99 < 0', window, wanted: statisticOf('p99') })),
+  ];
+  const goals = new Map<string, Goal>();
+  for (const { metric, expect, window, wanted } of figures) {
+    const { operator, limit, duration, quantile } = wanted;
+    const smallerIsBetter = isUpper(operator) || (operator === '==' && limit === 0);
+    const written = { threshold: { metric, expect, window }, word: wanted.word, smallerIsBetter };
+    const few = quantile !== null && runs.some((run) => goalValue(written, run) === null);
+    const word = few ? 'mean' : wanted.word;
+    const threshold = { metric, expect: expect.replace(wanted.word, word), window };
+    const used = { ...statisticOf(word, operator), limit, duration };
+    const { unit, value } = evaluateExpectation(threshold, used, runs, NO_OVERLOAD);
+    if (value === null || (metric === WORK_METRIC && value === 1)) continue;
+    if (isHealthThreshold(threshold) && value === 0) continue;
+    goals.set(`${metric} ${word} ${window.text}`, { threshold, word, smallerIsBetter, unit });
+  }
+  return [...goals.values()];
+}
+
+export type EffectVerdict = 'better' | 'worse' | 'none' | 'undecided';
+
+/** The effect of one change on one goal. */
+export interface Effect {
+  readonly change: WhatIf;
+  /** Comparison paired by seed; null if no seed has a value on both sides. */
+  readonly paired: PairedComparison | null;
+  /** Relative change for each sample of the constants; empty if they were not sampled. */
+  readonly underConstants: readonly number[];
+  readonly verdict: EffectVerdict;
+  /** Set if samples of the constants contradict the result over seeds. */
+  readonly decidedBy: DecidingConstant | null;
+  /** What the change makes worse, as `gate` judges it; absent in results of earlier versions. */
+  readonly harms?: readonly Check[];
+}
+
+export interface GoalAdvice {
+  readonly goal: Goal;
+  /** Largest improvement first. */
+  readonly effects: readonly Effect[];
+}
+
+/** Returns the relative improvement: positive if the change is better. */
+export function gainOf(goal: Goal, relativeChange: number): number {
+  return goal.smallerIsBetter ? -relativeChange : relativeChange;
+}
+
+/** `all` is everything that was judged. A latency omits lost work, so a loss outweighs any gain. */
+export function effectOn(
+  { paired, trend, isCertain }: GoalChange,
+  change: WhatIf,
+  all: readonly Change[],
+): Effect {
+  const own = !isCertain ? 'undecided' : trend === 'same' ? 'none' : trend;
+  const verdict = all.some(isNewLoss) ? 'worse' : own;
+  return { change, paired, underConstants: [], verdict, decidedBy: null, harms: harmsAmong(all) };
+}
+
+/** Whether the change also helps in this run. A run without a value counts as agreeing. */
+export function agrees(goal: Goal, before: RunResult, after: RunResult): boolean {
+  const change = relativeChange(goal, before, after);
+  return change === null || gainOf(goal, change) > 0;
+}
+
+export function relativeChange(goal: Goal, before: RunResult, after: RunResult): number | null {
+  const a = goalValue(goal, before);
+  const b = goalValue(goal, after);
+  return a === null || b === null || a === 0 ? null : (b - a) / a;
+}
+
+export function rankEffects(goal: Goal, effects: readonly Effect[]): Effect[] {
+  const gain = ({ paired }: Effect) => gainOf(goal, paired?.relativeChange ?? 0);
+  const order: readonly EffectVerdict[] = ['better', 'undecided', 'none', 'worse'];
+  const rank = ({ verdict }: Effect) => Math.max(1, order.indexOf(verdict));
+  return [...effects].sort((a, b) => rank(a) - rank(b) || gain(b) - gain(a));
+}
+
+/**
+ * Picks the change to recommend from ranked effects. Skips any that lowers fault tolerance, or that
+ * the seeds do not confirm.
+ */
+export function bestOf(effects: readonly Effect[]): Effect | null {
+  const helps = effects.filter(({ verdict }) => verdict === 'better' || verdict === 'undecided');
+  return (
+    helps.find(({ change, paired }) => !change.lessSafe && paired?.verdict !== 'undecided') ?? null
+  );
+}

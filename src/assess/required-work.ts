@@ -1,0 +1,53 @@
+/** The planner's stricter rules on work. */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { diagnose } from '../analyze/causes/diagnose.ts';
+import type { PointSummary } from '../analyze/causes/diagnosis.ts';
+import { WHOLE_RUN } from '../analyze/runs/window.ts';
+import { hasFaults, lacksPods, missingPods } from '../analyze/verdicts/point-verdict.ts';
+import { evaluateThreshold } from '../analyze/verdicts/thresholds.ts';
+import type { RunResult } from '../run/result.ts';
+import { ALL_STEPS_DONE, ALL_WORK_DONE } from '../scenario/thresholds/slos.ts';
+
+/** Applies the planner's stricter rules on work, and diagnoses again if they find a failure. */
+export function withRequiredWork(
+  given: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+): PointSummary {
+  const summary = withWorkThreshold(given, scenario, runs);
+  if (summary === given && !lacksPods(given)) return given;
+  const work = summary.work?.map((one) =>
+    one.kind === 'pods' ? { ...one, neverAttempted: missingPods(summary) } : one,
+  );
+  return {
+    ...summary,
+    diagnosis: diagnose({ ...summary, work }, scenario, runs, given.diagnosis?.recovery),
+  };
+}
+
+/**
+ * Adds a failed threshold if the offered work is not done. A scenario with its own limit on lost
+ * work keeps that limit, and one with faults is judged only in the windows of its thresholds.
+ */
+function withWorkThreshold(
+  summary: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+): PointSummary {
+  const { thresholds, warmupNs, horizonNs } = scenario;
+  const limited = thresholds.filter(
+    ({ metric, expect }) => /^\s*availability/.test(expect) && metric !== ALL_STEPS_DONE.metric,
+  );
+  if (limited.some(({ metric }) => metric.startsWith(ALL_WORK_DONE.metric))) return summary;
+  const metric = `${ALL_WORK_DONE.metric}${limited.length > 0 ? '{kind!~"requests|polls"}' : ''}`;
+  const windows = hasFaults(scenario)
+    ? thresholds.map(({ window }) => window)
+    : [{ text: WHOLE_RUN, fromNs: warmupNs, toNs: horizonNs }];
+  const miss = windows
+    .map((window) =>
+      evaluateThreshold({ ...ALL_WORK_DONE, metric, window }, runs, summary.overload),
+    )
+    .find(({ verdict }) => verdict === 'fail' || verdict === 'overloaded');
+  return miss === undefined ? summary : { ...summary, thresholds: [...summary.thresholds, miss] };
+}

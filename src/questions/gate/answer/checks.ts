@@ -1,0 +1,201 @@
+/** Ranks the checks of `gate`, and finds the cause of those that do not pass. */
+
+import type { PointSummary } from '../../../analyze/causes/diagnosis.ts';
+import { isAllWork } from '../../../analyze/causes/leading-miss.ts';
+import { logfmt } from '../../../analyze/runs/labels.ts';
+import type { Objection } from '../../../analyze/verdicts/objections.ts';
+import type { Verdict } from '../../../analyze/verdicts/thresholds.ts';
+import { worstFirst } from '../../../analyze/verdicts/verdict-order.ts';
+import type { Paragraphs } from '../../../output/answer.ts';
+import { changeText, harmCause } from '../../../output/compare/change-text.ts';
+import type { CheckedChange } from '../../../output/compare/checked-change.ts';
+import { stallRemedy } from '../../../output/compare/stall-text.ts';
+import { remedyText } from '../../../output/diagnosis/cause-text.ts';
+import { type CheckRow, thresholdRow } from '../../../output/diagnosis/check-rows.ts';
+import { screenNote } from '../../../output/diagnosis/explanation.ts';
+import { diagnosisOf, illHealth, missClause } from '../../../output/diagnosis/headline.ts';
+import { healthClause } from '../../../output/diagnosis/health-text.ts';
+import {
+  OBJECTION_NAMES,
+  objectionClause,
+  objectionRemedy,
+} from '../../../output/diagnosis/objection-text.ts';
+import {
+  causeAndSuspect,
+  trialParagraphs,
+  untriedText,
+} from '../../../output/diagnosis/trial-text.ts';
+import { isHealthThreshold } from '../../../scenario/thresholds/slos.ts';
+import type { Checked, CheckReport } from './ci.ts';
+
+interface CheckFindings {
+  readonly verdict: Verdict;
+  readonly axes: string;
+  readonly row: CheckRow;
+  readonly clause: string;
+  readonly note: string;
+  /** Among checks with one verdict, the highest comes first. */
+  readonly weight: readonly [kind: number, size: number];
+  readonly point: PointSummary | undefined;
+}
+
+export type GateCheck = CheckFindings &
+  (
+    | { readonly threshold: Checked['threshold']; readonly change?: undefined }
+    | { readonly objection: Objection; readonly change?: undefined }
+    | { readonly change: CheckedChange }
+  );
+
+/** Users notice an outage or lost work before a missed limit, and that before a mere change. */
+export const WEIGHTS = {
+  outage: 7,
+  headroom: 6,
+  work: 5,
+  threshold: 4,
+  spare: 3,
+  health: 2,
+  change: 1,
+} as const;
+/** Of the checks that pass, the changes of a threshold's value and of resources say most. */
+const PASS_WEIGHTS = {
+  figure: 3,
+  memory: 2,
+  cpu: 2,
+  health: 1,
+  clients: 1,
+  headroom: 1,
+  work: -1,
+  stall: -1,
+} as const;
+const ACCEPT = 'If this is intended, accept it with --tolerance';
+
+function pointAt({ summary }: CheckReport, axes: string): PointSummary | undefined {
+  return summary?.points.find((point) => logfmt(point.axes) === axes);
+}
+
+function thresholdCheck({ axes, threshold }: Checked, report: CheckReport): GateCheck {
+  const point = pointAt(report, axes);
+  const isWork = isAllWork(threshold, point ?? {});
+  const { verdict } = threshold;
+  const [ill] = point && verdict === 'fail' && isHealthThreshold(threshold) ? illHealth(point) : [];
+  const kind =
+    ill === undefined
+      ? isWork
+        ? 'work'
+        : 'threshold'
+      : ill.state === 'outage'
+        ? 'outage'
+        : 'health';
+  return {
+    verdict,
+    axes,
+    point,
+    threshold,
+    row: thresholdRow(threshold),
+    clause: ill === undefined ? missClause(threshold, point ?? {}) : healthClause(ill),
+    note: isWork || ill !== undefined ? '' : screenNote(threshold),
+    weight: [verdict === 'pass' ? 0 : WEIGHTS[kind], 1],
+  };
+}
+
+function changeWeight({ verdict, facts, before, after }: CheckedChange): GateCheck['weight'] {
+  if (verdict === 'pass') return [PASS_WEIGHTS[facts?.kind ?? 'figure'], 0];
+  if (facts?.kind === 'stall') return [WEIGHTS.outage, 0];
+  if (facts?.kind === 'clients') return [WEIGHTS.health, 0];
+  if (facts?.kind === 'work') return [WEIGHTS.work, facts.isSkipped ? -1 : 0];
+  if (facts?.kind === 'headroom') return [WEIGHTS.headroom, facts.of === 'pending' ? 0 : 1];
+  if (facts?.kind === 'health') {
+    const { measure } = facts;
+    return [WEIGHTS[measure === 'outage' || measure === 'spare' ? measure : 'health'], 0];
+  }
+  return [WEIGHTS.change, before && after ? Math.max(after / before, before / after) : 1];
+}
+
+function changeCheck(change: CheckedChange, report: CheckReport): GateCheck {
+  const { verdict, axes, note, facts } = change;
+  const { name, before, after, limit, clause } = changeText(change);
+  return {
+    verdict,
+    axes,
+    change,
+    point: pointAt(report, axes),
+    row: { state: verdict, name, value: `${before} → ${after}`, remark: limit },
+    clause,
+    note: facts === undefined || facts.kind === 'figure' ? note : '',
+    weight: changeWeight(change),
+  };
+}
+
+/** A gate of manifests injects its own faults, and judges their harm against the baseline. */
+export function objectionsIn({
+  summary,
+  proposal,
+}: CheckReport): (GateCheck & { objection: Objection })[] {
+  return (proposal ? [] : (summary?.points ?? [])).flatMap((point) =>
+    (point.objections ?? []).slice(0, 1).map((objection) => ({
+      objection,
+      verdict: objection.verdict,
+      axes: logfmt(point.axes),
+      point,
+      row: {
+        state: objection.verdict,
+        name: OBJECTION_NAMES[objection.kind],
+        value: '',
+        remark: '',
+      },
+      clause: objectionClause(objection),
+      note: objectionRemedy(objection).replace(/\.$/, ''),
+      weight: [objection.verdict === 'fail' ? WEIGHTS.outage : 0, 0] as const,
+    })),
+  );
+}
+
+/** Every check, the most important first. */
+export function gateChecks(report: CheckReport): GateCheck[] {
+  const all = [
+    ...report.thresholds.map((checked) => thresholdCheck(checked, report)),
+    ...objectionsIn(report),
+    ...report.changes.map((change) => changeCheck(change, report)),
+  ];
+  return worstFirst(all.sort(({ weight: a }, { weight: b }) => b[0] - a[0] || b[1] - a[1]));
+}
+
+/** What the stored reruns showed about a check's point; null if there were none. */
+export function triedOf(
+  { change, point }: GateCheck,
+  { summary }: CheckReport,
+): Paragraphs[] | null {
+  // Reruns explain what missed. They do not explain a higher use of resources.
+  const isOfUse = ['cpu', 'memory', 'headroom'].includes(change?.facts?.kind ?? '');
+  const isOfSpare = change?.facts?.kind === 'health' && change.facts.measure === 'spare';
+  if (isOfUse || isOfSpare || !summary || !point?.diagnosis?.trial) return null;
+  const { command, points } = summary;
+  const context = { command, runs: point.runs.length, isSweep: points.length > 1 };
+  return trialParagraphs(point.diagnosis, context).filter(({ texts }) => texts.length > 0);
+}
+
+/** The cause of a check that does not pass, and what to change; '' where it is not known. */
+export function causeOf(
+  { change, point }: GateCheck,
+  { summary }: CheckReport,
+): { cause: string; suspect?: string; remedy: string; untried?: string } {
+  const facts = change?.facts;
+  if (facts?.kind === 'cpu' || facts?.kind === 'memory') {
+    return { cause: harmCause(facts), remedy: `${ACCEPT} ${facts.kind}=LIMIT.` };
+  }
+  if (facts?.kind === 'health' && facts.measure === 'spare') {
+    const remedy = `${ACCEPT} redundancy=${facts.before - facts.after}.`;
+    return { cause: harmCause(facts), remedy };
+  }
+  if (facts?.kind === 'headroom') return { cause: '', remedy: `${ACCEPT} headroom=any.` };
+  if (facts?.kind === 'stall')
+    return { cause: '', remedy: `${stallRemedy(facts)} ${ACCEPT} health=any.`.trim() };
+  if (facts?.kind === 'clients') return { cause: '', remedy: `${ACCEPT} health=any.` };
+  if (point === undefined) return { cause: '', remedy: '' };
+  const own = diagnosisOf(point);
+  const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];
+  const diagnosis = causes.length > 0 ? { ...own, causes } : own;
+  // `run --try` tries remedies only for a miss, and a regression need not be one.
+  const untried = untriedText(diagnosis.causes, own.causes.length > 0 ? summary?.command : '');
+  return { ...causeAndSuspect(diagnosis), remedy: remedyText(diagnosis), untried };
+}

@@ -1,0 +1,61 @@
+/** What a tick stands on: a count of what the changed object did in the runs. */
+
+import { counted } from '../../../output/format.ts';
+import type { JudgedChange, Located, ProposalReport } from './proposal-report.ts';
+
+/** `requests` is for the settings of the API server, and for a whole scenario. */
+export type EvidenceUnit =
+  | 'pods-ran'
+  | 'pods-stopped'
+  | 'pods-charged'
+  | 'reconciled'
+  | 'evictions'
+  | 'calls'
+  | 'sent'
+  | 'proposals'
+  | 'stored'
+  | 'requests';
+
+const TEXTS: Readonly<Record<EvidenceUnit, (count: number) => string>> = {
+  'pods-ran': (count) => `${counted(count, 'pod')} started`,
+  'pods-stopped': (count) => `${counted(count, 'pod')} stopped`,
+  'pods-charged': (count) => `${counted(count, 'pod')} admitted`,
+  reconciled: (count) => `${counted(count, 'object')} reconciled`,
+  evictions: (count) => `${counted(count, 'eviction')} allowed`,
+  calls: (count) => `${counted(count, 'call')} matched`,
+  sent: (count) => `${counted(count, 'request')} sent with these settings`,
+  proposals: (count) => `${counted(count, 'etcd proposal')} applied`,
+  stored: (count) => `${counted(count, 'object')} stored`,
+  requests: (count) => `${counted(count, 'API request')} served`,
+};
+
+/** The constructor is private, so no evidence exists without a count above 0. */
+export class TickEvidence {
+  readonly unit: EvidenceUnit;
+  readonly count: number;
+
+  private constructor(unit: EvidenceUnit, count: number) {
+    this.unit = unit;
+    this.count = count;
+  }
+
+  static of(unit: EvidenceUnit, count: number): TickEvidence | undefined {
+    return count > 0 ? new TickEvidence(unit, Math.ceil(count)) : undefined;
+  }
+
+  get text(): string {
+    return TEXTS[this.unit](this.count);
+  }
+}
+
+/** Whether an omission is about this object. */
+export function isNamedBy(omissions: readonly Located[], { file, object }: Located): boolean {
+  return omissions.some((one) => one.object === object && one.file === file);
+}
+
+/** The evidence of a change that gets a tick. `whole` has the omissions of all clusters. */
+export function tickOf(change: JudgedChange, whole: ProposalReport): TickEvidence | undefined {
+  return isNamedBy(whole.unjudged, change) || isNamedBy(whole.unread, change)
+    ? undefined
+    : change.evidence;
+}

@@ -1,0 +1,96 @@
+/** Turns the omissions of a change into the entries of a report, and into lines of an answer. */
+import { groupsBy } from '../../../../engine/core/index.ts';
+import { objectText } from '../../../import/reader/paths.ts';
+import { listed } from '../../../import/text/listed.ts';
+import { firstOf } from '../../../output/answer.ts';
+import { printable } from '../../../scenario/syntax/saved-text.ts';
+import type { ChangeOmission } from '../proposal/omission.ts';
+import { placeText } from './file-states.ts';
+import type { ProposalReport, ReportedOmission } from './proposal-report.ts';
+
+const NAMES_MAX = 3;
+const FIELDS_MAX = 6;
+
+function verdictOf(own: readonly ChangeOmission[]): ReportedOmission['verdict'] {
+  if (own.some(({ fails }) => fails)) return 'fail';
+  return own.some((one) => one.isBlocking || one.isOfControlPlane) ? 'inconclusive' : undefined;
+}
+
+function entryOf(own: readonly ChangeOmission[]): ReportedOmission {
+  const [{ kind, file, line, object, text, bias, declaration, edit: given }] = own;
+  const fields = [...new Set(own.flatMap(({ field }) => field || []))].map(printable);
+  const edit = printable(
+    given ?? (fields.length > 0 ? `changes ${listed(fields, FIELDS_MAX)}` : ''),
+  );
+  const reason = printable(text);
+  const verdict = verdictOf(own);
+  return {
+    code: kind,
+    file: printable(file),
+    line,
+    object: object ? printable(objectText(object)) : '',
+    text: [edit, reason].filter(Boolean).join('; '),
+    ...(edit && { edit, reason }),
+    ...(fields.length > 0 && { fields }),
+    ...(bias && { bias }),
+    ...(verdict && { verdict }),
+    ...(declaration && { declaration }),
+  };
+}
+
+/** The fields of one object share an entry if they have the same reason. */
+export function reportedOmissions(
+  all: readonly ChangeOmission[],
+): Pick<ProposalReport, 'unjudged' | 'unread'> {
+  const entries = (some: readonly ChangeOmission[]): ReportedOmission[] =>
+    groupsBy(some, ({ file, object, edit, text }) =>
+      JSON.stringify([file, object, edit, text]),
+    ).map(entryOf);
+  return {
+    unjudged: entries(all.filter(({ isBlocking }) => !isBlocking)),
+    unread: entries([
+      ...all.filter(({ fails }) => fails),
+      ...all.filter(({ isBlocking, fails }) => isBlocking && !fails),
+    ]),
+  };
+}
+
+/** What a real cluster refuses, or is harmed by without any run. */
+export function refusalsIn(proposal: ProposalReport | undefined): ReportedOmission[] {
+  return (proposal?.unread ?? []).filter(({ verdict }) => verdict === 'fail');
+}
+
+/** Why an object that acts on the control plane keeps the change from passing; '' if none does. */
+export function unjudgedControlPlane(proposal: ProposalReport | undefined): string {
+  const first = proposal?.unjudged.find(({ verdict }) => verdict === 'inconclusive');
+  return first ? `${placeText(first)} acts on the control plane, and was not judged in full` : '';
+}
+
+/** The objects of one file share a line if they have the same text, and so do such files. */
+export function joinedOmissions(all: readonly ReportedOmission[]): ReportedOmission[] {
+  const ofFiles = groupsBy(all, ({ file, text }) => `${file}\n${text}`).map((own) => {
+    const objects = own.flatMap(({ object, text }) => (text.includes(object) ? [] : object));
+    return { ...own[0], object: firstOf(objects, NAMES_MAX).join(', ') };
+  });
+  return groupsBy(ofFiles, ({ object, text }) => `${object}\n${text}`).map((own) => {
+    const files = own.map(({ file }) => file);
+    return { ...own[0], file: firstOf(files, NAMES_MAX).join(', ') };
+  });
+}
+
+/** A reason that several places share stands once, above them. */
+export function omissionLines(all: readonly ReportedOmission[]): string[] {
+  const lineOf = (one: ReportedOmission, text = ''): string =>
+    [placeText(one), text].filter(Boolean).join(': ');
+  const groups = groupsBy(joinedOmissions(all), ({ text, reason = text }) => reason);
+  // After a list, a single line would look like one of its items.
+  groups.sort((a, b) => Number(a.length > 1) - Number(b.length > 1));
+  return groups.flatMap((own) => {
+    const [{ text, reason = text }] = own;
+    if (own.length === 1) return lineOf(own[0], `${text}.`);
+    return [
+      `For each of these ${own.length}, ${reason}:`,
+      ...own.map((one) => `· ${lineOf(one, one.edit)}`),
+    ];
+  });
+}

@@ -1,0 +1,153 @@
+/** Counts what a changed object did in the runs, which decides whether it can get a tick. */
+
+import type { Labels } from '../../../../spec/objects/index.ts';
+import { API_REQUESTS_METRIC } from '../../../analyze/runs/pods.ts';
+import type { FieldPath } from '../../../import/reader/paths.ts';
+import { TickEvidence } from '../answer/evidence.ts';
+import { kindOf, podsOf } from '../cluster/sets.ts';
+import { requestsOf } from '../cost/traffic.ts';
+import type { MatchingCalls } from '../exercises/calls.ts';
+import type { AppliedWorkload } from '../exercises/exercise.ts';
+import type { ChangeComparison } from './comparisons.ts';
+import { decisionsOf, outcomesOf, stepSeconds } from './run-objects.ts';
+import type { SimulatedSide } from './side-checks.ts';
+import type { ChangedObject } from './subject.ts';
+
+const CALL_METRICS = {
+  webhook: { metric: 'apiserver_admission_webhook_admission_duration_seconds', label: 'name' },
+  FlowSchema: {
+    metric: 'apiserver_flowcontrol_request_wait_duration_seconds',
+    label: 'flow_schema',
+  },
+} as const;
+
+/** The API client that the settings below each field of a scenario belong to. */
+const CLIENTS = {
+  kubeControllerManager: 'kube-controller-manager',
+  kubeScheduler: 'kube-scheduler',
+  kubeProxy: 'kube-proxy',
+  nodeGroups: 'kubelet',
+};
+const OF_API_SERVER = ['kubeAPIServer', 'controlPlane', 'version', 'distribution', 'provider'];
+
+function total<T>(items: readonly T[], count: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + count(item), 0);
+}
+
+function countOf(
+  { point }: SimulatedSide,
+  metric: string,
+  isWanted: (labels: Labels) => boolean,
+): number {
+  const series = point.metrics.filter(({ name, labels }) => name === metric && isWanted(labels));
+  return total(series, ({ estimates }) => estimates.count?.mean ?? 0);
+}
+
+export function callsTo(
+  { kind, name }: Pick<MatchingCalls, 'kind' | 'name'>,
+  side: SimulatedSide,
+): number {
+  const { metric, label } = CALL_METRICS[kind];
+  return countOf(side, metric, (labels) => labels[label] === name);
+}
+
+function startedPods({ set, load }: AppliedWorkload, side: SimulatedSide): number {
+  if (kindOf(set) === 'Pod') return stepSeconds(load, side) === undefined ? 0 : podsOf(set, 0);
+  return total(outcomesOf(set, side.runs[0]), ({ started }) => started);
+}
+
+/** They count only for a workload that is scaled to zero. */
+function stoppedPods({ set }: AppliedWorkload, side: SimulatedSide): number {
+  return podsOf(set, 1) > 0 ? 0 : total(outcomesOf(set, side.runs[0]), ({ deleted }) => deleted);
+}
+
+/** The step of an object with an operator ends when that operator has done its work. */
+function reconciled({ set, load }: AppliedWorkload, side: SimulatedSide): number {
+  return Number(set.resource !== undefined && stepSeconds(load, side) !== undefined);
+}
+
+function sentBy(
+  clients: readonly string[],
+  sides: readonly SimulatedSide[],
+): TickEvidence | undefined {
+  const own = sides
+    .flatMap((side) => [...requestsOf(side)])
+    .filter(([key]) => clients.includes(key.split(' ')[0]));
+  return TickEvidence.of('sent', Math.round(total(own, ([, { amount }]) => amount)));
+}
+
+/** The work of the component that has this setting. */
+function settingEvidence(
+  path: FieldPath,
+  sides: readonly SimulatedSide[],
+): TickEvidence | undefined {
+  if (path[0] === 'etcd') {
+    const applied = total(sides, (side) =>
+      countOf(side, 'etcd_server_proposals_applied_total', () => true),
+    );
+    return TickEvidence.of('proposals', applied);
+  }
+  const [, client] = Object.entries(CLIENTS).find(([field]) => path.includes(field)) ?? [];
+  if (client !== undefined) return sentBy([client], sides);
+  return OF_API_SERVER.includes(`${path[1]}`) ? servedIn(sides) : undefined;
+}
+
+function servedIn(sides: readonly SimulatedSide[]): TickEvidence | undefined {
+  const isServed = ({ code }: Labels): boolean => code.startsWith('2');
+  return TickEvidence.of(
+    'requests',
+    total(sides, (side) => countOf(side, API_REQUESTS_METRIC, isServed)),
+  );
+}
+
+/** For an object that acts neither through pods nor through matching calls. */
+function evidenceWithoutPods(
+  { change, settings, clients, isStored }: ChangedObject,
+  sides: readonly SimulatedSide[],
+): TickEvidence | string {
+  if (change.isScenario) return servedIn(sides) ?? 'no request was served';
+  for (const path of settings) {
+    const found = settingEvidence(path, sides);
+    if (found !== undefined) return found;
+  }
+  if (change.action === 'removed')
+    return 'it is removed, and no run shows what relied on it. Review it yourself';
+  return sentBy(clients, sides) ?? TickEvidence.of('stored', Number(isStored)) ?? 'no run used it';
+}
+
+/** The evidence of the runs that have the change, or the reason why there is none. */
+export function evidenceFor(
+  subject: ChangedObject,
+  own: readonly ChangeComparison[],
+): TickEvidence | string {
+  const { change, set, workloads, rules } = subject;
+  const sides = own.map(({ after }) => after);
+  if (rules !== undefined) {
+    const having = change.action === 'removed' ? own.flatMap(({ before }) => before ?? []) : sides;
+    const calls = total(having, (side) => total(rules, (rule) => callsTo(rule, side)));
+    return TickEvidence.of('calls', calls) ?? 'no call matched it';
+  }
+  const isNewNamespace = change.kind === 'Namespace' && change.action === 'added';
+  if (workloads === undefined || isNewNamespace) return evidenceWithoutPods(subject, sides);
+  if (workloads.length === 0)
+    return 'it acts on no known pod. Add the workloads, or your cluster with --over';
+  const allowed = total(sides, ({ runs }) =>
+    total(decisionsOf(set, runs[0]), (one) => one.allowed),
+  );
+  if (change.kind === 'ResourceQuota')
+    return TickEvidence.of('pods-charged', allowed) ?? 'no pod was charged to it';
+  if (change.kind === 'PodDisruptionBudget')
+    return TickEvidence.of('evictions', allowed) ?? 'no eviction went through it';
+  const pods = (count: typeof startedPods): number =>
+    total(own, ({ trial, after }) =>
+      total(trial.exercise.workloads, (one) =>
+        workloads.includes(one.key) ? count(one, after) : 0,
+      ),
+    );
+  return (
+    TickEvidence.of('pods-ran', pods(startedPods)) ??
+    TickEvidence.of('pods-stopped', pods(stoppedPods)) ??
+    TickEvidence.of('reconciled', pods(reconciled)) ??
+    'none of its pods started in any run'
+  );
+}

@@ -1,0 +1,175 @@
+/** The studies of the command line as functions of a scenario's YAML text. */
+
+import type { Scenario } from '../../spec/scenario/index.ts';
+import type { GoalAdvice } from '../analyze/advice/effects.ts';
+import type { Summary } from '../analyze/notes/notes.ts';
+import type { AskedCase } from '../assess/asked-case.ts';
+import { localStudy, type Study } from '../assess/study.ts';
+import { UserError } from '../host/user-error.ts';
+import { withMeasurements } from '../import/calibrate/measured-files.ts';
+import { profilesByName } from '../import/profiles/named.ts';
+import { knownConstants } from '../run/constants.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import type { FileReader } from '../scenario/reader/distribution.ts';
+import { renderProblem } from '../scenario/syntax/problem.ts';
+import { adviseOn, candidatesOf } from '../study/advise.ts';
+import type { Compared } from '../study/compare.ts';
+import { compareSettings } from '../study/compare-settings.ts';
+import { STUDY_DEFAULTS } from '../study/defaults.ts';
+import { readGates } from '../study/gates.ts';
+import { advisedCase, explainFirstRun, remedyTrialOf } from '../study/remedy.ts';
+import { runCase } from '../study/run-case.ts';
+import { releasedCapacity } from './plan/capacity/estimated.ts';
+import { type CapacityQuery, capacityQuestions, growthRange } from './plan/capacity/question.ts';
+import type { CapacityAnswer, SizeAnswer } from './plan/capacity/result.ts';
+import { studyCapacity } from './plan/capacity/study.ts';
+import type { PlannerOptions } from './plan/confirm.ts';
+import { findSize } from './plan/size/evidence.ts';
+import { type Reviewed, review } from './review/ask.ts';
+
+export interface StudyOptions {
+  /** `path=value` settings applied to the scenario, like `--set`. */
+  readonly set?: readonly string[];
+  readonly seed?: string;
+  /** Runs per setting. A search starts with this many and adds more while inconclusive. */
+  readonly seeds?: number;
+  /** Reads files that the scenario names. */
+  readonly reader?: FileReader;
+  /** Runs the simulations. The default blocks the calling thread. */
+  readonly study?: Study;
+}
+
+export interface LimitOptions
+  extends StudyOptions,
+    Pick<PlannerOptions, 'estimate' | 'failover' | 'provider'> {
+  /** The percentage of CPU, memory and disk that must stay free. */
+  readonly headroom?: number;
+  /** Maximum number of runs for one inconclusive value. */
+  readonly seedsMax?: number;
+}
+
+function parse(
+  text: string,
+  options: StudyOptions,
+  set: readonly string[],
+  listsSettings = false,
+): ParseResult {
+  return parseScenario(text, {
+    listsSettings,
+    file: 'scenario',
+    reader: options.reader && withMeasurements(options.reader),
+    profiles: profilesByName,
+    constants: knownConstants(),
+    overrides: [...(options.set ?? []), ...set],
+    seed: options.seed,
+    replications: options.seeds,
+  });
+}
+
+export function readScenario(
+  text: string,
+  options: StudyOptions,
+  set: readonly string[] = [],
+): Scenario {
+  const { scenario, problems } = parse(text, options, set);
+  if (scenario !== null) return scenario;
+  if (problems.length > 0) {
+    const message = problems.map(renderProblem).join('\n\n');
+    throw new UserError({ code: problems[0].code, message, path: '', hint: problems[0].hint });
+  }
+  const message = 'the text is an experiment, but a study takes a scenario';
+  throw new UserError({ code: 'WT8042', message, path: '', hint: 'Pass its base scenario.' });
+}
+
+function caseOf(text: string, options: StudyOptions): AskedCase {
+  return {
+    scenario: readScenario(text, options),
+    read: (set, fixed = []) => parse(text, options, [...fixed, ...set]).scenario,
+  };
+}
+
+/** `wavetank run`: the verdict and the figures of the case that decides. */
+export async function runScenario(text: string, options: StudyOptions = {}): Promise<Summary> {
+  return (await runCase(caseOf(text, options), options.study ?? localStudy())).summary;
+}
+
+function planOptions<T extends LimitOptions>(options: T): Omit<T, 'headroom'> & PlannerOptions {
+  return {
+    ...options,
+    study: options.study ?? localStudy(),
+    seedsMax: options.seedsMax ?? STUDY_DEFAULTS.seedsMax,
+    headroom: (options.headroom ?? STUDY_DEFAULTS.headroom) / 100,
+  };
+}
+
+/** `wavetank capacity`: the limit of a parameter. One answer per value of `varyAlso`. */
+export async function findCapacity(
+  text: string,
+  options: LimitOptions & Partial<CapacityQuery> & { readonly tier?: string } = {},
+): Promise<CapacityAnswer[]> {
+  const query: CapacityQuery = {
+    ...options,
+    vary: options.vary ?? growthRange((set) => readScenario(text, options, set)),
+    search: options.search ?? 'predict',
+    uncertainty: options.uncertainty ?? STUDY_DEFAULTS.uncertainty,
+    samplesAlways: options.uncertainty !== undefined,
+  };
+  const search = planOptions(options);
+  const answers: CapacityAnswer[] = [];
+  for (const question of capacityQuestions(query, (set) => readScenario(text, options, set))) {
+    answers.push(releasedCapacity(question, await studyCapacity(question, search)));
+  }
+  return answers;
+}
+
+/** `wavetank size`: the smallest hosts that pass with one host down. */
+export async function sizeControlPlane(
+  text: string,
+  options: LimitOptions & { readonly hosts?: number } = {},
+): Promise<SizeAnswer> {
+  return findSize((set) => readScenario(text, options, set), planOptions(options));
+}
+
+/** `wavetank compare`: how the metrics of `after` differ from `before`, paired by seed. */
+export async function compareScenarios(
+  before: string,
+  after: string,
+  options: StudyOptions & {
+    readonly gates?: readonly string[];
+    readonly uncertainty?: number;
+  } = {},
+): Promise<Compared> {
+  const { study = localStudy(), uncertainty = 0 } = options;
+  const gates = readGates(options.gates ?? []);
+  const settings = Object.entries({ before, after }).map(([name, text]) => ({
+    name,
+    points: [caseOf(text, options)],
+  }));
+  return (await compareSettings(settings, { gates, uncertainty }, study)).compared[0];
+}
+
+/** `wavetank review`: the cost of each fault, the load with one host down, and timer conflicts. */
+export async function reviewScenario(
+  text: string,
+  options: Omit<StudyOptions, 'seeds'> & { readonly recoveryTimeNs?: number } = {},
+): Promise<Reviewed> {
+  const { study = localStudy(), recoveryTimeNs = STUDY_DEFAULTS.recoveryTimeNs } = options;
+  return review(caseOf(text, options), { recoveryTimeNs }, study);
+}
+
+/** `wavetank advise`: configuration changes, ranked by their effect on each threshold. */
+export async function adviseScenario(
+  text: string,
+  options: StudyOptions & { readonly uncertainty?: number } = {},
+): Promise<GoalAdvice[]> {
+  const { study = localStudy(), uncertainty = STUDY_DEFAULTS.uncertainty } = options;
+  const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
+  const { scenario, read } = await advisedCase(
+    readScenario(text, seeded),
+    (set, fixed = []) => parse(text, seeded, [...fixed, ...set], set.length === 0),
+    study,
+  );
+  const remedy = remedyTrialOf(await explainFirstRun(scenario, read, study));
+  const { possible } = candidatesOf(scenario, read, remedy);
+  return adviseOn(scenario, possible, uncertainty, study);
+}

@@ -1,0 +1,61 @@
+/** The second answer of `capacity`: its plan on CPUs that are slower than the model's. */
+import { type ConditionResult, conditionResults } from '../../../analyze/causes/conditions.ts';
+import { SLOWER_CPUS } from '../../../assess/conditions/slower-cpus.ts';
+import { assessedOf } from '../../../assess/judge.ts';
+import type { Study } from '../../../assess/study.ts';
+import { underCondition } from '../../../assess/under-conditions.ts';
+import { valueText } from '../../../scenario/syntax/range.ts';
+import { rounded } from './estimate.ts';
+import type { Searched } from './interval.ts';
+import type { Question } from './question.ts';
+
+/** Only results that were stored by an earlier release have it. */
+export interface ProductionDiskPlan {
+  /** False if only stalls were added. */
+  readonly hasLimits: boolean;
+  /** The hardest value that was tried and passes on such disks; '' if there is none. */
+  readonly value: string;
+  /** The longest stall of an hour at the planned value, if it outlasts the election timeout. */
+  readonly stallSeconds?: number;
+}
+
+/** What the condition does at the planned value, and the hardest value that passes under it. */
+export type ConditionalPlan = ConditionResult & Pick<ProductionDiskPlan, 'value'>;
+
+/** Each value that is tried is this many times easier than the one before. */
+const STEP = 1.5;
+const VALUES_MAX = 12;
+const FAILED_RUNS_MAX = 4;
+
+function easierValues({ range }: Question, planned: number, descending: boolean): number[] {
+  const values: number[] = [];
+  let value = planned;
+  while (value > 0 && value >= range.low && value <= range.high && values.length < VALUES_MAX) {
+    values.push(value);
+    value = descending ? rounded(range, value * STEP, Math.ceil) : rounded(range, value / STEP);
+  }
+  return values;
+}
+
+/** The runs at the limit stand in for those at easier values, which pass too. */
+export async function conditionalPlans(
+  question: Question,
+  { capacity, judged, scenarioAt }: Searched,
+  planned: number,
+  study: Study,
+): Promise<ConditionalPlan[] | undefined> {
+  const atLimit = judged.get(capacity.good ?? Number.NaN);
+  const values = easierValues(question, planned, capacity.descending);
+  if (atLimit === undefined || values.length === 0) return undefined;
+  const results: ConditionResult[] = [];
+  let value = '';
+  for (const at of values) {
+    const subject = { ...assessedOf(atLimit), scenario: scenarioAt(at) };
+    const [result] = conditionResults(await underCondition(subject, SLOWER_CPUS, study));
+    const fails = result?.state === 'fails' || result?.state === 'unfinished';
+    if (fails) results.push(result);
+    else value = valueText(question.range, at);
+    if (!fails || results.length === FAILED_RUNS_MAX) break;
+  }
+  return results.slice(0, 1).map((result) => ({ ...result, value }));
+}

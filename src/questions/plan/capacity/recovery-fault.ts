@@ -1,0 +1,66 @@
+/** Reads the fault of `capacity --recovers-from`, and adds it to a steady scenario. */
+import { NS_PER_S } from '../../../../engine/core/index.ts';
+import type { Scenario } from '../../../../spec/scenario/index.ts';
+import { withTimes } from '../../../assess/conditions/longer-run.ts';
+import type { ReadScenario } from '../../../assess/study.ts';
+import { UserError } from '../../../host/user-error.ts';
+
+export type Fault = Scenario['faults'][number];
+
+/** The cluster runs this long before the fault, which shows that it was healthy. */
+const LEAD_NS = 10e9;
+
+function refusal(message: string, { faults }: Scenario): UserError {
+  const names = faults.map(({ name }) => name).join(', ');
+  const hint = `Write a fault, such as 'pause: etcd/all, for: 10s'${names && `, or name one of: ${names}`}.`;
+  return new UserError({ code: 'WT8041', message: `--recovers-from: ${message}`, path: '', hint });
+}
+
+/** `text` is the name of one of the scenario's faults, or a fault's fields. */
+export function recoveryFault(text: string, read: ReadScenario): Fault {
+  const given = read([]);
+  let fault = given.faults.find(({ name }) => name === text);
+  if (fault === undefined) {
+    if (!text.includes(':')) throw refusal(`the scenario has no fault "${text}"`, given);
+    const fields = text
+      .trim()
+      .replace(/^\{(.*)\}$/s, '$1')
+      .trim();
+    const path = `faults.${given.faults.length}`;
+    const { faults } = read([
+      `${path}={${fields}}`,
+      `${path}.at=1ms`,
+      `${path}.name=recovers-from`,
+    ]);
+    fault = { ...faults[faults.length - 1], name: fields };
+  }
+  if (fault.everyNs > 0 && fault.times === Infinity)
+    throw refusal('the fault repeats without end; give it `times`', given);
+  return fault;
+}
+
+/**
+ * Keeps only the file's other faults that hold from the start, such as a host that is down. A drill
+ * replaces all faults with its own, which stays.
+ */
+export function withoutTriggers(read: ReadScenario, fault: Fault): ReadScenario {
+  return (set) => {
+    const scenario = read(set);
+    if (set.some((assignment) => assignment.startsWith('faults='))) return scenario;
+    const faults = scenario.faults.filter(({ name, atNs }) => atNs === 0 && name !== fault.name);
+    return { ...scenario, faults };
+  };
+}
+
+/** The scenario with the fault, until `afterS` after its end. Thresholds play no part. */
+export function withFault(steady: Scenario, fault: Fault, afterS: number): Scenario {
+  const { forNs, everyNs, times } = fault;
+  const atNs = Math.max(fault.atNs, steady.warmupNs + LEAD_NS);
+  const lastsNs = (everyNs > 0 ? everyNs * (times - 1) : 0) + (forNs < Infinity ? forNs : 0);
+  return {
+    ...withTimes(steady, steady.warmupNs, atNs + lastsNs + afterS * NS_PER_S),
+    faults: [...steady.faults, { ...fault, atNs }],
+    thresholds: [],
+    seriesIntervalNs: NS_PER_S,
+  };
+}

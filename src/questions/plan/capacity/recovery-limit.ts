@@ -1,0 +1,82 @@
+/** Finds the hardest value, up to the steady limit, from which a cluster recovers after a fault. */
+
+import { patientLoads } from '../../../analyze/notes/patient-clients.ts';
+import { hasRecovered } from '../../../analyze/runs/recovery/recovery.ts';
+import type { Recovery } from '../../../analyze/runs/recovery/types.ts';
+import { CPU_COST_FACTOR, onSlowerCpus } from '../../../assess/conditions/slower-cpus.ts';
+import { runUntilRecovery } from '../../../assess/faults/recovery.ts';
+import type { SearchOptions } from '../../../assess/judge.ts';
+import { driven } from '../../../assess/study.ts';
+import { valueText } from '../../../scenario/syntax/range.ts';
+import { searchCapacity } from '../search/bisection.ts';
+import type { Question } from './question.ts';
+import { type Fault, withFault } from './recovery-fault.ts';
+
+/** Near the limit, chance decides whether a run recovers, so a finer search would tell nothing. */
+const TOLERANCE_MIN = 0.1;
+
+export interface RecoveryLimit {
+  readonly fault: string;
+  /** The last value that recovers and the first that does not; '' if there is none. */
+  readonly good: string;
+  readonly bad: string;
+  /** The runs had CPU costs this many times as high, as a margin for the model's error. */
+  readonly cpuFactor?: number;
+  readonly atGood?: Recovery;
+  readonly atBad?: Recovery;
+  /** Loads without a timeout or retries, which make the limit optimistic. */
+  readonly patientLoads: readonly string[];
+}
+
+export interface SteadyLimit {
+  readonly good: number;
+  readonly descending: boolean;
+}
+
+export async function recoveryLimit(
+  question: Question,
+  fault: Fault,
+  steady: SteadyLimit,
+  { study, seeds = 1 }: SearchOptions,
+): Promise<RecoveryLimit> {
+  const { path, range, scenarioAt } = question;
+  const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
+  const found = new Map<number | null, Recovery | undefined>();
+  const recovers = async (value: number): Promise<boolean> => {
+    if (!found.has(value)) {
+      const scenario = { ...onSlowerCpus(scenarioAt(value)), replications: seeds };
+      const label = `recovery, ${path}=${text(value)}`;
+      const run = await runUntilRecovery(
+        (afterS) => withFault(scenario, fault, afterS),
+        label,
+        study,
+      );
+      found.set(value, run.recovery);
+    }
+    return hasRecovered(found.get(value));
+  };
+  const easiest = steady.descending ? range.high : range.low;
+  const limit = (good: number | null, bad: number | null): RecoveryLimit => ({
+    fault: fault.name,
+    good: text(good),
+    bad: text(bad),
+    cpuFactor: CPU_COST_FACTOR,
+    atGood: found.get(good),
+    atBad: found.get(bad),
+    patientLoads: patientLoads(scenarioAt(easiest)),
+  });
+  if (!(await recovers(easiest))) return limit(null, easiest);
+  if (await recovers(steady.good)) return limit(steady.good, null);
+  const [low, high] = [easiest, steady.good].sort((a, b) => a - b);
+  const tolerance = Math.max(TOLERANCE_MIN, question.tolerance);
+  // The limit can be far below the steady one, and runs that collapse are the slow ones.
+  const search = searchCapacity({
+    low,
+    high,
+    tolerance,
+    whole: range.whole,
+    scale: low > 0 ? 'log' : 'lin',
+  });
+  const { good, bad } = await driven(search, async (at) => ((await recovers(at)) ? 'good' : 'bad'));
+  return limit(good, bad);
+}

@@ -1,0 +1,123 @@
+/** Finds the limit of `wavetank capacity` by full runs. */
+
+import { headroomOf } from '../../../analyze/verdicts/headroom.ts';
+import { EVENTS, eventsOf } from '../../../assess/budgets.ts';
+import { type Judged, judgeTrial, ONE_RUN, usualSeeds } from '../../../assess/judge.ts';
+import { driven } from '../../../assess/study.ts';
+import { GROW_PATH } from '../../../scenario/kubernetes/grow.ts';
+import { valueText } from '../../../scenario/syntax/range.ts';
+import type { PlannerOptions } from '../confirm.ts';
+import { excessBacklog } from '../search/backlog.ts';
+import { type Capacity, type CapacityRange, searchCapacity } from '../search/bisection.ts';
+import {
+  type SearchHint,
+  type SearchStep,
+  searchByPrediction,
+} from '../search/predicted-search.ts';
+import type { Searched } from './interval.ts';
+import type { Question } from './question.ts';
+
+/** A coarse search spends seeds on inconclusive values only if they span more than this factor. */
+const OPEN_FACTOR_MAX = 2;
+
+/** A latency matters by its order of magnitude. It needs no more digits than the tolerance has. */
+function byRatio(range: CapacityRange): CapacityRange {
+  const digits = range.tolerance >= 0.2 ? 2 : range.tolerance >= 0.02 ? 3 : undefined;
+  return range.low > 0 ? { ...range, scale: 'log', digits } : range;
+}
+
+/** The neighbours between which the verdict turns; '' while all verdicts are the same. */
+function bracketText({ range }: Question, judged: ReadonlyMap<number, Judged>): string {
+  const values = [...judged.keys()].sort((a, b) => a - b);
+  const fails = values.map((value) => judged.get(value)?.verdict === 'bad');
+  const turn = fails.indexOf(!fails[0]);
+  if (turn < 0) return '';
+  return [values[turn - 1], values[turn]].map((value) => valueText(range, value)).join(' and ');
+}
+
+type Judge = (step: SearchStep) => Promise<Judged>;
+
+async function predicted(range: CapacityRange, judge: Judge, hint?: SearchHint): Promise<Capacity> {
+  let events = 0;
+  return driven(searchByPrediction(range, hint), async (step) => {
+    const { verdict, final, summary, scenario } = await judge(step);
+    events += eventsOf(summary.runs);
+    const isOverBudget = events > (range.climbs ? EVENTS.inquiry : EVENTS.search);
+    const headroom = headroomOf(summary, scenario);
+    return { verdict, final, isOverBudget, headroom, excess: excessBacklog(summary, scenario) };
+  });
+}
+
+/** The values that the answer rests on: the last that passes, and a wide span without a verdict. */
+function reportedValues({ good, bad, tested }: Capacity): number[] {
+  const isNarrow =
+    good !== null && bad !== null && Math.max(good, bad) <= OPEN_FACTOR_MAX * Math.min(good, bad);
+  const open = isNarrow ? [] : [...tested.keys()].filter((one) => tested.get(one) === 'undecided');
+  return good === null ? open : [...open, good];
+}
+
+/**
+ * A coarse search gives each value one run. The values that its answer rests on then get all the
+ * runs that they need, one after the other, and the search is repeated from the known results.
+ */
+export async function searchLimit(
+  question: Question,
+  options: PlannerOptions,
+  hint?: SearchHint,
+): Promise<Searched> {
+  const { path, tolerance, method, scenarioAt } = question;
+  const { low, high, scale, whole } = question.range;
+  const climbs = path === GROW_PATH;
+  const range: CapacityRange = { low, high, scale, whole, tolerance, climbs };
+  const isCoarse = question.isCoarse && options.seeds === undefined && hint === undefined;
+  const judged = new Map<number, Judged>();
+  const known = new Map<string, Judged>();
+  const reported = new Set<number>();
+  const judge: Judge = async ({ value, length }) => {
+    const scenario = scenarioAt(value);
+    const isReported = reported.has(value);
+    const effort = {
+      seeds: method === 'bisect' ? usualSeeds(scenario, options) : (options.seeds ?? (hint && 1)),
+      eventsMax: climbs ? EVENTS.cluster : undefined,
+      isReported,
+      ...(isCoarse && !isReported && ONE_RUN),
+      // If the usual seeds do not confirm a pass, the next smaller value costs less than more
+      // seeds.
+      ...(isReported &&
+        known.get(`${value} ${length} false`)?.verdict === 'good' && { eventsMax: 0 }),
+    };
+    const label = `${hint ? 'confirm, ' : ''}${path}=${valueText(question.range, value)}`;
+    const key = `${value} ${length} ${isReported}`;
+    const found =
+      known.get(key) ??
+      (await judgeTrial(scenario, length, label, { ...options, ...effort, asker: 'capacity' }));
+    known.set(key, found);
+    judged.set(value, found);
+    if (reported.size === 0) options.onNarrowed?.(bracketText(question, judged));
+    return found;
+  };
+  // No utilization predicts when a compaction holds up a cluster, and a probe ends before that.
+  const isByWaits = question.isStorage && scenarioAt(low).kubernetes !== null;
+  const search = (): Promise<Capacity> => {
+    if (method !== 'bisect' && !isByWaits) return predicted(range, judge, hint);
+    const verdictAt = async (value: number) => (await judge({ value, length: 'full' })).verdict;
+    return driven(searchCapacity(method === 'bisect' ? range : byRatio(range)), verdictAt);
+  };
+  for (;;) {
+    judged.clear();
+    const capacity = await search();
+    const next = reportedValues(capacity).find((value) => isCoarse && !reported.has(value));
+    if (next === undefined)
+      return {
+        range,
+        scenarioAt,
+        capacity,
+        judged: new Map([...judged].sort(([a], [b]) => a - b)),
+      };
+    reported.add(next);
+  }
+}
+
+export function undecidedOf({ judged }: Searched): Judged[] {
+  return [...judged.values()].filter(({ verdict, final }) => final && verdict === 'undecided');
+}

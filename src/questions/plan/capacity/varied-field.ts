@@ -1,0 +1,91 @@
+/** Finds the field behind `--vary nodes=`, and refuses a search over a field without effect. */
+
+import type { Scenario } from '../../../../spec/scenario/index.ts';
+import { isNodeCount } from '../../../analyze/cluster/node-count.ts';
+import { questionOf } from '../../../analyze/cluster/question.ts';
+import { hasFaults } from '../../../analyze/verdicts/point-verdict.ts';
+import type { Study } from '../../../assess/study.ts';
+import { UserError } from '../../../host/user-error.ts';
+import { benchmarkOf } from '../../../scenario/benchmark/thresholds.ts';
+import { canonicalScenario } from '../../../scenario/derived/canonical.ts';
+import { withSeeds } from '../../../scenario/derived/seeds.ts';
+import { GROW_PATH, growthTo } from '../../../scenario/kubernetes/grow.ts';
+import { workerGroups } from '../../../scenario/kubernetes/grow-nodes.ts';
+import type { Range } from '../../../scenario/syntax/range.ts';
+import type { Question } from './question.ts';
+
+interface VariedField {
+  readonly path: string;
+  readonly range: Range;
+}
+
+/** `nodes` is the count of the only node group. A cluster with several grows as a whole. */
+export function withNodesResolved(varied: VariedField, today: Scenario): VariedField {
+  const { kubernetes } = today;
+  if (varied.path !== 'nodes' || kubernetes === null || benchmarkOf(today) !== null) return varied;
+  const { range } = varied;
+  const [first, ...others] = workerGroups(kubernetes.nodeGroups);
+  if (first !== undefined && others.length === 0 && kubernetes.grow === undefined)
+    return { path: `kubernetes.nodeGroups.${first.name}.count`, range };
+  const [low, high] = [range.low, range.high].map((nodes) => growthTo(kubernetes, nodes));
+  if (low === null || high === null) return varied;
+  const { grow = 1 } = kubernetes;
+  return { path: GROW_PATH, range: { ...range, low: low * grow, high: high * grow, whole: false } };
+}
+
+/** What the field needs to have an effect; undefined if it has one, or needs nothing known. */
+function needOf(path: string, { fieldNotes = [] }: Scenario): string | undefined {
+  const lastName = (one: string): string => one.split('.').at(-1) ?? '';
+  return fieldNotes.find(
+    (note) =>
+      note.kind === 'without-effect' &&
+      note.isSet &&
+      (path.startsWith(note.path) || lastName(note.path) === lastName(path)),
+  )?.text;
+}
+
+/** The scenario without the values of the flags that no model follows. */
+function simulated(scenario: Scenario): string {
+  const { kubernetes } = scenario;
+  return canonicalScenario({
+    ...scenario,
+    kubernetes: kubernetes && { ...kubernetes, flagsWithoutEffect: [] },
+  });
+}
+
+/** Every value of such a search would pass or fail alike. `ends` are those of the range. */
+export function refuseIdleSearch(path: string, ends: readonly [Scenario, Scenario]): void {
+  const [atLow, atHigh] = ends.map((one) => needOf(path, one));
+  // An end that is the field's default has no note.
+  const need = atHigh ?? atLow;
+  const isIgnored = ends[1].kubernetes?.flagsWithoutEffect.some((flag) =>
+    flag.includes(` ${path.split('.').at(-1)}=`),
+  );
+  if (need === undefined && !isIgnored && simulated(ends[0]) !== simulated(ends[1])) return;
+  throw new UserError({
+    code: 'WT8041',
+    message: `--vary: ${path} has no effect here, so it has no limit to find`,
+    path: '',
+    hint: need ? `It needs ${need}.` : 'Vary another field, such as nodes=100..5000.',
+  });
+}
+
+/**
+ * Call it after a search in which nothing failed. A timer that acts after a fault has not been
+ * tested if there is no fault, and the ends of the range have the same events.
+ */
+export async function refuseUntestedSearch(question: Question, study: Study): Promise<void> {
+  const { path, range, scenarioAt, isStorage, isClockError } = question;
+  if (isStorage || isClockError || isNodeCount(path) || path === GROW_PATH) return;
+  const ends = [range.low, range.high].map((value) => withSeeds(scenarioAt(value), 1));
+  if (hasFaults(ends[0]) || !questionOf(ends).figures.some((name) => name.endsWith('_after')))
+    return;
+  const [[low], [high]] = await study.simulate(ends, 'the ends of the range');
+  if (low.digest !== high.digest) return;
+  throw new UserError({
+    code: 'WT8041',
+    message: `--vary: ${path} changes nothing without a fault, so it has no limit to find`,
+    path: '',
+    hint: 'Add one, such as -s lose=node or -s lose=host.',
+  });
+}

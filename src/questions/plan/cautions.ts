@@ -1,0 +1,118 @@
+/** What a reader must know besides the plan: what it assumed, replaced or left out. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { etcdDisks } from '../../analyze/figures/disk-stalls.ts';
+import { diskFrom, type PlannedDisk } from '../../analyze/figures/disk-use.ts';
+import { type AnswerFacts, answerFacts, nearlyFull } from '../../analyze/notes/answer-facts.ts';
+import { decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
+import { hasCode, type Note, type NoteCode } from '../../analyze/notes/note.ts';
+import { notesOfPlan } from '../../analyze/notes/plan-notes.ts';
+import { endsBeforeReaction } from '../../analyze/verdicts/doubts.ts';
+import type { Headroom } from '../../analyze/verdicts/headroom.ts';
+import { hasFaults } from '../../analyze/verdicts/point-verdict.ts';
+import { startupCautions } from '../../assess/implied-slos.ts';
+import type { Judged } from '../../assess/judge.ts';
+import { hasProduction } from '../../scenario/kubernetes/added-nodes.ts';
+import { MODEL_ERROR, OS_GIB } from './limits/margin.ts';
+import type { HostPlan } from './size/hosts.ts';
+import type { SizeQuestion } from './size/question.ts';
+
+export const MANAGED_NOTE =
+  "The provider's hosts and flags are not published, so they are not checked.";
+
+export interface Notes {
+  readonly cautions: readonly string[];
+  /** The cautions that are about this scenario, most important first. */
+  readonly warnings: readonly string[];
+}
+
+/** What a plan rests on. */
+export interface PlanGrounds {
+  /** The runs that decide it. */
+  readonly judged?: readonly Judged[];
+  /** The use of resources, if it is an estimate. */
+  readonly headroom?: readonly Headroom[];
+  readonly varied?: AnswerFacts['varied'];
+}
+
+function textOf({ message, hint }: Pick<Note, 'message' | 'hint'>): string {
+  return `${message} ${hint}`.trim();
+}
+
+/** Where the result can be wrong. `own` has the warnings of the planner itself. */
+export function notesOn(
+  scenario: Scenario,
+  own: readonly string[],
+  { judged = [], headroom = [], varied }: PlanGrounds = {},
+  omitted: readonly NoteCode[] = [],
+): Notes {
+  const runs = judged.map(({ run }) => run);
+  const notes = notesOfPlan(scenario, runs).filter((note) => !hasCode(note, ...omitted));
+  const points = judged.map(({ summary }) => summary);
+  const facts = answerFacts(points, varied);
+  const limiting = [...facts.limiting, ...nearlyFull(headroom)];
+  const decisive = decisiveNotes(notes, { ...facts, limiting, passes: true });
+  const isTrouble = (note: Note): boolean => hasCode(note, 'real-trouble');
+  const warnings = [
+    ...decisive.filter(isTrouble).map(textOf),
+    ...shortRunTexts(scenario),
+    ...own,
+    ...decisive.filter((note) => !isTrouble(note)).map(textOf),
+  ];
+  const others = notes.filter(({ bias, isMet }) => isMet || bias === 'optimistic').map(textOf);
+  return {
+    warnings,
+    cautions: [...new Set([...warnings, ...others, ...startupCautions(scenario)])],
+  };
+}
+
+export const when = (applies: unknown, text: string): string[] => (applies ? [text] : []);
+
+/** Any volume can be ordered with more IOPS, but not with a lower latency. */
+function isSlower(own: PlannedDisk, planned: Pick<PlannedDisk, 'fsyncP99Seconds'>): boolean {
+  return own.fsyncP99Seconds > MODEL_ERROR.cpu * planned.fsyncP99Seconds;
+}
+
+export function sizeNotes(
+  { goal, managed, contents }: SizeQuestion,
+  { size, disk }: HostPlan,
+  judged: readonly Judged[],
+): Notes & { readonly profile?: string } {
+  const { etcd, kubernetes } = goal;
+  const isOwn = managed === undefined;
+  const own = [
+    ...when(
+      isOwn && size.hosts > 1 && (kubernetes?.apiServer.replicas ?? etcd.members).length === 1,
+      `The scenario has one host. The plan has ${size.hosts}, to survive a crash; --hosts 1 sizes one.`,
+    ),
+    ...when(
+      isOwn && disk && etcdDisks(goal).some((one) => isSlower(diskFrom(one), disk)),
+      "The scenario's disks are slower than the plan's, and were not tried. `wavetank run` judges them.",
+    ),
+    ...when(hasFaults(goal), "The scenario's faults and the thresholds on them are left out."),
+  ];
+  const omitted = kubernetes === null ? 'The failover itself and disk stalls' : 'Disk stalls';
+  const ofHosts = [
+    ...when(
+      etcd.members.some(({ walDisk, backendDisk }) => walDisk !== backendDisk),
+      "One disk replaces the scenario's `walDisk` and `backendDisk`.",
+    ),
+    "The disk's IOPS and throughput cover the steady writes and a compaction of a full interval. " +
+      'On volumes with too few IOPS, real compactions delayed writes for longer than simulated.',
+    `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
+    `${omitted} are not simulated; \`wavetank review\` covers them.`,
+  ];
+  const isProfile = hasProduction(kubernetes) && contents === undefined;
+  const { profile } = Object(isProfile && kubernetes?.written.production);
+  const { cautions, warnings } = notesOn({ ...goal, faults: [], randomFaults: [] }, own, {
+    judged,
+  });
+  return { cautions: [...cautions, ...(isOwn ? ofHosts : [MANAGED_NOTE])], warnings, profile };
+}
+
+/** Why no value of such a scenario passes. */
+function shortRunTexts(scenario: Scenario): string[] {
+  const fault = endsBeforeReaction(scenario);
+  if (fault === undefined) return [];
+  return [`The run ends before the reaction to the fault "${fault}". Use -s horizon=auto.`];
+}

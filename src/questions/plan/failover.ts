@@ -1,0 +1,62 @@
+/** Runs the drills on a plan. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { clusterSize } from '../../analyze/cluster/cluster-size.ts';
+import {
+  DETECTION_SECONDS,
+  type Drill,
+  drillsOf,
+  needsRun,
+  RECOVERY_SECONDS_MAX,
+} from '../../analyze/drills/drills.ts';
+import type { Failover } from '../../analyze/drills/failover.ts';
+import { runDrill } from '../../assess/faults/drill.ts';
+import type { ReadScenario } from '../../assess/study.ts';
+import type { ConfirmationResult, PlannerOptions } from './confirm.ts';
+import { withoutCronBurst } from './demand/cron-bursts.ts';
+import type { HostLoad } from './limits/peak.ts';
+
+/** Whether the drills are simulated. `auto` simulates those that can change a small plan. */
+export type FailoverMode = 'auto' | 'simulate' | 'estimate';
+
+/** Above these sizes, `auto` estimates the recovery, because runs take minutes. */
+const NODES_MAX = 500;
+const PODS_MAX = 15_000;
+
+export function simulatesFailover(scenario: Scenario, failover: FailoverMode = 'auto'): boolean {
+  const { nodes = 0, pods = 0 } = clusterSize(scenario) ?? {};
+  return failover === 'auto' ? nodes <= NODES_MAX && pods <= PODS_MAX : failover === 'simulate';
+}
+
+/** A frozen host, and a zone with one host, leave the survivors no more load than a crash. */
+function canChangePlan({ kind, hosts }: Drill): boolean {
+  return kind === 'roll' || kind === 'crash' || hosts.length > 1;
+}
+
+/** Stops at the first drill that the cluster does not survive. `whole` has all its hosts up. */
+export async function failoverOutcome(
+  whole: ReadScenario,
+  expectedSeconds: number,
+  { study, failover: mode }: PlannerOptions,
+): Promise<ConfirmationResult> {
+  const steady = whole([]);
+  if (!simulatesFailover(steady, mode)) return { verdict: 'good' };
+  const drills = drillsOf(steady).filter(
+    (drill) => needsRun(drill) && (mode === 'simulate' || canChangePlan(drill)),
+  );
+  const read: ReadScenario = (set) => withoutCronBurst(whole(set));
+  const relistS = Math.min(RECOVERY_SECONDS_MAX, expectedSeconds) - DETECTION_SECONDS;
+  const failovers: Failover[] = [];
+  for (const drill of drills) {
+    const options = { read, judgesThresholds: true, relistS, label: `confirm, ${drill.name}` };
+    const { failover, diagnosis } = await runDrill(drill, options, study);
+    failovers.push(failover);
+    if (diagnosis !== undefined) return { verdict: 'bad', failovers, diagnosis };
+  }
+  return { verdict: 'good', failovers };
+}
+
+export function withSimulatedPeak(peak: HostLoad, failovers: readonly Failover[] = []): HostLoad {
+  const simulated = failovers.map(({ peakBytes }) => peakBytes + peak.mappedBytes);
+  return { ...peak, bytes: Math.max(peak.bytes, ...simulated) };
+}

@@ -1,0 +1,270 @@
+/**
+ * Places a cluster's demand on its hosts, and finds what each host needs with the margin. A host
+ * must hold the largest of three states:
+ *
+ * - Steady, with one host down. The headroom must stay free.
+ * - A rolling restart. Connections do not move back to a restarted API server, so one server can
+ *   have every client. Its start costs CPU time too, for CRDs and for filling its caches. The
+ *   lists of its clients hold memory, as many at once as flow control admits. If it is the only
+ *   server, every watch dials it while it starts. It must end those handshakes within their
+ *   timeout, because its own waits behind them.
+ * - A crash. The clients of the lost server notice it after 45 s, and then list again. With H hosts
+ *   and R CPU seconds for all clients to list, each remaining host has R / (H (H - 1)) to do. It
+ *   must be done 300 s after the crash, which takes R / (255 H (H - 1)) cores beyond steady use.
+ *
+ * The extra cores of the wide margin stand for traffic that waits during a restart. So a host needs
+ * the larger of those cores and the restart's, not their sum. The same holds for memory.
+ */
+
+import {
+  COMPONENTS,
+  type ControlPlaneComponent,
+  type Scenario,
+} from '../../../../spec/scenario/index.ts';
+import { DETECTION_SECONDS, RECOVERY_SECONDS_MAX } from '../../../analyze/drills/drills.ts';
+import type { ComponentCauses, RankedCauses } from '../../../analyze/runs/component-causes.ts';
+import { extraBytesAt } from '../../../scenario/kubernetes/calibration.ts';
+import { countOf } from '../demand/counts.ts';
+import { type ClusterDemand, type DemandCause, totalOf } from '../demand/demand.ts';
+import { type ComponentForecast, forecastAt } from '../demand/forecast.ts';
+import { extraCoresLeft, GIB, leastFactors, MODEL_ERROR, marginOf, OS_GIB } from './margin.ts';
+import { relistBytes } from './relist-memory.ts';
+
+/** An API server should start within this time, a quarter of kubeadm's start-up probe. */
+const START_SECONDS = 60;
+/** client-go's TLS handshake timeout. Real servers exited by themselves at 2.4 times this work. */
+const HERD_SECONDS = 10;
+const { cpu: CPU_ERROR } = MODEL_ERROR;
+
+export interface Load {
+  /** Mean vCPUs, at the top of the forecast. */
+  readonly cores: number;
+  /** Peak resident memory. */
+  readonly bytes: number;
+}
+
+export interface HostLoad extends Load {
+  /** The part of `bytes` that is etcd's database file. It is reclaimed before an OOM kill. */
+  readonly mappedBytes: number;
+}
+
+/** The range of a real host's peak, with the operating system and without headroom. */
+export interface LikelyLoad {
+  readonly low: Load;
+  readonly high: Load;
+  /** The top of the range in steady state with one host down. The headroom is on top of it. */
+  readonly steadyHigh?: Load;
+}
+
+interface PlacedDemand {
+  /** Each host as if it had all the leaders, which it may after any election. */
+  readonly hosts: readonly (HostLoad & { readonly host: string; readonly withMargin: Load })[];
+  readonly causes: readonly ComponentCauses[];
+  readonly forecast: readonly ComponentForecast[];
+}
+
+export interface Peak extends Pick<PlacedDemand, 'causes' | 'forecast'> {
+  /** The busiest host with one host down, and in the worst state. */
+  readonly steady: HostLoad;
+  readonly peak: HostLoad;
+  /** Each host's use with all hosts up, and its need with margin, headroom and operating system. */
+  readonly hosts: readonly (HostLoad & { readonly host: string; readonly needed: Load })[];
+  readonly headroom: number;
+  /** The most that any host needs. */
+  readonly needed: Load;
+  readonly likely: LikelyLoad;
+  /** True if the recovery from a crash, and not the other states, sets the cores. */
+  readonly isRecoveryBound: boolean;
+  /** The causes with every client on one API server. */
+  readonly peakCauses: readonly ComponentCauses[];
+  /** The time from a crash until its clients have listed again, on hosts with these cores. */
+  recoverySeconds(cores: number): number;
+}
+
+export interface Replica {
+  readonly host: string;
+  readonly cpuQuotaCores: number;
+  readonly memoryLimitBytes?: number;
+}
+
+export function replicasOf(
+  { etcd, kubernetes }: Scenario,
+  component: ControlPlaneComponent,
+): readonly Replica[] {
+  if (component === 'etcd') return etcd.members;
+  if (component === 'kube-apiserver') return kubernetes?.apiServer.replicas ?? [];
+  return (
+    kubernetes?.[component === 'kube-scheduler' ? 'scheduler' : 'controllerManager'].replicas ?? []
+  );
+}
+
+function amountsOf(causes: readonly DemandCause[], servers: number): Map<string, number> {
+  const amounts = new Map<string, number>();
+  for (const { cause, detail, amount, isSpread, isElsewhere } of causes) {
+    if (isElsewhere && servers > 1) continue;
+    const name = cause === 'objects' ? detail : cause;
+    amounts.set(name, (amounts.get(name) ?? 0) + amount / (isSpread ? servers : 1));
+  }
+  return amounts;
+}
+
+function ranked(amounts: ReadonlyMap<string, number>): RankedCauses {
+  const causes = [...amounts].flatMap(([name, amount]) => (amount === 0 ? [] : { name, amount }));
+  return { total: totalOf(causes), causes: causes.sort((a, b) => b.amount - a.amount) };
+}
+
+function causesOf(
+  demand: ClusterDemand,
+  component: ControlPlaneComponent,
+  { kubernetes }: Scenario,
+  servers: number,
+): ComponentCauses {
+  const cpu = amountsOf(demand.components[component].cpu, servers);
+  const memory = amountsOf(demand.components[component].memory, servers);
+  if (component === 'kube-apiserver') {
+    const over = ranked(memory).total - (kubernetes?.apiServer.gc?.limitBytes ?? Infinity);
+    if (over > 0) memory.set('GC headroom', Math.max(0, (memory.get('GC headroom') ?? 0) - over));
+  }
+  if (kubernetes?.calibration !== undefined) {
+    const { components, nodes } = kubernetes.calibration;
+    const extraBytes = extraBytesAt(components[component], demand.nodes, nodes);
+    const { cpuFactor, idleFactor = cpuFactor } = components[component];
+    const cores = cpuFactor * ranked(cpu).total;
+    // A run reports each cause divided by `cpuFactor`, but these two had `idleFactor`.
+    for (const cause of ['wake-ups', 'baseline']) {
+      cpu.set(cause, ((cpu.get(cause) ?? 0) * cpuFactor) / idleFactor);
+    }
+    cpu.set('unexplained', cores - ranked(cpu).total);
+    memory.set('unexplained', Math.max(extraBytes, -ranked(memory).total));
+  }
+  return { component, cpu: ranked(cpu), memory: ranked(memory) };
+}
+
+export function mappedBytesOf({ causes }: RankedCauses): number {
+  return totalOf(causes.filter(({ name }) => name === 'mapped database'));
+}
+
+/** `servers` API servers share the clients, and a restart costs each these cores and bytes. */
+function placeDemand(
+  demand: ClusterDemand,
+  scenario: Scenario,
+  servers: number,
+  restartCores = 0,
+  restartBytes = 0,
+): PlacedDemand {
+  const causes = COMPONENTS.map((component) =>
+    causesOf(demand, component, scenario, servers),
+  ).filter(({ memory }) => memory.total > 0);
+  const forecast = causes.map(({ component, cpu, memory }) =>
+    forecastAt(
+      { component, cores: cpu.total, residentBytes: memory.total },
+      scenario,
+      demand.nodes,
+    ),
+  );
+  const hosts = scenario.hosts.flatMap(({ name, cpuSpeed }) => {
+    const withMargin = { cores: 0, bytes: OS_GIB * GIB };
+    const found = { host: name, withMargin, cores: 0, bytes: 0, mappedBytes: 0 };
+    for (const [i, { component, memory }] of causes.entries()) {
+      if (!replicasOf(scenario, component).some(({ host }) => host === name)) continue;
+      const margin = marginOf(component, scenario, demand);
+      const [cores, mapped] = [forecast[i].cores.high, mappedBytesOf(memory)];
+      const restart = component === 'kube-apiserver' ? restartCores : 0;
+      found.cores += cores + restart;
+      const lists = component === 'kube-apiserver' ? restartBytes : 0;
+      found.bytes += memory.total + lists;
+      found.mappedBytes += mapped;
+      const extra = extraCoresLeft(margin, cores, cpuSpeed);
+      withMargin.cores += cores * CPU_ERROR + Math.max(extra, restart * CPU_ERROR);
+      const heap = memory.total - mapped;
+      withMargin.bytes +=
+        Math.max(heap * margin.memory, (heap + lists) * MODEL_ERROR.memory) + mapped;
+    }
+    return found.bytes > 0 ? found : [];
+  });
+  return { hosts, causes, forecast };
+}
+
+/** The most CPU and the most memory of any host in any state. */
+function busiest(...states: PlacedDemand[]): HostLoad {
+  const hosts = states.flatMap((state) => state.hosts);
+  const { bytes, mappedBytes } = hosts.reduce((a, b) => (b.bytes > a.bytes ? b : a));
+  return { cores: Math.max(...hosts.map(({ cores }) => cores)), bytes, mappedBytes };
+}
+
+function mostWithMargin(...states: PlacedDemand[]): Load {
+  const most = (of: keyof Load): number =>
+    Math.max(...states.flatMap(({ hosts }) => hosts.map(({ withMargin }) => withMargin[of])));
+  return { cores: most('cores'), bytes: most('bytes') };
+}
+
+function likelyOf(least: Load, steady: PlacedDemand, ...states: PlacedDemand[]): LikelyLoad {
+  const { cores, bytes } = busiest(...states);
+  return {
+    low: { cores: cores * least.cores, bytes: bytes * least.bytes + OS_GIB * GIB },
+    high: mostWithMargin(...states),
+    steadyHigh: mostWithMargin(steady),
+  };
+}
+
+/** How many times longer an API server's work takes than on the reference CPU. */
+export function serverSlowness(scenario: Scenario): number {
+  const [{ host = '' } = {}] = replicasOf(scenario, 'kube-apiserver');
+  return (
+    (scenario.kubernetes?.calibration?.components['kube-apiserver'].cpuFactor ?? 1) /
+    (scenario.hosts.find(({ name }) => name === host)?.cpuSpeed ?? 1)
+  );
+}
+
+/** The CPU seconds of one TLS handshake for each watch. */
+export function herdSecondsOf(demand: ClusterDemand, scenario: Scenario): number {
+  return serverSlowness(scenario) * countOf(demand, 'herd');
+}
+
+/** `servers` counts the API servers with all hosts up. `headroom` is a share, 0..1. */
+export function peakOf(
+  demand: ClusterDemand,
+  scenario: Scenario,
+  servers: number,
+  headroom: number,
+): Peak {
+  const up = Math.max(1, servers - 1);
+  const slowness = serverSlowness(scenario);
+  const startSeconds = slowness * countOf(demand, 'start');
+  const herdSeconds = servers === 1 ? herdSecondsOf(demand, scenario) : 0;
+  const relistSeconds = (slowness * totalOf(demand.relists)) / (servers * up);
+  const relistCores = relistSeconds / (RECOVERY_SECONDS_MAX - DETECTION_SECONDS);
+  const steady = placeDemand(demand, scenario, up);
+  const restart = placeDemand(
+    demand,
+    scenario,
+    1,
+    Math.max(startSeconds / START_SECONDS, herdSeconds / HERD_SECONDS),
+    relistBytes(demand, scenario),
+  );
+  const crash = placeDemand(demand, scenario, up, relistCores);
+  const needOf = (i: number, of: keyof Load, ...states: PlacedDemand[]): number =>
+    Math.max(
+      steady.hosts[i].withMargin[of] / (1 - headroom),
+      ...states.map(({ hosts }) => hosts[i].withMargin[of]),
+    );
+  const hosts = placeDemand(demand, scenario, servers).hosts.map((one, i) => ({
+    ...one,
+    needed: { cores: needOf(i, 'cores', restart, crash), bytes: needOf(i, 'bytes', restart) },
+  }));
+  const most = (of: keyof Load): number => Math.max(...hosts.map(({ needed }) => needed[of]));
+  return {
+    likely: likelyOf(leastFactors(scenario, demand), steady, restart, crash),
+    causes: steady.causes,
+    forecast: steady.forecast,
+    steady: busiest(steady),
+    peak: busiest(restart, crash),
+    hosts,
+    headroom,
+    needed: { cores: most('cores'), bytes: most('bytes') },
+    isRecoveryBound: hosts.every((_, i) => needOf(i, 'cores', restart) < most('cores')),
+    peakCauses: restart.causes,
+    recoverySeconds: (cores) =>
+      DETECTION_SECONDS + relistSeconds / Math.max(1e-9, cores / CPU_ERROR - busiest(steady).cores),
+  };
+}

@@ -1,0 +1,67 @@
+/** Charts use against the node count, for `size`, `capacity` and the sizing view. */
+import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
+import { type Section, section, textPlot } from '../../../output/answer.ts';
+import { grouped } from '../../../output/cluster-lines.ts';
+import { type ChartPoint, lineChart } from '../../../output/html/line-chart.ts';
+import type { Picture } from '../../../output/html/picture.ts';
+import { storePictures } from '../../../output/html/store-chart.ts';
+import { type GrowthAnswer, type GrowthLines, growthLines, markText } from './growth-lines.ts';
+import { growthTable } from './growth-table.ts';
+
+function growthPicture(growth: GrowthLines, id: string, title: string): Picture {
+  const { axis, nodes, lines, marks, ceiling, reference, top } = growth;
+  const to = nodes[nodes.length - 1];
+  const textOf = (count: number): string => grouped(`${count}`);
+  // Every second point, counted from the last, leaves room for the markers.
+  const pointsOf = (shares: readonly number[]): ChartPoint[] =>
+    nodes.flatMap((x, i) => (i === 0 || (nodes.length - i) % 2 === 1 ? { x, y: shares[i] } : []));
+  const references = lines.flatMap(({ name, simulated }, i) =>
+    simulated ? { name: `${name}, ${reference}`, points: pointsOf(simulated), referenceOf: i } : [],
+  );
+  const chart = lineChart({
+    id,
+    title,
+    x: { label: 'nodes', kind: 'linear', unit: '1', from: 0, to, textOf },
+    y: { label: axis, kind: 'linear', unit: 'ratio', to: top },
+    series: [
+      ...lines.map(({ name, shares }) => ({ name, points: pointsOf(shares) })),
+      ...references,
+    ],
+    note: references.length > 0 ? `dotted: ${reference}` : undefined,
+    limits: ceiling === undefined ? [] : [{ label: ceiling, y: 1, fromX: 0, toX: to }],
+    marks: marks.map((mark) => ({
+      label: markText(mark),
+      x: mark.nodes,
+      isLimit: mark.isLimit === true,
+    })),
+  });
+  return { ...chart, plot: growthTable(growth) };
+}
+
+/** One chart for each answer that has a curve. Their ids are growth, growth-2 and so on. */
+function usePictures(answers: readonly GrowthAnswer[]): Picture[] {
+  return answers
+    .flatMap((one) => (one.growth ? { lines: growthLines(one.growth, one), ...one.row } : []))
+    .map(({ lines, also }, i) =>
+      growthPicture(
+        lines,
+        i === 0 ? 'growth' : `growth-${i + 1}`,
+        `Use against growth${also ? ` with ${also}` : ''}`,
+      ),
+    );
+}
+
+/** The charts of use, and then those of the database. */
+export function growthPictures(
+  answers: readonly (GrowthAnswer & { readonly store?: StoreForecast })[],
+): Picture[] {
+  const stores = answers.flatMap(({ store }, i) =>
+    storePictures(store, answers.length > 1 ? `plan ${i + 1}` : ''),
+  );
+  return [...usePictures(answers), ...stores];
+}
+
+/** The charts of use as text. */
+export function growthSections(answers: readonly GrowthAnswer[]): Section[] {
+  return usePictures(answers).map(({ title, plot }) => section(title, textPlot(plot)));
+}

@@ -1,0 +1,125 @@
+/**
+ * Draws the table of `size` with a bar below each row: the simulated use, the use with margin and
+ * headroom, and the host or the provider's limit. All bars have their limit at the same place.
+ */
+
+import { type Child, el, fragment } from '../../../output/html/markup.ts';
+import type { Picture, PictureTable } from '../../../output/html/picture.ts';
+import type { SizeAnswer } from '../capacity/result.ts';
+import type { PlanLimit } from '../limits/limits.ts';
+import { GIB } from '../limits/margin.ts';
+import { hostsTable } from '../size/text/screen.ts';
+import { amountText, numberText, publishedTable, unbounded } from '../text/plan-text.ts';
+
+type Amounts = Pick<PlanLimit, 'demand' | 'withMargin' | 'value'>;
+
+const WIDTH = 480;
+const LEFT = 4;
+/** The right edges of the three columns of figures. */
+const COLUMN_ENDS = [250, 360, 476];
+const INNER = COLUMN_ENDS[2] - LEFT;
+const TOP = 36;
+const TEXT_HEIGHT = 22;
+const KEY_WIDTH = 64;
+/** Two bars can be thicker than a provider's many. */
+const BAR_HEIGHTS = { hosts: 34, published: 12 };
+const GAP = 8;
+const MARGIN_OPACITY = 0.35;
+
+/** In the order of the table's rows. */
+function amountsOf({ managed, plan, size }: SizeAnswer): readonly Amounts[] {
+  if (managed !== undefined) return managed.limits;
+  if (plan === undefined) return [];
+  return [
+    { demand: plan.peak.cores, withMargin: plan.needed.cores, value: size.cores },
+    { demand: plan.peak.bytes, withMargin: plan.needed.bytes, value: size.memoryGiB * GIB },
+  ];
+}
+
+/** The console's table, and a row for each use whose limit is unknown. */
+function tableOf({ managed, plan, size, store }: SizeAnswer): PictureTable | undefined {
+  const table = managed ? publishedTable(managed) : plan && hostsTable(plan, size);
+  if (table === undefined || store?.full?.isPiledUp) return undefined;
+  const open = (managed ? unbounded(managed) : []).map(({ name, unit, demand }) => [
+    name,
+    amountText(demand, { unit }),
+    '',
+    'unknown',
+  ]);
+  return {
+    heads: table.columns.map(({ head }) => head),
+    rows: [...table.rows.map((row) => row.map(({ text }) => text)), ...open],
+  };
+}
+
+/** The three layers of a bar, in the order of the columns. */
+const LAYERS = [
+  { class: 'bar' },
+  { class: 'bar', 'fill-opacity': MARGIN_OPACITY },
+  { class: 'frame' },
+];
+
+/** The cells that have a layer: the first and the last two. The likely range is between them. */
+function layered([, first, ...rest]: readonly string[]): string[] {
+  return [first, ...rest.slice(-2)];
+}
+
+function keyOf(heads: readonly string[]): Child {
+  return COLUMN_ENDS.map((x, i) => [
+    el('text', { class: 'soft end', x, y: 14 }, heads[i]),
+    el('rect', { ...LAYERS[i], x: x - KEY_WIDTH, y: 21, width: KEY_WIDTH, height: 8 }),
+  ]);
+}
+
+function usePicture(answer: SizeAnswer, table: PictureTable, id: string, title: string): Picture {
+  const all = amountsOf(answer);
+  const most = Math.max(1, ...all.map(({ withMargin, value }) => withMargin / value));
+  const height = answer.managed ? BAR_HEIGHTS.published : BAR_HEIGHTS.hosts;
+  let top = TOP;
+  const rows = table.rows.map((cells, row) => {
+    const [name, , likely] = cells;
+    const figures = layered(cells);
+    const amounts: Amounts | undefined = all[row];
+    const isOver = amounts !== undefined && amounts.withMargin > amounts.value;
+    const y = top + TEXT_HEIGHT - 6;
+    const texts = figures.map((text, i) => {
+      const style = isOver && i === 1 ? 'end strong limit-text' : 'end';
+      return el('text', { class: style, x: COLUMN_ENDS[i], y }, text);
+    });
+    const bars = (amounts ? [amounts.demand, amounts.withMargin, amounts.value] : []).map(
+      (amount, i) => {
+        const width = (INNER * amount) / amounts.value / most;
+        return el('rect', { ...LAYERS[i], x: LEFT, y: top + TEXT_HEIGHT, width, height });
+      },
+    );
+    top += TEXT_HEIGHT + (amounts ? height + GAP : 0);
+    const label = el('text', { class: 'strong', x: LEFT, y }, name);
+    const hasRange = cells.length > figures.length + 1;
+    if (hasRange) {
+      texts.push(
+        el('text', { class: 'soft', x: LEFT, y: top + GAP }, `${table.heads[2]}: ${likely}`),
+      );
+      top += TEXT_HEIGHT;
+    }
+    return el('g', { class: isOver ? 's1' : 's0' }, label, texts, bars);
+  });
+  const sentences = table.rows.map(([name, ...figures]) => {
+    const named = figures.flatMap((text, i) => (text ? `${table.heads[i + 1]} ${text}` : []));
+    return `${name}: ${named.join(', ')}.`;
+  });
+  const drawing = fragment(el('g', { class: 's0' }, keyOf(layered(table.heads))), rows);
+  const description = sentences.join(' ');
+  return { id, title, description, width: WIDTH, height: top + 2, drawing, table, plot: [] };
+}
+
+/** One picture for each answer that has a plan. Their ids are use, use-2 and so on. */
+export function useBars(answers: readonly SizeAnswer[]): Picture[] {
+  return answers.flatMap((answer, i) => {
+    const table = tableOf(answer);
+    if (table === undefined) return [];
+    const { managed, cluster } = answer;
+    const at = answers.length > 1 && cluster ? ` at ${numberText(cluster.nodes)} nodes` : '';
+    const title = `Use, margin and ${managed ? 'published limits' : 'host'}${at}`;
+    return usePicture(answer, table, i === 0 ? 'use' : `use-${i + 1}`, title);
+  });
+}

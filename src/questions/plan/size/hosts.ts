@@ -1,0 +1,292 @@
+/** Chooses the smallest hosts that hold a peak: generic sizes, or a cloud's instance types. */
+import { assert } from '../../../../engine/core/index.ts';
+import type { Scenario } from '../../../../spec/scenario/index.ts';
+import type { Remedy } from '../../../analyze/causes/cause.ts';
+import type { DiskRates, PlannedDisk } from '../../../analyze/figures/disk-use.ts';
+import type { Headroom, HeadroomKind } from '../../../analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../../../analyze/verdicts/point-verdict.ts';
+import { profilesByName } from '../../../import/profiles/named.ts';
+import { parseScenario } from '../../../scenario/parse-scenario.ts';
+import type { ClusterDemand } from '../demand/demand.ts';
+import { hasBursts } from '../demand/pod-loads.ts';
+import { diskNeed, diskOf, diskShare } from '../limits/disk.ts';
+import {
+  type ConfiguredLimit,
+  configuredLimits,
+  diskLimit,
+  type Fit,
+  fitOf,
+  holds,
+  worseFit,
+} from '../limits/limits.ts';
+import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from '../limits/margin.ts';
+import { type Load, type Peak, peakOf } from '../limits/peak.ts';
+import { type RuntimeLimit, runtimeLimits } from '../limits/runtime-limit.ts';
+import {
+  type CloudProvider,
+  type DiskNeed,
+  type DiskOffer,
+  diskOffer,
+  instancesOf,
+  VOLUME_TYPES,
+} from '../providers/orderable.ts';
+
+export interface HostSize {
+  /** Hosts, and etcd members, including the one that is down. */
+  readonly hosts: number;
+  readonly cores: number;
+  readonly memoryGiB: number;
+  /** Name of a disk profile. */
+  readonly disk: string;
+}
+
+export const HOST_SIZES = {
+  /** Three is the smallest etcd cluster that survives the loss of a member. */
+  hosts: [3, 5],
+  cores: [2, 4, 8, 16, 32, 48, 64, 96, 128, 192],
+  memoryGiB: [2, 4, 8, 16, 32, 64, 128, 192, 256, 384, 512, 768, 1024, 1536],
+  /** Slowest first. All meet etcd's guidance of a p99 WAL fsync below 10 ms. */
+  disks: ['azure-premium', 'gp3', 'local-ssd', 'nvme-plp'],
+};
+/** The disk holds the database, its copy during a defragmentation, a snapshot, and the WAL. */
+const DATABASE_COPIES = 3;
+const WAL_GIB = 2;
+/** The latencies that a plan can require. The second is that of the slowest cloud volume. */
+const LATENCY_CLASSES = ['azure-premium', 'gp3', 'hyperdisk-balanced', 'local-ssd', 'nvme-plp'];
+const MIB = 1024 * 1024;
+/** etcd reads its whole database after a reboot, and writes it in a defragmentation. */
+const MIB_PER_SECOND_MIN = 50;
+/** A mean write rate understates a burst. It gets the IOPS of the disk it was measured on. */
+const BURST_IOPS = 3000;
+/** In the clouds' lists, one vCPU costs about as much as this memory. */
+const GIB_PER_CORE_PRICE = 8;
+/** Five etcd members need more disks and writes, so their hosts must be this much cheaper. */
+const MORE_HOSTS_PRICE_MAX = 0.8;
+/** For smaller hosts, the other number of hosts is not worth a line. */
+const ALTERNATIVE_CORES_MIN = 32;
+
+/** The least that a revised plan must have. */
+export interface Least extends HostSize {
+  readonly rates?: DiskRates;
+}
+
+export interface HostChoices {
+  readonly hostCounts: readonly number[];
+  /** The share of CPU, memory and disk that must stay free in steady state. */
+  readonly headroom: number;
+  readonly cloud?: CloudProvider;
+}
+
+/** Utilization of the busiest host. Memory includes the operating system. */
+export interface HostUse {
+  readonly cpu: number;
+  readonly memory: number;
+  readonly disk: number;
+}
+
+export interface HostPlan
+  extends MarginSummary,
+    Pick<Peak, 'steady' | 'peak' | 'needed' | 'isRecoveryBound' | 'causes' | 'forecast'> {
+  readonly size: HostSize;
+  readonly likely?: Peak['likely'];
+  /** False if even the largest hosts, which `size` then names, are too small. */
+  readonly fits: boolean;
+  readonly fit?: Fit;
+  /** Go's runtime in each API server, if it lacks the margin. Larger hosts do not lift it. */
+  readonly runtime?: RuntimeLimit;
+  /** With `runtime`: the fit of the cores and the memory alone. */
+  readonly hostFit?: Fit;
+  /** Another number of hosts that also fits, by the same demand. No run confirms it. */
+  readonly alternative?: HostSize & { readonly instance?: string };
+  /** etcd's file, and the quota with the plan's settings. */
+  readonly database?: { readonly bytes: number; readonly quotaBytes: number };
+  /** With one host down. */
+  readonly use: HostUse;
+  /** After a host crash; on a single host, after a restart of the API server. */
+  readonly recoverySeconds: number;
+  /** The settings that the demand reaches. */
+  readonly limits: readonly ConfiguredLimit[];
+  /** Every change that the plan assumes: the remedies of `limits`, and those of failed runs. */
+  readonly settings?: readonly Remedy[];
+  /** What etcd's disk must offer, with margin and headroom. */
+  readonly disk?: DiskNeed & Pick<PlannedDisk, 'fsyncP99Seconds'>;
+  readonly order?: {
+    readonly provider: CloudProvider;
+    readonly instance: string;
+    readonly volume?: DiskOffer;
+    /** In place of `volume`: the limit that the disk exceeds. */
+    readonly exceeds?: string;
+  };
+}
+
+/** What a run on some hosts showed. */
+export interface SizeResult {
+  readonly verdict: CapacityVerdict;
+  readonly headroom: readonly Headroom[];
+  readonly outOfMemory: boolean;
+  /** Host memory reserved for the operating system and etcd's memory-mapped database file. */
+  readonly reservedGiB: number;
+}
+
+export function hostUse({ headroom, reservedGiB }: SizeResult, size: HostSize): HostUse {
+  const most = (...kinds: HeadroomKind[]): number =>
+    Math.max(0, ...headroom.filter(({ kind }) => kinds.includes(kind)).map(({ used }) => used));
+  const memory = most('memory') + reservedGiB / size.memoryGiB;
+  return { cpu: most('cpu'), memory, disk: most('disk', 'iops', 'bandwidth') };
+}
+
+function diskOfProfile(profile: string): PlannedDisk {
+  const etcd = { disk: { fsync: profile } };
+  const file = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'disk' } };
+  const options = { file: '', profiles: profilesByName };
+  const { scenario } = parseScenario(JSON.stringify({ ...file, etcd }), options);
+  assert(scenario !== null, `there is no disk profile ${profile}`);
+  return diskOf(scenario);
+}
+
+/** The profiles among which a plan can choose, slowest first. A cloud has one volume type. */
+export function diskProfiles({ cloud }: Pick<HostChoices, 'cloud'>): string[] {
+  return cloud === undefined ? LATENCY_CLASSES : [];
+}
+
+type OfferedDisk = PlannedDisk & { readonly profile: string };
+type Offer = Pick<HostSize, 'cores' | 'memoryGiB'> & Pick<HostPlan, 'order'>;
+
+/** Fewest cores first, and then least memory. */
+function offersOf(provider: CloudProvider | undefined, need: DiskNeed): Offer[] {
+  const { cores: all, memoryGiB: memories } = HOST_SIZES;
+  if (provider === undefined)
+    return all.flatMap((cores) => memories.map((memoryGiB) => ({ cores, memoryGiB })));
+  return instancesOf(provider)
+    .map((instance) => {
+      const { cores, memoryGiB, name } = instance;
+      const offer = diskOffer(provider, need, instance);
+      const disk = 'exceeds' in offer ? { exceeds: offer.exceeds } : { volume: offer };
+      return { cores, memoryGiB, order: { provider, instance: name, ...disk } };
+    })
+    .sort((a, b) => a.cores - b.cores || a.memoryGiB - b.memoryGiB);
+}
+
+/** The rates of the disk that a plan names. */
+export function namedRates({
+  disk,
+  order,
+}: Pick<HostPlan, 'disk' | 'order'>): DiskRates | undefined {
+  const { volume } = order ?? {};
+  return volume ? { iops: volume.iops, bytesPerSecond: volume.mibPerSecond * MIB } : disk;
+}
+
+/** The rates to order for a simulated need, rounded up. */
+function ratesWithMargin(
+  need: DiskRates,
+  scenario: Scenario,
+  headroom: number,
+  least?: DiskRates,
+): DiskRates {
+  const factor = MODEL_ERROR.disk / (1 - headroom);
+  const iopsMin = Math.max(least?.iops ?? 0, hasBursts(scenario) ? BURST_IOPS : 0);
+  const bytesPerSecond = Math.max(need.bytesPerSecond * factor, least?.bytesPerSecond ?? 0);
+  return {
+    iops: 100 * Math.ceil(Math.max(need.iops * factor + 1, iopsMin) / 100),
+    bytesPerSecond: MIB * Math.max(MIB_PER_SECOND_MIN, Math.ceil(bytesPerSecond / MIB)),
+  };
+}
+
+/** The requirement on the disk is the same with and without a cloud. */
+function planFor(
+  hosts: number,
+  demand: ClusterDemand,
+  scenario: Scenario,
+  { headroom, cloud, disks }: HostChoices & { readonly disks: readonly OfferedDisk[] },
+  least?: Least,
+): HostPlan {
+  const found = peakOf(demand, scenario, hosts, headroom);
+  const { steady, peak, needed, isRecoveryBound, causes, forecast } = found;
+  const limits = configuredLimits(demand, found, scenario).filter((limit) => !holds(limit));
+  const on =
+    disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ??
+    disks[disks.length - 1];
+  const quotaBytes =
+    limits.find(({ kind }) => kind === 'etcd size')?.needed ?? scenario.etcd.quotaBackendBytes;
+  const disk = {
+    fsyncP99Seconds: on.fsyncP99Seconds,
+    ...ratesWithMargin(diskNeed(demand, on, scenario), scenario, headroom, least?.rates),
+    sizeGiB: Math.ceil((DATABASE_COPIES * quotaBytes) / GIB) + WAL_GIB,
+  };
+  const offers = offersOf(cloud, disk);
+  const holding = (load: Load): Offer[] =>
+    offers.filter(
+      ({ cores, memoryGiB, order }) =>
+        cores >= Math.max(load.cores, least?.cores ?? 0) &&
+        memoryGiB >= Math.max(load.bytes / GIB, least?.memoryGiB ?? 0) &&
+        order?.exceeds === undefined,
+    );
+  const smallest = holding(needed).at(0);
+  const chosen = smallest ?? holding({ ...peak, bytes: peak.bytes + OS_GIB * GIB }).at(-1);
+  const { cores, memoryGiB, order } = chosen ?? offers[offers.length - 1];
+  const profile = cloud ? VOLUME_TYPES[cloud].profile : on.profile;
+  const named = { ...(cloud ? diskOfProfile(profile) : on), ...namedRates({ disk, order }) };
+  const ofRuntime = runtimeLimits(demand, scenario, { servers: hosts, cores, headroom });
+  const hostFit = smallest ? 'fits' : chosen ? 'tight' : 'exceeds';
+  const fit = worseFit(hostFit, fitOf(ofRuntime));
+  const runtime = ofRuntime.find((limit) => !holds(limit));
+  return {
+    size: { hosts, cores, memoryGiB, disk: profile },
+    fits: fit !== 'exceeds',
+    fit,
+    ...(runtime && { runtime, hostFit }),
+    use: {
+      cpu: steady.cores / cores,
+      memory: (steady.bytes / GIB + OS_GIB) / memoryGiB,
+      disk: diskShare(demand, named, scenario),
+    },
+    likely: found.likely,
+    database: { bytes: demand.databaseBytes, quotaBytes },
+    recoverySeconds: found.recoverySeconds(cores),
+    settings: limits.flatMap(({ remedy }) => remedy ?? []),
+    needed,
+    steady,
+    peak,
+    isRecoveryBound,
+    limits,
+    disk,
+    order,
+    causes,
+    forecast,
+    ...marginSummary(scenario, demand),
+  };
+}
+
+function priceOf({ size }: HostPlan): number {
+  return size.hosts * (size.cores + size.memoryGiB / GIB_PER_CORE_PRICE);
+}
+
+/** Weighs a few large hosts against more and smaller ones. Both fit. */
+function cheaperOf(few: HostPlan, many: HostPlan): HostPlan {
+  const isCheaper = priceOf(many) <= MORE_HOSTS_PRICE_MAX * priceOf(few);
+  const [chosen, { size, order }] = isCheaper ? [many, few] : [few, many];
+  const isChoice = few.size.cores >= ALTERNATIVE_CORES_MIN && many.size.cores < few.size.cores;
+  return isChoice ? { ...chosen, alternative: { ...size, instance: order?.instance } } : few;
+}
+
+/** No part of the size is smaller than in `least`. */
+export function planHosts(
+  demand: ClusterDemand,
+  scenario: Scenario,
+  choices: HostChoices,
+  least?: Least,
+): HostPlan {
+  const disks = LATENCY_CLASSES.slice(
+    Math.max(0, diskProfiles(choices).indexOf(least?.disk ?? '')),
+  ).map((profile) => ({
+    ...diskOfProfile(profile),
+    profile,
+    iops: Infinity,
+    bytesPerSecond: Infinity,
+  }));
+  const plans = choices.hostCounts
+    .filter((hosts) => hosts >= (least?.hosts ?? 0))
+    .map((hosts) => planFor(hosts, demand, scenario, { ...choices, disks }, least));
+  const [few, many] = plans.filter(({ fit }) => fit === 'fits');
+  return many ? cheaperOf(few, many) : (few ?? plans[plans.length - 1]);
+}

@@ -1,0 +1,265 @@
+/** Runs `wavetank review`: the drills, one fault at a time, and the load with one host down. */
+
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { Scenario, ThresholdScenario } from '../../../spec/scenario/index.ts';
+import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
+import { type TimerRule, timerRules } from '../../analyze/cluster/timers.ts';
+import {
+  type FaultCost,
+  faultCost,
+  lostSeconds,
+  type ReviewedService,
+} from '../../analyze/figures/fault-cost.ts';
+import { type StoreGrowth, storeGrowth } from '../../analyze/figures/store-of-run.ts';
+import { patientLoads } from '../../analyze/notes/patient-clients.ts';
+import { type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
+import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
+import { type AskedCase, changedCase } from '../../assess/asked-case.ts';
+import { lacksLimits } from '../../assess/implied-slos.ts';
+import { judgeOnce } from '../../assess/judge.ts';
+import { fails } from '../../assess/outcome.ts';
+import type { Study } from '../../assess/study.ts';
+import { underConditions } from '../../assess/under-conditions.ts';
+import { runCase } from '../../study/run-case.ts';
+import { scaleLoad } from '../plan/demand/scale-load.ts';
+import { type DrillChoices, reviewDrills } from './drills.ts';
+import { type ReviewFault, reviewFaults } from './faults.ts';
+import type { ReviewedDrill } from './result.ts';
+import { type TriedShock, tryShocks } from './shocks.ts';
+import { type ReviewVerdict, reviewVerdict } from './verdict.ts';
+
+/**
+ * Long enough for automatic recovery: a client detects a dead connection after 45 s
+ * (golang.org/x/net/http2 ping), and the liveness probe restarts an API server without etcd after
+ * 80 s (kubeadm).
+ */
+const CLUSTER_FAULT_S = 120;
+const AFTER_S = 15;
+const WARMUP_MAX_S = 10;
+/** Time for etcd to elect a leader and serve the waiting requests. */
+const ELECTED_S = 5;
+const LOAD_FACTORS = [1, 2, 4];
+
+const CLUSTER_SERVICES: readonly ReviewedService[] = [
+  { name: 'API calls', metric: 'rest_client_requests_total', countsFailures: true, isApi: true },
+  { name: 'new pods', metric: 'wavetank_pods_started_total', countsFailures: false },
+];
+const ETCD_SERVICES: readonly ReviewedService[] = [
+  { name: 'requests', metric: 'wavetank_client_requests', countsFailures: true },
+];
+
+/** Parses the scenario with extra settings; returns null if they are invalid. */
+export type ReadWith = (set: readonly string[]) => Scenario | null;
+
+export interface CostedFault {
+  readonly fault: ReviewFault;
+  readonly set: readonly string[];
+  /** Cost to the worst affected service. */
+  readonly cost: FaultCost;
+  readonly lostSeconds: number;
+}
+
+export interface FewerMachines {
+  readonly set: readonly string[];
+  readonly what: string;
+  readonly steps: ReadonlyArray<{
+    readonly factor: number;
+    readonly holds: boolean;
+    readonly crossed: readonly ThresholdResult[];
+    /** Why the step does not hold. */
+    readonly diagnosis?: Diagnosis;
+  }>;
+  /** Resource headroom at the scenario's unscaled load. */
+  readonly headroom: readonly Headroom[];
+}
+
+export interface Reviewed {
+  readonly verdict: ReviewVerdict;
+  /** What `run` finds without any drill. Absent for a study of availability. */
+  readonly asWritten?: PointSummary;
+  readonly drills?: readonly ReviewedDrill[];
+  /** The other parts of the review were not run, and are empty. */
+  readonly hasOnlyDrills?: true;
+  readonly faults: readonly CostedFault[];
+  readonly fewer: FewerMachines | null;
+  readonly store: StoreGrowth | null;
+  readonly timers: readonly TimerRule[];
+  /** Whether the cluster recovers from a stall and from a herd. */
+  readonly recoveries?: readonly TriedShock[];
+  /** Loads without a timeout or retries, which make those results optimistic. */
+  readonly patientLoads?: readonly string[];
+}
+
+export interface ReviewOptions extends Omit<DrillChoices, 'read'> {
+  /** Time to repair a failure, ns. */
+  readonly recoveryTimeNs: number;
+  readonly scope?: 'drills' | 'all';
+  /** Called before the rest of the review, which takes longer. */
+  readonly onDrills?: (drills: readonly ReviewedDrill[]) => void;
+}
+
+type Choices = ReviewOptions & DrillChoices;
+
+async function faultsAndDrills(
+  scenario: Scenario,
+  options: Choices,
+  study: Study,
+): Promise<Omit<Reviewed, 'verdict'>> {
+  const drills = await reviewDrills(scenario, options, study);
+  if (options.scope === 'drills')
+    return { drills, hasOnlyDrills: true, faults: [], fewer: null, store: null, timers: [] };
+  options.onDrills?.(drills);
+  return {
+    drills,
+    ...(await faultsOf(scenario, options, study)),
+    fewer: await withoutOne(scenario, options, study),
+    timers: timerRules(scenario),
+    recoveries: await tryShocks(scenario, options.read, study),
+    patientLoads: patientLoads(scenario),
+  };
+}
+
+export async function review(
+  given: AskedCase,
+  options: ReviewOptions,
+  study: Study,
+): Promise<Reviewed> {
+  const own = given.scenario.availability ? undefined : await runCase(given, study);
+  const subject = own && { ...own, point: own.summary.points[0] };
+  const asWritten = subject && {
+    ...subject.point,
+    diagnosis: await underConditions(subject, study),
+    metrics: [],
+  };
+  // A drill has its own length, and chooses the leader itself.
+  const { scenario, read } = own?.credits ? changedCase(given, own.credits.apply) : given;
+  const judgesThresholds = subject !== undefined && !fails(subject);
+  const found = await faultsAndDrills(scenario, { ...options, read, judgesThresholds }, study);
+  return { verdict: reviewVerdict({ asWritten, ...found }), asWritten, ...found };
+}
+
+/**
+ * The end of a fault is extrapolated to the recovery time, so the requests that an election lost
+ * must have timed out well before it. An election takes up to two election timeouts, and etcd's
+ * request timeout is 5 s plus two more.
+ */
+function etcdFaultSeconds({ etcd }: Scenario): number {
+  const settledS = 5 + (4 * etcd.electionTimeoutNs) / NS_PER_S;
+  return 10 * Math.ceil((2 * settledS) / 10);
+}
+
+/** Settings for a run with one fault, or for the baseline run if `fault` is null. */
+function settings(scenario: Scenario, fault: ReviewFault | null) {
+  const lasts = scenario.kubernetes === null ? etcdFaultSeconds(scenario) : CLUSTER_FAULT_S;
+  const warmup = Math.ceil(Math.min(WARMUP_MAX_S, scenario.warmupNs / NS_PER_S));
+  const at = warmup + 1;
+  const until = fault?.once ? '' : `, for: ${lasts}s`;
+  const faults = fault === null ? '' : `{ name: review, at: ${at}s, ${fault.fault}${until} }`;
+  const horizon = at + lasts + AFTER_S;
+  const whole = { fromNs: at * NS_PER_S, toNs: horizon * NS_PER_S };
+  const time = fault?.once ? whole : { ...whole, toNs: (at + lasts) * NS_PER_S };
+  const set = [
+    `horizon=${horizon}s`,
+    `warmup=${warmup}s`,
+    `faults=[${faults}]`,
+    'thresholds=[]',
+    'slos=[]',
+  ];
+  return { set, time };
+}
+
+async function faultsOf(scenario: Scenario, { read, recoveryTimeNs }: Choices, study: Study) {
+  const services = scenario.kubernetes === null ? ETCD_SERVICES : CLUSTER_SERVICES;
+  const usual = read(settings(scenario, null).set);
+  const planned = reviewFaults(scenario).flatMap((fault) => {
+    const { set, time } = settings(scenario, fault);
+    const changed = read(set);
+    return changed === null ? [] : [{ fault, set, time, scenario: changed }];
+  });
+  if (usual === null) return { faults: [], store: null };
+  const scenarios = [usual, ...planned.map((plan) => plan.scenario)];
+  const runs = await study.simulate(
+    scenarios.map((one) => ({ ...one, replications: 1 })),
+    'faults',
+  );
+  const [[before], ...after] = runs;
+  const faults = planned.flatMap(({ fault, set, time }, i): CostedFault[] => {
+    const costs = services.flatMap((service) => {
+      const cost = faultCost(before, after[i][0], service, time);
+      return cost === null ? [] : [{ cost, lostSeconds: lostSeconds(cost, time, recoveryTimeNs) }];
+    });
+    if (costs.length === 0) return [];
+    const worst = costs.reduce((a, b) => (b.lostSeconds > a.lostSeconds ? b : a));
+    return [{ fault, set, ...worst }];
+  });
+  faults.sort((a, b) => b.lostSeconds - a.lostSeconds);
+  return { faults, store: storeGrowth(usual, before) };
+}
+
+/**
+ * Settings for one host down. Three etcd members with one down need both others for every write,
+ * like a two-member cluster, so Kubernetes is built smaller and needs no failover. An etcd-only
+ * scenario permanently loses its first leader during warm-up.
+ */
+function fewerSettings(scenario: Scenario): { what: string; set: string[] } | null {
+  const { kubernetes, etcd, warmupNs, horizonNs } = scenario;
+  const members = etcd.members.length;
+  if (kubernetes === null) {
+    const warmup = Math.ceil(Math.max(ELECTED_S, warmupNs / NS_PER_S));
+    const set = [
+      'faults=[{ name: lost, at: 1ms, kill: etcd/leader }]',
+      `warmup=${warmup}s`,
+      `horizon=${warmup + Math.ceil((horizonNs - warmupNs) / NS_PER_S)}s`,
+    ];
+    return members < 3 ? null : { what: `${members - 1} of ${members} members`, set };
+  }
+  const hosts = new Set(kubernetes.apiServer.replicas.map(({ host }) => host));
+  const machines = hosts.size;
+  if (machines < 2) return null;
+  const stacked = etcd.members.some(({ host }) => hosts.has(host));
+  const set = [
+    'faults=[]',
+    ...(stacked && members > 1 ? [`etcd.members=${members - 1}`] : []),
+    `kubernetes.controlPlane.replicas=${machines - 1}`,
+    `kubernetes.kubeAPIServer.replicas=${machines - 1}`,
+  ];
+  return { what: `${machines - 1} of ${machines} control-plane hosts`, set };
+}
+
+async function withoutOne(
+  scenario: Scenario,
+  { read }: Choices,
+  study: Study,
+): Promise<FewerMachines | null> {
+  const fewer = fewerSettings(scenario);
+  const slos = scenario.kubernetes === null ? [] : ['slos=[sig-scalability]'];
+  const set = ['thresholds=[]', ...slos, ...(fewer?.set ?? [])];
+  const smaller = fewer === null ? null : read(set);
+  if (fewer === null || smaller === null) return null;
+  const window = { text: 'all', fromNs: smaller.warmupNs, toNs: smaller.horizonNs };
+  const given = scenario.thresholds.map((threshold) => ({ ...threshold, window }));
+  const answered: ThresholdScenario = {
+    metric: 'wavetank_client_requests',
+    expect: 'availability > 99%',
+    window,
+  };
+  const implied = smaller.thresholds.length > 0 ? smaller.thresholds : [answered];
+  const judged = {
+    ...smaller,
+    thresholds: lacksLimits(scenario) ? [...implied, ...given] : given,
+    replications: 1,
+  };
+  const steps: FewerMachines['steps'][number][] = [];
+  let headroom: readonly Headroom[] = [];
+  for (const factor of LOAD_FACTORS) {
+    const loaded = scaleLoad(judged, factor);
+    const label = `one host down, ${factor} times the load`;
+    const { verdict, summary } = await judgeOnce(loaded, label, study);
+    if (factor === 1) headroom = headroomOf(summary, loaded);
+    const holds = verdict !== 'bad';
+    const crossed = summary.thresholds.filter((t) => ['fail', 'overloaded'].includes(t.verdict));
+    steps.push({ factor, holds, crossed, diagnosis: holds ? undefined : summary.diagnosis });
+    if (!holds) break;
+  }
+  return { set, what: fewer.what, steps, headroom };
+}

@@ -1,0 +1,164 @@
+/** The part of `wavetank review` that runs the drills, and tries remedies for their harm. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import {
+  distributionFacts,
+  type KubernetesScenario,
+  type Omission,
+  type Scenario,
+} from '../../../spec/scenario/index.ts';
+import type { Remedy } from '../../analyze/causes/cause.ts';
+import { failoverRemedies } from '../../analyze/causes/faults/failover.ts';
+import { harmsClients, impactChanges } from '../../analyze/drills/client-impact.ts';
+import {
+  type Drill,
+  drillsOf,
+  needsRun,
+  RECOVERY_SECONDS_MAX,
+  type RollStrategy,
+} from '../../analyze/drills/drills.ts';
+import { EVENTS } from '../../assess/budgets.ts';
+import {
+  type DrillRun,
+  drillSeconds,
+  drillSettings,
+  runDrill,
+  validDrillSettings,
+} from '../../assess/faults/drill.ts';
+import type { Study } from '../../assess/study.ts';
+import { improve, type Progress } from '../../assess/trial/improve.ts';
+import type { ReviewedDrill } from './result.ts';
+
+export interface DrillChoices {
+  /** Parses the scenario with extra settings; returns null if they are invalid. */
+  readonly read: (set: readonly string[]) => Scenario | null;
+  readonly roll?: RollStrategy;
+  /** Whether remedies are tried. By default they are if the drills are quick. */
+  readonly tries?: boolean;
+  readonly judgesThresholds?: boolean;
+}
+
+interface Attempt extends DrillRun {
+  readonly remedies: readonly Remedy[];
+}
+
+const ATTEMPTS_MAX = 4;
+
+function longestSettings(drill: Drill, own: Scenario): string[] {
+  return validDrillSettings(drill, drillSeconds(drill.lastsSeconds + RECOVERY_SECONDS_MAX), own);
+}
+
+/** Null if the scenario is invalid with the drill or with the remedies. */
+async function attemptOf(
+  { kind }: Drill,
+  remedies: readonly Remedy[],
+  { read, roll, judgesThresholds = true }: DrillChoices,
+  study: Study,
+): Promise<Attempt | null> {
+  const set = remedies.flatMap((one) => one.set);
+  const own = read(set);
+  const drill = own && drillsOf(own, roll).find((one) => one.kind === kind);
+  if (!drill || read([...set, ...longestSettings(drill, own)]) === null) return null;
+  const options = {
+    read: (more: readonly string[]): Scenario => read([...set, ...more])!,
+    judgesThresholds,
+    label: remedies.length > 0 ? `${drill.name}, with a remedy` : drill.name,
+  };
+  return { ...(await runDrill(drill, options, study)), remedies };
+}
+
+function progressOf({ failover: best }: Attempt, { failover: next }: Attempt): Progress {
+  if (next.outcome !== 'recovered') return 'none';
+  if (!harmsClients(next.clients!)) return 'resolved';
+  if (best.outcome !== 'recovered') return 'better';
+  const trends = impactChanges([[best.clients!, next.clients!]]).map(({ trend }) => trend);
+  if (!trends.includes('better')) return 'none';
+  return trends.includes('worse') ? 'mixed' : 'better';
+}
+
+/** Each remedy is tried once, on top of those that helped. */
+async function tryRemedies(
+  drill: Drill,
+  first: Attempt,
+  choices: DrillChoices,
+  study: Study,
+): Promise<Pick<ReviewedDrill, 'remedies' | 'remedied' | 'unhelpful'>> {
+  const tried: Remedy[] = [];
+  const { best } = await improve<Attempt, Remedy>(first, {
+    changesOf: ({ scenario }) => failoverRemedies({ name: drill.kind }, scenario),
+    attempt: async ({ remedies }, remedy) => {
+      if (tried.length === ATTEMPTS_MAX) return 'stop';
+      if (tried.some(({ setting }) => setting === remedy.setting)) return 'skip';
+      const next = await attemptOf(drill, [...remedies, remedy], choices, study);
+      if (next !== null) tried.push(remedy);
+      return next ?? 'skip';
+    },
+    progressOf,
+  });
+  return {
+    remedies: best.remedies,
+    remedied: best === first ? undefined : best.failover,
+    unhelpful: tried.filter((one) => !best.remedies.includes(one)),
+  };
+}
+
+/** The assumed load balancer is in `assumes`. */
+const isCaution = ({ bias, kind }: Omission): boolean =>
+  bias === 'optimistic' && kind !== 'assumed-proxy';
+
+function assumptionsOf(
+  { fault }: Drill,
+  { apiServer, calibration, distribution }: KubernetesScenario,
+): ReviewedDrill['assumes'] {
+  const isUnknown =
+    apiServer.loadBalancer === 'loadBalancer' && apiServer.paths?.connectRetries === undefined;
+  const { upgrades } = distributionFacts(distribution);
+  const sparesEtcd = upgrades === 'componentOnAllHosts' && fault.strategy === 'inPlace';
+  return [
+    ...(sparesEtcd ? ['no reboot' as const] : []),
+    ...(isUnknown ? ['balancer' as const] : []),
+    ...(calibration ? [] : ['memory' as const]),
+  ];
+}
+
+export async function reviewDrills(
+  own: Scenario,
+  choices: DrillChoices,
+  study: Study,
+): Promise<ReviewedDrill[]> {
+  const drills = drillsOf(own, choices.roll);
+  if (own.kubernetes?.provider !== undefined)
+    return drills.map((drill) => ({ drill: { ...drill, stops: undefined, obstacle: 'managed' } }));
+  const attempts: (Attempt | null)[] = [];
+  for (const drill of drills)
+    attempts.push(needsRun(drill) ? await attemptOf(drill, [], choices, study) : null);
+  const events = attempts.reduce((sum, one) => sum + (one?.run.eventCount ?? 0), 0);
+  const { tries = events <= EVENTS.remedies } = choices;
+  const reviewed: ReviewedDrill[] = [];
+  for (const [i, drill] of drills.entries()) {
+    const first = attempts[i];
+    if (first === null) {
+      const set = longestSettings(drill, own);
+      reviewed.push(
+        needsRun(drill) ? { drill: { ...drill, obstacle: 'invalid' }, set } : { drill },
+      );
+      continue;
+    }
+    const { drill: worst, seed, scenario, run, failover, diagnosis } = first;
+    const isHarmful = diagnosis !== undefined || harmsClients(failover.clients!);
+    const seconds = scenario.horizonNs / NS_PER_S;
+    const set = drillSettings(worst, seconds, own);
+    reviewed.push({
+      drill: worst,
+      seed,
+      failover,
+      set: choices.read(set) ? set : validDrillSettings(worst, seconds, own),
+      timeline: { ...run.canaries!, seconds },
+      assumes: assumptionsOf(drill, own.kubernetes!),
+      omissions: run.omissions?.filter(isCaution),
+      diagnosis,
+      remedies: isHarmful ? failoverRemedies({ name: drill.kind }, scenario).slice(0, 1) : [],
+      ...(isHarmful && tries && (await tryRemedies(drill, first, choices, study))),
+    });
+  }
+  return reviewed;
+}
