@@ -2,7 +2,7 @@
 // types, and the browser library. The browser build fails if it imports a Node module.
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -132,21 +132,6 @@ export async function declareTypes(outdir = join(ROOT, 'build/types')) {
     child.on('close', onClose);
   });
   if (code !== 0) throw new Error('The declarations of the library were not written.');
-  const { pruneTypes } = await import('./prune-types.mjs');
-  pruneTypes(outdir, 'src/index.d.ts');
-  const { removeInternalMembers } = await import('./public-members.mjs');
-  removeInternalMembers(outdir, join(ROOT, 'scripts/public-members.txt'));
-  const compat = join(outdir, 'src/compat/index.d.ts');
-  await writeFile(compat, withDeprecations(await readFile(compat, 'utf8')));
-}
-
-/** Tags each name of `export { ... }`. An editor ignores a tag on the whole statement. */
-function withDeprecations(declarations) {
-  const tag = '/** @deprecated Not in the library reference. It keeps working. */';
-  return declarations.replace(/^(export (?:type )?\{)([^}]*)\}/gm, (_, start, list) => {
-    const names = list.split(',').filter((name) => name.trim() !== '');
-    return `${start}\n${names.map((name) => `  ${tag}\n  ${name.trim()},\n`).join('')}}`;
-  });
 }
 
 /** Whether esbuild is installed. It is missing when npx links a clone without node_modules. */

@@ -39,7 +39,7 @@ function record(checkout: string, folder: string): StoredData {
   for (const name of ['examples', 'experiments']) {
     cpSync(join(checkout, name), join(folder, name), { recursive: true });
   }
-  const outputs = [...STORING, ...GENERATING].map((line) => printed(line.split(' ')));
+  for (const line of [...STORING, ...GENERATING]) printed(line.split(' '));
   for (const name of ['tiny', 'cluster', 'imported']) {
     const text = printed(['run', `${name}.yaml`, '--print-config']);
     writeFileSync(join(folder, `printed-${name}.yaml`), text);
@@ -52,7 +52,6 @@ function record(checkout: string, folder: string): StoredData {
   const validated = printed(['validate', ...scenarios]);
   const refused: string[] = validated.match(/^\S+(?=: \d+ errors?$)/gm) ?? [];
   return {
-    answers: outputs.filter((text) => text.startsWith('{')),
     accepted: scenarios.filter((path) => validated.includes(`${path}:`) && !refused.includes(path)),
     files: Object.fromEntries(
       paths.map((path) => [path, readFileSync(join(folder, path), 'latin1')]),

@@ -7,6 +7,7 @@ import { createProgram } from '../src/cli/program.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
 import { metricCatalog } from '../src/questions/validate/metric-catalog.ts';
 import { referencePages } from '../src/scenario/help/reference.ts';
+import { libraryExports } from './exports-page.ts';
 import { providersPage } from './providers-page.ts';
 
 const GENERATED =
@@ -81,12 +82,29 @@ function metricsPage(): string[] {
   ];
 }
 
+function exportsPage(): string[] {
+  const all = libraryExports();
+  const rows = (ofTypes: boolean): string[][] =>
+    all
+      .filter(({ isType }) => isType === ofTypes)
+      .map(({ usage, comment }) => [code(usage), cell(comment)]);
+  return [
+    '# Exports of the library',
+    'The package exports these names and no others. [The library](library.md) has examples.',
+    '## Functions and values',
+    table(['name', 'meaning'], rows(false)),
+    '## Types',
+    table(['name', 'meaning'], rows(true)),
+  ];
+}
+
 /** Every page by its file name in docs/reference. */
 export function allReferencePages(): Readonly<Record<string, string>> {
   const page = (parts: readonly string[]): string => `${[GENERATED, ...parts].join('\n\n')}\n`;
   return {
     ...referencePages(),
     'commands.md': page(commandsPage()),
+    'exports.md': page(exportsPage()),
     'metrics.md': page(metricsPage()),
     'providers.md': page(providersPage()),
   };

@@ -3,8 +3,6 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface StoredData {
-  /** The JSON that the storing commands printed. */
-  readonly answers: readonly string[];
   /** The scenarios that its `validate` accepted: paths in `files`. */
   readonly accepted: readonly string[];
   /** Scenarios and stored results by path, with one character per byte. */
@@ -16,7 +14,7 @@ export const FIXTURES = 'tests/testdata/released';
 const JSON_OUT = '--jobs 1 -o json --out';
 const SWEEP = 'sweep tiny.yaml -s etcd.members=1,3 --seeds 1 --jobs 1';
 
-/** What these print and write is kept as a fixture. */
+/** What these write is kept as a fixture. */
 export const STORING: readonly string[] = [
   `run tiny.yaml ${JSON_OUT} stored/run`,
   `run new-pod.yaml ${JSON_OUT} stored/cluster`,

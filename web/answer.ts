@@ -1,5 +1,5 @@
 /** Summarizes what changed and its effect, in one sentence and a few numbers. */
-import type { HeadFigure } from '../src/index.ts';
+import type { HeadFigure } from '../src/output/html/what-if.ts';
 import { make } from './dom.ts';
 import type { PageChange } from './state.ts';
 

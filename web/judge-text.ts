@@ -1,7 +1,8 @@
 /** Judges the scenario of the what-if view, as `wavetank run` does. */
 
 import type { Study } from '../src/assess/study.ts';
-import { parseScenario, profilesByName, renderProblem } from '../src/index.ts';
+import { profilesByName } from '../src/import/profiles/named.ts';
+import { parseScenario, renderProblem } from '../src/index.ts';
 import { type RunCase, runCase } from '../src/study/run-case.ts';
 
 export function judgeText(text: string, study: Study): Promise<RunCase> {

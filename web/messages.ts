@@ -1,5 +1,6 @@
 /** Defines the messages between the page and its worker. */
-import type { HeadFigure } from '../src/index.ts';
+
+import type { HeadFigure } from '../src/output/html/what-if.ts';
 import type { RunVerdict } from '../src/output/html/what-if-verdict.ts';
 import type { Provider } from '../src/questions/plan/providers/provider.ts';
 import type { SizingAnswer } from '../src/questions/plan/size/page-answer.ts';

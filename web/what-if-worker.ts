@@ -2,21 +2,13 @@
  * Answers the what-if view. It takes two scenarios, sends curves while they run and sends
  * results at the end. A new request cancels the run in progress.
  */
-import {
-  closerPictures,
-  headFigures,
-  LIVE_METRICS,
-  liveLines,
-  type Picture,
-  type PointSummary,
-  type RunResult,
-  type RunSoFar,
-  type Scenario,
-  svgOf,
-} from '../src/index.ts';
+import type { PointSummary, RunResult, Scenario } from '../src/index.ts';
 import { timelineCsv } from '../src/output/csv-files.ts';
-import { memoryFigures } from '../src/output/html/what-if.ts';
+import { LIVE_METRICS, liveLines } from '../src/output/html/live-lines.ts';
+import { type Picture, svgOf } from '../src/output/html/picture.ts';
+import { closerPictures, headFigures, memoryFigures } from '../src/output/html/what-if.ts';
 import { type RunVerdict, runVerdict } from '../src/output/html/what-if-verdict.ts';
+import type { RunSoFar } from '../src/run/create-run.ts';
 import { judgeText } from './judge-text.ts';
 import type { Content, Drawing, PageMessage, PageQuestion } from './messages.ts';
 import { Cancelled, KeptRuns } from './sliced-study.ts';

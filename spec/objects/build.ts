@@ -61,6 +61,7 @@ const BLANK: ObjectMeta = {
 /** A `Meta`, because V8 copies a literal's NaN on each read and every new object would keep one. */
 const NEW = new Meta(BLANK, {});
 
+/** Builds the metadata of a new object. */
 export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
   const namespace = o.namespace ?? '';
   const uid = uids.next();
@@ -113,6 +114,7 @@ export function controllerOf(object: KubeObject): OwnerReference | null {
   return null;
 }
 
+/** The owner reference that makes `owner` the controller of an object. */
 export function ownedBy(owner: KubeObject): OwnerReference {
   return {
     resource: owner.resource,

@@ -13,6 +13,7 @@ import type { Job } from './workload-types.ts';
 
 const TERMINATION_GRACE_NS = 30e9;
 
+/** A pod with one container. */
 export const PLAIN_POD_SPEC: PodSpec = {
   schedulerName: 'default-scheduler',
   priority: 0,
@@ -59,6 +60,7 @@ export const HEALTHY: NodeConditions = {
   networkUnavailable: 'False',
 };
 
+/** The status of a Job that has just been created. */
 export const NEW_JOB_STATUS: Job['status'] = {
   active: 0,
   succeeded: 0,

@@ -272,6 +272,7 @@ export interface PodStatus {
   readonly clockErrorNs?: number;
 }
 
+/** A pod, with the fields that the models read. */
 export interface Pod extends KubeObject {
   readonly resource: 'pods';
   readonly spec: PodSpec;

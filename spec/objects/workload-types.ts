@@ -136,6 +136,7 @@ export interface DaemonSet extends KubeObject {
   };
 }
 
+/** A batch/v1 Job. */
 export interface Job extends KubeObject {
   readonly resource: 'jobs';
   readonly spec: {

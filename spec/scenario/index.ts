@@ -36,6 +36,7 @@ export * from './providers.ts';
 export * from './surge.ts';
 export * from './virtual-ip.ts';
 
+/** A valid scenario, with all defaults. */
 export interface Scenario {
   readonly name: string;
   readonly description: string;

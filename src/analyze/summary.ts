@@ -4,6 +4,7 @@ import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, mergeHistograms } from '../../engine/metrics/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { RunResult } from '../run/result.ts';
+import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { asRun } from '../scenario/derived/open-ended.ts';
 import type { DiskProfile } from '../scenario/reader/profile.ts';
 import { diagnose } from './causes/diagnose.ts';
@@ -51,8 +52,9 @@ import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 import { type ExitStatus, exitStatusOf } from './verdicts/thresholds.ts';
 
 export interface SummaryOptions {
-  readonly version: string;
-  readonly modelRevision: number;
+  /** The version and the model revision that simulated the runs. The defaults are this one's. */
+  readonly version?: string;
+  readonly modelRevision?: number;
   /** Command that repeats the run; '' if there is none. */
   readonly command?: string;
   /** Name and description of the experiment. They default to those of the first scenario. */
@@ -69,14 +71,14 @@ const FIGURES = Object.keys(NO_FIGURES) as FigureName[];
 /** Summarizes `results`, given in any order. Interrupted points without a result are omitted. */
 export function summarize(
   results: readonly RunResult[],
-  given: readonly ScenarioPoint[],
-  options: SummaryOptions,
+  scenarioPoints: readonly ScenarioPoint[],
+  options: SummaryOptions = {},
 ): Summary {
   const ordered = sortRuns(results);
   const summaries: PointSummary[] = [];
-  const scenarios = given.map(({ scenario }) => scenario);
+  const scenarios = scenarioPoints.map(({ scenario }) => scenario);
   const [subjects, question] = [figureSubjects(scenarios), questionOf(scenarios)];
-  const points = given.map((one, index) => {
+  const points = scenarioPoints.map((one, index) => {
     const runs = ordered.filter((run) => run.point === index);
     const point = { ...one, scenario: asRun(one.scenario, runs) };
     if (runs.length === 0) return point;
@@ -90,8 +92,8 @@ export function summarize(
   return {
     name: options.name ?? first.name,
     description: options.description ?? first.description,
-    version: options.version,
-    modelRevision: options.modelRevision,
+    version: options.version ?? VERSION,
+    modelRevision: options.modelRevision ?? MODEL_REVISION,
     command: options.command ?? '',
     seed: first.seed,
     replications: first.replications,

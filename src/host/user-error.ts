@@ -8,6 +8,7 @@ export interface UserErrorDetails {
   readonly hint: string;
 }
 
+/** A mistake in the input, with a `code` and a `hint`. */
 export class UserError extends Error {
   readonly code: string;
   readonly path: string;

@@ -130,6 +130,7 @@ export function timelineCsv(input: OutputInput): string {
   return csvText(timelineFile(input));
 }
 
+/** The whole text of a CSV file. */
 export function csvText(csv: CsvFile): string {
   return [...csv.chunks()].join('');
 }

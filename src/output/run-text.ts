@@ -10,6 +10,7 @@ export interface TextOptions {
   readonly colors?: Colors;
 }
 
+/** The answer as `wavetank run --details` prints it. */
 export function renderText(summary: Summary, options: TextOptions = {}): string {
   return detailsText(runAnswer(summary, options), options.colors ?? noColors);
 }

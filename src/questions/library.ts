@@ -27,6 +27,7 @@ import type { PlannerOptions } from './plan/confirm.ts';
 import { findSize } from './plan/size/evidence.ts';
 import { type Reviewed, review } from './review/ask.ts';
 
+/** The options of every question. */
 export interface StudyOptions {
   /** `path=value` settings applied to the scenario, like `--set`. */
   readonly set?: readonly string[];
@@ -39,6 +40,7 @@ export interface StudyOptions {
   readonly study?: Study;
 }
 
+/** The options that `findCapacity` and `sizeControlPlane` share. */
 export interface LimitOptions
   extends StudyOptions,
     Pick<PlannerOptions, 'estimate' | 'failover' | 'provider'> {

@@ -67,6 +67,7 @@ export function fractionDone({ nowNs, horizonNs, reported }: RunProgress): numbe
 
 export type RunSoFar = Pick<MetricsResult, 'seriesIntervalNs' | 'series' | 'events'>;
 
+/** A simulation in progress. Call `advance` until it returns true, and then `finish`. */
 export interface Run {
   /** Handles up to that many events; true when the run is over. */
   advance(maxEvents: number): boolean;
@@ -252,6 +253,7 @@ class ClusterRun implements Run {
   }
 }
 
+/** Builds the cluster of a scenario for one seed, with your components and plugins. */
 export function createRun(scenario: Scenario, options: RunOptions): Run {
   return new ClusterRun(scenario, options);
 }

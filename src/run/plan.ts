@@ -4,6 +4,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 
 export type QueueName = 'two-tier' | 'fast-priority-queue';
 
+/** One replication of one scenario, with its seed. */
 export interface RunPlan {
   /** Index of the point in the sweep; 0 for a single scenario. */
   readonly point: number;

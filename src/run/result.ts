@@ -56,6 +56,7 @@ export interface MemoryShortage {
   readonly availableBytes: number;
 }
 
+/** The plain data that one run returns, such as its metrics and pods. */
 export interface RunResult {
   /** Index of the point in the sweep (0 for a single scenario) and of the replication. */
   readonly point: number;

@@ -5,6 +5,7 @@ import { createRun, type Run } from './create-run.ts';
 import type { RunPlan } from './plan.ts';
 import { SnapshotCache } from './setup/snapshot.ts';
 
+/** Builds the run of a plan. */
 export function startRun(plan: RunPlan): Run {
   return start(plan, undefined);
 }

@@ -1,7 +1,5 @@
-/**
- * The version of package.json (a test keeps them equal); constants because a bundle has no
- * package.json.
- */
+// A bundle has no package.json. A test keeps the two equal.
+/** The version of this package. */
 export const VERSION = '0.9.0';
 
 /** Changes whenever the numbers of an unchanged scenario may change. Part of every content key. */

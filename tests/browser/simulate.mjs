@@ -20,11 +20,7 @@ export function simulate(library, text, slice) {
     return run.finish();
   });
   const points = [{ scenario }];
-  const summary = library.summarize(results, points, {
-    version: library.VERSION,
-    modelRevision: library.MODEL_REVISION,
-    command: 'reference',
-  });
+  const summary = library.summarize(results, points, { command: 'reference' });
   const files = library
     .csvFiles({ summary, results, points })
     .map((file) => [file.name, library.csvText(file)]);

@@ -3,11 +3,8 @@
 import * as assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
-import { renderMarkdown } from '../../src/compat/index.ts';
-import { renderText } from '../../src/output/run-text.ts';
 import { assertShape, between, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';
 import { answerText, verdictText } from './answer-text.ts';
@@ -207,13 +204,6 @@ test('results of a release without diagnoses open in a report and can be exporte
   const kinds = ['parquet', 'openmetrics'].flatMap((kind) => ['--out', kind]);
   const { code, err } = await call(['export', at('run-377cc66'), ...kinds]);
   assert.equal(code, 0, err);
-});
-
-test('a JSON summary of a release without diagnoses and notes is rendered', () => {
-  const text = gunzipSync(readFileSync(join(RELEASED, 'tiny-summary.json.gz'))).toString();
-  const summary = JSON.parse(text) as Summary;
-  record(renderText(summary).split('\n')[0]);
-  assert.ok(renderMarkdown(summary).includes(summary.warnings[0].hint));
 });
 
 test('the wording matches its snapshot', assertSnapshot);

@@ -12,7 +12,7 @@ import {
   STORING,
   type StoredData,
 } from '../../scripts/stored-data.ts';
-import * as library from '../../src/index.ts';
+import { parseScenario } from '../../src/index.ts';
 import { runsHash } from '../../src/store/shards.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { assertShape } from '../support/shape.ts';
@@ -46,21 +46,6 @@ function enter(name: string, files: StoredData['files'] = {}): string {
   return folder;
 }
 
-/** Renders the JSON that a command printed, as a program does with a stored answer. */
-function rendered(text: string): unknown {
-  const answer = { plot: [], constants: library.knownConstants(), ...JSON.parse(text) };
-  const readers: Record<string, () => unknown> = {
-    summary: () => library.renderText(answer),
-    comparison: () => library.comparisonFiles(answer).map((file) => [...file.chunks()]),
-    capacity: () => library.capacityReport(answer),
-    advice: () => library.adviceReport(answer),
-    review: () => library.reviewReport(answer),
-    size: () => library.sizeReport(answer),
-    sizes: () => answer.sizes.map((one: library.SizeFindings) => library.sizeReport(one)),
-  };
-  return readers[answer.kind.split('/')[1]]();
-}
-
 test.before(async () => {
   enter('now');
   for (const line of [...STORING, ...OPENING]) now.set(line, (await call(line.split(' '))).code);
@@ -71,7 +56,7 @@ test.after(() => {
   remove();
 });
 
-for (const [commit, { answers, accepted, files }] of RELEASES) {
+for (const [commit, { accepted, files }] of RELEASES) {
   test(`${commit}: the scenarios that it accepted are valid`, async () => {
     enter(`${commit}-scenarios`, files);
     // Most scenarios are the same in several releases.
@@ -83,7 +68,7 @@ for (const [commit, { answers, accepted, files }] of RELEASES) {
     for (const file of ofKubectl) {
       const text = readFileSync(file, 'utf8');
       assert.deepEqual(parsePrinted(text, file, {}).problems, []);
-      for (const problem of library.parseScenario(text, { file }).problems)
+      for (const problem of parseScenario(text, { file }).problems)
         assertShape(problem, { code: 'WT1006', path: 'kubernetes.load[0].kubectl' });
     }
     const others = unseen.filter((file) => !ofKubectl.includes(file));
@@ -131,14 +116,6 @@ for (const [commit, { answers, accepted, files }] of RELEASES) {
     assert.equal(runsHash(runs.map(({ key }: { key: string }) => key)), shard.runs);
     assert.equal((await call(['check', 'all'])).code, 0);
   });
-
-  for (const text of answers) {
-    test(`${commit}: the library renders its ${JSON.parse(text).kind}`, () => {
-      const shown = JSON.stringify(rendered(text));
-      assert.match(shown, /\d/);
-      assert.doesNotMatch(shown, /undefined|NaN/);
-    });
-  }
 }
 
 test.run();

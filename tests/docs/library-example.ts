@@ -28,8 +28,6 @@ kubernetes:
 );
 if (scenario === null) throw new Error(problems.map((problem) => problem.message).join('\n'));
 
-let published = 0;
-
 /** A controller that creates a ConfigMap for each Deployment. */
 const publisher: OwnComponent = {
   name: 'publisher',
@@ -37,6 +35,7 @@ const publisher: OwnComponent = {
     const { process, client, informers } = cluster.parts('publisher');
     const deployments = informers.informer('deployments');
     const queue = cluster.library.queue({ name: 'publisher', process });
+    const published = cluster.metrics.counter('publisher_configmaps_total');
     const workers = new Workers(cluster, {
       process,
       queue,
@@ -56,7 +55,7 @@ const publisher: OwnComponent = {
         yield call;
         const { result } = call;
         if (result === null || (!isSuccess(result) && result.code !== 409)) return false;
-        if (result.code === 201) published++;
+        if (result.code === 201) published.add(1);
       },
     });
     deployments.addHandlers({
@@ -122,10 +121,11 @@ while (!run.advance(100_000)) {
   // Report progress or stop the run here.
 }
 const { timeline, metrics } = run.finish();
-const polls = metrics.counters.find(
-  ({ name, labels }) => name === 'rest_client_requests_total' && labels.component === 'poller',
-);
-console.log(`ConfigMaps: ${published}`);
+const count = (metric: string, component?: string) =>
+  metrics.counters
+    .find(({ name, labels }) => name === metric && labels.component === component)
+    ?.perSegment.reduce((sum, one) => sum + one, 0);
+console.log(`ConfigMaps: ${count('publisher_configmaps_total')}`);
 console.log(`Pods by node: ${[...bound].map(([node, count]) => `${node} ${count}`)}`);
 console.log(`Pods started: ${timeline?.counts.started}`);
-console.log(`Lists: ${polls?.perSegment.reduce((sum, count) => sum + count, 0)}`);
+console.log(`Lists: ${count('rest_client_requests_total', 'poller')}`);

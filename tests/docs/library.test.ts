@@ -8,15 +8,15 @@ import { twoLevelSuite } from '../support/level.ts';
 import { ROOT, read } from '../tidy/sources.ts';
 import { blocks } from './markdown.ts';
 
-const test = twoLevelSuite('docs: library', { fullOnly: ["the guide's program"] });
+const test = twoLevelSuite('docs: library', { fullOnly: ["the guide's programs"] });
 
 const [guide, reference] = ['guide', 'reference']
   .map((directory) => `docs/${directory}/library.md`)
   .map((path) => blocks({ path, text: read(path) }));
 const EXAMPLE = 'tests/docs/library-example.ts';
 
-const shownOutput = (page: typeof guide) =>
-  page.find(({ comment }) => comment === 'output of the example')?.text;
+const shownOutputs = (page: typeof guide): string[] =>
+  page.filter(({ comment }) => comment === 'output of the example').map(({ text }) => text);
 
 async function outputOf(load: () => Promise<unknown>): Promise<string> {
   const printed: string[] = [];
@@ -36,17 +36,20 @@ test('the reference shows the same code as the tested example', () => {
 });
 
 test('the example prints what the reference says', async () => {
-  assert.equal(await outputOf(() => import('./library-example.ts')), shownOutput(reference));
+  assert.equal(await outputOf(() => import('./library-example.ts')), shownOutputs(reference)[0]);
 });
 
-test("the guide's program prints what the guide says", async () => {
-  const [{ text }] = guide.filter(({ language }) => language === 'js');
+test("the guide's programs print what the guide says", async () => {
+  const library = pathToFileURL(join(ROOT, 'build/index.mjs')).href;
   const { path, remove } = temporaryFolder();
-  const file = join(path, 'program.mjs');
-  writeFileSync(file, text.replace('wavetank', pathToFileURL(join(ROOT, 'build/index.mjs')).href));
-  const printed = await outputOf(() => import(pathToFileURL(file).href));
+  const printed: string[] = [];
+  for (const { text } of guide.filter(({ language }) => language === 'js')) {
+    const file = join(path, `program-${printed.length}.mjs`);
+    writeFileSync(file, text.replace('wavetank', library));
+    printed.push(await outputOf(() => import(pathToFileURL(file).href)));
+  }
   remove();
-  assert.equal(printed, shownOutput(guide));
+  assert.deepEqual(printed, shownOutputs(guide));
 });
 
 test.run();

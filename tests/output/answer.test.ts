@@ -1,4 +1,5 @@
 /** Tests the answer that every format leads with, on constructed diagnoses. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
@@ -8,9 +9,11 @@ import type { HealthSignal } from '../../src/analyze/runs/health-signal.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../src/analyze/verdicts/thresholds.ts';
-import { briefText, renderMarkdown, runBrief } from '../../src/compat/index.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
+import { markdownText } from '../../src/output/render/markdown.ts';
+import { screenText } from '../../src/output/render/terminal.ts';
+import { runAnswer } from '../../src/output/run-answer.ts';
 import { renderText } from '../../src/output/run-text.ts';
 import { S, stallRun, stallScenario } from '../support/run-result.ts';
 
@@ -64,7 +67,7 @@ function summaryOf(
 }
 
 function screen(summary: Summary): string {
-  const text = briefText(runBrief(summary, { report: '', folder: 'out' }), noColors);
+  const text = screenText(runAnswer(summary, { folder: 'out' }), noColors);
   for (const line of text.split('\n')) assert.ok([...line].length <= 100, line);
   return text;
 }
@@ -120,7 +123,7 @@ test('the screen, the details and Markdown lead with the same line', () => {
   const summary = summaryOf([FAILS]);
   const [first] = screen(summary).split('\n');
   assert.equal(renderText(summary).split('\n')[0], first);
-  assert.equal(renderMarkdown(summary).split('\n')[2], `**${first.replace('<', '\\<')}**`);
+  assert.equal(markdownText(runAnswer(summary)).split('\n')[2], `**${first.replace('<', '\\<')}**`);
 });
 
 test('a long selector wraps in its cell, and no part of it is lost', () => {

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { capacityReport, renderReport } from '../../src/compat/index.ts';
-import { noColors } from '../../src/output/colors.ts';
+import { markdownText } from '../../src/output/render/markdown.ts';
+import { capacityAnswer } from '../../src/questions/plan/capacity/answer.ts';
 import type { CapacityAnswer } from '../../src/questions/plan/capacity/result.ts';
 
 const test = suite('output: capacity');
@@ -31,7 +31,7 @@ function reportOf(bottleneck: string, next: string, good = '', more = {}): strin
     ...more,
   };
   const findings = { name: 'x', command: 'x', answers: [answer], constants: {}, plot: [] };
-  return renderReport(capacityReport(findings), { kind: 'x' }, 'markdown', noColors);
+  return markdownText(capacityAnswer(findings));
 }
 
 test('the capacity report names the bottleneck and the next resource only if known', () => {

@@ -1,10 +1,13 @@
 /** Tests which of thousands of differences `wavetank compare` prints. */
+
 import * as assert from 'node:assert/strict';
 import pc from 'picocolors';
 import { suite } from 'uvu';
 import type { FigureName } from '../../src/analyze/runs/metric-row.ts';
 import { comparePaired } from '../../src/analyze/statistics/paired.ts';
-import { comparisonReport, renderReport } from '../../src/compat/index.ts';
+import { metricChanges } from '../../src/analyze/verdicts/metric-changes.ts';
+import { comparisonAnswer } from '../../src/output/compare/comparison-answer.ts';
+import { detailsText } from '../../src/output/render/terminal.ts';
 
 const test = suite('output: comparison');
 
@@ -23,9 +26,15 @@ test('a cluster comparison lists pod start-up first, then the API calls that cha
     row('apiserver_request_total', 'code=200', 'rate', 1, 9),
     row('wavetank_pod_startup_duration_seconds', 'kind=stateless', 'p50', 1, 2),
   ].map((one) => ({ ...one, underConstants: null }));
-  const findings = { first: 'a', metrics, stages: [], gates: [] };
-  const report = comparisonReport(findings, { metric: [], all: false });
-  const text = renderReport(report, { kind: '' }, 'text', pc.createColors(false));
+  const findings = {
+    first: 'a',
+    metrics,
+    stages: [],
+    gates: [],
+    changes: metricChanges(metrics, 5),
+  };
+  const report = comparisonAnswer(findings, { metric: [], all: false });
+  const text = detailsText(report, pc.createColors(false));
   const shown = [...text.matchAll(/^ +\w+\{(\w+=\w+)\}/gm)].map(([, labels]) => labels);
   assert.deepEqual(shown, ['kind=stateless', 'verb=LIST', 'verb=GET']);
 });

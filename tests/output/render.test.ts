@@ -6,7 +6,6 @@ import pc from 'picocolors';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { summarize } from '../../src/analyze/summary.ts';
-import { renderMarkdown } from '../../src/compat/index.ts';
 import { span } from '../../src/output/answer.ts';
 import {
   formatBytes,
@@ -21,6 +20,7 @@ import { plot } from '../../src/output/plot.ts';
 import { blocksMarkup } from '../../src/output/render/html.ts';
 import { markdownText } from '../../src/output/render/markdown.ts';
 import { textTable } from '../../src/output/render/text-table.ts';
+import { runAnswer } from '../../src/output/run-answer.ts';
 import { renderText } from '../../src/output/run-text.ts';
 import { thresholdsSection } from '../../src/output/sections.ts';
 import { matchesGolden } from '../support/golden.ts';
@@ -66,12 +66,12 @@ test('the text summary of a scenario matches its golden file', () => {
 });
 
 test('the Markdown summary of a scenario matches its golden file', () => {
-  matchesGolden(join(GOLDEN, 'scenario.md'), renderMarkdown(single(), FILES));
+  matchesGolden(join(GOLDEN, 'scenario.md'), markdownText(runAnswer(single(), FILES)));
 });
 
 test('the text and Markdown summaries of an experiment match their golden files', () => {
   matchesGolden(join(GOLDEN, 'experiment.txt'), renderText(experiment()));
-  matchesGolden(join(GOLDEN, 'experiment.md'), renderMarkdown(experiment()));
+  matchesGolden(join(GOLDEN, 'experiment.md'), markdownText(runAnswer(experiment())));
 });
 
 test('the JSON summary matches its golden file and has the verdicts and all metrics', () => {

@@ -5,14 +5,10 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { localStudy, type Study } from '../../src/assess/study.ts';
-import {
-  findCapacity,
-  initTemplate,
-  type LimitOptions,
-  sizeControlPlane,
-} from '../../src/index.ts';
+import { findCapacity, type LimitOptions, sizeControlPlane } from '../../src/index.ts';
 import type { SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
 import { PROFILES, profileSettings } from '../../src/questions/plan/size/profiles.ts';
+import { initTemplate } from '../../src/scenario/help/template.ts';
 import { IS_FULL, twoLevelSuite } from '../support/level.ts';
 
 const test = twoLevelSuite('plan: size and capacity agree', { fullOnly: ['a grown file'] });

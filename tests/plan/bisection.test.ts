@@ -1,12 +1,12 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
+import type { CapacityVerdict } from '../../src/analyze/verdicts/point-verdict.ts';
 import {
   type Capacity,
   type CapacityRange,
-  type CapacityVerdict,
   searchCapacity,
-} from '../../src/index.ts';
+} from '../../src/questions/plan/search/bisection.ts';
 
 const test = suite('plan: bisection');
 

@@ -1,6 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { cautionsOf, conditionsOf, valueWithMargin } from '../../src/index.ts';
+import { conditionsOf } from '../../src/analyze/notes/model-notes.ts';
+import { cautionsOf } from '../../src/analyze/notes/plan-notes.ts';
+import { valueWithMargin } from '../../src/questions/plan/limits/margin.ts';
 import { initTemplate } from '../../src/scenario/help/template.ts';
 import { scenarioOf } from '../support/reports.ts';
 

@@ -1,18 +1,22 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
+import type { Headroom } from '../../src/analyze/verdicts/headroom.ts';
+import type { CapacityVerdict } from '../../src/analyze/verdicts/point-verdict.ts';
 import {
   type Capacity,
   type CapacityRange,
-  type CapacityVerdict,
+  searchCapacity,
+} from '../../src/questions/plan/search/bisection.ts';
+import {
+  searchByPrediction,
+  type SearchStep as Trial,
+} from '../../src/questions/plan/search/predicted-search.ts';
+import {
   demandsOf,
-  type Headroom,
   limitUnder,
   predictLimit,
-  searchByPrediction,
-  searchCapacity,
-  type Trial,
-} from '../../src/index.ts';
+} from '../../src/questions/plan/search/service-demands.ts';
 
 const test = suite('plan: predicted search');
 const NODES: CapacityRange = { low: 100, high: 40_000, scale: 'lin', whole: true, tolerance: 0.05 };

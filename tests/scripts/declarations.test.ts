@@ -5,16 +5,14 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
-import { apiReport } from '../../scripts/api-report.ts';
 import { declareTypes } from '../../scripts/build.mjs';
-import { membersIn, parsePublicMembers, withPublicMembers } from '../../scripts/public-members.mjs';
-import { matchesGolden } from '../support/golden.ts';
+import { libraryExports } from '../../scripts/exports-page.ts';
+import * as library from '../../src/index.ts';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const test = suite('scripts: declarations');
 
 let folder: string;
-let report: string;
 
 test.before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'wavetank-types-'));
@@ -22,46 +20,15 @@ test.before(async () => {
   mkdirSync(installed, { recursive: true });
   copyFileSync(join(ROOT, 'package.json'), join(installed, 'package.json'));
   await declareTypes(join(installed, 'build/types'));
-  report = apiReport(join(installed, 'build/types/src/index.d.ts'));
 });
 
 test.after(() => rmSync(folder, { recursive: true, force: true }));
 
-test('the package has the reported API', () => {
-  matchesGolden(join(ROOT, 'tests/testdata/api-report.txt'), report);
-});
-
-test('each class of the API has the members of public-members.txt, and no others', () => {
-  const listed = parsePublicMembers(readFileSync(join(ROOT, 'scripts/public-members.txt'), 'utf8'));
-  const classes = report.match(/(?<=\bclass )\w+/g) ?? assert.fail('no class');
-  assert.deepEqual(
-    classes.filter((name) => !listed.has(name)),
-    [],
-  );
-  const published = report
-    .split(/^\/\/ .*\n/m)
-    .flatMap(membersIn)
-    .filter((member) => listed.has(member.split('.')[0]));
-  const promised = [...listed].flatMap(([type, names]) => names.map((name) => `${type}.${name}`));
-  assert.deepEqual([...new Set(published)].sort(), promised.sort());
-});
-
-test('a new member is removed with its comment, whatever its form', () => {
-  const declared = (more: string) => `export interface Options { added: number; }
-export declare class Raft {
-  #private;
-  constructor(options: Options);${more}
-  /** Released. */
-  tick(): void;
-}`;
-  const added = `
-  /** New. */
-  readonly field: { tick: number };
-  get size(): number;
-  static of(a: string): Raft;
-  static of(a: number): Raft;
-  [Symbol.iterator](): Iterator<number>;`;
-  assert.equal(withPublicMembers(declared(added), parsePublicMembers('Raft: tick')), declared(''));
+test('the library has at most 60 exports, and the reference knows each value', () => {
+  const all = libraryExports();
+  assert.ok(all.length <= 60, `${all.length} exports`);
+  const values = all.filter(({ isType }) => !isType).map(({ name }) => name);
+  assert.deepEqual(values.sort(), Object.keys(library).sort());
 });
 
 test('a strict project type-checks against the package', () => {
@@ -73,7 +40,7 @@ test('a strict project type-checks against the package', () => {
     `${program}\nexport const revision: string = (await import('wavetank')).MODEL_REVISION;\n`,
   );
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  // The declarations are checked too, because one can refer to a member that was removed.
+  // The declarations are checked too, because one can refer to a package that a user lacks.
   const compilerOptions = {
     module: 'nodenext',
     target: 'es2022',

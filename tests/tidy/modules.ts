@@ -69,7 +69,6 @@ const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] 
   ['src/questions', 'models'],
   ['src/sources/repository', 'node'],
   ['src/cli', 'node'],
-  ['src/compat', 'models'],
   ['src/index.ts', 'models'],
 ];
 

@@ -21,10 +21,9 @@ function checkNames(files: readonly { path: string; text: string }[]): Finding[]
 }
 
 test('an exported type has a name of its own', () => {
-  // The names in src/compat are released.
   const all = [...LAYERS, 'web']
     .flatMap((top) => paths(top))
-    .filter((path) => /\.ts$/.test(path) && !path.startsWith('src/compat/'));
+    .filter((path) => path.endsWith('.ts'));
   assertNone(checkNames(all.map((path) => ({ path, text: read(path) }))));
   const found = (name: string, times: number): number =>
     checkNames(Array(times).fill({ path: 'a.ts', text: `export type ${name} = 1;` })).length;

@@ -1,11 +1,13 @@
 /** Tests that `gate` and `compare` see harm that no threshold covers, and lead with it. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { briefText, gateBrief } from '../../src/compat/index.ts';
 import { noColors } from '../../src/output/colors.ts';
+import { screenText } from '../../src/output/render/terminal.ts';
 import { gateChecks } from '../../src/questions/gate/answer/checks.ts';
+import { gateAnswer } from '../../src/questions/gate/answer/gate-answer.ts';
 import { checkResults, gateStatus } from '../../src/questions/gate/judge/baseline.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';
 import { answerText, openingText, verdictText } from '../cli/answer-text.ts';
@@ -193,7 +195,7 @@ test('a baseline without health still gates memory, and the gate says what it le
   assertShape(gateChecks(report)[0].change?.facts, { kind: 'memory', component: 'kube-apiserver' });
   assertShape(report.changes, lacking({ facts: { kind: 'health' } }));
   assert.equal(report.skipped?.length, 1);
-  record(briefText(gateBrief(report, ''), noColors));
+  record(screenText(gateAnswer(report, ''), noColors));
 });
 
 test("compare lists the user's own loads first, kubectl among them", async () => {

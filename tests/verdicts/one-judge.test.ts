@@ -6,7 +6,7 @@ import type { Change } from '../../src/analyze/verdicts/judge-sides.ts';
 import { stepSelector } from '../../src/analyze/verdicts/step-changes.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { compareScenarios, comparisonBrief, effectOf, goalsOf } from '../../src/index.ts';
+import { compareScenarios } from '../../src/index.ts';
 import { adviceAnswer, remedyAnswer } from '../../src/output/advice.ts';
 import { noColors } from '../../src/output/colors.ts';
 import { screenText } from '../../src/output/render/terminal.ts';
@@ -274,19 +274,6 @@ test('advise names the harm of the remedy that it prints first', async () => {
   const harms = await remedyHarms(scenario, remedyTrialOf(diagnosis), parse, study);
   assertShape(harms, including({ kind: 'cpu', component: 'etcd', trend: 'worse' }));
   record(screenText(remedyAnswer(diagnosis, '', harms), noColors));
-});
-
-test('the released calls without scenarios still tell better from worse', async () => {
-  const { changes: _, ...found } = await compareScenarios(FASTER, ETCD, { study });
-  const brief = comparisonBrief({ first: 'a', ...found }, { metric: [], all: false });
-  assert.equal(brief(1).tone, 'bad');
-  record(brief(1).title);
-  const scenarios = [ETCD, FASTER].map((text) => readScenario(text, {}));
-  const [slow, fast] = await study.simulate(scenarios, '');
-  const [goal] = goalsOf(scenarios[0], slow);
-  const change = { name: '', set: [], but: '', lessSafe: false };
-  assert.equal(effectOf(goal, change, slow, fast).verdict, 'better');
-  assert.equal(effectOf(goal, change, fast, slow).verdict, 'worse');
 });
 
 test('the wording matches its snapshot', assertSnapshot);

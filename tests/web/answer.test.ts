@@ -1,7 +1,7 @@
 /** Tests how the what-if page describes differences. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { HeadFigure } from '../../src/index.ts';
+import type { HeadFigure } from '../../src/output/html/what-if.ts';
 import { differenceOf } from '../../web/answer.ts';
 
 const test = suite('what-if page: answer');

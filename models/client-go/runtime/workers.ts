@@ -22,6 +22,7 @@ export interface WorkersOptions {
   readonly sync: (key: string) => Sync;
 }
 
+/** A controller's workers, which take keys from a queue and call `sync`. */
 export class Workers {
   readonly #options: WorkersOptions;
   readonly #costNs: (key: string) => number;

@@ -30,7 +30,6 @@ interface Machine {
 
 export class KubePrism implements ApiRoute {
   readonly connectRetries = 0;
-  readonly prefersLocal = true;
   /** The client is connected to KubePrism, and gives up its handshake before KubePrism gives up. */
   readonly connectTimeoutNs = TLS_TIMEOUT_NS;
   readonly #sim: Simulation;

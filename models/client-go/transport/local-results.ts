@@ -33,6 +33,7 @@ function localResult(code: number, reason: string, bytes: number): ApiResult {
   };
 }
 
+/** Whether an API call succeeded. */
 export function isSuccess(result: Pick<ApiResult, 'code'>): boolean {
   return result.code >= 200 && result.code < 300;
 }

@@ -5,8 +5,6 @@ import type { EndpointPort } from './endpoint-port.ts';
 export interface ApiRoute {
   /** How many other servers it tries after a TCP connection has failed. */
   readonly connectRetries: number;
-  /** @deprecated Whether `prefer` picks the server on the client's own host. */
-  readonly prefersLocal?: boolean;
   /** How long a client waits for a server that does not answer. Default: see `Dialer`. */
   readonly connectTimeoutNs?: number;
   /** Called when it tries another server. */

@@ -24,7 +24,6 @@ import {
 import type { ClientState } from '../client/client-state.ts';
 import { CallGroups } from './call-groups.ts';
 import { Connections, type HttpConnectionOptions } from './connections.ts';
-import { DeprecatedTransport } from './deprecated-transport.ts';
 import type { NotConnected } from './dialer.ts';
 import { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
@@ -67,7 +66,7 @@ export interface Receiver {
   readonly watch: WatchReceiver | null;
 }
 
-export class Transport extends DeprecatedTransport implements ClientPath {
+export class Transport implements ClientPath {
   readonly sim: ModelContext['sim'];
   readonly windowType: number;
   readonly #requests = new ApiRequestTable();
@@ -97,7 +96,6 @@ export class Transport extends DeprecatedTransport implements ClientPath {
   readonly #unavailable: number;
 
   constructor(ctx: ModelContext, o: TransportOptions) {
-    super();
     const { sim, constants } = ctx;
     this.sim = sim;
     this.#onResult = o.onResult ?? null;

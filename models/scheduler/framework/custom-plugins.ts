@@ -11,6 +11,7 @@ import { assert } from '../../../engine/core/index.ts';
 import type { Node, Pod } from '../../../spec/objects/index.ts';
 import { MAX_NODE_SCORE } from '../plugins/resource-scores.ts';
 
+/** A plugin of your own that filters or scores nodes. */
 export interface SchedulerPlugin {
   /** Unique plugin name. It is part of the key that identifies the results. */
   readonly name: string;

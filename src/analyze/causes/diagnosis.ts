@@ -107,6 +107,7 @@ export interface Trial {
   readonly breakers?: readonly TriedBreaker[];
 }
 
+/** The verdicts, figures and diagnosis of one scenario. */
 export interface PointSummary extends PointResults {
   /** What broke, why, and what to change; absent in summaries of earlier versions. */
   readonly diagnosis?: Diagnosis;

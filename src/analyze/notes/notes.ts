@@ -104,6 +104,7 @@ export function notesOf({ notes, warnings, conditions, points }: Summary): reado
   ];
 }
 
+/** The answer of `wavetank run`, with one point for each scenario. */
 export interface Summary {
   readonly name: string;
   readonly description: string;

@@ -15,6 +15,7 @@ import { managerParts, OperatorBacklog } from '../../../models/operators/index.t
 import type { ClusterObserver, Uids, User } from '../../../spec/objects/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 
+/** A controller, scheduler or load of your own. */
 export interface OwnComponent {
   /**
    * A unique name. It is part of the result key, so components that behave differently need
@@ -47,6 +48,7 @@ export interface PartsOptions {
   readonly burst?: number;
 }
 
+/** What your component gets of the cluster: `sim`, `metrics`, `parts` and more. */
 export interface ClusterAccess extends ModelContext {
   readonly scenario: Scenario;
   readonly library: ClientLibrary;

@@ -15,6 +15,7 @@ export interface SourceSpan {
   readonly end: number;
 }
 
+/** A mistake in a scenario, with its code and position. */
 export interface Problem {
   readonly code: ProblemCode;
   /** Path of the field, e.g. 'etcd.disk.fsync'; '' for the whole file. */

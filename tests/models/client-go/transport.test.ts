@@ -311,20 +311,4 @@ test('the server learns that a client is gone, and ends its watch', () => {
   assert.equal(c.endpoint.watches.size, 0);
 });
 
-test('the deprecated members of the transport report its connections', () => {
-  const c = fakeCluster();
-  const { transport } = c.library;
-  assert.equal(transport.openConnections, 0);
-  c.library.client(c.clientOptions('test/0')).call(GET, () => {});
-  c.run(S);
-  assert.equal(transport.openConnections, 1);
-  assert.equal(transport.pingNs, 45 * S);
-  const dialer = transport.dialer('control-plane', ['kube-apiserver/0'], 1, 'test');
-  assert.equal(transport.choose(dialer), transport.ports[0]);
-  const connection = transport.connect(dialer, transport.ports[0]);
-  assert.equal(transport.openConnections, 2);
-  transport.onReleased(connection);
-  assert.equal(transport.openConnections, 1);
-});
-
 test.run();

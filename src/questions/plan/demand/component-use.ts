@@ -14,13 +14,13 @@ export interface ReplicaUse {
   readonly residentBytesMax: number;
 }
 
-/** Each figure is the largest of all replicas. */
+/** A component's CPU and memory. Each figure is the largest of all replicas. */
 export interface ComponentUse extends Omit<ReplicaUse, 'instance'> {
   readonly component: ControlPlaneComponent;
   readonly replicas: readonly ReplicaUse[];
 }
 
-/** Means over the replications. Components that the result does not have are omitted. */
+/** The mean CPU and memory of each component that the point has. */
 export function componentUse({ metrics }: Pick<PointResults, 'metrics'>): ComponentUse[] {
   return COMPONENTS.flatMap((component) => {
     const named = (name: string): MetricSummary[] =>

@@ -68,6 +68,7 @@ export function forecastAt(use: Use, scenario: Scenario, nodes: number): Compone
   return { component, cores: coresOf(use, fit, growth), bytes: bytesOf(use, fit, growth) };
 }
 
+/** The likely CPU and memory of each component on a real cluster. */
 export function forecastOf(
   summary: Pick<PointResults, 'metrics'>,
   scenario: Scenario,

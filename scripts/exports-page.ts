@@ -1,0 +1,69 @@
+/** The page of the library's exports, from src/index.ts and the comments of their declarations. */
+import { readFileSync } from 'node:fs';
+import ts from 'typescript';
+import { compareText } from '../engine/core/index.ts';
+
+export interface LibraryExport {
+  readonly name: string;
+  /** With the parameters, for a function. */
+  readonly usage: string;
+  readonly isType: boolean;
+  readonly comment: string;
+}
+
+function statementsOf(file: URL): readonly ts.Statement[] {
+  const text = readFileSync(file, 'utf8');
+  return ts.createSourceFile(file.pathname, text, ts.ScriptTarget.Latest, true).statements;
+}
+
+/** What a file exports from other files. `export *` has the name `*`. */
+function reExportsOf(file: URL): { name: string; ownName?: string; from: URL }[] {
+  return statementsOf(file)
+    .filter(ts.isExportDeclaration)
+    .flatMap(({ exportClause: clause, moduleSpecifier: path }) => {
+      if (!path || !ts.isStringLiteral(path)) return [];
+      const from = new URL(path.text, file);
+      if (!clause || !ts.isNamedExports(clause)) return { name: '*', from };
+      return clause.elements.map((one) => ({
+        name: one.name.text,
+        ownName: one.propertyName?.text,
+        from,
+      }));
+    });
+}
+
+function declarationsOf(name: string, file: URL): ts.NamedDeclaration[] {
+  const own = statementsOf(file)
+    .flatMap((node): readonly ts.Node[] =>
+      ts.isVariableStatement(node) ? node.declarationList.declarations : [node],
+    )
+    .filter((node): node is ts.NamedDeclaration => Object(node).name?.text === name);
+  if (own.length > 0) return own;
+  return reExportsOf(file)
+    .filter((one) => one.name === name || one.name === '*')
+    .flatMap(({ ownName = name, from }) => declarationsOf(ownName, from));
+}
+
+/** A pattern has no name, so its type stands for it. */
+function parameterName({ name, type }: ts.ParameterDeclaration): string {
+  return (ts.isIdentifier(name) ? name : (type ?? name)).getText();
+}
+
+export function libraryExports(): LibraryExport[] {
+  return reExportsOf(new URL('../src/index.ts', import.meta.url))
+    .sort((a, b) => compareText(a.name.toLowerCase(), b.name.toLowerCase()))
+    .map(({ name, ownName = name, from }) => {
+      const [node] = declarationsOf(ownName, from);
+      const text = ts.getTextOfJSDocComment(ts.getJSDocCommentsAndTags(node).at(-1)?.comment);
+      if (text === undefined) throw new Error(`the export ${name} needs a comment`);
+      const parameters = ts.isFunctionDeclaration(node)
+        ? node.parameters.map((one) => `${parameterName(one)}${one.initializer ? '?' : ''}`)
+        : undefined;
+      return {
+        name,
+        usage: parameters ? `${name}(${parameters.join(', ')})` : name,
+        isType: ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node),
+        comment: text.replace(/\s+/g, ' '),
+      };
+    });
+}
