@@ -5,8 +5,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { groupBy } from '../engine/core/index.ts';
-import { findPackageRoot } from '../src/cli/io.ts';
 import { filesBelow } from '../src/host/directory.ts';
+import { findPackageRoot } from '../src/host/package-root.ts';
 import { type Pair, readLedger } from '../validation/ledger/pairs.ts';
 import { unaccepted } from '../validation/ledger/ratchet.ts';
 import { cautionList, IN_README, questionTable, unscoredTable } from './accuracy/questions.ts';

@@ -5,7 +5,7 @@ import type { PointSummary } from '../src/analyze/causes/diagnosis.ts';
 import { clusterSize } from '../src/analyze/cluster/cluster-size.ts';
 import { summarize } from '../src/analyze/summary.ts';
 import { localStudy } from '../src/assess/study.ts';
-import { findPackageRoot } from '../src/cli/io.ts';
+import { findPackageRoot } from '../src/host/package-root.ts';
 import { profilesByName } from '../src/import/profiles/named.ts';
 import { MODEL_REVISION, VERSION } from '../src/run/version.ts';
 import { parseScenario } from '../src/scenario/parse-scenario.ts';

@@ -6,7 +6,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { RunResult } from '../run/result.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import { asRun } from '../scenario/derived/open-ended.ts';
-import type { DiskProfile } from '../scenario/reader/profile.ts';
+import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { diagnose } from './causes/diagnose.ts';
 import type { PointSummary } from './causes/diagnosis.ts';
 import { withVaried } from './causes/varied-remedies.ts';

@@ -1,7 +1,8 @@
 /** Finds the command lines that a user can have meant by an unknown flag. */
 import { profilesByName } from '../import/profiles/named.ts';
+import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
 import { initTemplate } from '../scenario/help/template.ts';
-import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
 import { typosOf } from '../scenario/syntax/nearest.ts';
 import type { CommandLine, Correction, Flag } from './command-line.ts';
 import {

@@ -1,6 +1,7 @@
 /** Prints errors with their cause, location and fix. Only wavetank's own bugs get a stack trace. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
+import { Interrupted } from '../host/interrupted.ts';
 import { UserError } from '../host/user-error.ts';
 import { RunFailure } from '../run/failure.ts';
 import { VERSION } from '../run/version.ts';
@@ -9,7 +10,6 @@ import { HIDDEN_VALUE } from './credentials.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import type { Io } from './io.ts';
 
-export class Interrupted extends Error {}
 /** Thrown after a scenario's errors have been printed. */
 export class InvalidScenario extends Error {}
 

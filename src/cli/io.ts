@@ -1,11 +1,9 @@
 /** Defines a command's access to the outside world, so that tests can replace all of it. */
 
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
 import type { Messages } from '../host/messages.ts';
+import { findPackageRoot } from '../host/package-root.ts';
 import { type Interrupts, watchInterrupts } from '../host/signals.ts';
 import type { Answer } from '../output/answer.ts';
 import type { CommandLine, Correction } from './command-line.ts';
@@ -56,15 +54,6 @@ export function wantsColor(env: NodeJS.ProcessEnv, isTty: boolean): boolean {
   if (env.NO_COLOR !== undefined && env.NO_COLOR !== '') return false;
   if (env.FORCE_COLOR !== undefined && env.FORCE_COLOR !== '') return env.FORCE_COLOR !== '0';
   return isTty && env.TERM !== 'dumb';
-}
-
-/** Finds the nearest ancestor directory with bin/wavetank.mjs, in a checkout or an installation. */
-export function findPackageRoot(): string {
-  let folder = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(folder, 'bin', 'wavetank.mjs')) && dirname(folder) !== folder) {
-    folder = dirname(folder);
-  }
-  return folder;
 }
 
 export function nodeIo(): Streams {

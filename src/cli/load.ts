@@ -4,6 +4,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../host/files.ts';
 import { noteLongRead } from '../host/messages.ts';
+import { findPackageRoot } from '../host/package-root.ts';
 import { UserError } from '../host/user-error.ts';
 import { detect, unusable } from '../import/formats/detect.ts';
 import { isPasted } from '../import/formats/pasted-file.ts';
@@ -14,9 +15,10 @@ import { toolOf } from '../scenario/benchmark/tools.ts';
 import { isOpenEnded } from '../scenario/derived/open-ended.ts';
 import { withSeeds } from '../scenario/derived/seeds.ts';
 import { type Experiment, expandExperiment } from '../scenario/experiments/experiment.ts';
+import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
 import type { SweepOptions } from '../scenario/experiments/sweep-file.ts';
-import { type ParseOptions, type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
-import type { DiskProfile } from '../scenario/reader/profile.ts';
+import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
+import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
 import { printable } from '../scenario/syntax/saved-text.ts';
 import { benchmarkError } from '../sources/benchmark/error.ts';
@@ -31,7 +33,7 @@ import {
   type SettingsCheck,
   sweepCheck,
 } from './corrected-settings.ts';
-import { findPackageRoot, type Io } from './io.ts';
+import type { Io } from './io.ts';
 import { growthFor, refuseOtherGrowth, withGrowth } from './node-count.ts';
 
 export interface LoadOptions {

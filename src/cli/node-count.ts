@@ -1,7 +1,8 @@
 /** Applies `--nodes` to a user's scenario. */
 import { UserError } from '../host/user-error.ts';
+import type { ParseOptions } from '../scenario/experiments/parse-options.ts';
 import { GROW_PATH, growthTo } from '../scenario/kubernetes/grow.ts';
-import { type ParseOptions, parseScenario } from '../scenario/parse-scenario.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
 import { topLevelValues } from '../scenario/syntax/flow-style.ts';
 
 const SIZE_SETTING = /kubernetes\.(grow|nodeGroups([^=]*\.count)?)(?==)/;

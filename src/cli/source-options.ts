@@ -1,5 +1,10 @@
 /** Defines the options that select the metrics of a real cluster. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { NS_PER_S } from '../../engine/core/index.ts';
+import type { SourceOptions } from '../sources/observation.ts';
+import { isAddress, repeatedAddress } from '../sources/prometheus/address.ts';
+import { CommandLine } from './command-line.ts';
 import { assignment, durationNs } from './options.ts';
 
 const HOUR_NS = 3600e9;
@@ -39,4 +44,21 @@ export function withSource(command: Command): Command {
         .argParser(assignment)
         .default([], 'none'),
     );
+}
+
+/** A command that selects the same metrics, without passwords. */
+export function sourceLine(
+  command: string,
+  files: readonly string[],
+  sources: readonly string[],
+  options: SourceOptions,
+): CommandLine {
+  const { last, from, to, step, elapsed, tokenFile, label } = options;
+  const live = sources.some(isAddress);
+  const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
+  const range = { last: live && from === undefined && seconds(last), from, to };
+  const times = { ...range, step: seconds(step), elapsed: seconds(elapsed) };
+  const shown = sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source));
+  const flags = { ...times, 'token-file': tokenFile, tenant: options.tenant, label };
+  return CommandLine.of(command, [...files, ...shown], flags);
 }

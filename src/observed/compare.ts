@@ -9,6 +9,7 @@ import { labelText } from '../analyze/runs/labels.ts';
 import { isClose, RATIO_SHARE } from '../analyze/statistics/error-table.ts';
 import { Questions } from '../import/prometheus/questions.ts';
 import type { Observation } from '../import/prometheus/series.ts';
+import type { ClusterComparison, ComparedMetric } from '../questions/compare-cluster/result.ts';
 import type { RunResult } from '../run/result.ts';
 import { RunMetrics } from './component-load.ts';
 import {
@@ -32,33 +33,6 @@ const METRICS_MIN = 5;
 const KEY_FIGURES_MIN = 12;
 /** Labels that are aggregated away before the comparison. */
 const LABELS_LEFT_OUT = ['code', 'version', 'dry_run', 'group', 'le'];
-
-export interface ComparedMetric {
-  readonly name: string;
-  readonly labels: string;
-  readonly kind: FigureKind;
-  readonly observed: number;
-  readonly simulated: number;
-  readonly ratio: number;
-  readonly close: boolean;
-  /** Why this metric is excluded from the verdict, or '' if it is included. */
-  readonly leftOut: string;
-}
-
-export type ClusterComparisonVerdict = 'close' | 'not close' | 'undecided';
-
-export interface ClusterComparison {
-  readonly figures: readonly KeyFigure[];
-  readonly rows: readonly ComparedMetric[];
-  readonly counted: number;
-  readonly close: number;
-  readonly verdict: ClusterComparisonVerdict;
-  /** Explains a verdict that does not follow from the share of matching metrics. Otherwise ''. */
-  readonly note: string;
-  /** Metrics that only the real cluster has, and metrics that only the simulation has. */
-  readonly onlyObserved: readonly string[];
-  readonly onlySimulated: readonly string[];
-}
 
 export function compareWithCluster(
   runs: readonly RunResult[],

@@ -1,16 +1,15 @@
 /** Reads the files or server given by `--from-prometheus` or OBSERVED into one observation. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { CommandLine } from '../cli/command-line.ts';
-import type { Io } from '../cli/io.ts';
-import { printNotes } from '../cli/notes.ts';
 import { filesBelow, isDirectory } from '../host/directory.ts';
 import { readTextChunks } from '../host/files.ts';
 import { observe } from '../import/prometheus/observe.ts';
 import type { TextInput } from '../import/prometheus/read-text.ts';
 import type { Observation, ScrapedLabels } from '../import/prometheus/series.ts';
 import { metricsFilesBelow, metricsInput } from './files/capture-files.ts';
+import type { SourceIo } from './io.ts';
 import { savedCaptures } from './kubectl/saved.ts';
-import { isAddress, repeatedAddress, shownAddress } from './prometheus/address.ts';
+import { isAddress, shownAddress } from './prometheus/address.ts';
 import type { RangeOptions } from './prometheus/fetch-range.ts';
 
 /** Options of every command that reads metrics of a real cluster. */
@@ -47,7 +46,7 @@ export interface Fetched {
 export async function fetchSources(
   sources: readonly string[],
   options: SourceOptions,
-  io: Io,
+  io: SourceIo,
 ): Promise<Fetched> {
   const fetched: Fetched = { inputs: [], otherLabels: [] };
   for (const source of sources.filter(isAddress)) {
@@ -64,7 +63,7 @@ export async function fetchSources(
 export async function loadObservation(
   sources: readonly string[],
   options: SourceOptions,
-  io: Io,
+  io: SourceIo,
   earlier: Fetched = { inputs: [], otherLabels: [] },
 ): Promise<Observation | null> {
   const fetched = await fetchSources(sources, options, io);
@@ -84,25 +83,8 @@ export async function loadObservation(
     labels: labelValues(options.label),
     otherLabels: [...earlier.otherLabels, ...fetched.otherLabels],
   });
-  printNotes(notes.list, io);
+  io.notes(notes.list);
   return observation;
-}
-
-/** A command that selects the same metrics, without passwords. */
-export function sourceLine(
-  command: string,
-  files: readonly string[],
-  sources: readonly string[],
-  options: SourceOptions,
-): CommandLine {
-  const { last, from, to, step, elapsed, tokenFile, label } = options;
-  const live = sources.some(isAddress);
-  const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
-  const range = { last: live && from === undefined && seconds(last), from, to };
-  const times = { ...range, step: seconds(step), elapsed: seconds(elapsed) };
-  const shown = sources.map((source) => (isAddress(source) ? repeatedAddress(source) : source));
-  const flags = { ...times, 'token-file': tokenFile, tenant: options.tenant, label };
-  return CommandLine.of(command, [...files, ...shown], flags);
 }
 
 function rangeOf(options: SourceOptions): RangeOptions {

@@ -3,7 +3,6 @@
 import { basename } from 'node:path';
 import { groupBy } from '../../engine/core/index.ts';
 import { type CaptureGap, COMPONENTS } from '../../spec/scenario/index.ts';
-import type { Io } from '../cli/io.ts';
 import { isDirectory } from '../host/directory.ts';
 import { UserError } from '../host/user-error.ts';
 import type { ImportInput } from '../import/dump/documents.ts';
@@ -11,6 +10,7 @@ import type { Diagnostic } from '../import/text/diagnostics.ts';
 import { listed } from '../import/text/listed.ts';
 import { printable } from '../scenario/syntax/saved-text.ts';
 import { headOf } from '../store/listed-files.ts';
+import type { SourceIo } from './io.ts';
 import { jobOptions } from './rendering/jobs.ts';
 import { render } from './rendering/render.ts';
 import { DEPLOYS, RELEASES } from './repository/deployers/deployers.ts';
@@ -41,7 +41,7 @@ export async function renderedInputs(
   given: readonly string[],
   paths: readonly string[],
   flags: RenderedFlags,
-  io: Io,
+  io: SourceIo,
 ): Promise<RenderedInputs> {
   const { onlyCluster, exclude = [] } = flags;
   const isSelected = onlyCluster !== undefined || exclude.length > 0;

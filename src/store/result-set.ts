@@ -8,7 +8,7 @@ import { summarize } from '../analyze/summary.ts';
 import { verdictOf } from '../analyze/verdicts/objections.ts';
 import type { RunRemarks } from '../output/run-answer.ts';
 import type { RunResult } from '../run/result.ts';
-import type { DiskProfile } from '../scenario/reader/profile.ts';
+import type { DiskProfile } from '../scenario/schema/value-types.ts';
 
 export interface ResultPoint {
   readonly axes: Axes;

@@ -3,7 +3,8 @@ import { profilesByName } from '../import/profiles/named.ts';
 import { knownConstants } from '../run/constants.ts';
 import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
 import type { FileReader } from '../scenario/reader/distribution.ts';
-import { type DiskProfile, parseDiskProfile } from '../scenario/reader/profile.ts';
+import { parseDiskProfile } from '../scenario/reader/profile.ts';
+import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { topLevelValues } from '../scenario/syntax/flow-style.ts';
 
 /** The text of each file that a scenario references, by its name there. */

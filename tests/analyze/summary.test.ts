@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import type { DiskScenario, Scenario } from '../../spec/scenario/index.ts';
 import type { Summary, SummaryWarning } from '../../src/analyze/notes/notes.ts';
 import { summarize } from '../../src/analyze/summary.ts';
-import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
+import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 import {
   buildRun,
   MS,

@@ -6,7 +6,7 @@ import { printConfig } from '../../src/benchmarks/redaction/print.ts';
 import { Redaction } from '../../src/benchmarks/redaction/redaction.ts';
 import { ShownSettings } from '../../src/benchmarks/redaction/shown-settings.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../src/scenario/derived/benchmark.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';
 import { assertShape } from '../support/shape.ts';

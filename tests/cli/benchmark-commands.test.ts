@@ -18,7 +18,7 @@ import { parseFile } from '../../src/cli/load.ts';
 import { packBatch, unpackBatch } from '../../src/executor/redis/messages.ts';
 import { contentKey } from '../../src/run/create-run.ts';
 import { planRuns } from '../../src/run/plan.ts';
-import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../src/scenario/derived/benchmark.ts';
 import { variablesFor } from '../../src/sources/benchmark/variables.ts';
 import { assertShape, including } from '../support/shape.ts';
 import { wordingOf } from '../support/wording.ts';

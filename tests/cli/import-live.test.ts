@@ -1,8 +1,10 @@
 /** Tests the metrics of `import --cluster` and `--save`, with a stand-in for kubectl. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { sourceIo } from '../../src/cli/source-io.ts';
 import { filesBelow } from '../../src/host/directory.ts';
 import { readTextChunks } from '../../src/host/files.ts';
 import { roleYaml } from '../../src/sources/kubectl/resources.ts';
@@ -90,7 +92,7 @@ test('a saved capture gives the same bytes, and holds no secret', async () => {
 
 test('compare-cluster reads the scrapes of a capture with their times', async () => {
   const io = testIo({ out: () => undefined, signal: new AbortController().signal });
-  const observation = await loadObservation([saved], { last: 0, label: [] }, io);
+  const observation = await loadObservation([saved], { last: 0, label: [] }, sourceIo(io));
   const requests = observation?.series.filter(({ name }) => name === 'apiserver_request_total');
   assert.deepEqual(
     requests?.map(({ times }) => times[1] - times[0]),

@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import { printConfig } from '../../src/benchmarks/redaction/print.ts';
 import { changedKeys } from '../../src/questions/gate/proposal/changed-keys.ts';
 import { apiRefusals, refusalText } from '../../src/scenario/api-rules/refusals.ts';
-import { benchmarkOf } from '../../src/scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../src/scenario/derived/benchmark.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { parse } from '../benchmark/support.ts';
 import { nodes, write } from '../gate/repository.ts';

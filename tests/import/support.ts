@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { checkDistribution } from '../../engine/dist/index.ts';
 import { calibrate } from '../../src/import/calibrate/calibrate.ts';
 import type { CalibrateInput, CalibrateOptions, Calibration } from '../../src/import/disk/types.ts';
-import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
+import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 
 const root = new URL('../../', import.meta.url);
 

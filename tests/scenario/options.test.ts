@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { expandExperiment } from '../../src/scenario/experiments/experiment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
+import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 
 const test = suite('parseScenario options');
 const SCENARIO = `apiVersion: wavetank/v1alpha1

@@ -6,12 +6,9 @@ import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import {
-  type DiskProfile,
-  parseDiskProfile,
-  printDiskProfile,
-} from '../../src/scenario/reader/profile.ts';
+import { parseDiskProfile, printDiskProfile } from '../../src/scenario/reader/profile.ts';
 import { printConfig } from '../../src/scenario/resolve/print-config.ts';
+import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 import { scenarioValue } from './arbitrary.ts';
 import { kubernetesValue } from './arbitrary-kubernetes.ts';

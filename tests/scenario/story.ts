@@ -14,7 +14,7 @@
  */
 
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import type { DiskProfile } from '../../src/scenario/reader/profile.ts';
+import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 import { renderProblem } from '../../src/scenario/syntax/problem.ts';
 
 const HEADER = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: story }\n';

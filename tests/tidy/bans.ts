@@ -79,7 +79,7 @@ export const FREE_MODULES = [
   'src/cli',
   'src/executor',
   'src/host',
-  'src/sources/repository',
+  'src/sources',
   'src/study',
   'src/questions/gate/judge',
 ];

@@ -57,17 +57,16 @@ const SRC: readonly (readonly [name: string, ...uses: ('models' | 'node')[]])[] 
   ['src/scenario'],
   ['src/stalls'],
   ['src/import'],
+  ['src/benchmarks'],
   ['src/run', 'models'],
   ['src/executor', 'node'],
   ['src/analyze', 'models'],
   ['src/assess'],
-  ['src/observed'],
   ['src/output'],
   ['src/store', 'node'],
-  ['src/validation', 'models'],
   ['src/study'],
   ['src/questions', 'models'],
-  ['src/sources/repository', 'node'],
+  ['src/sources', 'node'],
   ['src/cli', 'node'],
   ['src/index.ts', 'models'],
 ];
@@ -191,7 +190,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   ],
   '@exodus/bytes': ['src/host/encoding.ts'],
   'csv-parse': [
-    'src/cli/commands/explain-pod.ts',
+    'src/questions/explain-pod/ask.ts',
     'src/scenario/syntax/csv-table.ts',
     'src/validation/rows.ts',
   ],
@@ -274,32 +273,82 @@ function checkPackage(file: SourceFile, { node, specifier, typeOnly }: Import): 
   return [finding(file, node, `'${name}' is wrapped by ${wrappers.join(', ')}: import that`)];
 }
 
-/** The directories of src/analyze. Each imports only those before it, types included. */
-const ANALYSIS = [
-  'statistics',
-  'cluster',
-  'runs',
-  'figures',
-  'verdicts',
-  'drills',
-  'causes',
-  'advice',
-  'notes',
-  'summary.ts',
-];
+/** The directories of a module, from the bottom up. Each imports only those before it. */
+const ORDERS: Readonly<Record<string, readonly string[]>> = {
+  'src/scenario': [
+    'syntax',
+    'derived',
+    'hardware',
+    'components',
+    'schema',
+    'pod-spec',
+    'fields',
+    'reader',
+    'api-rules',
+    'thresholds',
+    'faults',
+    'benchmark',
+    'kubernetes',
+    'resolve',
+    'help',
+    'short-names',
+    'settings',
+    'experiments',
+    'parse-scenario.ts',
+  ],
+  'src/import': [
+    'text',
+    'reader',
+    'kubernetes',
+    'configuration',
+    'profiles',
+    'disk',
+    'pasted',
+    'formats',
+    'calibrate',
+    'dump',
+    'prometheus',
+    'draft',
+    'replay',
+  ],
+  'src/benchmarks': ['objects', 'redaction'],
+  'src/analyze': [
+    'statistics',
+    'cluster',
+    'runs',
+    'figures',
+    'verdicts',
+    'drills',
+    'causes',
+    'advice',
+    'notes',
+    'summary.ts',
+  ],
+};
 
+/** A run loads src/benchmarks, which therefore takes from src/import only the readers of objects. */
+const OBJECT_READERS = /^src\/import\/(text|reader|kubernetes)\//;
+
+/** Types count too. */
 function checkDirection(file: SourceFile, node: ts.Node, target: string): Finding[] {
+  const order = ORDERS[moduleOf(file.path)];
   const [from, to] = [file.path, target].map((path) => path.split('/')[2]);
-  if (ANALYSIS.includes(to) && ANALYSIS.indexOf(to) <= ANALYSIS.indexOf(from)) return [];
-  const order = ANALYSIS.join(', ');
-  return [finding(file, node, `${from} must not import ${to}: the order is ${order}`)];
+  if (order === undefined || (order.includes(to) && order.indexOf(to) <= order.indexOf(from)))
+    return [];
+  return [finding(file, node, `${from} must not import ${to}: the order is ${order.join(', ')}`)];
 }
 
 function checkModule(file: SourceFile, { node, specifier, typeOnly }: Import): Finding[] {
   const target = posix.join(posix.dirname(file.path), specifier);
   const from = moduleOf(file.path);
   const to = moduleOf(target);
-  if (from === to) return from === 'src/analyze' ? checkDirection(file, node, target) : [];
+  if (from === to) return checkDirection(file, node, target);
+  if (
+    ['src/benchmarks', 'src/run'].includes(from) &&
+    to === 'src/import' &&
+    !OBJECT_READERS.test(target)
+  )
+    return [finding(file, node, `${from} must import only the readers of objects from ${to}`)];
   const module = MODULES[from];
   const may = module.code.includes(to) || (typeOnly && (module.types ?? []).includes(to));
   if (!may) {

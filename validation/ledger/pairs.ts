@@ -5,7 +5,7 @@ import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { compareText } from '../../engine/core/index.ts';
 import { errorFactor, isClose, RATIO_HIGH } from '../../src/analyze/statistics/error-table.ts';
-import { findPackageRoot } from '../../src/cli/io.ts';
+import { findPackageRoot } from '../../src/host/package-root.ts';
 
 export interface Pair {
   readonly figure: string;

@@ -4,7 +4,7 @@ import { median } from 'simple-statistics';
 import { groupBy } from '../../engine/core/index.ts';
 import { type Row, readTable } from '../../scripts/golden/tables.ts';
 import { revisionsIn } from '../../scripts/simulated-part.ts';
-import { findPackageRoot } from '../../src/cli/io.ts';
+import { findPackageRoot } from '../../src/host/package-root.ts';
 import { p99Seconds } from '../disk-plan/slo.ts';
 import { measuredFigures } from '../operators/measured.ts';
 import { predictedElections } from '../stalls/predict.ts';

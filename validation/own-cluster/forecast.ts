@@ -9,6 +9,7 @@ import { summarize } from '../../src/analyze/summary.ts';
 import { localStudy } from '../../src/assess/study.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
+import { sourceIo } from '../../src/cli/source-io.ts';
 import { Questions } from '../../src/import/prometheus/questions.ts';
 import { type KeyFigure, keyFigures } from '../../src/observed/key-figures.ts';
 import { forecastOf } from '../../src/questions/plan/demand/forecast.ts';
@@ -57,7 +58,7 @@ async function forecast(
   const real = await loadObservation(
     [larger],
     { last: 0, label: [], elapsed: ELAPSED_S * 1e9 },
-    io,
+    sourceIo(io),
   );
   if (scenario === null || real === null) throw new Error(`cannot forecast ${larger}`);
   const [runs] = await localStudy().simulate([scenario], 'forecast');

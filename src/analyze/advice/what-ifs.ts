@@ -5,7 +5,8 @@
 import { quantile } from '../../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { hasAssumedStalls } from '../../scenario/hardware/assumed-stall.ts';
-import { type DiskProfile, WITHOUT_STALLS } from '../../scenario/reader/profile.ts';
+import { WITHOUT_STALLS } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 
 export interface WhatIf {
   /** For example 'faster disk class: gp3'. */

@@ -3,7 +3,7 @@
  */
 import { quantile } from '../../../engine/dist/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import type { SchedulerLimit } from './binding-rate.ts';
 import { etcdDisks } from './disk-stalls.ts';
 

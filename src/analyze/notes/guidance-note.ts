@@ -2,12 +2,9 @@
 
 import { quantile } from '../../../engine/dist/index.ts';
 import type { DiskScenario, Scenario } from '../../../spec/scenario/index.ts';
-import {
-  type DiskProfile,
-  isSlowWithoutStalls,
-  WAL_FSYNC_P99_NS,
-} from '../../scenario/reader/profile.ts';
+import { isSlowWithoutStalls, WAL_FSYNC_P99_NS } from '../../scenario/reader/profile.ts';
 import { memberDisks } from '../../scenario/resolve/disks.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import type { Finding } from './note.ts';
 
 const inMs = (ns: number): string => `${Number((ns / 1e6).toPrecision(3))} ms`;

@@ -2,7 +2,7 @@
 
 import type { OmissionTopic } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import type { DiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import { HOW_TO_MEASURE } from '../../stalls/text.ts';
 import type { PointSummary } from '../causes/diagnosis.ts';
 import { type AskedQuestion, questionOf } from '../cluster/question.ts';

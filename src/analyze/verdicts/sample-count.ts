@@ -1,7 +1,7 @@
 /** A threshold passes only with samples. This file counts them, and judges their absence. */
 import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkFigureName } from '../../scenario/derived/benchmark.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Expectation, isTotal } from '../runs/expectation.ts';
 import type { Matched, SeriesFilter } from '../runs/matched-series.ts';

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { type JsonMap, listOf, mapOf } from '../../import/text/json.ts';
 import { NO_VARIABLES, variablesKey } from '../../scenario/benchmark/redacted.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import {
   type PrintOptions,
   printConfig as printWithRealValues,

@@ -8,7 +8,7 @@
  */
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { BenchmarkInputs } from '../../scenario/benchmark/read.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { OriginalBenchmark } from './original.ts';
 import { fillersOf, mapWords } from './words.ts';
 

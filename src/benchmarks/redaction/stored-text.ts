@@ -1,11 +1,19 @@
 /** Writes a benchmark's files and variables into its scenario, for another machine or a user. */
 
-import type { Loaded } from '../../cli/load.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
 import { NO_VARIABLES } from '../../scenario/benchmark/redacted.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
 import { printYaml } from '../../scenario/syntax/print-yaml.ts';
 import type { Redaction } from './redaction.ts';
+
+export interface ScenarioSource {
+  readonly name: string;
+  readonly text: string;
+  /** The scenario that was built, if `text` is a benchmark's configuration. */
+  readonly composed?: { readonly text: string };
+  readonly points: readonly { readonly scenario: Scenario }[];
+}
 
 const COMMENTS = {
   'kubernetes.load.benchmark.variables':
@@ -15,7 +23,10 @@ const COMMENTS = {
 };
 
 /** The text of a scenario or experiment, with the redacted inputs of its benchmark. */
-export function storedText({ text, composed, points, name }: Loaded, redaction: Redaction): string {
+export function storedText(
+  { text, composed, points, name }: ScenarioSource,
+  redaction: Redaction,
+): string {
   if (points.every(({ scenario }) => benchmarkOf(scenario) === null)) return text;
   const root = Object(readPlain({ file: '', text: composed?.text ?? text }).value);
   if (composed !== undefined) root.metadata.name = name;

@@ -1,6 +1,9 @@
 /** The flags of every command that takes a kube-burner or ClusterLoader2 configuration. */
+
 import { type Command, Option } from 'commander';
-import { collect, integerBetween, NODES_MAX } from '../options.ts';
+import { demandsOf } from '../../questions/plan/size/bundled-demands.ts';
+import { isBundledCluster } from '../bundled.ts';
+import { collect, integerBetween, NODES_MAX, splitOverrides } from '../options.ts';
 import { Benchmarks } from './scenario.ts';
 
 export interface TakesBenchmarks {
@@ -40,7 +43,15 @@ export function withClusters(command: Command, defaultNodes?: number): Command {
   }
   return command.hook('preAction', async () => {
     const benchmarks = new Benchmarks({ ...command.opts(), defaultNodes }, process.env);
-    await benchmarks.buildClusters(command.args, command.name() === 'sweep');
+    const nameOf = (word: string): string => word.split('@')[0];
+    for (const name of new Set(command.args.map(nameOf).filter(isBundledCluster))) {
+      const sides = command.args.filter((word) => nameOf(word) === name);
+      const demands = demandsOf(
+        sides.map((side) => [...(command.opts().set ?? []), ...splitOverrides(side).set]),
+        command.name() === 'sweep',
+      );
+      await benchmarks.buildCluster(name, demands);
+    }
     command.setOptionValue('benchmarks', benchmarks);
   });
 }

@@ -3,11 +3,12 @@
 import { basename, dirname, parse, resolve } from 'node:path';
 import type { BenchmarkTool, TemplateValues } from '../../../spec/scenario/index.ts';
 import { readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
+import { findPackageRoot } from '../../host/package-root.ts';
 import type { JsonMap } from '../../import/text/json.ts';
 import { withAssumedCluster } from '../../questions/gate/cluster/benchmark-cluster.ts';
 import { hasNodes } from '../../questions/gate/cluster/cluster.ts';
 import { layered } from '../../questions/gate/cluster/merge.ts';
-import { demandsOf } from '../../questions/plan/size/bundled-demands.ts';
+import type { Profile } from '../../questions/plan/size/profiles.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import { readPlain } from '../../scenario/syntax/document.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
@@ -20,15 +21,11 @@ import {
   readerOfLayers,
   type ScenarioFile,
 } from '../../sources/files/scenario-file.ts';
-import { CLUSTER_NODES, findScenario, isBundledCluster } from '../bundled.ts';
-import { type FlagValues, flagsOf } from '../command-line.ts';
-import { findPackageRoot } from '../io.ts';
-import { splitOverrides } from '../options.ts';
+import { CLUSTER_NODES, findScenario } from '../bundled.ts';
 
 export interface BenchmarkFlags extends VariableFlags {
   readonly over?: readonly string[];
   readonly nodes?: number;
-  readonly set?: readonly string[];
   /** Applies without `over` and `nodes`. */
   readonly defaultNodes?: number;
   readonly profile?: string;
@@ -40,6 +37,17 @@ export interface Composed extends ScenarioFile {
   readonly layers: readonly ScenarioFile[];
   /** The syntax errors of the layers. */
   readonly problems: readonly Problem[];
+}
+
+/** Flags by their long names. */
+type GivenFlags = Readonly<
+  Record<string, string | number | boolean | readonly string[] | undefined>
+>;
+
+function firstGiven(flags: GivenFlags): string | undefined {
+  return Object.keys(flags).find((name) =>
+    [flags[name] ?? false].flat().some((one) => one !== false),
+  );
 }
 
 const FRAME = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario' };
@@ -85,21 +93,13 @@ export class Benchmarks {
     return this.#flags.nodes;
   }
 
-  /** Builds the bundled clusters among a command's arguments. Only they load the planner. */
-  async buildClusters(words: readonly string[], isSweep = false): Promise<void> {
-    const names = words.map((word) => word.split('@')[0]).filter(isBundledCluster);
-    for (const name of new Set(names)) {
-      const { bundledCluster } = await import('../../questions/plan/size/bundled-cluster.ts');
-      const sides = words.filter((word) => word.split('@')[0] === name);
-      const demands = demandsOf(
-        sides.map((side) => [...(this.#flags.set ?? []), ...splitOverrides(side).set]),
-        isSweep,
-      );
-      this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES, demands));
-    }
+  /** Builds a bundled cluster that is large enough for each of `demands`. It loads the planner. */
+  async buildCluster(name: Profile, demands: readonly (readonly string[])[]): Promise<void> {
+    const { bundledCluster } = await import('../../questions/plan/size/bundled-cluster.ts');
+    this.#bundled.set(name, await bundledCluster(name, this.nodes ?? CLUSTER_NODES, demands));
   }
 
-  /** The scenario of a cluster that `buildClusters` has built. */
+  /** The scenario of a cluster that `buildCluster` has built. */
   bundledText(name: string): string | undefined {
     return this.#bundled.get(name)?.text;
   }
@@ -110,7 +110,7 @@ export class Benchmarks {
   }
 
   /** The flags that are not about the cluster. */
-  get toolFlags(): FlagValues {
+  get toolFlags(): GivenFlags {
     const { userData, testoverrides, allowMissing, allowSkipped } = this.#flags;
     return {
       'user-data': userData,
@@ -120,13 +120,13 @@ export class Benchmarks {
     };
   }
 
-  get clusterFlags(): FlagValues {
+  get clusterFlags(): GivenFlags {
     const { over, nodes, profile } = this.#flags;
     return { over, nodes, profile, ...this.toolFlags };
   }
 
   get hasFlags(): boolean {
-    return flagsOf(this.clusterFlags).length > 0;
+    return firstGiven(this.clusterFlags) !== undefined;
   }
 
   /** What was assumed, as a line of text. Later calls return ''. */
@@ -138,12 +138,12 @@ export class Benchmarks {
   }
 
   /** Call it for a file that is not a configuration. */
-  refuseFlags(file: string, among?: FlagValues): void {
+  refuseFlags(file: string, among?: GivenFlags): void {
     const { over, profile } = this.#flags;
-    const [flag] = flagsOf(among ?? { over, profile, ...this.toolFlags });
+    const flag = firstGiven(among ?? { over, profile, ...this.toolFlags });
     if (flag === undefined) return;
     throw benchmarkError(
-      `--${flag.name} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,
+      `--${flag} needs a kube-burner or ClusterLoader2 configuration, and '${file}' is not one`,
       'A configuration has `jobs` or `steps`. To change a scenario, use -s path=value.',
     );
   }

@@ -1,20 +1,16 @@
 /** `wavetank accuracy`: simulates every row of a directory of etcd measurements. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { Constants } from '../../../engine/core/index.ts';
-import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
-import { UserError } from '../../host/user-error.ts';
-import { type Answer, lines, type Span, section, span, table } from '../../output/answer.ts';
-import { headline } from '../../output/diagnosis/headline.ts';
-import { counted } from '../../output/format.ts';
+import { accuracyAnswer } from '../../questions/accuracy/answer.ts';
 import { etcdRunConstants } from '../../run/constants.ts';
+import { readMeasurements } from '../../sources/files/measurement-folder.ts';
 import { writeStudyFiles } from '../../store/study-files.ts';
-import { validationMarkdown, validationSections } from '../../validation/page.ts';
+import { validationMarkdown } from '../../validation/page.ts';
 import { parsePublished } from '../../validation/published-rows.ts';
 import { type ValidationReport, validateAgainst } from '../../validation/report.ts';
-import type { DataFile } from '../../validation/rows.ts';
 import { validationCsv } from '../../validation/tables.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -35,7 +31,7 @@ export interface AccuracyCommandOptions {
 
 async function accuracyCommand(options: AccuracyCommandOptions, io: Io): Promise<Reply> {
   const own = options.data === undefined;
-  const files = readFolder(options.data ?? join(io.packageRoot, 'validation/etcd/data'));
+  const files = readMeasurements(options.data ?? join(io.packageRoot, 'validation/etcd/data'));
   const published = join(io.packageRoot, 'validation/etcd/published.yaml');
   const setup = {
     version: options.etcdVersion,
@@ -98,67 +94,6 @@ function interruptedAfter(
   writeReport(report, options, folder, join(folder, 'validation.md'), io);
   io.err(`wavetank: interrupted after ${count}; partial results were written to ${folder}\n`);
   return EXIT.interrupted;
-}
-
-function readFolder(folder: string): DataFile[] {
-  let names: string[];
-  try {
-    names = readdirSync(folder)
-      .filter((name) => name.endsWith('.csv'))
-      .sort();
-  } catch {
-    throw new UserError({
-      code: 'WT8001',
-      message: `cannot read the directory '${folder}'`,
-      path: folder,
-      hint: 'Pass a directory of CSV files with --data.',
-    });
-  }
-  if (names.length === 0) {
-    throw new UserError({
-      code: 'WT8001',
-      message: `no CSV file in '${folder}'`,
-      path: folder,
-      hint: 'Names and columns are described in validation/etcd/README.md.',
-    });
-  }
-  return names.map((name) => ({
-    name: name.slice(0, -'.csv'.length),
-    text: readTextFile(join(folder, name), { bytesMax: DATA_BYTES_MAX, what: 'measurements' }),
-  }));
-}
-
-function accuracyVerdict({ goals, interrupted }: ValidationReport): Span {
-  if (interrupted !== null) return headline([], { interrupted: true });
-  const met = goals.filter((goal) => goal.met).length;
-  const text = `${met} of ${counted(goals.length, 'goal')} passed.`;
-  return met === goals.length
-    ? span(`Pass: ${text}`, 'good')
-    : span(`Fail (exit 99): ${text}`, 'bad');
-}
-
-/** The tables, the excluded rows, and then the goals that determine the exit code. */
-function accuracyAnswer(report: ValidationReport): Answer {
-  const { rows, problems, goals } = report;
-  const excluded = rows.filter((row) => !row.counted).length;
-  const goalTexts = goals.map(({ met, name, value, limit, n }) => {
-    const [found, most] = [value, limit].map((share) => `${(100 * share).toFixed(1)} %`);
-    return `${met ? '✓ pass' : '✗ fail'} ${name}: ${found} (limit ${most}, n = ${n})`;
-  });
-  const sections = [
-    ...validationSections(report, etcdRunConstants())
-      .filter(({ title }) => title !== 'Goals')
-      .map(({ title, head, rows }) => section(title, table(head, rows))),
-    section(
-      'Left out',
-      lines(
-        `${excluded} figures excluded from the goals (saturated CPU), ${problems.length} rows not simulated:`,
-        ...problems.map((p) => `${p.file}.csv:${p.line} ${p.experiment}: ${p.reason}`),
-      ),
-    ),
-    section('Goals', lines(...goalTexts)),
-  ];
-  return { verdict: accuracyVerdict(report), details: () => ({ title: '', sections }) };
 }
 
 function write(

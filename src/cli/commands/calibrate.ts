@@ -6,12 +6,14 @@ import { sizeOfFile } from '../../host/files.ts';
 import { calibrateFiles } from '../../import/calibrate/calibrate.ts';
 import { profileYaml } from '../../import/calibrate/profile-yaml.ts';
 import { calibrationText } from '../../import/calibrate/report.ts';
-import type { CalibrateOptions, TimeUnit } from '../../import/disk/types.ts';
+import type { CalibrateOptions } from '../../import/disk/types.ts';
+import type { TimeUnit } from '../../import/text/units.ts';
 import { jsonText } from '../../output/json.ts';
 import { calibrationAnswer } from '../../questions/calibrate/answer.ts';
 import { readPasted } from '../../sources/files/pasted-files.ts';
 import type { SourceOptions } from '../../sources/observation.ts';
 import { refuseOtherFiles, writeWithBackup } from '../../store/replaceable.ts';
+import { CommandLine } from '../command-line.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
@@ -100,7 +102,8 @@ async function calibrateCommand(
   const isAsGiven = files.length === 1 && !hasOptions && sizeOfFile(files[0]) > 0;
   const file = isAsGiven ? files[0] : path;
   const disk = /[./]/.test(file) ? file : `./${file}`;
-  return { answers: [calibrationAnswer(calibration, { footer, disk })] };
+  const command = CommandLine.of('run', ['typical'], { nodes: 50, set: `disk=${disk}` }).text;
+  return { answers: [calibrationAnswer(calibration, { footer, command })] };
 }
 
 const TIME_UNITS = ['ns', 'us', 'ms', 's'];

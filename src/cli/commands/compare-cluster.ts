@@ -4,10 +4,11 @@ import { type Command, Option } from 'commander';
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { withHorizon } from '../../assess/asked-case.ts';
 import { isDirectory } from '../../host/directory.ts';
-import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/compare.ts';
+import { compareWithCluster } from '../../observed/compare.ts';
 import { jsonText } from '../../output/json.ts';
 import { observedCsv } from '../../output/tables/observed.ts';
 import { clusterAnswer } from '../../questions/compare-cluster/answer.ts';
+import type { ClusterComparisonVerdict } from '../../questions/compare-cluster/result.ts';
 import { AVERAGING_S } from '../../questions/import/ask.ts';
 import type { RunResult } from '../../run/result.ts';
 import { loadObservation, type SourceOptions } from '../../sources/observation.ts';
@@ -26,6 +27,7 @@ import {
 } from '../options.ts';
 import type { CommandOutcome } from '../reply.ts';
 import { withRunner } from '../runner.ts';
+import { sourceIo } from '../source-io.ts';
 import { withSource } from '../source-options.ts';
 import { casesOf } from '../workbench/deciding-cases.ts';
 
@@ -51,7 +53,7 @@ async function compareClusterCommand(
   options: CompareClusterOptions,
   io: Io,
 ): Promise<CommandOutcome> {
-  const observation = await loadObservation(sources, options, io);
+  const observation = await loadObservation(sources, options, sourceIo(io));
   if (observation === null) return EXIT.invalidScenario;
   const runs = await runsOf(scenario, options, io);
   if (typeof runs === 'number') return runs;

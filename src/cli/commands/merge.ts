@@ -1,6 +1,7 @@
 /** `wavetank merge`: merges sweep shards into the directory that one process would have written. */
 
 import type { Command } from 'commander';
+import { Interrupted } from '../../host/interrupted.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { mergeRuns, originText, readShards, storedKeys } from '../../store/merge-shards.ts';
 import { claimResults } from '../../store/result-directory.ts';
@@ -8,7 +9,6 @@ import { defaultFolder } from '../../store/result-files.ts';
 import { type DirectoryStore, isSameOrigin, THIS_VERSION } from '../../store/run-store.ts';
 import { keysOf, runsHash } from '../../store/shards.ts';
 import { storeAnswer } from '../../store/stored-answer.ts';
-import { Interrupted } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';

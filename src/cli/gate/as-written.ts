@@ -14,7 +14,7 @@ import {
   type GateOptions,
 } from '../../questions/gate/judge/baseline.ts';
 import { MODEL_REVISION } from '../../run/version.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { withSeeds } from '../../scenario/derived/seeds.ts';
 import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import { readResults } from '../../store/read-results.ts';

@@ -11,6 +11,7 @@ import type { RenderToolOptions } from '../../sources/repository/render/tools.ts
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
+import { sourceIo } from '../source-io.ts';
 import { type ReportFlags, reportFiles } from './reports.ts';
 import type { ManifestSide, Side } from './sides.ts';
 
@@ -58,7 +59,7 @@ export async function changeOf(
     out: flags.out,
     over: flags.over,
   };
-  const change = await render(job, io, repository);
+  const change = await render(job, sourceIo(io), repository);
   if (change.errors.length > 0) {
     printNotes(change.errors, io);
     io.err(`wavetank: cannot read ${printable(head.name)}, so nothing was judged\n`);

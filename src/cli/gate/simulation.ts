@@ -15,12 +15,9 @@ import { MODEL_REVISION, VERSION } from '../../run/version.ts';
 import { isShortName } from '../../scenario/benchmark/short-names.ts';
 import { initialObjects } from '../../scenario/derived/counts.ts';
 import { expandExperiment } from '../../scenario/experiments/experiment.ts';
+import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
 import { initTemplate } from '../../scenario/help/template.ts';
-import {
-  type ParseOptions,
-  parseScenario,
-  parseScenarioData,
-} from '../../scenario/parse-scenario.ts';
+import { parseScenario, parseScenarioData } from '../../scenario/parse-scenario.ts';
 import { namesClusterSetting } from '../../scenario/settings/asked.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';

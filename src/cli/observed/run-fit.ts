@@ -2,7 +2,8 @@
 
 import type { ClusterOptions } from '../../import/draft/cluster-draft.ts';
 import type { Observation } from '../../import/prometheus/series.ts';
-import { type FittedCluster, fitCluster } from '../../questions/import/ask.ts';
+import { fitCluster } from '../../questions/import/ask.ts';
+import type { FittedCluster } from '../../questions/import/result.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
 import { withRunner } from '../runner.ts';

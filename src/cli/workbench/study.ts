@@ -2,12 +2,13 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { ReadScenario, Study } from '../../assess/study.ts';
+import { Interrupted } from '../../host/interrupted.ts';
 import { UserError } from '../../host/user-error.ts';
 import { lockDirectory } from '../../store/directory-lock.ts';
 import { checkExports } from '../../store/exports/check-exports.ts';
 import type { ExtraOutputs } from '../../store/exports/export-kinds.ts';
 import { DirectoryStore } from '../../store/run-store.ts';
-import { Interrupted, InvalidScenario } from '../errors.ts';
+import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, type LoadOptions, loadScenario } from '../load.ts';
 import type { CommandOutcome } from '../reply.ts';

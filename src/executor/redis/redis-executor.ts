@@ -13,7 +13,7 @@ import { UserError } from '../../host/user-error.ts';
 import { contentKey } from '../../run/create-run.ts';
 import { RunFailure } from '../../run/failure.ts';
 import type { RunPlan } from '../../run/plan.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import type { RunListener, SweepExecutor } from '../executor.ts';
 import { errorNotes } from './error-notes.ts';
 import { type Address, Link } from './link.ts';

@@ -5,7 +5,7 @@
 
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { ASSUMED_STALL } from '../../scenario/hardware/assumed-stall.ts';
-import type { DiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import { evidenceGaps } from '../disk/evidence.ts';
 import { distributionOf, interpolatedQuantileNs, summarizeLatencies } from '../disk/latencies.ts';
 import { measuredTailFrom, usualStalls } from '../disk/measured-tail.ts';
@@ -21,9 +21,9 @@ import { baseName, type PastedFile, pastedText } from '../formats/pasted-file.ts
 import { ASSUMED_BODY, logText, logVerdict, stallOfLog, tailOfLog } from '../pasted/log-disk.ts';
 import { perfDisk } from '../pasted/perf-disk.ts';
 import { Diagnostics } from '../text/diagnostics.ts';
-import { findingsOf, problemsOf } from '../text/problems.ts';
 import { formatCount, formatNs, significant } from '../text/units.ts';
 import { withAccounts } from './file-remarks.ts';
+import { findingsOf, problemsOf } from './findings.ts';
 import { type MeasuredDisk, type Measurement, measurementsOf } from './measure.ts';
 import { type JudgedReport, worstOfReports } from './worst-report.ts';
 

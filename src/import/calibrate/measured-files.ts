@@ -1,13 +1,10 @@
 /** Lets a scenario name a measurement. Only its numbers reach the scenario and the results. */
 
-import {
-  type ParseOptions,
-  type ParseResult,
-  parseScenario,
-} from '../../scenario/parse-scenario.ts';
+import type { ParseOptions } from '../../scenario/experiments/parse-options.ts';
+import { type ParseResult, parseScenario } from '../../scenario/parse-scenario.ts';
 import type { FileReader, FileUse } from '../../scenario/reader/distribution.ts';
-import type { PingValue } from '../../scenario/reader/ping.ts';
 import { printDiskProfile } from '../../scenario/reader/profile.ts';
+import type { PingValue } from '../../scenario/schema/value-types.ts';
 import { FIO_COMMAND } from '../disk/fio-review.ts';
 import { unusable } from '../formats/detect.ts';
 import { baseName, type PastedFile, pastedText } from '../formats/pasted-file.ts';

@@ -1,5 +1,7 @@
 /** Writes a disk profile file for use in a scenario: `disk: { fsync: { profile: ./my.yaml } }`. */
-import { type DiskProfile, printDiskProfile } from '../../scenario/reader/profile.ts';
+
+import { printDiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import type { Calibration } from '../disk/types.ts';
 import { formatCount } from '../text/units.ts';

@@ -1,18 +1,15 @@
 /** Converts GOGC and GOMEMLIMIT to the API server's fields `gogc` and `goMemLimit`. */
 
 import { formatUnit } from '../../../spec/units/index.ts';
-import { unitsOf } from '../../scenario/syntax/quantity.ts';
 import type { ResourcesManifest, VariableManifest } from '../kubernetes/manifests/container.ts';
 import { unmodelled, unreadOf } from '../kubernetes/omissions.ts';
 import type { NoteTaker } from '../kubernetes/tally.ts';
 import { harmlessVariable, isGoVariable } from '../reader/allow-list.ts';
-import { nanoOf, type QuantityValue } from '../reader/values.ts';
+import { bytesOf } from '../reader/values.ts';
 import type { Json } from '../text/json.ts';
 
 /** The largest `gogc`. It stands for GOGC=off, where only the memory limit starts a collection. */
 const GOGC_MAX = 10_000;
-
-export const bytesOf = (amount?: QuantityValue): number => unitsOf(nanoOf(amount));
 
 /** Resolves a variable that the downward API sets to the container's memory limit or request. */
 function givenValue(entry: VariableManifest, resources: ResourcesManifest | undefined): string {

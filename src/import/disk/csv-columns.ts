@@ -7,8 +7,7 @@ import {
   withDecimalPoint,
 } from '../../scenario/syntax/csv-table.ts';
 import type { Diagnostics } from '../text/diagnostics.ts';
-import { unitOf } from '../text/units.ts';
-import type { TimeUnit } from './types.ts';
+import { type TimeUnit, unitOf } from '../text/units.ts';
 
 export interface InputColumn {
   readonly index: number;

@@ -10,11 +10,11 @@ import {
 } from '../../scenario/syntax/csv-table.ts';
 import type { CodedError, Diagnostics } from '../text/diagnostics.ts';
 import { epochUnitOf, timestampNs } from '../text/timestamp.ts';
-import { formatCount, nsPer, unitOf } from '../text/units.ts';
+import { formatCount, nsPer, type TimeUnit, unitOf } from '../text/units.ts';
 import { type InputColumn, isLatencyHeader, latencyColumn, timeColumn } from './csv-columns.ts';
 import { LATENCY_NS_MAX, type Latencies, latenciesOfSamples } from './latencies.ts';
 import type { LatencySeries } from './stalls.ts';
-import type { CalibrateInput, CalibrateOptions, TimeUnit } from './types.ts';
+import type { CalibrateInput, CalibrateOptions } from './types.ts';
 
 export interface CsvLatencies {
   readonly latencies: Latencies;

@@ -12,11 +12,11 @@
  */
 
 import type { Diagnostics } from '../text/diagnostics.ts';
-import { linesOf } from '../text/lines.ts';
-import { nsPer } from '../text/units.ts';
+import { linesOfChunks } from '../text/lines.ts';
+import { nsPer, type TimeUnit } from '../text/units.ts';
 import { LATENCY_NS_MAX, type Latencies, latenciesOfSamples } from './latencies.ts';
 import { type LatencySeries, STALL_NS_MIN } from './stalls.ts';
-import type { CalibrateInput, TimeUnit } from './types.ts';
+import type { CalibrateInput } from './types.ts';
 
 const NS_PER_MS = 1e6;
 /** A hundred days, the longest run that a simulation may have. */
@@ -75,7 +75,7 @@ export function parseFioLog(
   let skipped = 0;
   let sized = 0;
   let lineNumber = 0;
-  for (const line of linesOf(input.text)) {
+  for (const line of linesOfChunks([input.text])) {
     lineNumber++;
     if (line.trim() === '') continue;
     const cells = line.split(',');

@@ -1,17 +1,16 @@
 /** Defines the input and output data of `calibrate`. Nothing here does I/O. */
 
-import type { DiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 import type { StallEstimate } from '../../stalls/estimate.ts';
 import type { PasteAccount } from '../text/account.ts';
 import type { CalibrateCode } from '../text/problems.ts';
+import type { TimeUnit } from '../text/units.ts';
 
 /** One input text; `name` is what messages call it, usually the file name. */
 export interface CalibrateInput {
   readonly name: string;
   readonly text: string;
 }
-
-export type TimeUnit = 'ns' | 'us' | 'ms' | 's';
 
 export interface CalibrateOptions {
   /** Name of the profile. Defaults to the first input's name without directory and extension. */

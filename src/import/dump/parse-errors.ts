@@ -1,8 +1,6 @@
-/** Error messages that the parsers of several formats share. */
+/** The error for a truncated dump, which the parsers of JSON and YAML share. */
 import type { Place } from '../text/diagnostics.ts';
 import type { ParseFailure } from './documents.ts';
-
-export const RENDER_HINT = 'Render it first: helm template CHART > manifests.yaml';
 
 export function cutAt(place: Place): ParseFailure {
   return {

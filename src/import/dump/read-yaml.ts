@@ -5,10 +5,11 @@
 
 import { parseManifest } from '../../scenario/syntax/parse-manifest.ts';
 import { plainYaml } from '../../scenario/syntax/saved-text.ts';
+import { RENDER_HINT } from '../formats/detect.ts';
 import { isMap, type Json } from '../text/json.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { asItemOf } from './list-items.ts';
-import { cutAt, RENDER_HINT } from './parse-errors.ts';
+import { cutAt } from './parse-errors.ts';
 
 /** Size limit of one object. It far exceeds etcd's 1.5 MiB, as a flow-style List is read whole. */
 const YAML_OBJECT_CHARS_MAX = 64 * 1024 * 1024;

@@ -16,9 +16,9 @@ import { printYaml, type YamlValue } from '../../scenario/syntax/print-yaml.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import { NAMESPACED } from '../reader/kinds.ts';
-import { objectText } from '../reader/paths.ts';
 import { NOWHERE } from '../text/diagnostics.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../text/json.ts';
+import { objectText } from '../text/object-names.ts';
 
 const REPAIRS_MAX = 20;
 /** The error code for a scenario file that exceeds the size limit. */

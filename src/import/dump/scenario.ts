@@ -14,7 +14,6 @@ import { unmodelled } from '../kubernetes/omissions.ts';
 import { type OtherObject, otherSets, scaleTargetOf } from '../kubernetes/other-objects.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import type { ImportedWorkload } from '../kubernetes/workloads.ts';
-import { pathKey } from '../reader/paths.ts';
 import { NOWHERE } from '../text/diagnostics.ts';
 import {
   at,
@@ -28,6 +27,7 @@ import {
   textOf,
   textsOf,
 } from '../text/json.ts';
+import { pathKey } from '../text/object-names.ts';
 import { nearestVersion } from '../text/versions.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';

@@ -6,7 +6,6 @@ import { looksLikeCsv } from '../disk/csv-latencies.ts';
 import { FIO_JSON } from '../disk/fio-json.ts';
 import { looksLikeFioLog } from '../disk/fio-log.ts';
 import { FIO_COMMAND } from '../disk/fio-review.ts';
-import { RENDER_HINT } from '../dump/parse-errors.ts';
 import { looksLikeCheckPerf } from '../pasted/check-perf.ts';
 import { looksLikeEndpointHealth } from '../pasted/endpoint-health.ts';
 import { looksLikeAlarmList } from '../pasted/endpoint-status.ts';
@@ -20,6 +19,7 @@ import { withoutQuotation } from '../pasted/records.ts';
 import { looksLikeEndpointStatus, looksLikeTalosStatus } from '../pasted/status-lines.ts';
 import { SCRAPE } from '../text/prometheus-text.ts';
 
+export const RENDER_HINT = 'Render it first: helm template CHART > manifests.yaml';
 const CALIBRATE = 'To judge the disk: wavetank calibrate FILE';
 const IMPORT = 'To build a scenario from it: wavetank import FILE';
 const MEASURE_FSYNCS = `Calibrate from two scrapes of etcd’s /metrics, or run: ${FIO_COMMAND}`;

@@ -2,7 +2,7 @@
 
 import { compareText } from '../../../engine/core/index.ts';
 import { COMPONENTS, type GapKind, type Omission } from '../../../spec/scenario/index.ts';
-import { objectText, withoutIndices } from '../reader/paths.ts';
+import { withoutIndices } from '../reader/paths.ts';
 import type { ObjectOrigin, Reading } from '../reader/reading.ts';
 import {
   Diagnostics,
@@ -10,6 +10,7 @@ import {
   type ObjectField,
   type Place,
 } from '../text/diagnostics.ts';
+import { objectText } from '../text/object-names.ts';
 
 export interface KindCount {
   readonly kind: string;

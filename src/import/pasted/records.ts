@@ -1,7 +1,7 @@
 /** Splits streamed text into lines, and joins those of a JSON object that a tool has indented. */
 import { plainText } from '../../scenario/syntax/saved-text.ts';
-import { linesOfChunks } from '../replay/lines.ts';
 import type { Line } from '../text/account.ts';
+import { linesOfChunks } from '../text/lines.ts';
 
 export type TextRecord = Pick<Line, 'text' | 'first' | 'last'>;
 

@@ -6,7 +6,7 @@
  */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { assumedStall } from '../../scenario/hardware/assumed-stall.ts';
-import type { DiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 
 /** Assumed stalls per second for network and VM disks, and for local flash (none reported). */
 const STALLS_REMOTE = 0.005;

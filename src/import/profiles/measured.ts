@@ -1,7 +1,7 @@
 /** Disk profiles with measured distributions, taken from published histograms. */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { assumedStall } from '../../scenario/hardware/assumed-stall.ts';
-import type { DiskProfile } from '../../scenario/reader/profile.ts';
+import type { DiskProfile } from '../../scenario/schema/value-types.ts';
 
 /** Buckets of etcd_disk_wal_fsync_duration_seconds: 1 ms times 2^0..13, in ns. */
 const ETCD_BOUNDS_NS: readonly number[] = [

@@ -1,16 +1,7 @@
-/** Names objects and their fields. */
-import type { OmissionObject } from '../../../spec/scenario/index.ts';
 import { isFieldName } from '../../scenario/api-rules/field-names.ts';
 import { isKnownFlag } from './allow-list.ts';
 
 export type FieldPath = readonly (string | number)[];
-
-/** Builds an object's key from its kind, namespace and name. */
-export const pathKey = (kind: string, namespace: string, name: string): string =>
-  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
-
-export const objectText = ({ kind, namespace, name }: OmissionObject): string =>
-  pathKey(kind, namespace, name).trim();
 
 /** Only Kubernetes and its projects define labels and annotations of this form. */
 const RESERVED_KEY = /^([a-z-]+\.)*(kubernetes|(x-)?k8s)\.io\/[a-z-]+$/;

@@ -1,6 +1,7 @@
 /** The rules for single values. Numbers and booleans may be quoted, as templates often do. */
+
 import { parseGoDuration } from '../../../spec/units/index.ts';
-import { parseQuantity } from '../../scenario/syntax/quantity.ts';
+import { parseQuantity, unitsOf } from '../../scenario/syntax/quantity.ts';
 import { isMap, type Json, type JsonMap } from '../text/json.ts';
 import { keyed, ValueRule } from './rules.ts';
 
@@ -75,3 +76,5 @@ export const anyMapping = new ValueRule<JsonMap>('a mapping', (value) =>
 
 export const texts = keyed(() => text);
 export const quantities = keyed(() => quantity);
+
+export const bytesOf = (amount?: QuantityValue): number => unitsOf(nanoOf(amount));

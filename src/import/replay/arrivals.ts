@@ -4,7 +4,7 @@
 
 import type { PodTemplateScenario, TracePod } from '../../../spec/scenario/index.ts';
 import { nameRefusals } from '../../scenario/api-rules/refusals.ts';
-import { PODS_IN_ALL_MAX } from '../../scenario/kubernetes/limits.ts';
+import { PODS_IN_ALL_MAX } from '../../scenario/derived/size-limits.ts';
 import { readPodSpec } from '../../scenario/kubernetes/pod-spec-value.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import { NOWHERE, type Place } from '../text/diagnostics.ts';

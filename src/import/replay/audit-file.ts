@@ -7,10 +7,10 @@ import { JsonObjects } from '../dump/read-json.ts';
 import { YamlObjects } from '../dump/read-yaml.ts';
 import type { ImportTally } from '../kubernetes/tally.ts';
 import { type JsonMap, listOf } from '../text/json.ts';
+import { linesOfChunks } from '../text/lines.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import type { AuditLog } from './audit.ts';
 import { LISTS, mapIn } from './audit-wrappers.ts';
-import { linesOfChunks } from './lines.ts';
 
 /** Detects the JSON Lines format from the first two lines of a file. */
 export function isJsonLines([first, second = '']: readonly string[]): boolean {

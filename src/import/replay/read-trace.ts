@@ -7,11 +7,11 @@ import { jsonStart } from '../../scenario/syntax/saved-text.ts';
 import type { ImportInput } from '../dump/documents.ts';
 import { ImportTally } from '../kubernetes/tally.ts';
 import type { Place } from '../text/diagnostics.ts';
+import { LINE_END } from '../text/lines.ts';
 import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
 import { isAuditYaml, isJsonLines, readAuditDocuments, readAuditLines } from './audit-file.ts';
 import { addNativeRow, addOpenb, isOpenb, isOwnCsv, unknownColumns } from './csv-traces.ts';
-import { LINE_END } from './lines.ts';
 import { HEADER_LINES_MAX, headerOf, readRows } from './rows.ts';
 import type { Trace, TraceReadOptions } from './types.ts';
 

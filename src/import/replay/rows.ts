@@ -7,7 +7,7 @@ import {
   withDecimalPoint,
 } from '../../scenario/syntax/csv-table.ts';
 import { plainText } from '../../scenario/syntax/saved-text.ts';
-import { linesOfChunks } from './lines.ts';
+import { linesOfChunks } from '../text/lines.ts';
 
 export type TraceRow = Readonly<Record<string, string>>;
 

@@ -7,7 +7,7 @@ import {
   type OmissionObject,
 } from '../../../spec/scenario/index.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
-import { objectText } from '../reader/paths.ts';
+import { objectText } from './object-names.ts';
 import type { CalibrateCode } from './problems.ts';
 import { withoutUserInfo } from './user-info.ts';
 

@@ -1,10 +1,24 @@
-/** Yields lines one at a time. Splitting hundreds of megabytes at once would take gigabytes. */
-export function* linesOf(text: string): Generator<string, void, void> {
-  let from = 0;
-  while (from < text.length) {
-    const at = text.indexOf('\n', from);
-    const to = at < 0 ? text.length : at;
-    yield text.slice(from, to);
-    from = to + 1;
+/** Splits text into lines, without their endings. */
+
+/** Spreadsheets for the Mac end lines with CR alone. */
+export const LINE_END = /\r\n?|\n/;
+
+/** Yields one line at a time. Splitting hundreds of megabytes at once would take gigabytes. */
+export function* linesOfChunks(chunks: Iterable<string>): Generator<string, void, void> {
+  const ends = new RegExp(LINE_END, 'g');
+  let rest = '';
+  let isAfterReturn = false;
+  for (const chunk of chunks) {
+    if (chunk === '') continue;
+    let from = isAfterReturn && chunk[0] === '\n' ? 1 : 0;
+    ends.lastIndex = from;
+    for (let end = ends.exec(chunk); end !== null; end = ends.exec(chunk)) {
+      yield rest + chunk.slice(from, end.index);
+      rest = '';
+      from = ends.lastIndex;
+    }
+    rest += chunk.slice(from);
+    isAfterReturn = chunk.endsWith('\r');
   }
+  if (rest !== '') yield rest;
 }

@@ -1,8 +1,3 @@
-/** Defines every error that `calibrate` reports. None of them is thrown. */
-
-import type { CalibrateProblem, DiskFinding } from '../disk/types.ts';
-import type { Diagnostics } from './diagnostics.ts';
-
 export const calibrateCodes = {
   WT6001: { title: 'empty input', text: 'The file is empty.' },
   WT6002: {
@@ -97,20 +92,3 @@ export const calibrateCodes = {
 } as const satisfies Record<string, { title: string; text: string }>;
 
 export type CalibrateCode = keyof typeof calibrateCodes;
-
-/** The infos and warnings, in the released form of `Calibration.findings`. */
-export function findingsOf({ list }: Diagnostics): DiskFinding[] {
-  return list.flatMap(({ level, code = '', file, message, hint }) =>
-    level === 'error' ? [] : { id: code, level, input: file, message, hint },
-  );
-}
-
-/** The errors, in the released form of `Calibration.problems`. */
-export function problemsOf({ list }: Diagnostics): CalibrateProblem[] {
-  return list.flatMap(({ level, code, file, line = null, message, expected = '', hint }) =>
-    // The cast is safe: `calibrate` reports every error with `Diagnostics.problem`.
-    level === 'error'
-      ? { code: code as CalibrateCode, input: file, line, message, expected, hint }
-      : [],
-  );
-}

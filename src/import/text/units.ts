@@ -1,6 +1,5 @@
 /** Parses time units in column names, cells and flags. All results are in nanoseconds. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
-import type { TimeUnit } from '../disk/types.ts';
 
 const nsOf = (text: string): number => valueOfUnit('duration', text);
 const NS_PER_UNIT = { ns: nsOf('1ns'), us: nsOf('1us'), ms: nsOf('1ms'), s: nsOf('1s') };
@@ -74,3 +73,5 @@ export function formatCount(value: number): string {
 export function formatShare(share: number): string {
   return `${significant(share * 100)} %`;
 }
+
+export type TimeUnit = 'ns' | 'us' | 'ms' | 's';

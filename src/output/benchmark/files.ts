@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { totalNodes } from '../../scenario/derived/counts.ts';
 import type { OutputInput } from '../tables/shared.ts';
 import { loaderFiles } from './clusterloader.ts';

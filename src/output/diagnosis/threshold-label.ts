@@ -3,7 +3,7 @@
 import { parseSelector } from '../../../engine/metrics/index.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
-import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkFigureName } from '../../scenario/derived/benchmark.ts';
 import { REJECTED_CALLS } from '../../scenario/short-names/faults.ts';
 import { isHealthThreshold, sloTitle } from '../../scenario/thresholds/slos.ts';
 import { ELECTIONS_METRIC } from '../../stalls/estimate.ts';

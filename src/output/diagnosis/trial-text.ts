@@ -14,7 +14,7 @@ import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import { runsToDecide } from '../../analyze/runs/sparse-quantile.ts';
 import { isBeyondLimit, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
-import { benchmarkFigureName } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkFigureName } from '../../scenario/derived/benchmark.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import {
   kept,

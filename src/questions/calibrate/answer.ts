@@ -1,6 +1,5 @@
 /** The answer of `wavetank calibrate` for a disk. */
 
-import { CommandLine } from '../../cli/command-line.ts';
 import { troublesOf } from '../../import/calibrate/file-remarks.ts';
 import { FORMAT_NAMES, quantileText, summaryLine } from '../../import/calibrate/report.ts';
 import type { Calibration, DiskReport, VerdictLevel } from '../../import/disk/types.ts';
@@ -53,20 +52,16 @@ function dailyLines({ daily, profile }: Calibration): string[] {
     : [`Elections per day are unknown: the measurement ${why}.`, HOW_TO_MEASURE];
 }
 
-function trial(level: VerdictLevel, disk: string): string[] {
+function trial(level: VerdictLevel, command: string): string[] {
   const guidance =
     'etcd’s guidance is for any cluster. Whether this disk is enough for yours depends on the load.';
-  return [
-    level === 'good' ? '' : guidance,
-    'Simulate it with your number of nodes:',
-    CommandLine.of('run', ['typical'], { nodes: 50, set: `disk=${disk}` }).text,
-  ];
+  return [level === 'good' ? '' : guidance, 'Simulate it with your number of nodes:', command];
 }
 
-/** `calibration` has a verdict. `disk` is the file that gives this disk to a run. */
+/** `calibration` has a verdict. `command` simulates this disk. */
 export function calibrationAnswer(
   calibration: Calibration,
-  { footer, disk }: { readonly footer?: string; readonly disk?: string } = {},
+  { footer, command }: { readonly footer?: string; readonly command?: string } = {},
 ): Answer {
   const { format, summary, commit, reports, findings, accounts } = calibration;
   const { level, rules, remarks } = calibration.verdict!;
@@ -78,7 +73,7 @@ export function calibrationAnswer(
     blocks: [
       ...(reports === undefined ? [] : [table(heads, reports.map(rowOf))]),
       paragraphs('Effect', dailyLines(calibration)),
-      paragraphs('Try', disk === undefined ? [] : trial(level, disk)),
+      paragraphs('Try', command === undefined ? [] : trial(level, command)),
       paragraphs('Detail', [
         `Read as ${FORMAT_NAMES[format]}.`,
         summary === null ? '' : summaryLine('fsync', summary),

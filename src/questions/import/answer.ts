@@ -1,26 +1,24 @@
 /** The answer of `import`: what was read, how the scenario fits, and what it assumes. */
 
-import type { Reply } from '../../cli/reply.ts';
-import type { ClusterImport } from '../../import/dump/import-cluster.ts';
 import { growthLines } from '../../import/kubernetes/growth/trend.ts';
 import type { KindCount } from '../../import/kubernetes/tally.ts';
 import { withoutIndices } from '../../import/reader/paths.ts';
 import { listed } from '../../import/text/listed.ts';
+import type { Answer } from '../../output/answer.ts';
 import { type Block, ledBy, lines, paragraphs, right, span, table } from '../../output/answer.ts';
 import { counted } from '../../output/format.ts';
-import { jsonText } from '../../output/json.ts';
 import { ledByTrouble } from '../../output/trouble-answer.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
 import { figureText, mark, nameOf } from '../compare-cluster/answer.ts';
-import type { FittedCluster } from './ask.ts';
+import type { ImportResult } from './result.ts';
 
 /** Maximum summary rows for custom kinds. A cluster with a few operators has hundreds of kinds. */
 const CUSTOM_ROWS_MAX = 10;
 
 /** Returns the summary rows. Small custom kinds without skipped objects are merged into one. */
-function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
+function rowsOf({ kinds, customKinds }: ImportResult): readonly KindCount[] {
   const small = kinds
-    .filter(({ kind, skipped }) => customKinds.has(kind) && skipped.length === 0)
+    .filter(({ kind, skipped }) => customKinds.includes(kind) && skipped.length === 0)
     .sort((a, b) => b.bytes - a.bytes)
     .slice(CUSTOM_ROWS_MAX);
   if (small.length < 2) return kinds;
@@ -32,7 +30,7 @@ function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
 }
 
 /** One line, since every real cluster has many such fields. */
-function unreadLine({ omissions }: ClusterImport): string {
+function unreadLine({ omissions }: ImportResult): string {
   const names = omissions
     .filter(({ kind }) => kind === 'unread-field')
     .map(({ field = '' }) => withoutIndices(field).replace(/^.*spec\./, ''));
@@ -40,7 +38,7 @@ function unreadLine({ omissions }: ClusterImport): string {
 }
 
 /** The objects read, used and skipped for each kind, and then the warnings. */
-function dumpBlocks(dump: ClusterImport): Block[] {
+function dumpBlocks(dump: ImportResult): Block[] {
   const kinds = rowsOf(dump);
   const skippedOf = (kind: KindCount): number =>
     kind.skipped.reduce((all, { count }) => all + count, 0);
@@ -68,8 +66,8 @@ function dumpBlocks(dump: ClusterImport): Block[] {
   ];
 }
 
-function fitBlocks({ draft, figures, cautions }: FittedCluster): Block[] {
-  const { nodes, growth, gaps, assumptions } = draft;
+function fitBlocks(result: ImportResult): Block[] {
+  const { nodes, growth, gaps, assumptions, pasted, figures, cautions } = result;
   const rows = figures.map((one) => [
     nameOf(one),
     ...[one.observed, one.unfitted, one.simulated].map((value) => figureText(one, value)),
@@ -78,7 +76,7 @@ function fitBlocks({ draft, figures, cautions }: FittedCluster): Block[] {
   return [
     paragraphs(
       'Detail',
-      draft.pasted.map(({ file, place, text }) =>
+      pasted.map(({ file, place, text }) =>
         printable(`${file}${place === undefined ? '' : ` (${place})`}: ${text}`),
       ),
     ),
@@ -99,42 +97,18 @@ function fitBlocks({ draft, figures, cautions }: FittedCluster): Block[] {
   ];
 }
 
-/** `fit` is null if the import failed. `next` are the closing lines. */
-export function importReply(
-  dump: ClusterImport | undefined,
-  fit: FittedCluster | null,
-  next: readonly string[] = [],
-): Reply {
-  const { kinds = [], notes = [], omissions = [] } = dump ?? {};
-  const {
-    draft: { nodes = 0, assumptions = [], gaps = [], growth = [], pasted = [], accounts = [] } = {},
-    cautions = [],
-    figures = [],
-  } = fit ?? {};
+/** `next` are the closing lines. */
+export function importAnswer(result: ImportResult, next: readonly string[]): Answer {
+  const { nodes, kinds, gaps } = result;
+  if (nodes === null) {
+    return { verdict: span('The input gives no scenario.', 'bad'), blocks: dumpBlocks(result) };
+  }
   const size = nodes === 0 ? 'no Kubernetes nodes' : counted(nodes, 'node');
-  const verdict = fit
-    ? span(`The scenario has ${size}.`)
-    : span('The input gives no scenario.', 'bad');
-  const troubles = gaps.filter(({ kind }) => kind === 'trouble').map(({ text }) => text);
   const blocks = [
-    ...(dump ? dumpBlocks(dump) : []),
-    ...(fit ? fitBlocks(fit) : []),
+    ...(kinds.length > 0 ? dumpBlocks(result) : []),
+    ...fitBlocks(result),
     lines(...next),
   ];
-  return {
-    answers: [ledByTrouble({ verdict, blocks }, troubles)],
-    json: () =>
-      jsonText({
-        kinds,
-        notes,
-        gaps,
-        assumptions,
-        cautions,
-        figures,
-        growth,
-        omissions,
-        pasted,
-        accounts,
-      }),
-  };
+  const troubles = gaps.filter(({ kind }) => kind === 'trouble').map(({ text }) => text);
+  return ledByTrouble({ verdict: span(`The scenario has ${size}.`), blocks }, troubles);
 }

@@ -1,22 +1,16 @@
 /** Builds a scenario from a dump and metrics, with the simulation runs that fit it to them. */
+
 import type { Study } from '../../assess/study.ts';
 import { ClusterDraft, type ClusterOptions } from '../../import/draft/cluster-draft.ts';
 import { profilesByName } from '../../import/profiles/named.ts';
 import type { Observation } from '../../import/prometheus/series.ts';
 import type { Diagnostic } from '../../import/text/diagnostics.ts';
 import { componentLoad } from '../../observed/component-load.ts';
-import { type KeyFigure, keyFigures } from '../../observed/key-figures.ts';
+import { keyFigures } from '../../observed/key-figures.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
-
-export interface FittedCluster {
-  readonly text: string;
-  readonly draft: ClusterDraft;
-  readonly cautions: readonly string[];
-  /** `unfitted`: with all objects and load, but without `kubernetes.calibration`. */
-  readonly figures: readonly (KeyFigure & { readonly unfitted: number | null })[];
-}
+import type { FittedCluster } from './result.ts';
 
 export interface ClusterFit {
   /** Null if a note is an error. */

@@ -2,9 +2,12 @@
  * Identifies the fault behind an incident. Each candidate is simulated in the same scenario and
  * scored by how much of the observed change it reproduces.
  */
+
 import type { RunResult } from '../../run/result.ts';
 import type { FaultCandidate } from './candidates.ts';
 import { changesOf, type Incident, misfit, type ObservedChange } from './incident.ts';
+import type { PostmortemVerdict } from './result.ts';
+import { EXPLAINED_MIN } from './result.ts';
 import { runTimeline } from './timeline.ts';
 
 export interface SizedCandidate {
@@ -18,10 +21,6 @@ export interface IncidentFit extends SizedCandidate {
   readonly changes: ReadonlyMap<string, ObservedChange>;
 }
 
-export type PostmortemVerdict = 'found' | 'none fits' | 'nothing happened';
-
-/** Minimum share of the observed changes that a fault must reproduce to count as a match. */
-export const EXPLAINED_MIN = 0.6;
 /** Minimum sum of log ratios beyond noise to count as an incident: about two metrics doubling. */
 const MISFIT_MIN = 0.8;
 

@@ -2,7 +2,7 @@
 
 import { groupsBy } from '../../../engine/core/index.ts';
 import type { Scenario, SkippedPart } from '../../../spec/scenario/index.ts';
-import { benchmarkOf } from '../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { operatorDeclaration } from '../../scenario/kubernetes/operator-declaration.ts';
 import type { RunWarning } from '../result.ts';
 

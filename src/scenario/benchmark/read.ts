@@ -10,6 +10,7 @@ import type {
   TemplateUse,
   TemplateValues,
 } from '../../../spec/scenario/index.ts';
+import { benchmarkOf } from '../derived/benchmark.ts';
 import type { BenchmarkValue } from '../fields/kubernetes-benchmark.ts';
 import type { FileReader } from '../reader/distribution.ts';
 import { CONTROL, plainYaml } from '../syntax/saved-text.ts';
@@ -20,7 +21,6 @@ import { withRedactionCheck } from './redacted.ts';
 import { BenchmarkError } from './settings.ts';
 import { Survey } from './survey.ts';
 import { type RenderedFile, TemplateFiles } from './template-files.ts';
-import { benchmarkOf } from './thresholds.ts';
 import { toolOf } from './tools.ts';
 import { type BenchmarkReading, withUsedVariables } from './used-variables.ts';
 

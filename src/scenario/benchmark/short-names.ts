@@ -1,16 +1,13 @@
 /** With a benchmark, `-s NAME=VALUE` sets one of its variables, and `-s nodes=N` the node count. */
 
 import { scenarioGroup } from '../fields/scenario.ts';
-import { type DocumentNode, entryOf, type MapNode } from '../syntax/document.ts';
+import { type MapNode } from '../syntax/document.ts';
+import { childOf } from '../syntax/nodes.ts';
 
 export const NODES_NAME = /^[Nn]odes$/;
 
 export function isShortName(path: string): boolean {
   return /^\w+$/.test(path) && !Object.hasOwn(scenarioGroup.fields, path);
-}
-
-export function childOf(node: DocumentNode | undefined, key: string): DocumentNode | undefined {
-  return node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
 }
 
 /** `nodes` is the count of the largest node group. Any other path is returned unchanged. */

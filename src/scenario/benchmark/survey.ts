@@ -18,7 +18,7 @@ import type {
   WrittenValue,
 } from '../../../spec/scenario/index.ts';
 import { isFieldName } from '../api-rules/field-names.ts';
-import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../kubernetes/limits.ts';
+import { OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../derived/size-limits.ts';
 import { repeatedKeyOf } from '../syntax/parse-manifest.ts';
 import { kindRefOf } from './kinds.ts';
 import { BenchmarkPopulation } from './population.ts';

@@ -1,5 +1,6 @@
 /** Turns a benchmark's checks into thresholds, so that they are judged like any others. */
-import { BENCHMARK_METRICS, parseSelector } from '../../../engine/metrics/index.ts';
+
+import { BENCHMARK_METRICS } from '../../../engine/metrics/index.ts';
 import type {
   BenchmarkCheck,
   BenchmarkScenario,
@@ -7,20 +8,7 @@ import type {
   ThresholdScenario,
 } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
-
-export function benchmarkOf({
-  kubernetes,
-}: Pick<Scenario, 'kubernetes'>): BenchmarkScenario | null {
-  return kubernetes?.load.find((load) => load.kind === 'benchmark')?.benchmark ?? null;
-}
-
-/** The name of the benchmark's figure that a threshold selects; undefined for other metrics. */
-export function benchmarkFigureName(metric: string): string | undefined {
-  if (metric === BENCHMARK_METRICS.skipped) return 'skipped checks';
-  const isOwn = Object.values(BENCHMARK_METRICS).some((name) => metric.startsWith(`${name}{`));
-  if (!isOwn || !metric.endsWith('}')) return undefined;
-  return parseSelector(metric).matchers.find(({ operator }) => operator === '=')?.value;
-}
+import { benchmarkOf } from '../derived/benchmark.ts';
 
 /** A run has one sample of a figure, or one for each round. */
 function expectationOf({ figure, limit }: BenchmarkCheck): string {

@@ -1,10 +1,10 @@
 /** Rejects `-s NAME=VALUE` if no template has that name: a sweep over it would vary nothing. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
+import { benchmarkOf } from '../derived/benchmark.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
 import type { Reader } from '../reader/read.ts';
 import { nearestName } from '../syntax/nearest.ts';
 import { isShortName, NODES_NAME } from './short-names.ts';
-import { benchmarkOf } from './thresholds.ts';
 import { namesIn } from './used-variables.ts';
 
 export function checkShortNames(

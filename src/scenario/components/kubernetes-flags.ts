@@ -293,3 +293,11 @@ export class FlagReader {
     this.#problem(name, 'WT1203', `\`${value}\` is not a valid value for ${name}`, { expected });
   }
 }
+
+/** The field of each component that has `extraArgs`. A shared flag usually means the first. */
+export const COMPONENT_OF_FIELD: Readonly<Record<string, ComponentName | undefined>> = {
+  kubeControllerManager: 'kube-controller-manager',
+  kubeScheduler: 'kube-scheduler',
+  kubeAPIServer: 'kube-apiserver',
+  cloudControllerManager: 'cloud-controller-manager',
+};

@@ -5,14 +5,13 @@ import { checkShortNames } from '../benchmark/unused-settings.ts';
 import { withSeeds } from '../derived/seeds.ts';
 import { type ExperimentValue, experimentGroup } from '../fields/experiment.ts';
 import { baseGroup } from '../fields/scenario.ts';
-import type { ParseOptions } from '../parse-scenario.ts';
 import { Checker } from '../reader/checker.ts';
 import { Reader } from '../reader/read.ts';
 import { buildScenario } from '../resolve/build.ts';
 import { withSweepNotes } from '../resolve/field-notes.ts';
 import { describeNode, headSpan } from '../schema/descriptions.ts';
 import { applySettings } from '../settings/apply.ts';
-import { isInside, type Override, parseOverride } from '../settings/path.ts';
+import { type Override, parseOverride } from '../settings/path.ts';
 import {
   type Axis,
   type AxisStep,
@@ -25,9 +24,11 @@ import {
   type Setting,
 } from '../settings/sweep.ts';
 import { type DocumentNode, entryOf, type ListNode, type MapNode } from '../syntax/document.ts';
+import { isInside } from '../syntax/field-path.ts';
 import { nearestName } from '../syntax/nearest.ts';
 import { type Problem, ProblemList, problemKey } from '../syntax/problem.ts';
 import { type Claim, holdsAt, readClaims, readFigures, type Where } from './claims.ts';
+import type { ParseOptions } from './parse-options.ts';
 import { readSymptoms, type Symptom } from './symptoms.ts';
 
 export interface ExperimentPoint {

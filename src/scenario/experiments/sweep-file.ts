@@ -3,7 +3,6 @@
  * those axes; an experiment gets them in addition to its own.
  */
 
-import type { ParseOptions } from '../parse-scenario.ts';
 import type { Reader } from '../reader/read.ts';
 import {
   type AxisGroup,
@@ -17,6 +16,7 @@ import { type DocumentNode, entryOf, type ListNode, type MapNode } from '../synt
 import type { ProblemList, SourceSpan } from '../syntax/problem.ts';
 import { numberAt, valueText } from '../syntax/range.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
+import type { ParseOptions } from './parse-options.ts';
 
 export interface SweepOptions {
   /** Axes such as `path=a,b,c`. An axis with a single value is an override. */

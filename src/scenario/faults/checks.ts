@@ -3,8 +3,7 @@
 import type { EtcdScenario, FaultScenario } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
 import { type FaultValue, faultFields, verbOf } from '../fields/faults.ts';
-import type { Checker } from '../reader/checker.ts';
-import { checkOnly } from '../resolve/checks.ts';
+import { type Checker, checkOnly } from '../reader/checker.ts';
 import { faultSpan, type RunTimes } from '../thresholds/thresholds.ts';
 import { targetsOf } from './convert.ts';
 import { checkSharedHosts } from './shared-hosts.ts';

@@ -17,8 +17,7 @@ import {
   randomFaultFields,
   type TimesValue,
 } from '../fields/random-faults.ts';
-import type { Checker } from '../reader/checker.ts';
-import { checkOnly } from '../resolve/checks.ts';
+import { type Checker, checkOnly } from '../reader/checker.ts';
 import { distributionNode } from '../schema/print-distribution.ts';
 import { parseMetric } from '../syntax/expression.ts';
 import { actionNode, readAction, targetsOf } from './convert.ts';

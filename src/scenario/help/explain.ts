@@ -1,7 +1,11 @@
 /** Describes a field path from the field table, for `wavetank explain` and the reference page. */
 import { compareText } from '../../../engine/core/index.ts';
 import { etcdFlags, modelledFlags } from '../components/etcd-flags.ts';
-import { type ComponentName, flagNamesOf } from '../components/kubernetes-flags.ts';
+import {
+  COMPONENT_OF_FIELD,
+  type ComponentName,
+  flagNamesOf,
+} from '../components/kubernetes-flags.ts';
 import { distributionGroup } from '../fields/distribution.ts';
 import { experimentGroup } from '../fields/experiment.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
@@ -9,10 +13,10 @@ import { profileGroup } from '../reader/profile.ts';
 import { groupOf } from '../reader/read.ts';
 import { typeWords } from '../schema/descriptions.ts';
 import type { Field, Fields, Group } from '../schema/field.ts';
-import { splitPath } from '../settings/path.ts';
 import { problemCodes } from '../syntax/codes.ts';
+import { splitPath } from '../syntax/field-path.ts';
 import { nearestName } from '../syntax/nearest.ts';
-import { COMPONENTS, componentFlagPath, searchFields } from './search-fields.ts';
+import { componentFlagPath, searchFields } from './search-fields.ts';
 
 export type Explanation =
   | { readonly found: true; readonly text: string }
@@ -114,7 +118,7 @@ function explainIn(root: Group, names: readonly string[], prefix = ''): Explanat
   let field: Field | undefined;
   for (const [i, name] of names.entries()) {
     if (field?.type === 'flags') {
-      const component = COMPONENTS[names[i - 2]];
+      const component = COMPONENT_OF_FIELD[names[i - 2]];
       return component ? explainComponentFlag(component, name) : explainFlag(name);
     }
     const fields: Fields = group?.fields ?? {};
@@ -300,7 +304,7 @@ function explainComponentFlag(component: ComponentName, name: string): Explanati
 }
 
 function flagLines(path: string): string[] {
-  const component = COMPONENTS[path.split('.').at(-2) ?? ''];
+  const component = COMPONENT_OF_FIELD[path.split('.').at(-2) ?? ''];
   if (component !== undefined) {
     const names = flagNamesOf(component).sort(compareText).join(' ');
     const rows = names.match(/\S.{0,95}(?= |$)/g) ?? [];

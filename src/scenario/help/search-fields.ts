@@ -1,20 +1,13 @@
 /** Finds fields and flags by a word of their name, their values or their description. */
+
 import { modelledFlags } from '../components/etcd-flags.ts';
-import { type ComponentName, flagNamesOf } from '../components/kubernetes-flags.ts';
+import { COMPONENT_OF_FIELD, flagNamesOf } from '../components/kubernetes-flags.ts';
 import type { Field } from '../schema/field.ts';
 
 export interface FoundField {
   readonly path: string;
   readonly text: string;
 }
-
-/** The field of each component that has `extraArgs`. A shared flag usually means the first. */
-export const COMPONENTS: Readonly<Record<string, ComponentName | undefined>> = {
-  kubeControllerManager: 'kube-controller-manager',
-  kubeScheduler: 'kube-scheduler',
-  kubeAPIServer: 'kube-apiserver',
-  cloudControllerManager: 'cloud-controller-manager',
-};
 
 /** A shorter word is part of too many others. */
 const LETTERS_MIN = 3;
@@ -25,7 +18,7 @@ function letters(text: string): string {
 }
 
 function componentFlags(): FoundField[] {
-  return Object.entries(COMPONENTS).flatMap(([field, component]) =>
+  return Object.entries(COMPONENT_OF_FIELD).flatMap(([field, component]) =>
     flagNamesOf(component!).map((flag) => ({
       path: `kubernetes.${field}.extraArgs.${flag}`,
       text: `A flag of ${component}.`,

@@ -7,12 +7,13 @@ import type {
   Scenario,
 } from '../../../spec/scenario/index.ts';
 import { podCount, totalNodes } from '../derived/counts.ts';
+import { NODES_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../derived/size-limits.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
 import type { Checker } from '../reader/checker.ts';
 import { grownAgent, grownLoad, scaledCount } from './grow-load.ts';
 import { grownGroups, nodeClones, workerGroups } from './grow-nodes.ts';
 import { clonesOf } from './grow-objects.ts';
-import { isWithinLimits, NODES_IN_ALL_MAX, PODS_IN_ALL_MAX } from './limits.ts';
+import { isWithinLimits } from './limits.ts';
 import { setsOf } from './names.ts';
 import { workloadsServed } from './sample-objects.ts';
 

@@ -10,12 +10,9 @@ import {
 } from '../../../spec/scenario/index.ts';
 import { podsPerCopy } from '../derived/counts.ts';
 import { nominalHorizonNs } from '../derived/open-ended.ts';
+import { NODES_IN_ALL_MAX, OBJECTS_IN_ALL_MAX, PODS_IN_ALL_MAX } from '../derived/size-limits.ts';
 import type { Checker } from '../reader/checker.ts';
 import { setsOf } from './names.ts';
-
-export const NODES_IN_ALL_MAX = 2_000_000;
-export const PODS_IN_ALL_MAX = 10_000_000;
-export const OBJECTS_IN_ALL_MAX = 20_000_000;
 
 /** A CronJob counts as one running Job. */
 function podsOf(set: ObjectSetScenario, nodes: number): number {

@@ -9,10 +9,10 @@ import {
   type LoadScenario,
   type WrittenValue,
 } from '../../../spec/scenario/index.ts';
+import { COMPONENT_OF_FIELD } from '../components/kubernetes-flags.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import { nodeGroupGroup } from '../fields/kubernetes-nodes.ts';
 import { objectSetGroup } from '../fields/kubernetes-objects.ts';
-import { COMPONENTS } from '../help/search-fields.ts';
 import { groupNode } from '../reader/print-fields.ts';
 import { groupOf, type Reader } from '../reader/read.ts';
 import type { Group } from '../schema/field.ts';
@@ -64,7 +64,7 @@ export function writtenOf(
 
 /** `unread` lists flags as `flagsWithoutEffect` does. */
 export function withoutUnreadFlags(written: Written, unread: readonly string[]): Written {
-  const owners = Object.entries(COMPONENTS).flatMap(([owner, component]) => {
+  const owners = Object.entries(COMPONENT_OF_FIELD).flatMap(([owner, component]) => {
     const own: Written = Object(written[owner]);
     const flags = Object.entries(own.extraArgs ?? {}).map(([name, value]) => [
       name,

@@ -4,6 +4,7 @@ import type { CustomKind } from '../../../spec/objects/index.ts';
 import { HIDDEN_VALUE } from '../../../spec/scenario/index.ts';
 import type { UnitKind } from '../../../spec/units/index.ts';
 import { headSpan } from '../schema/descriptions.ts';
+import type { Fields } from '../schema/field.ts';
 import type { ProblemCode } from '../syntax/codes.ts';
 import type { DocumentNode, MapEntry, MapNode } from '../syntax/document.ts';
 import { nearestName } from '../syntax/nearest.ts';
@@ -201,4 +202,15 @@ function findScalar(node: DocumentNode, text: string): DocumentNode | undefined 
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** Rejects fields that do not apply to the fault type or operation `word`. */
+export function checkOnly(fields: Fields, word: string, path: string, checker: Checker): void {
+  for (const key of checker.keysAt(path)) {
+    const only = Object.hasOwn(fields, key) ? fields[key].only : undefined;
+    if (only === undefined || only.includes(word)) continue;
+    checker.at(`${path}.${key}`, 'WT1018', `${key} does not apply to ${word}`, {
+      expected: `${key} goes with ${only.join(', ')}`,
+    });
+  }
 }

@@ -8,11 +8,11 @@ import { formatUnit } from '../../../spec/units/index.ts';
 import { type DistributionFields, distributionGroup } from '../fields/distribution.ts';
 import { headSpan } from '../schema/descriptions.ts';
 import type { DistributionValue, ValueOf } from '../schema/field.ts';
+import type { DiskProfile } from '../schema/value-types.ts';
 import { type DocumentNode, entryOf } from '../syntax/document.ts';
 import { nearestName } from '../syntax/nearest.ts';
 import { expandShortForm } from './distribution-forms.ts';
 import { pingValue } from './ping.ts';
-import type { DiskProfile } from './profile.ts';
 import type { Reader } from './read.ts';
 import { readSamples } from './samples.ts';
 

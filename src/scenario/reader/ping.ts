@@ -1,25 +1,10 @@
-/** A round trip that is written `{ ping: FILE }`, and the loss that comes with it. */
-import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import type { BaseValue } from '../fields/scenario.ts';
 import { headSpan } from '../schema/descriptions.ts';
 import type { DistributionValue } from '../schema/field.ts';
+import type { PingValue } from '../schema/value-types.ts';
 import type { DocumentNode } from '../syntax/document.ts';
 import type { Checker } from './checker.ts';
 import type { Reader } from './read.ts';
-
-export interface PingValue {
-  readonly file: string;
-  readonly rtt: DistributionSpec;
-  /** The share of round trips that failed. Absent if the file does not show it. */
-  readonly lost?: number;
-  /** The probability of loss in each direction that gives `lost`. */
-  readonly loss?: number;
-  /** The number of reports in the file. The figures are the worst of them. */
-  readonly runs: number;
-  /** What could not be read, and the faults that the file shows. Absent in older results. */
-  readonly cautions?: readonly string[];
-  readonly troubles?: readonly string[];
-}
 
 type Ping = Omit<PingValue, 'rtt'>;
 

@@ -3,46 +3,21 @@
  * calibrate`.
  */
 
-import { type DistributionSpec, quantile } from '../../../engine/dist/index.ts';
-import type { DiskScenario, MeasuredTail } from '../../../spec/scenario/index.ts';
+import { quantile } from '../../../engine/dist/index.ts';
+import type { DiskScenario } from '../../../spec/scenario/index.ts';
 import { measuredTailField, measuredTailNode, measuredTailOf } from '../fields/measured-tail.ts';
 import { API_VERSION, headFields } from '../fields/scenario.ts';
 import { hasAssumedStalls, hasWrittenStalls } from '../hardware/assumed-stall.ts';
-import { type VolumeName, volumeNames } from '../hardware/volumes.ts';
+import { volumeNames } from '../hardware/volumes.ts';
 import type { Group } from '../schema/field.ts';
 import * as field from '../schema/field.ts';
 import { distributionNode } from '../schema/print-distribution.ts';
+import type { DiskProfile } from '../schema/value-types.ts';
 import { entryOf, parseTree } from '../syntax/document.ts';
 import { printYaml, type YamlValue } from '../syntax/print-yaml.ts';
 import { type Problem, ProblemList } from '../syntax/problem.ts';
 import type { FileReader } from './distribution.ts';
 import { Reader } from './read.ts';
-
-export interface DiskProfile {
-  readonly name: string;
-  readonly description: string;
-  /**
-   * 'service': latency of an idle disk; 'response': a production histogram, contention
-   * included.
-   */
-  readonly kind: 'service' | 'response';
-  /** fsync latency in ns. */
-  readonly fsync: DistributionSpec;
-  /** Source of the measurements: a public URL, or the input file of `calibrate`. */
-  readonly source: string;
-  /** True if there was no time series to fit stall length and correlation to. */
-  readonly stallsAssumed: boolean;
-  /** The load under which a 'response' profile was measured, or null if unknown. */
-  readonly observedFsyncsPerSecond: number | null;
-  /** Absent if the period of the measurement is unknown. */
-  readonly measuredTail?: MeasuredTail;
-  /** The volume type whose IOPS and bandwidth limits apply; absent = no limits. */
-  readonly volume?: VolumeName;
-  /** What was chosen or assumed when the measurement was read. Every answer repeats it. */
-  readonly cautions?: readonly string[];
-  /** Faults of the real cluster that the measurement's file shows. */
-  readonly troubles?: readonly string[];
-}
 
 /** etcd's guidance for the p99 of WAL fsyncs (https://etcd.io/docs/v3.6/faq/). */
 export const WAL_FSYNC_P99_NS = 10e6;

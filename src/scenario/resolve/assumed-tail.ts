@@ -2,7 +2,7 @@
 import { type DistributionSpec, splitStalls } from '../../../engine/dist/index.ts';
 import type { DiskScenario } from '../../../spec/scenario/index.ts';
 import { ASSUMED_STALL } from '../hardware/assumed-stall.ts';
-import type { DiskProfile } from '../reader/profile.ts';
+import type { DiskProfile } from '../schema/value-types.ts';
 
 export type AssumedTail = 'none' | 'runs' | 'runs-and-stalls';
 

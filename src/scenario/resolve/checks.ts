@@ -1,11 +1,12 @@
 /** Checks times and workloads against the cluster that they apply to. */
+
 import { SERIES_ROWS_MAX } from '../../../engine/metrics/index.ts';
 import type { EtcdScenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../../../spec/units/index.ts';
 import type { BaseValue } from '../fields/scenario.ts';
 import { type WorkloadValue, workloadFields } from '../fields/workload.ts';
 import type { Checker } from '../reader/checker.ts';
-import type { Fields } from '../schema/field.ts';
+import { checkOnly } from '../reader/checker.ts';
 import type { RunTimes } from '../thresholds/thresholds.ts';
 
 /** Default limit on time series rows. Each takes about 45 KB of CSV, even for a small cluster. */
@@ -49,17 +50,6 @@ export function checkTimes(base: BaseValue, warmupNs: number, checker: Checker):
   if (!hasBenchmark(base) && base.horizon / seriesIntervalOf(base) > SERIES_ROWS_MAX) {
     checker.at('seriesInterval', 'WT1007', 'too many rows in timeseries.csv', {
       expected: `at least ${show(Math.ceil(base.horizon / SERIES_ROWS_MAX))}`,
-    });
-  }
-}
-
-/** Rejects fields that do not apply to the fault type or operation `word`. */
-export function checkOnly(fields: Fields, word: string, path: string, checker: Checker): void {
-  for (const key of checker.keysAt(path)) {
-    const only = Object.hasOwn(fields, key) ? fields[key].only : undefined;
-    if (only === undefined || only.includes(word)) continue;
-    checker.at(`${path}.${key}`, 'WT1018', `${key} does not apply to ${word}`, {
-      expected: `${key} goes with ${only.join(', ')}`,
     });
   }
 }

@@ -10,8 +10,8 @@ import { pingCautions } from '../reader/ping.ts';
 import type { Reader } from '../reader/read.ts';
 import { walkWritten } from '../reader/written-fields.ts';
 import type { DistributionValue } from '../schema/field.ts';
-import { nodeAt, textAt } from '../short-names/short-name.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { nodeAt, textAt } from '../syntax/nodes.ts';
 import { hasSetting, idleFlagNotes } from './idle-settings.ts';
 
 /** `auto` gives a member to each stacked host, unless other settings need three. */

@@ -2,7 +2,7 @@
 import { withoutUnreadWords } from '../../../spec/objects/index.ts';
 import { HIDDEN_VALUE, type Scenario } from '../../../spec/scenario/index.ts';
 import { modelledFlags } from '../components/etcd-flags.ts';
-import { COMPONENTS } from '../help/search-fields.ts';
+import { COMPONENT_OF_FIELD } from '../components/kubernetes-flags.ts';
 import { type Replacement, unreadInSpec } from '../pod-spec/unread-spec.ts';
 import { type DocumentNode, parseTree, treeOf } from '../syntax/document.ts';
 import { type Problem, ProblemList, type SourceSpan, withExcerptFrom } from '../syntax/problem.ts';
@@ -19,7 +19,7 @@ const FREE_TEXT = /(?<=(\b(extraArgs|spec|env|value|args|command|kubectl)|\w-\w+
 
 /** As `flagsWithoutEffect` lists a flag whose value no model reads. */
 export function unreadFlagName(owner: string, flag: string): string {
-  return owner === 'etcd' ? flag : `${COMPONENTS[owner]} ${flag}`;
+  return owner === 'etcd' ? flag : `${COMPONENT_OF_FIELD[owner]} ${flag}`;
 }
 
 export function flagsWithoutEffectIn({ etcd, kubernetes }: Scenario): string[] {

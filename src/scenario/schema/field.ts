@@ -6,10 +6,9 @@
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import type { Scenario, WrittenValue } from '../../../spec/scenario/index.ts';
 import type { UnitKind } from '../../../spec/units/index.ts';
-import type { PingValue } from '../reader/ping.ts';
-import type { DiskProfile } from '../reader/profile.ts';
 import type { ProblemCode } from '../syntax/codes.ts';
 import type { DocumentNode } from '../syntax/document.ts';
+import type { DiskProfile, PingValue } from './value-types.ts';
 
 export type FieldType =
   | 'string'

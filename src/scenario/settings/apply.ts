@@ -15,15 +15,15 @@ import {
   type ShortName,
   type ShortNameContext,
   ShortValueError,
-  textAt,
-  textOf,
 } from '../short-names/short-name.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { isInside } from '../syntax/field-path.ts';
+import { textAt, textOf } from '../syntax/nodes.ts';
 import type { SourceSpan } from '../syntax/problem.ts';
 import { mapNode, scalar } from './axis-text.ts';
 import { lostWaits } from './lost-waits.ts';
 import { inOrder, type NamedSetting, namedSetting, namesFirst } from './named-settings.ts';
-import { isInside, setAtPath } from './path.ts';
+import { setAtPath } from './path.ts';
 import type { Setting } from './sweep.ts';
 import { onlyIn } from './tree-changes.ts';
 

@@ -1,6 +1,6 @@
 /** Lists what a command's settings name, so that the description of a cluster can show it. */
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import { benchmarkOf } from '../benchmark/thresholds.ts';
+import { benchmarkOf } from '../derived/benchmark.ts';
 import { isFieldPath } from '../help/explain.ts';
 import { inOwnUnit, isRunIn, settingsNamed } from '../short-names/components.ts';
 import { type GivenOfDisk, givenOfDisk } from '../short-names/disk-value.ts';

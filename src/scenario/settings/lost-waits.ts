@@ -1,7 +1,7 @@
 /** Keeps a scenario valid when a setting removes a fault or load that the other kind waits for. */
-import { childOf } from '../benchmark/short-names.ts';
-import { itemsAt, textAt, textOf } from '../short-names/short-name.ts';
+
 import type { MapNode } from '../syntax/document.ts';
+import { childOf, itemsAt, textAt, textOf } from '../syntax/nodes.ts';
 import type { Setting } from './sweep.ts';
 
 const LISTS = ['faults', 'kubernetes.load'];

@@ -8,14 +8,13 @@ import { NODE_FIELD_NAMES } from '../../../spec/limits/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { etcdFlags } from '../components/etcd-flags.ts';
-import { flagNamesOf } from '../components/kubernetes-flags.ts';
+import { COMPONENT_OF_FIELD, flagNamesOf } from '../components/kubernetes-flags.ts';
 import { scenarioGroup } from '../fields/scenario.ts';
 import { allPaths } from '../help/explain.ts';
-import { COMPONENTS } from '../help/search-fields.ts';
 import type { Field } from '../schema/field.ts';
 import type { MapNode } from '../syntax/document.ts';
 import { fold } from '../syntax/nearest.ts';
-import { itemsAt, nodeAt, textAt } from './short-name.ts';
+import { itemsAt, nodeAt, textAt } from '../syntax/nodes.ts';
 
 export interface ComponentSetting {
   readonly component: string;
@@ -82,7 +81,7 @@ function ofField(path: string, { type, flag = '' }: Field): ComponentSetting[] {
     return [{ component: 'cluster-autoscaler', name: flag.slice(2), path, unit }];
   }
   const [, variable] = /^environment variable (\w+)$/.exec(flag) ?? [];
-  const owner = COMPONENTS[path.split('.')[1]];
+  const owner = COMPONENT_OF_FIELD[path.split('.')[1]];
   return variable && owner ? [{ component: owner, name: variable, path }] : [];
 }
 
@@ -94,7 +93,7 @@ export function componentSettings(): ComponentSetting[] {
       path: `etcd.extraArgs.${name}`,
       unit: etcdUnit(name),
     })),
-    ...Object.entries(COMPONENTS).flatMap(([field, component]) =>
+    ...Object.entries(COMPONENT_OF_FIELD).flatMap(([field, component]) =>
       flagNamesOf(component!).map((name) => ({
         component: component!,
         name,

@@ -4,18 +4,10 @@ import { pathStep } from '../../../spec/limits/index.ts';
 import type { AssumedTail } from '../resolve/assumed-tail.ts';
 import { OF_ONE_FSYNC } from '../resolve/disks.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { entriesAt, itemsAt, textAt, textOf } from '../syntax/nodes.ts';
 import { type DiskValue, disksIn } from './disk-value.ts';
 import { memberHosts, memberNames, onEveryDisk } from './hosts.ts';
-import {
-  type Expansion,
-  entriesAt,
-  type FieldValue,
-  itemsAt,
-  type ShortName,
-  type ShortNameContext,
-  textAt,
-  textOf,
-} from './short-name.ts';
+import type { Expansion, FieldValue, ShortName, ShortNameContext } from './short-name.ts';
 
 type DiskFields = Record<string, FieldValue | undefined>;
 type WrittenDisk = Record<string, DocumentNode | undefined>;

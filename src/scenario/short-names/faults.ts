@@ -4,17 +4,15 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { ALL_HOSTS } from '../../../spec/objects/index.ts';
 import { formatUnit, valueOfUnit } from '../../../spec/units/index.ts';
 import type { MapNode } from '../syntax/document.ts';
+import { itemsAt, textAt, textOf } from '../syntax/nodes.ts';
 import { HOST_WORDS, memberHosts, planeHosts } from './hosts.ts';
 import {
   type Expansion,
   hasKubernetes,
   ifReadable,
-  itemsAt,
   type ShortName,
   type ShortNameContext,
   ShortValueError,
-  textAt,
-  textOf,
 } from './short-name.ts';
 import { countOf, quantityOf, readParts, required, spellings } from './value-parts.ts';
 

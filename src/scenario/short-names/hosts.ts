@@ -6,17 +6,14 @@ import { controlPlaneFields } from '../fields/kubernetes.ts';
 import { instanceNames, instanceType, spelledInstance } from '../hardware/instances.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
 import { typosOf } from '../syntax/nearest.ts';
+import { entriesAt, itemsAt, nodeAt, textAt } from '../syntax/nodes.ts';
 import {
   type Expansion,
-  entriesAt,
   type FieldValue,
   hasKubernetes,
   inGroups,
-  itemsAt,
-  nodeAt,
   type ShortName,
   ShortValueError,
-  textAt,
 } from './short-name.ts';
 import { countOf, partsOf, quantityOf, readParts, required, withMegabytes } from './value-parts.ts';
 

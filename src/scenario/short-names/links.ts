@@ -5,19 +5,16 @@ import { ALL_NODES, CONTROL_PLANE } from '../../../spec/scenario/index.ts';
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { modelledFlags } from '../components/etcd-flags.ts';
 import type { MapNode } from '../syntax/document.ts';
+import { itemsAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
 import { HOST_WORDS, hostCount, memberHosts, planeHosts } from './hosts.ts';
 import {
   type Expansion,
   type FieldValue,
   hasKubernetes,
-  itemsAt,
-  nodeAt,
   type PlausibleUnit,
   type ShortName,
   type ShortNameContext,
   ShortValueError,
-  textAt,
-  textOf,
 } from './short-name.ts';
 import { countOf, quantityOf, readParts, required } from './value-parts.ts';
 

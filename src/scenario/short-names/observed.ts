@@ -1,15 +1,8 @@
 /** The short names for a real cluster's figures, to which the profile is scaled. */
 import { valueOfUnit } from '../../../spec/units/index.ts';
+import { entriesAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
 import { totalNodesIn } from './pods.ts';
-import {
-  type Expansion,
-  entriesAt,
-  nodeAt,
-  type ShortName,
-  type ShortNameContext,
-  textAt,
-  textOf,
-} from './short-name.ts';
+import type { Expansion, ShortName, ShortNameContext } from './short-name.ts';
 import { quantityOf } from './value-parts.ts';
 
 const PRODUCTION = 'kubernetes.production';

@@ -3,18 +3,14 @@
 import { valueOfUnit } from '../../../spec/units/index.ts';
 import { BURST_NAME } from '../kubernetes/grow.ts';
 import type { MapNode } from '../syntax/document.ts';
+import { entriesAt, itemsAt, nodeAt, textAt, textOf } from '../syntax/nodes.ts';
 import {
   type Expansion,
-  entriesAt,
   ifReadable,
   inGroups,
-  itemsAt,
-  nodeAt,
   type ShortName,
   type ShortNameContext,
   ShortValueError,
-  textAt,
-  textOf,
 } from './short-name.ts';
 import { countOf, quantityOf, readParts, required, spellings } from './value-parts.ts';
 

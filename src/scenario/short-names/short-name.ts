@@ -1,9 +1,9 @@
 /** The type of a short name, and what its expansion uses to read a value and a scenario. */
 
 import type { FieldNote } from '../../../spec/scenario/index.ts';
-import { childOf } from '../benchmark/short-names.ts';
 import type { Profiles } from '../reader/distribution.ts';
 import type { DocumentNode, MapNode } from '../syntax/document.ts';
+import { childOf } from '../syntax/nodes.ts';
 import type { ProblemDetails } from '../syntax/problem.ts';
 
 /** Plain data, in which a node stands for itself. Null removes a single value. */
@@ -81,33 +81,6 @@ export function ifReadable<T>(read: () => T): T | undefined {
     if (error instanceof ShortValueError) return undefined;
     throw error;
   }
-}
-
-export function nodeAt(root: DocumentNode | undefined, path: string): DocumentNode | undefined {
-  return path.split('.').reduce((node, key) => childOf(node, key), root);
-}
-
-/** '' unless the node is a single value. */
-export function textOf(node: DocumentNode | undefined): string {
-  return node?.kind === 'scalar' && !node.isNull ? node.text : '';
-}
-
-export function textAt(root: DocumentNode | undefined, path: string): string {
-  return textOf(nodeAt(root, path));
-}
-
-export function itemsAt(root: DocumentNode | undefined, path: string): readonly DocumentNode[] {
-  const node = nodeAt(root, path);
-  return node?.kind === 'list' ? node.items : [];
-}
-
-export function entriesAt(
-  root: DocumentNode | undefined,
-  path?: string,
-): Record<string, DocumentNode> {
-  const node = path === undefined ? root : nodeAt(root, path);
-  const entries = node?.kind === 'map' ? node.entries : [];
-  return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
 }
 
 /** The same fields in each of these groups. */

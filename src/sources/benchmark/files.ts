@@ -1,9 +1,11 @@
 /** Reads a benchmark's files. Results store them, so they must be part of the benchmark. */
+
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { orEmpty, readTextFile, SCENARIO_BYTES_MAX } from '../../host/files.ts';
+import { orEmpty, readTextFile, SCENARIO_BYTES_MAX, sizeOfFile } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
+import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { FileReader } from '../../scenario/reader/distribution.ts';
 
 /** A source archive has no .git, so the nearest directory with one of these is its root. */
@@ -46,5 +48,18 @@ export function readBenchmarkFile(
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { error: error.message };
+  }
+}
+
+/** A larger file is a dump, and is not read twice. */
+const CONFIG_BYTES_MAX = 1e6;
+
+export function isBenchmarkFile(path: string): boolean {
+  if (!/\.ya?ml$/.test(path) || sizeOfFile(path) === 0) return false;
+  try {
+    return toolOf(readTextFile(path, { bytesMax: CONFIG_BYTES_MAX, what: 'file' })) !== null;
+  } catch (error) {
+    if (error instanceof UserError) return false;
+    throw error;
   }
 }

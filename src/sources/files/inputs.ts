@@ -1,11 +1,10 @@
 /** Streams input files of any size and reports read progress. */
 
 import { resolve } from 'node:path';
-import type { Io } from '../../cli/io.ts';
-import { ProgressDisplay } from '../../cli/progress.ts';
 import { filesBelow, isDirectory } from '../../host/directory.ts';
 import { readTextChunks, sizeOfFile } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { SourceIo } from '../io.ts';
 import { isManifestName, MANIFEST_NAME } from '../repository/files/kinds.ts';
 import { metricsFilesBelow } from './capture-files.ts';
 
@@ -46,8 +45,8 @@ export function manifestFiles(paths: readonly string[]): string[] {
   return all.filter((path) => seen.size < seen.add(resolve(path)).size);
 }
 
-export function inputsOf(files: readonly string[], { label, what, next }: Reading, io: Io) {
-  const progress = new ProgressDisplay(io, label);
+export function inputsOf(files: readonly string[], { label, what, next }: Reading, io: SourceIo) {
+  const progress = io.progress(label);
   const total = files.reduce((sum, name) => sum + sizeOfFile(name), 0);
   let read = 0;
   function* chunksOf(name: string, isLast: boolean): Generator<string> {

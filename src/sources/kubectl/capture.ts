@@ -1,8 +1,8 @@
 /** Captures a live cluster: its metrics, and then its objects. */
 
-import type { Io } from '../../cli/io.ts';
 import { withoutUserInfo } from '../../import/text/user-info.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { SourceIo } from '../io.ts';
 import { LiveClient } from './client.ts';
 import { Kubectl } from './kubectl.ts';
 import { liveObjects } from './objects.ts';
@@ -16,7 +16,7 @@ export interface CaptureOptions {
   readonly intervalMs: number | null;
 }
 
-export async function captureCluster(options: CaptureOptions, io: Io): Promise<Capture> {
+export async function captureCluster(options: CaptureOptions, io: SourceIo): Promise<Capture> {
   const kubectl = new Kubectl(io);
   await kubectl.select(options.context);
   const source = `context '${printable(withoutUserInfo(kubectl.context))}'`;

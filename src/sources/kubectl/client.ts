@@ -1,5 +1,5 @@
 /** Reads from a cluster one request at a time. It retries with back-off and yields to load. */
-import type { Io } from '../../cli/io.ts';
+import type { SourceIo } from '../io.ts';
 import { type Failure, type FailureKind, failure } from './failure.ts';
 import { type Kubectl, type KubectlReply, unreadable } from './kubectl.ts';
 
@@ -54,13 +54,13 @@ const VERSION: LiveRequest<{ value: unknown }> = {
 export class LiveClient {
   readonly #kubectl: Kubectl;
   readonly #timeoutMs: number;
-  readonly #io: Io;
+  readonly #io: SourceIo;
   #pauseMs = 0;
   #givenUp = 0;
   /** Set once the server or the login is gone. No request is sent after that. */
   #lost: Failure | undefined;
 
-  constructor(kubectl: Kubectl, timeoutMs: number, io: Io) {
+  constructor(kubectl: Kubectl, timeoutMs: number, io: SourceIo) {
     this.#kubectl = kubectl;
     this.#timeoutMs = timeoutMs;
     this.#io = io;

@@ -1,10 +1,11 @@
 /** Sends single GET requests to a cluster through the user's kubectl. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Io } from '../../cli/io.ts';
 import { DATA_BYTES_MAX } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { SourceIo } from '../io.ts';
 import { type Failure, failure, failureOf } from './failure.ts';
 import { PluginOutput } from './plugin-output.ts';
 
@@ -34,10 +35,10 @@ export class Kubectl {
   #prefix = '';
   /** Flags that select the same server without that path. */
   #server: readonly string[] = [];
-  readonly #io: Io;
+  readonly #io: SourceIo;
   readonly #seen = new Set<string>();
 
-  constructor(io: Io) {
+  constructor(io: SourceIo) {
     this.#io = io;
   }
 

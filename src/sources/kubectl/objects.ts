@@ -1,9 +1,9 @@
 /** Lists the objects of a live cluster. They are kept compressed, and without secrets. */
+
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Io } from '../../cli/io.ts';
-import { ProgressDisplay } from '../../cli/progress.ts';
 import { publicList } from '../../import/dump/public-objects.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { SourceIo } from '../io.ts';
 import type { LiveClient } from './client.ts';
 import { type Item, type List, type ListPage, listAll } from './list.ts';
 import { OPTIONAL, RESOURCES, type Resource } from './resources.ts';
@@ -58,9 +58,9 @@ function keptPage(name: string, gzip: Buffer, defined: readonly Resource[]): Kep
 
 export async function liveObjects(
   client: LiveClient,
-  io: Io,
+  io: SourceIo,
 ): Promise<Pick<Capture, 'pages' | 'lists'>> {
-  const progress = new ProgressDisplay(io, 'listing objects');
+  const progress = io.progress('listing objects');
   const resources = [...RESOURCES];
   const pages: CapturedPage[] = [];
   const lists: Listed[] = [];

@@ -4,13 +4,12 @@
  */
 
 import type { ControlPlaneComponent } from '../../../spec/scenario/index.ts';
-import type { Io } from '../../cli/io.ts';
-import { ProgressDisplay } from '../../cli/progress.ts';
 import { isSameStart } from '../../import/prometheus/identity.ts';
 import { publicScrape } from '../../import/prometheus/public-metrics.ts';
 import type { TextInput } from '../../import/prometheus/read-text.ts';
 import { excessOf } from '../../import/prometheus/size-limit.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { SourceIo } from '../io.ts';
 import type { LiveClient } from './client.ts';
 import { type Failure, failure } from './failure.ts';
 import { type Item, listAll } from './list.ts';
@@ -97,7 +96,7 @@ async function scrapeAll(
   client: LiveClient,
   endpoint: Endpoint,
   earlier: readonly Scrape[],
-  io: Io,
+  io: SourceIo,
 ) {
   const found: Scrape[] = [];
   const replicas = Math.max(endpoint.replicas, earlier.length);
@@ -130,8 +129,8 @@ function paired(before: readonly Scrape[], after: readonly Scrape[]): readonly S
   return before.length >= after.length ? before : after;
 }
 
-async function wait(ms: number, io: Io): Promise<void> {
-  const progress = new ProgressDisplay(io, 'observing the load');
+async function wait(ms: number, io: SourceIo): Promise<void> {
+  const progress = io.progress('observing the load');
   for (let waited = 0; waited < ms; waited += 1000) {
     progress.update(waited / ms, 'between two scrapes');
     await io.sleep(Math.min(1000, ms - waited));
@@ -140,7 +139,7 @@ async function wait(ms: number, io: Io): Promise<void> {
 }
 
 /** Too many series must not cost the capture. The buckets of etcd's latency are most of them. */
-function withinLimit(scrapes: readonly TextInput[], io: Io): readonly TextInput[] | null {
+function withinLimit(scrapes: readonly TextInput[], io: SourceIo): readonly TextInput[] | null {
   if (excessOf(scrapes) === null) return scrapes;
   io.err('import: too many series, so etcd_request_duration_seconds_bucket is left out\n');
   const buckets = /^etcd_request_duration_seconds_bucket.*\n/gm;
@@ -152,7 +151,7 @@ export async function liveScrapes(
   client: LiveClient,
   servers: number,
   intervalMs: number,
-  io: Io,
+  io: SourceIo,
 ): Promise<Pick<Capture, 'apiServers' | 'metrics' | 'unscraped'>> {
   const server: Endpoint = { component: 'kube-apiserver', path: '/metrics', replicas: servers };
   const first = new Map<Endpoint, Scrape[]>();

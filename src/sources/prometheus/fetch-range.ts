@@ -1,14 +1,12 @@
 /** Fetches raw etcd and Kubernetes metrics for a time range from a Prometheus server. */
 
-import type { Io } from '../../cli/io.ts';
-import { printNotes } from '../../cli/notes.ts';
-import { ProgressDisplay } from '../../cli/progress.ts';
 import { DATA_BYTES_MAX } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
 import { isKnownMetric } from '../../import/prometheus/names.ts';
 import { publicLabels } from '../../import/prometheus/public-metrics.ts';
 import type { ScrapedLabels } from '../../import/prometheus/series.ts';
 import { SERIES_MAX } from '../../import/prometheus/size-limit.ts';
+import type { SourceIo } from '../io.ts';
 import { queryOf, type ResultSeries, seriesOf } from './queries.ts';
 import { ONE_CLUSTER, Server, type ServerOptions, TooMuchData, tooMuchData } from './server.ts';
 
@@ -37,7 +35,7 @@ const STEPS_MIN = 4;
 export async function fetchRange(
   address: string,
   options: RangeOptions,
-  io: Io,
+  io: SourceIo,
 ): Promise<RangeResponse> {
   const server = new Server(address, options, io);
   try {
@@ -52,7 +50,7 @@ export async function fetchRange(
       } catch (error) {
         if (!(error instanceof TooMuchData) || step >= stepMax) throw error;
         const hint = `Asking for less: one sample per ${Math.min(stepMax, COARSER * step)} s.`;
-        printNotes([{ level: 'warning', file: '', message: error.message, hint }], io);
+        io.notes([{ level: 'warning', file: '', message: error.message, hint }]);
       }
     }
   } finally {
@@ -92,9 +90,9 @@ async function queryAll(
   server: Server,
   names: readonly string[],
   options: RangeOptions,
-  io: Io,
+  io: SourceIo,
 ): Promise<string[]> {
-  const progress = new ProgressDisplay(io, 'reading');
+  const progress = io.progress('reading');
   const answers: string[] = [];
   let [chars, series] = [0, 0];
   try {

@@ -3,10 +3,10 @@
  * https://prometheus.io/docs/prometheus/latest/querying/api/
  */
 
-import type { Io } from '../../cli/io.ts';
 import { UserError } from '../../host/user-error.ts';
 import { withoutUserInfo } from '../../import/text/user-info.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { SourceIo } from '../io.ts';
 import { credentialsOf, SELECTING, serverOf } from './address.ts';
 import { HttpClient, type HttpFailure, type HttpResponse } from './http.ts';
 
@@ -64,10 +64,10 @@ export class Server {
   readonly #headers: Record<string, string> = {};
   readonly #secrets: readonly string[];
   readonly #http = new HttpClient();
-  readonly #io: Io;
+  readonly #io: SourceIo;
   #canPost = true;
 
-  constructor(address: string, { tokenFile, tenant }: ServerOptions, io: Io) {
+  constructor(address: string, { tokenFile, tenant }: ServerOptions, io: SourceIo) {
     this.#io = io;
     const { url, query } = serverOf(address);
     // Reduce an API or web UI URL to the server's base URL.

@@ -3,15 +3,15 @@
  * handler can run during it. A job that needs helm or kustomize therefore moves to a process group
  * of its own. This process shows progress, and on a signal ends the group and removes its files.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Interrupted } from '../../cli/errors.ts';
-import type { Io } from '../../cli/io.ts';
-import { ProgressDisplay } from '../../cli/progress.ts';
+import { Interrupted } from '../../host/interrupted.ts';
 import { UserError } from '../../host/user-error.ts';
+import type { SourceIo } from '../io.ts';
 import type { Repository } from '../repository/files/tree.ts';
 import { type RenderJob, type RenderResults, runJob } from './jobs.ts';
 import type { RendererReply, RendererRequest } from './renderer.ts';
@@ -44,7 +44,7 @@ async function replyOf(
   script: URL,
   request: RendererRequest,
   signal: AbortSignal,
-  io: Io,
+  io: SourceIo,
 ): Promise<RendererReply | undefined> {
   const child = fork(script, {
     detached: HAS_GROUPS,
@@ -61,7 +61,7 @@ async function replyOf(
   child.stdout?.on('data', (bytes: Buffer) => {
     runs += bytes.length;
   });
-  const progress = new ProgressDisplay(io, 'rendering');
+  const progress = io.progress('rendering');
   const timer = setInterval(
     () => progress.report(`helm and kustomize runs: ${runs}`),
     PROGRESS_EVERY_MS,
@@ -81,7 +81,11 @@ async function replyOf(
   }
 }
 
-async function inRenderer(script: URL, job: RenderJob, io: Io): Promise<ReturnType<typeof runJob>> {
+async function inRenderer(
+  script: URL,
+  job: RenderJob,
+  io: SourceIo,
+): Promise<ReturnType<typeof runJob>> {
   const { signal, dispose } = io.interrupts(() => undefined);
   let scratch: string | undefined;
   try {
@@ -102,10 +106,10 @@ async function inRenderer(script: URL, job: RenderJob, io: Io): Promise<ReturnTy
 /** `opened` is the repository of a change, if it is listed already. */
 export function render<Job extends RenderJob>(
   job: Job,
-  io: Io,
+  io: SourceIo,
   opened?: Repository,
 ): Promise<RenderResults[Job['kind']]>;
-export async function render(job: RenderJob, io: Io, opened?: Repository): Promise<unknown> {
+export async function render(job: RenderJob, io: SourceIo, opened?: Repository): Promise<unknown> {
   const script = bundledRenderer();
   if (script === undefined) return runJob(job, {}, opened);
   const onRun = (): never => {

@@ -5,9 +5,9 @@
 
 import { compareText, groupBy, groupsBy } from '../../../../engine/core/index.ts';
 import type { Bias } from '../../../../spec/scenario/index.ts';
-import { objectText, pathKey } from '../../reader/paths.ts';
 import type { OmitField } from '../../reader/reading.ts';
 import type { ObjectSource } from '../../reader/source.ts';
+import { objectText, pathKey } from '../../text/object-names.ts';
 import { type DeviceClassManifest, readDeviceClass } from '../manifests/device-class.ts';
 import type { PodTemplateManifest } from '../manifests/pod-template.ts';
 import {

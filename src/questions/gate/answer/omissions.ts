@@ -1,7 +1,7 @@
 /** Turns the omissions of a change into the entries of a report, and into lines of an answer. */
 import { groupsBy } from '../../../../engine/core/index.ts';
-import { objectText } from '../../../import/reader/paths.ts';
 import { listed } from '../../../import/text/listed.ts';
+import { objectText } from '../../../import/text/object-names.ts';
 import { firstOf } from '../../../output/answer.ts';
 import { printable } from '../../../scenario/syntax/saved-text.ts';
 import type { ChangeOmission } from '../proposal/omission.ts';

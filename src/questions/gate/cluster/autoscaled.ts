@@ -1,7 +1,7 @@
 /** Gives a workload that leaves its replicas to an autoscaler the minimum of that autoscaler. */
 
-import { pathKey } from '../../../import/reader/paths.ts';
 import { at, mapOf, numberOf, textOf } from '../../../import/text/json.ts';
+import { pathKey } from '../../../import/text/object-names.ts';
 import type { Manifest } from '../proposal/manifests.ts';
 
 /** The field of the minimum, by kind. ScaledObject is KEDA's. */

@@ -1,6 +1,5 @@
 /** Lays one part of a scenario over another. List items of the same name are replaced. */
 
-import { pathKey } from '../../../import/reader/paths.ts';
 import {
   at,
   isMap,
@@ -11,6 +10,7 @@ import {
   mapOf,
   textOf,
 } from '../../../import/text/json.ts';
+import { pathKey } from '../../../import/text/object-names.ts';
 
 /** The keys of the lists whose items add up. Any other list is replaced as a whole. */
 const ADDING = `objects load agents crds nodeGroups webhooks priorityLevels flowSchemas accumulation

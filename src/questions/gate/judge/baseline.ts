@@ -22,7 +22,7 @@ import { leaderCases } from '../../../assess/leader-cases.ts';
 import type { Study } from '../../../assess/study.ts';
 import { stepOutcome } from '../../../output/compare/check-text.ts';
 import { type CheckedChange, checkedChange } from '../../../output/compare/checked-change.ts';
-import { benchmarkOf } from '../../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../../scenario/derived/benchmark.ts';
 import type { ResultPoint, ResultSet } from '../../../store/result-set.ts';
 import { changeLimits } from '../../../study/change-limits.ts';
 import { objectionsIn } from '../answer/checks.ts';

@@ -1,6 +1,6 @@
 /** Finds harm that comes from storage which the manifests lack. Larger nodes would not end it. */
 import { decidingFilter } from '../../../analyze/runs/pods.ts';
-import { objectText } from '../../../import/reader/paths.ts';
+import { objectText } from '../../../import/text/object-names.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
 import type { Doubt } from '../answer/proposal-report.ts';
 import { setKey } from '../cluster/merge.ts';

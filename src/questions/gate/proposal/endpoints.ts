@@ -4,8 +4,8 @@
  */
 import { groupBy } from '../../../../engine/core/index.ts';
 import { type Labels, matches, selectorOf } from '../../../../spec/objects/index.ts';
-import { pathKey } from '../../../import/reader/paths.ts';
 import { at, type Json, type JsonMap, listOf, textsOf } from '../../../import/text/json.ts';
+import { pathKey } from '../../../import/text/object-names.ts';
 import { looksLikePlaceholder } from '../../../scenario/api-rules/refusals.ts';
 import { hasPods, namespaceOf, podLabelsOf, setsOf } from '../cluster/sets.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';

@@ -10,7 +10,6 @@ import type { KnownCluster } from '../../../import/kubernetes/known-cluster.ts';
 import { customResourceOf } from '../../../import/kubernetes/manifests/custom-resource-definition.ts';
 import { METADATA } from '../../../import/kubernetes/manifests/metadata.ts';
 import { groupOf, isBuiltInGroup } from '../../../import/reader/kinds.ts';
-import { pathKey } from '../../../import/reader/paths.ts';
 import { ruleAt } from '../../../import/reader/read-fields.ts';
 import { inert } from '../../../import/reader/rules.ts';
 import {
@@ -24,6 +23,7 @@ import {
   textOf,
 } from '../../../import/text/json.ts';
 import { listed } from '../../../import/text/listed.ts';
+import { pathKey } from '../../../import/text/object-names.ts';
 import {
   operatorDeclaration,
   queueDeclaration,

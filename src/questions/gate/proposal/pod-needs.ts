@@ -8,7 +8,6 @@ import { kindIs } from '../../../../spec/objects/index.ts';
 import { withLimitRanges } from '../../../import/kubernetes/manifests/limit-range.ts';
 import { podTemplateOf } from '../../../import/kubernetes/manifests/pod-template.ts';
 import { NAMESPACED } from '../../../import/reader/kinds.ts';
-import { pathKey } from '../../../import/reader/paths.ts';
 import {
   at,
   type Json,
@@ -18,6 +17,7 @@ import {
   textOf,
   textsOf,
 } from '../../../import/text/json.ts';
+import { pathKey } from '../../../import/text/object-names.ts';
 import { limitRangeDemand, quotaDemand } from '../../../scenario/api-rules/namespace-policies.ts';
 import { looksLikePlaceholder } from '../../../scenario/api-rules/refusals.ts';
 import { differences, type Manifest, type Manifests } from './manifests.ts';

@@ -6,7 +6,7 @@ import { questionOf } from '../../../analyze/cluster/question.ts';
 import { hasFaults } from '../../../analyze/verdicts/point-verdict.ts';
 import type { Study } from '../../../assess/study.ts';
 import { UserError } from '../../../host/user-error.ts';
-import { benchmarkOf } from '../../../scenario/benchmark/thresholds.ts';
+import { benchmarkOf } from '../../../scenario/derived/benchmark.ts';
 import { canonicalScenario } from '../../../scenario/derived/canonical.ts';
 import { withSeeds } from '../../../scenario/derived/seeds.ts';
 import { GROW_PATH, growthTo } from '../../../scenario/kubernetes/grow.ts';

@@ -1,0 +1,3 @@
+/** The error that ends a command after Ctrl-C. */
+
+export class Interrupted extends Error {}

@@ -1,0 +1,53 @@
+/** The result of `import`: what was read, how the scenario fits, and what it assumes. */
+import { ClusterDraft } from '../../import/draft/cluster-draft.ts';
+import type { ClusterImport } from '../../import/dump/import-cluster.ts';
+import type { KeyFigure } from '../../observed/key-figures.ts';
+
+export interface FittedCluster {
+  readonly text: string;
+  readonly draft: ClusterDraft;
+  readonly cautions: readonly string[];
+  /** `unfitted`: with all objects and load, but without `kubernetes.calibration`. */
+  readonly figures: readonly (KeyFigure & { readonly unfitted: number | null })[];
+}
+
+type OfDump = Pick<ClusterImport, 'kinds' | 'notes' | 'omissions'>;
+type OfDraft = Pick<ClusterDraft, 'gaps' | 'assumptions' | 'growth' | 'pasted' | 'accounts'>;
+
+export interface ImportResult extends OfDump, OfDraft, Pick<FittedCluster, 'cautions' | 'figures'> {
+  /** The scenario's Kubernetes nodes; null if the input gives no scenario. */
+  readonly nodes: number | null;
+  /** Those of `kinds` that are not built in. */
+  readonly customKinds: readonly string[];
+}
+
+/** `fitted` is null if the import failed. */
+export function importResult(
+  dump: ClusterImport | undefined,
+  fitted: FittedCluster | null,
+): ImportResult {
+  const { kinds = [], notes = [], omissions = [], customKinds = [] } = dump ?? {};
+  const { draft, cautions = [], figures = [] } = fitted ?? {};
+  const {
+    nodes = null,
+    gaps = [],
+    assumptions = [],
+    growth = [],
+    pasted = [],
+    accounts = [],
+  } = draft ?? {};
+  return {
+    kinds,
+    notes,
+    gaps,
+    assumptions,
+    cautions,
+    figures,
+    growth,
+    omissions,
+    pasted,
+    accounts,
+    nodes,
+    customKinds: [...customKinds],
+  };
+}
