@@ -5,7 +5,7 @@ import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
 import type { CommandIo } from '../src/cli/io.ts';
 import { createProgram } from '../src/cli/program.ts';
 import { markdownTable } from '../src/output/render/markdown-table.ts';
-import { metricCatalog } from '../src/questions/validate/metric-catalog.ts';
+import { metricCatalog } from '../src/questions/list/metric-catalog.ts';
 import { referencePages } from '../src/scenario/help/reference.ts';
 import { libraryExports } from './exports-page.ts';
 import { providersPage } from './providers-page.ts';

@@ -5,8 +5,8 @@ import { profilesByName } from '../import/profiles/named.ts';
 import { clusterDescription } from '../output/cluster-description.ts';
 import { SCREEN_COLUMNS, wrapped } from '../output/render/wrap.ts';
 import { askedIn } from '../scenario/settings/asked.ts';
+import { isBundledCluster } from '../sources/bundled.ts';
 import type { TakesBenchmarks } from './benchmark/flags.ts';
-import { isBundledCluster } from './bundled.ts';
 import type { Io } from './io.ts';
 
 interface Described extends TakesBenchmarks {

@@ -21,11 +21,11 @@ import { type ParseResult, parseScenario } from '../scenario/parse-scenario.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { type Problem, renderProblem } from '../scenario/syntax/problem.ts';
 import { printable } from '../scenario/syntax/saved-text.ts';
+import type { Benchmarks, Composed } from '../sources/benchmark/compose.ts';
 import { benchmarkError } from '../sources/benchmark/error.ts';
+import { findScenario } from '../sources/bundled.ts';
 import { inItsLayer, readerBeside, recording } from '../sources/files/scenario-file.ts';
 import { profilesOf, storedReader } from '../store/stored-scenario.ts';
-import type { Benchmarks, Composed } from './benchmark/scenario.ts';
-import { findScenario } from './bundled.ts';
 import { CommandLine, type Correction } from './command-line.ts';
 import {
   correctedSettings,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import { storedBytes } from '../../src/import/kubernetes/stored-size.ts';
-import type { KeyFigure } from '../../src/observed/key-figures.ts';
+import type { KeyFigure } from '../../src/questions/compare-cluster/key-figures.ts';
 import type { ClusterComparison } from '../../src/questions/compare-cluster/result.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 

@@ -11,7 +11,7 @@ import { remediesOf } from '../../src/analyze/causes/remedy-order.ts';
 import { MEASURED } from '../../src/analyze/causes/waits/measured-work.ts';
 import { blame } from '../../src/assess/trial/blame.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
-import { metricCatalog } from '../../src/questions/validate/metric-catalog.ts';
+import { metricCatalog } from '../../src/questions/list/metric-catalog.ts';
 import { canonicalScenario } from '../../src/scenario/derived/canonical.ts';
 import { parseScenarioData } from '../../src/scenario/parse-scenario.ts';
 import { assertNames } from '../support/names.ts';

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { profilesByName } from '../../src/import/profiles/named.ts';
 import { machineFactor } from '../../src/import/prometheus/machine-factor.ts';
-import { componentLoad, RunMetrics } from '../../src/observed/component-load.ts';
+import { componentLoad, RunMetrics } from '../../src/questions/compare-cluster/component-load.ts';
 import { growthAfter } from '../../src/questions/plan/demand/scale-load.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { renderProblem } from '../../src/scenario/syntax/problem.ts';

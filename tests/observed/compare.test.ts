@@ -2,8 +2,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { observe } from '../../src/import/prometheus/observe.ts';
-import { compareWithCluster } from '../../src/observed/compare.ts';
 import { openMetrics } from '../../src/output/export/open-metrics.ts';
+import { compareWithCluster } from '../../src/questions/compare-cluster/ask.ts';
 import { planRuns } from '../../src/run/plan.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { startRun } from '../../src/run/start-run.ts';

@@ -192,7 +192,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'csv-parse': [
     'src/questions/explain-pod/ask.ts',
     'src/scenario/syntax/csv-table.ts',
-    'src/validation/rows.ts',
+    'src/questions/accuracy/rows.ts',
   ],
   'csv-stringify': ['src/output/csv.ts'],
   'hyparquet-writer': ['src/store/exports/parquet.ts'],
@@ -209,7 +209,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'src/import/replay/node-list.ts',
     'src/scenario/syntax/document.ts',
     'src/scenario/syntax/print-yaml.ts',
-    'src/validation/published-rows.ts',
+    'src/questions/accuracy/published-rows.ts',
   ],
 };
 

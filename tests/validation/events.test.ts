@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import { isClose } from '../../src/analyze/statistics/error-table.ts';
-import { median } from '../../src/validation/compare.ts';
-import { compareEvents, eventGroups } from '../../src/validation/events.ts';
-import { numberOf, parseRows } from '../../src/validation/rows.ts';
-import { defaultSetup } from '../../src/validation/scenario.ts';
+import { median } from '../../src/questions/accuracy/compare.ts';
+import { compareEvents, eventGroups } from '../../src/questions/accuracy/events.ts';
+import { numberOf, parseRows } from '../../src/questions/accuracy/rows.ts';
+import { defaultSetup } from '../../src/questions/accuracy/scenario.ts';
 
 const test = suite('validation/events');
 const PAUSES = new URL('../../validation/etcd/data/pauses.csv', import.meta.url);

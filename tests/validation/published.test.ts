@@ -3,18 +3,18 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { allConstants } from '../../src/run/constants.ts';
-import { validationMarkdown, validationSections } from '../../src/validation/page.ts';
+import { goalsOf, validateAgainst } from '../../src/questions/accuracy/ask.ts';
+import { validationMarkdown, validationSections } from '../../src/questions/accuracy/page.ts';
 import {
   comparePublished,
   gce2017,
   type PublishedFigure,
   publishedSettings,
   publishedSteps,
-} from '../../src/validation/published.ts';
-import { parsePublished } from '../../src/validation/published-rows.ts';
-import { goalsOf, validateAgainst } from '../../src/validation/report.ts';
-import { defaultSetup } from '../../src/validation/scenario.ts';
+} from '../../src/questions/accuracy/published.ts';
+import { parsePublished } from '../../src/questions/accuracy/published-rows.ts';
+import { defaultSetup } from '../../src/questions/accuracy/scenario.ts';
+import { allConstants } from '../../src/run/constants.ts';
 import { read } from '../tidy/sources.ts';
 
 const test = suite('validation/published');

@@ -11,7 +11,7 @@ import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
 import { sourceIo } from '../../src/cli/source-io.ts';
 import { Questions } from '../../src/import/prometheus/questions.ts';
-import { type KeyFigure, keyFigures } from '../../src/observed/key-figures.ts';
+import { type KeyFigure, keyFigures } from '../../src/questions/compare-cluster/key-figures.ts';
 import { forecastOf } from '../../src/questions/plan/demand/forecast.ts';
 import { MODEL_ERROR } from '../../src/questions/plan/limits/margin.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/version.ts';

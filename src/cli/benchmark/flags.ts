@@ -2,9 +2,9 @@
 
 import { type Command, Option } from 'commander';
 import { demandsOf } from '../../questions/plan/size/bundled-demands.ts';
-import { isBundledCluster } from '../bundled.ts';
+import { Benchmarks } from '../../sources/benchmark/compose.ts';
+import { isBundledCluster } from '../../sources/bundled.ts';
 import { collect, integerBetween, NODES_MAX, splitOverrides } from '../options.ts';
-import { Benchmarks } from './scenario.ts';
 
 export interface TakesBenchmarks {
   readonly benchmarks?: Benchmarks;

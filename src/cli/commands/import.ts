@@ -26,10 +26,10 @@ import { CommandLine } from '../command-line.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
-import { runFit } from '../observed/run-fit.ts';
 import { durationNs, examples, type Finish, setOption } from '../options.ts';
 import { withRendering } from '../render-options.ts';
 import type { CommandOutcome, Reply } from '../reply.ts';
+import { runFit } from '../run-fit.ts';
 import { sourceIo } from '../source-io.ts';
 import { sourceLine, withSource } from '../source-options.ts';
 

@@ -2,7 +2,7 @@
 
 import { hasBenchmark } from '../../questions/gate/cluster/cluster.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
-import type { Benchmarks } from '../benchmark/scenario.ts';
+import type { Benchmarks } from '../../sources/benchmark/compose.ts';
 import { InvalidScenario } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { printProblems } from '../load.ts';

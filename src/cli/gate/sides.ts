@@ -7,6 +7,7 @@ import { UserError } from '../../host/user-error.ts';
 import { toolOf } from '../../scenario/benchmark/tools.ts';
 import type { FileReader } from '../../scenario/reader/distribution.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
+import { exampleFiles, experimentNames, findScenario } from '../../sources/bundled.ts';
 import { readerBeside, type ScenarioFile } from '../../sources/files/scenario-file.ts';
 import { repositoryAt } from '../../sources/repository/files/committed.ts';
 import type { GivenPath } from '../../sources/repository/files/disk.ts';
@@ -14,7 +15,6 @@ import { Git } from '../../sources/repository/files/git.ts';
 import { isManifestName } from '../../sources/repository/files/kinds.ts';
 import type { Repository } from '../../sources/repository/files/tree.ts';
 import { headOf } from '../../store/listed-files.ts';
-import { exampleFiles, experimentNames, findScenario } from '../bundled.ts';
 import type { Io } from '../io.ts';
 
 export interface ScenarioSide extends ScenarioFile {

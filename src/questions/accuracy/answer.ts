@@ -4,8 +4,8 @@ import { lines, section, span, table } from '../../output/answer.ts';
 import { headline } from '../../output/diagnosis/headline.ts';
 import { counted } from '../../output/format.ts';
 import { etcdRunConstants } from '../../run/constants.ts';
-import { validationSections } from '../../validation/page.ts';
-import type { ValidationReport } from '../../validation/report.ts';
+import type { ValidationReport } from './ask.ts';
+import { validationSections } from './page.ts';
 
 function accuracyVerdict({ goals, interrupted }: ValidationReport): Span {
   if (interrupted !== null) return headline([], { interrupted: true });

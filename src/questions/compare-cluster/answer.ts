@@ -1,7 +1,6 @@
 /** The answer of `compare-cluster`: how a scenario compares with its real cluster. */
 
 import { unitOfName } from '../../analyze/runs/metric-row.ts';
-import type { KeyFigure } from '../../observed/key-figures.ts';
 import {
   type Answer,
   type Block,
@@ -16,6 +15,7 @@ import {
 import { markOf } from '../../output/diagnosis/check-rows.ts';
 import { formatShare, formatValue } from '../../output/format.ts';
 import { printable } from '../../scenario/syntax/saved-text.ts';
+import type { KeyFigure } from './key-figures.ts';
 import type { ClusterComparison, ComparedMetric } from './result.ts';
 
 export const nameOf = ({ component, figure }: KeyFigure): string =>

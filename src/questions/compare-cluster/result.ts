@@ -1,6 +1,6 @@
 /** The result of `compare-cluster`: each figure and metric beside that of the real cluster. */
-import type { FigureKind } from '../../observed/figures.ts';
-import type { KeyFigure } from '../../observed/key-figures.ts';
+import type { FigureKind } from './figures.ts';
+import type { KeyFigure } from './key-figures.ts';
 
 export interface ComparedMetric {
   readonly name: string;

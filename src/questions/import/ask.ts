@@ -5,11 +5,11 @@ import { ClusterDraft, type ClusterOptions } from '../../import/draft/cluster-dr
 import { profilesByName } from '../../import/profiles/named.ts';
 import type { Observation } from '../../import/prometheus/series.ts';
 import type { Diagnostic } from '../../import/text/diagnostics.ts';
-import { componentLoad } from '../../observed/component-load.ts';
-import { keyFigures } from '../../observed/key-figures.ts';
 import { knownConstants } from '../../run/constants.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
+import { componentLoad } from '../compare-cluster/component-load.ts';
+import { keyFigures } from '../compare-cluster/key-figures.ts';
 import type { FittedCluster } from './result.ts';
 
 export interface ClusterFit {

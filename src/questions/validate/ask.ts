@@ -10,7 +10,7 @@ import { benchmarkOf } from '../../scenario/derived/benchmark.ts';
 import { expandExperiment } from '../../scenario/experiments/experiment.ts';
 import type { ParseResult } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
-import type { CatalogEntry } from './metric-catalog.ts';
+import type { CatalogEntry } from '../list/metric-catalog.ts';
 import { podsThatDoNotFit, unknownMetrics } from './plausibility.ts';
 
 export type Catalog = () => readonly CatalogEntry[];

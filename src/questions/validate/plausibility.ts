@@ -11,7 +11,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { podsPerCopy, totalNodesWithJoining } from '../../scenario/derived/counts.ts';
 import { nearestName } from '../../scenario/syntax/nearest.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
-import type { CatalogEntry } from './metric-catalog.ts';
+import type { CatalogEntry } from '../list/metric-catalog.ts';
 
 export type Implausibility = Pick<Problem, 'code' | 'path' | 'message' | 'nearest' | 'hint'> & {
   /** Text to search for in the scenario file, to report a line number. */

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DATA_BYTES_MAX, readTextFile } from '../../host/files.ts';
 import { UserError } from '../../host/user-error.ts';
-import type { DataFile } from '../../validation/rows.ts';
+import type { DataFile } from '../../questions/accuracy/rows.ts';
 
 export function readMeasurements(folder: string): DataFile[] {
   let names: string[];

@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import { metricRows } from '../../../src/analyze/runs/metric-row.ts';
 import { selectSegments } from '../../../src/analyze/runs/window.ts';
 import { isClose } from '../../../src/analyze/statistics/error-table.ts';
-import { RunMetrics } from '../../../src/observed/component-load.ts';
+import { RunMetrics } from '../../../src/questions/compare-cluster/component-load.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { clusterOf, type Ended, simulate, type Value } from '../../run/kubernetes-support.ts';
 

@@ -1,5 +1,5 @@
 /** Defines one simulated trial of an event row, from which each event kind builds its scenario. */
-import type { FaultScenario, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
+import type { FaultScenario, Scenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
 import { numberOf, type Row } from './rows.ts';
 import { constantMs, fsyncOf, settingScenario, type ValidationSetup } from './scenario.ts';
 

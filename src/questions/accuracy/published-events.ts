@@ -2,9 +2,9 @@
  * Compares published figures for one-off events: defragmentation, snapshots, disk space, and stalls
  * that cause a leader change.
  */
-import { revisionFileBytes, walEntryBytes } from '../../models/etcd/index.ts';
-import type { FaultAction, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
-import { runToEnd } from '../run/run-to-end.ts';
+import { revisionFileBytes, walEntryBytes } from '../../../models/etcd/index.ts';
+import type { FaultAction, Scenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
+import { runToEnd } from '../../run/run-to-end.ts';
 import type { ComparedRow } from './compare.ts';
 import { constantMs, settingScenario, workloadOf } from './scenario.ts';
 import { openRun, simulateRun } from './simulate.ts';

@@ -1,11 +1,11 @@
 /** Compares the few figures of each component that a capacity plan depends on. */
-import type { Labels } from '../../engine/metrics/index.ts';
-import { COMPONENT_FIELDS, type ControlPlaneComponent } from '../../spec/scenario/index.ts';
-import { isClose } from '../analyze/statistics/error-table.ts';
-import { observedUse } from '../import/prometheus/components.ts';
-import type { Questions } from '../import/prometheus/questions.ts';
-import { observedWatches } from '../import/prometheus/watch-load.ts';
-import type { RunResult } from '../run/result.ts';
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { COMPONENT_FIELDS, type ControlPlaneComponent } from '../../../spec/scenario/index.ts';
+import { isClose } from '../../analyze/statistics/error-table.ts';
+import { observedUse } from '../../import/prometheus/components.ts';
+import type { Questions } from '../../import/prometheus/questions.ts';
+import { observedWatches } from '../../import/prometheus/watch-load.ts';
+import type { RunResult } from '../../run/result.ts';
 import { RunMetrics } from './component-load.ts';
 
 export interface KeyFigure {

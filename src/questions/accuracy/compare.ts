@@ -7,7 +7,7 @@
  * counted.
  */
 
-import { groupsBy } from '../../engine/core/index.ts';
+import { groupsBy } from '../../../engine/core/index.ts';
 import {
   countOf,
   type HistogramData,
@@ -16,9 +16,9 @@ import {
   mergeHistograms,
   quantileRank,
   sampleOfRank,
-} from '../../engine/metrics/index.ts';
-import type { Scenario } from '../../spec/scenario/index.ts';
-import { medianOf } from '../analyze/statistics/samples.ts';
+} from '../../../engine/metrics/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { medianOf } from '../../analyze/statistics/samples.ts';
 import { cannotSimulate, loadScenario, settingKey, settingText } from './load.ts';
 import { numberOf, type ProblemRow, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';

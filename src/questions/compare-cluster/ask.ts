@@ -4,13 +4,12 @@
  * times are excluded (kubernetes/perf-tests, benchmark).
  */
 
-import { compareText } from '../../engine/core/index.ts';
-import { labelText } from '../analyze/runs/labels.ts';
-import { isClose, RATIO_SHARE } from '../analyze/statistics/error-table.ts';
-import { Questions } from '../import/prometheus/questions.ts';
-import type { Observation } from '../import/prometheus/series.ts';
-import type { ClusterComparison, ComparedMetric } from '../questions/compare-cluster/result.ts';
-import type { RunResult } from '../run/result.ts';
+import { compareText } from '../../../engine/core/index.ts';
+import { labelText } from '../../analyze/runs/labels.ts';
+import { isClose, RATIO_SHARE } from '../../analyze/statistics/error-table.ts';
+import { Questions } from '../../import/prometheus/questions.ts';
+import type { Observation } from '../../import/prometheus/series.ts';
+import type { RunResult } from '../../run/result.ts';
 import { RunMetrics } from './component-load.ts';
 import {
   type Figure,
@@ -20,6 +19,7 @@ import {
   runFigures,
 } from './figures.ts';
 import { type KeyFigure, keyFigures, unscrapedFactor } from './key-figures.ts';
+import type { ClusterComparison, ComparedMetric } from './result.ts';
 
 /** Metrics that only reflect scenario inputs. A match says nothing about the model's accuracy. */
 const CONSTANTS = /_limit_seats$|_work_estimated_seats$|^apiserver_(storage|resource)_objects$/;

@@ -1,12 +1,12 @@
 /** Runs the fit of a cluster with a progress bar, and prints its notes. */
 
-import type { ClusterOptions } from '../../import/draft/cluster-draft.ts';
-import type { Observation } from '../../import/prometheus/series.ts';
-import { fitCluster } from '../../questions/import/ask.ts';
-import type { FittedCluster } from '../../questions/import/result.ts';
-import type { Io } from '../io.ts';
-import { printNotes } from '../notes.ts';
-import { withRunner } from '../runner.ts';
+import type { ClusterOptions } from '../import/draft/cluster-draft.ts';
+import type { Observation } from '../import/prometheus/series.ts';
+import { fitCluster } from '../questions/import/ask.ts';
+import type { FittedCluster } from '../questions/import/result.ts';
+import type { Io } from './io.ts';
+import { printNotes } from './notes.ts';
+import { withRunner } from './runner.ts';
 
 /** Returns null after printing why there is no scenario. */
 export async function runFit(

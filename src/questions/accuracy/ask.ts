@@ -13,8 +13,8 @@
  * again 0.66 to 1.50 for 90 % of the figures. Published results are judged by that rule on their
  * means (throughput, mean latency); their tails are only printed.
  */
-import { isClose, RATIO_SHARE } from '../analyze/statistics/error-table.ts';
-import { ksTwoSample } from '../analyze/statistics/kolmogorov-smirnov.ts';
+import { isClose, RATIO_SHARE } from '../../analyze/statistics/error-table.ts';
+import { ksTwoSample } from '../../analyze/statistics/kolmogorov-smirnov.ts';
 import {
   type ComparedRow,
   compareSetting,

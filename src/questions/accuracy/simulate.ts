@@ -1,10 +1,10 @@
 /** Runs a scenario to its end and keeps the cluster, for values that are not metrics. */
 
-import type { Scenario } from '../../spec/scenario/index.ts';
-import { createRun, type Run } from '../run/create-run.ts';
-import type { RunResult } from '../run/result.ts';
-import { runToEnd } from '../run/run-to-end.ts';
-import { buildCluster, type EtcdRunCluster } from '../run/setup/build.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { createRun, type Run } from '../../run/create-run.ts';
+import type { RunResult } from '../../run/result.ts';
+import { runToEnd } from '../../run/run-to-end.ts';
+import { buildCluster, type EtcdRunCluster } from '../../run/setup/build.ts';
 import { installRig } from './rig.ts';
 
 export interface SimulatedEtcd extends EtcdRunCluster {

@@ -3,19 +3,19 @@
  * counter's rate per second, or a gauge's mean.
  */
 
-import { COMPONENTS } from '../../spec/scenario/index.ts';
-import { metricRows } from '../analyze/runs/metric-row.ts';
-import { selectSegments } from '../analyze/runs/window.ts';
-import { componentInstances } from '../import/prometheus/components.ts';
-import { isCounter } from '../import/prometheus/names.ts';
-import type { Questions } from '../import/prometheus/questions.ts';
+import { COMPONENTS } from '../../../spec/scenario/index.ts';
+import { metricRows } from '../../analyze/runs/metric-row.ts';
+import { selectSegments } from '../../analyze/runs/window.ts';
+import { componentInstances } from '../../import/prometheus/components.ts';
+import { isCounter } from '../../import/prometheus/names.ts';
+import type { Questions } from '../../import/prometheus/questions.ts';
 import {
   instanceOf,
   levelOf,
   type Observation,
   withoutTarget,
-} from '../import/prometheus/series.ts';
-import type { RunResult } from '../run/result.ts';
+} from '../../import/prometheus/series.ts';
+import type { RunResult } from '../../run/result.ts';
 import { commonLabels } from './real-names.ts';
 
 export type FigureKind = 'mean' | 'rate' | 'level';

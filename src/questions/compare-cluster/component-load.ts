@@ -1,12 +1,12 @@
 /** Measures the load of the simulated components themselves, to subtract from a real cluster's. */
-import type { Labels } from '../../engine/metrics/index.ts';
-import { COMPONENTS } from '../../spec/scenario/index.ts';
-import { type MetricRow, metricRows } from '../analyze/runs/metric-row.ts';
-import { selectSegments } from '../analyze/runs/window.ts';
-import { type ComponentLoad, callKey } from '../import/prometheus/calls.ts';
-import { isRead, isWrite } from '../import/prometheus/opaque-store.ts';
-import { resourceOf } from '../import/prometheus/resources.ts';
-import type { RunResult } from '../run/result.ts';
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { COMPONENTS } from '../../../spec/scenario/index.ts';
+import { type MetricRow, metricRows } from '../../analyze/runs/metric-row.ts';
+import { selectSegments } from '../../analyze/runs/window.ts';
+import { type ComponentLoad, callKey } from '../../import/prometheus/calls.ts';
+import { isRead, isWrite } from '../../import/prometheus/opaque-store.ts';
+import { resourceOf } from '../../import/prometheus/resources.ts';
+import type { RunResult } from '../../run/result.ts';
 
 type Figure = 'rate' | 'mean' | 'sum' | 'count';
 

@@ -1,6 +1,6 @@
 /** Gives simulated and real series the same labels, so that they can be matched. */
-import type { Labels } from '../../engine/metrics/index.ts';
-import { resourceOf } from '../import/prometheus/resources.ts';
+import type { Labels } from '../../../engine/metrics/index.ts';
+import { resourceOf } from '../../import/prometheus/resources.ts';
 
 /** The simulator's released queue names, and those of kube-controller-manager. */
 const QUEUES: ReadonlyMap<string, string> = new Map([

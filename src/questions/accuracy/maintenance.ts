@@ -1,5 +1,5 @@
 /** Simulates the maintenance measurements: catch-up, defrag, snapshot save, restart and fill. */
-import type { FaultAction, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
+import type { FaultAction, Scenario, WorkloadScenario } from '../../../spec/scenario/index.ts';
 import { numberOf, type Row } from './rows.ts';
 import { workloadOf } from './scenario.ts';
 import { advanceUntil, openRun, simulateRun } from './simulate.ts';

@@ -9,9 +9,9 @@
  * Not modelled: the tools of other clusters that were measured at the same time.
  */
 
-import type { ModelContext } from '../../engine/resource/index.ts';
-import type { Host } from '../../models/machine/index.ts';
-import type { EtcdRunCluster } from '../run/setup/build.ts';
+import type { ModelContext } from '../../../engine/resource/index.ts';
+import type { Host } from '../../../models/machine/index.ts';
+import type { EtcdRunCluster } from '../../run/setup/build.ts';
 
 /**
  * CPU time to delay one fsync: `inject_cpu_pct` divided by fsyncs per second in single.csv. It is

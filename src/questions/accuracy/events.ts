@@ -6,13 +6,13 @@
  * requests. An outage lasts from the action to the end of the longest gap between acknowledged
  * puts.
  */
-import { groupsBy } from '../../engine/core/index.ts';
+import { groupsBy } from '../../../engine/core/index.ts';
 import type {
   FaultAction,
   FaultScenario,
   Scenario,
   WorkloadScenario,
-} from '../../spec/scenario/index.ts';
+} from '../../../spec/scenario/index.ts';
 import { slowedConstants, slownessOf } from './machine-speed.ts';
 import { maintenanceKind } from './maintenance.ts';
 import { numberOf, type ProblemRow, type Row, wrongSetting } from './rows.ts';

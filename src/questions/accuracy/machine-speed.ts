@@ -4,8 +4,8 @@
  * medians over repetitions.
  */
 
-import { normalQuantile } from '../../engine/core/index.ts';
-import { etcdConstants } from '../../models/etcd/index.ts';
+import { normalQuantile } from '../../../engine/core/index.ts';
+import { etcdConstants } from '../../../models/etcd/index.ts';
 
 /** Relative standard deviation of CPU-bound p50 latencies, from pairs of runs in base.csv. */
 const SPREAD = 0.035;

@@ -14,14 +14,10 @@ import { readPlain } from '../../scenario/syntax/document.ts';
 import { topLevelValues } from '../../scenario/syntax/flow-style.ts';
 import { printYaml } from '../../scenario/syntax/print-yaml.ts';
 import type { Problem } from '../../scenario/syntax/problem.ts';
-import { benchmarkError } from '../../sources/benchmark/error.ts';
-import { type VariableFlags, variablesFor } from '../../sources/benchmark/variables.ts';
-import {
-  readerBeside,
-  readerOfLayers,
-  type ScenarioFile,
-} from '../../sources/files/scenario-file.ts';
 import { CLUSTER_NODES, findScenario } from '../bundled.ts';
+import { readerBeside, readerOfLayers, type ScenarioFile } from '../files/scenario-file.ts';
+import { benchmarkError } from './error.ts';
+import { type VariableFlags, variablesFor } from './variables.ts';
 
 export interface BenchmarkFlags extends VariableFlags {
   readonly over?: readonly string[];

@@ -2,8 +2,12 @@
  * Converts each setting of the load measurements to a scenario. It reads the columns that describe
  * the setting, and the keywords in `experiment`, `group` and `notes` that mark variants.
  */
-import type { DistributionSpec } from '../../engine/dist/index.ts';
-import type { NetworkPairScenario, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
+import type { DistributionSpec } from '../../../engine/dist/index.ts';
+import type {
+  NetworkPairScenario,
+  Scenario,
+  WorkloadScenario,
+} from '../../../spec/scenario/index.ts';
 import { listOf, numberOf, type Row, wrongSetting } from './rows.ts';
 import {
   constantMs,

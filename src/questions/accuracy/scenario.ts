@@ -3,7 +3,7 @@
  * the setting, never measured ones (see the measurements' README: injected sync, round trips,
  * load).
  */
-import type { DistributionSpec } from '../../engine/dist/index.ts';
+import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import type {
   ClockScenario,
   DiskScenario,
@@ -13,7 +13,7 @@ import type {
   NetworkPairScenario,
   Scenario,
   WorkloadScenario,
-} from '../../spec/scenario/index.ts';
+} from '../../../spec/scenario/index.ts';
 import type { Row } from './rows.ts';
 
 export interface ValidationSetup {

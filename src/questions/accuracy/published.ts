@@ -8,16 +8,16 @@
  * part of such a row can be simulated, its error is printed but not counted.
  */
 
-import type { DistributionSpec } from '../../engine/dist/index.ts';
+import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import {
   type MetricsResult,
   meanOf,
   mergeHistograms,
   quantileRank,
   sampleOfRank,
-} from '../../engine/metrics/index.ts';
-import type { HostScenario, Scenario } from '../../spec/scenario/index.ts';
-import { isClose } from '../analyze/statistics/error-table.ts';
+} from '../../../engine/metrics/index.ts';
+import type { HostScenario, Scenario } from '../../../spec/scenario/index.ts';
+import { isClose } from '../../analyze/statistics/error-table.ts';
 import type { ComparedRow } from './compare.ts';
 import { compareElections, compareStalls, electionTables } from './published-elections.ts';
 import { comparePublishedEvent, publishedEvents } from './published-events.ts';

@@ -1,16 +1,16 @@
 /** The error table, and the report as CSV files. */
 
-import { type ConstantEntry, groupsBy } from '../../engine/core/index.ts';
+import { type ConstantEntry, groupsBy } from '../../../engine/core/index.ts';
 import {
   type ErrorRow,
   errorFactor,
   errorTable,
   isClose,
-} from '../analyze/statistics/error-table.ts';
-import { csvOf } from '../output/csv.ts';
+} from '../../analyze/statistics/error-table.ts';
+import { csvOf } from '../../output/csv.ts';
+import type { AccuracyGoal, EventComparison, ValidationReport } from './ask.ts';
 import { type ComparedRow, median } from './compare.ts';
 import type { PublishedFigure } from './published.ts';
-import type { AccuracyGoal, EventComparison, ValidationReport } from './report.ts';
 import type { ProblemRow } from './rows.ts';
 
 export interface ErrorLine {
