@@ -97,7 +97,7 @@ export interface ResourceResult {
   readonly waitNsTotal: number;
   /** Queue length at the end of each quarter of the measured time, to detect a growing queue. */
   readonly queueAtQuarters: readonly number[];
-  /** The limit that the resource is to the diagnosis; absent in the results of earlier versions. */
+  /** The limit that the resource is to the diagnosis, if any. */
   readonly limit?: WaitPlace;
 }
 
@@ -117,10 +117,10 @@ export interface MetricsResult {
   readonly series: readonly SeriesResult[];
   readonly resources: readonly ResourceResult[];
   readonly events: readonly EventRow[];
-  /** Figures for each row of the time series; absent in the results of earlier versions. */
-  readonly intervals?: IntervalColumns;
-  /** Accounts of offered work; absent in the results of earlier versions. */
-  readonly work?: readonly WorkResult[];
-  /** Where work waited; absent in the results of earlier versions. */
-  readonly waits?: WaitsResult;
+  /** Figures for each row of the time series. */
+  readonly intervals: IntervalColumns;
+  /** Accounts of offered work. */
+  readonly work: readonly WorkResult[];
+  /** Where work waited. */
+  readonly waits: WaitsResult;
 }

@@ -68,8 +68,8 @@ export interface WaitsResult {
   readonly places: readonly WaitPlace[];
   readonly profiles: readonly WaitProfileResult[];
   readonly stops: readonly Stop[];
-  /** The places whose delay a fault has set. Absent in the results of older versions. */
-  readonly impaired?: readonly WaitPlace[];
+  /** The places whose delay a fault has set. */
+  readonly impaired: readonly WaitPlace[];
 }
 
 class Row {

@@ -82,8 +82,8 @@ export interface WorkBacklog {
 }
 
 export interface WorkResult extends WorkIdentity {
-  /** At the end of each quarter of the measured time; absent in results of earlier versions. */
-  readonly backlogs?: readonly WorkBacklog[];
+  /** At the end of each quarter of the measured time. */
+  readonly backlogs: readonly WorkBacklog[];
   readonly perSegment: readonly WorkSegment[];
 }
 

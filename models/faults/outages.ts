@@ -25,8 +25,8 @@ export interface OutageResult {
   readonly longestGapNs: number;
   /** New leaders of etcd, and takeovers of leader leases. */
   readonly elections: number;
-  /** New leaders of etcd alone. Results that an earlier release stored lack it. */
-  readonly etcdElections?: number;
+  /** New leaders of etcd alone. */
+  readonly etcdElections: number;
   readonly restarts: number;
   readonly objectsLost: number;
   /**

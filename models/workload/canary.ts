@@ -19,9 +19,9 @@ export interface CanaryRecord {
   readonly longestNs: number;
   /** The periods in which its informer got no change. */
   readonly stale: readonly PeriodNs[];
-  /** The latencies of its first and of its last successful writes. Older results have neither. */
-  readonly earlyNs?: readonly number[];
-  readonly lateNs?: readonly number[];
+  /** The latencies of its first and of its last successful writes. */
+  readonly earlyNs: readonly number[];
+  readonly lateNs: readonly number[];
 }
 
 export const CANARY_PERIOD_NS = NS_PER_S;

@@ -17,7 +17,7 @@ import type { MetricSummary, PointOutage, ScenarioPoint } from './figures/measur
 import { scaleUpOf } from './figures/scale-up.ts';
 import { storeOfRun } from './figures/store-of-run.ts';
 import { electionsOf, shownFigures } from './figures/subject-figures.ts';
-import { noteLists, type Summary, variedIn } from './notes/notes.ts';
+import { type Summary, summaryNotes, variedIn } from './notes/notes.ts';
 import { partTimeRates } from './runs/active-rate.ts';
 import { rankBottlenecks } from './runs/bottlenecks.ts';
 import { componentCauses } from './runs/component-causes.ts';
@@ -48,6 +48,7 @@ import { type QuantileInterval, quantileInterval } from './statistics/output-ana
 import { doubtsOf } from './verdicts/doubts.ts';
 import { allowsHarm, harmsOf } from './verdicts/harms.ts';
 import { isExpectedFailure, type JudgedResults, verdictOf } from './verdicts/objections.ts';
+import type { PointResults } from './verdicts/point-results.ts';
 import { evaluateThresholds } from './verdicts/scenario-thresholds.ts';
 import { type ExitStatus, exitStatusOf } from './verdicts/thresholds.ts';
 
@@ -103,7 +104,7 @@ export function summarize(
     interrupted: ordered.some((run) => run.interrupted),
     axes: axisNames(points),
     points: withVariedCauses(summaries, points),
-    ...noteLists(summaries, points, ordered, options.profiles ?? []),
+    notes: summaryNotes(summaries, points, ordered, options.profiles ?? []),
     ...variedIn(points),
     exitStatus: exitStatusAt(summaries),
   };
@@ -114,7 +115,7 @@ export function exitStatusAt(points: readonly PointSummary[]): ExitStatus {
 }
 
 function objectionsTo(
-  results: PointSummary,
+  results: PointResults,
   scenario: Scenario,
   runs: readonly RunResult[],
   { recovery, isTrial }: { readonly recovery?: Recovery; readonly isTrial?: boolean },
@@ -131,7 +132,7 @@ function objectionsTo(
 
 /** Adds the objections and the diagnosis. */
 function judged(
-  results: PointSummary,
+  results: PointResults,
   scenario: Scenario,
   runs: readonly RunResult[],
   { isTrial }: SummaryOptions,
@@ -176,7 +177,7 @@ function summarizePoint(
   runs: readonly RunResult[],
   subjects: readonly FigureSubject[],
   question: AskedQuestion,
-): PointSummary {
+): PointResults {
   const overload = findOverload(runs);
   const pods = podsOf(runs);
   const work = workOf(runs);
@@ -213,7 +214,7 @@ function summarizePoint(
     leaderChanges: electionsOf(runs, point.scenario.warmupNs) / runs.length,
     ...(partTime.length === 0 ? {} : { partTimeRates: partTime }),
     ...(pods === null ? {} : { pods }),
-    ...(runs.some(({ demand }) => demand) && { causes: componentCauses(runs) }),
+    causes: componentCauses(runs),
     ...(work.length === 0 ? {} : { work }),
     ...(store && { store }),
     ...(runs[0].benchmark && { benchmarkSteps: runs[0].benchmark.durations }),

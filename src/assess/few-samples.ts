@@ -13,7 +13,7 @@ const SAMPLES_MIN = 30;
 export function passedIfFarBelow(threshold: ThresholdResult): ThresholdResult {
   const { verdict, reason, operator, limit, unfinished, sparse } = threshold;
   const isOpen = verdict === 'inconclusive' && reason === 'few-samples' && unfinished === undefined;
-  if (!isOpen || !operator.startsWith('<') || sparse?.max === undefined) return threshold;
+  if (!isOpen || !operator.startsWith('<') || sparse === undefined) return threshold;
   if (sparse.samples < SAMPLES_MIN || sparse.max >= NEAR_SHARE * limit) return threshold;
   return {
     ...threshold,

@@ -44,8 +44,7 @@ const TAIL =
   'pull request.\n- `-o csv`: the contents of `runs.csv`. `sweep` and `compare` print the ' +
   'table of `points.csv`, and `capacity` prints `capacity.csv`.\n- `-o json`: means and 95 % ' +
   'Student intervals over replications, pooled percentiles, verdicts, stages, utilization, ' +
-  'outages, the `diagnosis` of each point, and `notes`. `warnings` and `conditions` list the ' +
-  'same notes in an older form.\n';
+  'outages, the `diagnosis` of each point, and `notes`.\n';
 
 export function outputsReference(): string {
   const parts = [HEAD];

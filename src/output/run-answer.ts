@@ -17,7 +17,6 @@ import {
 import { benchmarkDurations } from './benchmark/durations.ts';
 import { askedRows, leadRows } from './diagnosis/asked-figures.ts';
 import { checkRows, isGood } from './diagnosis/check-rows.ts';
-import { diagnosisOf } from './diagnosis/headline.ts';
 import { measuredRows } from './diagnosis/measured-rows.ts';
 import { answerNotes, prominentNotes, SCREEN_NOTES } from './diagnosis/note-text.ts';
 import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
@@ -38,8 +37,6 @@ export interface RunAnswerOptions {
   readonly cluster?: string;
   /** An experiment's own interpretation of its verdict. */
   readonly conclusion?: string;
-  /** In results of versions up to 0.7.0: the result for each placement of the etcd leader. */
-  readonly leaders?: readonly string[];
   /** Replaces the default columns of a sweep's table. */
   readonly columns?: readonly PointColumn[];
   /** Replaces the default sections of the details. */
@@ -47,7 +44,7 @@ export interface RunAnswerOptions {
 }
 
 /** What the screen of `run` shows beside the summary. */
-export type RunRemarks = Pick<RunAnswerOptions, 'cluster' | 'conclusion' | 'leaders'>;
+export type RunRemarks = Pick<RunAnswerOptions, 'cluster' | 'conclusion'>;
 
 /** However long the text around it is, a table keeps this many rows. */
 const ROWS_MIN = 3;
@@ -85,7 +82,7 @@ function resultTable(summary: Summary, { columns }: RunAnswerOptions): Part[] {
 }
 
 export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Answer {
-  const { folder = '', files = [], cluster = '', conclusion = '', leaders = [] } = options;
+  const { folder = '', files = [], cluster = '', conclusion = '' } = options;
   const { name, points, command } = summary;
   const showsUse = points.length === 1 && summary.question?.figures.includes('apiserver_cores');
   // The rows already have these ranges.
@@ -111,7 +108,6 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
       screenOnly(() =>
         points.length === 1 ? storeWarning(points[0].store, !asksForDatabase) : [],
       ),
-      { ...paragraphs('Effect', leaders, 'warn'), condition: 'Leader' },
     ],
     notes: answerNotes(summary, prominent),
     notesMax: SCREEN_NOTES,
@@ -122,7 +118,7 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
       facts: runFacts(summary),
       sections: [
         ...points
-          .map((point) => breakerSection(diagnosisOf(point)))
+          .map((point) => breakerSection(point.diagnosis))
           .filter(({ blocks }) => blocks.length > 0),
         ...(options.sections ?? runSections(summary)),
       ],

@@ -231,6 +231,7 @@ class ClusterRun implements Run {
       ...(endedEarly && { endedEarly }),
       ...withDailyStalls(this.#scenario, metrics),
       health: this.#metrics.health.records({ fromNs: this.#scenario.warmupNs, toNs: endNs }),
+      unrecorded: [],
       outages: end.outages,
       timeline: end.timeline ?? null,
       ...(end.objects && { objects: end.objects }),

@@ -56,6 +56,8 @@ export interface MemoryShortage {
   readonly availableBytes: number;
 }
 
+export type RunPart = 'health' | 'work' | 'waits';
+
 /** The plain data that one run returns, such as its metrics and pods. */
 export interface RunResult {
   /** Index of the point in the sweep (0 for a single scenario) and of the replication. */
@@ -72,16 +74,18 @@ export interface RunResult {
   /** A benchmark was over before the horizon, at `simulatedNs`. */
   readonly endedEarly?: true;
   readonly metrics: MetricsResult;
-  /** How each health signal fared. Results of earlier versions do not have it. */
-  readonly health?: readonly RunHealth[];
+  /** How each health signal fared. */
+  readonly health: readonly RunHealth[];
+  /** The parts that are empty because they were not recorded. Nothing can be judged by them. */
+  readonly unrecorded: readonly RunPart[];
   readonly outages: readonly OutageResult[];
   /** Per-pod and per-message records; null if the scenario has no Kubernetes. */
   readonly timeline: TimelineReport | null;
-  /** Absent without Kubernetes, and in results of earlier versions. */
+  /** Absent without Kubernetes. */
   readonly objects?: ObjectResults;
-  /** CPU and memory by cause. Results of earlier versions do not have it. */
-  readonly demand?: readonly ReplicaDemand[];
-  /** What etcd's writes ask of a disk. Results of earlier versions do not have it. */
+  /** CPU and memory by cause. */
+  readonly demand: readonly ReplicaDemand[];
+  /** What etcd's writes ask of a disk; absent if the run did not measure it. */
   readonly diskLoad?: DiskLoad;
   /** What the disks' stalls cost in a day; absent if their tail is unknown. */
   readonly stalls?: StallEstimate;
@@ -96,7 +100,7 @@ export interface RunResult {
   readonly hasOtherLeaders?: true;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
-  /** What the run met and the models leave out. Absent if empty, and in earlier versions. */
+  /** What the run met and the models leave out. Absent if empty. */
   readonly omissions?: readonly Omission[];
 }
 
@@ -110,4 +114,8 @@ export interface CanaryResults {
   }[];
   /** If the canaries ran in a copy of the run: their lost leases, which its metrics lack. */
   readonly leasesLostInCopy?: number;
+}
+
+export function allRecorded(part: RunPart, runs: readonly RunResult[]): boolean {
+  return runs.every(({ unrecorded }) => !unrecorded.includes(part));
 }

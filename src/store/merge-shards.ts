@@ -149,15 +149,17 @@ function storeWith(key: string, shards: readonly StoredShard[]): DirectoryStore 
   return found?.store ?? null;
 }
 
-/** Copies the runs with these keys into `folder`. Throws if a shard lacks one. */
+/** Copies the runs of the plans, which have these keys, into `folder`. Throws if a shard lacks one. */
 export function mergeRuns(
+  plans: readonly RunPlan[],
   keys: readonly string[],
   shards: readonly StoredShard[],
   folder: string,
   onProgress: (done: number, all: number) => void,
 ): DirectoryStore {
   const [first] = shards;
-  const store = new DirectoryStore(folder, first);
+  const scenarios = new Map(plans.map(({ scenario }, i) => [keys[i], scenario]));
+  const store = new DirectoryStore(folder, first, scenarios);
   const distinct = [...new Set(keys)];
   const missing: string[] = [];
   for (const [i, key] of distinct.entries()) {

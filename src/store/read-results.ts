@@ -114,8 +114,9 @@ export function readResults(folder: string, io: Messages): ResultSet {
   refuseIfLocked(folder);
   noteLongRead(join(folder, 'manifest.json'), io);
   const manifest = readManifest(folder);
-  const store = new DirectoryStore(folder);
   const scenarios = scenariosOf(manifest, folder);
+  const ofRuns = new Map(manifest.runs.map(({ key, point }) => [key, scenarios[point]]));
+  const store = new DirectoryStore(folder, manifest, ofRuns);
   const runs = new Map<number, RunResult[]>();
   for (const { point, replication, key } of manifest.runs) {
     const read = store.read(key);
@@ -145,7 +146,7 @@ export function readResults(folder: string, io: Messages): ResultSet {
       const own = runs.get(point) ?? [];
       const diagnosis = answer.tried.find((one) => one.point === point)?.diagnosis;
       const tried = diagnosis && { keys: own.map(({ key }) => key), diagnosis };
-      const assessment = answer.assessed?.find((one) => one.point === point)?.assessment;
+      const assessment = answer.assessed.find((one) => one.point === point)?.assessment;
       return { axes, scenario: scenarios[point], assessment, runs: own, tried };
     }),
   };

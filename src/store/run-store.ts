@@ -3,6 +3,7 @@
  * and renamed. The gzip checksum and the embedded key detect a truncated or misnamed file, which is
  * then treated as missing.
  */
+
 import {
   existsSync,
   mkdirSync,
@@ -14,12 +15,14 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Scenario } from '../../spec/scenario/index.ts';
 import type { RunStore } from '../executor/stored.ts';
 import { writePart } from '../host/files.ts';
 import { UserError } from '../host/user-error.ts';
 import type { RunResult } from '../run/result.ts';
 import { decodeRun, encodeRun, type StoredRun } from '../run/result-codec.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { migrateRun } from './migrate/migrate.ts';
 
 const RUNS_FOLDER = 'runs';
 const SUFFIX = '.json.gz';
@@ -37,12 +40,19 @@ export function isSameOrigin(a: Origin, b: Origin): boolean {
 
 export class DirectoryStore implements RunStore {
   readonly #folder: string;
+  readonly #scenarios: ReadonlyMap<string, Scenario>;
   readonly #kept = new Map<string, StoredRun>();
   #keptChars = 0;
   /** `load` returns only the runs of this version. */
   readonly origin: Origin;
 
-  constructor(folder: string, { version, modelRevision }: Origin = THIS_VERSION) {
+  /** Runs of another version need `scenarios`, by the key of each run, to be migrated. */
+  constructor(
+    folder: string,
+    { version, modelRevision }: Origin = THIS_VERSION,
+    scenarios: ReadonlyMap<string, Scenario> = new Map(),
+  ) {
+    this.#scenarios = scenarios;
     this.origin = { version, modelRevision };
     this.#folder = join(folder, RUNS_FOLDER);
   }
@@ -70,17 +80,23 @@ export class DirectoryStore implements RunStore {
     return this.#kept.get(key) ?? this.#decode(key);
   }
 
-  #decode(key: string): StoredRun | null {
+  #textOf(key: string): string {
     try {
-      const text = gunzipSync(readFileSync(this.pathOf(key))).toString('utf8');
-      const read = decodeRun(text);
-      if (!('result' in read) || read.result.key !== key) return null;
-      this.#keptChars += text.length;
-      if (this.#keptChars <= KEPT_CHARS_MAX) this.#kept.set(key, read);
-      return read;
+      return gunzipSync(readFileSync(this.pathOf(key))).toString('utf8');
     } catch {
-      return null;
+      return '';
     }
+  }
+
+  #decode(key: string): StoredRun | null {
+    const text = this.#textOf(key);
+    const stored = decodeRun(text);
+    if (!('result' in stored) || stored.result?.key !== key) return null;
+    const scenario = this.#scenarios.get(key);
+    const read = scenario ? { ...stored, result: migrateRun(stored.result, scenario) } : stored;
+    this.#keptChars += text.length;
+    if (this.#keptChars <= KEPT_CHARS_MAX) this.#kept.set(key, read);
+    return read;
   }
 
   load(key: string): RunResult | null {

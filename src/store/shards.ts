@@ -11,6 +11,7 @@ import { UserError } from '../host/user-error.ts';
 import { contentKey } from '../run/create-run.ts';
 import type { RunPlan } from '../run/plan.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
+import { DEFAULTS_REVISION, migrateShard } from './migrate/migrate.ts';
 import { writeStudyFile } from './replaceable.ts';
 import type { StoredFiles } from './stored-scenario.ts';
 
@@ -40,8 +41,8 @@ export interface ShardFile {
   readonly kind: typeof KIND;
   readonly version: string;
   readonly modelRevision: number;
-  /** The revision of the scenario's defaults. Releases up to 0.9 wrote none. */
-  readonly defaults?: number;
+  /** The revision of the scenario's defaults. */
+  readonly defaults: number;
   readonly shard: Shard;
   /** Hash of the keys of all runs of the sweep, in their order. */
   readonly runs: string;
@@ -52,7 +53,6 @@ export interface ShardFile {
 }
 
 const KIND = 'wavetank/shard/v1';
-const DEFAULTS_REVISION = 2;
 const NAME = 'shard.json';
 
 export function keysOf(plans: readonly RunPlan[]): string[] {
@@ -109,5 +109,5 @@ export function readShardFile(folder: string): ShardFile {
       'The file may have been edited. Run the shard again.',
     );
   }
-  return file;
+  return migrateShard(file);
 }

@@ -3,6 +3,7 @@
  * showed. They are part of manifest.json, so new results replace them. A checksum ties them to the
  * scenario and the runs.
  */
+
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { conditionResults } from '../analyze/causes/conditions.ts';
@@ -14,10 +15,11 @@ import { jsonText } from '../output/json.ts';
 import type { RunRemarks } from '../output/run-answer.ts';
 import { fromTaggedJson, toTaggedJson } from '../run/result-codec.ts';
 import { MODEL_REVISION } from '../run/version.ts';
+import { migrateAnswer } from './migrate/migrate.ts';
 
-interface StoredAnswer {
+export interface StoredAnswer {
   readonly tried: readonly { readonly point: number; readonly diagnosis: Diagnosis }[];
-  readonly assessed?: readonly { readonly point: number; readonly assessment: Assessment }[];
+  readonly assessed: readonly { readonly point: number; readonly assessment: Assessment }[];
   readonly remarks: RunRemarks;
 }
 
@@ -59,7 +61,7 @@ export function storeAnswer(folder: string, { points }: Summary, remarks: RunRem
 export function storedAnswer(manifest: AnsweredManifest): StoredAnswer {
   const { answer, modelRevision } = manifest;
   const isOwn = answer?.sha256 === checksumOf(manifest, answer?.content);
-  if (!isOwn || modelRevision > MODEL_REVISION) return { tried: [], remarks: {} };
+  if (!isOwn || modelRevision > MODEL_REVISION) return { tried: [], assessed: [], remarks: {} };
   // The checksum shows that `storeAnswer` wrote it.
-  return fromTaggedJson(answer.content) as StoredAnswer;
+  return migrateAnswer(fromTaggedJson(answer.content) as StoredAnswer);
 }

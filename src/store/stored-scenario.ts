@@ -6,6 +6,7 @@ import type { FileReader } from '../scenario/reader/distribution.ts';
 import { parseDiskProfile } from '../scenario/reader/profile.ts';
 import type { DiskProfile } from '../scenario/schema/value-types.ts';
 import { topLevelValues } from '../scenario/syntax/flow-style.ts';
+import { MANIFEST_SCENARIO } from './migrate/migrate.ts';
 
 /** The text of each file that a scenario references, by its name there. */
 export type StoredFiles = Readonly<Record<string, string>>;
@@ -35,9 +36,7 @@ export function parsePrinted(text: string, file: string, files: StoredFiles): Pa
     constants: knownConstants(),
     overrides: ['metadata.name=point'],
     printed: true,
-    hasRun: true,
-    // Later releases print every field whose default has changed.
-    hasFormerDefaults: true,
+    ...MANIFEST_SCENARIO,
   });
 }
 

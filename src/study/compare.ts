@@ -3,7 +3,6 @@
 import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import { diagnoseChange } from '../analyze/causes/change-diagnosis.ts';
 import { failoverSubjects, feltSubjects, variedSubjects } from '../analyze/cluster/subjects.ts';
-import { notesOf } from '../analyze/notes/notes.ts';
 import { type SideNotes, sideNotesOf } from '../analyze/notes/side-notes.ts';
 import { timeoutNotes } from '../analyze/notes/stall-notes.ts';
 import { logfmt } from '../analyze/runs/labels.ts';
@@ -124,7 +123,7 @@ function judged(
       scenario,
       runs,
       point: withTried(summary.points[0], sides[i]),
-      notes: notesOf(summary),
+      notes: summary.notes,
     };
   });
   const scenarios = [before.scenario, after.scenario];

@@ -53,6 +53,7 @@ test('recovery is never earlier than the first successful request', () => {
     firstSuccessNs: 6.13 * S,
     longestGapNs: 1.2 * S,
     elections: 0,
+    etcdElections: 0,
     restarts: 0,
     objectsLost: 0,
     failed: { refused: 3 },

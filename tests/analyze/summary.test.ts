@@ -1,7 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { DiskScenario, Scenario } from '../../spec/scenario/index.ts';
-import type { Summary, SummaryWarning } from '../../src/analyze/notes/notes.ts';
+import type { Note } from '../../src/analyze/notes/note.ts';
+import type { Summary } from '../../src/analyze/notes/notes.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import type { DiskProfile } from '../../src/scenario/schema/value-types.ts';
 import {
@@ -28,8 +29,8 @@ function summaryOf(scenario: Scenario, script: Script, profiles: DiskProfile[] =
   return summarize([run], [{ scenario }], { ...OPTIONS, profiles });
 }
 
-function warning(summary: Summary, code: string): SummaryWarning | undefined {
-  return summary.warnings.find((candidate) => candidate.code === code);
+function warning(summary: Summary, code: string): Note | undefined {
+  return summary.notes.find((candidate) => candidate.code === code);
 }
 
 const puts =
@@ -121,7 +122,7 @@ test('a busy resource gives one warning per sweep, with its highest utilization'
     buildRun(scenario, { point: i, script: busy(Number(point.axes.load), 3) }),
   );
   const summary = summarize(runs, points, OPTIONS);
-  const found = summary.warnings.filter((candidate) => candidate.code === 'utilization');
+  const found = summary.notes.filter((candidate) => candidate.code === 'utilization');
   assert.equal(found.length, 1);
   assertShape(summary.notes, including({ code: 'utilization', subject: 'etcd/0/raft loop' }));
   assert.match(found[0].message, /\b97 %/);
@@ -180,26 +181,24 @@ test('the summary includes warnings from models and about flags without effect',
   const runs = [0, 1].map((r) => buildRun(scenario, { replication: r, warnings: [own] }));
   const summary = summarize(runs, [{ scenario }], OPTIONS);
   assert.match(warning(summary, 'flags-without-effect')?.message ?? '', /log-level/);
-  assert.equal(summary.warnings.filter((candidate) => candidate.code === 'WT5001').length, 1);
+  assert.equal(summary.notes.filter((candidate) => candidate.code === 'WT5001').length, 1);
 });
 
 test('lists exactly the settings that are outside the validated range', () => {
+  const modelNotes = (scenario: Scenario): Note[] =>
+    summaryOf(scenario, () => undefined).notes.filter(({ scope }) => scope === 'model');
   const base = makeScenario();
   const { members } = base.etcd;
   const etcd = { ...base.etcd, version: '3.4.23', preVote: false };
   const measured = { ...base, etcd };
-  assert.deepEqual(summaryOf(measured, () => undefined).conditions, []);
+  assert.deepEqual(modelNotes(measured), []);
   const of36 = { ...measured, etcd: { ...etcd, version: '3.6.4', preVote: true } };
-  assert.deepEqual(summaryOf(of36, () => undefined).conditions, []);
+  assert.deepEqual(modelNotes(of36), []);
   const five = [...members, ...members.slice(1)];
   const newer = { ...measured, etcd: { ...etcd, version: '3.7', members: five } };
-  const { conditions, notes } = summaryOf(newer, () => undefined);
-  assertShape(
-    notes?.filter(({ scope }) => scope === 'model'),
-    [{ code: 'etcd-version' }, { code: 'etcd-members' }],
-  );
-  assert.equal(conditions.length, 2);
-  record(...conditions);
+  const notes = modelNotes(newer);
+  assertShape(notes, [{ code: 'etcd-version' }, { code: 'etcd-members' }]);
+  record(...notes.map(({ message }) => message));
 });
 
 test('the wording matches its snapshot', assertSnapshot);

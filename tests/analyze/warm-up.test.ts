@@ -32,8 +32,8 @@ test('warns and suggests a longer warm-up if latency keeps falling for 20 s', ()
   assert.equal(found.series, 'op=put workload=writers');
   const seconds = (found.settlesAfterNs ?? 0) / S;
   assert.ok(seconds >= 15 && seconds <= 30, `${seconds} s`);
-  const { warnings } = summarize(falling, [{ scenario }], { version: '', modelRevision: 0 });
-  assert.match(warnings.find(({ code }) => code === 'warm-up')?.hint ?? '', /warmup=\d+s/);
+  const { notes } = summarize(falling, [{ scenario }], { version: '', modelRevision: 0 });
+  assert.match(notes.find(({ code }) => code === 'warm-up')?.hint ?? '', /warmup=\d+s/);
 });
 
 test('gives no warm-up warning for steady runs or runs with faults', () => {

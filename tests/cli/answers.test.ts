@@ -91,16 +91,11 @@ test('a webhook that was never called is reported before the notes about the mod
   assert.equal(toneOf(await run(hook('leases', 'update'))), 'good');
 });
 
-test('JSON has the diagnosis and ranked notes, from which the earlier lists derive', async () => {
+test('JSON has the diagnosis and ranked notes', async () => {
   const summary = JSON.parse((await run(schema('users: [reader]'), '-o', 'json')).out) as Summary;
-  const { notes = [], warnings, conditions, points } = summary;
+  const { notes, points } = summary;
   assert.equal(points[0].diagnosis?.verdict, 'pass');
   assert.deepEqual([notes[0].scope, notes.at(-1)?.scope], ['file', 'model']);
-  assert.deepEqual(
-    notes.map(({ message }) => message),
-    [...warnings.map(({ message }) => message), ...conditions],
-  );
-  assert.deepEqual(Object.keys(warnings[0]), ['code', 'subject', 'message', 'hint', 'points']);
 });
 
 test('a dead node pool is in the first line, and the report draws it as down', async () => {

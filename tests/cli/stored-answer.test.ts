@@ -128,6 +128,7 @@ test('a lane that joins several steps draws a failed one on top', () => {
     summaries: [],
     skipped: [],
     abort: '',
+    checks: [],
   };
   const lanes = lanesOf({ ...results[0], benchmark }, summary.points[0]);
   const { periods } = lanes.findLast(({ group }) => group === 'step')!;

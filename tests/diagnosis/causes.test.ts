@@ -1,4 +1,5 @@
 /** Checks how the diagnosis follows waits, names events, and words its answer. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import type { Effect } from '../../src/analyze/advice/effects.ts';
 import { causesOfChange } from '../../src/analyze/causes/change-causes.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { causeText } from '../../src/output/diagnosis/cause-text.ts';
+import { migrateRun } from '../../src/store/migrate/migrate.ts';
 import { openingText, verdictText } from '../cli/answer-text.ts';
 import { call, temporaryFolder } from '../cli/support.ts';
 import { adviceOf, diagnosisOf } from '../cli/typed-answers.ts';
@@ -208,7 +210,9 @@ test('a change that misses nothing is blamed on the wait that grew', () => {
 
 test('runs of an earlier version, without waits, get no invented cause', () => {
   const { runs, scenario } = etcd('etcd.disk.fsync=40ms');
-  const old = runs.map(({ metrics: { waits: _, ...metrics }, ...run }) => ({ ...run, metrics }));
+  const old = runs.map(({ metrics: { waits: _, ...metrics }, ...run }) =>
+    migrateRun({ ...run, metrics }, scenario),
+  );
   const [{ diagnosis }] = summarize(old, [{ scenario }], { version: '', modelRevision: 0 }).points;
   assert.deepEqual([diagnosis?.verdict, diagnosis?.causes], ['fail', []]);
 });

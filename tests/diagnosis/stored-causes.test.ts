@@ -1,4 +1,5 @@
 /** The fixture has runs of planted.ts that 0.6.0 simulated, with the causes that it found. */
+
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { suite } from 'uvu';
 import { FIXTURES } from '../../scripts/stored-data.ts';
 import { summarize } from '../../src/analyze/summary.ts';
 import { decodeRun } from '../../src/run/result-codec.ts';
+import { migrateRun } from '../../src/store/migrate/migrate.ts';
 import { parsePrinted } from '../../src/store/stored-scenario.ts';
 import { ROOT } from '../cli/support.ts';
 import { assertShape } from '../support/shape.ts';
@@ -19,7 +21,7 @@ for (const { title, text, run, cause } of JSON.parse(brotliDecompressSync(packed
     const { scenario } = parsePrinted(text, 'manifest.json', {});
     const stored = decodeRun(run);
     assert.ok(scenario !== null && 'result' in stored);
-    const [point] = summarize([stored.result], [{ scenario }], stored).points;
+    const [point] = summarize([migrateRun(stored.result, scenario)], [{ scenario }], stored).points;
     assertShape(point.diagnosis?.causes[0], cause);
   });
 }

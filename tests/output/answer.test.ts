@@ -63,7 +63,7 @@ function summaryOf(
   const verdict = thresholds.find((one) => one.verdict !== 'pass')?.verdict ?? 'pass';
   const diagnosis = { verdict, health: [], causes: [], room: null, ...found };
   const point = { ...BASE.points[0], thresholds, diagnosis, metrics: [], work: [] };
-  return { ...BASE, points: [point], warnings: [], conditions: [], notes: [] };
+  return { ...BASE, points: [point], notes: [] };
 }
 
 function screen(summary: Summary): string {

@@ -182,7 +182,7 @@ test('the table of an experiment has pod counts per sweep point', () => {
 
 test('warns if more than 10 % of the requested pods were never created', () => {
   const warned = (notCreated: number) =>
-    summaryOf({ counts: { ...NONE, created: 90, notCreated } }).warnings.map(({ code }) => code);
+    summaryOf({ counts: { ...NONE, created: 90, notCreated } }).notes.map(({ code }) => code);
   assert.ok(!warned(10).includes('missing-pods'));
   assert.ok(warned(11).includes('missing-pods'));
 });
@@ -197,9 +197,9 @@ test('warns about lost leases and OOM kills in a run without faults', () => {
     { timeNs: 31e9, kind: 'oomKill', subject: 'kube-apiserver/0', detail: '1 bytes' },
   ];
   const runs = [{ ...run, metrics: { ...run.metrics, events } }];
-  const { warnings } = summarize(runs, [{ scenario, axes: {} }], OPTIONS);
+  const { notes } = summarize(runs, [{ scenario, axes: {} }], OPTIONS);
   assert.deepEqual(
-    warnings.filter(({ code }) => code === 'breakdown').map(({ message }) => message),
+    notes.filter(({ code }) => code === 'breakdown').map(({ message }) => message),
     [
       'With no fault injected, kube-scheduler/0 lost its lease and exited at 17 s; 2 such events in that run.',
       'With no fault injected, kube-apiserver/0 was OOM-killed at 31 s.',

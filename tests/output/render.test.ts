@@ -135,8 +135,8 @@ test('a warning names the axis values of the sweep points that it applies to', (
   const placeOf = (...indexes: number[]) => {
     const warning = { code: 'x', subject: '', message: 'Look', hint: '', points: indexes };
     const axes = ['disk', 'rate'];
-    const { notes: _, ...earlier } = { ...whole, axes, points, warnings: [warning] };
-    return /Look ?(.*)\.\n/.exec(renderText(earlier))?.[1];
+    const notes = [{ ...warning, scope: 'file', rank: 0 } as const];
+    return /Look ?(.*)\.\n/.exec(renderText({ ...whole, axes, points, notes }))?.[1];
   };
   assert.equal(placeOf(0, 1), '(disk=a)');
   assert.equal(placeOf(1), '(disk=a rate=2)');

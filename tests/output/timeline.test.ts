@@ -108,7 +108,7 @@ test('etcd alone has its own columns, also from a run of an earlier version', ()
   }
   const old = timelineOf(scenario, {
     ...result,
-    metrics: { ...result.metrics, intervals: undefined },
+    metrics: { ...result.metrics, intervals: {} },
   });
   assert.deepEqual(old.column('etcd_request_max_ms'), column('etcd_request_max_ms'));
   assert.equal(old.column('etcd_request_p99_ms')[1], null);

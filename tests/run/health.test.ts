@@ -367,7 +367,7 @@ test('the preset fails on ill health, and own thresholds select kinds, states an
   const stored = decodeRun(encodeRun(run));
   assert.ok('result' in stored);
   assert.deepEqual(stored.result.health, run.health);
-  const old = judged(scenario, [{ ...run, health: undefined }]);
+  const old = judged(scenario, [{ ...run, health: [], unrecorded: ['health'] }]);
   assert.deepEqual([old.health, old.thresholds[3].verdict, old.exit], [[], 'no-data', 98]);
   const { problems } = parsedEtcd({ thresholds: [{ metric, expect: 'p99 < 1s' }] });
   assertShape(problems, [{ code: 'WT1302', path: 'thresholds[0].expect' }]);

@@ -189,7 +189,7 @@ test('a baseline without health still gates memory, and the gate says what it le
     const points = [{ axes: {}, scenario, runs: [{ ...result, ...dropped }] }];
     return { name: 'set', command: '', version: VERSION, modelRevision: MODEL_REVISION, points };
   };
-  const baseline = setOf([], { health: undefined, demand: undefined });
+  const baseline = setOf([], { health: [], demand: [], unrecorded: ['health'] });
   const report = checkResults(setOf([CRDS], {}), { baseline });
   assert.equal(gateStatus(report), 99);
   assertShape(gateChecks(report)[0].change?.facts, { kind: 'memory', component: 'kube-apiserver' });

@@ -11,8 +11,7 @@ export interface BenchmarkReport {
   readonly skipped: readonly SkippedPart[];
   /** Why it ended early; '' if it ran to its end. */
   readonly abort: string;
-  /** It is absent in results of earlier versions. */
-  readonly checks?: readonly CheckSamples[];
+  readonly checks: readonly CheckSamples[];
   /** The reason for its first failure, if the tool knows it. */
   readonly failure?: BenchmarkFailure;
 }

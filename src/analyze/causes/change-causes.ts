@@ -1,7 +1,9 @@
 /** Finds the limit whose wait grew most between two sets of runs, even if nothing missed. */
+
 import { parseSelector } from '../../../engine/metrics/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { allRecorded } from '../../run/result.ts';
 import { REQUEST_METRIC } from '../runs/outcome.ts';
 import type { Cause } from './cause.ts';
 import { causesOfEvidence } from './limits/wait-causes.ts';
@@ -15,7 +17,7 @@ const ALL_NS = 1;
 
 /**
  * `metric` is the selector of the latency that grew; by default, that of all requests. `scenario`
- * is that of `after`. There is no cause if `before` is from a version that recorded no waits.
+ * is that of `after`. There is no cause if `before` recorded no waits.
  */
 export function causesOfChange(
   before: readonly RunResult[],
@@ -23,7 +25,7 @@ export function causesOfChange(
   scenario: Scenario,
   metric?: string,
 ): Cause[] {
-  if (before.some(({ metrics }) => metrics.waits === undefined)) return [];
+  if (!allRecorded('waits', before)) return [];
   const all =
     scenario.kubernetes === null ? REQUEST_METRIC : 'rest_client_request_duration_seconds';
   const selector = metric === undefined ? parseSelector(all) : selectorOf({ metric });

@@ -1,8 +1,9 @@
 /** What a condition, such as a compaction, does to a scenario. src/assess tries the conditions. */
+import type { HealthSignal } from '../runs/health-signal.ts';
 import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { WorkSummary } from '../runs/work.ts';
-import { isMiss } from '../verdicts/verdict-order.ts';
-import type { Diagnosis, DiskDoubt } from './diagnosis.ts';
+import type { ThresholdResult } from '../verdicts/thresholds.ts';
+import type { Diagnosis } from './diagnosis.ts';
 
 export interface ConditionWording {
   /** The name of the condition. */
@@ -16,11 +17,9 @@ export interface ConditionWording {
   /** For an assumption: the sentence that a first line adds, and how to replace it by a fact. */
   readonly caution?: string;
   readonly hint?: string;
-  /** In stored results: the code of a note of their runs that this result replaces. */
-  readonly note?: string;
 }
 
-export interface ConditionEffect extends Omit<DiskDoubt, 'hasLimits' | 'isUnfinished'> {
+export interface ConditionEffect {
   /**
    * `passes`: unlike without it. `is the cause`: the scenario has it, and passes without it.
    * `holds`: nothing differs. `needless`: nothing can differ.
@@ -36,7 +35,16 @@ export interface ConditionEffect extends Omit<DiskDoubt, 'hasLimits' | 'isUnfini
     | 'unfinished'
     | 'not tried';
   readonly lostWork?: WorkSummary;
-  readonly hasLimits?: boolean;
+  /** The thresholds whose verdict turns, and the signals that become ill. */
+  readonly thresholds: readonly ThresholdResult[];
+  readonly health: readonly HealthSignal[];
+  readonly elections?: { readonly before: number; readonly after: number };
+  /** In seconds. */
+  readonly durations: readonly {
+    readonly name: string;
+    readonly before: number;
+    readonly after: number;
+  }[];
 }
 
 export type ConditionResult = ConditionWording & ConditionEffect;
@@ -45,18 +53,6 @@ export const NO_DIFFERENCE = { thresholds: [], health: [], durations: [] } as co
 
 export function isHarmful({ state }: ConditionResult): boolean {
   return state === 'fails' || state === 'may fail';
-}
-
-/** For results that an earlier release stored with a rerun on a production disk. */
-function productionDiskWording(hasLimits: boolean): ConditionWording {
-  const limits = hasLimits ? ', and set etcd.disk.iops and bandwidth' : '';
-  return {
-    label: 'Disks',
-    when: `with a production disk's stalls${hasLimits ? " and gp3's limits" : ''}`,
-    set: [],
-    caution: 'Real disks may do worse.',
-    hint: `To know, give \`wavetank calibrate\` the fsync histogram of a day from etcd's /metrics${limits}.`,
-  };
 }
 
 export function slowerCpuWording(factor: number): ConditionWording {
@@ -69,15 +65,9 @@ export function slowerCpuWording(factor: number): ConditionWording {
   };
 }
 
-function diskResult(doubt: DiskDoubt): ConditionResult {
-  const fails = doubt.health.length > 0 || doubt.thresholds.some(({ verdict }) => isMiss(verdict));
-  const state = doubt.isUnfinished ? 'unfinished' : fails ? 'fails' : 'is slower';
-  return { ...productionDiskWording(doubt.hasLimits), ...doubt, state };
-}
-
-/** All results in one form. Two of them have released JSON keys of their own. */
+/** The results of the conditions, with a near collapse as one of them. */
 export function conditionResults(diagnosis: Diagnosis | undefined): ConditionResult[] {
-  const { conditions = [], recovery, onProductionDisks } = diagnosis ?? {};
+  const { conditions = [], recovery } = diagnosis ?? {};
   const results = [...conditions];
   if (recovery?.onSlowerCpus && isNearCollapse(recovery))
     results.push({
@@ -85,6 +75,5 @@ export function conditionResults(diagnosis: Diagnosis | undefined): ConditionRes
       ...NO_DIFFERENCE,
       state: 'fails',
     });
-  if (onProductionDisks) results.push(diskResult(onProductionDisks));
   return results;
 }

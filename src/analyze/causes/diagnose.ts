@@ -5,12 +5,13 @@ import type { RunResult } from '../../run/result.ts';
 import { healthOf } from '../runs/health.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { verdictOf } from '../verdicts/objections.ts';
-import type { Diagnosis, PointSummary } from './diagnosis.ts';
+import type { PointResults } from '../verdicts/point-results.ts';
+import type { Diagnosis } from './diagnosis.ts';
 import { causesOf } from './remedies.ts';
 import { roomOf } from './room.ts';
 
 export function diagnose(
-  summary: PointSummary,
+  summary: PointResults,
   scenario: Scenario,
   runs: readonly RunResult[],
   recovery: Recovery | undefined,

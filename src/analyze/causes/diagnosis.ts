@@ -28,29 +28,8 @@ export interface Diagnosis {
   readonly recovery?: Recovery;
   /** What reruns showed. It is absent if there were none. */
   readonly trial?: Trial;
-  /** The conditions that could change the answer. `conditionResults` adds two more. */
+  /** The conditions that could change the answer. */
   readonly conditions?: readonly ConditionResult[];
-  /** A rerun on a production disk. Only results that an earlier release stored have it. */
-  readonly onProductionDisks?: DiskDoubt;
-}
-
-/** What differs on disks with the stalls and the limits of a production disk. */
-export interface DiskDoubt {
-  /** False if only stalls were added. */
-  readonly hasLimits: boolean;
-  /** The thresholds whose verdict turns, and the signals that become ill. */
-  readonly thresholds: readonly ThresholdResult[];
-  readonly health: readonly HealthSignal[];
-  readonly elections?: { readonly before: number; readonly after: number };
-  /** In seconds. */
-  readonly durations: readonly {
-    readonly name: string;
-    readonly before: number;
-    readonly after: number;
-  }[];
-  /** The longest stall of an hour, if it outlasts the election timeout. */
-  readonly stallSeconds?: number;
-  readonly isUnfinished?: true;
 }
 
 /** A fault, or the clock of a host. */
@@ -109,6 +88,6 @@ export interface Trial {
 
 /** The verdicts, figures and diagnosis of one scenario. */
 export interface PointSummary extends PointResults {
-  /** What broke, why, and what to change; absent in summaries of earlier versions. */
-  readonly diagnosis?: Diagnosis;
+  /** What broke, why, and what to change. */
+  readonly diagnosis: Diagnosis;
 }

@@ -3,12 +3,12 @@
 import { LOST_SHARE_MAX, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { lostShare, lostWork, offeredWork, type WorkSummary } from '../runs/work.ts';
+import type { PointResults } from '../verdicts/point-results.ts';
 import { estimateOf, isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { isMiss, worstFirst } from '../verdicts/verdict-order.ts';
-import type { PointSummary } from './diagnosis.ts';
 
 /** The thresholds that do not pass, worst first. */
-export function missedThresholds({ thresholds }: PointSummary): ThresholdResult[] {
+export function missedThresholds({ thresholds }: PointResults): ThresholdResult[] {
   return worstFirst(thresholds).filter(({ verdict }) => isMiss(verdict));
 }
 
@@ -16,7 +16,7 @@ export function missedThresholds({ thresholds }: PointSummary): ThresholdResult[
 const LOST_SHARE_DOUBLE = 0.1;
 
 /** How far a threshold is beyond its limit, as a factor. */
-function severityOf(threshold: ThresholdResult, point: PointSummary): number {
+function severityOf(threshold: ThresholdResult, point: PointResults): number {
   const { unit, operator, limit, unfinished = 0 } = threshold;
   if (isAllWork(threshold, point)) {
     const work = worstWork(point);
@@ -31,13 +31,13 @@ function severityOf(threshold: ThresholdResult, point: PointSummary): number {
 }
 
 /** The kind of work of which the largest share was lost. Work that is not due counts as done. */
-export function worstWork({ work = [] }: Pick<PointSummary, 'work'>): WorkSummary {
+export function worstWork({ work = [] }: Pick<PointResults, 'work'>): WorkSummary {
   const share = (one: WorkSummary): number => lostWork(one) / offeredWork(one);
   return work.reduce((a, b) => (share(b) > share(a) ? b : a));
 }
 
 /** The threshold that the first line names: of the worst verdict, the furthest from its limit. */
-export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
+export function leadingMiss(point: PointResults): ThresholdResult | undefined {
   const missed = missedThresholds(point);
   const worst = missed.filter(({ verdict }) => verdict === missed[0].verdict);
   const others = worst.filter((one) => !isHealthThreshold(one));
@@ -45,14 +45,14 @@ export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
 }
 
 /** Whether a miss says more than the ill health or the lost work that an answer already names. */
-export function isOwnMiss(miss: ThresholdResult, point: Pick<PointSummary, 'work'>): boolean {
+export function isOwnMiss(miss: ThresholdResult, point: Pick<PointResults, 'work'>): boolean {
   return !isHealthThreshold(miss) && !isAllWork(miss, point);
 }
 
 /** Whether the threshold judges the work that `point.work` accounts for, and some is lost. */
 export function isAllWork(
   { metric, window }: ThresholdResult,
-  { work }: Pick<PointSummary, 'work'>,
+  { work }: Pick<PointResults, 'work'>,
 ): boolean {
   return metric === WORK_METRIC && window === 'all' && lostShare(...(work ?? [])) > 0;
 }

@@ -18,10 +18,10 @@ import { ALL_STEPS_DONE } from '../../scenario/thresholds/slos.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { isWorkMissed, type WorkSummary } from '../runs/work.ts';
+import type { PointResults } from '../verdicts/point-results.ts';
 import { isBeyondLimit, type ThresholdResult } from '../verdicts/thresholds.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import type { BindingLimit, Cause, FaultCause, MissMeasure, UseCause } from './cause.ts';
-import type { PointSummary } from './diagnosis.ts';
 import { afterFault } from './faults/after-faults.ts';
 import {
   faultCauses,
@@ -199,7 +199,7 @@ function withTokenProof(cause: Cause, health: readonly HealthSignal[], scenario:
 
 /** `health` is worst first. */
 export function proposeCauses(
-  point: PointSummary,
+  point: PointResults,
   health: readonly HealthSignal[],
   scenario: Scenario,
   runs: readonly RunResult[],

@@ -1,10 +1,11 @@
 /** Gives the proposed causes of a point the remedies that depend on more than one limit. */
+
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
+import type { PointResults } from '../verdicts/point-results.ts';
 import type { Cause } from './cause.ts';
-import type { PointSummary } from './diagnosis.ts';
 import { failoverRemedies, strandsServer } from './faults/failover.ts';
 import { patienceWithNodes } from './faults/tolerance.ts';
 import { retentionRemedies, withQuotaLifetime } from './limits/retention.ts';
@@ -48,7 +49,7 @@ function withPatience(cause: Cause, health: readonly HealthSignal[], scenario: S
 
 /** The causes with their remedies. `health` is worst first. */
 export function causesOf(
-  point: PointSummary,
+  point: PointResults,
   health: readonly HealthSignal[],
   scenario: Scenario,
   runs: readonly RunResult[],

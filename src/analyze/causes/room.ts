@@ -5,8 +5,8 @@ import type { RunResult } from '../../run/result.ts';
 import { OS_BYTES } from '../cluster/os-memory.ts';
 import { compactionIsThrottled } from '../verdicts/compaction.ts';
 import { bottlenecksOf, type Headroom, UTILIZATION_HIGH } from '../verdicts/headroom.ts';
+import type { PointResults } from '../verdicts/point-results.ts';
 import type { Remedy } from './cause.ts';
-import type { PointSummary } from './diagnosis.ts';
 import { type LimitKind, remediesFor } from './limits/limits.ts';
 import { WaitReader } from './waits/wait-reader.ts';
 
@@ -49,7 +49,7 @@ export function busyWorkers(runs: readonly RunResult[]): (Headroom & { readonly 
 }
 
 /** What paces a burst has no room, however idle it is for the rest of a run. */
-function burstLimit({ schedulerLimit, scaleUp }: PointSummary): Headroom[] {
+function burstLimit({ schedulerLimit, scaleUp }: PointResults): Headroom[] {
   const full = { used: 1, atMost: false };
   if (scaleUp?.limit === 'controller-qps')
     return [{ kind: 'qps', name: 'kube-controller-manager', ...full }];
@@ -65,7 +65,7 @@ function withOsMemory(room: Headroom, { kubernetes, hosts }: Scenario): Room {
 }
 
 export function roomOf(
-  summary: PointSummary,
+  summary: PointResults,
   scenario: Scenario,
   runs: readonly RunResult[],
 ): Room | null {

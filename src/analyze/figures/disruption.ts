@@ -64,8 +64,8 @@ function coveredSeconds(periods: readonly Segment[]): number {
 }
 
 /** The time in which no call succeeded, etcd accepted no write or no API server ran. */
-export function apiOutage({ health }: RunResult): RunFigure | null {
-  if (health === undefined) return null;
+export function apiOutage({ health, unrecorded }: RunResult): RunFigure | null {
+  if (unrecorded.includes('health')) return null;
   const signals = health.filter(isOfApi);
   return {
     value: coveredSeconds(signals.flatMap(outagesOf)),
@@ -84,7 +84,7 @@ export function nodesNotReady(run: RunResult): RunFigure | null {
   return nodes?.wanted ? { value: nodes.wanted - nodes.worst, of: nodes.wanted } : null;
 }
 
-/** Null for results of earlier versions, which did not count evictions for a taint. */
+/** Null if the run has no counter of evictions for a taint. */
 export function podsEvicted(run: RunResult): RunFigure | null {
   const isCounted = run.metrics.counters.some(({ name }) => name === TAINT_EVICTIONS);
   if (!isCounted || nodesNotReady(run) === null) return null;

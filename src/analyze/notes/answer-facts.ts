@@ -22,8 +22,6 @@ export interface AnswerFacts {
   readonly limiting: readonly OmissionTopic[];
   /** The work that was lost or late. */
   readonly missed: readonly OmissionTopic[];
-  /** The codes of the notes whose condition the answer reports itself. */
-  readonly replacedNotes?: readonly string[];
 }
 
 /** From this utilization on, an error by a factor of two fills a resource. */
@@ -109,7 +107,6 @@ export function answerFacts(
     [...thresholds, ...objections].map(({ verdict }) => verdict),
   );
   const causes = points.flatMap(({ diagnosis }) => diagnosis?.causes ?? []);
-  const conditions = points.flatMap(({ diagnosis }) => diagnosis?.conditions ?? []);
   const rooms = points.flatMap(({ diagnosis }) => diagnosis?.room ?? []);
   return {
     passes: verdicts.some((own) => !own.includes('fail') && !own.includes('overloaded')),
@@ -118,6 +115,5 @@ export function answerFacts(
     varied,
     limiting: [...new Set([...causes.flatMap(topicsOfCause), ...nearlyFull(rooms)])],
     missed: [...new Set(points.flatMap(missedTopics))],
-    replacedNotes: conditions.flatMap(({ note }) => note ?? []),
   };
 }

@@ -45,7 +45,6 @@ function reasonOfOmission(note: Note, facts: AnswerFacts): Reason | undefined {
 }
 
 function reasonOf(note: Note, facts: AnswerFacts): Reason | undefined {
-  if (facts.replacedNotes?.includes(note.code)) return undefined;
   if (note.scope === 'model') return reasonOfOmission(note, facts);
   return hasCode(note, ...ROUTINE, ...(facts.hasCause ? SYMPTOMS : [])) ? undefined : note.scope;
 }

@@ -153,7 +153,7 @@ const RANKED = (['file', 'run', 'model'] as const).flatMap((scope) =>
   CODES[scope].map((code: string) => ({ code, scope })),
 );
 
-export function placeOfCode(code: string, isMet = false): Pick<Note, 'scope' | 'rank'> {
+function placeOfCode(code: string, isMet = false): Pick<Note, 'scope' | 'rank'> {
   const rank = RANKED.findIndex((known) => known.code === code);
   return rank < 0 ? placeOfCode(isMet ? 'omission' : 'other') : { scope: RANKED[rank].scope, rank };
 }

@@ -1,4 +1,4 @@
-/** Collects the notes of a summary, and derives the lists that earlier versions had instead. */
+/** Collects the notes of a summary. */
 
 import type { OmissionTopic } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
@@ -10,49 +10,18 @@ import type { ScenarioPoint } from '../figures/measured.ts';
 import type { ExitStatus } from '../verdicts/thresholds.ts';
 import { variedTopics } from './answer-facts.ts';
 import { modelFindings } from './model-notes.ts';
-import { type Finding, type Note, placeOfCode, rankedNotes } from './note.ts';
+import { type Note, rankedNotes } from './note.ts';
 import { metFindings } from './omission-notes.ts';
 import { runFindings } from './run-notes.ts';
 import { stallFindings, timeoutNotes } from './stall-notes.ts';
 import { unusedSettings } from './unused-settings.ts';
 
-/** A note about the file or the run, in the form of `Summary.warnings`. */
-export interface SummaryWarning {
-  /** Closed set: the codes in notes/note.ts, and the codes of models. */
-  readonly code: string;
-  /** The affected resource or workload. Together with `code`, it identifies the warning. */
-  readonly subject: string;
-  readonly message: string;
-  readonly hint: string;
-  /** The affected points, ascending. The message describes the worst one. */
-  readonly points: readonly number[];
-}
-
-export type NoteLists = Required<Pick<Summary, 'warnings' | 'conditions' | 'notes'>>;
-
-function listsOf(findings: readonly Finding[]): NoteLists {
-  const notes = rankedNotes(findings);
-  return {
-    warnings: notes
-      .filter(({ scope }) => scope !== 'model')
-      .map(({ code, subject, message, hint, points }) => ({
-        code,
-        subject,
-        message,
-        hint,
-        points,
-      })),
-    conditions: notes.filter(({ scope }) => scope === 'model').map(({ message }) => message),
-    notes,
-  };
-}
-
-export function noteLists(
+export function summaryNotes(
   summaries: readonly PointSummary[],
   points: readonly ScenarioPoint[],
   runs: readonly RunResult[],
   profiles: readonly DiskProfile[],
-): NoteLists {
+): Note[] {
   const ofRuns = summaries.flatMap((summary) => {
     const { scenario } = points[summary.point];
     const own = runs.filter((run) => run.point === summary.point);
@@ -73,14 +42,14 @@ export function noteLists(
       weight: 0,
     })),
   );
-  return listsOf([...ofRuns, ...ofTimeouts, ...points.flatMap(modelFindings)]);
+  return rankedNotes([...ofRuns, ...ofTimeouts, ...points.flatMap(modelFindings)]);
 }
 
 /** Joins the notes of points that were summarized one by one. The worst point's text is kept. */
-export function joinedNoteLists(
+export function joinedNotes(
   parts: readonly { readonly point: number; readonly notes: readonly Note[] }[],
-): NoteLists {
-  return listsOf(
+): Note[] {
+  return rankedNotes(
     parts.flatMap(({ point, notes }) =>
       notes.map((note) => ({ ...note, point, weight: note.weight ?? (note.isMet ? 1 : 0) })),
     ),
@@ -91,17 +60,6 @@ export function variedIn(points: readonly ScenarioPoint[]): Pick<Summary, 'varie
   const scenarios = points.map(({ scenario }) => scenario);
   const varied = variedTopics(scenarios);
   return { ...(varied.length > 0 && { varied }), question: questionOf(scenarios) };
-}
-
-/** The notes by rank. A summary of an earlier version has only warnings and conditions. */
-export function notesOf({ notes, warnings, conditions, points }: Summary): readonly Note[] {
-  if (notes !== undefined) return notes;
-  const all = points.map(({ point }) => point);
-  const ofModel = { code: 'condition', scope: 'model', hint: '', points: all } as const;
-  return [
-    ...warnings.map((warning) => ({ ...warning, ...placeOfCode(warning.code) })),
-    ...conditions.map((message) => ({ ...ofModel, subject: message, message, rank: Infinity })),
-  ];
 }
 
 /** The answer of `wavetank run`, with one point for each scenario. */
@@ -120,15 +78,11 @@ export interface Summary {
   /** Names of the axes in their order; empty for a single scenario. */
   readonly axes: readonly string[];
   readonly points: readonly PointSummary[];
-  /** The notes about the file and the run. */
-  readonly warnings: readonly SummaryWarning[];
-  /** Differences from the conditions under which the models were validated, one sentence each. */
-  readonly conditions: readonly string[];
-  /** All warnings and conditions, typed and ranked; absent in summaries of earlier versions. */
-  readonly notes?: readonly Note[];
+  /** What else a reader should know, most important first. */
+  readonly notes: readonly Note[];
   /** What the points differ in; absent if that is no single subject, such as `storage`. */
   readonly varied?: readonly OmissionTopic[];
-  /** What the user set, varied and judged; absent in summaries of earlier versions. */
-  readonly question?: AskedQuestion;
+  /** What the user set, varied and judged. */
+  readonly question: AskedQuestion;
   readonly exitStatus: ExitStatus;
 }

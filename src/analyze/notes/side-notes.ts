@@ -3,7 +3,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { PointSummary } from '../causes/diagnosis.ts';
 import { type AnswerFacts, answerFacts, variedTopics } from './answer-facts.ts';
 import { hasCode, type Note, type NoteCode } from './note.ts';
-import { joinedNoteLists } from './notes.ts';
+import { joinedNotes } from './notes.ts';
 
 export interface SideNotes {
   /** Point 0 is the side before the change, and point 1 the side after it. */
@@ -21,7 +21,7 @@ interface NotedSide {
 const COVERED: readonly NoteCode[] = ['clock-offset', 'utilization', 'breakdown', 'daily-stalls'];
 
 export function sideNotesOf(sides: readonly NotedSide[]): SideNotes {
-  const { notes } = joinedNoteLists(sides.map((side, point) => ({ point, notes: side.notes })));
+  const notes = joinedNotes(sides.map((side, point) => ({ point, notes: side.notes })));
   const varied = variedTopics(sides.map(({ scenario }) => scenario));
   const points = sides.map(({ point }) => point);
   return {

@@ -7,7 +7,7 @@ import { type Estimate, estimate } from '../statistics/estimate.ts';
 export interface ResourceRank {
   readonly name: string;
   readonly kind: ResourceResult['kind'];
-  /** The kind of limit that it is to the diagnosis; absent in the results of earlier versions. */
+  /** The kind of limit that it is to the diagnosis, if any. */
   readonly limit?: string;
   readonly servers: number;
   /** Mean share of the servers in use over the measured time, 0..1, over replications. */

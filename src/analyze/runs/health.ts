@@ -68,9 +68,8 @@ function largestHarmFirst(signals: readonly HealthSignal[]): HealthSignal[] {
   ];
 }
 
-/** Worst first. It is empty if a run is from a version that recorded no health. */
+/** Worst first. */
 export function healthOf(runs: readonly Pick<RunResult, 'health'>[]): HealthSignal[] {
-  if (runs.some(({ health }) => health === undefined)) return [];
   const bySignal = new Map<string, HealthSignal>();
   for (const signal of runs.flatMap(({ health = [] }) => health)) {
     const { illNs: _ill, outageNs: _out, totals: _totals, informers: _counts, ...record } = signal;

@@ -17,8 +17,8 @@ export interface SparseQuantile {
   /** 95 % interval from order statistics; null where the samples give no bound on that side. */
   readonly low: number | null;
   readonly high: number | null;
-  /** The largest sample. Results of earlier versions do not have it. */
-  readonly max?: number;
+  /** The largest sample. */
+  readonly max: number;
   /** Set if a single sample, by less than a factor of two, is all that misses. */
   readonly missesByChance?: true;
   /** Samples needed for a verdict, if the share beyond the limit stays the same. */

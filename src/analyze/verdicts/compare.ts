@@ -229,7 +229,7 @@ function sidesOf(
 
 /** Describes work that the change loses. Its latency is missing, so the rest may look faster. */
 function newLoss({ metric }: GateLimit, pairs: readonly RunPair[], windows: Windows): string {
-  if (pairs.some(({ before }) => before.metrics.work === undefined)) return '';
+  if (pairs.some(({ before }) => before.unrecorded.includes('work'))) return '';
   const belongs = parseSelector(metric).matches;
   const [before, after] = (['before', 'after'] as const).map((side) =>
     workOf(

@@ -1,9 +1,3 @@
-/**
- * Ranks every bounded resource at one point by utilization, highest first: each host's cores,
- * memory and disks, network interfaces and links, CPU quotas, API server seats, client rate limits,
- * the nodes' image pulls and container runtimes, and the etcd database file.
- */
-import { NS_PER_S } from '../../../engine/core/index.ts';
 import { processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { MetricSummary } from '../figures/measured.ts';
@@ -59,8 +53,6 @@ function hosts(summary: PointResults, scenario: Scenario): Headroom[] {
   const transferred = named(summary, 'wavetank_disk_transferred_bytes_total');
   const operations = named(summary, 'wavetank_disk_operations_total');
   const ranks = new Map(summary.bottlenecks.ranking.map((rank) => [rank.name, rank]));
-  const seconds =
-    summary.runs.reduce((sum, run) => sum + run.simulatedNs - scenario.warmupNs, 0) / NS_PER_S;
   return scenario.hosts.flatMap(({ name, memoryBytes, disks }) => {
     const found: Headroom[] = [];
     const add = (kind: HeadroomKind, used: number | undefined, of = name) => {
@@ -79,10 +71,7 @@ function hosts(summary: PointResults, scenario: Scenario): Headroom[] {
         ['bandwidth', transferred, disk.bandwidthBytesPerSecond],
       ] as const) {
         const own = counters.find(({ labels }) => labels.disk === `${name}/disk/${disk.name}`);
-        // Results of earlier versions count only syncs.
-        const rate =
-          own?.estimates.rate?.mean ??
-          (kind === 'iops' ? rank && rank.arrivals / seconds : undefined);
+        const rate = own?.estimates.rate?.mean;
         if (rate !== undefined && limit < Infinity) add(kind, rate / limit, of);
       }
     }

@@ -1,7 +1,9 @@
 /** Compares the health and the redundancy of paired runs. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { HealthRecord } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { allRecorded } from '../../run/result.ts';
 import { healthOf } from '../runs/health.ts';
 import type { HealthSignal } from '../runs/health-signal.ts';
 import { independentOf } from '../statistics/antithetic-pairs.ts';
@@ -118,9 +120,8 @@ function spareChange(
   ];
 }
 
-/** Whether all runs are from a version that records health. */
 export function hasHealth(pairs: readonly RunPair[]): boolean {
-  return pairs.every(({ before, after }) => before.health && after.health);
+  return pairs.every(({ before, after }) => allRecorded('health', [before, after]));
 }
 
 /** One change for each kind of redundancy, and for each signal that is ill on either side. */

@@ -1,7 +1,9 @@
 /** Judges a threshold on the time in ill health, such as the one of `slos: [healthy]`. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { HEALTH_METRIC, type RunHealth, type Selector } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { allRecorded } from '../../run/result.ts';
 import { judge } from '../runs/expectation.ts';
 import type { ThresholdResult } from './thresholds.ts';
 
@@ -36,8 +38,8 @@ export function judgeHealth(
   runs: readonly RunResult[],
   selector: Selector,
 ): ThresholdResult {
-  if (runs.some(({ health }) => health === undefined)) {
-    const note = 'these results are from an earlier version; run the scenario again';
+  if (!allRecorded('health', runs)) {
+    const note = 'these results did not record it; run the scenario again';
     return { ...empty, reason: 'not-measured', note };
   }
   const ill = runs

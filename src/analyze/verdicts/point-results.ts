@@ -42,11 +42,11 @@ export interface PointResults extends JudgedResults {
   readonly partTimeRates?: ReturnType<typeof partTimeRates>;
   /** Present only in Kubernetes scenarios. */
   readonly pods?: PodSummary;
-  /** CPU and memory by cause; absent in results of earlier versions. */
-  readonly causes?: readonly ComponentCauses[];
+  /** CPU and memory by cause. */
+  readonly causes: readonly ComponentCauses[];
   /** Outcomes of the requested work, worst first; absent if there was none. */
   readonly work?: readonly WorkSummary[];
-  /** When etcd is full, and of what; absent in summaries of earlier versions. */
+  /** When etcd is full, and of what; absent if that is unknown. */
   readonly store?: StoreForecast;
   /** The `load` labels of the durations of a benchmark and of its steps, in order. */
   readonly benchmarkSteps?: readonly string[];

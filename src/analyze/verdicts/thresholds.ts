@@ -109,11 +109,11 @@ export interface ThresholdResult {
   readonly high: number | null;
   /** Replications with a value. */
   readonly replications: number;
-  /** Samples of all runs; above 0 for a pass. It is absent in results of earlier versions. */
+  /** Samples of all runs; above 0 for a pass. Absent if none were counted. */
   readonly samples?: number;
   /** The reason for the verdict if the numbers do not make it obvious; otherwise ''. */
   readonly note: string;
-  /** The same for programs. It is absent if there is none, and in results of earlier versions. */
+  /** The same for programs. It is absent if there is none. */
   readonly reason?: VerdictReason;
   /** With `each`: the labels of the series that decides, and its own part of `note`. */
   readonly worstSeries?: { readonly labels: string; readonly note: string };

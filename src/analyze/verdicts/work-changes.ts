@@ -1,6 +1,8 @@
 /** Compares the completed and the lost work of paired runs. */
+
 import { STEP_WORK } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { allRecorded } from '../../run/result.ts';
 import {
   LOST_SHARE_MAX,
   lostShare,
@@ -77,8 +79,9 @@ export function workChanges(
   percentMax: number,
   tolerance: Tolerance = { relative: 0, absolute: LOST_SHARE_MAX },
 ): WorkChange[] {
-  const baseline = workOf(pairs.map(({ before }) => before));
-  const isKnown = pairs.every(({ before }) => before.metrics.work !== undefined);
+  const earlierRuns = pairs.map(({ before }) => before);
+  const baseline = workOf(earlierRuns);
+  const isKnown = allRecorded('work', earlierRuns);
   return workOf(pairs.map(({ after }) => after)).flatMap((now): WorkChange[] => {
     const earlier = named(baseline, now);
     const before = earlier === undefined ? null : lostShare(earlier);
@@ -91,7 +94,7 @@ export function workChanges(
       (isKnown &&
         (Math.min(before ?? 0, lostShare(now)) <= LOST_SHARE_MAX ||
           moves(isWorse ? 'higher' : 'lower', lostShare, pairs, now)));
-    const unknown = isKnown ? '' : '; the baseline is from a version that did not count this';
+    const unknown = isKnown ? '' : '; the baseline did not record this';
     const lost: WorkChange = {
       kind: 'work',
       trend: isWorse ? 'worse' : isBetter ? 'better' : 'same',

@@ -9,6 +9,7 @@ import {
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/result.ts';
+import { allRecorded } from '../../run/result.ts';
 import { isUpper, judge, statisticOf } from '../runs/expectation.ts';
 import { type Matched, match, type SeriesFilter } from '../runs/matched-series.ts';
 import { wilsonInterval } from '../runs/sparse-quantile.ts';
@@ -47,8 +48,8 @@ export function judgeCompletion(
   belongs: SeriesFilter,
 ): CountedResult {
   const accounts = runs.flatMap(({ metrics }) => metrics.work ?? []);
-  if (runs.some(({ metrics }) => metrics.work === undefined)) {
-    const note = 'these results are from an earlier version; run the scenario again';
+  if (!allRecorded('work', runs)) {
+    const note = 'these results did not record it; run the scenario again';
     return withSamples({ ...empty, note, reason: 'not-measured' }, 0);
   }
   const isKnown = accounts.some(({ labels }) => belongs({ name: WORK_METRIC, labels }));

@@ -67,7 +67,7 @@ async function mergeCommand(
   const unlock = await claimResults(folder, 'sweep', options);
   const progress = new ProgressDisplay(io, 'merge');
   try {
-    const store = mergeRuns(keys, shards, folder, (done, all) =>
+    const store = mergeRuns(plansOf(loaded), keys, shards, folder, (done, all) =>
       progress.update(done / all, `${done}/${all} runs`),
     );
     progress.stop();

@@ -192,8 +192,7 @@ async function simulate(
 function remarksOf(summary: Summary, loaded: Loaded): RunRemarks {
   const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
   const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
-  // `leaders` is a released key of the manifest. The diagnosis has them as conditions.
-  return { cluster, conclusion: conclusionOf(summary, loaded), leaders: [] };
+  return { cluster, conclusion: conclusionOf(summary, loaded) };
 }
 
 function runReply(input: OutputInput, options: RunAnswerOptions): Reply {

@@ -2,6 +2,7 @@
 
 import { latinHypercube, sobol } from '../../analyze/statistics/sampling.ts';
 import { UserError } from '../../host/user-error.ts';
+import { DEFAULTS_REVISION } from '../../store/migrate/migrate.ts';
 import type { Sample, Shard, ShardFile, StoredSweep } from '../../store/shards.ts';
 import type { TakesBenchmarks } from '../benchmark/flags.ts';
 import { CommandLine } from '../command-line.ts';
@@ -35,14 +36,14 @@ export function loadSweep(
   file: string,
   plan: SweepPlan,
   io: Io,
-  stored?: { readonly source: LoadedSource; readonly defaults?: number },
+  stored?: { readonly source: LoadedSource; readonly defaults: number },
 ): Loaded | null {
   const { seed, seeds, antithetic, quick, benchmarks } = plan;
   const sample = plan.sample && sampler(plan.sample, seed ?? 'sample');
   const sweep = { axes: plan.set, sample };
   const replications = seeds;
   const source = stored?.source;
-  const hasFormerDefaults = stored !== undefined && stored.defaults === undefined;
+  const hasFormerDefaults = stored !== undefined && stored.defaults < DEFAULTS_REVISION;
   const options = { set: [], seed, replications, antithetic, quick, sweep, source, benchmarks };
   return loadScenario(file, { ...options, hasRun: source !== undefined, hasFormerDefaults }, io);
 }

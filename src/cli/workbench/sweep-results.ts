@@ -8,7 +8,7 @@ import { questionOf } from '../../analyze/cluster/question.ts';
 import { figureSubjects } from '../../analyze/cluster/subjects.ts';
 import { shownFigures } from '../../analyze/figures/subject-figures.ts';
 import type { Note } from '../../analyze/notes/note.ts';
-import { joinedNoteLists, notesOf, type Summary, variedIn } from '../../analyze/notes/notes.ts';
+import { joinedNotes, type Summary, variedIn } from '../../analyze/notes/notes.ts';
 import { axisNames, exitStatusAt, summarize, withVariedCauses } from '../../analyze/summary.ts';
 import { csvFiles } from '../../output/csv-files.ts';
 import { renderJson } from '../../output/json.ts';
@@ -170,7 +170,7 @@ export function finishSweep(given: FinishedSweep, io: Io): WrittenSweep {
       // Drop the large fields, which the console, the manifest and small tables do not need.
       summary: { ...summary, figures: shown, metrics: [], outages: [] },
       figures: { axes: summary.axes, values },
-      notes: notesOf(whole),
+      notes: whole.notes,
     });
   }
   const axes = axisNames(loaded.points);
@@ -231,7 +231,7 @@ function wholeSummary(
     interrupted: given.interrupted,
     axes,
     points: withVariedCauses(points, loaded.points),
-    ...joinedNoteLists(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
+    notes: joinedNotes(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
     ...variedIn(loaded.points),
     exitStatus: exitStatusAt(points),
   };

@@ -10,7 +10,7 @@ import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Block, type Section, type Span, span, type Tone, table } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatSeconds } from '../format.ts';
-import { diagnosisOf, illHealth } from './headline.ts';
+import { illHealth } from './headline.ts';
 import { healthName, healthValue } from './health-text.ts';
 import { meaningOf, sideOf, thresholdLabel, thresholdLimit } from './threshold-label.ts';
 
@@ -126,7 +126,7 @@ export function checkTable(rows: readonly CheckRow[]): Block[] {
 
 /** Every health signal, including those that stayed healthy. */
 export function healthSection(point: PointSummary): Section[] {
-  const rows = diagnosisOf(point).health.map((signal) => healthRow(signal, point.runs.length));
+  const rows = point.diagnosis.health.map((signal) => healthRow(signal, point.runs.length));
   const columns = ['', 'signal', 'worst value', 'when'];
   return [{ title: 'Health', blocks: [table(columns, rows.map(checkCells))] }];
 }

@@ -1,11 +1,7 @@
 /** What the conditions add to an answer: a sentence in its first line, and a paragraph each. */
 
 import { groupsBy } from '../../../engine/core/index.ts';
-import {
-  type ConditionResult,
-  conditionResults,
-  isHarmful,
-} from '../../analyze/causes/conditions.ts';
+import { type ConditionResult, isHarmful } from '../../analyze/causes/conditions.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
 import { lostWorkText } from '../../analyze/runs/work.ts';
@@ -34,9 +30,7 @@ const SHOWN: readonly ConditionResult['state'][] = [
 export function conditionsAt(points: readonly PointSummary[]): PlacedCondition[] {
   return points.flatMap(({ diagnosis, axes }) => {
     const place = points.length > 1 && logfmt(axes) ? ` at ${logfmt(axes)}` : '';
-    // A near collapse is part of the verdict.
-    const others = diagnosis && { ...diagnosis, recovery: undefined };
-    return conditionResults(others).map((one) => ({ ...one, place }));
+    return (diagnosis.conditions ?? []).map((one) => ({ ...one, place }));
   });
 }
 
@@ -75,7 +69,7 @@ export function withConditionText(
 }
 
 export function effectClauses(result: ConditionResult): string[] {
-  const { state, thresholds, health, lostWork, elections, durations, stallSeconds } = result;
+  const { state, thresholds, health, lostWork, elections, durations } = result;
   const turned = worstFirst(thresholds)
     .slice(0, 1)
     .map((one) => {
@@ -86,7 +80,6 @@ export function effectClauses(result: ConditionResult): string[] {
     ({ name, before, after }) =>
       `the ${name} takes ${formatSeconds(after)} instead of ${formatSeconds(before)}`,
   );
-  const stall = stallSeconds && formatSeconds(stallSeconds);
   return [
     elections &&
       `etcd has ${counted(elections.after, 'election')} instead of ${formatCount(elections.before)}`,
@@ -94,7 +87,6 @@ export function effectClauses(result: ConditionResult): string[] {
     ...longer,
     ...health.slice(0, 1).map(healthClause),
     lostWork && lostWorkText(lostWork),
-    !elections && stall && `an fsync of ${stall} can start an election once an hour`,
     state === 'unfinished' && 'a run did not finish',
   ].flatMap((clause) => clause || []);
 }

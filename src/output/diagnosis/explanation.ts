@@ -19,7 +19,7 @@ import { showsLimit } from './asked-figures.ts';
 import { tryText } from './cause-text.ts';
 import { conditionParagraphs, conditionsAt } from './condition-text.ts';
 import { failoverText } from './felt-text.ts';
-import { diagnosisOf, hasOutage, illHealth, leadingPoint, lostClause } from './headline.ts';
+import { hasOutage, illHealth, leadingPoint, lostClause } from './headline.ts';
 import { caseParagraph, objectionRemedy } from './objection-text.ts';
 import { placeOf } from './point-name.ts';
 import { recoveryParagraph } from './recovery-text.ts';
@@ -34,7 +34,7 @@ function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSumm
 }
 
 function roomParagraphs(point: PointSummary, place: string, isAsked: boolean): Paragraphs[] {
-  const { room, causes, verdict, trial } = diagnosisOf(point);
+  const { room, causes, verdict, trial } = point.diagnosis;
   const isCalm = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
   if (room === null || !isCalm || point.diagnosis?.conditions?.some(isHarmful)) return [];
   const os = room.includesOs ? ` with ${OS_GIB} GiB for the OS` : '';
@@ -96,7 +96,7 @@ function causeParagraphs(
   points: readonly PointSummary[],
   command: string,
 ): Paragraphs[] {
-  const diagnosis = diagnosisOf(point);
+  const diagnosis = point.diagnosis;
   const all = trialParagraphs(diagnosis, {
     command,
     runs: point.runs.length,
@@ -116,10 +116,10 @@ export function explanation({
   points,
   command,
   question,
-}: Pick<Summary, 'points' | 'command' | 'question'>): Paragraphs[] {
+}: Pick<Summary, 'points' | 'command'> & Partial<Pick<Summary, 'question'>>): Paragraphs[] {
   if (points.length === 0) return [];
   const point = leadingPoint(points);
-  const diagnosis = diagnosisOf(point);
+  const diagnosis = point.diagnosis;
   const objection = decidingObjection(point);
   // An open verdict has no cause unless there is harm already, and a computed one states its own.
   const isComputed = objection?.kind === 'memory-shortage' || objection?.kind === 'daily-stalls';

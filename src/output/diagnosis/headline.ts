@@ -1,7 +1,7 @@
 /** The first line of every answer: the verdict, what missed, and any outage. */
 
 import { BENCHMARK_METRICS, STEP_WORK } from '../../../engine/metrics/index.ts';
-import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
+import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { isAllWork, isOwnMiss, leadingMiss, worstWork } from '../../analyze/causes/leading-miss.ts';
 import { harmOf } from '../../analyze/runs/health.ts';
 import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
@@ -76,14 +76,9 @@ export interface HeadlineOptions {
   readonly unused?: string;
 }
 
-/** A summary of an earlier version has no diagnosis, so only its verdict is known. */
-export function diagnosisOf(point: PointSummary): Diagnosis {
-  return point.diagnosis ?? { verdict: verdictOf(point), health: [], causes: [], room: null };
-}
-
 /** The signals that are not healthy, worst first. */
 export function illHealth(point: PointSummary): HealthSignal[] {
-  return diagnosisOf(point).health.filter(({ state }) => state !== 'healthy');
+  return point.diagnosis.health.filter(({ state }) => state !== 'healthy');
 }
 
 function collapseOf(point: PointSummary): string {
@@ -113,7 +108,7 @@ export function leadingPoint(points: readonly PointSummary[]): PointSummary {
     points.map((point) => ({ point, verdict: verdictOf(point) ?? 'pass' })),
   );
   if (isMiss(worst.verdict)) return worst.point;
-  const used = (point: PointSummary): number => diagnosisOf(point).room?.used ?? 0;
+  const used = (point: PointSummary): number => point.diagnosis.room?.used ?? 0;
   return (
     illPoint(points) ?? losingPoint(points) ?? points.reduce((a, b) => (used(b) > used(a) ? b : a))
   );
@@ -353,7 +348,7 @@ function passedHeadline(points: readonly PointSummary[], options: HeadlineOption
     const sentences = isAnswerFirst ? [answer, text] : [text, answer];
     return { text: sentences.join(' ').trim(), tone: hasOutage(points) ? 'bad' : 'warn' };
   }
-  const isKnown = points.every((point) => diagnosisOf(point).health.length > 0);
+  const isKnown = points.every((point) => point.diagnosis.health.length > 0);
   // A setting without effect says nothing about health, and what users felt is already told.
   const isTold = idleAxes(points).length > 0 || sparedText(points) !== '';
   const health = isKnown && !isTold ? ', and the cluster stayed healthy' : '';

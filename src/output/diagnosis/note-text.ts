@@ -2,7 +2,7 @@
 import { answerFacts } from '../../analyze/notes/answer-facts.ts';
 import { type DecisiveNote, decisiveNotes } from '../../analyze/notes/decisive-notes.ts';
 import { hasCode, type Note } from '../../analyze/notes/note.ts';
-import { notesOf, type Summary } from '../../analyze/notes/notes.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
 import type { RunWarning } from '../../run/result.ts';
 import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';
 import { placesText } from './point-name.ts';
@@ -19,7 +19,7 @@ const NOTE_TITLES = {
 /** The table of several points has the figures of daily stalls. */
 function untabledNotes(summary: Summary): Note[] {
   const isTable = summary.points.length > 1;
-  return notesOf(summary).filter((note) => !(isTable && hasCode(note, 'daily-stalls')));
+  return summary.notes.filter((note) => !(isTable && hasCode(note, 'daily-stalls')));
 }
 
 /** The notes that compete for the first screen, most important first. */
@@ -67,7 +67,7 @@ export function notesInAnswer(
 
 /** Every note of a summary, as an answer shows it. */
 export function answerNotes(summary: Summary, prominent = prominentNotes(summary)): AnswerNote[] {
-  return notesInAnswer(notesOf(summary), prominent, (note) => noteMessage(summary, note));
+  return notesInAnswer(summary.notes, prominent, (note) => noteMessage(summary, note));
 }
 
 /** The answer of `validate` for a valid file. Some of its settings may have no effect. */

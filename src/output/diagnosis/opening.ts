@@ -5,7 +5,7 @@ import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { type Answer, type Block, hiddenRows } from '../answer.ts';
 import { type CheckRow, checkTable } from './check-rows.ts';
 import { explanation } from './explanation.ts';
-import { diagnosisOf, type HeadlineOptions, headline, illHealth } from './headline.ts';
+import { type HeadlineOptions, headline, illHealth } from './headline.ts';
 import { unusedClause } from './note-text.ts';
 
 /** The first line, then the cause and the remedy, or the room that is left. */
@@ -34,6 +34,6 @@ export function healthHint(points: readonly PointSummary[]): string {
   const isUnjudged = (point: PointSummary): boolean =>
     illHealth(point).length > 0 && !point.thresholds.some(isHealthThreshold);
   if (!points.some(isUnjudged)) return '';
-  const fails = points.some((point) => diagnosisOf(point).verdict === 'fail');
+  const fails = points.some((point) => point.diagnosis.verdict === 'fail');
   return `${fails ? 'To judge health too' : 'To fail on this'}, add \`slos: [healthy]\`.`;
 }

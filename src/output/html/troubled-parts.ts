@@ -1,7 +1,7 @@
 /** Finds the parts of a cluster that a diagnosis names. Low utilization does not make them well. */
 import type { Cause } from '../../analyze/causes/cause.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
-import { diagnosisOf, illHealth } from '../diagnosis/headline.ts';
+import { illHealth } from '../diagnosis/headline.ts';
 
 /** 'kube-scheduler' and its client 'kube-scheduler/binder' both mean every 'kube-scheduler/N'. */
 function means(name: string, part: string): boolean {
@@ -17,7 +17,7 @@ function partNamed(cause: Cause): string {
 
 /** A word or two on what was wrong with a host, process or node group; undefined if nothing. */
 export function troubleOf(part: string, point: PointSummary): string | undefined {
-  const { causes, trial } = diagnosisOf(point);
+  const { causes, trial } = point.diagnosis;
   if (causes.some((cause) => means(partNamed(cause), part))) return trial ? 'cause' : 'suspect';
   for (const { kind, subject } of illHealth(point)) {
     if (kind === 'etcd' && means(subject || 'etcd', part)) return 'no writes';

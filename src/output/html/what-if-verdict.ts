@@ -27,7 +27,9 @@ export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
   const { verdict, diagnosis } = opening(summary, { exitCode: false });
   const missed = checkRows(summary.points[0]).filter((row) => !isGood(row));
   // Readers size real clusters by this page, so it also has the cautions of a plan.
-  const ofPlan = cautionsOf(scenario).filter((text) => !summary.conditions.includes(text));
+  const ofPlan = cautionsOf(scenario).filter((text) =>
+    summary.notes.every(({ message }) => message !== text),
+  );
   const notes = [
     ...answerNotes(summary).filter(({ isProminent }) => isProminent),
     ...ofPlan.map((text) => ({ label: 'Caution', text, isProminent: true }) as const),

@@ -72,12 +72,7 @@ export const outagesTable: ResultTable<Row> = {
       'Failed writes that may still have been applied (timeouts, lost connections).',
       (r) => r.outage.ambiguous,
     ),
-    column(
-      'etcd_elections',
-      '',
-      'New leaders of etcd alone.',
-      (r) => r.outage.etcdElections ?? null,
-    ),
+    column('etcd_elections', '', 'New leaders of etcd alone.', (r) => r.outage.etcdElections),
   ],
 };
 

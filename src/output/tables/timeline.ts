@@ -212,7 +212,7 @@ export const timelineTable: ResultTable<Row> = {
     'time in priority queues and webhooks. An interval with any sample has percentiles, so ' +
     'check its `_count`: the p99 of fewer than 100 samples is their maximum, and a steady p99 ' +
     'needs about 3,000. A cell is empty if the interval has no sample or the scenario lacks the ' +
-    'component. Runs that an earlier version stored have no percentiles and no `nodes_ready`.',
+    'component.',
   order: 'point, replication, time',
   columns: [...runColumns<Row>(), ...figureColumns],
 };

@@ -26,7 +26,6 @@ export function withWorkDeadlines(
   metrics: MetricsResult,
   thresholds: readonly ThresholdScenario[],
 ): MetricsResult {
-  if (metrics.work === undefined) return metrics;
   const deadlineOf = workDeadlines(thresholds);
   const work = metrics.work.map((account) => ({ ...account, deadlineNs: deadlineOf(account) }));
   return { ...metrics, work };

@@ -308,7 +308,7 @@ test('warns about NotReady nodes, except those that the autoscaler is removing',
     summarize([{ ...result, metrics: { ...result.metrics, events } }], [{ scenario }], {
       version: '0',
       modelRevision: 0,
-    }).warnings.some(({ code }) => code === 'breakdown');
+    }).notes.some(({ code }) => code === 'breakdown');
   const { events } = result.metrics;
   const notReady = events.find(({ kind }) => kind === 'nodeNotReady');
   assert.ok(notReady !== undefined && !warns(events));

@@ -172,7 +172,7 @@ export function podEvidence(
     // They are overdue, so each has waited longer than the limit.
     { kind: 'controllers', name: '', ns: uncreated * 1.5 * slowNs, meanNs: 1.5 * slowNs },
   ]);
-  const traced = tracer.traceAll(pods.waits.filter(({ kind }) => kind !== 'controllers'));
+  const traced = tracer.trace({ waits: pods.waits.filter(({ kind }) => kind !== 'controllers') });
   const own = perUnit(traced, pods.count);
   const about = { work, limitNs: slowNs, scope, span: pods.span, unfit: pods.unfit };
   if (upstream === undefined) return { ...about, waits: own, refusal: null, whenNs: pods.whenNs };
@@ -242,7 +242,11 @@ export function deletionEvidence(
   const waits = merged([...controllers.waits, ...tracer.trace(kubelets)]);
   const stopping = { kind: 'sandbox', name: '', ns: 1, meanNs: WORK_DEADLINE_NS };
   const refusal = controllers.refusal ?? kubelets.refusals[0] ?? null;
-  return { ...controllers, refusal, waits: waits.length > 0 ? waits : tracer.traceAll([stopping]) };
+  return {
+    ...controllers,
+    refusal,
+    waits: waits.length > 0 ? waits : tracer.trace({ waits: [stopping] }),
+  };
 }
 
 /** The steps from a change of a pod to the rules of kube-proxy, each with its mean time. */
@@ -264,7 +268,7 @@ export function endpointEvidence(tracer: WaitTracer, limitNs: number): Evidence 
   return {
     work,
     limitNs,
-    waits: isLong ? tracer.traceAll(merged(steps)) : [],
+    waits: isLong ? tracer.trace({ waits: merged(steps) }) : [],
     refusal: null,
     whenNs: [],
   };

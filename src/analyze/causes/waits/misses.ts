@@ -170,7 +170,9 @@ function cloudEvidence(
   call: string,
   limitNs: number,
 ): Evidence {
-  const waits = tracer.traceAll([{ kind: 'cloud call', name: call, ns: 1, meanNs: limitNs }]);
+  const waits = tracer.trace({
+    waits: [{ kind: 'cloud call', name: call, ns: 1, meanNs: limitNs }],
+  });
   return { work, limitNs, waits, refusal: null, whenNs: [] };
 }
 
@@ -376,8 +378,7 @@ function electionEvidence({ reader, scenario }: WaitTracer): Evidence {
 
 /** The waits that can have led to a lost lease, a failed probe or an election. */
 export function stopEvidence(tracer: WaitTracer, kind: string, process: string): Evidence | null {
-  if (kind === 'election-timeout')
-    return tracer.reader.lacksReasons ? stallEvidence(tracer) : electionEvidence(tracer);
+  if (kind === 'election-timeout') return electionEvidence(tracer);
   if (kind === 'leader-lease') {
     // An agent's replica has a client of its own.
     const clients = [`${process.split('/')[0]}/leader-election`, `${process}/election`];

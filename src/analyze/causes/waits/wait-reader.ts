@@ -75,7 +75,7 @@ export function merged(waits: readonly Wait[]): Wait[] {
   return largestFirst([...sums.values()]);
 }
 
-function meanNsOf({ ns, count }: WaitRow): number {
+export function meanNsOf({ ns, count }: WaitRow): number {
   return ns.reduce((sum, one) => sum + one, 0) / count;
 }
 
@@ -92,11 +92,6 @@ export class WaitReader {
       (sum, { metrics }) => sum + this.#segments(metrics).durationNs,
       0,
     );
-  }
-
-  /** Whether a version before 0.7.0 stored the runs. */
-  get lacksReasons(): boolean {
-    return this.runs.some(({ metrics: { waits } }) => waits && waits.impaired === undefined);
   }
 
   /** Selects the work of the matching profiles that took at least `slowNs`. */
@@ -213,7 +208,7 @@ export class WaitReader {
     return this.runs.flatMap(({ metrics: { waits } }) =>
       (waits?.profiles ?? [])
         .filter((profile) => profile.kind === kind && matches(profile.labels))
-        .map((profile): [WaitsResult, WaitProfileResult] => [waits!, profile]),
+        .map((profile): [WaitsResult, WaitProfileResult] => [waits, profile]),
     );
   }
 }

@@ -15,7 +15,6 @@ import {
 import { clientOfQueue } from '../../../../models/controllers/index.ts';
 import { WINDOW_LIMITS } from '../../../../models/network/index.ts';
 import type { Scenario } from '../../../../spec/scenario/index.ts';
-import { InferredWaits } from './inferred-waits.ts';
 import { NodeWaits } from './node-waits.ts';
 import { Owners } from './owners.ts';
 import {
@@ -51,8 +50,6 @@ const ON_WATCH_PATH = [
   ...WINDOW_LIMITS,
   UNAVAILABLE,
 ];
-/** Places that older runs record without a reason. */
-const INFERRED = ['process', 'followers', 'network', 'watch delivery', 'watch cache'];
 
 /** The calls that a client's work waits for. It does not wait for the Events that it sends. */
 export function callsOf(client: string): LabelFilter {
@@ -85,6 +82,7 @@ function pacingLimiter({ waits, count }: Selection): Wait | undefined {
   return waits.find(({ kind, ns, meanNs }) => kind === 'rate-limit' && ns / meanNs > count / 2);
 }
 
+export const SCHEDULING_CYCLE = 'scheduler_scheduling_algorithm_duration_seconds';
 const SCALED_UP = 'cluster_autoscaler_scaled_up_nodes_total';
 
 export class WaitTracer {
@@ -112,17 +110,10 @@ export class WaitTracer {
   }
 
   /** Returns waits whose kinds are those of limits, largest first. Their total time is the same. */
-  trace({ waits, count, total }: Pick<Selection, 'waits' | 'count' | 'total'>): Wait[] {
+  trace({ waits }: Pick<Selection, 'waits'>): Wait[] {
     // Small waits cannot become the cause, and tracing them takes time.
     const leastNs = totalNs(waits) / 100;
-    return merged(
-      waits.flatMap((wait) => (wait.ns < leastNs ? wait : this.#divide(wait, count / total))),
-    );
-  }
-
-  /** Traces waits that are not a selection, and so stand for most of their work. */
-  traceAll(waits: readonly Wait[]): Wait[] {
-    return this.trace({ waits, count: 1, total: 2 });
+    return merged(waits.flatMap((wait) => (wait.ns < leastNs ? wait : this.#divide(wait))));
   }
 
   /** The client that holds most of a level's seats; '' if the wait is not for seats. */
@@ -160,10 +151,7 @@ export class WaitTracer {
     if (wait.kind === 'workers') return merged(this.#sync({ ...wait, kind: 'sync' }));
     if (wait.kind === 'image-pulls') return this.#nodes.downloads();
     if (wait.kind !== 'scheduling-cycle' || this.slowPlugin() !== '') return [];
-    if (!this.reader.lacksReasons) return [...this.#inProcess(wait, 0).waits];
-    const { ns, count } = this.#schedulingCycles();
-    const cycle = { ...wait, meanNs: ns / count };
-    return [this.#inferred(cycle, 1)[0] ?? { ...cycle, kind: 'cpu-speed' }];
+    return [...this.#inProcess(wait, 0).waits];
   }
 
   /** The workers of a queue, or the nodes that the autoscaler added; NaN for other limits. */
@@ -174,18 +162,7 @@ export class WaitTracer {
     return Number(this.reader.labels('keys', (labels) => labels.name === name)?.workers);
   }
 
-  #inferred(wait: Wait, slowShare: number): Wait[] {
-    const found = new InferredWaits(this.reader, this.scenario).reasonOf(wait, slowShare);
-    if (wait.kind === 'watch cache' && found?.kind !== 'cpu') {
-      const reads = this.#etcdRequests('read', wait.meanNs / 2);
-      if (reads.count > 0) return this.trace(reads);
-    }
-    return found === null ? [] : [found];
-  }
-
-  #divide(wait: Wait, slowShare: number): Wait[] {
-    if (this.reader.lacksReasons && INFERRED.includes(wait.kind))
-      return dividing(wait, this.#inferred(wait, slowShare));
+  #divide(wait: Wait): Wait[] {
     switch (wait.kind) {
       case 'watch delivery':
         return this.#watchDelivery(wait);
@@ -239,7 +216,7 @@ export class WaitTracer {
     const shared = waits.filter(
       ({ kind, meanNs }) => ON_WATCH_PATH.includes(kind) && meanNs >= wait.meanNs / PASSES_MAX,
     );
-    return dividing(wait, this.traceAll(shared));
+    return dividing(wait, this.trace({ waits: shared }));
   }
 
   #etcdRequests(op: string, slowNs: number): Selection {
@@ -290,8 +267,6 @@ export class WaitTracer {
     }
     const { meanNs } = syncs;
     if (isOfOperator(name)) return [{ ...wait, kind: 'reconcile-time', meanNs }];
-    if (this.reader.lacksReasons)
-      return dividing(wait, this.#inferred({ ...wait, name, meanNs }, 1));
     return dividing(wait, this.#inProcess(wait, meanNs / 2).waits);
   }
 
@@ -324,7 +299,7 @@ export class WaitTracer {
 
   #schedulingCycles(component?: string): { ns: number; count: number } {
     const isOwn: LabelFilter = (labels) => (component ?? labels.component) === labels.component;
-    return this.reader.sampled('scheduler_scheduling_algorithm_duration_seconds', isOwn);
+    return this.reader.sampled(SCHEDULING_CYCLE, isOwn);
   }
 
   /** The replica that scheduled most. */

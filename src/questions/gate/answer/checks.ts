@@ -13,7 +13,7 @@ import { stallRemedy } from '../../../output/compare/stall-text.ts';
 import { remedyText } from '../../../output/diagnosis/cause-text.ts';
 import { type CheckRow, thresholdRow } from '../../../output/diagnosis/check-rows.ts';
 import { screenNote } from '../../../output/diagnosis/explanation.ts';
-import { diagnosisOf, illHealth, missClause } from '../../../output/diagnosis/headline.ts';
+import { illHealth, missClause } from '../../../output/diagnosis/headline.ts';
 import { healthClause } from '../../../output/diagnosis/health-text.ts';
 import {
   OBJECTION_NAMES,
@@ -192,7 +192,7 @@ export function causeOf(
     return { cause: '', remedy: `${stallRemedy(facts)} ${ACCEPT} health=any.`.trim() };
   if (facts?.kind === 'clients') return { cause: '', remedy: `${ACCEPT} health=any.` };
   if (point === undefined) return { cause: '', remedy: '' };
-  const own = diagnosisOf(point);
+  const own = point.diagnosis;
   const causes = facts?.kind === 'figure' ? (facts.causes ?? []) : [];
   const diagnosis = causes.length > 0 ? { ...own, causes } : own;
   // `run --try` tries remedies only for a miss, and a regression need not be one.

@@ -97,9 +97,7 @@ function compared(
       changes.push({ ...unknown, axes, text: 'the use of CPU and memory', note: NO_PAIRS });
     }
     if (!hasHealth(pairs)) {
-      skipped.add(
-        'Health and redundancy were not compared: an earlier version did not record them.',
-      );
+      skipped.add('Health and redundancy were not compared: one side did not record them.');
     }
   }
   return { changes, skipped: [...skipped] };

@@ -2,7 +2,7 @@
 import { NS_PER_S } from '../../../../engine/core/index.ts';
 import { answerFacts } from '../../../analyze/notes/answer-facts.ts';
 import { decisiveNotes } from '../../../analyze/notes/decisive-notes.ts';
-import { notesOf, type Summary } from '../../../analyze/notes/notes.ts';
+import type { Summary } from '../../../analyze/notes/notes.ts';
 import { LOST_SHARE_MAX } from '../../../analyze/runs/work.ts';
 import { changeText } from '../../../output/compare/change-text.ts';
 import type { CheckedChange } from '../../../output/compare/checked-change.ts';
@@ -110,7 +110,7 @@ export function modelCautions(summary: Summary, all: readonly ChangeComparison[]
     .flatMap(({ before }) => before?.runs ?? [])
     .flatMap(({ omissions = [] }) => omissions.map(({ kind }) => kind));
   const misses = !all.every(passes);
-  return decisiveNotes(notesOf(summary), {
+  return decisiveNotes(summary.notes, {
     ...answerFacts(summary.points),
     passes: !misses,
     misses,

@@ -7,12 +7,16 @@
  * whose such delays add up to the most time is the cause, provided that they are frequent enough to
  * have hit that much work.
  */
-import { mean } from '../../../../engine/dist/index.ts';
-import { PASSES_MAX, type ResourceResult } from '../../../../engine/metrics/index.ts';
-import { processOf } from '../../../../models/machine/index.ts';
-import { lossyLink } from '../../../../models/network/index.ts';
-import type { Scenario } from '../../../../spec/scenario/index.ts';
-import { largestFirst, type Wait, type WaitReader } from './wait-reader.ts';
+import { mean } from '../../../engine/dist/index.ts';
+import { PASSES_MAX, type ResourceResult } from '../../../engine/metrics/index.ts';
+import { processOf } from '../../../models/machine/index.ts';
+import { lossyLink } from '../../../models/network/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import {
+  largestFirst,
+  type Wait,
+  type WaitReader,
+} from '../../analyze/causes/waits/wait-reader.ts';
 
 /** The delays must cover this share of the time, for each share of the work that was slow. */
 const COVERAGE_MIN = 0.05;
