@@ -151,11 +151,11 @@ export function withVariedCauses(
 ): PointSummary[] {
   const rows = summaries.map(({ point, diagnosis }) => ({
     scenario: points[point].scenario,
-    causes: diagnosis!.causes,
+    causes: diagnosis.causes,
   }));
   return summaries.map((one, i) => ({
     ...one,
-    diagnosis: { ...one.diagnosis!, causes: withVaried(rows[i], rows) },
+    diagnosis: { ...one.diagnosis, causes: withVaried(rows[i], rows) },
   }));
 }
 

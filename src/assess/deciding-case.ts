@@ -33,7 +33,7 @@ function rankOf({ point }: Assessed): number {
 }
 
 function illNsOf({ point }: Assessed): number {
-  return (point.diagnosis?.health ?? []).reduce((sum, { durationNs }) => sum + durationNs, 0);
+  return point.diagnosis.health.reduce((sum, { durationNs }) => sum + durationNs, 0);
 }
 
 function latencyOf({ runs }: Assessed): number {

@@ -36,8 +36,8 @@ export function effectOf(
       isMiss(one.verdict) !== isMiss(verdict) || (one.verdict === 'fail' && verdict !== 'fail');
     return hasTurned && !isNoise;
   });
-  const [illBefore, illAfter] = [before, after].map(
-    ({ point }) => point.diagnosis?.health.filter(({ state }) => state !== 'healthy') ?? [],
+  const [illBefore, illAfter] = [before, after].map(({ point }) =>
+    point.diagnosis.health.filter(({ state }) => state !== 'healthy'),
   );
   const health = illAfter.filter(({ kind }) => !illBefore.some((one) => one.kind === kind));
   const [lostBefore, lostAfter] = [before, after].map(({ point }) =>
@@ -53,6 +53,6 @@ export function effectOf(
     ...(lostAfter && !lostBefore && { lostWork: lostAfter }),
     ...(elections.after > elections.before + electionsByChance && { elections }),
   };
-  const isCured = thresholds.length > 0 && after.point.diagnosis?.verdict === 'pass';
+  const isCured = thresholds.length > 0 && after.point.diagnosis.verdict === 'pass';
   return { ...found, state: stateOf(found, isCured) };
 }

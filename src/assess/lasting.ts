@@ -64,14 +64,14 @@ function secondsForWork(latest: Assessed, earlier?: Assessed): number {
     return seconds * Math.max(GROWTH.min, Math.min(GROWTH.max, growth));
   }
   // A sparse load that has sent nothing since its last failure is not waiting for a recovery.
-  const isIll = latest.point.diagnosis?.health.some((one) => !one.recovered && !one.isSilent);
+  const isIll = latest.point.diagnosis.health.some((one) => !one.recovered && !one.isSilent);
   const mayRecover = earlier === undefined && isIll && hasEndingFaults(latest.scenario);
   return seconds + (mayRecover ? RECOVERY_SECONDS_MAX : 0);
 }
 
 /** The end of a reaction, a burst allowance, failing probes or a recovery. */
 function secondsForEvents({ scenario, runs, point }: Assessed): number {
-  const reachable = unreachedOf(scenario, runs, point.diagnosis?.recovery)
+  const reachable = unreachedOf(scenario, runs, point.diagnosis.recovery)
     .map(({ horizonNs = 0 }) => horizonNs)
     .filter((horizonNs) => horizonNs <= AUTO_HORIZON_NS.max);
   return Math.max(0, ...reachable) / NS_PER_S;

@@ -33,7 +33,7 @@ export function outcomeOf(scenario: Scenario, run: RunResult): Outcome {
 }
 
 export function hasCollapsed({ point }: Pick<Outcome, 'point'>): boolean {
-  return point.diagnosis?.recovery?.state === 'collapsed';
+  return point.diagnosis.recovery?.state === 'collapsed';
 }
 
 /** A limit that is only nearly used up is no failure. */
@@ -43,7 +43,7 @@ export function fails({ point }: Pick<Outcome, 'point'>): boolean {
 
 /** Whether clients notice more than an election, or a threshold other than one on health fails. */
 export function troublesClients({ point }: Pick<Outcome, 'point'>): boolean {
-  const isIll = point.diagnosis!.health.some((one) => isFelt(one) && !isElection(one));
+  const isIll = point.diagnosis.health.some((one) => isFelt(one) && !isElection(one));
   const fails = point.thresholds.some((one) => one.verdict === 'fail' && !isHealthThreshold(one));
   return isIll || fails || hasMisses(point, ['room', 'ill', 'outage']);
 }

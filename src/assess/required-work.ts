@@ -22,7 +22,7 @@ export function withRequiredWork(
   );
   return {
     ...summary,
-    diagnosis: diagnose({ ...summary, work }, scenario, runs, given.diagnosis?.recovery),
+    diagnosis: diagnose({ ...summary, work }, scenario, runs, given.diagnosis.recovery),
   };
 }
 

@@ -82,7 +82,7 @@ export async function underCondition(
   condition: RunCondition,
   study: Study,
 ): Promise<Diagnosis> {
-  let diagnosis = subject.point.diagnosis!;
+  let diagnosis = subject.point.diagnosis;
   for (const variant of condition.variantsOf(subject.scenario)) {
     const { result, after } = await tryVariant(subject, condition, variant, study);
     if (condition.record) diagnosis = { ...diagnosis, ...condition.record(result, subject, after) };
@@ -96,7 +96,7 @@ export async function underConditions(subject: Assessed, study: Study): Promise<
   let { point } = subject;
   for (const condition of EXPLANATIONS)
     point = { ...point, diagnosis: await underCondition({ ...subject, point }, condition, study) };
-  return point.diagnosis!;
+  return point.diagnosis;
 }
 
 /** Adds the explanations to points that are simulated already. `runsOf` may load the runs. */
@@ -106,10 +106,10 @@ export async function explainPoints(
   study: Study,
 ): Promise<Summary> {
   let rerunPoints = 0;
-  const firstFailure = summary.points.find(({ diagnosis }) => diagnosis?.verdict === 'fail');
+  const firstFailure = summary.points.find(({ diagnosis }) => diagnosis.verdict === 'fail');
   const points: PointSummary[] = [];
   for (const given of summary.points) {
-    const isLaterFailure = given.diagnosis?.verdict === 'fail' && given !== firstFailure;
+    const isLaterFailure = given.diagnosis.verdict === 'fail' && given !== firstFailure;
     if (isLaterFailure || rerunPoints >= RERUN_POINTS_MAX) {
       points.push(given);
       continue;
@@ -119,7 +119,7 @@ export async function explainPoints(
     const point = given.metrics.length > 0 ? given : pointOf(scenario, runs);
     const counting = announcing(study, () => rerunPoints++);
     const { conditions } = await underConditions({ scenario, runs, point }, counting);
-    points.push(conditions ? { ...given, diagnosis: { ...given.diagnosis!, conditions } } : given);
+    points.push(conditions ? { ...given, diagnosis: { ...given.diagnosis, conditions } } : given);
   }
   return { ...summary, points };
 }

@@ -84,12 +84,12 @@ function resultTable(summary: Summary, { columns }: RunAnswerOptions): Part[] {
 export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Answer {
   const { folder = '', files = [], cluster = '', conclusion = '' } = options;
   const { name, points, command } = summary;
-  const showsUse = points.length === 1 && summary.question?.figures.includes('apiserver_cores');
+  const showsUse = points.length === 1 && summary.question.figures.includes('apiserver_cores');
   // The rows already have these ranges.
   const prominent = prominentNotes(summary).filter(
     (note) => !(showsUse && hasCode(note, 'no-margin')),
   );
-  const asksForDatabase = summary.question?.figures.includes('etcd_database');
+  const asksForDatabase = summary.question.figures.includes('etcd_database');
   const furtherPoints = points.length <= CURVE_POINTS_MAX ? points.length - 1 : ROWS_MIN;
   // An experiment harms its cluster on purpose.
   const hint = conclusion ? '' : healthHint(points);
@@ -111,7 +111,7 @@ export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Ans
     ],
     notes: answerNotes(summary, prominent),
     notesMax: SCREEN_NOTES,
-    moreLines: furtherPoints + (summary.question?.shown.length ?? 0),
+    moreLines: furtherPoints + summary.question.shown.length,
     footer: `${hint} ${folder && `Results: ${folder}.`}`.trim(),
     details: () => ({
       title: name,

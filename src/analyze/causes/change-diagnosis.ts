@@ -37,12 +37,12 @@ export function diagnoseChange(
   judged: readonly Change[],
 ): ChangeDiagnosis {
   const changedFaults = changedFaultsOf(before, after);
-  const earlier = { scenario: before.scenario, causes: before.point.diagnosis!.causes };
+  const earlier = { scenario: before.scenario, causes: before.point.diagnosis.causes };
   const marked = (causes: readonly Cause[]): Cause[] =>
     withVaried({ scenario: after.scenario, causes }, [earlier]);
   return {
-    before: before.point.diagnosis!,
-    after: { ...after.point.diagnosis!, causes: marked(after.point.diagnosis!.causes) },
+    before: before.point.diagnosis,
+    after: { ...after.point.diagnosis, causes: marked(after.point.diagnosis.causes) },
     causes: marked(causesOfChange(before.runs, after.runs, after.scenario)),
     changes: judged
       .filter(({ trend }) => trend !== 'same')

@@ -102,7 +102,7 @@ function thresholdIds(index: number): Record<'value' | 'unfinished', string> {
 
 /** The identity of the miss that the first line of an answer begins with. */
 export function leadingId(point: PointSummary): string {
-  const [worst] = point.diagnosis?.health ?? [];
+  const [worst] = point.diagnosis.health;
   if (worst?.state === 'outage') return signalId('outage', worst);
   const miss = leadingMiss(point);
   // Without its fault, a step is gone, and its threshold has no value to compare.
@@ -123,7 +123,7 @@ export function leadingId(point: PointSummary): string {
 /** Everything that can miss, by an identity that holds across runs. The order is for display. */
 function readingsOf({ thresholds, work = [], diagnosis }: PointSummary): Map<string, Reading> {
   const all = new Map<string, Reading>();
-  const { health = [], room = null } = diagnosis ?? {};
+  const { health, room = null } = diagnosis;
   const addTimes = (kind: 'outage' | 'ill'): void => {
     for (const signal of health) {
       const id = signalId(kind, signal);

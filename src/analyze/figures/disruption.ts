@@ -37,7 +37,7 @@ export function countIn(run: RunResult, metric: string): number {
 }
 
 function signalOf({ health }: RunResult, kind: HealthRecord['kind']): RunHealth | undefined {
-  return health?.find((one) => one.kind === kind && one.subject === '');
+  return health.find((one) => one.kind === kind && one.subject === '');
 }
 
 /** Whether an outage of this signal is one of the whole API. */
@@ -105,7 +105,7 @@ export function writeAfterFault(run: RunResult): RunFigure | null {
   if (apiOutage(run)?.isAtLeast) return null;
   const faultNs = Math.max(...outages.map(({ atNs }) => atNs));
   const fromNs = simulatedNs - SETTLED_SHARE * (simulatedNs - faultNs);
-  const rows = metrics.intervals?.[timeline ? 'api_write_p50' : 'etcd_request_p50'] ?? [];
+  const rows = metrics.intervals[timeline ? 'api_write_p50' : 'etcd_request_p50'] ?? [];
   const medians = [...rows.slice(Math.floor(fromNs / metrics.seriesIntervalNs))]
     .filter((ns) => !Number.isNaN(ns))
     .sort((a, b) => a - b);

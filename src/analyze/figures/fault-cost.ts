@@ -46,7 +46,7 @@ function serviceRows(
   fromNs: number,
 ): ReturnType<typeof rowsOf> {
   if (!service.isApi) return rowsOf(run, service, fromNs);
-  const api = run.health?.find(({ kind, subject }) => kind === 'requests' && subject === '');
+  const api = run.health.find(({ kind, subject }) => kind === 'requests' && subject === '');
   const totals = (api?.totals ?? []).filter(({ atNs }) => atNs >= fromNs);
   const rows = (of: 'succeeded' | 'failed') =>
     Float64Array.from(totals.slice(1), (row, i) => row[of] - totals[i][of]);

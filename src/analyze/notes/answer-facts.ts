@@ -78,7 +78,7 @@ export function nearlyFull(resources: readonly Headroom[]): OmissionTopic[] {
 }
 
 function missedTopics({ work = [], diagnosis }: PointSummary): OmissionTopic[] {
-  const { causes = [], health = [] } = diagnosis ?? {};
+  const { causes, health } = diagnosis;
   const missed = [
     ...work.filter((one) => lostWork(one) + one.unschedulable > 0),
     ...causes.flatMap((cause) => ('work' in cause ? (cause.work ?? []) : [])),
@@ -106,8 +106,8 @@ export function answerFacts(
   const verdicts = points.map(({ thresholds, objections = [] }) =>
     [...thresholds, ...objections].map(({ verdict }) => verdict),
   );
-  const causes = points.flatMap(({ diagnosis }) => diagnosis?.causes ?? []);
-  const rooms = points.flatMap(({ diagnosis }) => diagnosis?.room ?? []);
+  const causes = points.flatMap(({ diagnosis }) => diagnosis.causes);
+  const rooms = points.flatMap(({ diagnosis }) => diagnosis.room ?? []);
   return {
     passes: verdicts.some((own) => !own.includes('fail') && !own.includes('overloaded')),
     misses: causes.length > 0 || verdicts.flat().some(isMiss),

@@ -27,7 +27,7 @@ function ranked(
   component: ControlPlaneComponent,
   resource: 'cpu' | 'memory',
 ): RankedCauses {
-  const busiest = runs.flatMap(({ demand = [] }) =>
+  const busiest = runs.flatMap(({ demand }) =>
     demand
       .filter((replica) => replica.component === component)
       .map((replica) => replica[resource])

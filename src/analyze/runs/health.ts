@@ -71,7 +71,7 @@ function largestHarmFirst(signals: readonly HealthSignal[]): HealthSignal[] {
 /** Worst first. */
 export function healthOf(runs: readonly Pick<RunResult, 'health'>[]): HealthSignal[] {
   const bySignal = new Map<string, HealthSignal>();
-  for (const signal of runs.flatMap(({ health = [] }) => health)) {
+  for (const signal of runs.flatMap(({ health }) => health)) {
     const { illNs: _ill, outageNs: _out, totals: _totals, informers: _counts, ...record } = signal;
     const key = `${record.kind} ${record.subject}`;
     const known = bySignal.get(key);

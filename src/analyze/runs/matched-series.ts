@@ -72,7 +72,7 @@ export function match(
     }
     return { kind: 'counter', total, good, hasOutcome, window };
   }
-  if (metrics.work?.some(({ labels }) => belongs({ name: WORK_METRIC, labels }))) {
+  if (metrics.work.some(({ labels }) => belongs({ name: WORK_METRIC, labels }))) {
     const work = workOf([{ metrics }], { window: span, belongs });
     const good = sumWork(work, ({ succeeded }) => succeeded);
     return {

@@ -95,7 +95,7 @@ export function workOf(
   const all = new Map<string, Totals>();
   for (const { metrics } of runs) {
     const { segments } = selectSegments(metrics.segments, window?.fromNs, window?.toNs);
-    for (const { labels, series, perSegment, deadlineNs } of metrics.work ?? []) {
+    for (const { labels, series, perSegment, deadlineNs } of metrics.work) {
       const isNamed = belongs({ name: WORK_METRIC, labels });
       const measuring = isNamed ? undefined : series.find(belongs);
       if (!isNamed && measuring === undefined) continue;
@@ -128,8 +128,8 @@ function withBacklog(
   const [fromNs, toNs] = [segments.at(0)?.fromNs ?? 0, segments.at(-1)?.toNs ?? 0];
   if (window !== undefined && window.toNs < toNs) return work;
   const isOwn = ({ labels }: WorkResult): boolean => workName(labels) === workName(work);
-  const accounts = runs.flatMap(({ metrics }) => metrics.work?.filter(isOwn) ?? []);
-  const backlogs = accounts.map((one) => one.backlogs ?? []);
+  const accounts = runs.flatMap(({ metrics }) => metrics.work.filter(isOwn));
+  const backlogs = accounts.map((one) => one.backlogs);
   const growth = backlogGrowth(backlogs, accounts[0].deadlineNs, toNs - fromNs);
   return growth > 0
     ? { ...work, backlogPerSecond: (growth * accounts.length) / runs.length }

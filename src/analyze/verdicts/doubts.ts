@@ -18,7 +18,7 @@ const SETTLED_NS = SETTLED_S * NS_PER_S;
 const BACKLOG_NS = 60 * NS_PER_S;
 
 function reactions(scenario: Scenario, run: RunResult): Unreached[] {
-  const { metrics, simulatedNs, health = [] } = run;
+  const { metrics, simulatedNs, health } = run;
   const hasAllPods = health.every(({ kind, recovered }) => kind !== 'pods' || recovered);
   return scenario.faults.flatMap((fault) => {
     const start = metrics.events.find((row) => row.kind === 'fault' && row.subject === fault.name);

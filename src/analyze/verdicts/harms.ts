@@ -22,11 +22,7 @@ function faultsIn(scenario: Scenario, run: RunResult): Trigger[] {
 }
 
 /** A fault explains what begins while it lasts or soon after it, and what follows from that. */
-function isExplained(
-  atNs: number,
-  faults: readonly Trigger[],
-  { health = [] }: RunResult,
-): boolean {
+function isExplained(atNs: number, faults: readonly Trigger[], { health }: RunResult): boolean {
   const ill = health.flatMap(({ illNs }) => periodsOf(illNs)).sort((a, b) => a.fromNs - b.fromNs);
   return faults.some(({ fromNs, toNs }) => {
     let untilNs = (toNs ?? Infinity) + DELAY_NS_MAX;
@@ -56,7 +52,7 @@ export function harmAfterFaults(
   const faults = faultsIn(scenario, run);
   const ended = faults.flatMap((last) => (last.toNs === null ? [] : { last, endNs: last.toNs }));
   if (ended.length === 0 || ended.length < faults.length || run.interrupted) return undefined;
-  const record = run.health?.find(
+  const record = run.health.find(
     (one) =>
       // `recoveryOf` judges the requests.
       one.kind !== 'requests' && isFeltAtEnd(one) && (one.sinceNs ?? 0) >= faults[0].fromNs,
@@ -77,7 +73,7 @@ function harmsOfRun(scenario: Scenario, run: RunResult): Harm[] {
   const faults = faultsIn(scenario, run);
   const isOwn = (atNs: number): boolean => !isExplained(atNs, faults, run);
   const lasting = harmAfterFaults(scenario, run);
-  const outage = run.health?.find(({ outageNs }) =>
+  const outage = run.health.find(({ outageNs }) =>
     periodsOf(outageNs).some(({ fromNs }) => isOwn(fromNs)),
   );
   const kill = run.metrics.events.find(

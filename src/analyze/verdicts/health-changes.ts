@@ -52,7 +52,7 @@ function find<Found extends Identity>(all: readonly Found[], { kind, subject }: 
 }
 
 /** A run names only its worst workloads, so one that it omits is known only if all are healthy. */
-function measured({ health = [] }: RunResult, signal: Identity, measure: Timed): number | null {
+function measured({ health }: RunResult, signal: Identity, measure: Timed): number | null {
   const record = find(health, signal);
   if (record !== undefined) return MEASURES[measure](record);
   const all = signal.kind === 'pods' ? find(health, { kind: 'pods', subject: '' }) : undefined;

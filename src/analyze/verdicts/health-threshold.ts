@@ -43,7 +43,7 @@ export function judgeHealth(
     return { ...empty, reason: 'not-measured', note };
   }
   const ill = runs
-    .flatMap(({ health = [] }) => health)
+    .flatMap(({ health }) => health)
     .map((record) => ({ record, illNs: illNsOf(record, selector, empty) }))
     .filter(({ illNs }) => illNs > 0);
   const value = ill.reduce((most, { illNs }) => Math.max(most, illNs), 0) / NS_PER_S;

@@ -15,7 +15,7 @@ function haveSameResult(a: PointSummary, b: PointSummary): boolean {
   return (
     haveSameEvents(a, b) &&
     verdictsOf(a) === verdictsOf(b) &&
-    a.diagnosis?.room?.used === b.diagnosis?.room?.used
+    a.diagnosis.room?.used === b.diagnosis.room?.used
   );
 }
 

@@ -27,7 +27,7 @@ interface Series {
 }
 
 /** Lists a run's series, including those that have no samples because no work has finished. */
-function seriesOf({ tallies, counters, levels, work = [] }: MetricsResult): Series[] {
+function seriesOf({ tallies, counters, levels, work }: MetricsResult): Series[] {
   const offered = work.flatMap(({ labels, series }) => [{ name: WORK_METRIC, labels }, ...series]);
   return [...tallies, ...counters, ...levels, ...offered];
 }

@@ -47,7 +47,7 @@ export function judgeCompletion(
   runs: readonly RunResult[],
   belongs: SeriesFilter,
 ): CountedResult {
-  const accounts = runs.flatMap(({ metrics }) => metrics.work ?? []);
+  const accounts = runs.flatMap(({ metrics }) => metrics.work);
   if (!allRecorded('work', runs)) {
     const note = 'these results did not record it; run the scenario again';
     return withSamples({ ...empty, note, reason: 'not-measured' }, 0);

@@ -32,7 +32,7 @@ export const KUBERNETES_SLOS: RunCondition = {
     return [{ label: 'SLOs', when: 'under the Kubernetes SLOs', remark, set, apply: withSlos }];
   },
   mayMatter({ scenario: given, runs, point: { diagnosis } }) {
-    const { health = [] } = diagnosis ?? {};
+    const { health } = diagnosis;
     if (health.some(({ state }) => state !== 'healthy')) return false;
     const scenario = withSlos(given);
     return pointOf(scenario, runs).thresholds.some(isAtRisk);

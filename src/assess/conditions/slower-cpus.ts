@@ -33,10 +33,7 @@ export function onSlowerCpus(scenario: Scenario, factor = CPU_COST_FACTOR): Scen
 }
 
 /** CPUs can idle during an outage, so their use is compared with the time outside it. */
-function uses(
-  { metrics, health = [], simulatedNs }: RunResult,
-  kind: 'cpu' | 'go-runtime',
-): boolean {
+function uses({ metrics, health, simulatedNs }: RunResult, kind: 'cpu' | 'go-runtime'): boolean {
   const outageNs = Math.max(0, ...health.map(({ outage }) => outage?.durationNs ?? 0));
   const least = UTILIZATION_MIN * (1 - outageNs / simulatedNs);
   return metrics.resources.some(
@@ -72,13 +69,13 @@ export const SLOWER_CPUS: RunCondition = {
     { ...slowerCpuWording(WARNING_FACTOR), apply: (one) => onSlowerCpus(one, WARNING_FACTOR) },
   ],
   mayMatter({ scenario, runs, point }) {
-    const { recovery } = point.diagnosis ?? {};
+    const { recovery } = point.diagnosis;
     return (
       recovery !== undefined && hasRecovered(recovery) && dependsOnCpu(scenario, runs[0], recovery)
     );
   },
   record({ state }, { point }, after) {
-    const { recovery } = point.diagnosis ?? {};
+    const { recovery } = point.diagnosis;
     if (recovery === undefined || state === 'needless') return {};
     const outcome = after?.point.diagnosis?.recovery ?? null;
     return { recovery: { ...recovery, onSlowerCpus: { factor: WARNING_FACTOR, outcome } } };

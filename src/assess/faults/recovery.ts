@@ -27,7 +27,7 @@ export async function runUntilRecovery(
 ): Promise<RecoveryRun> {
   const attempt = async (afterS: number): Promise<RecoveryRun> => {
     const { summary } = await judgeOnce(lasting(afterS), label, study);
-    return { recovery: summary.diagnosis?.recovery, afterS };
+    return { recovery: summary.diagnosis.recovery, afterS };
   };
   const first = await attempt(RECOVERY_WAIT_S.first);
   const state = first.recovery?.state;

@@ -10,7 +10,7 @@ export async function tryBreakers(
   reruns: Reruns,
   read: RemedySearch['read'],
 ): Promise<TriedBreaker[]> {
-  const loops = reruns.original.point.diagnosis!.causes.filter(({ kind }) => kind === 'loop');
+  const loops = reruns.original.point.diagnosis.causes.filter(({ kind }) => kind === 'loop');
   const tried: TriedBreaker[] = [];
   for (const remedy of remediesToTry(loops)) {
     const scenario = read(remedy.set);

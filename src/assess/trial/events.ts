@@ -90,7 +90,7 @@ export class EventSuspects {
   /** A limit can hide what a fault does, so a remedy can make a harmless fault matter. */
   async unmask(outcome: Outcome): Promise<Outcome | null> {
     const { guilty, harmless, undecided } = this.verdicts;
-    if (!outcome.point.diagnosis!.causes.some((cause) => this.#isIn(harmless, cause))) return null;
+    if (!outcome.point.diagnosis.causes.some((cause) => this.#isIn(harmless, cause))) return null;
     const found = (await this.#blame(outcome, harmless)).guilty;
     if (found.length === 0) return null;
     const rest = harmless.filter((suspect) => !found.includes(suspect));
@@ -123,7 +123,7 @@ export class EventSuspects {
   /** An undecided fault counts if the events point to it. */
   blamed(): Cause[] {
     const { guilty, undecided } = this.verdicts;
-    const proposed = this.#reruns.original.point.diagnosis!.causes;
+    const proposed = this.#reruns.original.point.diagnosis.causes;
     const isProposed = (cause: Cause): boolean => proposed.some((one) => isSameCause(one, cause));
     return this.#events
       .filter((one) => this.#isIn(guilty, one) || (this.#isIn(undecided, one) && isProposed(one)))
@@ -133,7 +133,7 @@ export class EventSuspects {
   }
 
   #isCertain(cause: Cause): boolean {
-    const proposed = this.#reruns.original.point.diagnosis!.causes;
+    const proposed = this.#reruns.original.point.diagnosis.causes;
     return proposed.some((one) => 'isCertain' in one && isSameCause(one, cause));
   }
 
@@ -171,7 +171,7 @@ export class EventSuspects {
   /** The limits that an outcome suggests, once the harmless faults are overlooked. */
   #limitsOf({ scenario, run, point }: Outcome): Cause[] {
     const isHarmless = (cause: Cause): boolean => this.#isIn(this.verdicts.harmless, cause);
-    let { causes, health, recovery } = point.diagnosis!;
+    let { causes, health, recovery } = point.diagnosis;
     if (causes.some(isHarmless)) {
       const names = this.#events.filter(isHarmless).map(({ name }) => name);
       const events = run.metrics.events.filter(

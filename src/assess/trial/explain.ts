@@ -147,7 +147,7 @@ class Inquiry {
     if (!outcome) return null;
     this.failsWithLessLoad = fails(outcome);
     // Too little load to measure anything is no cure.
-    if (fails(outcome) || outcome.point.diagnosis!.verdict === 'no-data') return null;
+    if (fails(outcome) || outcome.point.diagnosis.verdict === 'no-data') return null;
     // Nor is work that is still undone, but no longer overdue.
     if (shrinkages(this.#reruns.original.point, outcome.point).length === 0) return null;
     const cause: LoadCause = { kind: 'load', name: '', remedy };
@@ -173,7 +173,7 @@ export async function explain(
   study: Study,
   budgetEvents: number,
 ): Promise<Diagnosis> {
-  const diagnosis = subject.point.diagnosis!;
+  const diagnosis = subject.point.diagnosis;
   const original = hasMisses(subject.point) ? originalOf(subject) : undefined;
   if (original === undefined) return diagnosis;
   const reruns = new Reruns(original, study, budgetEvents);

@@ -48,7 +48,7 @@ function missOf(harm: Check): Move[] {
 }
 
 function losesLease({ run }: OneRun): boolean {
-  return run.metrics.waits?.stops.some(({ kind }) => kind === 'leader-lease') ?? false;
+  return run.metrics.waits.stops.some(({ kind }) => kind === 'leader-lease');
 }
 
 /** A roll restarts a leader once or several times, depending on which standby wins. */

@@ -60,7 +60,7 @@ export class SettingSuspects {
     this.#reruns = reruns;
     this.#read = read;
     const all = read([])?.changedSettings ?? [];
-    const keepsTimers = hasMinorElection(reruns.original.point.diagnosis!.health);
+    const keepsTimers = hasMinorElection(reruns.original.point.diagnosis.health);
     this.#open = keepsTimers ? all.filter((one) => !isLongerEtcdTimer(one)) : all;
     this.corrected = reruns.original;
   }
@@ -113,7 +113,7 @@ export class SettingSuspects {
   }
 
   #proposed(): readonly Cause[] {
-    return this.corrected.point.diagnosis!.causes;
+    return this.corrected.point.diagnosis.causes;
   }
 
   #scenarioWith(set: readonly string[]): Scenario | null {
@@ -166,7 +166,7 @@ export class SettingSuspects {
   #defaultRemedy(settings: Settings, { scenario, point }: Outcome): Remedy | null {
     const remedy = defaultRemedy(settings, scenario);
     const aftermath = this.#proposed()
-      .filter(({ kind }) => !point.diagnosis!.causes.some((left) => left.kind === kind))
+      .filter(({ kind }) => !point.diagnosis.causes.some((left) => left.kind === kind))
       .flatMap((ended) => ('path' in ended && LIMITS[ended.kind].aftermath) || []);
     return remedy && { ...remedy, steps: [...(remedy.steps ?? []), ...aftermath] };
   }

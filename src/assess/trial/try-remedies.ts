@@ -53,8 +53,8 @@ export interface TriedRemedies extends Pick<Trial, 'remedy' | 'dropped' | 'untri
 
 /** `original` has what a fault hit. Replicas that a remedy adds are not tuned in turn. */
 function candidatesOf({ causes, outcome }: State, original: Outcome): Step[] {
-  const keepsTimers = hasMinorElection(original.point.diagnosis!.health);
-  const room = outcome.point.diagnosis?.room?.remedy;
+  const keepsTimers = hasMinorElection(original.point.diagnosis.health);
+  const room = outcome.point.diagnosis.room?.remedy;
   const steps = remediesToTry(causes).map((remedy) => ({
     remedy,
     cause: causes.find((cause) => remediesToTry([cause]).includes(remedy)),
@@ -128,7 +128,7 @@ class RemedyTrials {
       unproven > 0 ? [] : [...this.failed.values()].map(({ remedy }) => remedy.set.join());
     const all = candidatesOf(state, this.start.outcome);
     const steps = all.filter(({ remedy }) => !failed.includes(remedy.set.join()));
-    const [was, is] = [this.start, state].map(({ outcome }) => outcome.point.diagnosis!.verdict);
+    const [was, is] = [this.start, state].map(({ outcome }) => outcome.point.diagnosis.verdict);
     return was === 'fail' && is === 'pass' ? steps.filter((one) => !isCostly(one)) : steps;
   }
 
@@ -149,7 +149,7 @@ class RemedyTrials {
     if (fails(this.start.outcome) ? !fails(after) : !hasMisses(after.point)) return 'resolved';
     if (this.sparesClients(next)) return 'resolved';
     // The trigger itself still does harm, which is no reason for further changes.
-    const { recovery, verdict } = after.point.diagnosis!;
+    const { recovery, verdict } = after.point.diagnosis;
     if (hasCollapsed(this.start.outcome) && hasRecovered(recovery)) {
       if (verdict !== 'fail') return 'resolved';
       if (hasCollapsed(before)) return 'better';
@@ -219,7 +219,7 @@ function noteEffects(reruns: Reruns, { from, steps, outcome }: State): void {
 
 /** The remedies of `best`. The last one says when a limit that stopped the first run is back. */
 function withLifetime({ steps, outcome }: State, start: State): Remedy[] {
-  const failed = start.outcome.run.metrics.waits?.stops.map(({ kind }) => kind) ?? [];
+  const failed = start.outcome.run.metrics.waits.stops.map(({ kind }) => kind);
   return steps.map(({ remedy }, i) => ({
     ...remedy,
     lastsSeconds:
@@ -249,7 +249,7 @@ export async function tryRemedies(reruns: Reruns, search: RemedySearch): Promise
     effect,
     ...(costs.length > 0 && { costs }),
     thresholds: point.thresholds,
-    after: point.diagnosis!,
+    after: point.diagnosis,
   };
   if (best.steps.length > 1) noteEffects(reruns, best);
   const isKept = ({ setting }: Remedy): boolean => remedies.some((one) => one.setting === setting);

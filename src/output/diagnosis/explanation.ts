@@ -36,7 +36,7 @@ function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSumm
 function roomParagraphs(point: PointSummary, place: string, isAsked: boolean): Paragraphs[] {
   const { room, causes, verdict, trial } = point.diagnosis;
   const isCalm = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
-  if (room === null || !isCalm || point.diagnosis?.conditions?.some(isHarmful)) return [];
+  if (room === null || !isCalm || point.diagnosis.conditions?.some(isHarmful)) return [];
   const os = room.includesOs ? ` with ${OS_GIB} GiB for the OS` : '';
   const text = `${resourceText(room)}${os}${place}.`;
   if (isBottleneck(room, point)) {

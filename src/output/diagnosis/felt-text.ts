@@ -44,7 +44,7 @@ function failingClause(point: PointSummary): string {
 function isAlone({ diagnosis }: PointSummary, component: string): boolean {
   const isOfIt = ({ kind, subject }: HealthSignal): boolean =>
     kind === 'processes' && subject === component;
-  return diagnosis?.health.find(isOfIt)?.wanted === 1;
+  return diagnosis.health.find(isOfIt)?.wanted === 1;
 }
 
 function outageClause(point: PointSummary, ill: readonly HealthSignal[]): string {
@@ -99,7 +99,7 @@ export function sparedText(points: readonly PointSummary[]): string {
   if (!points.every(isDisruptedCluster)) return '';
   const isNone = (name: string): boolean => points.every((one) => amountOf(one, name) === 0);
   const isOpen = points.some((point) => figureOf(point, 'pods_evicted')?.isAtLeast);
-  const isApiTold = points.length > 1 || points[0].diagnosis?.health[0]?.kind === 'requests';
+  const isApiTold = points.length > 1 || points[0].diagnosis.health[0]?.kind === 'requests';
   const isFailing = isNone('outage') && (hasFeltHarm(points[0]) || !isApiTold);
   const clauses = [
     isNone('outage') && isNone('calls_failing') ? 'the API stayed up' : '',
@@ -112,7 +112,7 @@ export function sparedText(points: readonly PointSummary[]): string {
 
 /** Whether the API was away while the pods that already ran went on. */
 function sparesRunningPods(point: PointSummary): boolean {
-  const stopped = point.diagnosis?.health.some(({ reason }) => reason === 'stopped');
+  const stopped = point.diagnosis.health.some(({ reason }) => reason === 'stopped');
   const losses = ['nodes_not_ready', 'pods_evicted'].map((name) => amountOf(point, name));
   return Boolean(amountOf(point, 'outage')) && !stopped && losses.every((lost) => lost === 0);
 }
@@ -122,9 +122,7 @@ function hangsOnLostHost(point: PointSummary): boolean {
     cause.kind === 'fault' &&
     cause.action === 'kill' &&
     /^(control-plane|zone)\//.test(cause.target);
-  return (
-    failingBeyondOutage(point) !== undefined && (point.diagnosis?.causes.some(isOfHost) ?? false)
-  );
+  return failingBeyondOutage(point) !== undefined && point.diagnosis.causes.some(isOfHost);
 }
 
 /** No figure of a failover shows that an add-on exited. */

@@ -82,7 +82,7 @@ export function illHealth(point: PointSummary): HealthSignal[] {
 }
 
 function collapseOf(point: PointSummary): string {
-  return collapseClause(point.diagnosis?.recovery);
+  return collapseClause(point.diagnosis.recovery);
 }
 
 /** The first point that collapsed, or else with an outage, or else with any ill health. */

@@ -26,7 +26,7 @@ function untabledNotes(summary: Summary): Note[] {
 export function prominentNotes(summary: Summary): DecisiveNote[] {
   return decisiveNotes(
     untabledNotes(summary),
-    answerFacts(summary.points, summary.varied ?? summary.question?.topics),
+    answerFacts(summary.points, summary.varied ?? summary.question.topics),
   );
 }
 

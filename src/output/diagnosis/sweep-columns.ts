@@ -96,7 +96,7 @@ export function allColumns(summary: Summary, figures: readonly ShownFigure[]): P
     return !['storage', 'load'].includes(figure.subject) || varied?.includes('storage') === true;
   };
   const asked = askedFirst(figures);
-  const shown = asked.filter(({ asked }) => asked! < (question?.shown.length ?? 0));
+  const shown = asked.filter(({ asked }) => asked! < question.shown.length);
   const harms = figures.filter(
     (one) => isFelt(one) && doubledFigures(points).some(({ name }) => name === one.name),
   );
@@ -109,7 +109,7 @@ export function allColumns(summary: Summary, figures: readonly ShownFigure[]): P
   const all = thresholdColumns(judgedValues(summary));
   const judged = all.filter((column) => tellsApart(column, points));
   // The user's own thresholds follow the main figure, and those of a benchmark lead.
-  const isOwn = asked.length > shown.length && Boolean(question?.judged.length);
+  const isOwn = asked.length > shown.length && Boolean(question.judged.length);
   const beforeJudged = points[0]?.benchmarkSteps ? 0 : isOwn ? shown.length + 1 : first.length;
   const own = [
     ...columnsOf(first.slice(0, beforeJudged)),
@@ -163,7 +163,7 @@ export function fittingColumns(summary: Summary, columns: readonly PointColumn[]
   const widthOf = ({ head, cell }: PointColumn): number =>
     2 +
     Math.max(Math.min(head.length, HEAD_CHARS_MAX), ...points.map((one) => cell(one).text.length));
-  const shown = summary.question?.shown.length ?? 0;
+  const shown = summary.question.shown.length;
   const least = COLUMNS_MIN + shown;
   const fixed = [...axisColumns(axes), ...lastColumns(points, columns.slice(0, least))];
   const reasons = fixed.find(({ head }) => head === REASON_HEAD);

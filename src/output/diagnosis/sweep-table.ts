@@ -132,7 +132,7 @@ export function sweepTable(
     .map(({ label, name }, i) =>
       i < RANGES_MAX ? `${label} (${rangeOf(summary.points, name)})` : label,
     );
-  const absent = (summary.question?.shown ?? []).filter(
+  const absent = summary.question.shown.filter(
     (name) => !summary.points.some((one) => figureOf(one, name)),
   );
   return [

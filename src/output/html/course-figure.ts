@@ -138,7 +138,7 @@ function worstRun({ summary, runs }: ReportPoint): RunResult {
   const keys = ['kind', 'subject', 'sinceNs', 'durationNs', 'worst'] as const;
   const described =
     ill &&
-    runs.find(({ health }) => health?.some((one) => keys.every((key) => one[key] === ill[key])));
+    runs.find(({ health }) => health.some((one) => keys.every((key) => one[key] === ill[key])));
   const miss = leadingMiss(summary);
   if (described || miss === undefined) return described ?? runs[0];
   const sign = isUpper(miss.operator) ? 1 : -1;

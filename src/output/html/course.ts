@@ -49,7 +49,7 @@ function capped(lanes: readonly CourseLane[], noun: string): readonly CourseLane
 
 function faultLanes({ metrics }: RunResult, { diagnosis }: PointSummary): CourseLane[] {
   const isCause = ({ label }: CourseLane): number =>
-    Number(diagnosis?.causes.some((one) => one.kind === 'fault' && one.name === label) ?? false);
+    Number(diagnosis.causes.some((one) => one.kind === 'fault' && one.name === label));
   return groupsBy(faultSpans(metrics.events), ({ label }) => label)
     .map(
       (spans): CourseLane => ({
@@ -83,7 +83,7 @@ function periodsOf(state: Period['state'], edgesNs: readonly number[] = []): Per
   );
 }
 
-function healthLanes({ health = [], simulatedNs }: RunResult, point: PointSummary): CourseLane[] {
+function healthLanes({ health, simulatedNs }: RunResult, point: PointSummary): CourseLane[] {
   const ill = illHealth(point);
   // A green lane would contradict a threshold that misses.
   const isWell = ill.length === 0 && point.thresholds.every(({ verdict }) => !isMiss(verdict));

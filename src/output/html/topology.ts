@@ -51,7 +51,7 @@ export function topology(point: ReportPoint, prefix: string): Picture[] {
   const run = point.runs[0];
   if (run === undefined) return [];
   const { scenario } = point;
-  const nodeHealth = point.summary.diagnosis?.health.find(({ kind }) => kind === 'nodes');
+  const nodeHealth = point.summary.diagnosis.health.find(({ kind }) => kind === 'nodes');
   const failed = downtimes(run, nodeHealth?.recovered ?? false);
   const hosts = scenario.hosts.map((host) => hostBox(host, point, failed));
   const nodes = (scenario.kubernetes?.nodeGroups ?? []).map((group) =>

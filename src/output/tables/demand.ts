@@ -34,7 +34,7 @@ export const demandTable: ResultTable<Row> = {
 };
 
 export function* demandRows({ results }: Pick<OutputInput, 'results'>): Generator<Row> {
-  for (const { point, replication, demand = [] } of results) {
+  for (const { point, replication, demand } of results) {
     for (const { component, instance, ...use } of demand) {
       for (const resource of ['cpu', 'memory'] as const) {
         for (const cause of [...use[resource]].sort((a, b) => b.amount - a.amount)) {

@@ -80,7 +80,7 @@ function scaled(values: Values | undefined, divisor: number): Values {
 
 function errorsOf(run: RunResult, { name, errors }: Operation): Float64Array {
   const rates = combined(run, errors, 'rate', 'sum');
-  const counted = run.metrics.intervals?.[`${name}/errors`];
+  const counted = run.metrics.intervals[`${name}/errors`];
   return Float64Array.from(
     { length: rowsOf(run) },
     (_, row) => Math.round((rates?.[row] ?? 0) * secondsOf(run, row)) + (counted?.[row] ?? 0),
@@ -96,7 +96,7 @@ function operationFigures(operation: Operation): Figure[] {
     name: `${name}_${word}_${unit}`,
     unit,
     description: `The ${word} of their latency.`,
-    of: (run) => scaled(run.metrics.intervals?.[`${name}_${word}`], NS_PER[unit]),
+    of: (run) => scaled(run.metrics.intervals[`${name}_${word}`], NS_PER[unit]),
   });
   return [
     { name: `${name}_count`, unit: '', description: `Samples: ${what}.`, of: count },
@@ -154,7 +154,7 @@ const FIGURES: readonly Figure[] = [
     name: 'nodes_ready',
     unit: '',
     description: 'Nodes that run and are Ready at the end of the interval.',
-    of: (run) => run.metrics.intervals?.nodes_ready ?? null,
+    of: (run) => run.metrics.intervals.nodes_ready ?? null,
   },
   {
     name: 'disk_iops',

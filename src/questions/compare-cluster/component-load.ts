@@ -14,7 +14,7 @@ export class RunMetrics {
   readonly #rows: readonly MetricRow[];
   readonly #demand: NonNullable<RunResult['demand']>;
 
-  constructor({ metrics, demand = [] }: RunResult) {
+  constructor({ metrics, demand }: RunResult) {
     this.#demand = demand;
     this.#rows = metricRows(metrics, selectSegments(metrics.segments));
   }

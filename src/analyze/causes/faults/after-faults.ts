@@ -32,7 +32,7 @@ function standsAlone({ kind, share, stage, path }: LimitCause, faultNs: number):
 /** `faultNs` is when the first fault began. */
 export function afterFault(cause: Cause, faultNs: number, runs: readonly RunResult[]): Cause {
   if (!('path' in cause)) return cause;
-  const impaired = runs.flatMap(({ metrics }) => metrics.waits?.impaired ?? []);
+  const impaired = runs.flatMap(({ metrics }) => metrics.waits.impaired);
   const sifted = <Limit extends BindingLimit>(limit: Limit): Limit =>
     impaired.some(({ kind, name }) => kind === limit.kind && name === limit.name)
       ? { ...limit, remedy: null, alternatives: undefined }

@@ -147,7 +147,7 @@ export function isFinal(stop: Pick<Stop, 'kind' | 'name'>): boolean {
 export function stopCause(tracer: WaitTracer): (Cause & LimitCause) | null {
   const { runs, window } = tracer.reader;
   const stops = runs
-    .flatMap(({ metrics }) => metrics.waits?.stops ?? [])
+    .flatMap(({ metrics }) => metrics.waits.stops)
     // A refused pull affects only its pod, so the pods' own waits name it.
     .filter(({ kind, atNs }) => kind !== 'pull-rate-limit' && atNs < window.toNs)
     .sort((a, b) => a.atNs - b.atNs);

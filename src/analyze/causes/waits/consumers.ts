@@ -32,7 +32,7 @@ export function largestUse(
 ): LargestUse | null {
   const isOwn = ({ instance, component }: ReplicaDemand): boolean =>
     instance === name || component === name;
-  const replicas = runs.flatMap(({ demand = [] }) => demand.filter(isOwn));
+  const replicas = runs.flatMap(({ demand }) => demand.filter(isOwn));
   const uses = replicas
     .flatMap((replica) => replica[resource])
     .filter(({ cause, amount }) => amount > 0 && !NO_CAUSE.includes(cause));
@@ -52,9 +52,7 @@ export function largestUse(
       : component === 'etcd' && use === 'lists';
   const servers =
     component === 'etcd'
-      ? runs.flatMap(({ demand = [] }) =>
-          demand.filter((one) => one.component === 'kube-apiserver'),
-        )
+      ? runs.flatMap(({ demand }) => demand.filter((one) => one.component === 'kube-apiserver'))
       : replicas;
   // The memory of lists has no account by client, but their CPU time has.
   const calls = isByClient

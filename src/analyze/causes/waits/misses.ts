@@ -368,7 +368,7 @@ function stallEvidence(tracer: WaitTracer): Evidence {
 /** What held up the heartbeats before each election. */
 function electionEvidence({ reader, scenario }: WaitTracer): Evidence {
   const waits = reader.runs
-    .flatMap(({ metrics }) => metrics.waits?.stops ?? [])
+    .flatMap(({ metrics }) => metrics.waits.stops)
     .filter(({ kind }) => kind === 'election-timeout')
     .flatMap(({ waits = [], count }) => waits.map((one) => ({ ...one, meanNs: one.ns / count })));
   const work = { kind: 'Raft heartbeats', load: '' };

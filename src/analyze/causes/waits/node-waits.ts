@@ -38,7 +38,7 @@ export class NodeWaits {
       case 'cloud call':
         return this.cloudCalls(wait.name);
       case 'failed pull': {
-        const stops = this.#reader.runs.flatMap(({ metrics }) => metrics.waits?.stops ?? []);
+        const stops = this.#reader.runs.flatMap(({ metrics }) => metrics.waits.stops);
         const limited = stops.find(({ kind }) => kind === 'pull-rate-limit');
         return limited === undefined ? [] : [{ ...wait, kind: limited.kind, name: limited.name }];
       }

@@ -206,7 +206,7 @@ export class WaitReader {
 
   #profiles(kind: string, matches: LabelFilter): [WaitsResult, WaitProfileResult][] {
     return this.runs.flatMap(({ metrics: { waits } }) =>
-      (waits?.profiles ?? [])
+      waits.profiles
         .filter((profile) => profile.kind === kind && matches(profile.labels))
         .map((profile): [WaitsResult, WaitProfileResult] => [waits, profile]),
     );

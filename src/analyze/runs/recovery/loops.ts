@@ -38,7 +38,7 @@ function largest(all: readonly Amount[]): string[] {
     .map(({ detail }) => detail);
 }
 
-function serverCpu({ demand = [] }: RunResult): CauseDemand[] {
+function serverCpu({ demand }: RunResult): CauseDemand[] {
   return demand.flatMap(({ component, cpu }) => (component === 'kube-apiserver' ? cpu : []));
 }
 
@@ -129,7 +129,7 @@ function redialLoops(aftermath: Aftermath): Loop[] {
 /** The loops of clients. Retries that reach no server, or an etcd that is down, sustain nothing. */
 export function clientLoops(aftermath: Aftermath): Loop[] {
   const { run, phases } = aftermath;
-  if (run.health?.some(({ kind, reason, recovered }) => kind === 'etcd' && reason && !recovered))
+  if (run.health.some(({ kind, reason, recovered }) => kind === 'etcd' && reason && !recovered))
     return [];
   const all = counterSeries(run, 'apiserver_request_total');
   const [requestsBefore, requests] = [phases.before, phases.last].map((phase) =>

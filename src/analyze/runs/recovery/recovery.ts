@@ -150,7 +150,7 @@ function isIllAtEnd(
 
 /** Null if the run has no trigger, or if its last harm came long after any. */
 function recoveryOfRun(scenario: Scenario, run: RunResult): RunRecovery | null {
-  const { health = [], simulatedNs } = run;
+  const { health, simulatedNs } = run;
   const triggers = triggersOf(scenario, run);
   const requests = health.filter(({ kind }) => kind === 'requests');
   if (triggers.length === 0 || requests.length === 0 || run.interrupted) return null;
