@@ -29,6 +29,20 @@ const common = {
   metafile: true,
 };
 
+/** re2js takes 25 ms to load, and only a few benchmark templates use it. This loads it on use. */
+const lazyRegex = {
+  name: 'lazy-re2js',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^re2js$/ }, ({ path, kind }) =>
+      kind === 'require-call' ? { path, external: true } : { path, namespace: 'lazy' },
+    );
+    bundler.onLoad({ filter: /./, namespace: 'lazy' }, () => ({
+      contents:
+        "export const RE2JS = new Proxy({}, { get: (_, key) => require('re2js').RE2JS[key] });",
+    }));
+  },
+};
+
 /** The entry points share chunks, so that a command loads only what it needs. */
 export function nodeOptions(outdir) {
   return {
@@ -49,6 +63,7 @@ export function nodeOptions(outdir) {
     // Use yaml's browser build. Its Node build reads process.env for every token, which is slow.
     alias: { yaml: join(dirname(resolve('yaml/package.json')), 'browser/index.js') },
     banner: { js: REQUIRE_BANNER },
+    plugins: [lazyRegex],
   };
 }
 

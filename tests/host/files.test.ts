@@ -222,13 +222,26 @@ test('reads gzip files, and refuses truncated and oversized ones', ({ folder }) 
   assert.throws(() => [...readTextChunks(path, 'trace')], /truncated or damaged/);
 });
 
+test('a large gzip file is passed on before its end is read', ({ folder }) => {
+  const path = join(folder, 'large.log.gz');
+  const member = gzipSync(Array.from({ length: 100_000 }, (_, i) => `${i}`.padEnd(10)).join(''), {
+    level: 1,
+  });
+  writeFileSync(path, Buffer.concat([...Array(40).fill(member), member.subarray(0, 100)]));
+  let length = 0;
+  assert.throws(() => {
+    for (const chunk of readTextChunks(path, 'log')) length += chunk.length;
+  }, /damaged gzip file/);
+  assert.ok(length > 30e6 && length <= 40e6, `${length}`);
+});
+
 test('refuses a gzip file that `gzip -t` refuses, small or streamed', ({ folder }) => {
   const path = join(folder, 'dump.json.gz');
   const read = (...parts: Uint8Array[]): number => {
     writeFileSync(path, Buffer.concat(parts));
     return [...readTextChunks(path, 'dump')].join('').length;
   };
-  // Stored blocks make the second text too large to be unpacked at once.
+  // Stored blocks make the second file span several reads.
   for (const length of [100, 3_000_000]) {
     const packed = gzipSync('a'.repeat(length), { level: 0 });
     const flipped = (at: number) => packed.map((byte, i) => (i === at ? byte ^ 1 : byte));

@@ -101,6 +101,7 @@ test('time, depth and size are limited', () => {
   const doubled = (step: string): string => `{{$a := list 1}}{{range 99}}{{$a = ${step}}}{{end}}`;
   for (const [text, message] of [
     ['{{range 99999999999}}{{end}}', 'million steps'],
+    ['{{regexMatch "(a|b){1000}c" (repeat 1000000 "a")}}', 'million steps'],
     ['{{define "a"}}{{template "a"}}{{end}}{{template "a"}}', 'levels deep'],
     [`{{${'('.repeat(9999)}}}`, 'levels deep'],
     ['{{if 1}}'.repeat(9999), 'levels deep'],
@@ -147,6 +148,8 @@ test("regular expressions have RE2's classes and escapes", () => {
     ['[\\w-.]+', 'aB-1_.'],
     ['\\pL$', 'é'],
     ['\\x{31}\\_', '1_'],
+    ['\\Q_.\\E\\p{Latin}', '_.é'],
+    ['a(?i)b', 'aB'],
     ['[[:unknown:]]', null],
   ]) {
     const text = `{{regexFind \`${pattern}\` "aB-1_.é"}}`;

@@ -21,6 +21,9 @@ test('detects each banned API and suggests a replacement', () => {
   const bad = [
     'const t = Date.now();',
     'const t = new Date();',
+    'const t = new Date(2025, 0, 1);',
+    "const t = Date.parse('2025-01-01T00:00');",
+    'const h = new Date(0).getHours();',
     'const t = performance.now();',
     'const x = Math.random();',
     'const x = Math.log(2);',
@@ -61,6 +64,7 @@ test('allows code that only resembles a banned API', () => {
     'const { process } = member; process.execute(1);',
     'for (const process of all) process.stop();',
     'member.process.execute(1);',
+    'const t = new Date(Date.UTC(2025, 0, 1)).toISOString();',
     '// Math.random() and Date.now() are banned',
     "const text = 'Date.now()';",
   ];

@@ -45,6 +45,17 @@ const GLOBALS: readonly Ban[] = [
 
 /** Methods that are banned on any receiver. */
 const METHODS: readonly Ban[] = [
+  {
+    names: [
+      ...'FullYear Month Date Day Hours Minutes Seconds'
+        .split(' ')
+        .flatMap((part) => [`get${part}`, `set${part}`]),
+      'getTimezoneOffset',
+      'toDateString',
+      'toTimeString',
+    ],
+    instead: 'the getUTC methods, or toISOString',
+  },
   { names: ['localeCompare'], instead: 'a < b ? -1 : a > b ? 1 : 0' },
   {
     names: [
@@ -80,11 +91,12 @@ export const FREE_MODULES = [
   'src/executor',
   'src/host',
   'src/sources',
+  'src/store',
   'src/study',
   'src/questions/gate/judge',
 ];
 /** Modules that wait for runs. They may use `async`, and nothing else that is banned. */
-const WAITING_MODULES = ['src/questions/plan', 'src/assess'];
+const WAITING_MODULES = ['src/questions', 'src/assess'];
 
 function isReference(node: ts.Identifier): boolean {
   const { parent } = node;
@@ -132,7 +144,15 @@ function isOurs(node: ts.Identifier): boolean {
   return false;
 }
 
+/** `Date.UTC` and `new Date(ms)` use neither the clock nor the local time zone. */
+function isCalendar({ parent }: ts.Identifier): boolean {
+  if (ts.isPropertyAccessExpression(parent)) return parent.name.text === 'UTC';
+  const given = ts.isNewExpression(parent) ? (parent.arguments ?? []) : [];
+  return given.length === 1 && !ts.isStringLiteralLike(given[0]);
+}
+
 function checkIdentifier(file: SourceFile, node: ts.Identifier): Finding[] {
+  if (node.text === 'Date' && isCalendar(node)) return [];
   const ban = GLOBALS.find(({ names }) => names.includes(node.text));
   if (ban === undefined || !isReference(node) || isOurs(node)) return [];
   return [finding(file, node, `${node.text} is banned: use ${ban.instead}`)];

@@ -1,7 +1,6 @@
 /** Hides the values of a benchmark's variables in settings, which results and answers quote. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
-import type { ScenarioPoint } from '../../analyze/figures/measured.ts';
 import { setsVariable } from '../../scenario/benchmark/short-names.ts';
 import { Redaction } from './redaction.ts';
 import { isSimpleWord, wordsOf } from './words.ts';
@@ -20,15 +19,20 @@ function switchesIn(values: readonly string[], scenarios: readonly Scenario[]): 
   return words.filter((word) => ofVariables.apply(word) === word);
 }
 
-export class ShownSettings {
-  readonly #points: readonly ScenarioPoint[];
+interface SweptScenario {
+  readonly scenario: Scenario;
+  readonly axes?: Readonly<Record<string, string | number>>;
+}
+
+export class ShownSettings<Point extends SweptScenario = SweptScenario> {
+  readonly #points: readonly Point[];
   readonly #values: readonly string[];
   readonly #labels: readonly string[];
   #redaction: Redaction | undefined;
 
   /** `labelling` has the settings that tell the sides of a comparison apart. */
   constructor(
-    points: readonly ScenarioPoint[],
+    points: readonly Point[],
     settings: readonly string[],
     labelling: readonly string[] = [],
   ) {
@@ -54,7 +58,7 @@ export class ShownSettings {
   }
 
   /** The points, with filler in their axes and names. */
-  get points(): ScenarioPoint[] {
+  get points(): Point[] {
     return this.#points.map((point) => {
       if (point.axes === undefined) return point;
       const axes = { ...point.axes };
@@ -90,7 +94,7 @@ export class ShownSettings {
 /** A command's options, for the command line that repeats it. */
 export function shownOptions<T extends { readonly set: readonly string[] }>(
   options: T,
-  points: readonly ScenarioPoint[],
+  points: readonly SweptScenario[],
 ): T {
   return { ...options, set: new ShownSettings(points, options.set).of(options.set) };
 }

@@ -7,6 +7,7 @@ import { parseManifest } from '../../scenario/syntax/parse-manifest.ts';
 import { plainYaml } from '../../scenario/syntax/saved-text.ts';
 import { RENDER_HINT } from '../formats/detect.ts';
 import { isMap, type Json } from '../text/json.ts';
+import { LineSplitter } from '../text/lines.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { asItemOf } from './list-items.ts';
 import { cutAt } from './parse-errors.ts';
@@ -19,7 +20,7 @@ const HINT =
 export class YamlObjects implements ObjectReader {
   readonly #file: string;
   readonly #sink: ObjectSink;
-  #rest = '';
+  readonly #splitter = new LineSplitter();
   #line = 0;
   #index = 0;
   /** The buffered lines of the current document or list item. */
@@ -35,7 +36,6 @@ export class YamlObjects implements ObjectReader {
   /** The List's own fields that precede `items`. */
   #list: Json = null;
   #broken = false;
-  #isAfterReturn = false;
   /** True inside the NOTES section that Helm prints after a release's manifests. */
   #isInNotes = false;
 
@@ -45,20 +45,16 @@ export class YamlObjects implements ObjectReader {
   }
 
   push(chunk: string): boolean {
-    const lines = chunk.slice(this.#isAfterReturn && chunk[0] === '\n' ? 1 : 0).split(/\r\n?|\n/);
-    if (chunk !== '') this.#isAfterReturn = chunk.endsWith('\r');
-    lines[0] = this.#rest + lines[0];
-    this.#rest = lines.pop() ?? '';
-    for (const line of lines) {
+    for (const line of this.#splitter.push(chunk)) {
       this.#take(line);
       if (this.#broken) return false;
     }
-    if (this.#rest.length > YAML_OBJECT_CHARS_MAX) this.#failTooLarge();
+    if (this.#splitter.rest.length > YAML_OBJECT_CHARS_MAX) this.#failTooLarge();
     return !this.#broken;
   }
 
   end(): void {
-    if (this.#rest !== '') this.#take(this.#rest);
+    if (this.#splitter.rest !== '') this.#take(this.#splitter.rest);
     this.#finishDocument();
   }
 

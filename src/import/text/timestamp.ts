@@ -1,4 +1,4 @@
-/** Parses ISO 8601 timestamps from logs and databases, with its own calendar arithmetic. */
+/** Parses ISO 8601 timestamps from logs and databases. */
 
 const numberOf = (digits = '0') => Number(digits);
 const DATE = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/;
@@ -12,21 +12,9 @@ export function timestampNs(text: string): number {
   if (match === null) return Number.NaN;
   const [year, month, day, hour, minute, second] = match.slice(1, 7).map(numberOf);
   const ahead = (match[8] === '-' ? -1 : 1) * (numberOf(match[9]) * 60 + numberOf(match[10]));
-  // `days_from_civil` in Howard Hinnant's "chrono-Compatible Low-Level Date Algorithms".
-  const y = month <= 2 ? year - 1 : year;
-  const era = Math.floor(y / 400);
-  const ofEra = y - era * 400;
-  const ofYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const days =
-    era * 146_097 +
-    ofEra * 365 +
-    Math.floor(ofEra / 4) -
-    Math.floor(ofEra / 100) +
-    ofYear -
-    719_468;
-  const seconds = days * 86_400 + hour * 3600 + (minute - ahead) * 60 + second;
+  const ms = Date.UTC(year, month - 1, day, hour, minute - ahead, second);
   const micro = Number((match[7] ?? '0').padEnd(6, '0').slice(0, 6));
-  return (seconds * 1000 + micro / 1000) * 1e6;
+  return (ms + micro / 1000) * 1e6;
 }
 
 /** The unit of a number that can only be a recent date in ms, µs or ns since 1970; else null. */

@@ -1,4 +1,7 @@
-/** Chooses the proxy for a URL from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, as Go programs do. */
+/**
+ * Chooses the proxy for a URL from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, as Go programs do.
+ * undici's EnvHttpProxyAgent ignores CIDR ranges in NO_PROXY, and sends loopback to the proxy.
+ */
 import { BlockList, isIP } from 'node:net';
 import { UserError } from '../../host/user-error.ts';
 

@@ -1,63 +1,52 @@
-/**
- * Sprig's regular expressions. JavaScript's engine can take exponential time and cannot be stopped,
- * so it only tests single characters. The search around it is charged step by step.
- */
-import type { Runtime } from '../runtime.ts';
-import { compilePattern, type Pattern } from './regex-syntax.ts';
+/** Sprig's regular expressions. re2js is a port of RE2, whose syntax Go uses. */
+import { RE2JS } from 're2js';
+import { fail } from '../errors.ts';
+import { CHARACTERS_PER_STEP, type Runtime } from '../runtime.ts';
+import { own } from '../values.ts';
 import type { Functions } from './signature.ts';
 
-/** The start and end of the match, and then of each group. */
+/** The start and end of the match, and then of each group; -1 for a group that took no part. */
 type Match = readonly number[];
 
-/** Backtracks, but visits no pair of instruction and position twice. */
-function search(rt: Runtime, { code }: Pattern, text: string, from: number): Match | undefined {
-  const visited = new Set<number>();
-  for (let start = from; start <= text.length; start += widthAt(text, start)) {
-    const stack: [number, number, Match][] = [[0, start, []]];
-    for (let top = stack.pop(); top !== undefined; top = stack.pop()) {
-      const [next, at, saved] = top;
-      if (next === code.length) return saved;
-      rt.spend(8 + saved.length);
-      if (visited.size === visited.add(at * code.length + next).size) continue;
-      const step = code[next];
-      if (step instanceof RegExp) {
-        step.lastIndex = at;
-        if (step.test(text)) stack.push([next + 1, step.lastIndex, saved]);
-      } else if (typeof step === 'number') {
-        stack.push([next + 1, at, Object.assign([...saved], { [step]: at })]);
-      } else for (const jump of [...step].reverse()) stack.push([next + jump, at, saved]);
-    }
+const STEPS_PER_INSTRUCTION = 20;
+/** A search seldom reads far beyond its match, but it can read to the end of the text. */
+const UNMATCHED_CHARACTERS_PER_STEP = 256;
+
+function compile(rt: Runtime, source: string): RE2JS {
+  let pattern: RE2JS;
+  try {
+    pattern = RE2JS.compile(source);
+  } catch {
+    // The library's message quotes the pattern, which can hold a credential.
+    return fail('the regular expression is invalid');
   }
-  return undefined;
+  rt.spend(STEPS_PER_INSTRUCTION * pattern.programSize());
+  return pattern;
 }
 
-function widthAt(text: string, at: number): number {
-  return (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
-}
-
-function matchesOf(rt: Runtime, pattern: Pattern, text: string, count: number): Match[] {
+function matchesOf(rt: Runtime, pattern: RE2JS, text: string, count: number): Match[] {
+  rt.spend((pattern.programSize() * text.length) / CHARACTERS_PER_STEP);
+  const matcher = pattern.matcher(text);
+  const groups = Array.from({ length: pattern.groupCount() + 1 }, (_, group) => group);
   const matches: Match[] = [];
-  for (let at = 0; matches.length !== count; ) {
-    const match = search(rt, pattern, text, at);
-    if (match === undefined) break;
+  while (matches.length !== count && matcher.find()) {
+    rt.spend(2 * groups.length + (text.length - matcher.end()) / UNMATCHED_CHARACTERS_PER_STEP);
     // Go ignores an empty match directly after another match.
-    if (match[1] !== matches.at(-1)?.[1]) matches.push(match);
-    at = match[1] > match[0] ? match[1] : match[1] + widthAt(text, match[1]);
+    if (matcher.end() === matches.at(-1)?.[1]) continue;
+    matches.push(groups.flatMap((group) => [matcher.start(group), matcher.end(group)]));
   }
   return matches;
 }
 
 export function regexFunctions(rt: Runtime): Functions {
   const find = (source: string, text: string, count: number): string[] =>
-    matchesOf(rt, compilePattern(rt, source), text, count).map(([from, to]) =>
-      text.slice(from, to),
-    );
+    matchesOf(rt, compile(rt, source), text, count).map(([from, to]) => text.slice(from, to));
   const replace = (source: string, text: string, replacement: string): string => {
-    const pattern = compilePattern(rt, source);
+    const pattern = compile(rt, source);
     const expand = (match: Match): string =>
       rt.built(replacement).replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_, braced, name = braced) => {
         if (name === undefined) return '$';
-        const group = /^\d+$/.test(name) ? Number(name) : pattern.names.indexOf(name);
+        const group = /^\d+$/.test(name) ? Number(name) : (own(pattern.namedGroups(), name) ?? -1);
         return rt.built(text.slice(match[2 * group] ?? 0, match[2 * group + 1] ?? 0));
       });
     const all = matchesOf(rt, pattern, text, -1);
@@ -66,7 +55,7 @@ export function regexFunctions(rt: Runtime): Functions {
   };
   const split = (source: string, text: string, count: number): string[] => {
     if (count === 0) return [];
-    const cuts = matchesOf(rt, compilePattern(rt, source), text, -1)
+    const cuts = matchesOf(rt, compile(rt, source), text, -1)
       .filter(([from, to]) => to > 0 && from < text.length)
       .slice(0, count > 0 ? count - 1 : undefined);
     return rt.list(cuts.length + 1, (i) => text.slice(cuts[i - 1]?.[1], cuts[i]?.[0]));

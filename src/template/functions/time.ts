@@ -12,24 +12,9 @@ const MONTHS =
   'January February March April May June July August September October November December'.split(
     ' ',
   );
-const DAYS = 'Thursday Friday Saturday Sunday Monday Tuesday Wednesday'.split(' ');
+const DAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const LAYOUT =
   /January|Jan|Monday|Mon|MST|2006|[Z-]07(?::?00)?|\.(?:0{1,9}|9{1,9})(?!\d)|0[1-6]|15|_2(?!006)|[1-5]|PM|pm/g;
-
-/** Howard Hinnant's civil_from_days. Its years begin in March. */
-function civil(days: number): [year: number, month: number, day: number] {
-  const div = (a: number, b: number): number => Math.floor(a / b);
-  const ofEra = (days + 719_468) % 146_097;
-  const year = div(ofEra - div(ofEra, 1460) + div(ofEra, 36_524) - div(ofEra, 146_096), 365);
-  const ofYear = ofEra - (365 * year + div(year, 4) - div(year, 100));
-  const month = div(5 * ofYear + 2, 153);
-  const era = div(days + 719_468, 146_097);
-  return [
-    400 * era + year + div(month, 10),
-    ((month + 2) % 12) + 1,
-    ofYear - div(153 * month + 2, 5) + 1,
-  ];
-}
 
 class Time extends Struct {
   readonly seconds: number;
@@ -43,23 +28,23 @@ class Time extends Struct {
   }
 
   format(layout: string): string {
-    const days = Math.floor(this.seconds / 86_400);
-    const [year, month, day] = civil(days);
-    const hour = Math.floor(this.seconds / 3600) % 24;
+    const date = new Date(this.seconds * 1000);
+    const [year, month, day] = [date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()];
+    const hour = date.getUTCHours();
     const parts: Record<string, string | number> = {
       1: month,
       2: day,
       3: hour % 12 || 12,
-      4: Math.floor(this.seconds / 60) % 60,
-      5: this.seconds % 60,
+      4: date.getUTCMinutes(),
+      5: date.getUTCSeconds(),
       6: year % 100,
       15: String(hour).padStart(2, '0'),
       2006: year,
       _2: String(day).padStart(2),
       January: MONTHS[month - 1],
       Jan: MONTHS[month - 1].slice(0, 3),
-      Monday: DAYS[days % 7],
-      Mon: DAYS[days % 7].slice(0, 3),
+      Monday: DAYS[date.getUTCDay()],
+      Mon: DAYS[date.getUTCDay()].slice(0, 3),
       MST: 'UTC',
       PM: hour < 12 ? 'AM' : 'PM',
       pm: hour < 12 ? 'am' : 'pm',
