@@ -164,4 +164,22 @@ test('kube-proxy rewrites all nftables rules in each sync before 1.31', () => {
   assert.ok(syncNs('1.30') > 2 * syncNs('1.31'), `${syncNs('1.30')} ${syncNs('1.31')}`);
 });
 
+test('a watch gets no events during the termination grace period of its server', () => {
+  const events = (...more: string[]): number =>
+    countOf(
+      simulated([
+        'kubernetes.controlPlane.replicas=2',
+        `${NODES}.count=0`,
+        load('requests: {verb: create, resource: configmaps, rate: 40/s}'),
+        'kubernetes.load[1]={name: b, watches: {resource: configmaps, count: 4000}}',
+        fault('restart: kube-apiserver/0'),
+        ...more,
+      ]),
+      'apiserver_watch_events_total',
+      { resource: 'configmaps' },
+    );
+  const silenced = events(`${API}.extraArgs.shutdown-watch-termination-grace-period=60s`);
+  assert.ok(silenced < 0.75 * events(), `${silenced} of ${events()}`);
+});
+
 test.run();

@@ -3,9 +3,10 @@
  * (pkg/server/genericapiserver.go `RunWithContext`, secure_serving.go `RunServer`).
  *
  * The server stops listening and sends GOAWAY. Nothing closes the open watches, so it serves them
- * for another --request-timeout. With --shutdown-watch-termination-grace-period it closes them one
- * by one. With --shutdown-send-retry-after it keeps listening and rejects requests until none is in
- * flight; watches then have 2 s more.
+ * for another --request-timeout. With --shutdown-watch-termination-grace-period it stops their
+ * events at once, and closes them one by one (endpoints/handlers/watch.go,
+ * server/filters/watch_termination.go). With --shutdown-send-retry-after it keeps listening and
+ * rejects requests until none is in flight; watches then have 2 s more.
  *
  * Source: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
  * keeps sending events, and exits after 60 s.
@@ -47,6 +48,7 @@ export class Drain {
     if (!scenario.shutdownSendsRetryAfter) this.#close(scenario.requestTimeoutNs);
     if (graceNs > 0) {
       const gapNs = Math.min(graceNs / watches.count, NS_PER_S / ENDS_PER_SECOND_MIN);
+      for (const watch of watches.list()) watch.silence();
       this.#endNext(watches.list(), gapNs);
     }
     this.onProgress();

@@ -24,6 +24,8 @@ export interface WatchesOwner {
 /** One watch, from its request to its end. */
 export class ServerWatch implements ServedWatch, WatchSink {
   readonly #table: WatchTable;
+  /** The last bookmark that the client got before `silence`. It resumes from there. */
+  #finalBookmark: WatchEvent | null = null;
   readonly sink: WatchSink;
   readonly connection: number;
   /** Identifies the connection, or the cohort of `connections` processes that it belongs to. */
@@ -106,7 +108,15 @@ export class ServerWatch implements ServedWatch, WatchSink {
   }
 
   lastBookmark(): WatchEvent | null {
-    return this.watch?.lastBookmark() ?? null;
+    return this.watch?.lastBookmark() ?? this.#finalBookmark;
+  }
+
+  /** Sends no further events, but leaves the response open. One that is still starting goes on. */
+  silence(): void {
+    if (this.request !== null) return;
+    this.#finalBookmark = this.lastBookmark();
+    this.watch?.stop();
+    this.watch = null;
   }
 
   /** Ends the watch because it is too slow, the cache relists, or the server shuts down. */
