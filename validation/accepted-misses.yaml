@@ -47,6 +47,17 @@ api-server/saturation:
       "fast host, 1 processors, 0 listers: cached get": 1.8
       "fast host, 1 processors, 0 listers: get": 1.8
       "fast host, 1 processors, 0 listers: create": 2.1
+api-server/uncached-watches:
+  - reason: >-
+      Measured on a busy machine. A real etcd also reads and sends the previous value for each
+      watcher, which the model leaves out.
+    misses:
+      "50 watches, 1000 B: API server": 2.2
+      "50 watches, 1000 B: etcd": 5.3
+      "200 watches, 1000 B: API server": 2.3
+      "200 watches, 1000 B: etcd": 5.7
+      "400 watches, 4000 B: API server": 2
+      "400 watches, 4000 B: etcd": 2.7
 api-server/waits:
   - reason: Not explained in every case. See api-server/README.md.
     misses:

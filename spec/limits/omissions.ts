@@ -22,11 +22,6 @@ export const MODEL_OMISSIONS = {
     bias: 'optimistic',
     topics: ['cpu', 'memory'],
   },
-  'uncached-watches': {
-    text: 'Without the watch cache, each real watch has its own watch in etcd. The model shares one, so real etcd does far more work.',
-    bias: 'optimistic',
-    topics: ['storage', 'cpu', 'memory'],
-  },
   'assumed-proxy': {
     text: "The load balancer retried failed connections, as kubeadm's HAProxy example does. Behind a pass-through one, such as a cloud's, those calls fail.",
     hint: 'Set kubeAPIServer.connectRetries to 0 or 1.',

@@ -54,7 +54,6 @@ const CASES: Readonly<Record<ModelOmissionKind, readonly string[]>> = {
     `${NODES}.count=300`,
   ],
   'crd-installation': [NEW_CRD],
-  'uncached-watches': [`${API}.extraArgs.watch-cache=false`],
   'autoscaler-replacement': [CLOUD, AUTOSCALER, fault('kill: control-plane/0')],
   'gpu-scale-down': [CLOUD, AUTOSCALER, objects(WEB), `${NODES}.extended={nvidia.com/gpu: 8}`],
   'snapshot-loss': [

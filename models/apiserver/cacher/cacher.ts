@@ -58,6 +58,8 @@ export interface WatchCacheOptions {
   readonly asksForProgress: boolean;
   /** If false, no objects are stored; changes are only forwarded to watches. */
   readonly isCache: boolean;
+  /** Whether one watcher in etcd serves all clients. */
+  readonly sharesEtcdWatch: boolean;
   /** Whether the cache is compared with etcd every few minutes (1.34). */
   readonly isChecked: boolean;
   readonly onReady: () => void;
@@ -93,6 +95,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   /** Scratch array for `interestedWatchers`. */
 
   readonly #watcherHost: WatcherHost;
+  readonly #sharesEtcdWatch: boolean;
   readonly #onReady: () => void;
   readonly #converterOf: ConverterOf | undefined;
   #read: GroupRead | null = null;
@@ -127,6 +130,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#onReady = options.onReady;
     this.#converterOf = options.converterOf;
     this.isCache = options.isCache;
+    this.#sharesEtcdWatch = options.sharesEtcdWatch;
     this.index = shared.list.length;
     shared.list.push(this);
     this.#feed = new EtcdFeed(feeds, stored, this);
@@ -355,6 +359,10 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   }
 
   // --- Events -----------------------------------------------------------------------------------
+
+  etcdWatchers(): number {
+    return this.#sharesEtcdWatch ? 1 : Math.max(1, this.#watchers.ofAllKeys());
+  }
 
   onEvents(events: readonly KeyEvent[]): void {
     const { nowNs } = this.#shared.ctx.sim;

@@ -104,6 +104,13 @@ export class Watchers {
     return members + membersOf(this.#byName.get(meta.name));
   }
 
+  /** Counts the clients that watch every key. etcd cannot select by a label or by a pod's node. */
+  ofAllKeys(): number {
+    let members = membersOf(this.#all);
+    for (const bucket of this.#byNode.values()) members += membersOf(bucket);
+    return members;
+  }
+
   /** cacher.go `suggestedWatchChannelSize`, for both channels of a watcher. */
   bufferSize(scope: Scope, ringCapacity: number): number {
     const isIndexed = this.#info.indexed.length > 0;

@@ -8,6 +8,9 @@
  * ten events of a response are decoded concurrently. A member that has had no leader for three
  * election timeouts cancels the watch (RequireLeader).
  *
+ * Without a watch cache, each client has its own watcher on the same stream. etcd sends every event
+ * to each, and each decodes it. The feed passes an event on when the last of them has it.
+ *
  * Not modelled: fragmentation of large responses; the create response before the first event.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
@@ -37,6 +40,8 @@ const ERRORS_NS_MAX = 30e9;
 
 /** Receives the events of an etcd watch. */
 export interface FeedReader {
+  /** The etcd watchers that the feed stands for: 1 for a watch cache. */
+  etcdWatchers(): number;
   /** Events of one revision or several, decoded. */
   onEvents(events: readonly KeyEvent[]): void;
   /** Nothing further happened up to this revision. */
@@ -54,6 +59,7 @@ export class EtcdFeeds {
   readonly name: string;
   /** Number of events of one response that are decoded concurrently. */
   readonly decoders: number;
+  readonly cores: number;
   readonly transformer: Transformer | null;
   readonly list: EtcdFeed[] = [];
   readonly openType: number;
@@ -74,7 +80,7 @@ export class EtcdFeeds {
     cpu: ReplicaCpu,
     costs: StorageCosts,
     name: string,
-    decoders: number,
+    { decoders, cores }: { readonly decoders: number; readonly cores: number },
     transformer: Transformer | null,
   ) {
     this.ctx = ctx;
@@ -83,6 +89,7 @@ export class EtcdFeeds {
     this.costs = costs;
     this.name = name;
     this.decoders = decoders;
+    this.cores = cores;
     this.transformer = transformer;
     const { sim } = ctx;
     const on = (what: string, handler: (feed: EtcdFeed) => void): number =>
@@ -155,6 +162,8 @@ export class EtcdFeeds {
 }
 
 const LEADERLESS_MAX = 3;
+/** The stream is opened again when the number of its watchers has changed by this share. */
+const RESIZE_SHARE = 0.1;
 
 export class EtcdFeed implements WatchSubscriber {
   readonly #feeds: EtcdFeeds;
@@ -172,6 +181,9 @@ export class EtcdFeed implements WatchSubscriber {
   /** The next history row to receive; Infinity if the feed is stopped. */
   #row = Infinity;
   #minRevision = 0;
+  #watchers = 1;
+  /** By history row: the watchers that have received it, until all have. */
+  readonly #received = new Map<number, number>();
   #backoffNs = BACKOFF_FIRST_NS;
   #leaderless = 0;
   /** Events of the current chunk; empty between chunks. */
@@ -268,7 +280,9 @@ export class EtcdFeed implements WatchSubscriber {
     this.#backoffNs = BACKOFF_FIRST_NS;
     this.server = watches.openStream(this.#stored.history, this, this.#id);
     const row = Math.max(this.#row, this.#history.base);
-    watches.create(this.server, { count: 1, row, minRevision: this.#minRevision });
+    this.#watchers = this.#reader.etcdWatchers();
+    this.#received.clear();
+    watches.create(this.server, { count: this.#watchers, row, minRevision: this.#minRevision });
   }
 
   isAt(member: number): boolean {
@@ -278,11 +292,22 @@ export class EtcdFeed implements WatchSubscriber {
   /** Closes a broken stream and reopens it after a back-off. */
   break(): void {
     if (!this.#running) return;
+    this.#dropStream();
+    this.#openLater();
+  }
+
+  #dropStream(): void {
     this.#closeServer();
     this.life++;
     this.#creating = false;
     this.#serial.reset();
-    this.#openLater();
+  }
+
+  #resize(): void {
+    const change = Math.abs(this.#reader.etcdWatchers() - this.#watchers);
+    if (this.server === null || change <= RESIZE_SHARE * this.#watchers) return;
+    this.#dropStream();
+    this.open();
   }
 
   onClosed(stream: WatchStream): void {
@@ -337,6 +362,14 @@ export class EtcdFeed implements WatchSubscriber {
     const further = Math.max(0, chunk.events - chunk.responses);
     const readNs = chunk.responses * costs.watchReadNs + further * costs.watchBatchReadNs;
     const decodeNs = this.#decodeNs(chunk);
+    if (this.#watchers > 1) {
+      // Each watcher decodes in its own goroutine, so together they can use every core.
+      const jobs = Math.min(this.#watchers, this.#feeds.cores);
+      this.#serial.run(readNs + decodeNs / jobs, this.#onDecoded, chunk.slot, chunk.generation);
+      for (let job = 1; job < jobs; job++)
+        this.#feeds.cpu.execute(decodeNs / jobs, this.#feeds.decodedType, this.#id, this.life);
+      return;
+    }
     const parts = Math.min(this.#feeds.decoders, chunk.events);
     if (parts <= 1) {
       this.#serial.run(readNs + decodeNs, this.#onDecoded, chunk.slot, chunk.generation);
@@ -356,10 +389,12 @@ export class EtcdFeed implements WatchSubscriber {
     let ns = 0;
     for (let run = 0; run < chunk.runs; run++) {
       if (chunk.kinds[run] !== ResponseKind.events) continue;
+      const count = chunk.counts[run];
       for (let row = chunk.froms[run]; row <= chunk.tos[run]; row++) {
         const detail = this.#history.detail(row);
-        if (Array.isArray(detail)) for (const event of detail) ns += this.#decodeEventNs(event);
-        else ns += this.#decodeEventNs(detail as KeyEvent);
+        if (Array.isArray(detail))
+          for (const event of detail) ns += count * this.#decodeEventNs(event);
+        else ns += count * this.#decodeEventNs(detail as KeyEvent);
       }
     }
     return ns;
@@ -412,18 +447,27 @@ export class EtcdFeed implements WatchSubscriber {
       this.#minRevision = Math.max(this.#minRevision, progress + 1);
       this.#reader.onProgress(progress);
     }
+    this.#resize();
   };
 
   #collect(chunk: WatchChunk, run: number, events: KeyEvent[]): void {
     const history = this.#history;
     for (let row = chunk.froms[run]; row <= chunk.tos[run]; row++) {
+      if (this.#watchers > 1 && !this.#isWithAll(row, chunk.counts[run])) continue;
       const detail = history.detail(row);
       if (Array.isArray(detail)) for (const event of detail) events.push(event);
       else events.push(detail as KeyEvent);
+      this.#minRevision = history.revision[history.at(row)] + 1;
+      this.#row = row + 1;
     }
-    const last = chunk.tos[run];
-    this.#minRevision = history.revision[history.at(last)] + 1;
-    this.#row = last + 1;
+  }
+
+  /** Counts further watchers that have received a row. Returns whether those were the last. */
+  #isWithAll(row: number, count: number): boolean {
+    const received = (this.#received.get(row) ?? 0) + count;
+    if (received < this.#watchers) this.#received.set(row, received);
+    else this.#received.delete(row);
+    return received >= this.#watchers;
   }
 
   onProgressAsked(): void {

@@ -1,17 +1,16 @@
 /**
  * Models one replica's storage: its etcd clients, its watch caches and its part in compaction.
  *
- * Resources without a cache (events, and all with --watch-cache=false) are read from etcd. Their
- * watches share one change feed, which starts with the first list or watch.
+ * Resources without a cache (events, and all with --watch-cache=false) are read from etcd. One
+ * change feed stands for all their watches, and starts with the first list or watch.
  *
- * Not modelled: etcd reads by the size estimator and the object counter; a separate etcd watch for
- * each watch of Events, and the initial state sent to such a watch.
+ * Not modelled: etcd reads by the size estimator and the object counter; the initial state sent to a
+ * watch of Events.
  */
 
 import { assert, type Stream } from '../../../engine/core/index.ts';
 import type { Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
-import { raiseOmission } from '../../../spec/limits/index.ts';
 import {
   decodedBytes,
   minorVersion,
@@ -110,7 +109,6 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     this.#phase = ctx.sim.stream(`${name}/compact/phase`);
     const costs = new StorageCosts(ctx.constants, tlsCostsOf(store.clusters[0].shared));
     this.#backends = store.clusters.map((cluster, i) => this.#createBackend(cluster, costs, i));
-    if (!o.scenario.watchCache) raiseOmission(ctx.metrics, 'uncached-watches');
     store.forEachResource((resource) => this.#addResource(resource));
   }
 
@@ -137,7 +135,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
         cpu,
         costs,
         `${clientName}/watch`,
-        decoders,
+        { decoders, cores: this.#options.cores },
         transformer,
       ),
       leases: new LeaseManager(client),
@@ -161,6 +159,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     const cacher = new WatchCache(this.#cachers, feeds, stored, {
       asksForProgress: consistentListFromCache,
       isCache,
+      sharesEtcdWatch: scenario.watchCache && resource !== 'events',
       isChecked: isCache && this.#minor >= CONSISTENCY_CHECK_MINOR,
       onReady: () => this.#onChange(),
       converterOf: this.#options.converterOf,
