@@ -1,4 +1,4 @@
-/** Judges a percentile in a run that the gate or a condition chose. */
+/** Judges a percentile in a run whose length the user did not choose. */
 import type { ThresholdResult } from '../analyze/verdicts/thresholds.ts';
 
 /** A sample is near a limit from this share of it. */

@@ -18,14 +18,12 @@ import { UserError } from '../host/user-error.ts';
 import type { RunResult } from '../run/result.ts';
 import { EVENTS, eventsOf, isCheap } from './budgets.ts';
 import type { RunVariant } from './conditions/condition.ts';
-import { spentCredits } from './conditions/credits.ts';
-import { KUBERNETES_SLOS } from './conditions/kubernetes-slos.ts';
-import { leaderVariants } from './conditions/leader.ts';
-import { LONGER_RUN, withTimes } from './conditions/longer-run.ts';
+import { longerRun, mayFailLater, withTimes } from './conditions/longer-run.ts';
 import { type Assessed, pointOf } from './outcome.ts';
 import { withRequiredWork } from './required-work.ts';
 import { hasEnoughSeeds, seedSteps, withEnoughSeeds } from './seeds.ts';
 import type { Study } from './study.ts';
+import { type CaseJudge, worstCase } from './worst-case.ts';
 
 const GROWTH = 2;
 /** A run that lacks samples grows to at most this many times its measured time. */
@@ -132,27 +130,24 @@ function judgeFully(given: Scenario, label: string, options: JudgeOptions): Prom
   return withEnoughSeeds(seedSteps(seeds ?? 1, seedsMax), attempt, isDecided);
 }
 
-/** The worst case of the scenario: without the credits that it spends, and with any leader. */
+/** The worst case of the scenario. A search needs no more than the first one that fails. */
 export async function judgeCases(
   given: Scenario,
   label: string,
   options: JudgeOptions,
 ): Promise<Judged> {
-  const judgeUnder = async (variant: RunVariant, scenario: Scenario): Promise<Judged> => ({
-    ...(await judgeFully(variant.apply(scenario), `${label}, ${variant.when}`, options)),
-    variant,
-  });
-  let worst = await judgeFully(given, label, options);
-  if (worst.verdict === 'bad') return worst;
-  const spent = await spentCredits(assessedOf(worst), options.study);
-  const scenario = spent?.names.length ? spent.apply(given) : given;
-  if (spent?.names.length) worst = await judgeUnder(spent, given);
-  for (const variant of [...leaderVariants(scenario), ...KUBERNETES_SLOS.variantsOf(scenario)]) {
-    if (worst.verdict === 'bad') break;
-    const judged = await judgeUnder(variant, scenario);
-    if (judged.verdict !== 'good') worst = judged;
-  }
-  return worst;
+  const judge: CaseJudge<{ readonly given: Scenario; readonly judged: Judged }> = {
+    async under(base, variant) {
+      const changed = variant.apply(base.given);
+      const judged = await judgeFully(changed, `${label}, ${variant.when}`, options);
+      return { given: changed, judged: { ...judged, variant } };
+    },
+    found: ({ judged }) => assessedOf(judged),
+    isWorse: ({ judged }) => judged.verdict !== 'good',
+    isFinal: ({ judged }) => judged.verdict === 'bad',
+  };
+  const own = { given, judged: await judgeFully(given, label, options) };
+  return (await worstCase(own, judge, options.study)).worst.judged;
 }
 
 /** Checks a final answer with one longer run. Returns that run if it fails. */
@@ -161,9 +156,8 @@ export async function refutationOf(
   { asker, study }: JudgeOptions,
 ): Promise<Judged | undefined> {
   const subject = assessedOf(judged);
-  const [variant] = LONGER_RUN.variantsOf(judged.scenario);
-  if (variant === undefined || !LONGER_RUN.isAffordable?.(subject)) return undefined;
-  if (asker !== 'capacity' && !LONGER_RUN.mayMatter(subject, variant)) return undefined;
+  const variant = longerRun(subject);
+  if (variant === undefined || (asker !== 'capacity' && !mayFailLater(subject))) return undefined;
   const scenario = { ...variant.apply(judged.scenario), replications: 1 };
   const found = await judgeOnce(scenario, `confirm, ${variant.when}`, study);
   return found.verdict === 'bad' ? { ...found, variant } : undefined;

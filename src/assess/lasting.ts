@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import { stepName } from '../../spec/objects/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { RECOVERY_SECONDS_MAX } from '../analyze/drills/drills.ts';
-import { unreachedOf } from '../analyze/verdicts/doubts.ts';
+import { BURST_MARGIN, unreachedOf } from '../analyze/verdicts/doubts.ts';
 import { verdictOf } from '../analyze/verdicts/objections.ts';
 import { isStationary } from '../analyze/verdicts/point-verdict.ts';
 import { isMiss } from '../analyze/verdicts/verdict-order.ts';
@@ -11,13 +11,11 @@ import { withSeeds } from '../scenario/derived/seeds.ts';
 import { AUTO_HORIZON_NS, withinAutoLimits } from '../scenario/resolve/horizon.ts';
 import { type AskedCase, withHorizon } from './asked-case.ts';
 import { EVENTS, eventsOf } from './budgets.ts';
-import { LONGER_RUN } from './conditions/longer-run.ts';
+import { longerRun, mayFailLater } from './conditions/longer-run.ts';
 import { type Assessed, pointOf } from './outcome.ts';
 import { autoSteps, hasEnoughSeeds, withAutoSeeds, withEnoughSeeds } from './seeds.ts';
 import type { Study } from './study.ts';
 
-/** The rest of a burst can be this much slower than its start. */
-const MARGIN = 1.2;
 const GROWTH = { min: 1.5, max: 8 } as const;
 /** An open threshold gets a minute. If more time must decide it, it gets the SLOs' five minutes. */
 const OPEN_S = { any: 60, growth: 3, max: 305 } as const;
@@ -60,7 +58,7 @@ function secondsForWork(latest: Assessed, earlier?: Assessed): number {
   const { done, left } = burstProgress(latest);
   const isMoving = earlier === undefined || done > burstProgress(earlier).done;
   if (left > 0 && isMoving) {
-    const growth = done === 0 ? GROWTH.min : (MARGIN * (done + left)) / done;
+    const growth = done === 0 ? GROWTH.min : (BURST_MARGIN * (done + left)) / done;
     return seconds * Math.max(GROWTH.min, Math.min(GROWTH.max, growth));
   }
   // A sparse load that has sent nothing since its last failure is not waiting for a recovery.
@@ -132,9 +130,8 @@ export async function withTimeForWork(given: AskedCase, study: Study): Promise<A
 
 /** The case at several times its length, if it passes only because it is short. */
 async function refutedByTime(asked: AskedCase, found: Assessed, study: Study): Promise<AskedCase> {
-  const [variant] = LONGER_RUN.variantsOf(found.scenario);
-  if (!variant || !LONGER_RUN.mayMatter(found, variant) || !LONGER_RUN.isAffordable?.(found))
-    return asked;
+  const variant = longerRun(found);
+  if (variant === undefined || !mayFailLater(found)) return asked;
   const longer = withHorizon(asked, variant.apply(found.scenario).horizonNs);
   if (longer === asked) return asked;
   const verdict = verdictOf((await simulated(withSeeds(longer.scenario, 1), study)).point);

@@ -4,6 +4,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { ScenarioPoint } from '../analyze/figures/measured.ts';
 import type { Change } from '../analyze/verdicts/judge-sides.ts';
 import type { AskedCase } from '../assess/asked-case.ts';
+import { withCompactionTried } from '../assess/conditions/compaction.ts';
 import { decidingSides } from '../assess/deciding-case.ts';
 import { pointOf } from '../assess/outcome.ts';
 import {
@@ -14,7 +15,6 @@ import {
   withEnoughSeeds,
 } from '../assess/seeds.ts';
 import type { Study } from '../assess/study.ts';
-import { underConditions } from '../assess/under-conditions.ts';
 import { MODEL_REVISION, VERSION } from '../run/version.ts';
 import type { ResultPoint, ResultSet } from '../store/result-set.ts';
 import { type Compared, type CompareOptions, compareSets } from './compare.ts';
@@ -113,7 +113,7 @@ async function withConditionsTried(set: ResultSet, study: Study): Promise<Result
   const points: ResultPoint[] = [];
   for (const one of set.points) {
     const subject = { ...one, point: pointOf(one.scenario, one.runs) };
-    const diagnosis = await underConditions(subject, study);
+    const diagnosis = await withCompactionTried(subject, study);
     points.push({ ...one, tried: { diagnosis, keys: one.runs.map(({ key }) => key) } });
   }
   return { ...set, points };

@@ -2,14 +2,10 @@
 import * as assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { Commands, jsonOf } from '../../scripts/questions/commands.ts';
-import { Runs, read } from '../../scripts/questions/runs.ts';
+import { Runs } from '../../scripts/questions/runs.ts';
 import { summaryOf } from '../../scripts/questions/silence-law.ts';
 import { User } from '../../scripts/questions/user.ts';
 import { etcdDisks } from '../../src/analyze/figures/disk-stalls.ts';
-import type { RunCondition } from '../../src/assess/conditions/condition.ts';
-import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
-import { underCondition } from '../../src/assess/under-conditions.ts';
-import { conditionParagraphs } from '../../src/output/diagnosis/condition-text.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import type { CapacityAnswer, SizeAnswer } from '../../src/questions/plan/capacity/result.ts';
 import { bundledCluster } from '../../src/questions/plan/size/bundled-cluster.ts';
@@ -136,25 +132,7 @@ test('even an estimate names the zone that holds the quorum', async () => {
   assertShape(split, { code: 0, tone: 'warn', paragraphs: including({ fact: 'drill-outage' }) });
 });
 
-test('a new condition needs no code besides its own, and an unfinished run is no pass', async () => {
-  const set = ['network.peerRtt=80ms'];
-  const condition: RunCondition = {
-    needsOneRun: true,
-    variantsOf: () => [
-      { label: 'Detour', when: 'on a detour', set, apply: () => read(ETCD, set)! },
-    ],
-    mayMatter: () => true,
-  };
-  const subject = assessedOf(await judgeOnce(read(ETCD)!, '', runs));
-  const stopping = { simulate: runs.simulate, rerun: async () => null };
-  const results = [];
-  for (const study of [runs, stopping])
-    results.push((await underCondition(subject, condition, study)).conditions!.at(-1)!);
-  assertShape(results, [{ state: 'fails' }, { state: 'unfinished' }]);
-  assertShape(conditionParagraphs(results), including({ condition: 'Detour', tone: 'bad' }));
-});
-
-test('a cluster with only `healthy` is warned of the SLOs by which a plan fails it', async () => {
+test('the Kubernetes SLOs fail a steady cluster without limits, in every command', async () => {
   const { thresholds: _, workload: __, ...rest } = ETCD;
   const scenario = {
     ...rest,
@@ -171,11 +149,16 @@ test('a cluster with only `healthy` is warned of the SLOs by which a plan fails 
     },
   };
   const at = (rtt: string) => new User({ scenario }, commands).at('network.peerRtt', rtt);
-  assert.deepEqual(await conditionsOf(at('1ms')), []);
-  const [found] = (await conditionsOf(at('750ms'))).filter(({ label }) => label === 'SLOs');
-  assertShape(found, { state: 'fails', set: including('slos=[sig-scalability, healthy]') });
-  const repeated = await at('750ms').run('--no-try', ...found.set.map((one) => `--set=${one}`));
-  assert.deepEqual([(await at('750ms').run()).code, repeated.code], [0, 99]);
+  assert.equal((await at('1ms').run()).code, 0);
+  const [point] = summaryOf(await at('750ms').run('--no-try'))!.points;
+  assert.equal(point.assessment?.decidedBy, 'slos');
+  for (const command of ['run', 'sweep'] as const)
+    assertShape(await at('750ms')[command](), { code: 99, tone: 'bad' });
+  const before = { path: 'network.peerRtt', value: '1ms' };
+  const changed = new User({ scenario, before }, commands).at(before.path, '750ms');
+  assertShape(await changed.compare(), { code: 99, tone: 'bad' });
+  const own = 'thresholds=[{ metric: apiserver_request_duration_seconds, expect: p50 < 20s }]';
+  assert.equal((await at('750ms').run('--no-try', '-s', own)).code, 0);
 });
 
 test('a load that fails only in compactions gets its limit in steady state too', async () => {

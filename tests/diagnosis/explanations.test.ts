@@ -151,7 +151,8 @@ test("the scheduler's Events do not count against the rate limit of its bindings
   const { room, verdict } = recorded(
     untried(
       CLUSTER,
-      ...['horizon=12s', 'slos=[healthy]', 'kubernetes.nodeGroups.worker.count=10'],
+      ...['horizon=12s', 'kubernetes.nodeGroups.worker.count=10'],
+      'thresholds=[{ metric: wavetank_ill_health_seconds, expect: max <= 0s, window: 0s..12s }]',
       'kubernetes.kubeScheduler.extraArgs={kube-api-qps: 10}',
       'kubernetes.load=[{name: pods, rate: 7/s, create: {kind: Pod, name: p, copies: 84}}]',
     ),

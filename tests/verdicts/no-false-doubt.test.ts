@@ -7,9 +7,9 @@ import { compareMetrics, pairBySeed } from '../../src/analyze/verdicts/compare.t
 import { pendingPods } from '../../src/analyze/verdicts/headroom-changes.ts';
 import { judgeSides } from '../../src/analyze/verdicts/judge-sides.ts';
 import { lacksPods } from '../../src/analyze/verdicts/point-verdict.ts';
+import { mayMissSlos } from '../../src/assess/conditions/kubernetes-slos.ts';
 import { assessedOf, judgeOnce } from '../../src/assess/judge.ts';
 import { localStudy } from '../../src/assess/study.ts';
-import { underConditions } from '../../src/assess/under-conditions.ts';
 import { headline } from '../../src/output/diagnosis/headline.ts';
 import { readScenario } from '../../src/questions/library.ts';
 import { changeLimits } from '../../src/study/change-limits.ts';
@@ -57,7 +57,7 @@ test('the mean of a rare call must change by a factor of 2', async () => {
   assert.equal(await trendOf('50/s', '3ms'), 'worse');
 });
 
-test('a calm drain has no doubt under the Kubernetes SLOs', async () => {
+test('the Kubernetes SLOs do not judge a drain', async () => {
   const text = `${HEAD}horizon: 60s
 warmup: 5s
 replications: 1
@@ -72,10 +72,8 @@ kubernetes:
   load: [{ name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 20s } }]
 `;
   const judged = await judgeOnce(readScenario(text, {}, []), '', study);
-  const slos = (await underConditions(assessedOf(judged), study)).conditions?.find(
-    ({ label }) => label === 'SLOs',
-  );
-  assert.equal(slos?.state, 'holds');
+  assert.equal(judged.verdict, 'good');
+  assert.equal(mayMissSlos(assessedOf(judged)), false);
 });
 
 test('one slow call among 6 or more does not refute a p99, but two do', () => {

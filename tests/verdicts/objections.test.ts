@@ -46,6 +46,14 @@ test('harm that ends with a deliberate fault is judged by the thresholds alone',
   assert.equal((await answerTo(ETCD, pause, 'slos=[healthy]')).exitStatus, 99);
 });
 
+test('a horizon that ends while the pods of a burst start is too short', async () => {
+  const burst =
+    'kubernetes.load=[{ name: b, create: { kind: Deployment, name: b, replicas: 200 } }]';
+  const cut = await answerTo(CLUSTER, burst, 'slos=[healthy]', 'horizon=7s', 'warmup=1s');
+  assertShape(cut, { exitStatus: 98, objections: [{ kind: 'too-short', event: 'pods' }] });
+  assertShape(await answerTo(CLUSTER, burst), { exitStatus: 0, scaleUp: { state: 'done' } });
+});
+
 const FULL = ['etcd.extraArgs.quota-backend-bytes="2000000"', 'workload.writers.valueSize=10KiB'];
 
 test('an outage that no fault explains fails without a threshold', async () => {

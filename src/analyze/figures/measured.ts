@@ -20,7 +20,7 @@ export interface Assessment {
   /** The disks and network interfaces whose burst credits the load spends. The runs lack them. */
   readonly spentCredits?: readonly string[];
   /** The condition without which the verdict is better. */
-  readonly decidedBy?: 'leader' | 'credits';
+  readonly decidedBy?: 'leader' | 'credits' | 'slos';
   readonly onSlowerCpus?: Recovery['onSlowerCpus'];
   /** At the first point of a sweep: one for each axis that changes no figure. */
   readonly noEffects?: readonly NoEffect[];

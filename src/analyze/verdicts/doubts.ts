@@ -1,10 +1,13 @@
 /** Finds what the runs of a point leave open: an event after their end, or a missing condition. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { FaultScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/result.ts';
 import { isOpenEnded } from '../../scenario/derived/open-ended.ts';
 import { reactionsTo } from '../../scenario/derived/reactions.ts';
 import { SETTLED_S } from '../../scenario/resolve/horizon.ts';
+import { burstsOf } from '../cluster/subjects.ts';
+import { scaleUpOf } from '../figures/scale-up.ts';
 import { isNearCollapse } from '../runs/recovery/recovery.ts';
 import type { Recovery } from '../runs/recovery/types.ts';
 import { onCredits } from './credits.ts';
@@ -16,6 +19,8 @@ import { hasSteadyLoad } from './point-verdict.ts';
 const SETTLED_NS = SETTLED_S * NS_PER_S;
 /** A backlog needs this long after a spent burst to show in a percentile. */
 const BACKLOG_NS = 60 * NS_PER_S;
+/** The rest of a burst can be this much slower than its start. */
+export const BURST_MARGIN = 1.2;
 
 function reactions(scenario: Scenario, run: RunResult): Unreached[] {
   const { metrics, simulatedNs, health } = run;
@@ -45,6 +50,15 @@ function countdowns({ countdowns = [], simulatedNs, metrics }: RunResult): Unrea
       name,
       horizonNs: simulatedNs + leftNs + (kind === 'burst' ? BACKLOG_NS : SETTLED_NS),
     }));
+}
+
+function startingPods(scenario: Scenario, run: RunResult): Unreached[] {
+  const scaleUp = scaleUpOf(run, scenario);
+  if (scaleUp?.state !== 'cut-short') return [];
+  const { wanted, running, perSecond } = scaleUp;
+  const leftNs = perSecond === null ? run.simulatedNs : (NS_PER_S * (wanted - running)) / perSecond;
+  const [{ name }] = burstsOf(scenario);
+  return [{ event: 'pods', name, horizonNs: run.simulatedNs + BURST_MARGIN * leftNs }];
 }
 
 /** No run outlasts a fault that keeps coming back. Its earlier rounds show the recovery. */
@@ -107,7 +121,11 @@ export function unreachedOf(
   if (isOpenEnded(scenario)) return whole.flatMap((run) => lateStarts(scenario, run));
   if (!judgesTheEnd(scenario)) return [];
   return [
-    ...whole.flatMap((run) => [...reactions(scenario, run), ...countdowns(run)]),
+    ...whole.flatMap((run) => [
+      ...reactions(scenario, run),
+      ...countdowns(run),
+      ...startingPods(scenario, run),
+    ]),
     ...recoveries(scenario, whole, recovery),
   ];
 }

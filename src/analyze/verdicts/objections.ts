@@ -9,7 +9,7 @@ import { isMiss, worstFirst } from './verdict-order.ts';
 
 /** What a run ends before. `name` is a fault, a load, a client or a container. */
 export interface Unreached {
-  readonly event: Reaction['kind'] | 'burst' | 'probes' | 'recovery' | 'start';
+  readonly event: Reaction['kind'] | 'burst' | 'probes' | 'recovery' | 'start' | 'pods';
   readonly name: string;
   /** The horizon that reaches it. Absent if the run does not end by its horizon. */
   readonly horizonNs?: number;

@@ -1,22 +1,66 @@
 /** Repeats a miss without the run's compaction, to show whether that is its cause. */
+
+import { type ConditionResult, NO_DIFFERENCE } from '../../analyze/causes/conditions.ts';
+import type { Diagnosis, PointSummary } from '../../analyze/causes/diagnosis.ts';
+import type { Summary } from '../../analyze/notes/notes.ts';
 import { compactionMayHarm } from '../../analyze/verdicts/compaction.ts';
 import { decidingObjection, verdictOf } from '../../analyze/verdicts/objections.ts';
 import { isMiss } from '../../analyze/verdicts/verdict-order.ts';
 import { withoutCompaction } from '../../scenario/resolve/compaction.ts';
-import type { RunCondition, RunVariant } from './condition.ts';
+import { type Assessed, pointOf } from '../outcome.ts';
+import { announcing, type Study } from '../study.ts';
+import { rerunWith } from './rerun-with.ts';
 
-const LEFT_OUT: RunVariant = {
+const IS_THE_CAUSE: ConditionResult = {
   label: 'Compaction',
   when: 'during each compaction',
   set: ['etcd.compactionAt=never'],
-  isRelief: true,
-  apply: withoutCompaction,
+  ...NO_DIFFERENCE,
+  state: 'is the cause',
 };
+/** Reruns do not run in parallel, so the other points of a large sweep are not explained. */
+const RERUN_POINTS_MAX = 24;
 
-export const COMPACTION: RunCondition = {
-  variantsOf: ({ etcd }) => (etcd.compactionAtNs === undefined ? [] : [LEFT_OUT]),
-  mayMatter: ({ scenario, runs, point }) =>
+function mayBeTheCause({ scenario, runs, point }: Assessed): boolean {
+  return (
+    scenario.etcd.compactionAtNs !== undefined &&
     isMiss(verdictOf(point) ?? 'pass') &&
     decidingObjection(point)?.verdict !== 'inconclusive' &&
-    compactionMayHarm(scenario, runs[0], point),
-};
+    compactionMayHarm(scenario, runs[0], point)
+  );
+}
+
+/** The subject's diagnosis, which names the compaction if the run passes without it. */
+export async function withCompactionTried(subject: Assessed, study: Study): Promise<Diagnosis> {
+  const diagnosis = subject.point.diagnosis;
+  if (!mayBeTheCause(subject)) return diagnosis;
+  const without = withoutCompaction(subject.scenario);
+  const after = await rerunWith(without, subject, 'Compaction, left out', study);
+  if (after?.point.diagnosis.verdict !== 'pass') return diagnosis;
+  return { ...diagnosis, conditions: [IS_THE_CAUSE] };
+}
+
+/** Tries that for points that are simulated already. `runsOf` may load the runs. */
+export async function explainPoints(
+  summary: Summary,
+  runsOf: (point: number) => Pick<Assessed, 'scenario' | 'runs'>,
+  study: Study,
+): Promise<Summary> {
+  let rerunPoints = 0;
+  const firstFailure = summary.points.find(({ diagnosis }) => diagnosis?.verdict === 'fail');
+  const points: PointSummary[] = [];
+  for (const given of summary.points) {
+    const isLaterFailure = given.diagnosis?.verdict === 'fail' && given !== firstFailure;
+    if (isLaterFailure || rerunPoints >= RERUN_POINTS_MAX) {
+      points.push(given);
+      continue;
+    }
+    const { scenario, runs } = runsOf(given.point);
+    // A sweep drops the metrics of its summaries.
+    const point = given.metrics.length > 0 ? given : pointOf(scenario, runs);
+    const counting = announcing(study, () => rerunPoints++);
+    const { conditions } = await withCompactionTried({ scenario, runs, point }, counting);
+    points.push(conditions ? { ...given, diagnosis: { ...given.diagnosis, conditions } } : given);
+  }
+  return { ...summary, points };
+}

@@ -53,7 +53,6 @@ export async function spentCredits(
   if (onCredits(subject.point, subject.scenario).length === 0) return undefined;
   const uses = await steadyUses(subject, study);
   return {
-    label: 'Credits',
     when: 'once the burst credits are spent',
     set: ['etcd.disk.burstCredits=false'],
     axes: { credits: 'spent' },

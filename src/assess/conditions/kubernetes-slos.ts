@@ -1,12 +1,13 @@
-/** A plan judges a cluster without limits by the Kubernetes SLOs. Health allows a slow one. */
+/** A steady cluster without limits must meet the Kubernetes SLOs. Health allows a slow one. */
 
 import type { Scenario } from '../../../spec/scenario/index.ts';
+import { verdictOf } from '../../analyze/verdicts/objections.ts';
 import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
 import { estimateOf, type ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
-import { isHealthThreshold, profileThresholds } from '../../scenario/thresholds/slos.ts';
-import { impliedSlos, withDecidableStartup } from '../implied-slos.ts';
-import { pointOf } from '../outcome.ts';
-import type { RunCondition } from './condition.ts';
+import { profileThresholds } from '../../scenario/thresholds/slos.ts';
+import { lacksLimits, withDecidableStartup } from '../implied-slos.ts';
+import { type Assessed, pointOf } from '../outcome.ts';
+import type { RunVariant } from './condition.ts';
 
 /** From this share of its limit on, a latency can miss it with another seed. */
 const NEAR_LIMIT = 0.6;
@@ -18,23 +19,20 @@ function isAtRisk(one: ThresholdResult): boolean {
 }
 
 function withSlos(scenario: Scenario): Scenario {
+  if (!lacksLimits(scenario)) return scenario;
   const thresholds = [...scenario.thresholds, ...profileThresholds(['sig-scalability'], scenario)];
   return withDecidableStartup({ ...scenario, thresholds });
 }
 
-export const KUBERNETES_SLOS: RunCondition = {
-  variantsOf(scenario) {
-    const set = impliedSlos(scenario);
-    // A burst or a fault without any threshold asks what happens, and gets no pass.
-    const canPass = isStationary(scenario) || scenario.thresholds.some(isHealthThreshold);
-    if (set.length === 0 || !canPass) return [];
-    const remark = 'It is too slow for the Kubernetes SLOs, which the scenario does not set.';
-    return [{ label: 'SLOs', when: 'under the Kubernetes SLOs', remark, set, apply: withSlos }];
-  },
-  mayMatter({ scenario: given, runs, point: { diagnosis } }) {
-    const { health } = diagnosis;
-    if (health.some(({ state }) => state !== 'healthy')) return false;
-    const scenario = withSlos(given);
-    return pointOf(scenario, runs).thresholds.some(isAtRisk);
-  },
+export const KUBERNETES_SLOS: RunVariant = {
+  when: 'under the Kubernetes SLOs',
+  set: ['slos=[sig-scalability, healthy]'],
+  apply: withSlos,
 };
+
+/** The SLOs are defined for a steady state. The user's thresholds judge a burst or a fault. */
+export function mayMissSlos({ scenario, runs, point }: Assessed): boolean {
+  const isOpen = scenario.kubernetes !== null && lacksLimits(scenario) && !scenario.expectsFailure;
+  if (!isOpen || !isStationary(scenario) || verdictOf(point) === 'fail') return false;
+  return pointOf(withSlos(scenario), runs).thresholds.some(isAtRisk);
+}

@@ -14,7 +14,6 @@ export const FIRST_LEADER = 'etcd/0';
 /** One variant for each other kind of member, in any of the scenarios. */
 export function leaderVariants(...scenarios: Scenario[]): LeaderVariant[] {
   return groupsBy(scenarios.flatMap(otherLeaders), String).map(([index]) => ({
-    label: 'Leader',
     leader: `etcd/${index}`,
     axes: { leader: `etcd/${index}` },
     when: `if etcd/${index} leads`,

@@ -7,8 +7,9 @@ import { isStationary } from '../../analyze/verdicts/point-verdict.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { isHealthThreshold } from '../../scenario/thresholds/slos.ts';
 import { EVENTS } from '../budgets.ts';
+import type { Assessed } from '../outcome.ts';
 import { isSaturated } from '../seeds.ts';
-import type { RunCondition } from './condition.ts';
+import type { RunVariant } from './condition.ts';
 
 const TIMES = 5;
 /** With an exponential tail, the maximum of n samples grows like ln n. */
@@ -34,21 +35,21 @@ export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: numbe
   return { ...scenario, warmupNs, horizonNs, thresholds, workload, kubernetes };
 }
 
-export const LONGER_RUN: RunCondition = {
-  needsOneRun: true,
-  variantsOf(scenario) {
-    if (!isStationary(scenario)) return [];
-    const horizonNs = TIMES * scenario.horizonNs;
-    const set = [`horizon=${horizonNs / NS_PER_S}s`];
-    const apply = (one: Scenario): Scenario => withTimes(one, one.warmupNs, horizonNs);
-    return [{ label: 'Longer run', when: `in a run ${TIMES} times as long`, set, apply }];
-  },
-  mayMatter(subject) {
-    const { point, scenario } = subject;
-    if (verdictOf(point) !== 'pass') return false;
-    const fillsEtcd =
-      (point.store?.full?.seconds ?? Infinity) * NS_PER_S < TIMES * scenario.horizonNs;
-    return point.thresholds.some(isRisingMaximum) || fillsEtcd || isSaturated(subject);
-  },
-  isAffordable: ({ runs }) => TIMES * runs[0].eventCount <= EVENTS.cheap,
-};
+/** Undefined unless the scenario is steady, and a longer run is cheap. */
+export function longerRun({ scenario, runs }: Assessed): RunVariant | undefined {
+  if (!isStationary(scenario) || TIMES * runs[0].eventCount > EVENTS.cheap) return undefined;
+  const horizonNs = TIMES * scenario.horizonNs;
+  return {
+    when: `in a run ${TIMES} times as long`,
+    set: [`horizon=${horizonNs / NS_PER_S}s`],
+    apply: (one) => withTimes(one, one.warmupNs, horizonNs),
+  };
+}
+
+export function mayFailLater(subject: Assessed): boolean {
+  const { point, scenario } = subject;
+  if (verdictOf(point) !== 'pass') return false;
+  const fillsEtcd =
+    (point.store?.full?.seconds ?? Infinity) * NS_PER_S < TIMES * scenario.horizonNs;
+  return point.thresholds.some(isRisingMaximum) || fillsEtcd || isSaturated(subject);
+}

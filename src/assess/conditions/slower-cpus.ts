@@ -6,10 +6,13 @@
 import { processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { slowerCpuWording } from '../../analyze/causes/conditions.ts';
+import type { Diagnosis } from '../../analyze/causes/diagnosis.ts';
 import { hasRecovered } from '../../analyze/runs/recovery/recovery.ts';
 import type { Recovery } from '../../analyze/runs/recovery/types.ts';
 import type { RunResult } from '../../run/result.ts';
-import type { RunCondition } from './condition.ts';
+import type { Assessed } from '../outcome.ts';
+import type { Study } from '../study.ts';
+import { rerunWith } from './rerun-with.ts';
 
 /** The error of the highest request rate that a server can serve (docs/accuracy.md). */
 export const CPU_COST_FACTOR = 1.5;
@@ -63,21 +66,24 @@ function dependsOnCpu(scenario: Scenario, run: RunResult, { state }: Recovery): 
   return state !== 'unharmed' || uses(run, 'go-runtime') || peakCpuShare(scenario, run) >= PEAK_MIN;
 }
 
-export const SLOWER_CPUS: RunCondition = {
-  needsOneRun: true,
-  variantsOf: () => [
-    { ...slowerCpuWording(WARNING_FACTOR), apply: (one) => onSlowerCpus(one, WARNING_FACTOR) },
-  ],
-  mayMatter({ scenario, runs, point }) {
-    const { recovery } = point.diagnosis;
-    return (
-      recovery !== undefined && hasRecovered(recovery) && dependsOnCpu(scenario, runs[0], recovery)
-    );
-  },
-  record({ state }, { point }, after) {
-    const { recovery } = point.diagnosis;
-    if (recovery === undefined || state === 'needless') return {};
-    const outcome = after?.point.diagnosis?.recovery ?? null;
-    return { recovery: { ...recovery, onSlowerCpus: { factor: WARNING_FACTOR, outcome } } };
-  },
-};
+/** Undefined unless the runs recover, and slower CPUs could change that. */
+export async function recoveryOnSlowerCpus(
+  subject: Assessed,
+  study: Study,
+): Promise<Recovery['onSlowerCpus']> {
+  const { scenario, runs, point } = subject;
+  const { recovery } = point.diagnosis;
+  if (!recovery || !hasRecovered(recovery) || !dependsOnCpu(scenario, runs[0], recovery))
+    return undefined;
+  const slower = onSlowerCpus(scenario, WARNING_FACTOR);
+  const after = await rerunWith(slower, subject, slowerCpuWording(WARNING_FACTOR).when, study);
+  return { factor: WARNING_FACTOR, outcome: after?.point.diagnosis.recovery ?? null };
+}
+
+/** The subject's diagnosis, with its recovery on slower CPUs. */
+export async function withSlowerCpusTried(subject: Assessed, study: Study): Promise<Diagnosis> {
+  const diagnosis = subject.point.diagnosis;
+  const found = await recoveryOnSlowerCpus(subject, study);
+  if (found === undefined) return diagnosis;
+  return { ...diagnosis, recovery: { ...diagnosis.recovery!, onSlowerCpus: found } };
+}

@@ -3,8 +3,8 @@
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
 import type { ThresholdScenario } from '../../../spec/scenario/index.ts';
 import type { AskedCase } from '../../assess/asked-case.ts';
+import { explainPoints } from '../../assess/conditions/compaction.ts';
 import { decidingSides } from '../../assess/deciding-case.ts';
-import { explainPoints } from '../../assess/under-conditions.ts';
 import { shownOptions } from '../../benchmarks/redaction/shown-settings.ts';
 import { addedOfSides } from '../../questions/gate/added-figures.ts';
 import type { CheckReport } from '../../questions/gate/answer/ci.ts';

@@ -2,7 +2,6 @@
 import type { Cause } from '../../analyze/causes/cause.ts';
 import type { PointSummary } from '../../analyze/causes/diagnosis.ts';
 import { isOfApi } from '../../analyze/figures/disruption.ts';
-import type { ScaleUp } from '../../analyze/figures/scale-up.ts';
 import type { HealthSignal } from '../../analyze/runs/health-signal.ts';
 import { logfmt } from '../../analyze/runs/labels.ts';
 import { figureText, metricsNamed } from '../figures.ts';
@@ -10,8 +9,6 @@ import { counted, formatDuration, formatRounded, inWords } from '../format.ts';
 import { failingBeyondOutage, figureOf, POD_LIMITS } from './asked-figures.ts';
 import { healthClause } from './health-text.ts';
 
-/** Time for the pods to start after the last is created, and for a slower rate than so far. */
-const HORIZON_MARGIN = 1.25;
 /** Beside lost nodes, shorter ill health is left to the table. */
 const BRIEF_NS = 10e9;
 
@@ -168,12 +165,6 @@ export function failoverText(point: PointSummary): string {
   return sentences.map((text, i) => `${i === 0 ? text : capitalized(text)}.`).join(' ');
 }
 
-function horizonAdvice({ wanted, running, perSecond }: ScaleUp, { runs }: PointSummary): string {
-  if (perSecond === null) return 'raise `horizon`';
-  const seconds = runs[0].simulatedNs / 1e9 + (HORIZON_MARGIN * (wanted - running)) / perSecond;
-  return `raise \`horizon\` to ${Math.ceil(seconds / 60)}m`;
-}
-
 /** How long a rollout takes, as a sentence; '' without one. */
 export function rolloutText(point: PointSummary): string {
   const rollout = figureOf(point, 'rollout');
@@ -196,7 +187,6 @@ export function scaleUpClause(point: PointSummary): string {
   if (state === 'done')
     return `${wanted === 1 ? `the new pod${of} runs` : `all ${wanted} pods${of} run`} ${after}${pace}`;
   const part = `${running} of ${counted(wanted, 'pod')} run ${after}`;
-  if (state === 'cut-short')
-    return `the run is too short, as only ${part}${pace}; ${horizonAdvice(scaleUp, point)}`;
+  if (state === 'cut-short') return `only ${part}${pace}`;
   return `only ${part}${unschedulable > 0 ? `, and ${unschedulable} fit on no node` : ''}`;
 }

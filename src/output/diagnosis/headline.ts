@@ -218,7 +218,9 @@ export function verdictLead(verdict: Verdict, hasExitCode = true): string {
 function verdictClauses(point: PointSummary, points: readonly PointSummary[]): string[] {
   const objection = decidingObjection(point);
   if (objection === undefined) return foundClauses(leadingMiss(point)!, point, points);
-  const soFar = objection.verdict === 'inconclusive' ? illClauses(point).slice(0, 1) : [];
+  const isBurst = objection.kind === 'too-short' && objection.event === 'pods';
+  const seen = isBurst ? [unplacedClause([point]), scaleUpClause(point)] : illClauses(point);
+  const soFar = objection.verdict === 'inconclusive' ? seen.filter(Boolean).slice(0, 1) : [];
   return placed([objectionClause(objection), ...soFar], point, points);
 }
 

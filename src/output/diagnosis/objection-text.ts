@@ -40,6 +40,7 @@ function unreachedText({ event, name }: Unreached): string {
     probes: `the failing probes of ${name} succeed or restart it`,
     recovery: `the cluster recovers from ${quotedName(name)}`,
     start: `${quotedName(name)} begins`,
+    pods: `all pods of ${quotedName(name)} run`,
   }[event];
 }
 
@@ -98,7 +99,11 @@ export function objectionRemedy(objection: Objection): string {
 /** Completes "Fail", as "if etcd/2 leads" does; '' unless a condition turned the verdict. */
 export function decidedWhen({ decidedBy, leader }: Assessment = {}): string {
   if (decidedBy === undefined) return '';
-  return decidedBy === 'leader' ? `if ${leader} leads` : 'once the burst credits are spent';
+  return {
+    leader: `if ${leader} leads`,
+    credits: 'once the burst credits are spent',
+    slos: 'under the Kubernetes SLOs',
+  }[decidedBy];
 }
 
 /** Says which case the figures belong to, and which setting chooses another. */
@@ -111,5 +116,8 @@ export function caseParagraph(all: readonly (Assessment | undefined)[]): Paragra
       ? `etcd's worst leader${worst}, as any member can lead (etcd.firstLeader).`
       : '',
     spent ? `no burst credits, as the load spends those of ${spent} (etcd.disk.burstCredits).` : '',
+    all.some((one) => one?.decidedBy === 'slos')
+      ? 'the Kubernetes SLOs, as no threshold limits a latency (thresholds).'
+      : '',
   ]);
 }

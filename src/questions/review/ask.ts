@@ -15,11 +15,11 @@ import { patientLoads } from '../../analyze/notes/patient-clients.ts';
 import { type Headroom, headroomOf } from '../../analyze/verdicts/headroom.ts';
 import type { ThresholdResult } from '../../analyze/verdicts/thresholds.ts';
 import { type AskedCase, changedCase } from '../../assess/asked-case.ts';
+import { withCompactionTried } from '../../assess/conditions/compaction.ts';
 import { lacksLimits } from '../../assess/implied-slos.ts';
 import { judgeOnce } from '../../assess/judge.ts';
 import { fails } from '../../assess/outcome.ts';
 import type { Study } from '../../assess/study.ts';
-import { underConditions } from '../../assess/under-conditions.ts';
 import { runCase } from '../../study/run-case.ts';
 import { scaleLoad } from '../plan/demand/scale-load.ts';
 import { type DrillChoices, reviewDrills } from './drills.ts';
@@ -128,7 +128,7 @@ export async function review(
   const subject = own && { ...own, point: own.summary.points[0] };
   const asWritten = subject && {
     ...subject.point,
-    diagnosis: await underConditions(subject, study),
+    diagnosis: await withCompactionTried(subject, study),
     metrics: [],
   };
   // A drill has its own length, and chooses the leader itself.

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../../engine/core/index.ts';
 import type { Summary } from '../../../analyze/notes/notes.ts';
 import { summarize } from '../../../analyze/summary.ts';
-import { underConditions } from '../../../assess/under-conditions.ts';
+import { withCompactionTried } from '../../../assess/conditions/compaction.ts';
 import { at, keyOf } from '../../../import/text/json.ts';
 import { listed } from '../../../import/text/listed.ts';
 import { formatCount, formatSeconds, inWords } from '../../../output/format.ts';
@@ -143,7 +143,7 @@ export async function summaryOf(
   if (own >= 0 && !all.some(fails))
     points[own] = {
       ...points[own],
-      diagnosis: await underConditions(shown[own].after, study),
+      diagnosis: await withCompactionTried(shown[own].after, study),
     };
   return { ...summary, points };
 }

@@ -1,9 +1,8 @@
 /** The second answer of `capacity`: its plan on CPUs that are slower than the model's. */
 import { type ConditionResult, conditionResults } from '../../../analyze/causes/conditions.ts';
-import { SLOWER_CPUS } from '../../../assess/conditions/slower-cpus.ts';
+import { withSlowerCpusTried } from '../../../assess/conditions/slower-cpus.ts';
 import { assessedOf } from '../../../assess/judge.ts';
 import type { Study } from '../../../assess/study.ts';
-import { underCondition } from '../../../assess/under-conditions.ts';
 import { valueText } from '../../../scenario/syntax/range.ts';
 import { rounded } from './estimate.ts';
 import type { Searched } from './interval.ts';
@@ -51,7 +50,7 @@ export async function conditionalPlans(
   let value = '';
   for (const at of values) {
     const subject = { ...assessedOf(atLimit), scenario: scenarioAt(at) };
-    const [result] = conditionResults(await underCondition(subject, SLOWER_CPUS, study));
+    const [result] = conditionResults(await withSlowerCpusTried(subject, study));
     const fails = result?.state === 'fails' || result?.state === 'unfinished';
     if (fails) results.push(result);
     else value = valueText(question.range, at);

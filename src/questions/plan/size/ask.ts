@@ -7,11 +7,10 @@ import type { Diagnosis } from '../../../analyze/causes/diagnosis.ts';
 import { nodeCount } from '../../../analyze/cluster/node-count.ts';
 import type { StoreForecast } from '../../../analyze/cluster/store-forecast.ts';
 import { EVENTS } from '../../../assess/budgets.ts';
-import { SLOWER_CPUS } from '../../../assess/conditions/slower-cpus.ts';
+import { withSlowerCpusTried } from '../../../assess/conditions/slower-cpus.ts';
 import { assessedOf, type Judged, measureOnce } from '../../../assess/judge.ts';
 import { outcomeOf } from '../../../assess/outcome.ts';
 import type { ReadScenario } from '../../../assess/study.ts';
-import { underCondition } from '../../../assess/under-conditions.ts';
 import { podCount } from '../../../scenario/derived/counts.ts';
 import {
   type Attempt,
@@ -208,7 +207,7 @@ async function simulatedSize(
   const plan = { ...found, peak: withSimulatedPeak(found.peak, last.failovers) };
   const conditions =
     last.verdict === 'good' && basis.managed === undefined
-      ? conditionResults(await underCondition(assessedOf(last.judged), SLOWER_CPUS, options.study))
+      ? conditionResults(await withSlowerCpusTried(assessedOf(last.judged), options.study))
       : [];
   return { kind: 'simulated', basis, plan, first, probes, attempts, conditions };
 }

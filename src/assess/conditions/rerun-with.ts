@@ -1,0 +1,19 @@
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { EVENTS } from '../budgets.ts';
+import { type Assessed, type Outcome, outcomeOf } from '../outcome.ts';
+import { rerun, type Study } from '../study.ts';
+
+/** A collapse has more events than a recovery, because of its retries. */
+const EVENTS_TIMES = 5;
+
+/** Repeats the first replication with another scenario; null if the run did not finish. */
+export async function rerunWith(
+  scenario: Scenario,
+  { runs: [first] }: Assessed,
+  label: string,
+  study: Study,
+): Promise<Outcome | null> {
+  const eventsMax = Math.max(EVENTS.cluster, EVENTS_TIMES * first.eventCount);
+  const run = await rerun(study, { scenario, of: first, label, eventsMax });
+  return run && outcomeOf(scenario, run);
+}
